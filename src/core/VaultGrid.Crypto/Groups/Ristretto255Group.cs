@@ -16,13 +16,19 @@ public sealed class Ristretto255Group : SodiumGroup
     /// <summary>The element that 64 uniform bytes map to (RFC 9496, section 4.3.4), in constant time.</summary>
     public GroupElement MapUniform(ReadOnlySpan<byte> uniform)
     {
+        var point = new byte[PointLength];
+        MapUniformInto(uniform, point);
+        return new GroupElement(this, NullIfIdentity(point));
+    }
+
+    /// <summary>The same into the caller's buffer, for an element that must not show on the heap or in the time taken.</summary>
+    internal static void MapUniformInto(ReadOnlySpan<byte> uniform, Span<byte> encoded)
+    {
         if (uniform.Length != UniformLength)
             throw new ArgumentException($"{UniformLength} bytes are mapped, not {uniform.Length}.", nameof(uniform));
         Sodium.Ready();
-        var point = new byte[PointLength];
-        var code = Sodium.Ristretto255FromHash(point, uniform);
+        var code = Sodium.Ristretto255FromHash(encoded[..PointLength], uniform);
         NativeCallException.ThrowUnless(code == 0, code, "crypto_core_ristretto255_from_hash");
-        return new GroupElement(this, NullIfIdentity(point));
     }
 
     internal override byte[]? DecodePoint(ReadOnlySpan<byte> encoded)

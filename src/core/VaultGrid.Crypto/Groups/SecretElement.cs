@@ -28,6 +28,17 @@ public sealed class SecretElement : IDisposable
         return Multiply(element.Bytes, scalar.Bytes);
     }
 
+    /// <summary>A secret scalar other than 0 times the generator, in constant time.</summary>
+    internal static SecretElement TimesGenerator(SecretScalar scalar)
+    {
+        PrimeGroup.Ristretto255.Require(scalar.Group);
+        Sodium.Ready();
+        var product = new SecretBytes(Length);
+        var code = Sodium.Ristretto255MultiplyBase(product.Span, scalar.Bytes.Handle);
+        NativeCallException.ThrowUnless(code == 0, code, "crypto_scalarmult_ristretto255_base");
+        return new SecretElement(product);
+    }
+
     /// <summary>Reads an encoding, which belongs to the element from now on (and is disposed of if it is refused).</summary>
     /// <returns>The element, or <see cref="RefusalCode.InputMalformed"/>.</returns>
     public static Outcome<SecretElement> From(SecretBytes encoded)
@@ -77,6 +88,14 @@ public sealed class SecretElement : IDisposable
         NativeCallException.ThrowUnless(code == 0, code, "crypto_core_ristretto255_sub");
         GC.KeepAlive(this);
         return PrimeGroup.Ristretto255.Decode(difference).Is(out var element, out _) ? element : PrimeGroup.Ristretto255.Identity;
+    }
+
+    /// <summary>Writes the encoding of this less another encoded element, in constant time.</summary>
+    internal void Subtract(ReadOnlySpan<byte> other, Span<byte> difference)
+    {
+        var code = Sodium.Ristretto255Subtract(difference[..Length], _encoded.Span, other[..Length]);
+        NativeCallException.ThrowUnless(code == 0, code, "crypto_core_ristretto255_sub");
+        GC.KeepAlive(this);
     }
 
     /// <summary>The encoding, 32 bytes; the caller disposes of it.</summary>

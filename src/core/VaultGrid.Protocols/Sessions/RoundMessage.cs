@@ -9,13 +9,20 @@ public sealed class RoundMessage
     /// <summary>The place of the coordinator, who holds no share: it receives what is public.</summary>
     public const byte Coordinator = 255;
 
-    /// <summary>The longest body: two ciphertexts of 4096-bit keys and some room.</summary>
+    /// <summary>The longest body, in bytes: the answer of a DKLs multiplication and some room.</summary>
+    public const int BodyLimit = 72 * 1024;
+
+    /// <summary>The longest body of version 0.2.0.</summary>
+    [Obsolete("Bodies may be longer: use BodyLimit.")]
     public const int MaximumBodyLength = 16 * 1024;
 
     private const int MaximumHeaderLength = 4 * 1024;
 
+    // Two lengths, round, sender, receiver and a hash.
+    private const int FieldsLength = (2 * sizeof(uint)) + 3 + Hash256.Length;
+
     private readonly byte[] _bytes;
-    private readonly byte[] _body;
+    private readonly int _bodyLength;
 
     /// <param name="header">The session.</param>
     /// <param name="round">The round, numbered by the protocol.</param>
@@ -29,11 +36,12 @@ public sealed class RoundMessage
         ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual(sender, header.Participants.Count);
         if (receiver != Coordinator)
             ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual(receiver, header.Participants.Count);
-        if (body.Length > MaximumBodyLength)
-            throw new ArgumentException($"A body has at most {MaximumBodyLength} bytes.", nameof(body));
+        if (body.Length > BodyLimit)
+            throw new ArgumentException($"A body has at most {BodyLimit} bytes.", nameof(body));
         (Header, Round, Sender, Receiver, Answers) = (header, round, sender, receiver, answers);
-        _body = body.ToArray();
-        _bytes = new WireWriter().Bytes(header.Bytes).U8(round).U8(sender).U8(receiver).Hash(answers).Bytes(body).ToArray();
+        _bodyLength = body.Length;
+        var writer = new WireWriter(header.Bytes.Length + FieldsLength + body.Length);
+        _bytes = writer.Bytes(header.Bytes).U8(round).U8(sender).U8(receiver).Hash(answers).Bytes(body).ToArray();
         Hash = Hash256.Of("session-message", _bytes);
     }
 
@@ -53,7 +61,10 @@ public sealed class RoundMessage
     public Hash256 Answers { get; }
 
     /// <summary>What the protocol says.</summary>
-    public ReadOnlySpan<byte> Body => _body;
+    public ReadOnlySpan<byte> Body => BodyMemory.Span;
+
+    /// <summary>The same, for lists and closures.</summary>
+    internal ReadOnlyMemory<byte> BodyMemory => _bytes.AsMemory(^_bodyLength..);
 
     /// <summary>The canonical encoding: what is signed, and then sealed.</summary>
     public ReadOnlySpan<byte> Bytes => _bytes;
@@ -72,7 +83,7 @@ public sealed class RoundMessage
         var reader = new WireReader(bytes);
         var headerBytes = reader.Bytes(MaximumHeaderLength);
         var (round, sender, receiver, answers) = (reader.U8(), reader.U8(), reader.U8(), reader.Hash());
-        var body = reader.Bytes(MaximumBodyLength).ToArray();
+        var body = reader.Bytes(BodyLimit);
         if (!reader.AtEnd)
             return malformed;
         if (!SessionHeader.Parse(headerBytes).Is(out var header, out var refusal))

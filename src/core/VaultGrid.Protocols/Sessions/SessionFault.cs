@@ -64,6 +64,16 @@ public abstract record SessionFault
     }
 
     /// <summary>
+    /// The party has no link with a peer, or another one than the peer names. Nobody is to blame, and the coordinator has a new one made.
+    /// </summary>
+    /// <param name="Peer">The peer's place.</param>
+    public sealed record Unlinked(byte Peer) : SessionFault
+    {
+        /// <inheritdoc/>
+        public override IReadOnlyList<Participant> Culprits => [];
+    }
+
+    /// <summary>
     /// A result that fails its last verification although every check passed: this enclave's own fault. It is withheld and names nobody.
     /// </summary>
     public sealed record Enclave : SessionFault

@@ -7,11 +7,17 @@ namespace VaultGrid.Protocols.Sessions;
 /// the same messages, and ends the session at any other input for a round that was answered. Any thread may call; calls wait for one
 /// another.
 /// </summary>
+/// <remarks>
+/// Messages of more than 8 KiB are kept only until the next step is taken: their receivers have answered them by then. Repeating their
+/// input afterwards gives no message and no fault.
+/// </remarks>
 [DebuggerDisplay("SessionRun(redacted)")]
 public sealed class SessionRun : IDisposable
 {
+    private const int LongestKept = 8 * 1024;
+
     private readonly Lock _gate = new();
-    private readonly Dictionary<byte, (Hash256 Input, SessionStep Step)> _answered = [];
+    private readonly Dictionary<byte, (Hash256 Input, IReadOnlyList<RoundMessage> Send, SessionFault? Fault)> _answered = [];
 
     [DebuggerBrowsable(DebuggerBrowsableState.Never)]
     private ISessionParty? _party;
@@ -33,7 +39,7 @@ public sealed class SessionRun : IDisposable
     }
 
     /// <summary>What the opening sends.</summary>
-    public IReadOnlyList<RoundMessage> Opening { get; }
+    public IReadOnlyList<RoundMessage> Opening { get; private set; }
 
     /// <summary>True once no secret is left: the part is over, or the session aborted.</summary>
     public bool HasEnded
@@ -55,6 +61,14 @@ public sealed class SessionRun : IDisposable
         }
     }
 
+    /// <summary>True for a message that a repetition can still be answered with.</summary>
+    /// <param name="message">Its <see cref="RoundMessage.Hash"/>.</param>
+    public bool Keeps(Hash256 message)
+    {
+        lock (_gate)
+            return Opening.Concat(_answered.Values.SelectMany(answer => answer.Send)).Any(kept => kept.Hash == message);
+    }
+
     /// <summary>Takes one step, or repeats the answer to one.</summary>
     /// <returns>What to send, or the fault that ended the session.</returns>
     public (IReadOnlyList<RoundMessage> Send, SessionFault? Fault) Receive(SessionInput input)
@@ -65,7 +79,7 @@ public sealed class SessionRun : IDisposable
             if (_answered.TryGetValue(input.Round, out var earlier))
             {
                 if (earlier.Input == input.Hash)
-                    return Answer(earlier.Step);
+                    return (earlier.Send, earlier.Fault);
                 End(
                     input.Messages is [var message, ..]
                         ? new SessionFault.Equivocated(message.From, input.Round)
@@ -81,9 +95,11 @@ public sealed class SessionRun : IDisposable
             SessionStep step;
             using (party)
                 step = party.Receive(input);
-            _answered[input.Round] = (input.Hash, step);
+            DropLongMessages();
+            var (send, fault) = Answer(step);
+            _answered[input.Round] = (input.Hash, send, fault);
             Settle(step);
-            return Answer(step);
+            return (send, fault);
         }
     }
 
@@ -123,5 +139,16 @@ public sealed class SessionRun : IDisposable
         _party?.Dispose();
         _party = null;
         _fault ??= fault;
+        DropLongMessages();
+    }
+
+    private void DropLongMessages()
+    {
+        if (Opening.Any(IsLong))
+            Opening = [];
+        foreach (var (round, answer) in _answered.Where(entry => entry.Value.Send.Any(IsLong)).ToList())
+            _answered[round] = answer with { Send = [] };
+
+        static bool IsLong(RoundMessage message) => message.Body.Length > LongestKept;
     }
 }

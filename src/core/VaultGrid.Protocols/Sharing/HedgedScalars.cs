@@ -21,16 +21,22 @@ internal static class HedgedScalars
     {
         while (true)
         {
-            using var fresh = SecretBytes.Random(FreshLength, random);
-            using var material = new SecretBuffer(FreshLength + PrimeGroup.ScalarLength);
-            material.Write(fresh);
-            secret.WriteTo(material);
-            using var input = material.ToSecret();
-            using var wide = HkdfSha256.Derive(input, [], Tagged.Statement(what, context), 2 * PrimeGroup.ScalarLength);
+            using var wide = Bytes(what, secret, context, 2 * PrimeGroup.ScalarLength, random);
             var scalar = secret.Group.ReduceSecret(wide.Span);
             if (!scalar.IsZero())
                 return scalar; // else one in 2^252
             scalar.Dispose();
         }
+    }
+
+    /// <summary>Draws bytes in the same way.</summary>
+    public static SecretBytes Bytes(string what, SecretScalar secret, ReadOnlySpan<byte> context, int length, RandomNumberGenerator random)
+    {
+        using var fresh = SecretBytes.Random(FreshLength, random);
+        using var material = new SecretBuffer(FreshLength + PrimeGroup.ScalarLength);
+        material.Write(fresh);
+        secret.WriteTo(material);
+        using var input = material.ToSecret();
+        return HkdfSha256.Derive(input, [], Tagged.Statement(what, context), length);
     }
 }

@@ -1,0 +1,41 @@
+using VaultGrid.Crypto.Groups;
+
+namespace VaultGrid.Protocols.Dkls;
+
+/// <summary>The public values that both sides of a multiplication derive from Q (Dkls/SPEC.md, "Multiplication").</summary>
+internal sealed class Challenge
+{
+    private readonly LimbField _field;
+    private readonly Hash256 _key; // k4
+
+    // In Montgomery form, so that one Montgomery product gives χ·a.
+    private readonly LimbScalar _chi1;
+    private readonly LimbScalar _chi2;
+
+    public Challenge(LimbField field, Hash256 k3, ReadOnlySpan<byte> q)
+    {
+        (_field, _key) = (field, DklsHash.Of("challenge", k3.AsSpan(), q));
+        using var pads = new Pads(field);
+        var chi = pads.Of(_key, 0, []);
+        (_chi1, _chi2) = (field.TimesRadix(chi[0]), field.TimesRadix(chi[1]));
+    }
+
+    /// <summary>dot(a) = χ1·a1 + χ2·a2 + a3.</summary>
+    public LimbScalar Dot(in LimbScalar a1, in LimbScalar a2, in LimbScalar a3) =>
+        _field.Add(_field.Add(_field.MultiplyMontgomery(a1, _chi1), _field.MultiplyMontgomery(a2, _chi2)), a3);
+
+    /// <summary>μ: the hash of all rows' encoded dots.</summary>
+    public Hash256 HashRows(ReadOnlySpan<byte> dots) => DklsHash.Of("rows", _key.AsSpan(), dots);
+
+    /// <summary>g_0 … g_703, and a few more. They are fixed only by v ‖ μ, when Alice can change nothing any more.</summary>
+    public LimbScalar[] Gadget(ReadOnlySpan<byte> vAndMu)
+    {
+        const int step = Pads.Batch * Pads.Width;
+        var k5 = DklsHash.Of("gadget", _key.AsSpan(), vAndMu);
+        var gadget = new LimbScalar[(Extension.Rows + step - 1) / step * step];
+        using var pads = new Pads(_field);
+        for (var m = 0; m < gadget.Length; m += step)
+            pads.Of(k5, m / Pads.Width, []).CopyTo(gadget.AsSpan(m));
+        return gadget;
+    }
+}

@@ -1,0 +1,30 @@
+using VaultGrid.Crypto.Groups;
+using VaultGrid.Protocols.Sessions;
+using VaultGrid.Protocols.ThresholdEcdsa;
+
+namespace VaultGrid.Protocols.Dkls;
+
+/// <summary>What a session signs, as each signer computes it for itself. All public.</summary>
+/// <param name="Approved">The hash of the <see cref="ApprovedMessage"/>.</param>
+/// <param name="Digest">h.</param>
+/// <param name="Tweak">τ.</param>
+/// <param name="Account">X′ = X + τ·G.</param>
+internal sealed record SigningTarget(Hash256 Approved, PublicScalar Digest, PublicScalar Tweak, GroupElement Account)
+{
+    /// <summary>Derives the account of a key on secp256k1 by BIP-32.</summary>
+    /// <returns>The target; refused: a message that is no digest, a Taproot tweak, or a hardened step.</returns>
+    public static Outcome<SigningTarget> Of(SharedKey key, ApprovedMessage approved)
+    {
+        if (approved.Message.Length != Hash256.Length || approved.Variant.Length != 0)
+            return new Refusal(RefusalCode.InputUnsupported, "ECDSA signs a digest of 32 bytes, without a Taproot tweak");
+        var child = ChildKey.Root(key.ExtendedPublicKey!);
+        foreach (var step in approved.Path.Steps)
+        {
+            if (!child.Step(step).Is(out child, out var refusal))
+                return refusal;
+        }
+
+        var account = key.Group.Decode(child.PublicKey.Compressed).Value;
+        return new SigningTarget(approved.Hash, key.Group.Reduce(approved.Message), child.Tweak, account);
+    }
+}
