@@ -9,6 +9,7 @@ internal static class Suite
         ["raw", "softhsm"],
         ["bls"],
         ["paillier"],
+        ["ecdsa"],
         ["timing"],
         ["engine"],
         ["files"],
@@ -42,6 +43,8 @@ internal static class Suite
             Group("BLS12-381", () => BlsRows.Measure(report, effort));
         if (groups.Contains("paillier"))
             Group("Paillier", () => PaillierRows.Measure(report, effort));
+        if (groups.Contains("ecdsa"))
+            Group("ECDSA of shared keys", () => EcdsaCryptoRows.Measure(report, effort));
         if (groups.Contains("timing"))
             Group("timing tests", () => TimingRows.Measure(report, effort));
         if (groups.Contains("engine"))

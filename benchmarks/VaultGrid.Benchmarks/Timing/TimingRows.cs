@@ -3,12 +3,13 @@ using VaultGrid.Crypto.Groups;
 
 namespace VaultGrid.Benchmarks;
 
-/// <summary>Timing tests of the arithmetic on secrets that is written here: BLS12-381 and Paillier.</summary>
+/// <summary>Timing tests of the arithmetic on secrets that is written here: BLS12-381, Paillier and the multiplication of DKLs.</summary>
 internal static class TimingRows
 {
     private const string Control = "timing control: BLS12-381 G1 times a public number, which must leak";
     private const int CurveSamples = 20_000;
     private const int PaillierSamples = 1_500;
+    private const int DklsSamples = 1_500;
 
     public static void Measure(Report report, Effort effort)
     {
@@ -30,6 +31,8 @@ internal static class TimingRows
         TestCurve("product of secret scalars", g1.Group, secret => secret.Multiply(secret).Dispose());
         TestCurve("inverse of a secret scalar", g1.Group, secret => secret.Invert().Dispose());
         TestPaillier(report, effort.Count(PaillierSamples));
+        Test(report, "DKLs answer to an extension, by Δ", effort.Count(DklsSamples), DklsTimings.Alice);
+        Test(report, "DKLs extension and check of its answer, by b", effort.Count(DklsSamples), DklsTimings.Bob);
 
         void TestCurve(string name, PrimeGroup group, Action<SecretScalar> operation) =>
             Test(report, $"BLS12-381 {name}", samples, isFixed =>
