@@ -29,10 +29,17 @@ internal sealed class EnclaveCore : IDisposable
     /// <param name="adapter">The adapter that it was opened with; likewise.</param>
     /// <param name="time">The host's time.</param>
     /// <param name="witness">Told of every nonce that is spent: in tests of what is above an enclave; null in service.</param>
-    public EnclaveCore(SealedVault vault, IVaultAdapter adapter, TimeProvider time, INonceWitness? witness = null)
+    /// <param name="naming">The host's part in naming the device; null for none.</param>
+    public EnclaveCore(
+        SealedVault vault,
+        IVaultAdapter adapter,
+        TimeProvider time,
+        INonceWitness? witness = null,
+        DeviceNaming? naming = null
+    )
     {
         (_vault, _adapter) = (vault, adapter);
-        var services = new EnclaveServices(vault, adapter, time);
+        var services = new EnclaveServices(vault, adapter, time, naming ?? DeviceNaming.None);
         var keys = new KeyModule(services);
         var trusts = new TrustModule(services);
         var sessions = new SessionModule(services, keys.Rules, witness);
@@ -63,6 +70,8 @@ internal sealed class EnclaveCore : IDisposable
         (_ceremonies, _filling) = (ceremonies.Table, sessions.Filling);
         _sweeping = time.CreateTimer(_ => Sweep(), null, SweepEvery, SweepEvery);
         vault.Trail.Wait(vault.Trail.Write(new AuditNote(AuditActions.Start) { Subject = Software }));
+        if (vault.State.Identity is { Key: not null } device)
+            services.Naming.Show(device);
     }
 
     /// <summary>True once the store could not be written.</summary>

@@ -38,6 +38,8 @@ internal sealed class TestStore : IDisposable
     /// <summary>Whether steps and starts wait for witnesses.</summary>
     public bool Witnesses { get; set; }
 
+    public DeviceNaming? Naming { get; set; }
+
     public EnclaveCore? Core { get; private set; }
 
     /// <summary>Starts the enclave, or says why it doesn't.</summary>
@@ -46,7 +48,7 @@ internal sealed class TestStore : IDisposable
         var adapter = Adapter?.Invoke() ?? new SoftwareAdapter(KeyFileSecret.Read(KeyFile).Value);
         var directory = StoreDirectory.Take(StoreFolder).Value;
         if (SealedVault.Open(directory, adapter, Guard, _time, Probe, Witnesses, Audit).Is(out var vault, out var refusal))
-            return Core = new EnclaveCore(vault, adapter, _time);
+            return Core = new EnclaveCore(vault, adapter, _time, naming: Naming);
         directory.Dispose();
         adapter.Dispose();
         return refusal;

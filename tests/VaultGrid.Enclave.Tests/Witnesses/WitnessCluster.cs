@@ -76,6 +76,14 @@ internal sealed class WitnessCluster : IDisposable
     public async Task<WitnessNeed> AskAsync(int index, WitnessesCall call) =>
         (await new CorePort(Core(index)).AskAsync(call, TestContext.Current.CancellationToken)).Value;
 
+    /// <summary>An empty enclave in the place of one whose disk died.</summary>
+    public void Replace(int index)
+    {
+        _stores[index].Dispose();
+        _stores[index] = new TestStore(Time) { Witnesses = true };
+        Assert.Null(Start(index));
+    }
+
     public void Stop(int index) => _stores[index].Stop();
 
     public Refusal? Start(int index) => _stores[index].TryStart().Refusal;

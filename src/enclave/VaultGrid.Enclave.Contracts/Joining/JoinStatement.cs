@@ -18,12 +18,20 @@ public sealed record JoinStatement(
     ReadOnlyMemory<byte> Attestation = default
 )
 {
+    /// <summary>
+    /// The hash of the joiner's membership record, if that names devices: the statement is then of version 2. Null in version 1.
+    /// </summary>
+    public Hash256? Membership { get; init; }
+
     private static ReadOnlySpan<byte> Tag => "VaultGrid/v1/join\0"u8;
+
+    private static ReadOnlySpan<byte> TagWithMembership => "VaultGrid/v2/join\0"u8;
 
     /// <summary>The bytes that the joiner's D key signs.</summary>
     public byte[] ToBytes()
     {
-        var writer = new WireWriter().Fixed(Tag).Node(Joiner).Hash(Nonce).Text(KeyId.ToString());
+        var writer = Membership is { } record ? new WireWriter().Fixed(TagWithMembership).Hash(record) : new WireWriter().Fixed(Tag);
+        writer.Node(Joiner).Hash(Nonce).Text(KeyId.ToString());
         SessionKeyStatement.Write(writer, Session);
         if (!Attestation.IsEmpty)
             writer.Bytes(Attestation.Span);
@@ -34,8 +42,13 @@ public sealed record JoinStatement(
     public static Outcome<JoinStatement> Parse(ReadOnlySpan<byte> bytes)
     {
         var reader = new WireReader(bytes);
-        reader.Tag(Tag);
-        var statement = new JoinStatement(reader.NodeId(), reader.Hash(), reader.KeyId(), SessionKeyStatement.Read(ref reader));
+        var hasMembership = bytes.StartsWith(TagWithMembership);
+        reader.Tag(hasMembership ? TagWithMembership : Tag);
+        Hash256? membership = hasMembership ? reader.Hash() : null;
+        var statement = new JoinStatement(reader.NodeId(), reader.Hash(), reader.KeyId(), SessionKeyStatement.Read(ref reader))
+        {
+            Membership = membership,
+        };
         if (!reader.AtEnd && !reader.Failed)
         {
             statement = statement with { Attestation = reader.Memory(EnclaveLimits.Statement) };

@@ -34,6 +34,7 @@ internal sealed class ActionModule : IEnclaveModule
             services.Standing,
             services.Requests,
             services.Maker,
+            services.Memberships,
             keys.Imports,
             keys.Backups,
             keys.Restoring,

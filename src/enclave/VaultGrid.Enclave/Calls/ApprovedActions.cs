@@ -5,6 +5,7 @@ internal sealed class ApprovedActions(
     Standing standing,
     RequestCheck requests,
     RecordMaker records,
+    Memberships memberships,
     DealImport imports,
     KeyBackups backups,
     KeyRestoring restoring,
@@ -141,7 +142,7 @@ internal sealed class ApprovedActions(
 
     private Outcome<Step<Performed>> ChangeAdmins(RequestDocument document, ChangeAdminsRequest request, PerformCall call, VaultState state)
     {
-        if (!standing.Certified(state).Is(out _, out var refusal))
+        if (!standing.Certified(state).Then(_ => Standing.MayRecord(state)).Is(out _, out var refusal))
             return refusal;
         if (!requests.Approved(document, call.Approvals, state.Admins!, state).Is(out _, out refusal))
             return refusal;
@@ -174,7 +175,10 @@ internal sealed class ApprovedActions(
             return refusal;
 
         var record = records.Make(call, call.Document, state);
-        return new Step<Performed>(Memberships.Take(state, membership, record), new Performed.Recorded(record));
+        var next = Memberships.Take(state, membership, record);
+        return Standing.MayRecord(next).Is(out _, out refusal)
+            ? new Step<Performed>(memberships.Admit(next), new Performed.Recorded(record))
+            : refusal;
     }
 
     private Outcome<Step<Performed>> Retire(RequestDocument document, RetireNodeRequest request, PerformCall call, VaultState state)

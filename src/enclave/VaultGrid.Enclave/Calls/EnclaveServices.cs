@@ -9,9 +9,11 @@ internal sealed class EnclaveServices
     /// <param name="vault">The opened vault.</param>
     /// <param name="adapter">The adapter that it was opened with.</param>
     /// <param name="time">The host's time.</param>
-    public EnclaveServices(SealedVault vault, IVaultAdapter adapter, TimeProvider time)
+    /// <param name="naming">The host's part in naming the device.</param>
+    public EnclaveServices(SealedVault vault, IVaultAdapter adapter, TimeProvider time, DeviceNaming naming)
     {
         (Vault, Adapter, Time, Clock) = (vault, adapter, time, vault.Clock);
+        (Naming, Memberships) = (naming, new Memberships(naming.IsRequired));
         Certificates = new CertificateGate(Clock);
         Standing = new Standing(Certificates);
         Requests = new RequestCheck(Clock, Certificates);
@@ -33,6 +35,10 @@ internal sealed class EnclaveServices
     public TimeProvider Time { get; }
 
     public EnclaveClock Clock { get; }
+
+    public DeviceNaming Naming { get; }
+
+    public Memberships Memberships { get; }
 
     public CertificateGate Certificates { get; }
 

@@ -3,7 +3,7 @@ namespace VaultGrid.Enclave;
 /// <summary>
 /// Takes approved records that other nodes carried out: all of a call or none. What is known is skipped. Runs under the vault's gate.
 /// </summary>
-internal sealed class Learning(RecordCheck records, PolicyChangeCheck policies, KeyDeletion deletion)
+internal sealed class Learning(RecordCheck records, Memberships memberships, PolicyChangeCheck policies, KeyDeletion deletion)
 {
     private const int AnswerBytes = EnclaveLimits.Frame / 2;
 
@@ -51,7 +51,7 @@ internal sealed class Learning(RecordCheck records, PolicyChangeCheck policies, 
                 return refusal;
         }
 
-        return new Step<Done>(next, default, deletion.Destroying(state, next));
+        return new Step<Done>(memberships.Admit(next), default, deletion.Destroying(state, next));
     }
 
     private Outcome<VaultState> Learn(ApprovedRecord record, VaultState state)
@@ -80,7 +80,7 @@ internal sealed class Learning(RecordCheck records, PolicyChangeCheck policies, 
             );
         if (!Documents.Check(hash, request.NextPolicy, "policy").Is(out _, out var refusal))
             return refusal;
-        if (!records.Verify(record, document, admins, state).Is(out _, out refusal))
+        if (!records.VerifyLearned(record, document, state).Is(out _, out refusal))
             return refusal;
         if (!KeyPolicy.Parse(record.Document.Span).Then(policy => admins.Add(policy, record.Time)).Is(out var next, out refusal))
             return refusal;
@@ -99,9 +99,10 @@ internal sealed class Learning(RecordCheck records, PolicyChangeCheck policies, 
             return state;
         if (!Memberships.Next(state, request, record.Document.Span).Is(out var membership, out var refusal))
             return refusal;
-        return records.Verify(record, document, state.Admins!, state).Is(out _, out refusal)
-            ? Memberships.Take(state, membership, record)
-            : refusal;
+
+        // The record may name its own witness: a replacement carries it out when the others are held for want of that node.
+        var next = Memberships.Take(state, membership, record);
+        return records.VerifyLearned(record, document, next).Is(out _, out refusal) ? next : refusal;
     }
 
     private Outcome<VaultState> Policies(Hash256 name, IEnumerable<ApprovedRecord> changes, VaultState state)

@@ -1,7 +1,10 @@
 namespace VaultGrid.Enclave;
 
-/// <summary>How membership records follow each other.</summary>
-internal static class Memberships
+/// <summary>
+/// How membership records follow each other, and when they make this enclave a member (Enclave/SPEC.md, "Named devices").
+/// </summary>
+/// <param name="requiresName">True if a record of version 1 doesn't make it one.</param>
+internal sealed class Memberships(bool requiresName)
 {
     /// <summary>Reads the next record and checks that it is the one that the request names and follows the one in force.</summary>
     public static Outcome<MembershipRecord> Next(VaultState state, ChangeMembershipRequest request, ReadOnlySpan<byte> document)
@@ -21,18 +24,32 @@ internal static class Memberships
                 RefusalCode.RequestCluster,
                 $"the membership record is of cluster {next.Cluster}, this enclave of {state.Node.Cluster}"
             );
-        return next.Predecessor == inForce && next.Number == (state.Membership?.Number ?? 0) + 1
-            ? next
-            : new Refusal(
+
+        // A silo may have held this node at an old record of version 1, under which any certified key could feed it a false key.
+        if (IsFirstNamedLate(next, state) && state.Keys.Count > 0)
+            return new Refusal(
                 RefusalCode.StateConflict,
-                $"membership record {next.Number} does not follow number {state.Membership?.Number ?? 0}"
+                $"node {state.Node} took keys before any record named its device key: replace it with an empty enclave"
             );
+        return next.CheckFollows(state.Membership);
     }
 
-    /// <summary>The state under the next record: a certified node that it names becomes a member.</summary>
-    public static VaultState Take(VaultState state, MembershipRecord membership, ApprovedRecord record)
-    {
-        var next = state with { Membership = membership, MembershipHash = membership.Hash(), Memberships = state.Memberships.Add(record) };
-        return next.StoredPhase == EnclavePhase.Certified && next.IsMember ? next with { StoredPhase = EnclavePhase.Member } : next;
-    }
+    /// <summary>The state under the next record.</summary>
+    public static VaultState Take(VaultState state, MembershipRecord membership, ApprovedRecord record) =>
+        state.Under(membership) with
+        {
+            Memberships = state.Memberships.Add(record),
+        };
+
+    /// <summary>Makes a certified enclave a member if the record in force admits it.</summary>
+    public VaultState Admit(VaultState state) =>
+        state is { StoredPhase: EnclavePhase.Certified, IsMember: true } && (state.NamesDevices || !requiresName)
+            ? state with
+            {
+                StoredPhase = EnclavePhase.Member,
+            }
+            : state;
+
+    private static bool IsFirstNamedLate(MembershipRecord next, VaultState state) =>
+        state.NamesDevices && !state.Devices.Contains(state.Self) && next.DeviceOf(state.Node) == state.Self.Device;
 }

@@ -7,19 +7,14 @@ namespace VaultGrid.Enclave;
 internal sealed class ProvisioningModule(EnclaveServices services, Func<int> sessions, KeyDeletion deletion) : IEnclaveModule
 {
     private readonly Provisioning _provisioning = new(services.Clock, services.Certificates, services.Adapter);
-    private readonly Learning _learning = new(services.Records, services.Evidence.Changes, deletion);
+    private readonly Learning _learning = new(services.Records, services.Memberships, services.Evidence.Changes, deletion);
 
     /// <inheritdoc/>
     public void Register(CallTable calls)
     {
         calls.Add(EnclaveCallKind.Ping, PingCall.Read, (_, _) => default(Done));
         calls.Add(EnclaveCallKind.Status, StatusCall.Read, (_, context) => Status(context.State), (writer, status) => status.Write(writer));
-        calls.Add(
-            EnclaveCallKind.Provision,
-            ProvisionCall.Read,
-            (call, context) => context.Change(state => _provisioning.Provision(call, state), Says<ProvisionAnswer>(AuditActions.Provision)),
-            (writer, answer) => answer.Write(writer)
-        );
+        calls.Add(EnclaveCallKind.Provision, ProvisionCall.Read, Provision, (writer, answer) => answer.Write(writer));
         calls.Add(EnclaveCallKind.Certify, CertifyCall.Read, (call, context) =>
             context.Change(state => _provisioning.Certify(call, state), Says<Done>(AuditActions.Certify))
         );
@@ -50,6 +45,14 @@ internal sealed class ProvisioningModule(EnclaveServices services, Func<int> ses
     }
 
     private static Func<T, AuditNote> Says<T>(string action) => _ => new AuditNote(action);
+
+    private Outcome<ProvisionAnswer> Provision(ProvisionCall call, CallContext context)
+    {
+        var answer = context.Change(state => _provisioning.Provision(call, state), Says<ProvisionAnswer>(AuditActions.Provision));
+        if (answer.Refusal is null)
+            services.Naming.Show(context.State.Identity!);
+        return answer;
+    }
 
     private Outcome<EnclaveStatus> Status(VaultState state) =>
         StatusReport.Of(state, services.Adapter.Kind, EnclaveCore.Software, services.Clock.NowInSeconds, sessions());

@@ -78,6 +78,8 @@ internal sealed class CeremonyGate(EnclaveClock clock, RequestCheck requests, Sh
             || plan.Faulty != request.Holders.Faulty
         )
             return Mismatch("its members are not the nodes of the request, in their order");
+        if (!isApproved && !NamedHolders.OfPlan(plan.Members, request.Devices, [], state).Is(out _, out refusal))
+            return refusal;
         if (!Room(request.KeyId, isApproved, state).Is(out _, out refusal))
             return refusal;
         if (!Births.FirstPolicy(call.Document.Span, request.FirstPolicy, request.KeyId).Is(out var policies, out refusal))
@@ -149,6 +151,9 @@ internal sealed class CeremonyGate(EnclaveClock clock, RequestCheck requests, Sh
             || plan.Members.Count != old.Count + plan.Receivers.Count(receiver => receiver >= old.Count)
         )
             return Mismatch("its receivers are not the nodes of the request, in their order");
+        var receivers = plan.Receivers.Select(receiver => plan.Members[receiver]);
+        if (!isApproved && !NamedHolders.OfPlan(receivers, request.Devices, old, state).Is(out _, out refusal))
+            return refusal;
         if (place < old.Count && known.Key?.Material is not Share { State: ShareState.Held } && !plan.Receivers.Contains(place))
             return NoShare(known.Birth);
         if (

@@ -36,12 +36,13 @@ internal sealed class CertificateGate(EnclaveClock clock)
             ? ChainVerifier.Verify(certificate, role, authorities, certificate.NotAfter, OverdueLists.Tolerated)
             : Now(certificate, role, authorities, OverdueLists.Tolerated);
 
-    /// <summary>A device of the given cluster whose certificate counts now.</summary>
-    public Outcome<RoleCertificate> DeviceNow(ReadOnlySpan<byte> der, VaultState state) =>
+    /// <summary>A member of the own cluster whose certificate counts now.</summary>
+    public Outcome<RoleCertificate> MemberNow(ReadOnlySpan<byte> der, VaultState state) =>
         Cache
             .Parse(der)
             .Then(certificate => Now(certificate, CertificateRole.Device, state.Authorities!))
-            .Then(certificate => OfCluster(certificate, state));
+            .Then(certificate => OfCluster(certificate, state))
+            .Then(certificate => Member(certificate, state));
 
     /// <summary>A device of any cluster whose certificate counts now.</summary>
     public Outcome<RoleCertificate> AnyDeviceNow(ReadOnlySpan<byte> der, VaultState state) =>
@@ -57,6 +58,28 @@ internal sealed class CertificateGate(EnclaveClock clock)
     /// <summary>A device of any cluster whose certificate counted at a record's time.</summary>
     public Outcome<RoleCertificate> AnyDeviceAsOf(ReadOnlySpan<byte> der, VaultState state, DateTimeOffset time) =>
         Cache.Parse(der).Then(certificate => ChainVerifier.VerifyAsOf(certificate, CertificateRole.Device, state.Authorities!, time));
+
+    /// <summary>A device that the record in force admits (Enclave/SPEC.md, "Named devices").</summary>
+    public static Outcome<RoleCertificate> Member(RoleCertificate device, VaultState state) =>
+        state.Admits(DeviceOf(device)) ? device : NotNamed(DeviceOf(device), state);
+
+    /// <summary>
+    /// A device that some record has named. Passes if the cluster names no devices yet, and for another cluster, whose records aren't here.
+    /// </summary>
+    public static Outcome<RoleCertificate> OnceNamed(RoleCertificate device, VaultState state) =>
+        !state.NamesDevicesOf(device.Cluster) || state.Devices.Contains(DeviceOf(device)) ? device : NotNamed(DeviceOf(device), state);
+
+    /// <summary>The node and the key of a device certificate.</summary>
+    public static KeyHolder DeviceOf(RoleCertificate device) => new(device.Identity.Node!.Value, device.Key.Hash);
+
+    /// <summary>The refusal of a device that the record in force doesn't admit.</summary>
+    public static Refusal NotNamed(KeyHolder device, VaultState state) =>
+        new(
+            RefusalCode.NodeNotMember,
+            state.Membership?.DeviceOf(device.Node) is null
+                ? $"node {device.Node} is not in the cluster's membership record {state.Membership?.Number ?? 0}"
+                : $"membership record {state.Membership.Number} names another device key for node {device.Node} than {device.Device}"
+        );
 
     private static Outcome<RoleCertificate> OfCluster(RoleCertificate certificate, VaultState state) =>
         certificate.Cluster == state.Node.Cluster

@@ -16,7 +16,7 @@ internal sealed class PolicyChangeCheck(RecordCheck records)
         List<ApprovedRecord> news = [.. changes.DistinctBy(HashOf).Where(change => !IsPast(change, key.Policies))];
         if (news.Count == 0)
             return key;
-        return Follow(key.Policies, news, key.Birth, state, own: key.Policies).Then<VaultKey>(policies => key.After(news, policies));
+        return Follow(key.Policies, news, key.Birth, state, own: key.Policies).Then(policies => After(key, news, policies, state));
     }
 
     /// <summary>The same for a shared key, by the voucher where the changes alone don't lead on from the policy in force here.</summary>
@@ -31,7 +31,7 @@ internal sealed class PolicyChangeCheck(RecordCheck records)
         // Where the voucher crosses no gap, the changes contradict this enclave's own: a fork.
         if (!key.Policies.IsFarAhead(KeyPolicy.Parse(vouched[0].Document.Span).Value))
             return learned;
-        return FollowVouched(key.Policies, vouched, key.Birth, state, own: key.Policies).Then<VaultKey>(all => key.After(vouched, all));
+        return FollowVouched(key.Policies, vouched, key.Birth, state, own: key.Policies).Then(all => After(key, vouched, all, state));
     }
 
     /// <summary>The chain after the changes of <see cref="VoucherCheck.Vouched"/>, whatever lies before the first of them.</summary>
@@ -87,6 +87,10 @@ internal sealed class PolicyChangeCheck(RecordCheck records)
 
         return policies;
     }
+
+    // The last change names the policy that it replaces, so its witness answers for those before.
+    private Outcome<VaultKey> After(VaultKey key, IReadOnlyList<ApprovedRecord> changes, PolicyChain policies, VaultState state) =>
+        records.NamedWitness(changes[^1], state).Then<VaultKey>(_ => key.After(changes, policies));
 
     private Outcome<PolicyChain> Step(PolicyChain policies, Change change, BirthRecord birth, VaultState state)
     {

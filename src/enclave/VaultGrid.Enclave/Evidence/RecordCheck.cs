@@ -19,6 +19,17 @@ internal sealed class RecordCheck(CertificateGate certificates)
             );
     }
 
+    /// <summary>Verifies a record of the cluster's administrators that nothing else covers.</summary>
+    public Outcome<RoleCertificate> VerifyLearned(ApprovedRecord record, RequestDocument document, VaultState state) =>
+        Verify(record, document, state.Admins!, state).Then(witness => CertificateGate.OnceNamed(witness, state));
+
+    /// <summary>
+    /// Checks that the witness of a verified record is a named device. A witness chooses the record's time, so a stranger could revive a
+    /// request that has expired.
+    /// </summary>
+    public Outcome<RoleCertificate> NamedWitness(ApprovedRecord record, VaultState state) =>
+        certificates.Cache.Parse(record.Witness.Span).Then(witness => CertificateGate.OnceNamed(witness, state));
+
     /// <summary>Witness, its signature, the request's time, its quorum: all as of the record's time.</summary>
     /// <param name="record">The record.</param>
     /// <param name="document">Its request, read.</param>

@@ -51,6 +51,19 @@ internal sealed class SharedEvidenceCheck(CertificateGate certificates, RecordCh
             : unvouched ?? refusal;
     }
 
+    /// <summary>
+    /// True if a named device stands for a verified key: it witnessed the birth, or voted for the version. Strangers can make up both, for
+    /// any request that was ever approved.
+    /// </summary>
+    public bool HasNamedOrigin(KeyEvidence evidence, CertifiedVersion certified, VaultState state)
+    {
+        var request = (GenerateKeyRequest)RequestDocument.Parse(evidence.Birth.Request.Span).Value.Request;
+        var witness = CertificateGate.DeviceOf(certificates.Cache.Parse(evidence.Birth.Witness.Span).Value);
+        return request.Devices?.Keys.Contains(witness.Device) is true
+            || state.Devices.Contains(witness)
+            || Voters(certified, state).Any(state.Devices.Contains);
+    }
+
     /// <summary>What <see cref="Verify(KeyEvidence, VaultState, PolicyVoucher)"/> gave for evidence that it has accepted before.</summary>
     public static Outcome<SharedHistory> Accepted(KeyEvidence evidence, PolicyVoucher? voucher) =>
         BirthRecord

@@ -10,13 +10,10 @@ internal sealed class Standing(CertificateGate certificates)
             : refusal;
 
     /// <summary>Its certificate counts now, and it is a member.</summary>
-    public Outcome<Done> Member(VaultState state, OverdueLists overdue = OverdueLists.Refused)
-    {
-        if (!state.IsMember)
-            return new Refusal(
-                RefusalCode.NodeNotMember,
-                $"node {state.Node} is not in the cluster's membership record {state.Membership?.Number ?? 0}"
-            );
-        return Certified(state, overdue);
-    }
+    public Outcome<Done> Member(VaultState state, OverdueLists overdue = OverdueLists.Refused) =>
+        state.IsMember ? Certified(state, overdue) : CertificateGate.NotNamed(state.Self, state);
+
+    /// <summary>Other enclaves would take a record that this one signs.</summary>
+    public static Outcome<Done> MayRecord(VaultState state) =>
+        CertificateGate.OnceNamed(state.Certificate!, state).Then<Done>(_ => default(Done));
 }

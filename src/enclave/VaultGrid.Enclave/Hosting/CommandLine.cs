@@ -36,6 +36,7 @@ internal static class CommandLine
           --tpm-nv-index INDEX      the counter that guards the store, one for each enclave on this TPM (0x01805647)
 
         More options:
+          --require-named-device    become a member only by a membership record that names this node's device key; a member stays one
           --version-guard FILE      remembers the store's version, on another volume: an older store is noticed and held
           --without-witnesses       steps and starts don't wait for other members: a store that was put back isn't noticed unless it is guarded
           --allow-uid N             lets another user connect beside the enclave's own; may be repeated
@@ -85,6 +86,7 @@ internal static class CommandLine
         name switch
         {
             "--unsafe-fast-passphrase" => options with { UnsafeFastPassphrase = true },
+            "--require-named-device" => options with { RequiresNamedDevice = true },
             "--without-witnesses" => options with { Witnesses = false },
             "--unsafe-no-sandbox" => options with { UnsafeNoSandbox = true },
             "--pkcs11-network" => options with { IsNetworked = true },

@@ -52,7 +52,7 @@ internal static class EnclaveHost
                     .Is(out var vault, out refusal)
             )
                 return Closed(refusal, adapter, directory);
-            return new EnclaveCore(vault, adapter, time, witness);
+            return new EnclaveCore(vault, adapter, time, witness, DeviceNaming.Of(options));
         }
         catch (Exception failed) when (failed is AdapterException or CryptokiException or TssException)
         {

@@ -39,6 +39,9 @@ internal sealed record EnclaveOptions
     /// <summary>Whether steps and starts wait for witnesses where nothing else guards the store.</summary>
     public bool Witnesses { get; init; } = true;
 
+    /// <inheritdoc cref="DeviceNaming.IsRequired"/>
+    public bool RequiresNamedDevice { get; init; }
+
     public ImmutableHashSet<uint> Users { get; init; } = [];
 
     public int Connections { get; init; } = 64;

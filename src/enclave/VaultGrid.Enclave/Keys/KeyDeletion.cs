@@ -61,6 +61,10 @@ internal sealed class KeyDeletion(Standing standing, RequestCheck requests, Reco
             );
         if (!records.Verify(record, document, state.Admins!, state, ofAnyCluster: isJoint).Is(out var witness, out refusal))
             return refusal;
+
+        // A node without the key only notes its name. It has to, also of deletions from before devices were named.
+        if (state.Keys.Find(request.Key).Refusal is null && CertificateGate.OnceNamed(witness, state).Refusal is { } unnamed)
+            return unnamed;
         return witness.Cluster is { } cluster && request.IsFor(cluster)
             ? Without(birth, record, state)
             : new Refusal(RefusalCode.NodeForeign, $"{witness} is of a cluster that was not asked");

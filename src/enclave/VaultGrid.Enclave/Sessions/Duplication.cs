@@ -25,10 +25,11 @@ internal sealed class Duplication(
         var session = sessions.Current(state.Identity!);
         if (!_pending.Begin(call.KeyId, session.Name).Is(out var nonce, out refusal))
             return refusal;
-        return Signed(
-            new JoinStatement(state.Node, nonce, call.KeyId, session.Statement, attesting.ForJoin(nonce, state)).ToBytes(),
-            state
-        );
+        var join = new JoinStatement(state.Node, nonce, call.KeyId, session.Statement, attesting.ForJoin(nonce, state))
+        {
+            Membership = NamingRecord(state),
+        };
+        return Signed(join.ToBytes(), state);
     }
 
     /// <summary>Holder → joiner: the key sealed to the joiner's session key, with all its evidence; D-signed.</summary>
@@ -44,6 +45,13 @@ internal sealed class Duplication(
             return Mismatch("the joiner's statement names another node than its certificate");
         if (join.Joiner == state.Node)
             return Mismatch("a node does not release a key to itself");
+
+        // A node that is kept from the newest record would pass the key on to a device that it no longer names, or have a key from one.
+        if (join.Membership != NamingRecord(state))
+            return new Refusal(
+                RefusalCode.StateStale,
+                $"node {join.Joiner} is under another membership record than number {state.Membership!.Number}: synchronise the cluster"
+            );
         if (!attesting.Check(join, new Hash256(joiner.Key.SpkiHash.Span), state).Is(out _, out refusal))
             return refusal;
         if (!Session(join, joiner).Is(out var recipient, out refusal))
@@ -188,6 +196,8 @@ internal sealed class Duplication(
         );
     }
 
+    private static Hash256? NamingRecord(VaultState state) => state.NamesDevices ? state.MembershipHash : null;
+
     private static SignedStatement Signed(byte[] statement, VaultState state) =>
         new(statement, state.Certificate!.Der, state.Identity!.Key!.Sign(statement));
 
@@ -196,13 +206,8 @@ internal sealed class Duplication(
     // Who speaks: a certified device of the own cluster, a member, and the statement is signed by it.
     private Outcome<RoleCertificate> Speaker(SignedStatement said, VaultState state)
     {
-        if (!certificates.DeviceNow(said.Certificate.Span, state).Is(out var speaker, out var refusal))
+        if (!certificates.MemberNow(said.Certificate.Span, state).Is(out var speaker, out var refusal))
             return refusal;
-        if (!state.IsMemberNode(speaker.Identity.Node!.Value.Index))
-            return new Refusal(
-                RefusalCode.NodeNotMember,
-                $"{speaker} is not in the cluster's membership record {state.Membership?.Number ?? 0}"
-            );
         return speaker.Key.VerifiesStatement(said.Statement.Span, said.Signature.Span)
             ? speaker
             : Mismatch($"the signature of {speaker} is not over this statement");

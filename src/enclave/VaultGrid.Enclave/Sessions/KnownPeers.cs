@@ -4,7 +4,7 @@ namespace VaultGrid.Enclave;
 
 /// <summary>
 /// Session keys of other enclaves whose signature was verified once. Whether they count is asked every time: certificate, chain,
-/// revocation, period. Bounded: a flood of statements starts it anew. Boxes are not disposed of: sessions share them.
+/// revocation, membership, period. Bounded: a flood of statements starts it anew. Boxes are not disposed of: sessions share them.
 /// </summary>
 internal sealed class KnownPeers(EnclaveClock clock, CertificateGate certificates)
 {
@@ -26,6 +26,8 @@ internal sealed class KnownPeers(EnclaveClock clock, CertificateGate certificate
     )
     {
         if (!certificates.AnyDeviceNow(said.Certificate.Span, state).Is(out var device, out var refusal))
+            return refusal;
+        if (!anyTime && state.NamesDevicesOf(device.Cluster) && !CertificateGate.Member(device, state).Is(out _, out refusal))
             return refusal;
         var node = device.Identity.Node!.Value;
         var name = Hash256.Of(

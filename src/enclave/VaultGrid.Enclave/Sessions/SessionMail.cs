@@ -9,9 +9,11 @@ namespace VaultGrid.Enclave;
 /// </summary>
 internal static class SessionMail
 {
+    private const string Unopened = "it was not sealed for this place in this session";
+
     /// <summary>An empty box for a message that will be sent.</summary>
     public static PreparedBox Box(SessionCast cast, byte round, byte receiver) =>
-        cast.Peers[receiver].Boxes.Prepare(AdditionalData(cast.Header, round, (byte)cast.Place, receiver));
+        cast.Peers[receiver].Boxes.Prepare(AdditionalData(cast, round, (byte)cast.Place, receiver));
 
     /// <summary>Signs and seals.</summary>
     /// <param name="message">What is sent.</param>
@@ -25,7 +27,7 @@ internal static class SessionMail
         if (message.Receiver != RoundMessage.Coordinator)
         {
             using var own = box is null ? Box(cast, message.Round, message.Receiver) : null;
-            letter = (box ?? own!).Seal(AdditionalData(message.Header, message.Round, message.Sender, message.Receiver), letter);
+            letter = (box ?? own!).Seal(AdditionalData(cast, message.Round, message.Sender, message.Receiver), letter);
         }
 
         return new SessionPacket(message.Header.Session, message.Round, message.Sender, message.Receiver, letter);
@@ -44,9 +46,9 @@ internal static class SessionMail
             || packet.Sender >= cast.Peers.Count
         )
             return Mismatch("it is not from another participant to this one");
-        var data = AdditionalData(header, packet.Round, packet.Sender, packet.Receiver);
+        var data = AdditionalData(cast, packet.Round, packet.Sender, packet.Receiver);
         if (!SealedBox.Open(own, data, data, packet.Body.Span).Is(out var letter, out _))
-            return Mismatch("it was not sealed for this place in this session");
+            return Mismatch(cast.Proof.IsEmpty ? Unopened : $"{Unopened} by a holder of the key in a pinned cluster");
         using (letter)
         {
             var reader = new WireReader(letter.Span);
@@ -99,8 +101,11 @@ internal static class SessionMail
 
     private static byte[] Statement(RoundMessage message) => Tagged.Statement("session-message", message.Bytes);
 
-    private static byte[] AdditionalData(SessionHeader header, byte round, byte sender, byte receiver) =>
-        Tagged.Statement("session-packet", [.. header.Bytes, round, sender, receiver]);
+    private static byte[] AdditionalData(SessionCast cast, byte round, byte sender, byte receiver) =>
+        Tagged.Statement(
+            cast.Proof.IsEmpty ? "session-packet" : "session-packet-of-holders",
+            [.. cast.Header.Bytes, round, sender, receiver, .. cast.Proof.Span]
+        );
 
     private static Refusal Mismatch(string why) => new(RefusalCode.SessionMismatch, $"a packet does not belong here: {why}");
 }

@@ -214,6 +214,13 @@ internal sealed class SessionTable(
                 RefusalCode.SessionAlarmed,
                 $"what {string.Join(", ", cast.Others)} sent failed checks too often: administrators have to look into it"
             );
+        if (state.NamesDevices && key.Material is DealtShare dealt)
+        {
+            if (!dealt.SessionProof(header).Is(out var proof, out refusal))
+                return refusal;
+            cast = cast with { Proof = proof };
+        }
+
         if (!TryTakePlace())
             return new Refusal(RefusalCode.EnclaveBusy, $"{Capacity} sessions are under way");
         LiveSession? opened = null;

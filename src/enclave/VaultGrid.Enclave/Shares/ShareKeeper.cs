@@ -28,7 +28,7 @@ internal sealed class ShareKeeper(EnclaveClock clock, Action<Hash256> endSession
         context.Change<KeyEvidence>(state =>
         {
             var name = $"{birth.KeyId} version {certified.Version.Number}";
-            Share Part(Share? before) => Share.Of(certified, share.Key, birth.Kind, Self(state), share.Clone(), clock.NowInSeconds, before);
+            Share Part(Share? before) => Share.Of(certified, share.Key, birth.Kind, state.Self, share.Clone(), clock.NowInSeconds, before);
             if (opening.Plan.Kind != CeremonyKind.Generate && state.Keys.Find(opening.Plan.Key).Is(out var known, out _))
             {
                 // The key may have been told to this enclave since the opening, with other policies than came with that.
@@ -61,7 +61,7 @@ internal sealed class ShareKeeper(EnclaveClock clock, Action<Hash256> endSession
                 || before.VersionHash != ((Share)key.Material).VersionHash
             )
                 return new Refusal(RefusalCode.StateConflict, $"another version of '{known.Birth.KeyId}' came into force meanwhile");
-            var part = Share.Of(certified, version, key.Birth.Kind, Self(state), null, clock.NowInSeconds, before);
+            var part = Share.Of(certified, version, key.Birth.Kind, state.Self, null, clock.NowInSeconds, before);
             var step = Step(known.With(part), state, before, $"{key.Birth.KeyId} version {certified.Version.Number} learned");
             return new Step<Done>(step.Next, default, step.After, step.Note);
         });
@@ -107,7 +107,7 @@ internal sealed class ShareKeeper(EnclaveClock clock, Action<Hash256> endSession
         {
             if (!Births.Room(birth.KeyId, state).Is(out _, out var refusal))
                 return refusal;
-            var part = Share.Of(certified, version, birth.Kind, Self(state), null, clock.NowInSeconds);
+            var part = Share.Of(certified, version, birth.Kind, state.Self, null, clock.NowInSeconds);
             var step = Step(
                 new VaultKey(evidence, birth, policies, part),
                 state,
@@ -141,8 +141,6 @@ internal sealed class ShareKeeper(EnclaveClock clock, Action<Hash256> endSession
 
     /// <summary>What the audit log calls a share that was repaired.</summary>
     public const string RepairAction = "share.repair";
-
-    private static KeyHolder Self(VaultState state) => new(state.Node, state.Identity!.KeyHash);
 
     private static Outcome<Share> Follows(VaultKey known, CertifiedVersion certified) =>
         known.Material is Share { State: not ShareState.Deleted } old && old.VersionHash == certified.Version.Previous

@@ -88,6 +88,8 @@ internal sealed class ShareUse(
             return refusal;
         if (!IsVouchedFor(call.Certified, part, state) && !Follows(call, key, part, state).Is(out _, out refusal))
             return refusal;
+        if (!part.IsHeld && !MayBecomeHolder(call, key.Evidence, state).Is(out _, out refusal))
+            return refusal;
         if (!keeper.Learn(key, call.Certified, shared, context).Is(out _, out refusal))
             return refusal;
         table.EndOver();
@@ -105,10 +107,29 @@ internal sealed class ShareUse(
             return refusal;
         if (!evidence.Verify(call.Certified, verified.Birth, state).Is(out var shared, out refusal))
             return refusal;
+        if (!MayBecomeHolder(call, verified.Evidence, state).Is(out _, out refusal))
+            return refusal;
         if (!keeper.Add(verified.Evidence, verified.Birth, verified.Policies, call.Certified, shared, context).Is(out _, out refusal))
             return refusal;
         table.EndOver();
         return default(Done);
+    }
+
+    // A version that doesn't list this device gives it nothing until an approved repair-share, which names the key.
+    private Outcome<Done> MayBecomeHolder(LearnVersionCall call, KeyEvidence ofKey, VaultState state)
+    {
+        var version = call.Certified.Version;
+        if (!state.NamesDevices || !version.Holders.Contains(state.Self) || evidence.HasNamedOrigin(ofKey, call.Certified, state))
+            return default(Done);
+        return
+            RequestDocument.Parse(call.Request.Span).Is(out var document, out _)
+            && document.Request is ReshareKeyRequest request
+            && request.Key == version.Key
+            ? requests.Quorum(document, call.Approvals, state.Admins!, state)
+            : new Refusal(
+                RefusalCode.NodeNotMember,
+                "no named device witnessed the key's birth or voted for this version: reshare the key"
+            );
     }
 
     // More voters that this enclave knows as holders than can lie: whoever is honest among them has checked who holds the version and who
@@ -140,6 +161,8 @@ internal sealed class ShareUse(
             || !request.Holders.Nodes.SequenceEqual(call.Certified.Version.Holders.Select(holder => holder.Node))
         )
             return missing;
-        return requests.Quorum(document, call.Approvals, state.Admins!, state);
+        return requests
+            .Quorum(document, call.Approvals, state.Admins!, state)
+            .Then(_ => NamedHolders.OfVersion(call.Certified.Version, request.Devices, part.Holders, state));
     }
 }

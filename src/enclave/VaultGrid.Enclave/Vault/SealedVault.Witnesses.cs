@@ -9,6 +9,9 @@ internal sealed partial class SealedVault
     /// </summary>
     public RoleCertificate? Certificate => (_step?.Next ?? _state).Certificate;
 
+    /// <summary>The named devices, with those of a step that waits: a replacement is a witness of the record that names it.</summary>
+    public DeviceHistory Devices => (_step?.Next ?? _state).Devices;
+
     /// <summary>
     /// Takes what witnesses said of the version that waits for them: enough of them, and the step takes effect or the start is complete.
     /// </summary>

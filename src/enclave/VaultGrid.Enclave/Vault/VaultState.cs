@@ -49,6 +49,9 @@ internal sealed record VaultState
     /// <summary>Its hash.</summary>
     public Hash256 MembershipHash { get; init; }
 
+    /// <summary>The devices that any of them names.</summary>
+    public DeviceHistory Devices { get; init; } = DeviceHistory.None;
+
     /// <summary>The keys.</summary>
     public KeyRing Keys { get; init; } = KeyRing.Empty;
 
@@ -91,9 +94,28 @@ internal sealed record VaultState
     /// <summary>True where a key has a name, or had it.</summary>
     public bool IsTaken(KeyId name) => Keys.Find(name) is not null || Deleted.Has(name);
 
-    /// <summary>True where the membership record in force names this node.</summary>
-    public bool IsMember => IsMemberNode(Node.Index);
+    /// <summary>The node with its device key; after provisioning only.</summary>
+    public KeyHolder Self => new(Node, Identity!.KeyHash);
 
-    /// <summary>True where the membership record in force names a node of this cluster.</summary>
-    public bool IsMemberNode(uint index) => Membership is { } membership && membership.Nodes.Contains(index);
+    /// <summary>True if the membership record in force admits this enclave.</summary>
+    public bool IsMember => Admits(Self);
+
+    /// <summary>True from the first membership record of version 2 on.</summary>
+    public bool NamesDevices => Membership?.Devices is not null;
+
+    /// <summary>True for the own cluster, if its records name devices.</summary>
+    public bool NamesDevicesOf(ClusterId? cluster) => NamesDevices && cluster == Node.Cluster;
+
+    /// <summary>True if the record in force names a device of this cluster: by its key, or in version 1 by its number alone.</summary>
+    public bool Admits(KeyHolder device) =>
+        NamesDevices ? Membership!.DeviceOf(device.Node) == device.Device : Membership?.Nodes.Contains(device.Node.Index) is true;
+
+    /// <summary>The state with the next membership record in force.</summary>
+    public VaultState Under(MembershipRecord record) =>
+        this with
+        {
+            Membership = record,
+            MembershipHash = record.Hash(),
+            Devices = Devices.With(record),
+        };
 }

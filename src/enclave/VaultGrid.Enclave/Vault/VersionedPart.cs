@@ -167,11 +167,14 @@ internal static class VersionedPart
 
     private static Outcome<VaultState> ReadMembership(VaultState state)
     {
-        if (state.Memberships.IsEmpty)
-            return state;
-        if (!MembershipRecord.Parse(state.Memberships[^1].Document.Span).Is(out var membership, out var refusal))
-            return refusal;
-        return state with { Membership = membership, MembershipHash = membership.Hash() };
+        foreach (var record in state.Memberships)
+        {
+            if (!MembershipRecord.Parse(record.Document.Span).Is(out var membership, out var refusal))
+                return refusal;
+            state = state.Under(membership);
+        }
+
+        return state;
     }
 
     // What a state has of sections, each encoded by its owner.

@@ -56,6 +56,10 @@ internal sealed class WaitingVersion
     {
         if (said.Nonce != Nonce)
             return;
+
+        // Under a number that no record lists, a stranger could stop the enclave by claiming a higher version.
+        if (Next.NamesDevices && !_quorums.Any(quorum => quorum.Nodes.Contains(said.Witness.Index)))
+            return;
         if (said.Version == Next.Version && said.Part == Next.VersionedPart)
             _recorded.Add(said.Witness.Index);
         else if (said.Version >= Next.Version)

@@ -20,6 +20,9 @@ internal sealed class WitnessBook
 
     private static ReadOnlySpan<byte> Tag => "VaultGrid/v1/witness-book\0"u8;
 
+    /// <summary>True where only named devices may still be added.</summary>
+    public bool IsHalfFull => _all.Length >= Capacity / 2;
+
     /// <summary>True where nothing was recorded.</summary>
     public bool IsEmpty => _all.IsEmpty;
 

@@ -30,7 +30,9 @@ internal static class WitnessRule
         Applies(record, state) ? new Quorum(Others(record!, state), record!.WriteWitnesses) : null;
 
     private static bool Applies(MembershipRecord? record, VaultState state) =>
-        record is { Nodes.Length: >= 2 } && state.Identity is { } identity && record.Nodes.Contains(identity.Node.Index);
+        record is { Nodes.Length: >= 2 }
+        && state.Identity is { } identity
+        && (record.Devices is null ? record.Nodes.Contains(identity.Node.Index) : record.DeviceOf(identity.Node) == identity.KeyHash);
 
     private static ImmutableArray<uint> Others(MembershipRecord record, VaultState state) => record.Nodes.Remove(state.Node.Index);
 

@@ -10,6 +10,10 @@ internal sealed class Witnessing(SealedVault vault, CertificateGate certificates
     /// Records what is newer than what is known, durably, and signs what is held. Lists may be overdue and the asker's certificate may have
     /// run out: it uses no key of anybody's, and a cluster must be able to come back.
     /// </summary>
+    /// <remarks>
+    /// The asker needn't be named here yet: a replacement asks for the very record that names it. Versions are recorded by device key, so
+    /// a stranger changes no other's. It can only take room, and gets half of that at most.
+    /// </remarks>
     public Outcome<SignedStatement> Record(WitnessCall call, CallContext context)
     {
         if (!Speaker(call.Request, vault.State, isAsker: true).Is(out var asker, out var refusal))
@@ -26,6 +30,8 @@ internal sealed class Witnessing(SealedVault vault, CertificateGate certificates
         var recorded = vault.Change<WitnessBook.Record>(
             state =>
             {
+                if (state.Witnessed.IsHalfFull && CertificateGate.OnceNamed(asker, state).Refusal is { } unnamed)
+                    return unnamed;
                 if (!state.Witnessed.With(new WitnessBook.Record(key, request.Version, request.Part)).Is(out var book, out var full))
                     return full;
                 var next = ReferenceEquals(book, state.Witnessed) ? state : state with { Witnessed = book };
@@ -56,6 +62,7 @@ internal sealed class Witnessing(SealedVault vault, CertificateGate certificates
                 statement.Witness == witness.Identity.Node
                 && statement.Witness != state.Node
                 && statement.DeviceKey == state.Identity!.KeyHash
+                && !vault.Devices.HasOtherThan(CertificateGate.DeviceOf(witness))
             )
                 said.Add(statement);
         }

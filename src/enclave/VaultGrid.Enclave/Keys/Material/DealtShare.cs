@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Security.Cryptography;
 using VaultGrid.Crypto.Ethereum;
+using VaultGrid.Protocols.Sessions;
 using VaultGrid.Protocols.ThresholdEcdsa;
 
 namespace VaultGrid.Enclave;
@@ -81,6 +82,31 @@ internal sealed class DealtShare : ClusterSecret
             .Is(out var share, out refusal)
             ? new DealtShare(stored, request.Manifest, statement, new OpenShare(share, NoiseCapacity))
             : refusal;
+    }
+
+    /// <summary>
+    /// A value of one session that only holders of the key can compute (Enclave/SPEC.md, "Named devices"). It comes from P, which all
+    /// clusters of the key have, and only their named devices.
+    /// </summary>
+    public Outcome<byte[]> SessionProof(SessionHeader header)
+    {
+        if (!Secret.TryTake(out var lease))
+            return new Refusal(RefusalCode.KeyUnknown, "the key of this session was destroyed");
+        using (lease)
+        {
+            var rest = (ReadOnlySpan<byte>)lease.Value.Span;
+            _ = LengthPrefix.TryCut(ref rest, out _) && LengthPrefix.TryCut(ref rest, out _);
+            using var primes = lease.Value.Slice(lease.Value.Length - rest.Length, rest.Length);
+            using var proof = HkdfSha256.Derive(
+                primes,
+                Hash256.Sha256(header.Bytes).AsSpan(),
+                "VaultGrid/v1/session-proof"u8,
+                Hash256.Length
+            );
+
+            // It may leave locked memory: it is of no use without a session key of this one session.
+            return proof.Span.ToArray();
+        }
     }
 
     /// <inheritdoc/>
