@@ -43,6 +43,10 @@ internal sealed class PlacedRecord(ApprovedRecord record, RecordChain chain, Has
         };
     }
 
+    /// <summary>True if this record's request was approved under the policy that another record brought into force.</summary>
+    public bool IsApprovedUnder(PlacedRecord admins) =>
+        RequestDocument.Parse(record.Request.Span).Value.Request.Policy == Hash256.Of("policy", admins.Record.Document.Span);
+
     /// <summary>True where a node with this report has not come so far.</summary>
     public bool IsMissingFrom(NodeReport report) =>
         chain switch

@@ -32,22 +32,31 @@ internal static class SyncPlan
         return source.Keys.Where(key => known[key.Key].Any(number => number < key.PolicyNumber)).Select(key => key.Key).ToHashSet();
     }
 
-    /// <summary>The cluster's own records that a node lacks, chain by chain, each in order and each document once.</summary>
-    public static IEnumerable<IReadOnlyList<ApprovedRecord>> RecordsFor(NodeReport report, IEnumerable<PlacedRecord> records) =>
-        records
+    /// <summary>The cluster's own records that a node lacks, in runs of one chain, each in order and each document once.</summary>
+    public static IEnumerable<IReadOnlyList<ApprovedRecord>> RecordsFor(NodeReport report, IEnumerable<PlacedRecord> records)
+    {
+        // Two nodes may have carried out the same change: one record of each document is enough.
+        var missing = records
             .Where(record => record.Chain != RecordChain.KeyPolicy && record.IsMissingFrom(report))
-            .GroupBy(record => (record.Chain, record.Key))
-            .OrderBy(chain => chain.Key.Chain)
-            .Select(chain =>
-                (IReadOnlyList<ApprovedRecord>)
-                    [
-                        // Two nodes may have carried out the same change: one record of each document is enough.
-                        .. chain
-                            .DistinctBy(one => Hash256.Sha256(one.Record.Document.Span))
-                            .OrderBy(one => one.Number)
-                            .Select(one => one.Record),
-                    ]
-            );
+            .DistinctBy(record => (record.Chain, Hash256.Sha256(record.Record.Document.Span)))
+            .OrderBy(record => record.Number)
+            .ToList();
+
+        // A change of administrators needs the membership record that names its witness, and that record needs the administrators who
+        // approved it. So each membership record comes as soon as its administrators are known.
+        var admins = missing.Where(record => record.Chain == RecordChain.Admins).ToList();
+        int Stage(PlacedRecord record) =>
+            record.Chain switch
+            {
+                RecordChain.Admins => admins.IndexOf(record) + 1,
+                RecordChain.Membership => admins.FindIndex(record.IsApprovedUnder) + 1,
+                _ => int.MaxValue,
+            };
+        return missing
+            .GroupBy(record => (Stage: Stage(record), record.Chain, record.Key), record => record.Record)
+            .OrderBy(run => (run.Key.Stage, run.Key.Chain))
+            .Select(run => (IReadOnlyList<ApprovedRecord>)[.. run]);
+    }
 
     /// <summary>A chain in parts that each fit one call.</summary>
     public static IEnumerable<IReadOnlyList<ApprovedRecord>> InBatches(IReadOnlyList<ApprovedRecord> chain) =>
