@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using VaultGrid.Client.Secrets;
+using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.LocalGrid;
 
@@ -40,6 +41,8 @@ public sealed partial class LocalVaultGrid
             await Client.ProvisionNodeAsync(node, provisioning, cancellationToken).ConfigureAwait(false),
             $"provisioning node {node}"
         );
+        if (Steps.Done(DeviceRequest.Parse(request.Request.Span), $"the request of node {node}").Key.Hash != Node(node).DeviceKey)
+            throw new LocalGridException($"the certificate request of node {node} is for another device key than its enclave's log shows");
         var issued = Steps.Done(Ceremony.Certify(request.Request.Span, node), $"the certificate of node {node}");
         var certification = new NodeCertification(issued.Certificate.Der, Ceremony.Bundle());
         _ = Steps.Done(
@@ -48,19 +51,19 @@ public sealed partial class LocalVaultGrid
         );
     }
 
-    /// <summary>Gives each cluster its first membership record, approved by the administrators' quorum.</summary>
+    /// <summary>Gives each cluster its first membership record, which names the devices, approved by the administrators' quorum.</summary>
     public async Task FormClustersAsync(CancellationToken cancellationToken)
     {
         Say("forming the clusters");
-        await Task.WhenAll(
-                Clusters.Select(async cluster =>
-                {
-                    var (request, document) = Requests.FirstMembers(cluster, NodesOf(cluster));
-                    await Requests.DoAsync(request, document, _options.Quorum, cancellationToken).ConfigureAwait(false);
-                    await SynchroniseAsync(cluster, cancellationToken).ConfigureAwait(false);
-                })
-            )
-            .ConfigureAwait(false);
+        await Task.WhenAll(Clusters.Select(cluster => NameDevicesAsync(cluster, null, cancellationToken))).ConfigureAwait(false);
+    }
+
+    /// <summary>Certifies the empty enclave that runs in a lost node's place, and has the administrators name it.</summary>
+    public async Task ReplaceAsync(NodeId node, CancellationToken cancellationToken)
+    {
+        await CertifyAsync(node, cancellationToken).ConfigureAwait(false);
+        var status = await Client.GetClusterAsync(node.Cluster, cancellationToken).ConfigureAwait(false);
+        await NameDevicesAsync(node.Cluster, Steps.Done(status, $"cluster {node.Cluster}"), cancellationToken).ConfigureAwait(false);
     }
 
     /// <summary>Has one node of each cluster make a key, and duplicates it to every other.</summary>
@@ -211,6 +214,32 @@ public sealed partial class LocalVaultGrid
     {
         ArgumentNullException.ThrowIfNull(client);
         return new DomainClient(client.Trusts, identity, new KnownAuthorities(Ceremony.Trusted()), _time);
+    }
+
+    /// <summary>The device keys of nodes, from their enclaves' logs; null if a node isn't here or shows none.</summary>
+    internal NamedDevices? DevicesOf(IReadOnlyList<NodeId> nodes)
+    {
+        List<Hash256> keys = [.. nodes.Select(id => Nodes.FirstOrDefault(node => node.Id == id)?.DeviceKey).OfType<Hash256>()];
+        return keys.Count == nodes.Count ? NamedDevices.Of(keys) : null;
+    }
+
+    private async Task NameDevicesAsync(ClusterId cluster, ClusterStatus? before, CancellationToken cancellationToken)
+    {
+        NodeId[] members = [.. Nodes.Select(node => node.Id).Where(node => node.Cluster == cluster)];
+        var (write, read) = MembershipRecord.Witnesses(members.Length);
+        var record = new MembershipRecord
+        {
+            Cluster = cluster,
+            Number = (before?.MembershipNumber ?? 0) + 1,
+            Predecessor = before?.Membership,
+            Nodes = [.. members.Select(node => node.Index)],
+            Devices = DevicesOf(members) ?? throw new LocalGridException($"an enclave of cluster {cluster} shows no device key in its log"),
+            WriteWitnesses = write,
+            ReadWitnesses = read,
+        };
+        var request = Requests.Members(record, before is null ? "first members" : "a node was replaced");
+        await Requests.DoAsync(request, record.ToUtf8(), _options.Quorum, cancellationToken).ConfigureAwait(false);
+        await SynchroniseAsync(cluster, cancellationToken).ConfigureAwait(false);
     }
 
     private async Task<bool> AnswersAsync(CancellationToken cancellationToken)

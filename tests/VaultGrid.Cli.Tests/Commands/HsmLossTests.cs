@@ -125,8 +125,7 @@ public sealed class HsmLossTests
         foreach (var folder in Directory.GetDirectories(node.Store))
             Directory.Delete(folder, recursive: true);
         await grid.RestartAsync(node.Id, Cancel);
-        await grid.CertifyAsync(node.Id, Cancel);
-        await grid.SynchroniseAsync(node.Id.Cluster, Cancel);
+        await grid.ReplaceAsync(node.Id, Cancel);
     }
 
     private static async Task ApproveAsync(LocalVaultGrid grid, string files, string request, bool isDone = true)

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using VaultGrid.Cli.Files;
+using VaultGrid.Cli.Nodes;
 
 namespace VaultGrid.Cli.Ca;
 
@@ -19,6 +20,10 @@ internal sealed class CaSignDeviceCommand : LeafCommand
         HelpName = "FILE",
         Required = true,
     };
+    private readonly Option<Hash256?> _deviceKey = Inputs.Hash(
+        "--device-key",
+        "The node's device key, as its own host shows it; a request for another key is refused"
+    );
     private readonly Option<string> _out = new("--out")
     {
         Description = "Where the certificate goes",
@@ -30,12 +35,12 @@ internal sealed class CaSignDeviceCommand : LeafCommand
         : base(
             "sign-device",
             "Certify a node's D key, if its enclave obeys the administrators that are meant",
-            "vaultgrid ca sign-device ca 1/2 --request node-1-2.csr --admins admins.json --out node-1-2.pem --passphrase-file ca.pass"
+            "vaultgrid ca sign-device ca 1/2 --request node-1-2.csr --admins admins.json --device-key 0x… --out node-1-2.pem --passphrase-file ca.pass"
         )
     {
         Arguments.Add(_directory);
         Arguments.Add(_node);
-        foreach (var option in new Option[] { _request, _admins, _out })
+        foreach (var option in new Option[] { _request, _admins, _deviceKey, _out })
             Options.Add(option);
     }
 
@@ -49,10 +54,19 @@ internal sealed class CaSignDeviceCommand : LeafCommand
                 new Refusal(RefusalCode.PolicyMalformed, $"{run.Get(_admins)} is the policy of '{admins.KeyId}', not of the administrators")
             );
 
+        // The request came through the silo, and holds public values alone: anybody could have written it.
+        var shown = run.Get(_deviceKey);
+        if (shown is { } key && request.Key.Hash != key)
+            throw DeviceOption.Differs($"{run.Get(_request)} asks for another device key", key);
+
         using var authorities = CaDirectory.Open(run, _directory);
         using var passphrase = CaDirectory.Passphrase(run);
         var issued = authorities.CertifyDevice(request, run.Get(_node), admins.Hash().ToArray(), passphrase).OrEnd();
         new OutputFiles().Add(path, issued.FullChainPem).Write();
+        if (shown is null)
+            run.Screen.Progress(
+                $"warning: the device key was not compared, so it may be the silo's own: give --device-key; {DeviceOption.Source}"
+            );
         return Task.FromResult(Issued.Report(issued.Certificate, path, null));
     }
 }

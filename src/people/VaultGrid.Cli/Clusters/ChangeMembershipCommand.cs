@@ -1,5 +1,6 @@
 using System.CommandLine;
 using VaultGrid.Cli.Files;
+using VaultGrid.Cli.Nodes;
 using VaultGrid.Cli.Requests;
 
 namespace VaultGrid.Cli.Clusters;
@@ -10,7 +11,7 @@ internal sealed class ChangeMembershipCommand : LeafCommand
     private readonly MembershipOptions _membership = new();
     private readonly Option<string?> _predecessor = new("--predecessor")
     {
-        Description = "The membership record in force (else number and hash are asked of the grid)",
+        Description = "The membership record in force (else it is asked of the grid)",
         HelpName = "FILE",
     };
     private readonly RequestOptions _request = new();
@@ -19,15 +20,21 @@ internal sealed class ChangeMembershipCommand : LeafCommand
     public ChangeMembershipCommand()
         : base(
             "change-membership",
-            "Write the request that sets which nodes a cluster has",
-            "vaultgrid request new change-membership --cluster 1 --nodes 1,2,4 --purpose 'node 4 replaces node 3' --out members.json"
+            "Write the request that sets which nodes a cluster has, or replaces a node's device",
+            "vaultgrid request new change-membership --cluster 1 --nodes 1,2,4 --device 4=0x… --purpose 'node 4 replaces node 3' --out members.json"
         )
     {
         foreach (var option in _membership.All.Prepend(_cluster).Append(_predecessor).Append(_admins).Concat(_request.All))
             Options.Add(option);
     }
 
-    public static async Task<Report> WriteAsync(Invocation run, RequestOptions options, Option<string?> admins, MembershipRecord record)
+    public static async Task<Report> WriteAsync(
+        Invocation run,
+        RequestOptions options,
+        Option<string?> admins,
+        MembershipRecord record,
+        IReadOnlyDictionary<NodeId, Hash256> given
+    )
     {
         var terms = await options.ReadAsync(run);
         var request = new ChangeMembershipRequest
@@ -41,29 +48,49 @@ internal sealed class ChangeMembershipCommand : LeafCommand
             Membership = record.Hash(),
             Replaces = record.Predecessor,
         };
+        await DeviceOption.CompareWithGridAsync(run, given);
         return options.Write(run, request, record.ToUtf8());
     }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
         var cluster = run.Get(_cluster);
-        var (number, predecessor) = await InForceAsync(run, cluster);
-        return await WriteAsync(run, _request, _admins, _membership.Next(run, cluster, number + 1, predecessor));
+        var (number, predecessor, inForce) = await InForceAsync(run, cluster);
+        var record = _membership.Next(run, cluster, number + 1, predecessor);
+        var given = _membership.Devices(run, record);
+        if (inForce?.Devices is not null || (predecessor is null && given.Count > 0))
+        {
+            var devices = DeviceOption.ForAll(record.Members(), node =>
+                given.TryGetValue(node, out var key) ? key : inForce?.DeviceOf(node)
+            );
+            record = MembershipRecord.Parse((record with { Devices = devices }).ToUtf8()).OrEnd();
+        }
+        else if (given.Count > 0)
+        {
+            throw CommandEndedException.Usage($"--device: cluster {cluster} names no device keys yet", "run 'vaultgrid cluster pin' first");
+        }
+
+        var report = await WriteAsync(run, _request, _admins, record, given);
+        if (record.Devices is null)
+            MembershipInForce.WarnUnpinned(run, cluster, "run 'vaultgrid cluster pin'");
+        return report;
     }
 
-    private async Task<(ulong Number, Hash256? Hash)> InForceAsync(Invocation run, ClusterId cluster)
+    // The record itself is null where enclaves are too old to tell it; it is of version 1 then.
+    private async Task<(ulong Number, Hash256? Hash, MembershipRecord? Record)> InForceAsync(Invocation run, ClusterId cluster)
     {
         if (run.Get(_predecessor) is { } path)
         {
             var record = MembershipRecord.Parse(InputFile.Utf8(path)).OrEnd(path);
             return record.Cluster == cluster
-                ? (record.Number, record.Hash())
+                ? (record.Number, record.Hash(), record)
                 : throw CommandEndedException.Refused(
                     new Refusal(RefusalCode.RequestCluster, $"{path} is a record of cluster {record.Cluster}")
                 );
         }
 
         var status = await run.Grid.GetClusterAsync(cluster, run.Cancellation).OrEnd();
-        return (status.MembershipNumber, status.Membership);
+        var told = await MembershipInForce.FindAsync(run, cluster);
+        return (status.MembershipNumber, status.Membership, told?.Hash() == status.Membership ? told : null);
     }
 }

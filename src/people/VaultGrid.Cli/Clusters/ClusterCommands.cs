@@ -9,6 +9,7 @@ internal static class ClusterCommands
             "cluster",
             "Vault clusters: members, keys, synchronisation",
             new ClusterCreateCommand(),
+            new ClusterPinCommand(),
             new ClusterMembershipCommand(),
             new ClusterStatusCommand(),
             new ClusterKeysCommand { Hidden = true },

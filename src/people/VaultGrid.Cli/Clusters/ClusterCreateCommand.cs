@@ -1,4 +1,5 @@
 using System.CommandLine;
+using VaultGrid.Cli.Nodes;
 using VaultGrid.Cli.Requests;
 
 namespace VaultGrid.Cli.Clusters;
@@ -15,7 +16,7 @@ internal sealed class ClusterCreateCommand : LeafCommand
         : base(
             "create",
             "Write the request that gives a cluster its first members",
-            "vaultgrid cluster create 1 --nodes 1,2,3 --admins admins.json --authorities authorities.pem --purpose 'first members' --out members.json"
+            "vaultgrid cluster create 1 --nodes 1,2,3 --device 1=0x… --device 2=0x… --device 3=0x… --admins admins.json --authorities authorities.pem --purpose 'first members' --out members.json"
         )
     {
         Arguments.Add(_cluster);
@@ -27,6 +28,15 @@ internal sealed class ClusterCreateCommand : LeafCommand
     {
         var cluster = run.Get(_cluster);
         var record = _membership.Next(run, cluster, number: 1, predecessor: null);
-        return await ChangeMembershipCommand.WriteAsync(run, _request, _admins, record);
+        var given = _membership.Devices(run, record);
+        if (given.Count > 0)
+            record = record with
+            {
+                Devices = DeviceOption.ForAll(record.Members(), node => given.TryGetValue(node, out var key) ? key : null),
+            };
+        var report = await ChangeMembershipCommand.WriteAsync(run, _request, _admins, record, given);
+        if (record.Devices is null)
+            MembershipInForce.WarnUnpinned(run, cluster, "give --device for each node");
+        return report;
     }
 }

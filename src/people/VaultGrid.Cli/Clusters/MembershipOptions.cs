@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
+using VaultGrid.Cli.Nodes;
 
 namespace VaultGrid.Cli.Clusters;
 
@@ -34,8 +35,14 @@ internal sealed class MembershipOptions
         HelpName = "LIST",
     };
 
-    public IEnumerable<Option> All => [_nodes, _write, _read, _adapters, _measurements];
+    private readonly DeviceOption _devices = new("A new member's device key, as its own host shows it; given once for each");
 
+    public IEnumerable<Option> All => [_nodes, _devices.Option, _write, _read, _adapters, _measurements];
+
+    /// <summary>The device keys that were given for members of a record.</summary>
+    public Dictionary<NodeId, Hash256> Devices(Invocation run, MembershipRecord record) => _devices.Read(run, record.Members());
+
+    /// <summary>The record, still without device keys.</summary>
     public MembershipRecord Next(Invocation run, ClusterId cluster, ulong number, Hash256? predecessor)
     {
         var nodes = Inputs.Items(run.Get(_nodes)).Select(Parse).Order().ToList();

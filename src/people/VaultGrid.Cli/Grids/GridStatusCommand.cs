@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
+using VaultGrid.Cli.Clusters;
 using VaultGrid.Cli.Rights;
 using VaultGrid.Client.Json;
 
@@ -13,6 +14,7 @@ internal sealed class GridStatusCommand : LeafCommand
     protected override async Task<Report> RunAsync(Invocation run)
     {
         var status = await run.Grid.GetGridAsync(run.Cancellation).OrEnd();
+        await WarnOfUnpinnedAsync(run, [.. status.Clusters.Where(cluster => cluster.Serving > 0).Select(cluster => cluster.Cluster)]);
         return new Report(JsonSerializer.SerializeToNode(status, VaultGridJson.Answers.GridStatus)!)
             .Field("engine", status.Engine)
             .Field("version", status.Version)
@@ -28,5 +30,12 @@ internal sealed class GridStatusCommand : LeafCommand
                     }
                 )
             );
+    }
+
+    private static async Task WarnOfUnpinnedAsync(Invocation run, ClusterId[] clusters)
+    {
+        var unpinned = await Task.WhenAll(clusters.Select(cluster => MembershipInForce.IsUnpinnedAsync(run, cluster)));
+        foreach (var cluster in clusters.Where((_, place) => unpinned[place]))
+            MembershipInForce.WarnUnpinned(run, cluster, "run 'vaultgrid cluster pin'");
     }
 }

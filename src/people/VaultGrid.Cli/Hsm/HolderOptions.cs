@@ -1,4 +1,6 @@
 using System.CommandLine;
+using VaultGrid.Cli.Clusters;
+using VaultGrid.Cli.Nodes;
 
 namespace VaultGrid.Cli.Hsm;
 
@@ -19,7 +21,11 @@ internal sealed class HolderOptions
         DefaultValueFactory = _ => 1,
     };
 
-    public IEnumerable<Option> All => [_holders, _faulty];
+    private readonly DeviceOption _devices = new(
+        "A holder's device key, as its own host shows it [default: the one in its cluster's membership record]"
+    );
+
+    public IEnumerable<Option> All => [_holders, _faulty, _devices.Option];
 
     public HolderSet Read(Invocation run)
     {
@@ -35,6 +41,41 @@ internal sealed class HolderOptions
             ? holders
             : throw CommandEndedException.Usage($"--holders and --faulty: {refusal.Detail}");
     }
+
+    /// <summary>
+    /// The holders' device keys. A request of one cluster needs none, since its enclaves have their own record; they don't have others'.
+    /// </summary>
+    public async Task<NamedDevices?> DevicesAsync(Invocation run, HolderSet holders, bool spansClusters)
+    {
+        var given = _devices.Read(run, holders.Nodes);
+        if (given.Count == 0 && !spansClusters)
+            return null;
+        await DeviceOption.CompareWithGridAsync(run, given);
+
+        var records = new Dictionary<ClusterId, MembershipRecord>();
+        foreach (var cluster in holders.Nodes.Except(given.Keys).Select(node => node.Cluster).Distinct())
+        {
+            if (run.HasAskedGrid && await MembershipAsync(run, cluster) is { Devices: not null } record)
+                records[cluster] = record;
+        }
+
+        if (given.Count == 0 && records.Count == 0)
+        {
+            run.Screen.Progress(
+                "warning: the request names no device keys, so the grid chooses who gets shares, and a pinned cluster refuses it: give --device for each holder"
+            );
+            return null;
+        }
+
+        return DeviceOption.ForAll(holders.Nodes, node =>
+            given.TryGetValue(node, out var key) ? key : records.GetValueOrDefault(node.Cluster)?.DeviceOf(node)
+        );
+    }
+
+    private static async Task<MembershipRecord?> MembershipAsync(Invocation run, ClusterId cluster) =>
+        run.VerifierOrWarn() is { } verifier
+            ? (await verifier.GetClusterAsync(cluster, run.Cancellation).OrEnd()).Membership
+            : await MembershipInForce.FindAsync(run, cluster);
 
     /// <summary>The clusters as a request names them.</summary>
     public static (ClusterId First, ClusterSet? Several) Scope(IEnumerable<ClusterId> clusters)

@@ -36,6 +36,7 @@ internal sealed class HsmReshareCommand : SharedKeyRequestCommand
             Purpose = terms.Purpose,
             Key = key.Key,
             Holders = holders,
+            Devices = await _holders.DevicesAsync(run, holders, spansClusters: clusters is not null),
             Replaces = key.VersionHash,
         };
     }

@@ -43,6 +43,7 @@ internal sealed class SharedKeyCreation
             FirstPolicy = policy.Hash(),
         };
         await FreeName.CheckAsync(run, policy.KeyId, holders.Nodes);
+        request = request with { Devices = await _holders.DevicesAsync(run, holders, spansClusters: clusters is not null) };
         return options.Request.Write(run, request, policy.ToUtf8());
     }
 }

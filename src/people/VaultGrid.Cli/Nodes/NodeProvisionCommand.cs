@@ -85,6 +85,6 @@ internal sealed class NodeProvisionCommand : LeafCommand
                 ["deviceKey"] = Hex.Encode(request.Key.SpkiHash.Span),
                 ["file"] = path,
             }
-        ).Line($"node {request.Node} is provisioned; its certificate request is {path}").Field("D key, SHA-256", Hex.Encode(request.Key.SpkiHash.Span)).Field("admins", answer.Admins).Line("next: 'vaultgrid ca sign-device' on the CA's machine, then 'vaultgrid node certify'");
+        ).Line($"node {request.Node} is provisioned; its certificate request is {path}").Field("D key, SHA-256", Hex.Encode(request.Key.SpkiHash.Span)).Field("admins", answer.Admins).Line("next: read the device key on the node's own host, give it to 'vaultgrid ca sign-device --device-key', then 'vaultgrid node certify'");
     }
 }

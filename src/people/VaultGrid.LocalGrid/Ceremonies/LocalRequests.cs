@@ -26,31 +26,22 @@ public sealed class LocalRequests
     /// <summary>The number of the Admin CA's list.</summary>
     public ulong Revocations => _ceremony.Trusted().ListNumber(CertificateRole.AdminCa, null, _time.GetUtcNow())!.Value;
 
-    /// <summary>The request to give a cluster its first members.</summary>
-    public (RequestDocument Request, byte[] Document) FirstMembers(ClusterId cluster, int nodes)
+    /// <summary>The request to put a membership record in force.</summary>
+    public RequestDocument Members(MembershipRecord record, string purpose)
     {
-        var (write, read) = MembershipRecord.Witnesses(nodes);
-        var record = new MembershipRecord
-        {
-            Cluster = cluster,
-            Number = 1,
-            Predecessor = null,
-            Nodes = [.. Enumerable.Range(1, nodes).Select(number => (uint)number)],
-            WriteWitnesses = write,
-            ReadWitnesses = read,
-        };
+        ArgumentNullException.ThrowIfNull(record);
         var request = new ChangeMembershipRequest
         {
             Id = NewId(),
-            Cluster = cluster,
+            Cluster = record.Cluster,
             Policy = _ceremony.AdminsPolicy.Hash(),
             Revocations = Revocations,
             Expires = Expires,
-            Purpose = "first members",
+            Purpose = purpose,
             Membership = record.Hash(),
-            Replaces = null,
+            Replaces = record.Predecessor,
         };
-        return (RequestDocument.Of(request), record.ToUtf8());
+        return RequestDocument.Of(request);
     }
 
     /// <summary>The request for a new key with its first policy, made by one node.</summary>

@@ -46,6 +46,17 @@ public sealed class LocalNode
     /// <summary>Its enclave process.</summary>
     public LocalProcess Process { get; }
 
+    /// <summary>Its device key, read from its enclave's own log and not asked of the grid; null before provisioning.</summary>
+    public Hash256? DeviceKey
+    {
+        get
+        {
+            var notice = $"vaultgrid-enclave: node {Id} has the device key ";
+            var line = File.ReadLines(Process.LogFile).LastOrDefault(said => said.StartsWith(notice, StringComparison.Ordinal));
+            return Hash256.TryParse(line?[notice.Length..], out var key) ? key : null;
+        }
+    }
+
     /// <summary>Its enclave process, and its hardware's where that is one: neither goes on without the other.</summary>
     internal IReadOnlyList<LocalProcess> Processes => _hardware.Process is { } hardware ? [Process, hardware] : [Process];
 

@@ -66,6 +66,7 @@ public sealed class LocalSharedKeys
                 KeyId = policy.KeyId,
                 Kind = kind,
                 Holders = holders,
+                Devices = _grid.DevicesOf(holders.Nodes),
                 FirstPolicy = policy.Hash(),
             }
         );
@@ -138,6 +139,7 @@ public sealed class LocalSharedKeys
                 Purpose = $"reshare {key.Birth.KeyId}",
                 Key = key.Key,
                 Holders = holders,
+                Devices = _grid.DevicesOf(holders.Nodes),
                 Replaces = key.Certified.Version.Hash(),
             }
         );

@@ -23,6 +23,8 @@ public sealed class LyingGrid : IAsyncLifetime
 
     internal LyingSilo Silo { get; } = new();
 
+    private LocalGridOptions Intercepted => _options with { Inside = new SiloInside(), Between = Silo.Intercept };
+
     /// <summary>A grid for one test, which leaves it unfit for others.</summary>
     internal static async Task<LyingGrid> StartAsync(LocalGridOptions options)
     {
@@ -31,10 +33,21 @@ public sealed class LyingGrid : IAsyncLifetime
         return grid;
     }
 
+    /// <summary>The same with certified nodes that form no cluster yet.</summary>
+    internal static async Task<LyingGrid> StartUnformedAsync(LocalGridOptions options)
+    {
+        var grid = new LyingGrid(options);
+        grid.Real = LocalVaultGrid.Prepare(grid.Intercepted, TimeProvider.System);
+        await grid.Real.StartAsync(CancellationToken.None);
+        await grid.Real.CertifyAsync(CancellationToken.None);
+        grid.Relay = new LyingRelay(grid.Real);
+        await grid.Relay.StartAsync();
+        return grid;
+    }
+
     public async ValueTask InitializeAsync()
     {
-        var options = _options with { Inside = new SiloInside(), Between = Silo.Intercept };
-        Real = await LocalVaultGrid.BringUpAsync(options, KeyId.Parse("treasury"), TimeProvider.System, CancellationToken.None);
+        Real = await LocalVaultGrid.BringUpAsync(Intercepted, KeyId.Parse("treasury"), TimeProvider.System, CancellationToken.None);
         Relay = new LyingRelay(Real);
         await Relay.StartAsync();
     }

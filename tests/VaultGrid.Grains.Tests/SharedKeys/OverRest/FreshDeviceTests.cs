@@ -31,8 +31,7 @@ public sealed class FreshDeviceTests
         foreach (var folder in Directory.GetDirectories(node.Store))
             Directory.Delete(folder, recursive: true);
         await grid.RestartAsync(node.Id, Cancel);
-        await grid.CertifyAsync(node.Id, Cancel);
-        await grid.SynchroniseAsync(node.Id.Cluster, Cancel);
+        await grid.ReplaceAsync(node.Id, Cancel);
 
         // Without the request, or with too few approvals, nobody takes it for the holder.
         Assert.NotEqual(
