@@ -1,6 +1,6 @@
 using VaultGrid.Enclave;
 
-if (args is ["--help" or "-h" or "help"] or ["run", "--help"])
+if (args is ["--help" or "-h" or "help"] or ["run" or "preflight" or "probe", "--help"])
 {
     Console.Out.WriteLine(CommandLine.Help);
     return ExitCodes.Done;
@@ -12,14 +12,19 @@ if (args is ["--version"])
     return ExitCodes.Done;
 }
 
-if (args is not ["run" or "check-sandbox", .. var rest])
+if (args is ["probe", .. var asked])
+    return await Probe.RunAsync(asked);
+
+if (args is not ["run" or "check-sandbox" or "preflight", .. var rest])
 {
     Notices.Say("error: expected a command");
     Notices.Say("hint: vaultgrid-enclave --help");
     return ExitCodes.Usage;
 }
 
-if (!CommandLine.Parse(rest).Is(out var options, out var usage))
+var isPreflight = args[0] == "preflight";
+var asJson = isPreflight && rest.Contains("--json");
+if (!CommandLine.Parse(asJson ? [.. rest.Where(word => word != "--json")] : rest).Is(out var options, out var usage))
 {
     Notices.Say($"error: {usage.Detail}");
     Notices.Say("hint: vaultgrid-enclave --help");
@@ -27,7 +32,8 @@ if (!CommandLine.Parse(rest).Is(out var options, out var usage))
 }
 
 // First of all, before a secret is read.
-if (!Hardening.WithoutDiagnostics(options).Then(_ => Hardening.Apply()).Then(_ => Hardening.CloseDoors(options)).Is(out _, out var exposed))
+var exposed = Hardening.WithoutDiagnostics(options).Then(_ => Hardening.Apply()).Then(_ => Hardening.CloseDoors(options)).Refusal;
+if (exposed is not null && !isPreflight)
 {
     Notices.Say($"error: {exposed}");
     return ExitCodes.Refused;
@@ -35,6 +41,8 @@ if (!Hardening.WithoutDiagnostics(options).Then(_ => Hardening.Apply()).Then(_ =
 
 try
 {
+    if (isPreflight)
+        return Preflight.Run(options, exposed, asJson);
     if (args[0] == "check-sandbox")
         return SandboxCheck.Run(options, Console.Out) ? ExitCodes.Done : ExitCodes.Refused;
     return await EnclaveHost.RunAsync(options);

@@ -14,6 +14,8 @@ internal static class CommandLine
           vaultgrid-enclave run --store DIR --socket PATH --adapter pkcs11 --pkcs11-module PATH --pkcs11-token LABEL --pkcs11-pin-file FILE [options]
           vaultgrid-enclave run --store DIR --socket PATH --adapter tpm --tpm-tcti NAME --tpm-pcrs LIST [options]
           vaultgrid-enclave check-sandbox --store DIR --socket PATH … (the same options)
+          vaultgrid-enclave preflight --store DIR --socket PATH … (the same options) [--json]
+          vaultgrid-enclave probe --socket PATH [--timeout S]
           vaultgrid-enclave --help | --version
 
         Options:
@@ -41,12 +43,15 @@ internal static class CommandLine
           --without-witnesses       steps and starts don't wait for other members: a store that was put back isn't noticed unless it is guarded
           --allow-uid N             lets another user connect beside the enclave's own; may be repeated
           --connections N           the most connections at a time (64)
+          --drain S                 when told to stop, it goes on answering until its silo has disconnected, for at most S seconds (0)
           --audit-limit MIB         the audit log takes no more on this volume: its oldest files go once the grid has proven that its merged log has them;
                                     else they all stay until somebody moves them away
           --writable DIR            the process may write there beside store, socket and guard: for a token's library; may be repeated
           --pkcs11-network          the token's library reaches its HSM over the network; else no socket but Unix ones can be made
 
         check-sandbox tries what a running enclave must not be able to do, and says how it went; it opens no store.
+        preflight checks sandbox, locked memory, libraries, directory, adapter and clock, and exits with 1 if a check fails; it opens no store.
+        probe exits with 0 if the enclave tells its status within --timeout seconds (10), and else with 1.
 
         For tests and rehearsals only, never with real keys:
           --unsafe-clock-offset S   moves the enclave's clock by S seconds
@@ -120,6 +125,12 @@ internal static class CommandLine
                 ? options with
                 {
                     Connections = most,
+                }
+                : null,
+            "--drain" => ushort.TryParse(value, NumberStyles.None, CultureInfo.InvariantCulture, out var drain)
+                ? options with
+                {
+                    Drain = TimeSpan.FromSeconds(drain),
                 }
                 : null,
             "--audit-limit" => int.TryParse(value, NumberStyles.None, CultureInfo.InvariantCulture, out var mebibytes)

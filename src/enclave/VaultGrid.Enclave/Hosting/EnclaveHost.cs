@@ -15,7 +15,7 @@ internal static class EnclaveHost
     /// <param name="witness">Told of every nonce that is spent; null in service.</param>
     public static async Task<int> RunAsync(EnclaveOptions options, INonceWitness? witness = null)
     {
-        if (!TryLibraries().Then(_ => Compose(options, witness)).Is(out var core, out var refusal))
+        if (!Libraries.Check().Then(_ => Compose(options, witness)).Is(out var core, out var refusal))
             return Refuse(refusal);
         using (core)
         {
@@ -29,7 +29,7 @@ internal static class EnclaveHost
                 if (options.UnsafeClockOffset != TimeSpan.Zero)
                     Notices.Say($"warning: the clock is moved by {options.UnsafeClockOffset}: never with real keys");
                 Console.Out.WriteLine("ready");
-                return await StoppedAsync(core, server);
+                return await StoppedAsync(core, server, options);
             }
         }
     }
@@ -60,21 +60,7 @@ internal static class EnclaveHost
         }
     }
 
-    // Whoever says "ready" can sign: what is missing would be found at the first call that needs it, and then each time.
-    private static Outcome<Done> TryLibraries()
-    {
-        try
-        {
-            NativeLibraryCheck.Run();
-            return default(Done);
-        }
-        catch (Exception broken) when (broken is DllNotFoundException or EntryPointNotFoundException or NativeCallException)
-        {
-            return new Refusal(RefusalCode.EnclaveFault, broken.Message);
-        }
-    }
-
-    private static async Task<int> StoppedAsync(EnclaveCore core, EnclaveServer server)
+    private static async Task<int> StoppedAsync(EnclaveCore core, EnclaveServer server, EnclaveOptions options)
     {
         var stop = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         void Stop(PosixSignalContext context)
@@ -85,6 +71,8 @@ internal static class EnclaveHost
 
         using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
         using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);
+        using var stopping = new CancellationTokenSource();
+        var reporting = Systemd.ReportAsync(options.Socket, stopping.Token);
         using var watch = new PeriodicTimer(Watch);
         while (!stop.Task.IsCompleted && !core.IsBroken)
         {
@@ -92,6 +80,10 @@ internal static class EnclaveHost
             await server.KeepSocketAsync();
         }
 
+        await stopping.CancelAsync();
+        await reporting;
+        if (!core.IsBroken)
+            await server.DrainAsync(options.Drain);
         return core.IsBroken ? ExitCodes.Fault : ExitCodes.Done;
     }
 

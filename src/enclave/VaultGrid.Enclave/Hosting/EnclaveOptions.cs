@@ -46,6 +46,9 @@ internal sealed record EnclaveOptions
 
     public int Connections { get; init; } = 64;
 
+    /// <summary>How long a stopping enclave goes on answering while callers are connected.</summary>
+    public TimeSpan Drain { get; init; }
+
     /// <summary>How much room the audit log takes.</summary>
     public AuditSpace Audit { get; init; } = AuditSpace.Unlimited;
 

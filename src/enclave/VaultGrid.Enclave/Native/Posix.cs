@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using Microsoft.Win32.SafeHandles;
 
 namespace VaultGrid.Enclave.Native;
 
@@ -50,6 +51,10 @@ internal static partial class Posix
     // int open(const char *pathname, int flags); -1 = failed
     [LibraryImport(Library, EntryPoint = "open", StringMarshalling = StringMarshalling.Utf8, SetLastError = true)]
     internal static partial int Open(string path, int flags);
+
+    // ssize_t fgetxattr(int fd, const char *name, void *value, size_t size); the value's length, -1 = failed
+    [LibraryImport(Library, EntryPoint = "fgetxattr", StringMarshalling = StringMarshalling.Utf8)]
+    internal static partial nint GetAttribute(SafeFileHandle file, string name, Span<byte> value, nuint size);
 
     // int close(int fd); 0 = done
     [LibraryImport(Library, EntryPoint = "close", SetLastError = true)]

@@ -157,6 +157,7 @@ internal static class AllowedCalls
         new("time", 201, -1),
         new("capget", 125, 90),
         new("close_range", 436, 436),
+        new("fgetxattr", 193, 10),
     ];
 
     /// <summary>Allowed for Unix sockets alone; for network HSMs for the internet's as well.</summary>

@@ -17,32 +17,46 @@ internal static class SandboxCheck
     /// <summary>Runs all probes; true where each went as it should.</summary>
     public static bool Run(EnclaveOptions options, TextWriter to)
     {
+        var rules = Try(options);
+        foreach (var rule in rules)
+            to.WriteLine($"{(rule.Holds ? "holds" : "FAILS")}: {rule.Text}");
+        return rules.All(rule => rule.Holds);
+    }
+
+    /// <summary>Tries each rule.</summary>
+    public static IReadOnlyList<SandboxRule> Try(EnclaveOptions options)
+    {
         var starts = Starts();
-        (string What, bool Held)[] results =
+        return
         [
-            ("a socket of the internet is refused", !Opens(AddressFamily.InterNetwork) || options.IsNetworked),
-            ("a socket of the internet, version 6, is refused", !Opens(AddressFamily.InterNetworkV6) || options.IsNetworked),
-            ("a packet socket is refused", !Opens(AddressFamily.Packet)),
-            ("a Unix socket is allowed", Opens(AddressFamily.Unix)),
-            ("another program can't be started", !starts),
+            new("a socket of the internet is refused", !Opens(AddressFamily.InterNetwork) || options.IsNetworked),
+            new("a socket of the internet, version 6, is refused", !Opens(AddressFamily.InterNetworkV6) || options.IsNetworked),
+            new("a packet socket is refused", !Opens(AddressFamily.Packet)),
+            new("a Unix socket is allowed", Opens(AddressFamily.Unix)),
+            new("another program can't be started", !starts),
             // Where it could be, this would be the last that is heard of it.
-            ("this program can't be replaced", !starts && Posix.Execute("/bin/true", [0], [0]) != 0),
-            (
+            new("this program can't be replaced", !starts && Posix.Execute("/bin/true", [0], [0]) != 0),
+            new(
                 "no process can be traced",
                 Posix.SystemCall(RuntimeInformation.ProcessArchitecture == Architecture.X64 ? TraceOfX64 : TraceOfArm, Trace, 0, 0, 0) != 0
             ),
-            ("new privileges can't be gained", File.ReadAllText("/proc/self/status").Contains("NoNewPrivs:\t1", StringComparison.Ordinal)),
-            (
-                "the temporary directory is read-only",
-                !Writes(Path.GetTempPath()) || SandboxPlaces.Directories(options).Any(place => IsWithin(Path.GetTempPath(), place))
+            new(
+                "new privileges can't be gained",
+                File.ReadAllText("/proc/self/status").Contains("NoNewPrivs:\t1", StringComparison.Ordinal)
             ),
-            ("the home directory is read-only", !Writes(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile))),
-            ("the store is writable", Writes(options.Store)),
-            ("the socket's directory is writable", Writes(Path.GetDirectoryName(Path.GetFullPath(options.Socket))!)),
+            new(
+                "the temporary directory is read-only",
+                !Writes(Path.GetTempPath()) || SandboxPlaces.Directories(options).Any(place => IsWithin(Path.GetTempPath(), place)),
+                NeedsLandlock: true
+            ),
+            new(
+                "the home directory is read-only",
+                !Writes(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile)),
+                NeedsLandlock: true
+            ),
+            new("the store is writable", Writes(options.Store)),
+            new("the socket's directory is writable", Writes(Path.GetDirectoryName(Path.GetFullPath(options.Socket))!)),
         ];
-        foreach (var (what, held) in results)
-            to.WriteLine($"{(held ? "holds" : "FAILS")}: {what}");
-        return results.All(result => result.Held);
     }
 
     private static bool IsWithin(string path, string place) =>
@@ -96,3 +110,6 @@ internal static class SandboxCheck
         }
     }
 }
+
+/// <summary>A rule of the sandbox, and whether it held when it was tried.</summary>
+internal sealed record SandboxRule(string Text, bool Holds, bool NeedsLandlock = false);

@@ -85,6 +85,14 @@ internal sealed class EnclaveServer : IAsyncDisposable
     /// <summary>Counts a call out.</summary>
     public void End() => Interlocked.Decrement(ref _underWay);
 
+    /// <summary>Goes on serving until every caller has disconnected, or the time is up.</summary>
+    public async Task DrainAsync(TimeSpan limit)
+    {
+        using var deadline = new CancellationTokenSource(limit);
+        while (!_served.IsEmpty && !deadline.IsCancellationRequested)
+            await Task.WhenAll(_served.Keys).WaitAsync(deadline.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
     /// <summary>Stops listening, lets calls under way finish, closes.</summary>
     public async ValueTask DisposeAsync()
     {

@@ -67,7 +67,9 @@ public static class NodeCommand
             "outer" => (["--every", "--mailbox", "--gpio"], (settings, _) =>
                 Confine(settings).Then(_ => Parts.Run(Side.Outer, settings, default))
             ),
-            "inner" => (["--mailbox", "--gpio"], (settings, _) => Harden(settings).Then(_ => Parts.Run(Side.Inner, settings, default))),
+            "inner" => (["--mailbox", "--gpio"], (settings, _) =>
+                Harden(settings).Then(_ => Libraries.Check()).Then(_ => Parts.Run(Side.Inner, settings, default))
+            ),
             _ => null,
         };
 

@@ -2,7 +2,7 @@ using Microsoft.Win32.SafeHandles;
 
 namespace VaultGrid.Enclave;
 
-/// <summary>Reads a secret from a file that nobody but its owner can read, straight into locked memory.</summary>
+/// <summary>Reads a secret from a file that only its owner and this user can read, straight into locked memory.</summary>
 internal static class PrivateFile
 {
     private const UnixFileMode Others =
@@ -31,7 +31,7 @@ internal static class PrivateFile
 
     private static Outcome<SecretBytes> Read(SafeFileHandle file, string path, string what, int limit)
     {
-        if ((File.GetUnixFileMode(file) & Others) != 0)
+        if ((File.GetUnixFileMode(file) & Others) != 0 && !AccessList.IsPrivate(file))
             return Sealed($"{what} in {path} is open to other users: chmod 600 {path}");
 
         var length = RandomAccess.GetLength(file);
