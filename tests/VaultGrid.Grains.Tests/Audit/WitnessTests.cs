@@ -27,6 +27,21 @@ public sealed class WitnessTests
     }
 
     [Fact]
+    public async Task A_hung_node_holds_up_no_status_call_while_a_restarted_node_waits_for_it()
+    {
+        await using var site = await VaultSite.StartWithKeyAsync(3, VaultSite.Witnessed);
+        site.Enclaves[0].Pause();
+        await site.Enclaves[1].KillAsync();
+        await site.Enclaves[1].StartAsync();
+
+        // One after the other at the status timeout, they would take 24 s.
+        var asking = Enumerable.Range(0, 12).Select(_ => site.Grid.GetClusterAsync(VaultSite.Cluster, VaultSite.Cancellation));
+        var answers = await Task.WhenAll(asking).WaitAsync(TimeSpan.FromSeconds(18), VaultSite.Cancellation);
+
+        Assert.All(answers, answer => Assert.Equal(["detached", "held", "member"], answer.Value.Nodes.Select(node => node.Phase)));
+    }
+
+    [Fact]
     public async Task Who_publishes_lists_hears_which_node_hangs_and_which_waits_for_it()
     {
         await using var site = await VaultSite.StartWithKeyAsync(2, VaultSite.Witnessed);

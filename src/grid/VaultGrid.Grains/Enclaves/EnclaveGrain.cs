@@ -16,7 +16,13 @@ internal sealed partial class EnclaveGrain(
 {
     private const int WitnessAttempts = 3;
 
+    // A hung enclave costs each status call this long, and not the whole timeout: they wait in line at the node's and the cluster's grain.
+    private static readonly TimeSpan SilentTimeout = TimeSpan.FromMilliseconds(250);
+
     private int _underWay;
+
+    // A status call that outlived its timeout, and is still waiting for its answer.
+    private Task _overdue = Task.CompletedTask;
 
     public async Task<Answer<EnclaveReply>> CallAsync(EnclaveMessage message, CancellationToken cancellationToken)
     {
@@ -36,7 +42,9 @@ internal sealed partial class EnclaveGrain(
         var started = time.GetTimestamp();
         try
         {
-            var outcome = await AskAsync(port, node, message, cancellationToken);
+            var outcome = (EnclaveCallKind)message.Kind is EnclaveCallKind.Status or EnclaveCallKind.Ping
+                ? await AskStatusAsync(port, node, message, cancellationToken)
+                : await AskAsync(port, node, message, options.Value.EnclaveTimeout, cancellationToken);
             if (outcome.Refusal is { Code: RefusalCode.WitnessPending })
                 outcome = await WitnessedAsync(port, id, message, outcome, cancellationToken);
             instruments.OnCall(node, message.Kind, outcome.Refusal?.Code, time.GetElapsedTime(started));
@@ -64,7 +72,7 @@ internal sealed partial class EnclaveGrain(
             var done = await new WitnessCourier(GrainFactory).RunAsync(node, cancellationToken);
             if (done.Call == call && !done.Answer.IsEmpty)
                 return new EnclaveReply(done.Answer);
-            pending = await AskAsync(port, node.ToString(), message, cancellationToken);
+            pending = await AskAsync(port, node.ToString(), message, options.Value.EnclaveTimeout, cancellationToken);
             if (pending.Refusal is not { Code: RefusalCode.WitnessPending })
                 return pending;
         }
@@ -72,15 +80,45 @@ internal sealed partial class EnclaveGrain(
         return pending;
     }
 
-    private async Task<Outcome<EnclaveReply>> AskAsync(
+    private async Task<Outcome<EnclaveReply>> AskStatusAsync(
         IEnclavePort port,
         string node,
         EnclaveMessage message,
         CancellationToken cancellationToken
     )
     {
+        var timeout = options.Value.StatusTimeout;
+        if (!await EndsWithinAsync(_overdue, SilentTimeout, cancellationToken))
+            return Silent(node, timeout);
+
+        var asking = AskAsync(port, node, message, timeout + options.Value.EnclaveTimeout, CancellationToken.None);
+        if (await EndsWithinAsync(asking, timeout, cancellationToken))
+            return await asking;
+        _overdue = asking;
+        LogSilent(logger, node, (EnclaveCallKind)message.Kind, timeout.TotalSeconds);
+        return Silent(node, timeout);
+    }
+
+    private async Task<bool> EndsWithinAsync(Task task, TimeSpan timeout, CancellationToken cancellationToken)
+    {
+        await task.WaitAsync(timeout, time, cancellationToken)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+        cancellationToken.ThrowIfCancellationRequested();
+        return task.IsCompleted;
+    }
+
+    private static Refusal Silent(string node, TimeSpan timeout) =>
+        new(RefusalCode.EnclaveDetached, $"node {node} did not answer within {timeout.TotalSeconds} s");
+
+    private async Task<Outcome<EnclaveReply>> AskAsync(
+        IEnclavePort port,
+        string node,
+        EnclaveMessage message,
+        TimeSpan patience,
+        CancellationToken cancellationToken
+    )
+    {
         var kind = (EnclaveCallKind)message.Kind;
-        var patience = kind is EnclaveCallKind.Status or EnclaveCallKind.Ping ? options.Value.StatusTimeout : options.Value.EnclaveTimeout;
         using var deadline = new CancellationTokenSource(patience, time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
         try
@@ -91,7 +129,7 @@ internal sealed partial class EnclaveGrain(
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
             LogSilent(logger, node, kind, patience.TotalSeconds);
-            return new Refusal(RefusalCode.EnclaveDetached, $"node {node} did not answer within {patience.TotalSeconds} s");
+            return Silent(node, patience);
         }
     }
 }

@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Options;
 using VaultGrid.Enclave.Contracts;
 using VaultGrid.Grains.Enclaves;
 using VaultGrid.Model.Certificates;
@@ -10,6 +11,7 @@ namespace VaultGrid.Grains.Nodes;
 /// </summary>
 internal sealed partial class NodeGrain(
     [Kept("node")] Kept<NodeState> kept,
+    IOptions<GridGrainOptions> options,
     TimeProvider time,
     EnclaveInstruments instruments,
     ILogger<NodeGrain> logger
@@ -21,6 +23,8 @@ internal sealed partial class NodeGrain(
 
     // As it answered last; the record follows where there is news in it.
     private NodeReport? _last;
+
+    private Task _witnessing = Task.CompletedTask;
 
     public override Task OnActivateAsync(CancellationToken cancellationToken)
     {
@@ -92,13 +96,29 @@ internal sealed partial class NodeGrain(
             ? answer
             : null;
 
+    // A member that hangs holds the courier up for half a minute. It then goes on by itself, and the node is reported as held meanwhile.
+    private async Task WitnessStartAsync(CancellationToken cancellationToken)
+    {
+        if (!_witnessing.IsCompleted)
+            return;
+        _witnessing = new WitnessCourier(GrainFactory).RunAsync(_node, CancellationToken.None);
+        try
+        {
+            await _witnessing.WaitAsync(2 * options.Value.StatusTimeout, time, cancellationToken);
+        }
+        catch (TimeoutException)
+        {
+            _witnessing.Ignore();
+        }
+    }
+
     private async Task<Outcome<NodeReport>> AskStatusAsync(CancellationToken cancellationToken)
     {
         var outcome = await GrainFactory.Enclave(_node).AskAsync(new StatusCall(), cancellationToken);
         if (outcome.Is(out var held, out _) && held.Phase == EnclavePhase.Held)
         {
             // A start waits for its witnesses; a store that was rolled back waits for administrators, whatever is carried.
-            await new WitnessCourier(GrainFactory).RunAsync(_node, cancellationToken);
+            await WitnessStartAsync(cancellationToken);
             outcome = await GrainFactory.Enclave(_node).AskAsync(new StatusCall(), cancellationToken);
         }
 
