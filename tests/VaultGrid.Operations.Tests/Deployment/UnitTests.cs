@@ -39,6 +39,16 @@ public sealed class UnitTests : IDisposable
         Assert.True(code == 0, output);
     }
 
+    // `make systemd` starts the units; this keeps an ordinary run from undoing what that found.
+    [Theory]
+    [InlineData("vaultgrid-silo.service")]
+    [InlineData("vaultgrid-relay.service")]
+    public void A_servers_filter_ends_by_allowing_what_the_runtime_needs(string unit) =>
+        Assert.Equal(
+            "SystemCallFilter=sched_setaffinity",
+            File.ReadLines(Path.Combine(_folder, unit)).Last(line => line.StartsWith("SystemCallFilter=", StringComparison.Ordinal))
+        );
+
     [Fact]
     public void The_enclaves_unit_forbids_what_its_own_sandbox_forbids()
     {

@@ -31,7 +31,8 @@ internal sealed class TestRelay : IAsyncDisposable
         Action<RelayOptions>? configure = null,
         Uri? upstream = null,
         string name = "relay-1",
-        RelayChannel? channel = null
+        RelayChannel? channel = null,
+        RelayMembership? silos = null
     )
     {
         var grid = new MemoryGrid(authorities.BundlePem);
@@ -54,6 +55,8 @@ internal sealed class TestRelay : IAsyncDisposable
         });
         if (channel is not null)
             builder.Services.AddSingleton<IVaultGridProvider, ChannelRelay>();
+        else if (silos is not null)
+            GridBehind.Add(builder, upstream: null, silos, isTraced: false);
         else if (upstream is null)
             builder.Services.AddSingleton<IVaultGridProvider>(grid);
         else
@@ -111,6 +114,8 @@ internal sealed class TestRelay : IAsyncDisposable
 
     public static ByteArrayContent Json(string text) =>
         new(System.Text.Encoding.UTF8.GetBytes(text)) { Headers = { ContentType = new MediaTypeHeaderValue("application/json") } };
+
+    public Task StopAsync(CancellationToken cancellationToken) => _app.StopAsync(cancellationToken);
 
     public async ValueTask DisposeAsync()
     {

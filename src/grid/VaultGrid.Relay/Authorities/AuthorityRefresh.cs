@@ -37,12 +37,16 @@ internal sealed partial class AuthorityRefresh(
     {
         ReadFile();
         renewal.Look();
+        if (readiness.Unconnected is { } waiting)
+            return waiting;
         try
         {
             var self = new Caller(tls.Identity.Certificate.Identity, Relay: null);
-            return (await provider.For(self).GetAuthoritiesAsync(cancellationToken)).Is(out var file, out var refusal)
-                ? intake.Take(file)
-                : refusal;
+            if ((await provider.For(self).GetAuthoritiesAsync(cancellationToken)).Is(out var file, out var refusal))
+                return intake.Take(file);
+
+            // A new grid has none, and gets its first ones through a relay that is ready.
+            return refusal.Code == RefusalCode.ResourceUnknown ? null : refusal;
         }
         catch (Exception failure) when (failure is not OperationCanceledException || !cancellationToken.IsCancellationRequested)
         {

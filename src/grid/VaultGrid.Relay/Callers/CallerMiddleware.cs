@@ -10,6 +10,7 @@ internal sealed class CallerMiddleware(
     LocalConsoleDoor local,
     CallerLimits limits,
     RelayLimits bounds,
+    Readiness readiness,
     TimeProvider time
 )
 {
@@ -29,6 +30,12 @@ internal sealed class CallerMiddleware(
             // A renewed certificate comes with a new connection, and this one would be refused for ever.
             http.Features.Get<IConnectionLifetimeNotificationFeature>()?.RequestClose();
             await new ProblemResult(refusal).ExecuteAsync(http);
+            return;
+        }
+
+        if (readiness.Unconnected is { } waiting)
+        {
+            await new ProblemResult(waiting).ExecuteAsync(http);
             return;
         }
 

@@ -4,7 +4,18 @@ namespace VaultGrid.Relay;
 internal sealed class Readiness(RelayOptions options, KnownAuthorities authorities, RelayTls tls, TimeProvider time)
 {
     private volatile Refusal? _failure = new(RefusalCode.GridUnavailable, "the grid has not been asked yet");
+    private volatile Refusal? _unconnected;
+    private volatile Refusal? _stopping;
     private long _answered;
+
+    /// <summary>The answer to every call until a relay on its own has reached its first silo; null from then on.</summary>
+    public Refusal? Unconnected
+    {
+        get => _unconnected;
+        set => _unconnected = value;
+    }
+
+    public void Stopping() => _stopping = new Refusal(RefusalCode.GridUnavailable, "the relay is stopping");
 
     public void GridAnswered(DateTimeOffset now)
     {
@@ -18,7 +29,7 @@ internal sealed class Readiness(RelayOptions options, KnownAuthorities authoriti
     public Refusal? Check()
     {
         var now = time.GetUtcNow();
-        if (_failure is { } failure)
+        if ((_stopping ?? _failure) is { } failure)
             return failure;
         if (now.UtcTicks - Volatile.Read(ref _answered) > (options.AuthorityRefresh * 3).Ticks)
             return new Refusal(RefusalCode.GridUnavailable, "the grid has not answered for three refreshes");

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using VaultGrid.Model.Preflight;
 using VaultGrid.Telemetry;
 
 namespace VaultGrid.Relay;
@@ -35,6 +36,11 @@ internal static class RelayCommand
         return new RootCommand("The REST interface of a VaultGrid in a process of its own: it holds no secrets and decides nothing.")
         {
             run,
+            ServerPreflight.Command(
+                [config, upstream],
+                parsed => Build(parsed.GetValue(config)!, parsed.GetValue(upstream)),
+                CheckDatabaseAsync
+            ),
             Platform.PlatformCommands.Group(),
         };
     }
@@ -43,11 +49,10 @@ internal static class RelayCommand
     {
         try
         {
+            NativeLibraryCheck.Run();
             await using var app = Build(config, upstream);
             await app.StartAsync(cancellationToken);
-            foreach (var address in app.Urls)
-                await Console.Error.WriteLineAsync($"vaultgrid-relay: listening on {address}");
-            await app.WaitForShutdownAsync(cancellationToken);
+            await Task.WhenAll(AnnounceAsync(app), app.WaitForShutdownAsync(cancellationToken));
             return 0;
         }
         catch (Exception failure) when (ServerProgram.Sentence(failure) is { } sentence)
@@ -56,6 +61,25 @@ internal static class RelayCommand
             return 1;
         }
     }
+
+    // Scripts take this line to mean that calls are served, so it waits for the first silo.
+    private static async Task AnnounceAsync(WebApplication app)
+    {
+        if (app.Services.GetService<SiloConnection>()?.ExecuteTask is { } connecting)
+            await connecting;
+        if (app.Lifetime.ApplicationStopping.IsCancellationRequested)
+            return;
+        foreach (var address in app.Urls)
+            await Console.Error.WriteLineAsync($"vaultgrid-relay: listening on {address}");
+    }
+
+    private static async Task<IReadOnlyList<PreflightCheck>> CheckDatabaseAsync(
+        IServiceProvider services,
+        CancellationToken cancellationToken
+    ) =>
+        services.GetRequiredService<RelayOptions>() is { Upstream: null, Channel: null, Membership: { } membership }
+            ? await DatabasePreflight.ForRelayAsync(membership.Connection, cancellationToken)
+            : [];
 
     private static WebApplication Build(FileInfo config, Uri? upstream)
     {
@@ -75,7 +99,7 @@ internal static class RelayCommand
             );
         upstream ??= settings.Upstream;
 
-        // Hosted services start in order: the grid is reached before it is asked for anything, and before anybody can call.
+        // Hosted services stop in reverse order: the grid is left after the last call has ended.
         var isTraced = builder.AddVaultGridTelemetry("vaultgrid-relay", Environment.MachineName);
         GridBehind.Add(builder, upstream, settings.Membership, isTraced);
         builder.AddVaultGridRelay(options => options.Upstream = upstream);

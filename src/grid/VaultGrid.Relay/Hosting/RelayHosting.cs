@@ -55,6 +55,7 @@ public static class RelayHosting
         services.AddMetrics();
         services.AddHostedService<RelayLasting>();
         services.AddHostedService<AuthorityRefresh>();
+        services.AddHostedService<RelayDrain>();
         services.AddSingleton<IConfigureOptions<KestrelServerOptions>, RelayListener>();
         services.AddVaultGridOpenApi();
         return builder;

@@ -26,6 +26,11 @@ public sealed class RelayOptions
     [Range(0, 65535)]
     public int? HealthPort { get; set; }
 
+    /// <summary>How long a relay that is told to stop goes on serving while it reports that it isn't ready.</summary>
+    /// <value>Zero.</value>
+    [Range(typeof(TimeSpan), "00:00:00", "00:00:10")]
+    public TimeSpan Drain { get; set; }
+
     /// <summary>The web console for a browser on this machine that has no certificate; closed where null.</summary>
     [ValidateObjectMembers]
     public LocalConsole? LocalConsole { get; set; }

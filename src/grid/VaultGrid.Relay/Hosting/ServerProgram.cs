@@ -97,6 +97,7 @@ public static class ServerProgram
         {
             OptionsValidationException options => string.Join("; ", options.Failures),
             RelayStartException or InvalidDataException or FormatException or IOException or UnauthorizedAccessException => failure.Message,
+            DllNotFoundException or EntryPointNotFoundException or NativeCallException or LockedMemoryException => failure.Message,
 
             // The binder's own words quote the value, and end in the setting's path and type.
             InvalidOperationException { InnerException: FormatException or ArgumentException } => failure.Message.Split("' at '")

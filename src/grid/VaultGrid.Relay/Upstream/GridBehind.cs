@@ -28,13 +28,15 @@ internal static class GridBehind
         if (SettingsBinder.ConnectionFault($"{RelayOptions.Section}:Membership:Connection", membership.Connection) is { } fault)
             throw new RelayStartException(fault);
 
-        builder.Services.AddDatabaseOutageLog(membership.Connection);
+        var connection = DatabaseConnection.WithDefaults(membership.Connection, DatabaseConnection.RelayPool).ConnectionString;
+        builder.Services.AddDatabaseOutageLog(connection);
+        var before = builder.Services.Count;
         builder.UseOrleansClient(client =>
         {
             client.Configure<ClusterOptions>(cluster =>
                 (cluster.ClusterId, cluster.ServiceId) = (membership.ClusterId, membership.ServiceId)
             );
-            client.UseAdoNetClustering(store => (store.Invariant, store.ConnectionString) = (Invariant, membership.Connection));
+            client.UseAdoNetClustering(store => (store.Invariant, store.ConnectionString) = (Invariant, connection));
 
             // A silo that came back is a new gateway: it is to be found sooner than after Orleans's minute.
             client.Configure<GatewayOptions>(gateways => gateways.GatewayListRefreshPeriod = RefreshPeriod);
@@ -46,6 +48,17 @@ internal static class GridBehind
             if (isTraced)
                 client.AddOutgoingGrainCallFilter<OutgoingTrace>();
         });
+        ConnectInBackground(builder.Services, builder.Services.Skip(before).Single(added => added.ServiceType == typeof(IHostedService)));
         builder.Services.AddSingleton<IVaultGridProvider, GrainGridProvider>();
+    }
+
+    private static void ConnectInBackground(IServiceCollection services, ServiceDescriptor client)
+    {
+        services.Remove(client);
+        services.AddSingleton(provider => new SiloConnection(
+            (IHostedService)provider.GetRequiredService<IClusterClient>(),
+            provider.GetRequiredService<Readiness>()
+        ));
+        services.AddHostedService(provider => provider.GetRequiredService<SiloConnection>());
     }
 }

@@ -80,6 +80,8 @@ public static class EngineComposition
     {
         silo.ConfigureEndpoints(options.Address, options.SiloPort, options.GatewayPort, listenOnAnyHostAddress: false);
         NoticeWhoHangs(silo);
+        var drain = new GatewayDrain();
+        silo.AddIncomingGrainCallFilter(drain).Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>>(drain);
 
         // Nobody gossips with a silo that joins: after all were killed at once it would probe a neighbour's dead predecessor for the minute
         // until it reads the table again.

@@ -34,6 +34,12 @@ internal static class SiloCommand
         )
         {
             run,
+            ServerPreflight.Command(
+                [config, set],
+                parsed => SiloHost.Build(parsed.GetValue(config)?.FullName, Settings(parsed.GetValue(set) ?? [])),
+                StoragePreflight.CheckAsync,
+                IsTold
+            ),
         };
     }
 
@@ -41,6 +47,7 @@ internal static class SiloCommand
     {
         try
         {
+            NativeLibraryCheck.Run();
             await using var app = SiloHost.Build(config?.FullName, Settings(settings));
             await app.RunAsync(cancellationToken);
             return 0;

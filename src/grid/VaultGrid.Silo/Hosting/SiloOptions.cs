@@ -39,6 +39,12 @@ public sealed class StorageOptions
     public string? Connection { get; set; }
 
     /// <summary>
+    /// For <c>postgres</c>, the role with which relays connect. The silo lets it read the list of silos, and nothing else.
+    /// </summary>
+    /// <value>None.</value>
+    public string? RelayRole { get; set; }
+
+    /// <summary>
     /// How long requests stay in the history after they expired, such as <c>365.00:00:00</c>; the audit log keeps what was signed, and who
     /// approved it.
     /// </summary>

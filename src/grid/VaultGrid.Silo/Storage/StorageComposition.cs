@@ -23,20 +23,23 @@ internal static class StorageComposition
     public static void Add(IServiceCollection services, StorageOptions storage)
     {
         if (storage.Kind == "postgres")
-            AddPostgres(services, storage.Connection!);
+            AddPostgres(services, storage);
         else
             AddSqlite(services, storage.Directory!);
         services.AddSingleton<IRequestHistory, RequestHistory>();
         services.AddSingleton<WalletAlarms>().AddHostedService(provider => provider.GetRequiredService<WalletAlarms>());
     }
 
-    private static void AddPostgres(IServiceCollection services, string connection)
+    private static void AddPostgres(IServiceCollection services, StorageOptions storage)
     {
-        // One for the whole process, Orleans' providers too: so that Maximum Pool Size means what it says.
         // Nothing is left behind in a session, and to reset it would cost a statement each time and all its plans.
-        services.AddSingleton(_ => NpgsqlDataSource.Create(new NpgsqlConnectionStringBuilder(connection) { NoResetOnClose = true }));
-        services.AddDatabaseOutageLog(connection);
-        services.AddHostedService<PostgresMigrationService>();
+        var connection = DatabaseConnection.WithDefaults(storage.Connection!, DatabaseConnection.SiloPool);
+        connection.NoResetOnClose = true;
+
+        // One for the whole process, Orleans' providers too: so that Maximum Pool Size means what it says.
+        services.AddSingleton(_ => NpgsqlDataSource.Create(connection));
+        services.AddDatabaseOutageLog(connection.ConnectionString);
+        services.AddHostedService(provider => new PostgresMigrationService(Source(provider), storage.RelayRole));
         services.AddSingleton<IHistoryTables, PostgresHistoryTables>();
         services.AddSingleton<IStoredJournals, PostgresJournals>();
         services.AddStore<ITrustCatalogue, TrustCatalogue>(provider => new PostgresTables(Source(provider)));

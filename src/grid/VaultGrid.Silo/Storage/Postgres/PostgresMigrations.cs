@@ -50,6 +50,23 @@ public static class PostgresMigrations
         return applied;
     }
 
+    /// <summary>Lets a role read the two tables in which a relay finds the silos.</summary>
+    internal static async Task GrantToRelaysAsync(NpgsqlDataSource source, string role, CancellationToken cancellationToken)
+    {
+        await using var connection = await source.OpenConnectionAsync(cancellationToken);
+        await using var transaction = await connection.BeginTransactionAsync(cancellationToken);
+
+        // PostgreSQL fails the second of two concurrent grants on one table.
+        await ExecuteAsync(connection, $"SELECT pg_advisory_xact_lock({UpgradeLock})", cancellationToken);
+        using var names = new NpgsqlCommandBuilder();
+        await ExecuteAsync(
+            connection,
+            $"GRANT SELECT ON OrleansQuery, OrleansMembership TO {names.QuoteIdentifier(role)}",
+            cancellationToken
+        );
+        await transaction.CommitAsync(cancellationToken);
+    }
+
     private static async Task<int> CheckDoneAsync(
         NpgsqlConnection connection,
         IReadOnlyList<PostgresMigration> known,
@@ -83,7 +100,7 @@ public static class PostgresMigrations
 
     private static async Task ExecuteAsync(NpgsqlConnection connection, string sql, CancellationToken cancellationToken)
     {
-#pragma warning disable CA2100 // Scripts carried in this assembly, and constants.
+#pragma warning disable CA2100 // Scripts carried in this assembly, constants, and a quoted name.
         // An upgrade of a large table takes as long as it takes, and so does waiting for the silo that makes it.
         await using var command = new NpgsqlCommand(sql, connection) { CommandTimeout = 0 };
 #pragma warning restore CA2100

@@ -1,0 +1,93 @@
+using Npgsql;
+using VaultGrid.Model.Preflight;
+
+namespace VaultGrid.Relay;
+
+/// <summary>Checks the PostgreSQL of a silo or relay. It only reads.</summary>
+public static class DatabasePreflight
+{
+    /// <summary>Checks the database for a silo, which creates tables, and the role to which it will grant what relays read.</summary>
+    /// <param name="connection">The connection string as configured.</param>
+    /// <param name="relayRole">The relays' role; null for none.</param>
+    /// <param name="cancellationToken">Gives up.</param>
+    public static Task<IReadOnlyList<PreflightCheck>> ForSiloAsync(
+        string connection,
+        string? relayRole,
+        CancellationToken cancellationToken
+    ) =>
+        CheckAsync(
+            DatabaseConnection.WithDefaults(connection, DatabaseConnection.SiloPool),
+            relayRole,
+            facts => facts.SiloRights(relayRole),
+            cancellationToken
+        );
+
+    /// <summary>Checks the database for a relay, which reads the list of silos.</summary>
+    internal static Task<IReadOnlyList<PreflightCheck>> ForRelayAsync(string connection, CancellationToken cancellationToken) =>
+        CheckAsync(
+            DatabaseConnection.WithDefaults(connection, DatabaseConnection.RelayPool),
+            relayRole: null,
+            facts => facts.RelayRights(),
+            cancellationToken
+        );
+
+    private static async Task<IReadOnlyList<PreflightCheck>> CheckAsync(
+        NpgsqlConnectionStringBuilder settings,
+        string? relayRole,
+        Func<DatabaseFacts, PreflightCheck> rights,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            await using var source = NpgsqlDataSource.Create(settings);
+            await using var connection = await source.OpenConnectionAsync(cancellationToken);
+            var facts = await ReadAsync(connection, relayRole, cancellationToken);
+            return [facts.Server(), rights(facts), facts.Pool(settings.MaxPoolSize), facts.Clock()];
+        }
+        catch (Exception failure) when (failure is NpgsqlException or IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            return [PreflightCheck.Failed("database", $"PostgreSQL at {settings.Host} can't be used: {failure.Message}")];
+        }
+        catch (System.Net.Sockets.SocketException failure)
+        {
+            return [PreflightCheck.Failed("database", $"PostgreSQL at {settings.Host} can't be found: {failure.Message}")];
+        }
+    }
+
+    private static async Task<DatabaseFacts> ReadAsync(NpgsqlConnection connection, string? relayRole, CancellationToken cancellationToken)
+    {
+        const string Query = """
+            SELECT
+                current_user::text,
+                coalesce((SELECT ssl FROM pg_stat_ssl WHERE pid = pg_backend_pid()), false)
+                    OR coalesce((SELECT encrypted FROM pg_stat_gssapi WHERE pid = pg_backend_pid()), false),
+                coalesce(inet_server_addr() <<= '127.0.0.0/8' OR inet_server_addr() = '::1', true),
+                coalesce(has_schema_privilege(current_schema(), 'CREATE'), false),
+                has_table_privilege(to_regclass('OrleansQuery'), 'SELECT') AND has_table_privilege(to_regclass('OrleansMembership'), 'SELECT'),
+                EXISTS (SELECT FROM pg_roles WHERE rolname = $1),
+                current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int,
+                (SELECT sum(numbackends)::int - 1 FROM pg_stat_database),
+                clock_timestamp()
+            """;
+        await using var command = new NpgsqlCommand(Query, connection);
+        command.Parameters.Add(new NpgsqlParameter<string> { TypedValue = relayRole ?? "" });
+        var asked = TimeProvider.System.GetUtcNow();
+        await using var row = await command.ExecuteReaderAsync(cancellationToken);
+        await row.ReadAsync(cancellationToken);
+        var answered = TimeProvider.System.GetUtcNow();
+        return new DatabaseFacts
+        {
+            Version = connection.PostgreSqlVersion.Major,
+            Role = row.GetString(0),
+            IsEncrypted = row.GetBoolean(1),
+            IsLocal = row.GetBoolean(2),
+            MayCreate = row.GetBoolean(3),
+            MayReadSilos = await row.IsDBNullAsync(4, cancellationToken) ? null : row.GetBoolean(4),
+            HasRelayRole = row.GetBoolean(5),
+            MaxConnections = row.GetInt32(6),
+            UsedConnections = row.GetInt32(7),
+            ClockOffset = asked + ((answered - asked) / 2) - new DateTimeOffset(row.GetDateTime(8)),
+        };
+    }
+}
