@@ -91,6 +91,20 @@ public sealed class NamedHolderTests
     }
 
     [Fact]
+    public async Task A_stranger_of_another_cluster_is_no_witness_of_a_policy_of_a_key_that_one_cluster_holds()
+    {
+        await using var grid = await PinnedAsync(clusters: 2, nodes: 3);
+        var key = await grid.Generate(KeyKind.Ed25519, nodes: ["1/1", "1/2", "1/3"]).RunAsync();
+        var first = grid.Policy(KeyKind.Ed25519);
+        var next = first with { Number = 2, Predecessor = first.Hash(), Quorum = 1 };
+        var change = grid.Grid.Approved(grid.Grid.ChangePolicy(key.Key, first, next), next.ToUtf8());
+        var record = await grid["1/2"].RecordOfAsync(change);
+
+        await grid["1/1"].RefusesAsync(RefusalCode.NodeForeign, new LearnCall([grid.Grid.Stranger("2/1").Witnesses(change, record.Time)]));
+        await grid["1/1"].AskAsync(new LearnCall([record]));
+    }
+
+    [Fact]
     public async Task A_stranger_of_the_own_cluster_is_in_no_session()
     {
         await using var grid = await PinnedAsync(clusters: 1, nodes: 3);

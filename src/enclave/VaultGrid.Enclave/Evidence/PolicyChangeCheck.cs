@@ -123,6 +123,7 @@ internal sealed class PolicyChangeCheck(RecordCheck records)
         );
 
     // Any cluster that holds the key may have carried the change out. Shared keys move, so their clusters are not those of today.
+    // A pinned cluster still holds the witness to the request's clusters, or a stranger would pose as a node of any other.
     private Outcome<Done> Approved(Change change, KeyPolicy under, BirthRecord birth, VaultState state)
     {
         var verified = records.Verify(
@@ -134,7 +135,7 @@ internal sealed class PolicyChangeCheck(RecordCheck records)
         );
         if (!verified.Is(out var witness, out var refusal))
             return refusal;
-        return birth.Kind.IsShared() || (witness.Cluster is { } cluster && change.Request.IsFor(cluster))
+        return (birth.Kind.IsShared() && !state.NamesDevices) || (witness.Cluster is { } cluster && change.Request.IsFor(cluster))
             ? default(Done)
             : new Refusal(RefusalCode.NodeForeign, $"{witness} is of a cluster that was not asked to change the policy");
     }
