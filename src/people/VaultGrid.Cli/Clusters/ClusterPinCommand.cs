@@ -53,9 +53,11 @@ internal sealed class ClusterPinCommand : LeafCommand
         foreach (var finding in findings)
             run.Screen.Progress($"warning: {finding}");
         if (findings.Count > 0 && !run.Get(_despiteFindings))
-            throw Refused(
-                RefusalCode.NodeForeign,
-                $"a stranger may have had the keys of cluster {record.Cluster}. Pin it with --despite-findings, and unless you can explain every warning, move the funds to new keys"
+            throw new CommandEndedException(
+                ExitCode.Refused,
+                RefusalCode.NodeForeign.Name(),
+                $"a stranger may have had the keys of cluster {record.Cluster}",
+                "pin it with --despite-findings; then, unless you can explain every warning, move the funds to new keys"
             );
         return await ChangeMembershipCommand.WriteAsync(run, _request, _admins, record, given);
     }

@@ -51,7 +51,10 @@ internal sealed class DeviceOption(string description)
 
     /// <summary>The end of a command that met another device key than it was given.</summary>
     public static CommandEndedException Differs(string what, Hash256 given) =>
-        CommandEndedException.Refused(
-            new Refusal(RefusalCode.CertificateKey, $"{what} than {given}: if the host shows this key, somebody is posing as the node")
+        new(
+            ExitCode.Refused,
+            RefusalCode.CertificateKey.Name(),
+            $"{what} than {given}",
+            "read the key again on the node's own host; if it shows this one, somebody is posing as the node"
         );
 }
