@@ -1,4 +1,3 @@
-using System.Text;
 using Microsoft.Extensions.Configuration;
 
 namespace VaultGrid.Relay.Tests;
@@ -11,11 +10,8 @@ public sealed class DeployedSettingsTests
     [InlineData("production")]
     public void What_Kubernetes_mounts_is_read(string overlay)
     {
-        // The block under `relay.json: |`, without its indentation.
-        var file = Repository.PathOf("k8s", "overlays", overlay, "relays", "config.yaml");
-        var lines = File.ReadLines(file).SkipWhile(line => !line.Contains("relay.json: |", StringComparison.Ordinal)).Skip(1);
         using var configuration = new ConfigurationManager();
-        configuration.AddJsonStream(new MemoryStream(Encoding.UTF8.GetBytes(string.Join('\n', lines))));
+        configuration.AddJsonFile(Repository.PathOf("k8s", "overlays", overlay, "relays", "relay.json"));
         var options = configuration
             .GetSection(RelayOptions.Section)
             .Get<RelayOptions>(binder => binder.ErrorOnUnknownConfiguration = true)!;

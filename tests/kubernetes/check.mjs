@@ -1,24 +1,16 @@
-// node check.mjs FOLDER: prints the rendered objects as JSON where they fit Kubernetes' schemas; else says what doesn't, and ends with 1.
+// node check.mjs FILE: prints the objects of a YAML file as JSON if they fit Kubernetes' schemas; else says what doesn't, and ends with 1.
+import fs from "node:fs";
 import * as client from "@kubernetes/client-node/dist/gen/models/all.js";
-import { NetworkPolicy } from "kubernetes-models/networking.k8s.io/v1/NetworkPolicy";
-import { ConfigMap } from "kubernetes-models/v1/ConfigMap";
-import { Deployment } from "kubernetes-models/apps/v1/Deployment";
-import { Namespace } from "kubernetes-models/v1/Namespace";
-import { PodDisruptionBudget } from "kubernetes-models/policy/v1/PodDisruptionBudget";
-import { Service } from "kubernetes-models/v1/Service";
-import { ServiceAccount } from "kubernetes-models/v1/ServiceAccount";
-import { StatefulSet } from "kubernetes-models/apps/v1/StatefulSet";
-import { render } from "./render.mjs";
+import { parseAllDocuments } from "yaml";
 
-const models = { NetworkPolicy, ConfigMap, Deployment, Namespace, PodDisruptionBudget, Service, ServiceAccount, StatefulSet };
+// Custom resources, whose schemas come with their operators.
+const foreign = ["PodMonitor", "PrometheusRule", "TLSRoute"];
 const failures = [];
 
 // What is required, of which type and form: validators made of the OpenAPI document.
-function checkSchema(object) {
-  const Model = models[object.kind];
-  if (!Model) return failures.push(`${object.kind} has no schema here`);
-  if (Model.apiVersion && object.apiVersion !== Model.apiVersion) failures.push(`${object.kind} has apiVersion ${object.apiVersion}`);
+async function checkSchema(object) {
   try {
+    const Model = (await import(`kubernetes-models/${object.apiVersion}/${object.kind}`))[object.kind];
     new Model(object).validate();
   } catch (failure) {
     failures.push(`${object.kind} ${object.metadata?.name}: ${failure.message}`);
@@ -39,9 +31,11 @@ function checkMembers(value, type, at) {
   }
 }
 
-const objects = render(process.argv[2]);
-for (const object of objects) {
-  checkSchema(object);
+const documents = parseAllDocuments(fs.readFileSync(process.argv[2], "utf8"));
+failures.push(...documents.flatMap((document) => document.errors.map((error) => error.message)));
+const objects = documents.map((document) => document.toJS()).filter((object) => object !== null);
+for (const object of objects.filter((each) => !foreign.includes(each.kind))) {
+  await checkSchema(object);
   checkMembers(object, `V1${object.kind}`, `${object.kind} ${object.metadata?.name}`);
 }
 for (const failure of failures) console.error(failure);

@@ -1,6 +1,7 @@
-# One cluster and one relay, images of this machine, hosts without anything prepared: to try it, never with real keys.
+# Rendered from k8s/chart by `make manifests`.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
   - cluster-1
   - relays
+# Not kept/: `kubectl delete -k` must leave the namespaces and the claims.

@@ -1,4 +1,3 @@
-using System.Text;
 using Microsoft.Extensions.Configuration;
 using VaultGrid.Silo.Hosting;
 using VaultGrid.Silo.Wallets;
@@ -38,12 +37,8 @@ public sealed class DeployedSettingsTests
     [Fact]
     public void What_Kubernetes_mounts_is_read_together_with_what_the_pod_adds()
     {
-        // The block under `silo.json: |`, without its indentation.
-        var lines = File.ReadLines(Repository.PathOf("k8s", "cluster", "config.yaml"))
-            .SkipWhile(line => !line.Contains("silo.json: |", StringComparison.Ordinal))
-            .Skip(1);
         using var configuration = new ConfigurationManager();
-        configuration.AddJsonStream(new MemoryStream(Encoding.UTF8.GetBytes(string.Join('\n', lines))));
+        configuration.AddJsonFile(Repository.PathOf("k8s", "overlays", "production", "cluster-1", "silo.json"));
         configuration.AddInMemoryCollection(
             new Dictionary<string, string?>
             {

@@ -1,52 +1,60 @@
 using System.Text.Json.Nodes;
+using static VaultGrid.Operations.Tests.Deployment.ManifestParts;
 
 namespace VaultGrid.Operations.Tests.Deployment;
 
-/// <summary>k8s/ keeps what SECURITY.md says: no secret in a variable, no privilege, and traffic along the trust boundary alone.</summary>
+/// <summary>The chart and the overlays keep what k8s/README.md says that they enforce.</summary>
 public sealed class ManifestTests
 {
-    public static TheoryData<string> Overlays => ["development", "production"];
-
-    [Theory, MemberData(nameof(Overlays))]
-    public async Task It_fits_the_schemas_of_Kubernetes(string overlay) => Assert.NotEmpty(await Manifests.OverlayAsync(overlay));
+    public static TheoryData<string> Sources => ["development", "production", Manifests.Chart];
 
     [Fact]
     public async Task A_member_that_no_schema_knows_and_a_wrong_type_are_found()
     {
-        var folder = Directory.CreateTempSubdirectory("vg-k8s-").FullName;
-        foreach (var file in Directory.GetFiles(Repository.PathOf("k8s", "cluster")))
-            File.Copy(file, Path.Combine(folder, Path.GetFileName(file)));
-        var nodes = Path.Combine(folder, "nodes.yaml");
-        await File.WriteAllTextAsync(
-            nodes,
-            (await File.ReadAllTextAsync(nodes))
+        var nodes = await File.ReadAllTextAsync(Path.Combine(Manifests.OverlayPath("development"), "cluster-1", "nodes.yaml"));
+        var (_, problems) = await Manifests.CheckAsync(
+            nodes
                 .Replace("runAsNonRoot:", "runAsNotRoot:", StringComparison.Ordinal)
-                .Replace("replicas: 3", "replicas: three", StringComparison.Ordinal)
+                .Replace("replicas: 1", "replicas: one", StringComparison.Ordinal)
         );
-        var (_, problems) = await Manifests.RenderAsync(folder);
         Assert.Contains("runAsNotRoot is no member of V1PodSecurityContext", problems, StringComparison.Ordinal);
         Assert.Contains("replicas must be integer", problems, StringComparison.Ordinal);
-        Directory.Delete(folder, recursive: true);
     }
 
-    [Theory, MemberData(nameof(Overlays))]
-    public async Task It_is_what_kustomize_makes_of_it(string overlay)
+    [Theory, MemberData(nameof(Sources))]
+    public async Task Uninstalling_deletes_nothing_that_holds_a_key(string source)
     {
-        if (!Tool.Has("kubectl"))
-            Assert.Skip("kubectl is not there to compare with");
-        var (code, output, error) = await Tool.RunAsync("kubectl", ["kustomize", Repository.PathOf("k8s", "overlays", overlay)]);
-        Assert.True(code == 0, error);
-        var theirs = await Manifests.ParseAsync(output);
-        var ours = await Manifests.OverlayAsync(overlay);
-        Assert.Equal(ours.Count, theirs.Count);
-        foreach (var each in ours)
-            Assert.True(theirs.Any(other => JsonNode.DeepEquals(each, other)), $"{each["kind"]} {each["metadata"]!["name"]} differs");
+        var (objects, kept) = (await Manifests.OfAsync(source), await Manifests.KeptAsync(source));
+        Assert.DoesNotContain(objects, item => Kind(item) is "Namespace" or "PersistentVolumeClaim" or "Secret");
+        Assert.Equal(objects.Select(Namespace).OfType<string>().Distinct().Order(), kept.OfKind("Namespace").Select(Name).Order());
+        Assert.Equal(
+            objects
+                .OfKind("StatefulSet")
+                .Select(node => (Namespace(node), (string?)Pods(node).Single()["volumes"]![0]!["persistentVolumeClaim"]!["claimName"]))
+                .Order(),
+            kept.OfKind("PersistentVolumeClaim").Select(claim => (Namespace(claim), Name(claim))).Order()
+        );
+        Assert.Equal("vaultgrid-keys", Name(Assert.Single(kept.OfKind("ValidatingAdmissionPolicyBinding"))));
     }
 
-    [Theory, MemberData(nameof(Overlays))]
-    public async Task No_secret_is_in_a_variable(string overlay)
+    [Theory, MemberData(nameof(Sources))]
+    public async Task A_host_gets_only_the_sealing_key_and_the_store_of_its_node(string source)
     {
-        foreach (var container in (await Manifests.OverlayAsync(overlay)).SelectMany(Pods).SelectMany(Containers))
+        // The overlays also name the Secret of 0.2.0, which an upgrade ends by deleting.
+        string[] former = source == Manifests.Chart ? [] : ["sealing-keys"];
+        Assert.All((await Manifests.OfAsync(source)).OfKind("StatefulSet"), node =>
+        {
+            var (pod, number) = (Pods(node).Single(), (string?)node["metadata"]!["labels"]!["vaultgrid.io/node"]);
+            Assert.Equal(1, (int)node["spec"]!["replicas"]!);
+            Assert.Equal([$"sealing-key-{number}", .. former, "database"], Secrets(pod));
+            Assert.Equal($"store-node-{number}", (string?)pod["volumes"]![0]!["persistentVolumeClaim"]!["claimName"]);
+        });
+    }
+
+    [Theory, MemberData(nameof(Sources))]
+    public async Task No_secret_is_in_a_variable(string source)
+    {
+        foreach (var container in (await Manifests.OfAsync(source)).SelectMany(Pods).SelectMany(Containers))
         {
             Assert.Null(container["envFrom"]);
             foreach (var variable in container["env"]?.AsArray() ?? [])
@@ -57,35 +65,27 @@ public sealed class ManifestTests
         }
     }
 
-    [Theory, MemberData(nameof(Overlays))]
-    public async Task Settings_are_there_for_each_workload_and_hold_no_password(string overlay)
+    [Theory, MemberData(nameof(Sources))]
+    public async Task Settings_are_there_for_each_server_and_hold_no_password(string source)
     {
-        var objects = await Manifests.OverlayAsync(overlay);
-        foreach (var workload in objects.Where(item => Kind(item) is "StatefulSet" or "Deployment"))
+        var objects = await Manifests.OfAsync(source);
+        foreach (var settings in objects.Servers().Select(server => objects.Settings(server).ToJsonString()))
         {
-            var named = Pods(workload)
-                .SelectMany(pod => pod["volumes"]!.AsArray())
-                .Select(volume => (string?)volume!["configMap"]?["name"])
-                .Single(name => name is not null);
-            var map = objects.Single(item =>
-                Kind(item) == "ConfigMap" && Namespace(item) == Namespace(workload) && (string?)item["metadata"]!["name"] == named
-            );
-            var settings = JsonNode.Parse((string)Assert.Single(map["data"]!.AsObject()).Value!)!.ToJsonString();
             Assert.Contains("Passfile=/run/secrets/database/pgpass", settings, StringComparison.Ordinal);
             Assert.DoesNotContain("Password=", settings, StringComparison.OrdinalIgnoreCase);
         }
     }
 
-    [Theory, MemberData(nameof(Overlays))]
-    public async Task No_pod_has_a_privilege_a_token_or_a_writable_root(string overlay)
+    [Theory, MemberData(nameof(Sources))]
+    public async Task No_pod_has_a_privilege_or_a_writable_root_and_only_the_updater_a_token(string source)
     {
-        var objects = await Manifests.OverlayAsync(overlay);
-        Assert.All(objects.Where(item => Kind(item) == "ServiceAccount"), account =>
-            Assert.False((bool)account["automountServiceAccountToken"]!)
-        );
+        var objects = await Manifests.OfAsync(source);
+        Assert.All(objects.OfKind("ServiceAccount"), account => Assert.False((bool)account["automountServiceAccountToken"]!));
         foreach (var pod in objects.SelectMany(Pods))
         {
-            Assert.False((bool)pod["automountServiceAccountToken"]!);
+            var isUpdater = (string?)pod["serviceAccountName"] == "updater";
+            Assert.Equal(isUpdater, (bool)pod["automountServiceAccountToken"]!);
+            Assert.Equal(isUpdater, !Secrets(pod).Any());
             Assert.True((bool)pod["securityContext"]!["runAsNonRoot"]!);
             Assert.Equal("RuntimeDefault", (string?)pod["securityContext"]!["seccompProfile"]!["type"]);
             Assert.All((string[])["hostNetwork", "hostPID", "hostIPC"], host => Assert.False((bool)pod[host]!));
@@ -103,68 +103,114 @@ public sealed class ManifestTests
         }
     }
 
-    [Theory, MemberData(nameof(Overlays))]
-    public async Task Store_and_sealing_key_are_the_enclaves_and_its_users_alone(string overlay)
+    [Theory, MemberData(nameof(Sources))]
+    public async Task The_updater_can_neither_read_a_Secret_nor_create_or_delete_a_pod(string source)
     {
-        foreach (var pod in (await Manifests.OverlayAsync(overlay)).Where(item => Kind(item) == "StatefulSet").SelectMany(Pods))
+        var objects = await Manifests.OfAsync(source);
+        var rights =
+            from role in objects.OfKind("Role")
+            from rule in role["rules"]!.AsArray()
+            from resource in rule!["resources"]!.AsArray()
+            from verb in rule["verbs"]!.AsArray()
+            select $"{verb} {resource} {rule["resourceNames"]?[0]}".TrimEnd();
+        Assert.Equal(
+            [
+                "create pods/eviction",
+                "delete statefulsets node",
+                "get deployments",
+                "get pods",
+                "list pods",
+                "list statefulsets",
+                "patch deployments",
+                "patch pods",
+                "patch statefulsets/scale node",
+            ],
+            rights.Distinct().Order(StringComparer.Ordinal)
+        );
+        Assert.Empty(objects.OfKind("ClusterRoleBinding"));
+        Assert.Equal("vaultgrid-updater", Name(Assert.Single(objects.OfKind("ValidatingAdmissionPolicyBinding"))));
+    }
+
+    [Theory, MemberData(nameof(Sources))]
+    public async Task Store_and_sealing_key_are_the_enclaves_and_its_users_alone(string source)
+    {
+        foreach (var pod in (await Manifests.OfAsync(source)).OfKind("StatefulSet").SelectMany(Pods))
         {
             var (enclave, silo) = (Container(pod, "enclave"), Container(pod, "silo"));
             Assert.Equal(["store", "run", "sealing"], Mounts(enclave));
-            Assert.Empty(Mounts(silo).Intersect(["store", "sealing", "sealing-keys"]));
+            Assert.Empty(Mounts(silo).Intersect(["store", "sealing", "sealing-key"]));
             Assert.Null(enclave["env"]);
             var siloUser = (int)silo["securityContext"]!["runAsUser"]!;
             Assert.NotEqual((int)enclave["securityContext"]!["runAsUser"]!, siloUser);
-            var arguments = enclave["args"]!.AsArray().Select(argument => (string)argument!).ToList();
+            var arguments = Arguments(enclave);
             Assert.Equal($"{siloUser}", arguments[arguments.IndexOf("--allow-uid") + 1]);
             Assert.DoesNotContain(arguments, argument => argument.StartsWith("--unsafe", StringComparison.Ordinal));
+            Assert.Equal(["preflight", .. arguments.Skip(1)], Arguments(Container(pod, "preflight")));
         }
     }
 
-    [Fact]
-    public async Task In_production_the_enclave_has_a_profile_of_its_own_and_no_neighbour_of_its_cluster()
+    [Theory, InlineData("production"), InlineData(Manifests.Chart)]
+    public async Task In_production_the_enclave_has_a_profile_of_its_own_and_no_other_node_on_its_host(string source)
     {
-        var pods = (await Manifests.OverlayAsync("production")).Where(item => Kind(item) == "StatefulSet").SelectMany(Pods).ToList();
-        Assert.Equal(3, pods.Count);
+        var pods = (await Manifests.OfAsync(source)).OfKind("StatefulSet").SelectMany(Pods).ToList();
+        Assert.Equal(9, pods.Count);
         Assert.All(pods, pod =>
         {
             Assert.Equal(
                 "vaultgrid/enclave.json",
                 (string?)Container(pod, "enclave")["securityContext"]!["seccompProfile"]!["localhostProfile"]
             );
-            var apart = pod["affinity"]!["podAntiAffinity"]!["requiredDuringSchedulingIgnoredDuringExecution"]![0]!;
-            Assert.Equal("kubernetes.io/hostname", (string?)apart["topologyKey"]);
+            var apart = pod["affinity"]!["podAntiAffinity"]!["requiredDuringSchedulingIgnoredDuringExecution"]!.AsArray();
+            Assert.All(apart, term => Assert.Equal("kubernetes.io/hostname", (string?)term!["topologyKey"]));
+            Assert.Equal(
+                [null, "separate"],
+                apart.Select(term => (string?)term!["namespaceSelector"]?["matchLabels"]!["vaultgrid.io/hosts"])
+            );
         });
-        Assert.All(pods.SelectMany(Containers), container => Assert.Matches(@":\d+\.\d+\.\d+$", (string)container["image"]!));
+        Assert.Equal(
+            3,
+            (await Manifests.KeptAsync(source))
+                .OfKind("Namespace")
+                .Count(item => (string?)item["metadata"]!["labels"]!["vaultgrid.io/hosts"] == "separate")
+        );
     }
 
-    [Theory, MemberData(nameof(Overlays))]
-    public async Task Every_workload_has_probes_and_a_disruption_budget(string overlay)
-    {
-        var objects = await Manifests.OverlayAsync(overlay);
-        foreach (var workload in objects.Where(item => Kind(item) is "StatefulSet" or "Deployment"))
+    [Theory, MemberData(nameof(Sources))]
+    public async Task Images_are_pinned_and_never_asked_of_a_public_registry(string source) =>
+        Assert.All((await Manifests.OfAsync(source)).SelectMany(Pods).SelectMany(Containers), container =>
         {
-            Assert.All(workload["spec"]!["template"]!["spec"]!["containers"]!.AsArray(), container =>
-                Assert.NotNull(container!["startupProbe"])
+            var image = (string)container["image"]!;
+            Assert.Matches(@":\d+\.\d+\.\d+$", image);
+            Assert.Equal(
+                image.StartsWith("registry.example/", StringComparison.Ordinal) ? "IfNotPresent" : "Never",
+                (string?)container["imagePullPolicy"]
             );
-            Assert.Contains(objects, item =>
-                Kind(item) == "PodDisruptionBudget"
-                && Namespace(item) == Namespace(workload)
-                && JsonNode.DeepEquals(item["spec"]!["selector"], workload["spec"]!["selector"])
+        });
+
+    [Theory, MemberData(nameof(Sources))]
+    public async Task Every_server_has_probes_and_a_budget_that_lets_exactly_one_pod_go(string source)
+    {
+        var objects = await Manifests.OfAsync(source);
+        foreach (var server in objects.Servers())
+        {
+            Assert.All(Pods(server).Single()["containers"]!.AsArray(), container =>
+            {
+                Assert.NotNull(container!["startupProbe"]);
+                Assert.NotNull(container["livenessProbe"]);
+            });
+            var budget = objects.OfKind("PodDisruptionBudget").Single(item => Namespace(item) == Namespace(server))["spec"]!;
+            var (label, value) = Assert.Single(budget["selector"]!["matchLabels"]!.AsObject());
+            Assert.True(JsonNode.DeepEquals(value, server["spec"]!["selector"]!["matchLabels"]![label]));
+            Assert.Equal(
+                Kind(server) == "StatefulSet" ? (2, null) : (null, 1),
+                ((int?)budget["minAvailable"], (int?)budget["maxUnavailable"])
             );
         }
     }
 
-    internal static string? Kind(JsonNode item) => (string?)item["kind"];
-
-    internal static string? Namespace(JsonNode item) => (string?)item["metadata"]!["namespace"];
-
-    private static IEnumerable<JsonNode> Pods(JsonObject item) => item["spec"]?["template"]?["spec"] is { } pod ? [pod] : [];
-
-    private static IEnumerable<JsonNode> Containers(JsonNode pod) =>
-        (pod["initContainers"]?.AsArray() ?? []).Concat(pod["containers"]!.AsArray()).Select(container => container!);
-
-    private static JsonNode Container(JsonNode pod, string name) => Containers(pod).Single(container => (string?)container["name"] == name);
-
-    private static IEnumerable<string> Mounts(JsonNode container) =>
-        container["volumeMounts"]!.AsArray().Select(mount => (string)mount!["name"]!);
+    [Theory, MemberData(nameof(Sources))]
+    public async Task No_server_is_replaced_before_the_updater_says_so(string source) =>
+        Assert.All((await Manifests.OfAsync(source)).Servers(), server =>
+            Assert.True((string?)server["spec"]!["updateStrategy"]?["type"] == "OnDelete" || (bool?)server["spec"]!["paused"] == true)
+        );
 }

@@ -3,38 +3,70 @@ using System.Text.Json.Nodes;
 
 namespace VaultGrid.Operations.Tests.Deployment;
 
-/// <summary>The objects of an overlay of k8s/, rendered and held against Kubernetes' schemas by tests/kubernetes.</summary>
+/// <summary>The objects that k8s/ yields, rendered by kubectl or Helm and held against Kubernetes' schemas by tests/kubernetes.</summary>
 internal static class Manifests
 {
-    private static readonly string Folder = Repository.PathOf("tests", "kubernetes");
-    private static readonly ConcurrentDictionary<string, Task<(int Code, string Output, string Error)>> Checked = new(
-        StringComparer.Ordinal
-    );
+    /// <summary>Stands for the chart with its default values, where an overlay's name is expected.</summary>
+    public const string Chart = "chart";
 
-    /// <summary>Renders and checks a folder; what doesn't fit is in the second part.</summary>
-    public static async Task<(IReadOnlyList<JsonObject> Objects, string Problems)> RenderAsync(string path)
+    private static readonly ConcurrentDictionary<string, Lazy<Task<IReadOnlyList<JsonObject>>>> Rendered = new(StringComparer.Ordinal);
+
+    /// <summary>What `kubectl apply -k` applies of an overlay, or what the chart's release holds.</summary>
+    public static Task<IReadOnlyList<JsonObject>> OfAsync(string source) =>
+        Rendered.GetOrAdd(source, _ => new(() => source == Chart ? ChartAsync() : KustomizeAsync(OverlayPath(source)))).Value;
+
+    /// <summary>What is applied once, and outlives the rest.</summary>
+    public static async Task<IReadOnlyList<JsonObject>> KeptAsync(string source) =>
+        source == Chart
+            ? await ChartAsync("part=kept")
+            : await ValidAsync(
+                string.Join("---\n", Directory.GetFiles(Path.Combine(OverlayPath(source), "kept")).Select(File.ReadAllText))
+            );
+
+    public static string OverlayPath(string overlay) => Repository.PathOf("k8s", "overlays", overlay);
+
+    public static async Task<IReadOnlyList<JsonObject>> KustomizeAsync(string folder)
     {
-        var (code, output, error) = await Checked.GetOrAdd(path, _ => Tool.RunAsync("node", ["check.mjs", path], Folder));
-        return code == 0 ? ([.. JsonNode.Parse(output)!.AsArray().Select(item => item!.AsObject())], "") : ([], error);
+        SkipWithoutTools();
+        var (code, output, error) = await Tool.RunAsync("kubectl", ["kustomize", folder]);
+        Assert.True(code == 0, error);
+        return await ValidAsync(output);
     }
 
-    public static async Task<IReadOnlyList<JsonObject>> OverlayAsync(string overlay)
+    public static async Task<IReadOnlyList<JsonObject>> ChartAsync(params string[] values)
     {
-        var (objects, problems) = await RenderAsync(Repository.PathOf("k8s", "overlays", overlay));
-        Assert.True(problems.Length == 0, problems);
-        return objects;
+        var (code, output, error) = await HelmAsync(values);
+        Assert.True(code == 0, error);
+        return await ValidAsync(output);
     }
 
-    /// <summary>The objects of a YAML text.</summary>
-    public static async Task<IReadOnlyList<JsonNode>> ParseAsync(string text)
+    public static Task<(int Code, string Output, string Error)> HelmAsync(params string[] values)
+    {
+        SkipWithoutTools();
+        string[] all = ["images.registry=registry.example/vaultgrid", .. values];
+        return Tool.RunAsync(
+            "helm",
+            ["template", Repository.PathOf("k8s", "chart"), "--kube-version=1.30.0", .. all.Select(value => $"--set={value}")]
+        );
+    }
+
+    /// <summary>The objects of a YAML text, or what in them doesn't fit the schemas.</summary>
+    public static async Task<(IReadOnlyList<JsonObject> Objects, string Problems)> CheckAsync(string text)
     {
         var file = Path.GetTempFileName();
         await File.WriteAllTextAsync(file, text);
-        const string Script =
-            "import fs from 'node:fs'; import {parseAllDocuments} from 'yaml'; console.log(JSON.stringify(parseAllDocuments(fs.readFileSync(process.argv[1],'utf8')).map(d=>d.toJS())))";
-        var (code, output, error) = await Tool.RunAsync("node", ["--input-type=module", "-e", Script, file], Folder);
+        var (code, output, error) = await Tool.RunAsync("node", ["check.mjs", file], Repository.PathOf("tests", "kubernetes"));
         File.Delete(file);
-        Assert.True(code == 0, error);
-        return [.. JsonNode.Parse(output)!.AsArray().Select(item => item!.DeepClone())];
+        return code == 0 ? ([.. JsonNode.Parse(output)!.AsArray().Select(item => item!.AsObject())], "") : ([], error);
+    }
+
+    public static void SkipWithoutTools() =>
+        Assert.SkipUnless(Tool.Has("helm") && Tool.Has("kubectl"), "helm or kubectl is missing: see eng/setup");
+
+    private static async Task<IReadOnlyList<JsonObject>> ValidAsync(string text)
+    {
+        var (objects, problems) = await CheckAsync(text);
+        Assert.True(problems.Length == 0, problems);
+        return objects;
     }
 }

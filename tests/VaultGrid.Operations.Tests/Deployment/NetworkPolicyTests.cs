@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using static VaultGrid.Operations.Tests.Deployment.ManifestParts;
 
 namespace VaultGrid.Operations.Tests.Deployment;
 
@@ -18,14 +19,12 @@ public sealed class NetworkPolicyTests
     [InlineData("production")]
     public async Task Every_namespace_denies_everything_that_it_does_not_allow(string overlay)
     {
-        var objects = await Manifests.OverlayAsync(overlay);
-        foreach (
-            var name in objects.Where(item => ManifestTests.Kind(item) == "Namespace").Select(item => (string)item["metadata"]!["name"]!)
-        )
+        var objects = await Manifests.OfAsync(overlay);
+        foreach (var name in objects.Select(Namespace).OfType<string>().Distinct())
         {
             Assert.Contains(objects, item =>
-                ManifestTests.Kind(item) == "NetworkPolicy"
-                && ManifestTests.Namespace(item) == name
+                Kind(item) == "NetworkPolicy"
+                && Namespace(item) == name
                 && item["spec"]!["podSelector"]!.AsObject().Count == 0
                 && item["spec"]!["policyTypes"]!.AsArray().Count == 2
                 && item["spec"]!["ingress"] is null
@@ -39,10 +38,9 @@ public sealed class NetworkPolicyTests
     [InlineData("production")]
     public async Task What_is_allowed_follows_the_trust_boundary(string overlay)
     {
-        var policies = (await Manifests.OverlayAsync(overlay)).Where(item => ManifestTests.Kind(item) == "NetworkPolicy").ToList();
-        var silos = policies.Where(item => (string?)item["metadata"]!["name"] == "silos").ToList();
-        var relays = policies.Where(item => (string?)item["metadata"]!["name"] == "relay").ToList();
-        Assert.Equal(policies.Count, silos.Count + relays.Count + policies.Count(item => (string?)item["metadata"]!["name"] == "nothing"));
+        var policies = (await Manifests.OfAsync(overlay)).OfKind("NetworkPolicy").ToLookup(policy => Name(policy)!);
+        Assert.Equal(["nothing", "relay", "silos", "updater"], policies.Select(named => named.Key).Order(StringComparer.Ordinal));
+        var (silos, relays) = (policies["silos"], policies["relay"]);
 
         (string, int)[] intoSilos = [("silo", SiloPort), ("silo", Gateway), ("relay", Gateway), ("monitoring", Metrics)];
         (string, int)[] outOfSilos =
@@ -69,6 +67,10 @@ public sealed class NetworkPolicyTests
         Assert.All(silos, policy => Assert.Equal(outOfSilos.Order(), Allowed(policy, "egress", "to").Order()));
         Assert.All(relays, policy => Assert.Equal(intoRelays.Order(), Allowed(policy, "ingress", "from").Order()));
         Assert.All(relays, policy => Assert.Equal(outOfRelays.Order(), Allowed(policy, "egress", "to").Order()));
+
+        var updater = Assert.Single(policies["updater"]);
+        Assert.Null(updater["spec"]!["ingress"]);
+        Assert.Equal([("anybody", 443), ("anybody", 6443), ("anybody", 8443)], Allowed(updater, "egress", "to"));
     }
 
     private static IEnumerable<(string, int)> Allowed(JsonNode policy, string direction, string peers) =>

@@ -1,9 +1,10 @@
+# Rendered from k8s/chart by `make manifests`.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
-namespace: vaultgrid-cluster-2
 resources:
-  - ../../../cluster
-labels:
-  - pairs:
-      vaultgrid.io/cluster: "2"
-    includeTemplates: true
+  - cluster.yaml
+  - network-policies.yaml
+  - nodes.yaml
+  - updater-rights.yaml
+configMapGenerator:
+  - { name: silo, namespace: vaultgrid-cluster-2, files: [silo.json] }

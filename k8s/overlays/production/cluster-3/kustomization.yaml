@@ -1,9 +1,10 @@
+# Rendered from k8s/chart by `make manifests`.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
-namespace: vaultgrid-cluster-3
 resources:
-  - ../../../cluster
-labels:
-  - pairs:
-      vaultgrid.io/cluster: "3"
-    includeTemplates: true
+  - cluster.yaml
+  - network-policies.yaml
+  - nodes.yaml
+  - updater-rights.yaml
+configMapGenerator:
+  - { name: silo, namespace: vaultgrid-cluster-3, files: [silo.json] }

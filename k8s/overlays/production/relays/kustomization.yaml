@@ -1,12 +1,11 @@
+# Rendered from k8s/chart by `make manifests`.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
-namespace: vaultgrid-relays
 resources:
-  - ../../../relay
-  - config.yaml
-patches:
-  - target: { kind: Deployment, name: relay }
-    patch: |-
-      - op: replace
-        path: /spec/replicas
-        value: 3
+  - network-policies.yaml
+  - relay.yaml
+  - service.yaml
+  - updater-rights.yaml
+  - updater.yaml
+configMapGenerator:
+  - { name: relay, namespace: vaultgrid-relays, files: [relay.json] }

@@ -1,0 +1,61 @@
+# Alert rules for Prometheus. docs/monitoring.md explains each and says what to do.
+groups:
+  - name: vaultgrid
+    rules:
+      - alert: VaultGridListsDue
+        expr: vaultgrid_relay_revocations_remaining_seconds < 6 * 86400 or vaultgrid_enclave_revocations_remaining_seconds < 6 * 86400
+        for: 15m
+        labels: { severity: warning }
+        annotations: { summary: "A revocation list expires in {{ $value | humanizeDuration }}" }
+      - alert: VaultGridListsExpiring
+        expr: vaultgrid_relay_revocations_remaining_seconds < 2 * 86400 or vaultgrid_enclave_revocations_remaining_seconds < 2 * 86400
+        for: 5m
+        labels: { severity: critical }
+        annotations: { summary: "Signing stops in {{ $value | humanizeDuration }} without new revocation lists" }
+      - alert: VaultGridCertificateExpiring
+        expr: vaultgrid_relay_certificate_remaining_seconds < 30 * 86400 or vaultgrid_enclave_certificate_remaining_seconds < 30 * 86400
+        for: 15m
+        labels: { severity: warning }
+        annotations: { summary: "A certificate expires in {{ $value | humanizeDuration }}" }
+      - alert: VaultGridDown
+        expr: up{job="vaultgrid"} == 0
+        for: 2m
+        labels: { severity: critical }
+        annotations: { summary: "No metrics from {{ $labels.instance }}" }
+      - alert: VaultGridNodeDetached
+        expr: vaultgrid_enclave_state{phase="detached"} == 1
+        for: 5m
+        labels: { severity: warning }
+        annotations: { summary: "Node {{ $labels.node }} is unreachable" }
+      - alert: VaultGridNodeHeld
+        expr: vaultgrid_enclave_state{phase="held"} == 1
+        for: 5m
+        labels: { severity: critical }
+        annotations: { summary: "Node {{ $labels.node }} is held and may have been rolled back" }
+      - alert: VaultGridRefusingWork
+        expr: sum by (code) (rate(vaultgrid_relay_refusals_total{code=~"grid.unavailable|grid.overloaded"}[5m])) > 0
+        for: 10m
+        labels: { severity: critical }
+        annotations: { summary: "Callers get {{ $labels.code }}" }
+      - alert: VaultGridChainTrouble
+        expr: sum by (code) (rate(vaultgrid_relay_refusals_total{code=~"chain.unavailable|chain.disputed|chain.proof"}[5m])) > 0
+        for: 10m
+        labels: { severity: warning }
+        annotations: { summary: "Blockchain nodes cause {{ $labels.code }}" }
+      - alert: VaultGridFinalPaymentLost
+        expr: max(vaultgrid_wallet_alarms) > 0
+        labels: { severity: critical }
+        annotations: { summary: "A reorganisation undid final payments of {{ $value }} accounts" }
+      - alert: VaultGridSlow
+        expr: histogram_quantile(0.99, sum by (le) (rate(vaultgrid_requests_execution_duration_seconds_bucket{action="sign"}[5m]))) > 2
+        for: 15m
+        labels: { severity: warning }
+        annotations: { summary: "The slowest signatures take {{ $value | humanizeDuration }}" }
+      - alert: VaultGridSuspiciousRequests
+        expr: sum(increase(vaultgrid_enclave_refusals_total{code=~"approval.invalid|approval.stranger|certificate.revoked|policy.rules|call.denied"}[15m])) > 5
+        labels: { severity: warning }
+        annotations: { summary: "Enclaves keep refusing bad approvals or rule violations" }
+      - alert: VaultGridSessionsFailing
+        expr: sum(increase(vaultgrid_session_aborts_total[15m])) > 10
+        labels: { severity: warning }
+        annotations: { summary: "Signing sessions keep failing" }

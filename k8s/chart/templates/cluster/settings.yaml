@@ -1,0 +1,13 @@
+{{- if eq .Values.part "workloads" }}
+{{- range $cluster := untilStep 1 (add1 .Values.clusters | int) 1 }}
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: silo
+  namespace: vaultgrid-cluster-{{ $cluster }}
+data:
+  silo.json: |
+    {{- include "vaultgrid.settings" (list $ "silo") | nindent 4 }}
+{{- end }}
+{{- end }}

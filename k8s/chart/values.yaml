@@ -1,0 +1,116 @@
+# Production values. k8s/README.md explains how to install; values.schema.json refuses unknown names.
+
+# `workloads` is the release. `kept` is what outlives it: namespaces, claims and their guard. Apply that with kubectl.
+part: workloads
+
+clusters: 3
+nodesPerCluster: 3
+
+# separate:    no two nodes of the grid share a host, so no host holds two shares of any key.
+# per-cluster: no two nodes of one cluster do. A key that is dealt or shared across clusters may have a threshold on one host.
+# shared:      nodes share hosts where they must. For development only.
+hosts: separate
+
+images:
+  # Where k8s/images/build put them, such as registry.example/vaultgrid. Whoever controls these names gets the keys, so there is no default.
+  registry: ""
+  # The chart's appVersion, unless given.
+  tag: ""
+  # By program (enclave, silo, relay, cli): sha256:…
+  digests: {}
+  pullPolicy: IfNotPresent
+  pullSecrets: []
+
+database:
+  host: postgres.database.svc
+  port: 5432
+  name: vaultgrid
+  siloRole: vaultgrid
+  relayRole: vaultgrid_relay
+  # The server's max_connections. The pools are sized to fit.
+  maxConnections: 100
+  # The addresses of a server outside Kubernetes. One inside needs a namespace labelled vaultgrid.io/part: database.
+  cidrs: []
+
+store:
+  size: 1Gi
+  # The cluster's default class, unless given.
+  storageClass: ""
+
+enclave:
+  # software, pkcs11 or tpm. A store keeps the adapter that created it.
+  adapter: software
+  software:
+    # A Secret with the keys of all nodes, as 0.2.0 had. A node uses it only while it has no Secret of its own.
+    formerSecret: ""
+  pkcs11:
+    module: ""
+    token: ""
+    # For a network HSM: [{ cidr: 10.0.8.0/28, port: 1792 }]
+    endpoints: []
+  tpm:
+    tcti: device:/dev/tpmrm0
+    pcrs: "0,2,7"
+    # The resource under which a device plugin offers the TPM, and the group that may open the device.
+    resource: ""
+    group: 0
+  # Below the kubelet's seccomp directory. Empty means the runtime's default profile.
+  seccompProfile: vaultgrid/enclave.json
+  auditLimit: 512
+  # A new node joins only a cluster whose membership names its device key. Turn it off to join one that isn't pinned yet.
+  requireNamedDevice: true
+  # For an HSM's library.
+  extraArgs: []
+  extraEnv: []
+  extraVolumes: []
+  extraVolumeMounts: []
+  resources:
+    requests: { cpu: 250m, memory: 256Mi }
+    limits: { memory: 512Mi }
+
+silo:
+  # Merged into the section VaultGrid of its settings, such as { Chains: … }. Put no secret here.
+  settings: {}
+  resources:
+    requests: { cpu: 250m, memory: 256Mi }
+    limits: { memory: 1Gi }
+
+# For the pods of all nodes.
+node:
+  nodeSelector: {}
+  tolerations: []
+  priorityClassName: ""
+
+# What differs for one node, such as "1/2": { nodeSelector: { kubernetes.io/hostname: b }, enclave: { pkcs11: { token: b } } }
+nodes: {}
+
+relay:
+  replicas: 3
+  # Merged into the section VaultGrid of its settings.
+  settings: {}
+  resources:
+    requests: { cpu: 250m, memory: 192Mi }
+    limits: { memory: 512Mi }
+  nodeSelector: {}
+  tolerations: []
+  # TLS must reach the relay unopened: it knows callers by their certificates.
+  service:
+    type: ClusterIP
+    annotations: {}
+    loadBalancerSourceRanges: []
+  # A TLSRoute of the Gateway API, for listeners in the mode Passthrough.
+  route:
+    parentRefs: []
+    hostnames: []
+
+monitoring:
+  # A PodMonitor and the alert rules, for the Prometheus Operator.
+  enabled: false
+  # The labels by which your Prometheus selects them.
+  labels: {}
+  # An OTLP collector, such as http://collector.monitoring.svc:4318
+  collector: ""
+
+networkPolicy:
+  # More egress rules for silos, such as to blockchain nodes outside Kubernetes.
+  siloEgress: []

@@ -1,0 +1,115 @@
+using System.Globalization;
+using System.Text.Json.Nodes;
+using static VaultGrid.Operations.Tests.Deployment.ManifestParts;
+
+namespace VaultGrid.Operations.Tests.Deployment;
+
+/// <summary>What the chart makes of values other than its defaults.</summary>
+public sealed class ChartTests
+{
+    private const string Pkcs11 = "enclave.adapter=pkcs11,enclave.pkcs11.module=/usr/lib/hsm.so,enclave.pkcs11.token=vault";
+    private const string Endpoint = "enclave.pkcs11.endpoints[0].cidr=10.0.8.0/28,enclave.pkcs11.endpoints[0].port=1792";
+    private const string Tpm = @"nodes.1/2.enclave.adapter=tpm,nodes.1/2.nodeSelector.kubernetes\.io/hostname=b";
+
+    [Theory]
+    [InlineData("images.registry=", "images.registry is empty")]
+    [InlineData("images.registry=vaultgrid", "names no host")]
+    [InlineData("images.tag=latest", "tag")]
+    [InlineData("images.pullPolicy=Always", "pullPolicy")]
+    [InlineData("relay.replica=2", "replica")]
+    [InlineData("enclave.extraArgs={--unsafe-no-sandbox}", "extraArgs")]
+    [InlineData("database.maxConnections=53", "9 silos and 3 relays need at least 54")]
+    [InlineData("nodes.4/1.nodeSelector.a=b", "nodes has '4/1'")]
+    [InlineData("enclave.adapter=pkcs11", "set enclave.pkcs11.module")]
+    [InlineData($"{Pkcs11},{Endpoint}", "set enclave.seccompProfile")]
+    [InlineData("enclave.adapter=tpm", "opens on one host only")]
+    [InlineData(Tpm, "set enclave.tpm.resource")]
+    [InlineData("relay.route.parentRefs[0].name=edge", "relay.route.hostnames is empty")]
+    public async Task Unsafe_or_incomplete_values_are_refused(string values, string says)
+    {
+        var (code, _, error) = await Manifests.HelmAsync(values);
+        Assert.NotEqual(0, code);
+        Assert.Contains(says, error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_pools_of_all_silos_and_relays_fit_a_default_PostgreSQL()
+    {
+        var objects = await Manifests.OfAsync(Manifests.Chart);
+        var connections = objects
+            .Servers()
+            .Sum(server =>
+            {
+                var settings = objects.Settings(server);
+                var connection = (string)(settings["Storage"] ?? settings["Relay"]!["Membership"])!["Connection"]!;
+                return (int)server["spec"]!["replicas"]!
+                    * int.Parse(connection.Split("Maximum Pool Size=")[1], CultureInfo.InvariantCulture);
+            });
+        Assert.InRange(connections, 54, 90);
+    }
+
+    [Theory]
+    [InlineData("silo.settings.Grains.CheckEvery=00:00:09", "StatefulSet", 9)]
+    [InlineData("relay.settings.Relay.AuthorityRefresh=00:00:09", "Deployment", 1)]
+    public async Task A_changed_setting_restarts_only_what_uses_it(string value, string kind, int count)
+    {
+        var (before, after) = ((await Manifests.OfAsync(Manifests.Chart)).Servers(), (await Manifests.ChartAsync(value)).Servers());
+        Assert.Equal(
+            Enumerable.Repeat(kind, count),
+            after.Where(server => !before.Any(old => JsonNode.DeepEquals(old, server))).Select(Kind)
+        );
+    }
+
+    [Fact]
+    public async Task One_node_has_a_TPM_and_the_others_a_network_HSM()
+    {
+        var objects = await Manifests.ChartAsync(
+            "clusters=1,enclave.seccompProfile=hsm.json,enclave.tpm.resource=example.org/tpm,enclave.tpm.group=106",
+            Pkcs11,
+            Endpoint,
+            Tpm
+        );
+        var pods = objects.OfKind("StatefulSet").ToDictionary(node => Name(node)!, node => Pods(node).Single());
+
+        var (withHsm, withTpm) = (Container(pods["node-1"], "enclave"), Container(pods["node-2"], "enclave"));
+        Assert.Subset(
+            Arguments(withHsm).ToHashSet(),
+            new HashSet<string> { "pkcs11", "/usr/lib/hsm.so", "--pkcs11-pin-file", "--pkcs11-network" }
+        );
+        Assert.Equal(
+            ["hsm-1", "hsm-3"],
+            objects.OfKind("NetworkPolicy").Select(Name).Where(name => name!.StartsWith("hsm", StringComparison.Ordinal))
+        );
+        Assert.Null(Container(pods["node-3"], "enclave")["resources"]!["limits"]!["example.org/tpm"]);
+
+        Assert.Contains("device:/dev/tpmrm0", Arguments(withTpm));
+        Assert.Equal(1, (int)withTpm["resources"]!["limits"]!["example.org/tpm"]!);
+        Assert.Equal(106, (int)pods["node-2"]["securityContext"]!["supplementalGroups"]![0]!);
+        Assert.Equal("b", (string?)pods["node-2"]["nodeSelector"]!["kubernetes.io/hostname"]);
+        Assert.Equal(["database"], Secrets(pods["node-2"]));
+    }
+
+    [Fact]
+    public async Task Monitoring_a_route_and_a_digest_are_there_when_asked_for()
+    {
+        var digest = $"sha256:{new string('a', 64)}";
+        var objects = await Manifests.ChartAsync(
+            "monitoring.enabled=true,relay.route.parentRefs[0].name=edge,relay.route.hostnames={vault.example.org}",
+            $"images.digests.enclave={digest}"
+        );
+
+        var monitor = Assert.Single(objects.OfKind("PodMonitor"))["spec"]!;
+        Assert.Equal(
+            objects.Servers().Select(Namespace).Distinct().Order(),
+            monitor["namespaceSelector"]!["matchNames"]!.AsArray().Select(name => (string?)name).Order()
+        );
+        var job = (string?)monitor["podMetricsEndpoints"]![0]!["relabelings"]![0]!["replacement"];
+        var rules = Assert.Single(objects.OfKind("PrometheusRule"))["spec"]!["groups"]![0]!["rules"]!.AsArray();
+        Assert.Contains(rules, rule => (string?)rule!["expr"] == $"up{{job=\"{job}\"}} == 0");
+
+        Assert.Equal("relay", (string?)Assert.Single(objects.OfKind("TLSRoute"))["spec"]!["rules"]![0]!["backendRefs"]![0]!["name"]);
+        Assert.All(objects.OfKind("StatefulSet").SelectMany(Pods), pod =>
+            Assert.EndsWith($"@{digest}", (string?)Container(pod, "enclave")["image"], StringComparison.Ordinal)
+        );
+    }
+}
