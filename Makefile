@@ -9,11 +9,11 @@ export CONFIGURATION
 # Analyzers take as long as the compiler. ANALYZE=1 runs them, as .ci/run does; so do editors and a plain `dotnet build`.
 export RunAnalyzers := $(if $(filter 1,$(ANALYZE)),true,false)
 
-.PHONY: help format build programs demo device docs test-build test test-slow check chaos silos fuzz mutate bench up install packages clean setup
+.PHONY: help format build programs demo device docs test-build test test-slow check chaos silos manifests kubernetes systemd fuzz mutate bench up install packages clean setup
 .DEFAULT_GOAL := help
 
 help: ## say what there is
-	@awk -F ':.*## ' '/^[a-z-]+:.*## /{printf "  make %-9s %s\n", $$1, $$2}' Makefile
+	@awk -F ':.*## ' '/^[a-z-]+:.*## /{printf "  make %-10s %s\n", $$1, $$2}' Makefile
 
 setup:
 	@eng/setup run
@@ -66,6 +66,18 @@ silos: ## kill, add and replace silos under load, into a version with other mess
 	@eng/setup test
 	@eng/build
 	@eng/silos
+
+manifests: ## render k8s/overlays from the Helm chart
+	@eng/setup manifests
+	@eng/manifests
+
+kubernetes: ## run k8s/README.md, failures and an upgrade on a Kubernetes of its own (root), or on CONTEXT; STAGES picks some
+	@eng/setup kubernetes
+	@eng/build eng/kubernetes.slnf
+	@tests/kubernetes/run $(STAGES)
+
+systemd: programs ## start the units under Debian 12's and 13's systemd, in namespaces of their own (root)
+	@tests/hosts/systemd
 
 fuzz: ## throw bytes at every parser for HOURS hours (1); what it finds lands in tests/fuzz/corpus
 	@eng/setup test
