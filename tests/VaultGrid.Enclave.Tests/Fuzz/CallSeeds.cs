@@ -238,6 +238,9 @@ internal sealed class CallSeeds
         var backedUp = ((Performed.KeyBackedUp)await first.AskAsync(backup)).Backup;
         seeds.Add(new DescribeThresholdCall(deal.Key), backedUp.Statement.ToArray());
         seeds.Add(new DescribeThresholdCall(deal.Key), backup.Document.ToArray());
+        var pieces = await BackupSteps.OpenAsync(dealt, first, ClusterKeyBackup.Parse(backedUp.Statement.Span).Value, 0, 1);
+        var proof = await first.AskAsync(new VerifyBackupCall(new RestoreDocument(backedUp, [.. pieces]).ToBytes()));
+        seeds.Add(new DescribeThresholdCall(deal.Key), proof.Statement.ToArray());
         _ = await first.AskAsync(new AttestCall(new byte[32]));
         _ = await first.AskAsync(new AuditHeadCall(new byte[32]));
         _ = await first.AskAsync(new AuditEntriesCall(1));

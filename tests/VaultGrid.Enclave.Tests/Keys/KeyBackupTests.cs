@@ -1,3 +1,5 @@
+using static VaultGrid.Enclave.Tests.BackupSteps;
+
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>
@@ -82,7 +84,9 @@ public sealed class KeyBackupTests
         var deal = await grid.PlantAsync(threshold: 2);
         var (said, backup) = await BackUpAsync(grid, "2/1", deal.Key, deal.Policy, ClusterSet.Of([1u, 2u]));
         await grid.ReplaceAsync("2/1");
-        await grid["2/1"].AskAsync(Restore(grid, said, backup, [.. await OpenAsync(grid, grid["2/1"], backup, 1, 2)]));
+        var restore = Restore(grid, said, backup, [.. await OpenAsync(grid, grid["2/1"], backup, 1, 2)]);
+        await grid["2/1"].AskAsync(new VerifyBackupCall(restore.Document));
+        await grid["2/1"].AskAsync(restore);
         await grid["2/1"].AskAsync(new CheckKeyCall(deal.Key));
         Assert.NotNull(await (await TestSession.PlanAsync(grid, deal, ["1/1", "2/1"], null, audit: [1, 2])).SignAsync());
 
@@ -130,7 +134,12 @@ public sealed class KeyBackupTests
         await using var grid = await SharedGrid.StartAsync();
         var policy = grid.Policy(KeyKind.Ed25519);
         var made = await grid.Generate(KeyKind.Ed25519, policy: policy).RunAsync();
-        await grid["1/1"].RefusesAsync(RefusalCode.InputUnsupported, grid.Grid.Approved(Request(grid.Grid, made.Key, policy, null)));
+        var request = Request(grid.Grid, made.Key, policy, ClusterSet.Of([1u, 2u]));
+        var admins = AdministratorList.Write([.. grid.Grid.Admins.Select(admin => new ReadOnlyMemory<byte>(admin.Der))]);
+
+        var said = Assert.IsType<Performed.KeyBackedUp>(await grid["1/1"].AskAsync(grid.Grid.Approved(request, admins))).Backup;
+
+        Assert.Equal(NodeId.Parse("1/1"), ShareBackup.Parse(said.Statement.Span).Value.Node);
     }
 
     [Fact]
@@ -223,7 +232,7 @@ public sealed class KeyBackupTests
     }
 
     [Fact]
-    public async Task An_enclave_that_is_killed_meanwhile_has_the_key_after_the_same_request_again()
+    public async Task An_enclave_that_is_killed_meanwhile_has_the_key_after_a_second_restore()
     {
         foreach (var moment in Enum.GetValues<SaveStep>())
         {
@@ -241,10 +250,10 @@ public sealed class KeyBackupTests
             isArmed = true;
             Assert.Equal(RefusalCode.EnclaveFault, (await grid["1/1"].TryAsync(restore)).Refusal?.Code);
 
-            // Its session key died with it: the administrators open their pieces once more, unless the key is there.
+            // Its session key died with it: the administrators open their pieces once more, whether or not the key is there.
             grid.Restart("1/1", null);
-            if ((await grid["1/1"].StatusAsync()).Keys.Count == 0)
-                restore = Restore(grid, said, backup, [.. await OpenAsync(grid, grid["1/1"], backup, 0, 1)]);
+            await grid["1/1"].RefusesAsync(RefusalCode.InputMalformed, restore, "before this node's restart");
+            restore = Restore(grid, said, backup, [.. await OpenAsync(grid, grid["1/1"], backup, 0, 1)]);
             Assert.Equal(key, KeyOf(await grid["1/1"].AskAsync(restore)));
             await grid["1/1"].AskAsync(grid.Grid.Approved(grid.Grid.Sign(key, policy)));
         }
@@ -281,81 +290,4 @@ public sealed class KeyBackupTests
             Hash256.Sha256(ClusterKeyBackup.Header(new ClusterId(2), Hash256.Sha256([1]), Hash256.Sha256([2]))).ToString()
         );
     }
-
-    private static Hash256 KeyOf(Performed performed) =>
-        BirthRecord.Parse(Assert.IsType<Performed.KeyCreated>(performed).Evidence.Birth.Document.Span).Value.Hash();
-
-    private static async Task<ThresholdGrid> StartAsync(int clusters = 1, int nodes = 1)
-    {
-        var grid = new ThresholdGrid(clusters, nodes);
-        await grid.StartAsync();
-        return grid;
-    }
-
-    private static ReadOnlyMemory<byte>[] Administrators(ThresholdGrid grid) =>
-        [.. grid.Grid.Admins.Select(admin => new ReadOnlyMemory<byte>(admin.Der))];
-
-    private static async Task<(SignedStatement Said, ClusterKeyBackup Backup)> BackUpAsync(
-        ThresholdGrid grid,
-        string node,
-        Hash256 key,
-        KeyPolicy policy,
-        ClusterSet? clusters = null
-    )
-    {
-        var said = Assert.IsType<Performed.KeyBackedUp>(await grid[node].AskAsync(BackUp(grid, key, policy, clusters))).Backup;
-        return (said, ClusterKeyBackup.Parse(said.Statement.Span).Value);
-    }
-
-    private static PerformCall BackUp(ThresholdGrid grid, Hash256 key, KeyPolicy policy, ClusterSet? clusters = null) =>
-        grid.Grid.Approved(Request(grid.Grid, key, policy, clusters), AdministratorList.Write(Administrators(grid)));
-
-    private static BackupKeyRequest Request(TestGrid grid, Hash256 key, KeyPolicy policy, ClusterSet? clusters) =>
-        new()
-        {
-            Key = key,
-            Replaces = policy.Hash(),
-            Id = grid.NextId(),
-            Cluster = new ClusterId(1),
-            Clusters = clusters,
-            Policy = grid.AdminPolicy.Hash(),
-            Revocations = 1,
-            Expires = grid.In(TimeSpan.FromHours(1)),
-            Purpose = "for the safe",
-        };
-
-    private static async Task<IEnumerable<OpenedPiece>> OpenAsync(
-        ThresholdGrid grid,
-        TestNode node,
-        ClusterKeyBackup backup,
-        params int[] admins
-    )
-    {
-        var session = SessionKeyStatement.Parse((await node.AskAsync(new SessionKeyCall())).Statement.Span, default).Value;
-        return admins.Select(admin => AdminPiece.Open(backup.Pieces, backup.Header(), grid.Grid.Admins[admin], admin, session));
-    }
-
-    private static PerformCall Restore(
-        ThresholdGrid grid,
-        SignedStatement said,
-        ClusterKeyBackup backup,
-        IReadOnlyList<OpenedPiece> pieces,
-        Hash256? key = null,
-        uint? cluster = null
-    ) =>
-        grid.Grid.Approved(
-            new RestoreKeyRequest
-            {
-                Key = key ?? backup.Key,
-                Node = 1,
-                Backup = backup.Hash(),
-                Id = grid.Grid.NextId(),
-                Cluster = new ClusterId(cluster ?? backup.Node.Cluster.Number),
-                Policy = grid.Grid.AdminPolicy.Hash(),
-                Revocations = 1,
-                Expires = grid.Grid.In(TimeSpan.FromHours(1)),
-                Purpose = "all nodes were lost",
-            },
-            new RestoreDocument(said, pieces).ToBytes()
-        );
 }

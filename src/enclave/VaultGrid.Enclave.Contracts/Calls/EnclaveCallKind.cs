@@ -164,4 +164,7 @@ public enum EnclaveCallKind : byte
 
     /// <summary><see cref="VouchCall"/>.</summary>
     Vouch = 71,
+
+    /// <summary><see cref="VerifyBackupCall"/>.</summary>
+    VerifyBackup = 72,
 }

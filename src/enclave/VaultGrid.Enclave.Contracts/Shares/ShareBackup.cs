@@ -59,7 +59,7 @@ public sealed record ShareBackup(
 }
 
 /// <summary>One administrator's piece of a backup's key.</summary>
-/// <param name="Admin">The administrator's key: SHA-256 of its SubjectPublicKeyInfo (DER).</param>
+/// <param name="Admin">The administrator's key, or their recovery key: SHA-256 of its SubjectPublicKeyInfo (DER).</param>
 /// <param name="Sealed">
 /// The piece (32 bytes): to a P-256 key ephemeral ECDH, HKDF-SHA256 and AES-256-GCM with the backup's header as additional data; to an RSA
 /// key OAEP with SHA-256.

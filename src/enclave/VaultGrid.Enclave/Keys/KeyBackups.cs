@@ -1,8 +1,8 @@
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// Makes approved backups of clusters' keys and of parts of dealt ones, for the administrators of the key's policy: never so that one of
-/// them opens it alone. Unlike a share a whole key counts for ever, so nobody gets one unasked.
+/// Makes approved backups for the administrators of a key's policy, or their recovery keys. One of a cluster's key, or of its part of a
+/// dealt one, is never such that one person opens it alone; and since it counts for ever, unlike a share's, nobody gets one unasked.
 /// </summary>
 internal sealed class KeyBackups(EnclaveClock clock, Standing standing, RequestCheck requests, BackupSealing sealing)
 {
@@ -14,37 +14,63 @@ internal sealed class KeyBackups(EnclaveClock clock, Standing standing, RequestC
     {
         if (!standing.Member(state).Is(out _, out var refusal))
             return refusal;
-        if (!requests.Approved(document, call.Approvals, state.Admins!, state).Is(out _, out refusal))
+        if (!Approved(document, request, call.Approvals, state).Is(out var key, out refusal))
             return refusal;
-        if (!state.Keys.Find(request.Key).Is(out var key, out refusal))
-            return refusal;
-        if (key.Material is not ClusterSecret material)
-            return new Refusal(
-                RefusalCode.InputUnsupported,
-                $"no node has '{key.Birth.KeyId}': its shares are backed up, one for each holder"
-            );
         if (!KeyClusters.Check(request, key).Is(out _, out refusal))
             return refusal;
-        var policy = key.Policies.Current;
         if (request.Replaces != key.Policies.CurrentHash)
             return new Refusal(RefusalCode.StateConflict, "the request names another policy than the one in force");
-        if (policy.Quorum < 2)
+        if (!Recipients(request, call.Document.Span, key.Policies.Current, state).Is(out var recipients, out refusal))
+            return refusal;
+        var sealedKey = key.Material is ClusterSecret material
+            ? Seal(key, material, recipients, state)
+            : ShareBackups.Seal(key, recipients, state);
+        if (!sealedKey.Is(out var backup, out refusal))
+            return refusal;
+        var signed = new SignedStatement(backup, state.Certificate!.Der, state.Identity!.Key!.Sign(backup));
+        var note = AuditNote.Of(document, call.Approvals) with { Key = key.Hash };
+        return new Step<Performed>(state, new Performed.KeyBackedUp(signed), Note: note);
+    }
+
+    private Outcome<VaultKey> Approved(
+        RequestDocument document,
+        BackupKeyRequest request,
+        IReadOnlyList<Approval> approvals,
+        VaultState state
+    )
+    {
+        if (request.Recovery.IsEmpty)
+            return requests.Approved(document, approvals, state.Admins!, state).Then(_ => state.Keys.Find(request.Key));
+        if (!state.Keys.Find(request.Key).Is(out var key, out var refusal))
+            return refusal;
+        var policy = key.Policies.Current;
+        return requests
+            .Approved(document, sealing.Recovery.OfCluster(approvals, policy, state), state.Admins!, state)
+            .Then(_ => sealing.Recovery.Approved(document, approvals, policy, state))
+            .Then<VaultKey>(_ => key);
+    }
+
+    private Outcome<List<CertificateKey>> Recipients(
+        BackupKeyRequest request,
+        ReadOnlySpan<byte> document,
+        KeyPolicy policy,
+        VaultState state
+    ) =>
+        AdministratorList
+            .Read(document)
+            .Then(listed =>
+                sealing
+                    .Administrators([.. listed.Take(policy.Admins.Length)], policy, state)
+                    .Then(own => RecoveryKeys.Recipients(request, policy, own, listed[own.Count..]))
+            );
+
+    private Outcome<byte[]> Seal(VaultKey key, ClusterSecret material, List<CertificateKey> administrators, VaultState state)
+    {
+        if (key.Policies.Current.Quorum < 2)
             return new Refusal(
                 RefusalCode.ApprovalQuorum,
                 $"one administrator alone would open a backup of '{key.Birth.KeyId}': its policy has to ask for two"
             );
-        if (!AdministratorList.Read(call.Document.Span).Is(out var certificates, out refusal))
-            return refusal;
-        if (!sealing.Administrators(certificates, policy, state).Is(out var administrators, out refusal))
-            return refusal;
-        if (!Seal(key, material, administrators, state).Is(out var backup, out refusal))
-            return refusal;
-        var signed = new SignedStatement(backup, state.Certificate!.Der, state.Identity!.Key!.Sign(backup));
-        return new Step<Performed>(state, new Performed.KeyBackedUp(signed), Note: AuditNote.Of(document, call.Approvals));
-    }
-
-    private Outcome<byte[]> Seal(VaultKey key, ClusterSecret material, List<CertificateKey> administrators, VaultState state)
-    {
         if (!material.Secret.TryTake(out var secret))
             return new Refusal(RefusalCode.KeyUnknown, $"the key '{key.Birth.KeyId}' was destroyed");
         using (secret)

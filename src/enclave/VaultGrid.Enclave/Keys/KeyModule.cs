@@ -8,6 +8,7 @@ internal sealed class KeyModule : IEnclaveModule
 {
     private readonly NodeCache _nodes = new();
     private readonly KeyCheck _checks;
+    private readonly BackupTesting _backupTests;
 
     /// <param name="services">What all subjects use.</param>
     public KeyModule(EnclaveServices services)
@@ -18,13 +19,9 @@ internal sealed class KeyModule : IEnclaveModule
         Calls = new CalledUse(services.Standing, services.Calls, signer, Rules);
         Imports = new DealImport(services.Clock, services.Standing, services.Requests, services.Maker);
         Backups = new KeyBackups(services.Clock, services.Standing, services.Requests, new BackupSealing(services.Certificates));
-        Restoring = new KeyRestoring(
-            services.Clock,
-            services.Standing,
-            services.Requests,
-            services.Evidence,
-            new BackupOpening(services.SessionKeys)
-        );
+        var opening = new BackupOpening(services.SessionKeys);
+        Restoring = new KeyRestoring(services.Clock, services.Standing, services.Requests, services.Evidence, opening);
+        _backupTests = new BackupTesting(services.Clock, services.Standing, Restoring, new ShareRestoring(opening));
         _checks = new KeyCheck(services.Standing, services.Audits);
     }
 
@@ -70,6 +67,7 @@ internal sealed class KeyModule : IEnclaveModule
             (call, context) => Use.Account(call.Key, call.Path, context.State),
             (writer, account) => writer.Fixed(account.ToBytes())
         );
+        calls.Add(EnclaveCallKind.VerifyBackup, VerifyBackupCall.Read, _backupTests.Verify, SignedStatement.Write);
         calls.Add(EnclaveCallKind.CheckKey, CheckKeyCall.Read, (call, context) => _checks.Check(call, context.State));
         calls.Add(
             EnclaveCallKind.DescribeThreshold,

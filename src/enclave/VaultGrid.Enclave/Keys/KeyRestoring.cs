@@ -13,12 +13,19 @@ internal sealed class KeyRestoring(
 )
 {
     /// <summary>All of it that takes time, on a snapshot and outside the vault's gate.</summary>
-    /// <returns>The key, ready to be taken; null where it is here already.</returns>
-    public Outcome<CheckedKey>? Check(RequestDocument document, RestoreKeyRequest request, PerformCall call, VaultState state)
+    /// <returns>The key, ready to be taken. The backup is opened even if the key is here: a rehearsal must not pass unopened.</returns>
+    public Outcome<CheckedKey> Check(RequestDocument document, RestoreKeyRequest request, PerformCall call, VaultState state) =>
+        Admitted(document, request, call, state).Then(_ => Open(request, call.Document.Span, state));
+
+    /// <summary>Verifies a backup's evidence, opens it, and compares what it holds with the key's birth record.</summary>
+    public Outcome<CheckedKey> Open(ClusterKeyBackup backup, IReadOnlyList<OpenedPiece> pieces, VaultState state)
     {
-        if (!Admitted(document, request, call, state).Is(out _, out var refusal))
+        if (!evidence.Verify(backup.Evidence, state).Is(out var verified, out var refusal))
             return refusal;
-        return state.Keys.Find(request.Key).Is(out _, out _) ? default(Outcome<CheckedKey>?) : Open(request, call.Document.Span, state);
+        return opening
+            .Open(pieces, backup.Quorum, backup.Pieces.Count, backup.Header(), backup.Box)
+            .Then(secret => VaultKey.Open(backup.Evidence, verified.Birth, verified.Policies, secret, state.Node.Cluster))
+            .Then<CheckedKey>(key => new CheckedKey(key));
     }
 
     /// <summary>The approved restoration, under the gate. A key that is here stays as it is.</summary>
@@ -37,10 +44,10 @@ internal sealed class KeyRestoring(
     {
         if (!Admitted(document, request, call, state).Is(out _, out var refusal))
             return refusal;
-        if (state.Keys.Find(request.Key).Is(out var known, out _))
-            return new Step<Performed>(state, new Performed.KeyCreated(known.Evidence));
         if (key is null)
             return new Refusal(RefusalCode.EnclaveBusy, "the enclave's state moved while the backup was opened; try again");
+        if (state.Keys.Find(request.Key).Is(out var known, out _))
+            return new Step<Performed>(state, new Performed.KeyCreated(known.Evidence));
         if (!Births.Room(key.Value.Birth.KeyId, state).Is(out _, out refusal))
             return refusal;
 
@@ -79,11 +86,6 @@ internal sealed class KeyRestoring(
             return refusal;
         if (backup.Key != request.Key)
             return new Refusal(RefusalCode.InputMalformed, "the backup is of another key than the request");
-        if (!evidence.Verify(backup.Evidence, state).Is(out var verified, out refusal))
-            return refusal;
-        return opening
-            .Open(restore.Pieces, backup.Quorum, backup.Pieces.Count, backup.Header(), backup.Box)
-            .Then(secret => VaultKey.Open(backup.Evidence, verified.Birth, verified.Policies, secret, state.Node.Cluster))
-            .Then<CheckedKey>(key => new CheckedKey(key));
+        return Open(backup, restore.Pieces, state);
     }
 }

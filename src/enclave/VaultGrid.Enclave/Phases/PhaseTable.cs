@@ -45,7 +45,7 @@ internal static class PhaseTable
                     or BindingCeremony
                     or WithdrawCeremony
             ) => true,
-            (Member, DescribeShare or LearnVersion or Vouch or BackupShare or Aggregate or Evaluate) => true,
+            (Member, DescribeShare or LearnVersion or Vouch or BackupShare or VerifyBackup or Aggregate or Evaluate) => true,
             (
                 Member,
                 EnclaveCallKind.SessionKey

@@ -30,7 +30,7 @@ internal static class BackupKey
     }
 
     /// <summary>Puts the box's key together.</summary>
-    /// <param name="pieces">Exactly a quorum of pieces; they stay the caller's.</param>
+    /// <param name="pieces">At least a quorum of pieces; they stay the caller's.</param>
     /// <param name="header">What the box is bound to.</param>
     public static Outcome<SecretBytes> Combine(IReadOnlyDictionary<PartyIndex, SecretBytes> pieces, ReadOnlySpan<byte> header)
     {

@@ -7,7 +7,7 @@ namespace VaultGrid.Enclave;
 /// </summary>
 internal sealed class BackupOpening(SessionKeys sessions)
 {
-    /// <summary>Opens it; <c>approval.quorum</c>, <c>input.malformed</c>.</summary>
+    /// <summary>Opens it with every piece given, so that success speaks for each; <c>approval.quorum</c>, <c>input.malformed</c>.</summary>
     /// <param name="opened">The opened pieces.</param>
     /// <param name="quorum">How many the backup asks for.</param>
     /// <param name="count">How many it has.</param>
@@ -18,14 +18,16 @@ internal sealed class BackupOpening(SessionKeys sessions)
         var pieces = new Dictionary<PartyIndex, SecretBytes>();
         try
         {
-            foreach (var piece in opened.Take(quorum))
+            foreach (var piece in opened)
             {
                 if (piece.Number == 0 || piece.Number > count || !TryOpen(piece, header, out var secret))
-                    return Unopened();
+                    return Unopened(
+                        $"piece {piece.Number} is damaged, or was opened for another node, over an hour ago, or before this node's restart"
+                    );
                 if (pieces.TryAdd(new PartyIndex(piece.Number), secret))
                     continue;
                 secret.Dispose();
-                return Unopened();
+                return Unopened($"piece {piece.Number} is given twice");
             }
 
             if (pieces.Count < quorum)
@@ -36,7 +38,9 @@ internal sealed class BackupOpening(SessionKeys sessions)
             if (!BackupKey.Combine(pieces, header).Is(out var boxKey, out var refusal))
                 return refusal;
             using (boxKey)
-                return Aes256Gcm.Open(boxKey, box.Span, header).Is(out var content, out _) ? content : Unopened();
+                return Aes256Gcm.Open(boxKey, box.Span, header).Is(out var content, out _)
+                    ? content
+                    : Unopened("the backup or a piece is damaged");
         }
         finally
         {
@@ -56,5 +60,5 @@ internal sealed class BackupOpening(SessionKeys sessions)
         }
     }
 
-    private static Refusal Unopened() => new(RefusalCode.InputMalformed, "the backup doesn't open with these pieces");
+    private static Refusal Unopened(string why) => new(RefusalCode.InputMalformed, $"the backup doesn't open with these pieces: {why}");
 }

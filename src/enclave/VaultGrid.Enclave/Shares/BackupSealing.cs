@@ -3,6 +3,9 @@ namespace VaultGrid.Enclave;
 /// <summary>Encrypts what a backup holds, so that a quorum of the administrators of a key's policy opens it and nobody else.</summary>
 internal sealed class BackupSealing(CertificateGate certificates)
 {
+    /// <summary>The checks of recovery keys.</summary>
+    public RecoveryKeys Recovery { get; } = new(certificates);
+
     /// <summary>
     /// All of the policy's administrators, in its order, by certificates that count now; <c>approval.stranger</c>, <c>certificate.*</c>.
     /// </summary>

@@ -10,11 +10,18 @@ internal sealed class ShareBackups(Standing standing, BackupSealing sealing)
             return refusal;
         if (!state.Keys.Find(call.Key).Is(out var key, out refusal))
             return refusal;
+        return sealing
+            .Administrators(call.Administrators, key.Policies.Current, state)
+            .Then(administrators => Seal(key, administrators, state))
+            .Then<SignedStatement>(backup => new SignedStatement(backup, state.Certificate!.Der, state.Identity!.Key!.Sign(backup)));
+    }
+
+    /// <summary>Encrypts this enclave's share for a quorum of these keys: the bytes of a <see cref="ShareBackup"/>.</summary>
+    public static Outcome<byte[]> Seal(VaultKey key, List<CertificateKey> administrators, VaultState state)
+    {
         if (key.Material is not Share part)
             return new Refusal(RefusalCode.KeyUnknown, $"'{key.Birth.KeyId}' is no shared key");
-        if (!sealing.Administrators(call.Administrators, key.Policies.Current, state).Is(out var administrators, out refusal))
-            return refusal;
-        if (!Shareholders.Take(key, out var lease).Is(out _, out refusal))
+        if (!Shareholders.Take(key, out var lease).Is(out _, out var refusal))
             return refusal;
         using (lease)
         {
@@ -26,8 +33,7 @@ internal sealed class ShareBackups(Standing standing, BackupSealing sealing)
                 administrators,
                 ShareBackup.Header(part.Certified.Version, state.Node, part.Index)
             );
-            var backup = new ShareBackup(state.Node, part.Index, part.Certified, (byte)quorum, pieces, box).ToBytes();
-            return new SignedStatement(backup, state.Certificate!.Der, state.Identity!.Key!.Sign(backup));
+            return new ShareBackup(state.Node, part.Index, part.Certified, (byte)quorum, pieces, box).ToBytes();
         }
     }
 }

@@ -18,6 +18,12 @@ internal sealed class ShareRestoring(BackupOpening opening)
             return refusal;
         if (!Documents.Check(backup.Hash(), request.Backup, "backup").Is(out _, out refusal))
             return refusal;
+        return Open(backup, restore.Pieces, part, state);
+    }
+
+    /// <summary>Opens a backup, and compares what it holds with this enclave's public share of the version in force.</summary>
+    public Outcome<KeyShare> Open(ShareBackup backup, IReadOnlyList<OpenedPiece> pieces, Share part, VaultState state)
+    {
         if (backup.Certified.Version.Hash() != part.VersionHash || backup.Node != state.Node || backup.Share != part.Index)
             return new Refusal(
                 RefusalCode.StateConflict,
@@ -26,7 +32,7 @@ internal sealed class ShareRestoring(BackupOpening opening)
 
         var header = ShareBackup.Header(backup.Certified.Version, backup.Node, backup.Share);
         return opening
-            .Open(restore.Pieces, backup.Quorum, backup.Pieces.Count, header, backup.Box)
+            .Open(pieces, backup.Quorum, backup.Pieces.Count, header, backup.Box)
             .Then(share => KeyShare.Of(new PartyIndex(backup.Share), part.Key, share));
     }
 }
