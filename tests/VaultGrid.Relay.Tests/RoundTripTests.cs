@@ -62,6 +62,9 @@ public sealed class RoundTripTests(RelayFixture fixture) : IClassFixture<RelayFi
                 await grid.BackupKeyAsync(Cluster, Key, Filled.Of<ApprovedSubmission>(), default).Value(),
                 [Cluster, Key, Filled.Of<ApprovedSubmission>()]
             ),
+        [nameof(IVaultGrid.VerifyBackupAsync)] = async grid =>
+            (await grid.VerifyBackupAsync(Node, Filled.Of<BackupTest>(), default).Value(), [Node, Filled.Of<BackupTest>()]),
+        [nameof(IVaultGrid.GetBackupsAsync)] = async grid => (await grid.GetBackupsAsync(Cluster, Key, default).Value(), [Cluster, Key]),
         [nameof(IVaultGrid.GetAuditLogAsync)] = async grid => (await grid.GetAuditLogAsync(Cluster, default).Value(), [Cluster]),
         [nameof(IVaultGrid.ListAuditAsync)] = async grid => (await grid.ListAuditAsync(Cluster, Page, default).Value(), [Cluster, Page]),
         [nameof(IVaultGrid.ProveAuditAsync)] = async grid =>

@@ -248,6 +248,18 @@ public sealed class GrainVaultGrid : IVaultGrid
     }
 
     /// <inheritdoc/>
+    public Task<Outcome<DeviceStatement>> VerifyBackupAsync(NodeId node, BackupTest test, CancellationToken cancellationToken)
+    {
+        ArgumentNullException.ThrowIfNull(test);
+        var document = new GivenDocument(test.Document);
+        return GrainDoor.AskAsync(() => Cluster(node.Cluster).VerifyBackupAsync(node, document, cancellationToken), Mapping.ToStatus);
+    }
+
+    /// <inheritdoc/>
+    public Task<Outcome<BackupHistory>> GetBackupsAsync(ClusterId cluster, KeyId key, CancellationToken cancellationToken) =>
+        GrainDoor.AskAsync(() => Cluster(cluster).GetBackupsAsync(key, cancellationToken), Mapping.ToStatus);
+
+    /// <inheritdoc/>
     public Task<Outcome<AuditLogStatus>> GetAuditLogAsync(ClusterId cluster, CancellationToken cancellationToken) =>
         GrainDoor.AskAsync(() => Cluster(cluster).GetAuditLogAsync(cancellationToken), report => Mapping.ToStatus(report, cluster));
 

@@ -160,4 +160,18 @@ public interface IVaultGrid
         Task.FromResult<Outcome<DeviceStatement>>(
             new Refusal(RefusalCode.InputUnsupported, "this implementation of IVaultGrid has no statements of nodes")
         );
+
+    /// <summary>
+    /// Has a node open a backup as a restore would, and keep nothing. It answers a signed proof, which the caller verifies.
+    /// </summary>
+    Task<Outcome<DeviceStatement>> VerifyBackupAsync(NodeId node, BackupTest test, CancellationToken cancellationToken) =>
+        Task.FromResult<Outcome<DeviceStatement>>(
+            new Refusal(RefusalCode.InputUnsupported, "this implementation of IVaultGrid tests no backups")
+        );
+
+    /// <summary>When a key was last backed up, and a backup of it last tested.</summary>
+    Task<Outcome<BackupHistory>> GetBackupsAsync(ClusterId cluster, KeyId key, CancellationToken cancellationToken) =>
+        Task.FromResult<Outcome<BackupHistory>>(
+            new Refusal(RefusalCode.InputUnsupported, "this implementation of IVaultGrid has no history of backups")
+        );
 }

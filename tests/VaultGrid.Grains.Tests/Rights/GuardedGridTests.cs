@@ -26,13 +26,13 @@ public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : ICl
     [InlineData("client/nova", "ListRequests List")]
     [InlineData(
         "client/see",
-        "GetCluster GetNode GetRequest ListRequests ListKeys GetKey GetAccount AttestNode GetClusterRecords GetNodeState List Get GetEvidence GetCeremony GetSessionKey"
+        "GetCluster GetNode GetRequest ListRequests ListKeys GetKey GetAccount AttestNode GetClusterRecords GetNodeState GetBackups List Get GetEvidence GetCeremony GetSessionKey"
     )]
     [InlineData("client/file", "GetWrapKey Submit Approve")]
     [InlineData("client/execute", "Execute BackupKey Sign Evaluate")]
     [InlineData("relay/far", "Execute BackupKey Sign Evaluate Call Perform")]
     [InlineData("client/audit", "StartKeyAudit GetKeyAudit AuditSign GetAuditLog ListAudit ProveAudit GetAuditHead")]
-    [InlineData("client/operate", "ProvisionNode CertifyNode Synchronise Backup Refresh Repair")]
+    [InlineData("client/operate", "ProvisionNode CertifyNode Synchronise VerifyBackup Backup Refresh Repair")]
     [InlineData("client/archive", "GetTrust VerifyTrust GetChain StoreDomain GetDomain GetSessionKey RetireDomain CallDomain VerifyDomain")]
     [InlineData("client/reader", "GetTrust VerifyTrust GetChain GetDomain ListDomains VerifyDomain")]
     [InlineData(

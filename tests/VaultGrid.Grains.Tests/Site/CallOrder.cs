@@ -10,6 +10,7 @@ using VaultGrid.Grains.Customers;
 using VaultGrid.Grains.Domains;
 using VaultGrid.Grains.Grid;
 using VaultGrid.Grains.KeyAudits;
+using VaultGrid.Grains.Keys;
 using VaultGrid.Grains.Nodes;
 using VaultGrid.Grains.Rewraps;
 using VaultGrid.Grains.Rights;
@@ -44,6 +45,7 @@ internal sealed class CallOrder : IOutgoingGrainCallFilter, IIncomingGrainCallFi
         typeof(NodeGrain),
         typeof(AuthoritiesGrain),
         typeof(SharedKeyListGrain),
+        typeof(BackupHistoryGrain),
         typeof(AuditLogGrain),
         typeof(GridGrain),
     ];

@@ -158,6 +158,12 @@ internal sealed class MemoryGrid(string authorities) : IVaultGridProvider
             CancellationToken cancellationToken
         ) => grid.ReplyAsync<SignatureStatus>(caller, [cluster, key, node, message], cancellationToken);
 
+        public Task<Outcome<DeviceStatement>> VerifyBackupAsync(NodeId node, BackupTest test, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<DeviceStatement>(caller, [node, test], cancellationToken);
+
+        public Task<Outcome<BackupHistory>> GetBackupsAsync(ClusterId cluster, KeyId key, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<BackupHistory>(caller, [cluster, key], cancellationToken);
+
         public Task<Outcome<DeviceStatement>> BackupKeyAsync(
             ClusterId cluster,
             KeyId key,

@@ -117,6 +117,14 @@ public interface IClusterBridgeGrain : IGrainWithStringKey
     /// <summary>The approved changes of the cluster's administrators and members.</summary>
     [Alias("history")]
     Task<Answer<ClusterHistoryReport>> GetHistoryAsync(CancellationToken cancellationToken);
+
+    /// <summary>Has a node open a backup with pieces that were opened for it; answers its signed proof.</summary>
+    [Alias("verify-backup")]
+    Task<Answer<NodeStatement>> VerifyBackupAsync(NodeId node, GivenDocument document, CancellationToken cancellationToken);
+
+    /// <summary>When a key was last backed up, and a backup of it last tested.</summary>
+    [Alias("backups")]
+    Task<Answer<BackupHistoryReport>> GetBackupsAsync(KeyId key, CancellationToken cancellationToken);
 }
 
 /// <summary>A page of keys.</summary>

@@ -97,7 +97,12 @@ public sealed record EvaluationReport(
 /// <summary>A wish for backups of a key's shares.</summary>
 /// <param name="Administrators">The certificates of the administrators of the key's policy, DER, in the policy's order.</param>
 [GenerateSerializer, Immutable, Alias("vg.shared.backup.v1")]
-public sealed record BackupSharedKey([property: Id(0)] ImmutableArray<ReadOnlyMemory<byte>> Administrators);
+public sealed record BackupSharedKey([property: Id(0)] ImmutableArray<ReadOnlyMemory<byte>> Administrators)
+{
+    /// <summary>An approved <c>backup-key</c> request, whose recovery keys follow the certificates; null for none.</summary>
+    [Id(1)]
+    public PerformApproved? Approved { get; init; }
+}
 
 /// <summary>Statements of enclaves, D-signed.</summary>
 /// <param name="Statements">Those that came, with their certificates.</param>

@@ -5,6 +5,7 @@ using VaultGrid.Grains.Audit;
 using VaultGrid.Grains.Clusters;
 using VaultGrid.Grains.Clusters.Synchronisation;
 using VaultGrid.Grains.Enclaves;
+using VaultGrid.Grains.Keys;
 using VaultGrid.Grains.Signing;
 using VaultGrid.Model.Wire;
 
@@ -129,6 +130,24 @@ internal sealed class ClusterBridgeGrain(BridgeAdmission admission, RequestDesk 
 
     public Task<Answer<NodeStatement>> BackupKeyAsync(KeyId key, PerformApproved command, CancellationToken cancellationToken) =>
         EnterAsync(() => KeyGrain(key).BackupAsync(command, cancellationToken), cancellationToken);
+
+    public Task<Answer<NodeStatement>> VerifyBackupAsync(NodeId node, GivenDocument document, CancellationToken cancellationToken) =>
+        EnterAsync<NodeStatement>(
+            node,
+            _ => BackupCalls.VerifyAsync(GrainFactory, node, document.Document, cancellationToken),
+            cancellationToken
+        );
+
+    public Task<Answer<BackupHistoryReport>> GetBackupsAsync(KeyId key, CancellationToken cancellationToken) =>
+        EnterAsync<BackupHistoryReport>(
+            async () =>
+            {
+                if (!(await Cluster.GetKeyAsync(key, cancellationToken)).ToOutcome().Is(out var found, out var refusal))
+                    return refusal;
+                return await GrainFactory.BackupHistory(found.Key).GetAsync(cancellationToken);
+            },
+            cancellationToken
+        );
 
     public Task<Answer<SynchronisationReport>> SynchroniseAsync(CancellationToken cancellationToken) =>
         EnterAsync<SynchronisationReport>(

@@ -81,22 +81,13 @@ internal sealed class KeyGrain([Kept("key")] Kept<KeyState> kept, IRequestHistor
 
     public async Task<Answer<NodeStatement>> BackupAsync(PerformApproved command, CancellationToken cancellationToken)
     {
-        if (!RequestDocument.Parse(command.Request.Span).Is(out var document, out var refusal))
+        if (!BackupCalls.Approved(command).Is(out var approved, out var refusal))
             return refusal;
-        if (document.Request is not BackupKeyRequest)
-            return new Refusal(
-                RefusalCode.RequestAction,
-                $"a backup is made for a 'backup-key' request, not for '{document.Request.Action}'"
-            );
-        var call = new PerformCall(
-            command.Request,
-            [.. command.Approvals.Select(approval => new Approval(approval.Certificate, approval.Signature))],
-            command.Document
-        );
-        if (!(await AskHoldersAsync(null, call, cancellationToken)).Is(out var served, out refusal))
+        if (!(await AskHoldersAsync(null, approved.Call, cancellationToken)).Is(out var served, out refusal))
             return refusal;
-        var backup = ((Performed.KeyBackedUp)served.Value).Backup;
-        return new NodeStatement(backup.Statement, backup.Certificate, backup.Signature);
+        var backup = BackupCalls.Of(((Performed.KeyBackedUp)served.Value).Backup);
+        await GrainFactory.BackupHistory(approved.Request.Key).NoteMadeAsync([backup], cancellationToken);
+        return backup;
     }
 
     // What a key can spend is told anew each time: accounts that were kept by an older version don't know it.

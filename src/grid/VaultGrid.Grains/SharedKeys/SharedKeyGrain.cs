@@ -2,6 +2,7 @@ using Microsoft.Extensions.Hosting;
 using Orleans.Concurrency;
 using VaultGrid.Enclave.Contracts;
 using VaultGrid.Grains.Approvals;
+using VaultGrid.Grains.Keys;
 
 namespace VaultGrid.Grains.SharedKeys;
 
@@ -99,18 +100,20 @@ internal sealed partial class SharedKeyGrain(
     {
         if (!InUse().Is(out var key, out var refusal))
             return refusal;
-        var call = new BackupShareCall(key.Version.Key, command.Administrators);
-        var asked = await Task.WhenAll(key.Nodes.Select(node => desk.AskAsync(GrainFactory, node, call, cancellationToken)));
+        var asked = await Task.WhenAll(key.Nodes.Select(node => BackUpShareAsync(node, key.Version.Key, command, cancellationToken)));
         var (blames, statements) = (new Blames(), ImmutableArray.CreateBuilder<NodeStatement>());
         foreach (var (node, answer) in key.Nodes.Zip(asked))
         {
             if (answer.Is(out var said, out refusal))
-                statements.Add(new NodeStatement(said.Statement, said.Certificate, said.Signature));
+                statements.Add(BackupCalls.Of(said));
             else
                 blames.Add(node, refusal.Code.Name());
         }
 
-        return statements.Count > 0 ? new StatementsReport(statements.ToImmutable(), blames.ToReports()) : asked[0].Refusal!;
+        if (statements.Count == 0)
+            return asked[0].Refusal!;
+        await GrainFactory.BackupHistory(key.Version.Key).NoteMadeAsync(statements.ToImmutable(), cancellationToken);
+        return new StatementsReport(statements.ToImmutable(), blames.ToReports());
     }
 
     public async Task<Answer<CeremonyReport>> RefreshAsync(CancellationToken cancellationToken)
@@ -205,5 +208,23 @@ internal sealed partial class SharedKeyGrain(
                 .AddAsync(new SharedKeyEntry(birth.KeyId, key), CancellationToken.None),
             this.RegisterOrUpdateReminder(Watch, ReminderPeriod, ReminderPeriod)
         );
+    }
+
+    private async Task<Outcome<SignedStatement>> BackUpShareAsync(
+        NodeId node,
+        Hash256 key,
+        BackupSharedKey command,
+        CancellationToken cancellationToken
+    )
+    {
+        if (command.Approved is null)
+            return await desk.AskAsync(GrainFactory, node, new BackupShareCall(key, command.Administrators), cancellationToken);
+        var listed = command.Approved with { Document = AdministratorList.Write(command.Administrators) };
+        if (!BackupCalls.Approved(listed).Is(out var approved, out var refusal))
+            return refusal;
+        if (approved.Request.Key != key)
+            return new Refusal(RefusalCode.StateConflict, "the request is for the backup of another key");
+        var performed = await desk.AskAsync(GrainFactory, node, approved.Call, cancellationToken);
+        return performed.Then<SignedStatement>(done => ((Performed.KeyBackedUp)done).Backup);
     }
 }

@@ -105,6 +105,8 @@ namespace VaultGrid.Client.Json;
 [JsonSerializable(typeof(KeyEvaluations))]
 [JsonSerializable(typeof(BackupOrder))]
 [JsonSerializable(typeof(KeyBackup))]
+[JsonSerializable(typeof(BackupTest))]
+[JsonSerializable(typeof(BackupHistory))]
 [JsonSerializable(typeof(CeremonyStatus))]
 [JsonSerializable(typeof(ProblemDetails))]
 public sealed partial class VaultGridJson : JsonSerializerContext

@@ -177,4 +177,12 @@ public sealed partial class VaultGridClient
     /// <inheritdoc/>
     public Task<Outcome<DeviceStatement>> GetNodeStateAsync(NodeId node, StateQuery query, CancellationToken cancellationToken) =>
         Transport.SendAsync(StatementOperations.GetNodeState, (node, query), cancellationToken);
+
+    /// <inheritdoc/>
+    public Task<Outcome<DeviceStatement>> VerifyBackupAsync(NodeId node, BackupTest test, CancellationToken cancellationToken) =>
+        Transport.SendAsync(NodeOperations.VerifyBackup, (node, test), cancellationToken);
+
+    /// <inheritdoc/>
+    public Task<Outcome<BackupHistory>> GetBackupsAsync(ClusterId cluster, KeyId key, CancellationToken cancellationToken) =>
+        Transport.SendAsync(ClusterKeyOperations.GetBackups, (cluster, key), cancellationToken);
 }

@@ -49,4 +49,12 @@ internal static class ClusterKeyOperations
         Needs = call => On(Right.Execute, call.Cluster, call.Key).And(new OnRequest(Right.Execute, call.Body.Request)),
         Call = (grid, call, cancel) => grid.BackupKeyAsync(call.Cluster, call.Key, call.Body, cancel),
     };
+
+    public static readonly Operation<(ClusterId Cluster, KeyId Key), BackupHistory> GetBackups = new(Group)
+    {
+        Summary = "When the key was last backed up, and a backup of it last tested; the grid's word.",
+        Route = Get("/clusters/{cluster}/keys/{key}/backups", Ids.Cluster.And(Ids.Key)),
+        Needs = call => On(Right.See, call.Cluster, call.Key),
+        Call = (grid, call, cancel) => grid.GetBackupsAsync(call.Cluster, call.Key, cancel),
+    };
 }

@@ -42,4 +42,12 @@ internal static class NodeOperations
         Needs = call => On(Right.File, call.Node.Cluster, call.Key),
         Call = (grid, call, cancel) => grid.GetWrapKeyAsync(call.Node, call.Key, cancel),
     };
+
+    public static readonly Operation<(NodeId Node, BackupTest Body), DeviceStatement> VerifyBackup = new(Group)
+    {
+        Summary = "Has the node open a backup with pieces that were opened for it, and keep nothing: its signed proof.",
+        Route = IdempotentPost("/clusters/{cluster}/nodes/{node}/backup-test", Ids.Node.And(Body<BackupTest>())),
+        Needs = call => On(Right.Operate, call.Node.Cluster),
+        Call = (grid, call, cancel) => grid.VerifyBackupAsync(call.Node, call.Body, cancel),
+    };
 }
