@@ -92,5 +92,5 @@ public sealed class CommandTests
     }
 
     private static IEnumerable<(string Path, LeafCommand Leaf)> Leaves(System.CommandLine.Command command, string path) =>
-        command is LeafCommand leaf ? [(path, leaf)] : command.Subcommands.SelectMany(sub => Leaves(sub, $"{path} {sub.Name}"));
+        command.Subcommands.SelectMany(sub => Leaves(sub, $"{path} {sub.Name}")).Concat(command is LeafCommand leaf ? [(path, leaf)] : []);
 }

@@ -81,10 +81,10 @@ internal sealed class ApproveCommand : LeafCommand
         var file = _input.Read(run);
         _ = file.Request.CheckTime(run.Now).OrEnd(run.Get(_input.File));
 
-        var approval = run.Get(_signature) is not null ? TakeIn(run, file.Request) : Make(run, file);
+        var (approval, isSignOnly) = run.Get(_signature) is not null ? (TakeIn(run, file.Request), false) : Make(run, file);
         var identity = ApprovalFile.CertificateOf(approval).Identity;
         if (run.Get(_out) is { } target)
-            new OutputFiles().Add(target, ApprovalFile.ToText(approval)).Write();
+            new OutputFiles().Add(target, ApprovalFile.ToText(approval, isSignOnly)).Write();
 
         var json = new JsonObject
         {
@@ -107,7 +107,7 @@ internal sealed class ApproveCommand : LeafCommand
         return report.Field("the request has", status.Approvals == 1 ? "1 approval" : $"{status.Approvals} approvals");
     }
 
-    private Approval Make(Invocation run, RequestFile file)
+    private (Approval Approval, bool IsSignOnly) Make(Invocation run, RequestFile file)
     {
         using var own = new OwnKey(
             run,
@@ -124,7 +124,15 @@ internal sealed class ApproveCommand : LeafCommand
         );
 
         using var key = own.ForSigning();
-        return Approver.Approve(file.Request, certificate, key).OrEnd();
+        var approval = Approver.Approve(file.Request, certificate, key).OrEnd();
+
+        // Only here is the key at hand, so here it is tried: a certificate doesn't tell whether its key decrypts.
+        var getsPiece =
+            file.Request.Request is BackupKeyRequest backup && backup.RecipientFor(PolicyAdmin.Of(certificate)) == key.Public.Hash;
+        var unable = getsPiece && key.Token is not null ? key.TryOpening() : null;
+        if (unable is not null)
+            run.Screen.Progress($"warning: your piece of this backup needs a recovery key: {unable.Detail}");
+        return (approval, unable is not null);
     }
 
     private Approval TakeIn(Invocation run, RequestDocument request)

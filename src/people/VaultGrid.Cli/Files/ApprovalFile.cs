@@ -6,13 +6,17 @@ using VaultGrid.Model.Certificates;
 namespace VaultGrid.Cli.Files;
 
 /// <summary>An approval as a file: <c>{ "certificate": PEM, "signature": 0x… }</c>.</summary>
+/// <remarks>That of a backup also has <c>"signOnly": true</c> where the key could not decrypt: a hint for <c>key backup</c>.</remarks>
 internal static class ApprovalFile
 {
     private const int Limit = 64 * 1024;
+    private const string SignOnly = "signOnly";
 
     private static readonly JsonSerializerOptions Indented = new() { WriteIndented = true };
 
-    public static Approval Read(string path)
+    public static Approval Read(string path) => ReadMarked(path).Approval;
+
+    public static (Approval Approval, bool IsSignOnly) ReadMarked(string path)
     {
         var fault = new Refusal(
             RefusalCode.ApprovalMalformed,
@@ -22,12 +26,13 @@ internal static class ApprovalFile
         try
         {
             json = JsonNode.Parse(InputFile.Json(path, "an approval", fault.Code, Limit)) as JsonObject;
-            if (json is not { Count: 2 })
+            var isSignOnly = json?[SignOnly]?.GetValueKind() == JsonValueKind.True;
+            if (json is null || json.Count != (isSignOnly ? 3 : 2))
                 throw CommandEndedException.Refused(fault);
             if (Text(json, "certificate") is not { } pem || !Hex.TryDecode(Text(json, "signature"), out var signature))
                 throw CommandEndedException.Refused(fault);
             using var certificate = CredentialFile.OfPem(pem, path).OrEnd();
-            return new Approval(CertificateFile.In(certificate).Der, signature);
+            return (new Approval(CertificateFile.In(certificate).Der, signature), isSignOnly);
         }
         catch (Exception malformed) when (malformed is JsonException or ArgumentException)
         {
@@ -38,7 +43,13 @@ internal static class ApprovalFile
     public static JsonObject ToJson(Approval approval) =>
         new() { ["certificate"] = CertificateFile.ToPem(approval.Certificate), ["signature"] = Hex.Encode(approval.Signature.Span) };
 
-    public static string ToText(Approval approval) => ToJson(approval).ToJsonString(Indented) + "\n";
+    public static string ToText(Approval approval, bool isSignOnly = false)
+    {
+        var json = ToJson(approval);
+        if (isSignOnly)
+            json[SignOnly] = true;
+        return json.ToJsonString(Indented) + "\n";
+    }
 
     public static RequestApproval ForGrid(Approval approval) => new(approval.Certificate, approval.Signature);
 

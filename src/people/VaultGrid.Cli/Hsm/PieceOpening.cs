@@ -1,6 +1,8 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
+using VaultGrid.Cli.Backups;
 using VaultGrid.Cli.Files;
+using VaultGrid.Client;
 using VaultGrid.Enclave.Contracts;
 using VaultGrid.Model.Certificates;
 
@@ -11,15 +13,14 @@ namespace VaultGrid.Cli.Hsm;
 /// </summary>
 internal sealed class PieceOpening
 {
-    private readonly Option<string> _certificate = new("--admin-cert")
+    private readonly Option<string?> _certificate = new("--admin-cert")
     {
-        Description = "Your administrator's certificate",
+        Description = "Your administrator's certificate; left out with a recovery key",
         HelpName = "FILE",
-        Required = true,
     };
     private readonly Option<string> _key = new("--admin-key")
     {
-        Description = "Its private key",
+        Description = "Its private key, or your recovery key: a file or a PKCS#11 URI",
         HelpName = "FILE",
         Required = true,
     };
@@ -55,16 +56,12 @@ internal sealed class PieceOpening
         NodeId node
     )
     {
-        using var own = new OwnKey(run, run.Get(_certificate), run.Get(_key), run.Get(_passphrase));
-        var certificate = own.Certificate;
-        var place = pieces.ToList().FindIndex(piece => piece.Admin == new Hash256(certificate.Key.SpkiHash.Span));
-        if (place < 0)
-            throw CommandEndedException.Refused(
-                new Refusal(RefusalCode.ApprovalStranger, $"{path} has no piece for {certificate.Identity}")
-            );
-
+        using var own = new OwnKey(run, run.Get(_certificate) ?? run.Get(_key), run.Get(_key), run.Get(_passphrase));
+        if (run.Get(_certificate) is not null)
+            _ = PlaceOf(own.Certificate.Key, own.Certificate.Identity.Uri);
         var session = await SessionKeyAsync(run, node);
         using var key = own.ForSigning();
+        var place = PlaceOf(key.Public, $"the key {key.Public.Hash}");
         using var opened = key.Open(pieces[place].Sealed.Span, header).OrEnd("the piece");
         var recipient = P256PublicKey.Parse(session.PublicKey.Span).OrEnd("the session key");
         var piece = new OpenedPiece(
@@ -83,6 +80,16 @@ internal sealed class PieceOpening
         ).Line(
             $"wrote {run.Get(_out)}: piece {place + 1} of {pieces.Count}, of which {quorum} are needed; only the enclave of node {node} opens it"
         );
+
+        int PlaceOf(CertificateKey opener, string who) =>
+            pieces.ToList().FindIndex(each => each.Admin == opener.Hash) is >= 0 and var found
+                ? found
+                : throw new CommandEndedException(
+                    ExitCode.Refused,
+                    RefusalCode.ApprovalStranger.Name(),
+                    $"{path} has no piece for {who}",
+                    "if your piece is for a recovery key, give that as --admin-key and leave out --admin-cert"
+                );
     }
 
     /// <summary>Refuses an output that can't be written, before anything is done.</summary>
@@ -92,14 +99,8 @@ internal sealed class PieceOpening
     private static async Task<SessionKeyStatement> SessionKeyAsync(Invocation run, NodeId node)
     {
         var said = await run.Trusts.GetSessionKeyAsync(node, run.Cancellation).OrEnd();
-        var device = RoleCertificate
-            .Parse(said.Certificate.Span)
-            .Then(parsed => run.Authorities.Verify(parsed, CertificateRole.Device, run.Now))
-            .OrEnd("the node's certificate");
+        NodeSignature.Check(run, new DeviceStatement(said.Statement, said.Certificate, said.Signature), node, "the session key");
         var statement = SessionKeyStatement.Parse(said.Statement.Span, said.Signature).OrEnd("the node's session key");
-        return
-            device.Identity.Node == node && statement.Node == node && device.Key.VerifiesStatement(said.Statement.Span, said.Signature.Span)
-            ? statement
-            : throw CommandEndedException.Refused(new Refusal(RefusalCode.SessionMismatch, $"the session key is not node {node}'s"));
+        return statement.Node == node ? statement : throw NodeSignature.NotOf(node, "the session key");
     }
 }

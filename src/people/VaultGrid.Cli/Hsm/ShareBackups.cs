@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using VaultGrid.Cli.Backups;
 using VaultGrid.Cli.Files;
 using VaultGrid.Client;
 using VaultGrid.Enclave.Contracts;
@@ -9,19 +10,21 @@ namespace VaultGrid.Cli.Hsm;
 /// <summary>Fetches the holders' backups of their shares: each opens with a quorum of the administrators of the key's policy.</summary>
 internal static class ShareBackups
 {
-    public static async Task<Report> FetchAsync(Invocation run, SharedKeyStatus key, string[] admins, string folder)
+    public static async Task<Report> FetchAsync(Invocation run, SharedKeyStatus key, BackupRecipientOptions options, string folder)
     {
         if (OutputFiles.IsStream(folder))
             throw CommandEndedException.Usage("backups are several files: give --out the name of a folder");
         var policy = KeyPolicy.Parse(key.PolicyDocument.Span).OrEnd("the key's policy");
-        var order = PolicyAdministrators.Order(admins, policy);
-        var backup = await run.Grid.SharedKeys.BackupAsync(key.Key, order, run.Cancellation).OrEnd();
+        var recipients = options.Read(run, policy);
+        var backup = await run.Grid.SharedKeys.BackupAsync(key.Key, recipients.Order, run.Cancellation).OrEnd();
 
         Directory.CreateDirectory(folder);
         var (files, written) = (new OutputFiles(), new JsonArray());
         foreach (var statement in backup.Backups)
         {
             var share = ShareBackup.Parse(statement.Statement.Span).OrEnd("a backup");
+            NodeSignature.Check(run, statement, share.Node, "a backup");
+            recipients.Check(share.Pieces);
             var path = Path.Combine(folder, $"{key.KeyId}-v{key.Version}-share-{share.Share}.backup");
             var writer = new WireWriter();
             SignedStatement.Write(writer, new SignedStatement(statement.Statement, statement.Certificate, statement.Signature));

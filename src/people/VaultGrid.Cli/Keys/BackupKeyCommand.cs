@@ -1,15 +1,17 @@
 using System.CommandLine;
+using VaultGrid.Cli.Backups;
 using VaultGrid.Cli.Requests;
 
 namespace VaultGrid.Cli.Keys;
 
-/// <summary>Writes the request for the backup of a copied or dealt key, with which <c>key backup</c> fetches it.</summary>
+/// <summary>Writes the request for the backup of a key, with which <c>key backup</c> fetches it.</summary>
 internal sealed class BackupKeyCommand : LeafCommand
 {
     private readonly Argument<KeyId> _key = Inputs.KeyArgument();
     private readonly Option<ClusterId> _cluster = Inputs.Cluster();
     private readonly KeyInForce _inForce = new();
     private readonly Option<string?> _admins = AdminsInForce.Option();
+    private readonly RecoveryKeyOption _recovery = new();
     private readonly RequestOptions _request = new();
 
     public BackupKeyCommand()
@@ -20,7 +22,7 @@ internal sealed class BackupKeyCommand : LeafCommand
         )
     {
         Arguments.Add(_key);
-        foreach (var option in (Option[])[_cluster, _admins, .. _inForce.All, .. _request.All])
+        foreach (var option in (Option[])[_cluster, _recovery.Option, _admins, .. _inForce.All, .. _request.All])
             Options.Add(option);
     }
 
@@ -40,6 +42,7 @@ internal sealed class BackupKeyCommand : LeafCommand
             Purpose = terms.Purpose,
             Key = key.Key,
             Replaces = key.Policy.Hash(),
+            Recovery = [.. _recovery.Read(run, key.Policy).Select(recovery => recovery.Named)],
         };
         return _request.Write(run, request, document: null);
     }

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 using System.Text.Json.Nodes;
+using VaultGrid.Cli.Backups;
 using VaultGrid.Cli.Domains;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Hsm;
@@ -14,19 +15,7 @@ namespace VaultGrid.Cli.Keys;
 internal sealed class KeyBackupCommand : KeyVerb
 {
     private readonly KeyInput _key;
-    private readonly Option<string> _request = new("--request")
-    {
-        Description = "The request of 'vaultgrid request new backup-key'",
-        HelpName = "FILE",
-        Required = true,
-    };
-    private readonly Option<string[]> _approvals = new("--approval")
-    {
-        Description = "An approval of it; given once for each",
-        HelpName = "FILE",
-        Required = true,
-    };
-    private readonly Option<string[]> _admins = PolicyAdministrators.Option();
+    private readonly BackupRecipientOptions _recipients = new();
     private readonly Option<string> _out = new("--out")
     {
         Description = "Where the backup goes; for a shared key a folder, with one file for each share",
@@ -39,15 +28,17 @@ internal sealed class KeyBackupCommand : KeyVerb
     {
         _key = new KeyInput(only);
         _key.AddTo(this);
-        Offer(ForClusters, [_request, _approvals]);
-        Offer(ForPolicies, [_admins]);
+        Offer(ForPolicies, [_recipients.Request, _recipients.Approvals], needs: ForClusters);
+        Offer(ForPolicies, [_recipients.Admins, _recipients.Recovery]);
         Offer(ForAll, [_out]);
+        if (only is null)
+            Subcommands.Add(new BackupVerifyCommand());
     }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
         var key = await _key.LocateAsync(run);
-        if (ForClusters.Contains(key.Custody) && !run.IsGiven(_request))
+        if (ForClusters.Contains(key.Custody) && !run.IsGiven(_recipients.Request))
             throw CommandEndedException.Usage(
                 $"option '--request' is required: administrators approve each backup of a {key.Custody.Name()} key",
                 $"write the request with 'vaultgrid request new backup-key {key.Name} --cluster {key.Cluster}'"
@@ -65,7 +56,7 @@ internal sealed class KeyBackupCommand : KeyVerb
             { Custody: KeyCustody.Domain } => DomainText
                 .Saved(await _key.ReadDomainAsync(run), run.Get(_out))
                 .Line("only the HSMs of its Trust open this document: it doesn't help if all of them are lost"),
-            { Shared: { } shared } => await ShareBackups.FetchAsync(run, shared, run.Get(_admins), run.Get(_out)),
+            { Shared: { } shared } => await ShareBackups.FetchAsync(run, shared, _recipients, run.Get(_out)),
             _ => await FetchApprovedAsync(run, key.Cluster, key.Name),
         };
     }
@@ -73,17 +64,16 @@ internal sealed class KeyBackupCommand : KeyVerb
     private async Task<Report> FetchApprovedAsync(Invocation run, ClusterId cluster, KeyId keyId)
     {
         _ = OutputFiles.Check(run.Get(_out));
-        var request = RequestFile.Read(run.Get(_request)).Request;
-        var approvals = run.Get(_approvals).Select(ApprovalFile.Read).Select(ApprovalFile.ForGrid).ToList();
         var key = await run.Grid.GetKeyAsync(cluster, keyId, run.Cancellation).OrEnd();
         var policy = KeyPolicy.Parse(key.PolicyDocument.Span).OrEnd("the key's policy");
-        var administrators = AdministratorList.Write(PolicyAdministrators.Order(run.Get(_admins), policy).Administrators);
-        var said = await run
-            .Grid.BackupKeyAsync(cluster, keyId, new ApprovedSubmission(request.Utf8, approvals, administrators), run.Cancellation)
-            .OrEnd();
+        var recipients = _recipients.Read(run, policy);
+        var submission = recipients.Order.Approved! with { Document = AdministratorList.Write(recipients.Order.Administrators) };
+        var said = await run.Grid.BackupKeyAsync(cluster, keyId, submission, run.Cancellation).OrEnd();
         var backup = ClusterKeyBackup.Parse(said.Statement.Span).OrEnd("the backup");
         if (backup.Key != key.Key)
             throw CommandEndedException.Refused(new Refusal(RefusalCode.InputMalformed, "the backup that came is of another key"));
+        NodeSignature.Check(run, said, backup.Node, "the backup");
+        recipients.Check(backup.Pieces);
 
         var writer = new WireWriter();
         SignedStatement.Write(writer, new SignedStatement(said.Statement, said.Certificate, said.Signature));
@@ -101,6 +91,7 @@ internal sealed class KeyBackupCommand : KeyVerb
         var report = new Report(json).Line(
             $"wrote {run.Get(_out)}: {backup.Quorum} of {backup.Pieces.Count} administrators open it, also when they are none any more; destroy it when one of them leaves"
         );
+        run.Screen.Progress("note: it is untested until 'vaultgrid key backup verify' has opened it");
         return key.Threshold is { } dealt
             ? report.Line(
                 $"this is only the part of cluster {cluster}: signing needs {dealt.Needed} of clusters {string.Join(", ", dealt.Clusters)}, so back up the others too"

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using VaultGrid.Cli.Backups;
 using VaultGrid.Cli.Domains;
 using VaultGrid.Cli.Hsm;
 using VaultGrid.Client;
@@ -22,7 +23,12 @@ internal sealed class KeyShowCommand : KeyVerb
     {
         var key = await _key.LocateAsync(run);
         CheckOptions(run, key.Custody);
+        var report = await DescribeAsync(run, key);
+        return key.Custody == KeyCustody.Domain ? report : await BackupHistoryText.AddAsync(run, report, key);
+    }
 
+    private async Task<Report> DescribeAsync(Invocation run, LocatedKey key)
+    {
         // With --cluster, a shared key has always been shown as that cluster reports it.
         if (
             key.Shared is not null

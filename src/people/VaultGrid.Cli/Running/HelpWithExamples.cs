@@ -17,6 +17,10 @@ internal sealed class HelpWithExamples(HelpAction help) : SynchronousCommandLine
         if (command.Hidden)
             output.WriteLine("This is a spelling of earlier versions. 'vaultgrid key --help' lists the verbs for all keys.\n");
         command.Hidden = false;
+
+        // 'key backup verify' doesn't take the KEY of 'key backup'.
+        foreach (var argument in command.Parents.OfType<LeafCommand>().SelectMany(parent => parent.Arguments))
+            argument.Hidden = true;
         var result = help.Invoke(parseResult);
         switch (command)
         {

@@ -118,7 +118,8 @@ internal static class Hints
             RefusalCode.RevocationsOverdue =>
                 "replace your copy of the CA bundle (--grid-authorities) with the newest; if that is overdue too, run 'vaultgrid ca refresh-lists DIR' and 'vaultgrid ca bundle DIR --out FILE' on the CA machine, then 'vaultgrid ca bundle FILE --publish', which the grid still accepts",
             RefusalCode.RevocationsMissing => "publish the CA bundle with 'vaultgrid ca bundle FILE --publish'",
-            RefusalCode.StoreSealed => "check the passphrase file; one newline at its end is not part of the passphrase",
+            RefusalCode.StoreSealed =>
+                "check the passphrase file; one newline at its end is not part of the passphrase; for a key on a token, check its URI and PIN",
             RefusalCode.CallerRefused =>
                 "'vaultgrid rights show' tells what the client or operator of --client-cert may do; administrators approve more, written by 'vaultgrid rights change'",
             RefusalCode.CallerUnauthenticated =>

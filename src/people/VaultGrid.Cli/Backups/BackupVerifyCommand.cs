@@ -1,0 +1,119 @@
+using System.CommandLine;
+using System.Security.Cryptography;
+using System.Text.Json.Nodes;
+using VaultGrid.Cli.Domains;
+using VaultGrid.Cli.Hsm;
+using VaultGrid.Cli.Keys;
+using VaultGrid.Client;
+using VaultGrid.Enclave.Contracts;
+using VaultGrid.Model.Json;
+
+namespace VaultGrid.Cli.Backups;
+
+/// <summary>
+/// Has an enclave open a backup as a restore would, and checks its signed word that it did. No secret comes to this machine.
+/// </summary>
+internal sealed class BackupVerifyCommand : KeyVerb
+{
+    private readonly Argument<string> _backup = new("BACKUP") { Description = "The backup's file" };
+    private readonly Option<NodeId> _node = new("--node")
+    {
+        Description = "The node for which the pieces were opened, such as 1/1",
+        HelpName = "NODE",
+        Required = true,
+        CustomParser = Inputs.Node,
+    };
+    private readonly Option<string[]> _pieces = new("--piece")
+    {
+        Description = "A piece from 'vaultgrid key open'; at least a quorum, and each one given is tested",
+        HelpName = "FILE",
+        Required = true,
+    };
+
+    public BackupVerifyCommand()
+        : base(
+            "verify",
+            "Prove that a quorum's pieces of a backup give the key, without showing or restoring it",
+            "vaultgrid key backup verify treasury.backup --node 1/1 --piece 1.piece --piece 2.piece",
+            only: null
+        )
+    {
+        Arguments.Add(_backup);
+        Offer(ForClusters, [_node]);
+        Offer(ForPolicies, [_pieces]);
+    }
+
+    protected override Task<Report> RunAsync(Invocation run)
+    {
+        var path = run.Get(_backup);
+        var custody = KeyBackupFile.CustodyOf(path);
+        CheckOptions(run, custody);
+        if (custody == KeyCustody.Domain)
+            return VerifyDomainAsync(run, path);
+        if (custody == KeyCustody.Shared)
+        {
+            var (signed, share) = BackupFile.Read(path);
+            var held = $"share {share.Share} of version {share.Certified.Version.Number} of key";
+            return VerifyAsync(run, signed, share.Hash(), share.Quorum, share.Node, held);
+        }
+
+        var (statement, backup) = KeyBackupFile.Read(path, run.Get(_node));
+        return VerifyAsync(run, statement, backup.Hash(), backup.Quorum, run.Get(_node), $"cluster {backup.Node.Cluster}'s secret of key");
+    }
+
+    // A Domain has no pieces: an HSM of its Trust shows that it opens the document by using its master key once.
+    private static async Task<Report> VerifyDomainAsync(Invocation run, string path)
+    {
+        var domain = await DomainInput.ReadAsync(run, path);
+        var master = domain.Keys.Current;
+        if (master.Kind == MasterKeyKind.Aes256)
+        {
+            using var probe = SecretBytes.Random(Aes256Gcm.KeyLength);
+            _ = await run.Domains.WrapAsync(domain, FileHeader.NewStreamPart(), probe, run.Cancellation).OrEnd();
+        }
+        else
+        {
+            byte[] challenge = [.. "VaultGrid/v1/backup-test\0"u8, .. RandomNumberGenerator.GetBytes(Hash256.Length)];
+            var answer = await run.Domains.SignAsync(domain, 0, DomainInput.Digest(master.Kind, challenge), run.Cancellation).OrEnd();
+            if (answer.Result is not { } signature || !DomainSignatures.Verify(master, challenge, signature.ToArray()))
+                throw CommandEndedException.Refused(
+                    new Refusal(RefusalCode.InputMalformed, $"the test signature is not one of the key in {path}")
+                );
+        }
+
+        var json = new JsonObject
+        {
+            ["verified"] = true,
+            ["domain"] = domain.Keys.Id.ToString(),
+            ["node"] = run.Domains.LastNode?.ToString(),
+        };
+        return new Report(json).Line($"verified: node {run.Domains.LastNode} opened this document of Domain {domain.Keys.Id}");
+    }
+
+    private async Task<Report> VerifyAsync(Invocation run, SignedStatement statement, Hash256 backup, int quorum, NodeId node, string held)
+    {
+        var pieces = BackupFile.ReadPieces(run.Get(_pieces), backup, quorum);
+        var document = new RestoreDocument(statement, pieces).ToBytes();
+        var said = await run.Grid.VerifyBackupAsync(node, new BackupTest(document), run.Cancellation).OrEnd();
+        NodeSignature.Check(run, said, node, "the proof");
+        var proof = BackupProof.Parse(said.Statement.Span).OrEnd("the proof");
+        if (proof.Document != Hash256.Sha256(document))
+            throw CommandEndedException.Refused(
+                new Refusal(RefusalCode.SessionMismatch, "the proof is of another backup, or of other pieces")
+            );
+
+        var json = new JsonObject
+        {
+            ["verified"] = true,
+            ["key"] = proof.Key.ToString(),
+            ["backup"] = backup.ToString(),
+            ["node"] = node.ToString(),
+            ["time"] = UtcTime.Format(proof.Time),
+            ["pieces"] = new JsonArray([.. pieces.Select(piece => (JsonNode)(int)piece.Number)]),
+        };
+        return new Report(json)
+            .Line($"verified: pieces {string.Join(", ", pieces.Select(piece => piece.Number))} give {held} {proof.Key}")
+            .Field("backup", backup)
+            .Field("opened by", $"node {node} at {UtcTime.Format(proof.Time)}, which kept nothing");
+    }
+}

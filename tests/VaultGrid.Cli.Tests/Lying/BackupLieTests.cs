@@ -1,0 +1,103 @@
+using System.Security.Cryptography;
+using VaultGrid.Enclave.Contracts;
+
+namespace VaultGrid.Cli.Tests.Lying;
+
+/// <summary>Backups and their tests, where relay or silo lie.</summary>
+public sealed class BackupLieTests(LyingGrid grid) : LyingGridTest(grid)
+{
+    private const string Admins = "--admin \"$C/admin-1.pem\" --admin \"$C/admin-2.pem\"";
+    private const string Verify = "vaultgrid key backup verify key.backup --node 1/2 --piece 1.piece --piece 2.piece";
+
+    [Fact]
+    public async Task Silo_cannot_substitute_a_recovery_key()
+    {
+        var backUp = await ApprovedBackupAsync("substituted", "--recovery-key 2=recovery.pub");
+        using var own = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        Silo.ChangeCall(null, EnclaveCallKind.Perform, call =>
+        {
+            var perform = call.Read(PerformCall.Read);
+            var listed = AdministratorList.Read(perform.Document.Span).Value;
+            return call.Instead(perform with { Document = AdministratorList.Write([.. listed[..^1], own.ExportSubjectPublicKeyInfo()]) });
+        });
+
+        await User.FailAsync(backUp, "the recovery keys beside the request are not those that it names");
+
+        Assert.False(File.Exists(User.PathOf("key.backup")));
+    }
+
+    [Fact]
+    public async Task Relay_cannot_pass_damaged_pieces_with_an_earlier_proof()
+    {
+        await User.RunAsync(await ApprovedBackupAsync("replayed", ""));
+        await User.RunAsync($"{Open("key.backup --node 1/2", 1)} && {Open("key.backup --node 1/2", 2)} && {Verify}");
+        await User.RunAsync("truncate --size -16 2.piece && truncate --size +16 2.piece");
+        Relay.Replay("POST */backup-test");
+        await User.FailAsync(Verify, "the proof is of another backup, or of other pieces");
+        BeHonest();
+
+        await User.FailAsync(Verify, "piece 2 is damaged");
+        var restore = await User.ApprovedAsync("vaultgrid key restore key.backup --node 1/2 --piece 1.piece --piece 2.piece");
+        await User.FailAsync($"vaultgrid request execute {restore}", "piece 2 is damaged");
+    }
+
+    [Fact]
+    public async Task Silo_cannot_forge_a_proof()
+    {
+        await User.RunAsync(await ApprovedBackupAsync("forged", ""));
+        await User.RunAsync($"{Open("key.backup --node 1/2", 1)} && {Open("key.backup --node 1/2", 2)}");
+        Silo.ChangeAnswer(Node(1, 2), EnclaveCallKind.VerifyBackup, answer =>
+        {
+            var signed = Wire.Read(answer, SignedStatement.Read);
+            var proof = BackupProof.Parse(signed.Statement.Span).Value;
+            var forged = signed with { Statement = (proof with { Time = proof.Time.AddSeconds(1) }).ToBytes() };
+            return Wire.Write(writer => SignedStatement.Write(writer, forged));
+        });
+
+        await User.FailAsync(Verify, "the proof is not node 1/2's");
+    }
+
+    [Fact]
+    public async Task Shares_go_to_a_recovery_key_only_with_approvals()
+    {
+        const string Share = "shares/backed-v1-share-2.backup";
+        var backUp = await ApprovedBackupAsync(
+            "backed",
+            "--recovery-key 2=recovery.pub",
+            "--custody shared --scheme ed25519 --holders 1/1,1/2,1/3"
+        );
+        Silo.ChangeCall(null, EnclaveCallKind.Perform, call =>
+        {
+            var request = Model.RequestDocument.Parse(call.Read(PerformCall.Read).Request.Span).Value.Request;
+            var listed = AdministratorList.Read(call.Read(PerformCall.Read).Document.Span).Value;
+            return call.Instead(new BackupShareCall(((Model.BackupKeyRequest)request).Key, [listed[0], listed[2]]));
+        });
+        await User.FailAsync(backUp, "error");
+        BeHonest();
+
+        await User.RunAsync(backUp.Replace("key.backup", "shares", StringComparison.Ordinal));
+        await User.FailAsync(Open(Share, 2), "has no piece for vaultgrid://admin/2");
+        await User.RunAsync($"{Open(Share, 1)} && vaultgrid hsm open {Share} --admin-key recovery.key --out 2.piece");
+        await User.RunAsync($"vaultgrid key backup verify {Share} --piece 1.piece --piece 2.piece");
+
+        var backups = (await User.JsonAsync("vaultgrid key show backed"))["backups"]!;
+        Assert.Equal(["1/1", "1/2", "1/3"], backups["made"]!.AsArray().Select(made => (string?)made!["part"]));
+        Assert.Equal("1/2", (string?)Assert.Single(backups["tested"]!.AsArray())!["part"]);
+    }
+
+    private static string Open(string backup, int admin) =>
+        $"vaultgrid key open {backup} --admin-cert \"$C/admin-{admin}.pem\" --admin-key \"$C/admin-{admin}.key\" "
+        + $"--admin-passphrase-file \"$C/passphrase\" --out {admin}.piece";
+
+    // Makes a key, has its backup approved, and returns the command that fetches it.
+    private async Task<string> ApprovedBackupAsync(string key, string recovery, string custody = "--cluster 1")
+    {
+        await User.RunAsync(
+            "openssl ecparam -genkey -name prime256v1 -noout -out recovery.key && openssl pkey -in recovery.key -pubout -out recovery.pub"
+        );
+        await User.EnactAsync($"vaultgrid key create {key} {custody} {GridUser.Admins}");
+        await User.RunAsync("vaultgrid cluster sync 1");
+        var approved = await User.ApprovedAsync($"vaultgrid request new backup-key {key} --cluster 1 {recovery}");
+        return $"vaultgrid key backup 1/{key} --request {approved} {Admins} {recovery} --out key.backup";
+    }
+}
