@@ -87,19 +87,19 @@ internal sealed class PageRun(Page first, Action<string>? transcript = null)
         if (grid is not null)
             blocks.InsertRange(0, Page.Named("development.md").Blocks().Where(block => block.Has("prelude")));
 
+        var home = grid?.Ceremony.Directory ?? folder.CreateSubdirectory("home").FullName;
         var clock = first.Needs("clock") is null ? null : await MovedClock.EnvironmentAsync(folder.FullName);
-        var warm = clock is null ? WarmProgram.Rent() : WarmProgram.Start(clock);
+
+        // SoftHSM reads its variable once in a process, and sees only the tokens that are there then.
+        var own = first.Needs("softhsm") is null ? clock : new(clock ?? []) { ["SOFTHSM2_CONF"] = Path.Combine(home, "softhsm2.conf") };
+        var warm = own is null ? WarmProgram.Rent() : WarmProgram.Start(own);
         var environment = new Dictionary<string, string>(grid is null ? clock ?? [] : GridEnvironment.Of(grid)) { ["WARM"] = warm.Pipes };
         var isReusable = false;
         try
         {
-            await using var shell = new Shell(
-                folder.FullName,
-                grid?.Ceremony.Directory ?? folder.CreateSubdirectory("home").FullName,
-                environment
-            );
+            await using var shell = new Shell(folder.FullName, home, environment);
             var fault = await FollowAsync(blocks, shell);
-            isReusable = fault is null && clock is null;
+            isReusable = fault is null && own is null;
             return fault;
         }
         finally
