@@ -82,6 +82,10 @@ public static class RequestSummary
                 Add("key", backUp.Key);
                 Add("under policy", backUp.Replaces);
                 Add("warning", "a quorum of this policy's administrators can take the key out of the enclaves with the backup, for ever");
+                foreach (var recovery in backUp.Recovery)
+                    Add("recovery key", $"{recovery.Key} opens the piece of {recovery.Identity}");
+                if (!backUp.Recovery.IsEmpty)
+                    Add("warning", "a recovery key counts as its administrator: approve only if each has confirmed that hash to you");
                 break;
             case DeleteKeyRequest delete:
                 Add("key", delete.Key);
