@@ -3,7 +3,7 @@ using VaultGrid.Crypto;
 
 namespace VaultGrid.Samples;
 
-/// <summary>What both applications begin with: a connection to the grid that the command line's five variables name.</summary>
+/// <summary>What both applications begin with: a connection to the grid that the command line's variables name.</summary>
 public static class SampleProgram
 {
     /// <summary>Connects and runs <paramref name="work"/>. Gives the exit code: 1 where something was refused or a file failed.</summary>
@@ -33,6 +33,15 @@ public static class SampleProgram
             await Console.Error.WriteLineAsync($"error: {failure.Message}");
             return 1;
         }
+    }
+
+    /// <summary>The verifier of the pins that <c>VAULTGRID_PINS</c> names; null, with a warning, if it isn't set.</summary>
+    public static GridVerifier? Verifier(IVaultGrid grid, KnownAuthorities authorities)
+    {
+        if (Environment.GetEnvironmentVariable(GridPins.Variable) is { } path)
+            return new GridVerifier(grid, GridPins.Open(path).OrThrow(), authorities, TimeProvider.System);
+        Console.Error.WriteLine($"warning: not verified: without {GridPins.Variable}, addresses are only the grid's word");
+        return null;
     }
 
     /// <summary>The SDK's refusals are values. This is for those that end the program.</summary>

@@ -20,9 +20,10 @@ var root = new RootCommand(
 root.SetAction(
     (line, cancellationToken) =>
         SampleProgram.RunAsync(
-            async (grid, _, _) =>
+            async (grid, _, authorities) =>
             {
-                var account = (await grid.Wallet.GetAccountAsync(line.GetRequiredValue(accountArgument), cancellationToken)).OrThrow();
+                var (account, verifier) = (line.GetRequiredValue(accountArgument), SampleProgram.Verifier(grid, authorities));
+                (await WalletRoutes.AccountAsync(grid.Wallet, verifier, account, cancellationToken)).OrThrow();
 
                 // An empty builder reads no configuration, so nothing in the environment can make it listen elsewhere.
                 var builder = WebApplication.CreateEmptyBuilder(new());
@@ -46,7 +47,7 @@ root.SetAction(
                 app.MapGet("/", () => Embedded("index.html", "text/html"));
                 app.MapGet("/wallet.js", () => Embedded("wallet.js", "text/javascript"));
                 app.MapGet("/wallet.css", () => Embedded("wallet.css", "text/css"));
-                WalletRoutes.Map(app.MapGroup(PageGuard.Api), grid.Wallet, account.Name);
+                WalletRoutes.Map(app.MapGroup(PageGuard.Api), grid.Wallet, verifier, account);
 
                 await app.StartAsync(cancellationToken);
                 Console.WriteLine($"open {app.Urls.Single()}/#{guard.Token}");

@@ -9,9 +9,9 @@ namespace VaultGrid.Samples;
 /// <summary>All that the page can do, each by one call of the Wallet API.</summary>
 internal static class WalletRoutes
 {
-    public static void Map(IEndpointRouteBuilder api, IWallet wallet, string account)
+    public static void Map(IEndpointRouteBuilder api, IWallet wallet, GridVerifier? verifier, string account)
     {
-        api.MapGet("/account", (CancellationToken aborted) => AnswerAsync(wallet.GetAccountAsync(account, aborted)));
+        api.MapGet("/account", (CancellationToken aborted) => AnswerAsync(AccountAsync(wallet, verifier, account, aborted)));
         api.MapGet("/balances", (CancellationToken aborted) => AnswerAsync(wallet.GetBalancesAsync(account, aborted)));
         api.MapGet("/address-book", (CancellationToken aborted) => AnswerAsync(wallet.GetAddressBookAsync(account, aborted)));
         api.MapGet("/payments", (CancellationToken aborted) =>
@@ -29,6 +29,20 @@ internal static class WalletRoutes
         api.MapPost("/payments/{id}/cancel", (string id, ReplacementOrder order, CancellationToken aborted) =>
             AnswerAsync(wallet.CancelAsync(account, id, order, aborted))
         );
+    }
+
+    /// <summary>People pay to the address that the page shows, so with pins an enclave signs it.</summary>
+    public static async Task<Outcome<WalletAccountStatus>> AccountAsync(
+        IWallet wallet,
+        GridVerifier? verifier,
+        string name,
+        CancellationToken aborted
+    )
+    {
+        var answer = await wallet.GetAccountAsync(name, aborted);
+        return verifier is not null && answer.Is(out var account, out _)
+            ? await verifier.VerifyAccountAsync(name, account, aborted)
+            : answer;
     }
 
     private static async Task<IResult> AnswerAsync<T>(Task<Outcome<T>> call)

@@ -2,6 +2,7 @@ using System.CommandLine;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Nodes;
 using VaultGrid.Cli.Requests;
+using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Clusters;
 
@@ -90,7 +91,26 @@ internal sealed class ChangeMembershipCommand : LeafCommand
         }
 
         var status = await run.Grid.GetClusterAsync(cluster, run.Cancellation).OrEnd();
+        if (run.VerifierOrWarn() is { } verifier)
+            return await VerifyAsync(run, verifier, cluster, status.Membership);
         var told = await MembershipInForce.FindAsync(run, cluster);
         return (status.MembershipNumber, status.Membership, told?.Hash() == status.Membership ? told : null);
+    }
+
+    // The next record takes over this one's devices. No member need be left to state it: the request may replace them all.
+    private async Task<(ulong Number, Hash256? Hash, MembershipRecord? Record)> VerifyAsync(
+        Invocation run,
+        GridVerifier verifier,
+        ClusterId cluster,
+        Hash256? shown
+    )
+    {
+        if (shown is null && verifier.Pins.Current.For(cluster).Membership is { } pinned)
+            throw CommandEndedException.Unverified(
+                $"the grid shows no members of cluster {cluster}, and the pins have record {pinned.Number}"
+            );
+        var admins = await AdminsInForce.HashAsync(run, _admins, cluster);
+        var record = (await verifier.VerifyRecordsAsync(cluster, admins, shown, run.Cancellation).OrEnd()).Membership;
+        return (record?.Number ?? 0, shown, record);
     }
 }

@@ -197,6 +197,10 @@ internal sealed class GridUpCommand : LeafCommand
             ["VAULTGRID_CLIENT_KEY"] = ceremony.ClientKeyFile,
             ["VAULTGRID_PASSPHRASE_FILE"] = ceremony.PassphraseFile,
         };
+
+        // A grid that an earlier version left has none, and goes on as it is.
+        if (File.Exists(ceremony.PinsFile))
+            settings[Client.GridPins.Variable] = ceremony.PinsFile;
         var json = new JsonObject
         {
             ["grid"] = grid.Address.GetLeftPart(UriPartial.Authority),

@@ -14,7 +14,7 @@ namespace VaultGrid.Cli.Wallets;
 /// </summary>
 internal sealed class BookChangeCommand : LeafCommand
 {
-    private const string Book = "book";
+    public const string Book = "book";
     private const string FirstRule = "permit transfer to book, self";
 
     private readonly Argument<string> _account = WalletCommands.Account();
