@@ -35,16 +35,18 @@ public sealed class BehindNodeTests
         }
 
         await grid.Nodes[2].Process.KillAsync();
-        const string Execute = "vaultgrid request execute change.json --approval 1.approval --approval 2.approval";
+        const string Pinned = "vaultgrid request execute change.json --approval 1.approval --approval 2.approval";
+        const string Execute = $"unset VAULTGRID_PINS; {Pinned}";
         Assert.Contains("done, but not yet on node 1/3", (await RunAsync(0, Execute)).Output, StringComparison.Ordinal);
         using var status = JsonDocument.Parse((await RunAsync(0, $"{Execute} --json")).Output);
         Assert.Equal("1/3", Assert.Single(status.RootElement.GetProperty("behind").EnumerateArray()).GetString());
+        Assert.Contains("not confirmed by 1/3", (await RunAsync(4, Pinned)).Error, StringComparison.Ordinal);
         var failed = await RunAsync(1, "vaultgrid cluster sync 1");
         Assert.Contains("node 1/3 lacks policy 2 of 'payouts' (enclave.detached", failed.Error, StringComparison.Ordinal);
 
         await grid.RestartAsync(grid.Nodes[2].Id, Cancel);
         await RunAsync(0, "vaultgrid cluster sync 1");
-        Assert.DoesNotContain("not yet", (await RunAsync(0, Execute)).Output, StringComparison.Ordinal);
+        Assert.DoesNotContain("not yet", (await RunAsync(0, Pinned)).Output, StringComparison.Ordinal);
         Directory.Delete(files, recursive: true);
     }
 }

@@ -21,6 +21,12 @@ public sealed class GridUpTests : IDisposable
             using var enclave = first.Enclave(0);
             address = first.Environment["VAULTGRID_GRID"];
             accounts = (await CommandRun.OfAsync(_directory, Accounts, first.Environment)).Output;
+            Assert.Contains(
+                "treasury",
+                await File.ReadAllTextAsync(first.Environment["VAULTGRID_PINS"], TestContext.Current.CancellationToken),
+                StringComparison.Ordinal
+            );
+            File.Delete(first.Environment["VAULTGRID_PINS"]);
             chain = first.Document.GetProperty("bootstrapChain").GetString()!;
             await first.EndAsync("KILL");
             await enclave.WaitForExitAsync(TestContext.Current.CancellationToken);
@@ -37,6 +43,9 @@ public sealed class GridUpTests : IDisposable
         Assert.Equal(chain, second.Document.GetProperty("bootstrapChain").GetString());
         Assert.Equal(address, second.Environment["VAULTGRID_GRID"]);
         Assert.NotEmpty(accounts);
+
+        // Without its file it is like a grid of an earlier version.
+        Assert.DoesNotContain("VAULTGRID_PINS", second.Environment.Keys);
         var listed = await CommandRun.OfProgramAsync(_directory, Accounts, second.Environment.Concat(monthLater).ToDictionary());
         Assert.Equal(accounts, listed.Output);
 

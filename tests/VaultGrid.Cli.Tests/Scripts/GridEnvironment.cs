@@ -10,6 +10,7 @@ internal static class GridEnvironment
         {
             ["VAULTGRID_GRID"] = grid.Address.GetLeftPart(UriPartial.Authority),
             ["VAULTGRID_AUTHORITIES"] = grid.Ceremony.AuthoritiesFile,
+            ["VAULTGRID_PINS"] = grid.Ceremony.PinsFile,
             ["VAULTGRID_CLIENT_CERT"] = grid.Ceremony.ClientCertificateFile,
             ["VAULTGRID_CLIENT_KEY"] = grid.Ceremony.ClientKeyFile,
             ["VAULTGRID_PASSPHRASE_FILE"] = grid.Ceremony.PassphraseFile,

@@ -99,6 +99,21 @@ public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : ICl
     }
 
     [Fact]
+    public async Task Statement_about_a_key_is_for_those_who_see_the_key()
+    {
+        var payouts = Site.As("client/payouts");
+        async Task<RefusalCode?> AskAsync(string name)
+        {
+            var key = (await Site.Grid.GetKeyAsync(Acme, KeyId.Parse(name), Cancellation)).Value.Key;
+            var query = new StateQuery(new byte[AuditHead.ShortestNonce]) { Key = key };
+            return (await payouts.GetNodeStateAsync(new NodeId(Acme, 1), query, Cancellation)).Refusal?.Code;
+        }
+
+        Assert.Null(await AskAsync("treasury"));
+        Assert.Equal(RefusalCode.CallerRefused, await AskAsync("alpha"));
+    }
+
+    [Fact]
     public async Task A_desk_sees_and_uses_its_customers_clusters_alone()
     {
         var nova = Site.As("client/nova");

@@ -5,7 +5,7 @@ namespace VaultGrid.Cli.Tests.Lying;
 
 /// <summary>
 /// Somebody at the real command line, in a directory of their own, whose calls go to the lying relay. <c>$C</c> is the directory with
-/// the grid's CAs and administrators.
+/// the grid's CAs and administrators. Their pins have seen nothing yet.
 /// </summary>
 internal sealed class GridUser : IDisposable
 {
@@ -15,8 +15,15 @@ internal sealed class GridUser : IDisposable
     private readonly string _directory = Directory.CreateTempSubdirectory("vg-lying-").FullName;
     private int _requests;
 
-    public GridUser(LyingGrid grid) =>
-        Environment = new(GridEnvironment.Of(grid.Real)) { ["VAULTGRID_GRID"] = grid.Relay.Address.GetLeftPart(UriPartial.Authority) };
+    public GridUser(LyingGrid grid)
+    {
+        File.Copy(grid.Real.Ceremony.PinsFile, PathOf("pins.json"));
+        Environment = new(GridEnvironment.Of(grid.Real))
+        {
+            ["VAULTGRID_GRID"] = grid.Relay.Address.GetLeftPart(UriPartial.Authority),
+            ["VAULTGRID_PINS"] = PathOf("pins.json"),
+        };
+    }
 
     public Dictionary<string, string> Environment { get; }
 
