@@ -33,7 +33,7 @@ public sealed partial class LocalVaultGrid
     {
         var provisioning = new NodeProvisioning(
             "p256",
-            Ceremony.Root.Der,
+            Ceremony.Trusted().RootsToBytes(),
             [Ceremony.AdminsPolicy.ToUtf8()],
             _options.Adapter.ToString().ToLowerInvariant()
         );

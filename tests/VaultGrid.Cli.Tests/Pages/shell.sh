@@ -11,7 +11,7 @@ vaultgrid() {
   case "$* " in
     *' --yes '* | *' --unsafe-fast-passphrase '*) ;;
     'approve '* | 'trust sign '*) set -- "$@" --yes ;;
-    'ca init '* | 'ca issue '*) [ "${SOAK:-0}" = 1 ] || set -- "$@" --unsafe-fast-passphrase ;;
+    'ca init '* | 'ca issue '* | 'ca rotate '*) [ "${SOAK:-0}" = 1 ] || set -- "$@" --unsafe-fast-passphrase ;;
   esac
   if [[ " $* " == *' - '* || "$*" == */dev/fd/* || ! /dev/stdin -ef /dev/null ]]; then
     command vaultgrid "$@"

@@ -107,8 +107,10 @@ public sealed class RevocationTests : IAsyncLifetime
     [Fact]
     public async Task The_clock_never_falls_below_what_a_CA_has_signed()
     {
-        await AddAsync(_grid.AdminCa.List(2, _time.GetUtcNow().AddHours(5)));
-        Assert.True((await _node.StatusAsync()).Time >= _time.GetUtcNow().AddHours(5));
+        var signed = _time.GetUtcNow().AddMinutes(85);
+        _time.Advance(TimeSpan.FromMinutes(30));
+        await AddAsync(_grid.AdminCa.List(2, signed));
+        Assert.True((await _node.StatusAsync()).Time >= signed);
 
         // The request was good for an hour from a time that has passed, whatever the host's clock says, and also after a restart.
         await _node.RefusesAsync(RefusalCode.RequestExpired, Signing());
@@ -160,7 +162,8 @@ public sealed class RevocationTests : IAsyncLifetime
         // Whether its CA was revoked meanwhile is not known.
         var request = await RequestAsync();
         var later = _grid.Device(request);
-        later.NotBefore = _time.GetUtcNow().AddYears(1);
+        _time.Advance(TimeSpan.FromDays(60));
+        later.NotBefore = _time.GetUtcNow().AddMinutes(30);
         var time = (await _node.StatusAsync()).Time;
         Assert.NotNull((await _node.TryAsync(new WitnessCall(new SignedStatement(new byte[10], later.Der, new byte[10])))).Refusal);
         Assert.Equal(time, (await _node.StatusAsync()).Time);

@@ -130,6 +130,16 @@ public sealed class RequestCheckTests
     }
 
     [Fact]
+    public void Certificates_do_not_raise_the_clock_by_more_than_an_hour_in_all()
+    {
+        var (first, second) = (Admin(), Admin());
+        (first.NotBefore, second.NotBefore) = (_time.GetUtcNow().AddHours(1), _time.GetUtcNow().AddHours(2));
+        Assert.Null(Judge(first).Refusal);
+        Assert.Equal(RefusalCode.CertificateExpired, Judge(second).Refusal?.Code);
+        Assert.Equal(first.NotBefore, _clock.Floor);
+    }
+
+    [Fact]
     public void What_does_not_count_raises_nothing()
     {
         var expired = Admin();

@@ -30,12 +30,12 @@ public sealed class PhaseTableTests
         {
             { EnclavePhase.Unprovisioned, "" },
             { EnclavePhase.Provisioned, "" },
-            { EnclavePhase.Certified, "change-admins change-membership retire-node" },
+            { EnclavePhase.Certified, "change-admins change-membership change-root retire-node" },
             {
                 EnclavePhase.Member,
-                "sign create-key change-policy change-admins change-membership retire-node bootstrap-trust alarm-clear repair-share restore-share delete-key backup-key restore-key change-rights"
+                "sign create-key change-policy change-admins change-membership retire-node bootstrap-trust alarm-clear repair-share restore-share delete-key backup-key restore-key change-rights change-root"
             },
-            { EnclavePhase.Held, "restore-node retire-node" },
+            { EnclavePhase.Held, "change-root restore-node retire-node" },
             { EnclavePhase.Retired, "" },
         };
 

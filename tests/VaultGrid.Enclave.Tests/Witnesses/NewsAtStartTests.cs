@@ -77,6 +77,59 @@ public sealed class NewsAtStartTests
     }
 
     [Fact]
+    public async Task Expired_cluster_takes_lists_and_certificates_without_a_restart()
+    {
+        using var cluster = new WitnessCluster(3);
+        await cluster.FormAsync();
+        var (key, policy) = await cluster.Nodes[0].CreateKeyAsync();
+        for (var i = 0; i < 3; i++)
+            await CertifyAsync(cluster, i, TimeSpan.FromHours(20));
+        Pass(cluster, TimeSpan.FromDays(1));
+
+        var lists = new AddAuthoritiesCall(cluster.Grid.Bundle(cluster.Grid.AdminCa.List(2, cluster.Grid.In(TimeSpan.Zero))));
+        foreach (var node in cluster.Nodes)
+            await node.AskAsync(lists);
+        for (var i = 0; i < 3; i++)
+            await CertifyAsync(cluster, i, TimeSpan.FromDays(300));
+        Assert.IsType<Performed.Signed>(await cluster.Nodes[0].AskAsync(cluster.Grid.Approved(cluster.Grid.Sign(key, policy))));
+    }
+
+    [Fact]
+    public async Task Node_whose_step_waits_under_a_revoked_CA_is_renewed_without_a_restart()
+    {
+        using var cluster = new WitnessCluster(2);
+        await cluster.FormAsync();
+        var (grid, now) = (cluster.Grid, cluster.Grid.In(TimeSpan.Zero));
+        var successor = new ForgedCertificate(grid.Clusters[0].Identity, grid.DeviceCa, now);
+        var bundle = new AuthorityBundle(
+            [successor.Der],
+            [successor.List(1, now), grid.DeviceCa.List(2, now, (grid.Clusters[0].Serial, now))]
+        ).ToBytes();
+        await cluster.Nodes[0].AskAsync(new AddAuthoritiesCall(bundle));
+        Refused.With(RefusalCode.WitnessPending, await cluster.Nodes[1].TryAsync(new AddAuthoritiesCall(bundle)));
+
+        foreach (var index in new[] { 0, 1, 0 })
+        {
+            var renewed = grid.Device(new CorePort(cluster.Core(index)).State.Identity!.Request.Span);
+            renewed.Issuer = successor;
+            await cluster.Nodes[index].TryAsync(new CertifyCall(renewed.Der, bundle));
+        }
+
+        await cluster.Nodes[0].CreateKeyAsync("first");
+        await cluster.Nodes[1].CreateKeyAsync("second");
+    }
+
+    [Fact]
+    public async Task List_dated_ahead_is_refused_and_moves_no_clock()
+    {
+        using var cluster = new WitnessCluster(1);
+        await cluster.FormAsync();
+        var ahead = cluster.Grid.RelayCa.List(2, cluster.Grid.In(TimeSpan.FromMinutes(61)));
+        await cluster.Nodes[0].RefusesAsync(RefusalCode.RevocationsMalformed, new AddAuthoritiesCall(cluster.Grid.Bundle(ahead)), "ahead");
+        Assert.Equal(cluster.Grid.In(TimeSpan.Zero), (await cluster.Nodes[0].StatusAsync()).Time);
+    }
+
+    [Fact]
     public async Task A_witness_records_for_a_node_whose_certificate_ran_out_and_not_for_one_that_was_revoked()
     {
         using var cluster = new WitnessCluster(3);

@@ -317,8 +317,8 @@ public sealed class WitnessTests
         var first = (await cluster.AskAsync(0, new WitnessesCall([]))).Request!;
         var late = await cluster.Nodes[1].AskAsync(new WitnessCall(first));
 
-        // A CA has signed that it is an hour later than the host says.
-        var signed = cluster.Time.GetUtcNow().AddHours(1);
+        // A CA has signed that it is half an hour later than the host says.
+        var signed = cluster.Time.GetUtcNow().AddMinutes(30);
         await cluster.Nodes[0].TryAsync(new AddAuthoritiesCall(new AuthorityBundle([], [cluster.Grid.RelayCa.List(2, signed)]).ToBytes()));
         Assert.True(new CorePort(cluster.Core(0)).Clock.Now >= signed.AddSeconds(-1));
 
@@ -329,7 +329,7 @@ public sealed class WitnessTests
 
         cluster.Port(0).Carries = false;
         await cluster.Nodes[0].RefusesAsync(RefusalCode.WitnessPending, new WrapKeyCall(KeyId.Parse("other")));
-        signed = signed.AddHours(1);
+        signed = signed.AddMinutes(30);
         await cluster.Nodes[0].TryAsync(new AddAuthoritiesCall(new AuthorityBundle([], [cluster.Grid.RelayCa.List(3, signed)]).ToBytes()));
         cluster.Stop(0);
         Assert.Null(cluster.Start(0));

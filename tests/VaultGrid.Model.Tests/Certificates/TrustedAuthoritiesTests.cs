@@ -132,15 +132,17 @@ public class TrustedAuthoritiesTests
     }
 
     [Fact]
-    public void A_second_authority_is_taken_only_after_the_first()
+    public void A_third_authority_is_taken_only_after_the_first_is_revoked()
     {
         var second = ForgedGrid.Under(Grid.Root, Grid.AdminCa.Identity);
-        var bundle = ForgedGrid.Bundle([second], second.List(1, Start));
+        var third = new ForgedCertificate(Grid.AdminCa.Identity, Grid.Root, Start.AddHours(1));
+        Assert.Null(Add(ForgedGrid.Bundle([second], second.List(1, Start))));
+        var bundle = ForgedGrid.Bundle([second, third], second.List(1, Start));
         Assert.Equal(RefusalCode.StateConflict, Add(bundle));
 
         var revocation = Grid.Root.List(2, Start.AddDays(1), (Grid.AdminCa.Serial, Start.AddDays(1)));
         var succeeded = Grid.Trusted.TryAdd(bundle with { Lists = [.. bundle.Lists, revocation] }, ForgedGrid.Now).Value;
-        Assert.Equal(second.Parsed, succeeded.InForce(CertificateRole.AdminCa, null, ForgedGrid.Now));
+        Assert.Equal(third.Parsed, succeeded.InForce(CertificateRole.AdminCa, null, ForgedGrid.Now));
 
         var old = Grid.Admin.Parsed;
         Assert.Equal(

@@ -109,6 +109,18 @@ internal static class RequestSamples
                 Expires = Expires,
                 Purpose = "restored from yesterday's disk",
             },
+            ["change-root"] = new ChangeRootRequest
+            {
+                Root = Policy,
+                Number = 2,
+                Replaces = Key,
+                Id = Id,
+                Cluster = Cluster,
+                Policy = Policy,
+                Revocations = 1,
+                Expires = Expires,
+                Purpose = "new Root",
+            },
             ["alarm-clear"] = new ClearAlarmsRequest
             {
                 Node = 3,

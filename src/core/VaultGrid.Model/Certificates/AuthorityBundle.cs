@@ -20,6 +20,9 @@ public sealed record AuthorityBundle(ImmutableArray<ReadOnlyMemory<byte>> Certif
     private const string CertificateLabel = "CERTIFICATE";
     private const string ListLabel = "X509 CRL";
 
+    /// <summary>How far a time that a CA signed may lie ahead of the reader's own clock.</summary>
+    public static TimeSpan LargestLead { get; } = TimeSpan.FromHours(1);
+
     /// <summary>
     /// Reads a PEM file; text between the blocks is skipped, another kind of block is refused (a private key has no place here).
     /// </summary>
@@ -104,6 +107,45 @@ public sealed record AuthorityBundle(ImmutableArray<ReadOnlyMemory<byte>> Certif
         }
 
         return writer.Encode();
+    }
+
+    /// <summary>
+    /// Refuses a bundle with a certificate or list that is dated later than <paramref name="latest"/>: whoever took it would move its clock
+    /// there for good. What can't be read is left to <see cref="TrustedAuthorities.TryAdd"/>.
+    /// </summary>
+    /// <param name="latest">The reader's own clock plus <see cref="LargestLead"/>.</param>
+    public Outcome<AuthorityBundle> CheckDates(DateTimeOffset latest)
+    {
+        const string Advice = "more than an hour ahead of the clock here; compare the clocks here and at the CA";
+        foreach (var der in Certificates)
+        {
+            if (RoleCertificate.Parse(der.Span).Is(out var certificate, out _) && certificate.NotBefore > latest)
+                return new Refusal(RefusalCode.CertificateExpired, $"{certificate} is dated {certificate.NotBefore:u}, {Advice}");
+        }
+
+        foreach (var der in Lists)
+        {
+            if (RevocationList.Parse(der.Span).Is(out var list, out _) && list.ThisUpdate > latest)
+                return new Refusal(
+                    RefusalCode.RevocationsMalformed,
+                    $"revocation list {list.Number} is dated {list.ThisUpdate:u}, {Advice}"
+                );
+        }
+
+        return this;
+    }
+
+    internal Outcome<List<RoleCertificate>> ParseCertificates()
+    {
+        var parsed = new List<RoleCertificate>();
+        foreach (var der in Certificates)
+        {
+            if (!RoleCertificate.Parse(der.Span).Is(out var certificate, out var refusal))
+                return refusal;
+            parsed.Add(certificate);
+        }
+
+        return parsed;
     }
 
     private static ImmutableArray<ReadOnlyMemory<byte>> ReadEach(AsnReader values)

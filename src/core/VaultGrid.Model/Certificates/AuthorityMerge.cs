@@ -3,11 +3,17 @@ namespace VaultGrid.Model.Certificates;
 /// <summary>
 /// Works out the next <see cref="TrustedAuthorities"/>: first the certificates from the root downwards, then the lists likewise.
 /// </summary>
+/// <remarks>
+/// Nothing that a stolen CA has put into a set may keep out the bundle that replaces it. So limits hold for each issuer alone, and a CA
+/// that has ended conflicts with nothing.
+/// </remarks>
 internal sealed class AuthorityMerge
 {
-    private const int MostAuthorities = 4096;
+    private const int MostPerIssuer = 4096;
+    private const int MostInForce = 2;
 
     private readonly bool _isStored;
+    private readonly List<RoleCertificate> _added = [];
     private TrustedAuthorities _set;
     private bool _brings;
     private bool _older;
@@ -25,24 +31,16 @@ internal sealed class AuthorityMerge
             return refusal;
         if (merge is { _brings: false, _older: true })
             return new Refusal(RefusalCode.RevocationsStale, "the revocation lists are older than those that are known");
-        if (time is { } now && merge.SecondInForce(set, now) is { } second)
-            return new Refusal(
-                RefusalCode.StateConflict,
-                $"{second} would be a second CA in force: the first must have expired or be revoked"
-            );
+        if (time is { } now && merge.Conflict(now) is { } conflict)
+            return conflict;
 
         return merge._brings ? merge._set : set;
     }
 
     private Refusal? TakeCertificates(AuthorityBundle bundle)
     {
-        var parsed = new List<RoleCertificate>();
-        foreach (var der in bundle.Certificates)
-        {
-            if (!RoleCertificate.Parse(der.Span).Is(out var certificate, out var refusal))
-                return refusal;
-            parsed.Add(certificate);
-        }
+        if (!bundle.ParseCertificates().Is(out var parsed, out var malformed))
+            return malformed;
 
         // The roles are numbered from the root downwards, so an issuer is always taken before what it issued.
         return parsed.OrderBy(certificate => certificate.Role).Select(Take).FirstOrDefault(refusal => refusal is not null);
@@ -52,7 +50,7 @@ internal sealed class AuthorityMerge
     {
         if (!certificate.Role.IsAuthority())
             return new(RefusalCode.CertificateRole, $"{certificate} is no CA");
-        if (certificate.Equals(_set.Root))
+        if (_set.Knows(certificate))
             return null;
         if (certificate.Role == CertificateRole.Root)
             return new(RefusalCode.CertificateUntrusted, $"{certificate} is not the pinned root");
@@ -61,49 +59,47 @@ internal sealed class AuthorityMerge
         if (IssuingRules.Check(certificate, issuer) is { } broken)
             return broken;
 
-        var keyId = TrustedAuthorities.KeyId(certificate.Fields.SubjectKeyId);
-        if (_set.ByKeyId.TryGetValue(keyId, out var known) && known.Equals(certificate))
-            return null;
-        if (known is not null || _set.IsAuthorityKey(certificate.Key))
-            return new(RefusalCode.CertificateKey, $"the key of {certificate} belongs to another CA certificate");
-        if (_set.Authorities.Length >= MostAuthorities)
-            return new(RefusalCode.InputTooLarge, $"at most {MostAuthorities} CAs are kept");
+        if (!_isStored && _set.Unordered.Count(other => other.NamesAsIssuer(issuer)) >= MostPerIssuer)
+            return new(RefusalCode.InputTooLarge, $"at most {MostPerIssuer} CAs are kept under {issuer}");
 
-        _set = new TrustedAuthorities(_set.Root, _set.ByKeyId.Add(keyId, certificate), _set.Lists);
+        _set = _set.With(certificate);
+        _added.Add(certificate);
         _brings = true;
         return null;
     }
 
     private Refusal? TakeLists(AuthorityBundle bundle)
     {
-        var parsed = new List<(RoleCertificate Issuer, RevocationList List)>();
+        var parsed = new List<(List<RoleCertificate> Issuers, RevocationList List)>();
         foreach (var der in bundle.Lists)
         {
             if (!RevocationList.Parse(der.Span).Is(out var list, out var refusal))
                 return refusal;
-            if (_set.Authorities.FirstOrDefault(list.Names) is not { } issuer || !list.IsSignedBy(issuer.Key))
+            var issuers = _set.WithKeyId(TrustedAuthorities.KeyId(list.Fields.AuthorityKeyId)).Where(list.IsIssuedBy).ToList();
+            if (issuers.Count == 0)
                 return new(RefusalCode.RevocationsMalformed, "a revocation list isn't signed by any CA that is known");
-            parsed.Add((issuer, list));
+            parsed.Add((issuers, list));
         }
 
+        // A list is taken after those that could end its issuer: of later roots, and of the CAs above.
         return parsed
-            .OrderBy(each => each.Issuer.Role)
+            .OrderBy(each => each.Issuers.Min(issuer => issuer.Role))
+            .ThenByDescending(each => each.Issuers.Max(_set.Roots.IndexOf))
             .ThenBy(each => each.List.Number)
-            .Select(each => Take(each.Issuer, each.List))
+            .Select(each => Take(each.Issuers.MinBy(issuer => _set.EndedSince(issuer) is not null)!, each.List))
             .FirstOrDefault(refusal => refusal is not null);
     }
 
     private Refusal? Take(RoleCertificate issuer, RevocationList list)
     {
-        // Whoever holds a revoked CA's key may sign anything: what it says after its revocation is news from nobody. What was taken before
-        // that was known stays.
-        if (!_isStored && _set.RevokedSince(issuer) < list.ThisUpdate)
-            return null;
-
         var held = _set.ListOf(issuer);
         if (held is not null && held.Der.Span.SequenceEqual(list.Der.Span))
             return null;
-        if (held is not null && list.Number < held.Number)
+
+        // Whoever holds an ended CA's key may sign anything, with any date: news from nobody.
+        if (!_isStored && _set.EndedSince(issuer) is { } ended && (held is not null || ended < list.ThisUpdate))
+            return null;
+        if (list.Number < held?.Number)
         {
             _older = true;
             return null;
@@ -115,22 +111,33 @@ internal sealed class AuthorityMerge
                 $"list {list.Number} of {issuer} reuses a number or forgets a revocation of list {held.Number}"
             );
 
-        _set = new TrustedAuthorities(_set.Root, _set.ByKeyId, _set.Lists.SetItem(issuer.ThumbprintHex, list));
+        _set = _set.With(issuer, list);
         _brings = true;
         return null;
     }
 
-    private RoleCertificate? SecondInForce(TrustedAuthorities before, DateTimeOffset time) =>
-        _set
-            .Authorities.Where(authority => !before.ByKeyId.ContainsKey(TrustedAuthorities.KeyId(authority.Fields.SubjectKeyId)))
-            .FirstOrDefault(added =>
-                _set.Authorities.Any(other =>
-                    !other.Equals(added)
-                    && other.Identity == added.Identity
-                    && time <= other.NotAfter
-                    && _set.RevokedSince(other) is null
-                    && time <= added.NotAfter
-                    && _set.RevokedSince(added) is null
-                )
+    private Refusal? Conflict(DateTimeOffset time)
+    {
+        foreach (var added in _added.Where(HasNotEnded))
+        {
+            if (_set.Namesakes(added).Any(other => HasNotEnded(other) && RootOf(other).Equals(RootOf(added))))
+                return new(RefusalCode.CertificateKey, $"the key of {added} belongs to another CA certificate");
+
+            var inForce = _set.Unordered.Count(other =>
+                other.Identity == added.Identity
+                && other.Fields.IssuerName == added.Fields.IssuerName
+                && time <= other.NotAfter
+                && HasNotEnded(other)
             );
+            if (time <= added.NotAfter && inForce > MostInForce)
+                return new(RefusalCode.StateConflict, $"{added} would be a third CA in force: one must have expired or be revoked");
+        }
+
+        return null;
+    }
+
+    private bool HasNotEnded(RoleCertificate authority) => _set.EndedSince(authority) is null;
+
+    private RoleCertificate RootOf(RoleCertificate authority) =>
+        authority.Role == CertificateRole.Root ? authority : RootOf(_set.IssuerOf(authority)!);
 }

@@ -2,9 +2,9 @@ namespace VaultGrid.Model.Certificates;
 
 /// <summary>
 /// Says whether a certificate counts, for one role, under a set of authorities, at a time. Signatures are verified level by level over the
-/// closed profile of <see cref="RoleCertificate"/>, instead of building a path with <c>X509Chain</c>: between two certificates there is
-/// never a choice of path, nothing may be downloaded or looked up on the machine, revocation lists come from the set alone, and each step
-/// is a few comparisons. CA signatures were verified when the CA entered the set; the leaf's is verified once and remembered by its object.
+/// closed profile of <see cref="RoleCertificate"/>, instead of building a path with <c>X509Chain</c>: each role has one issuing role,
+/// nothing may be downloaded or looked up on the machine, revocation lists come from the set alone, and each step is a few comparisons. CA
+/// signatures were verified when the CA entered the set; the leaf's is verified once and remembered by its object.
 /// </summary>
 public static class ChainVerifier
 {
@@ -29,13 +29,14 @@ public static class ChainVerifier
         ArgumentNullException.ThrowIfNull(certificate);
         ArgumentNullException.ThrowIfNull(authorities);
         return CheckRoleAndSignature(certificate, expected, authorities)
-            ?? CheckPath(certificate, authorities, step => CheckNow(step, authorities, time, overdue))
+            ?? CheckPath(certificate, authorities, (step, issuer) => CheckNow(step, issuer, authorities, time, overdue))
             ?? (Outcome<RoleCertificate>)certificate;
     }
 
     /// <summary>
     /// Verifies evidence as of the time of its record: valid then and not revoked by then. Later expiry or revocation changes nothing, and
-    /// neither do overdue lists; a list of each CA on the path must still be known.
+    /// neither do overdue lists. A list of each CA on the path must still be known, unless that CA has ended: then its lists are void
+    /// (<see cref="TrustedAuthorities.EndedSince"/>).
     /// </summary>
     /// <param name="certificate">The certificate, parsed.</param>
     /// <param name="expected">The only role that is accepted.</param>
@@ -53,7 +54,7 @@ public static class ChainVerifier
         ArgumentNullException.ThrowIfNull(certificate);
         ArgumentNullException.ThrowIfNull(authorities);
         return CheckRoleAndSignature(certificate, expected, authorities)
-            ?? CheckPath(certificate, authorities, step => CheckAsOf(step, authorities, recordTime))
+            ?? CheckPath(certificate, authorities, (step, issuer) => CheckAsOf(step, issuer, authorities, recordTime))
             ?? (Outcome<RoleCertificate>)certificate;
     }
 
@@ -61,7 +62,7 @@ public static class ChainVerifier
     {
         if (certificate.Role != expected)
             return new(RefusalCode.CertificateRole, $"{certificate} is a {certificate.Role.Name()}: a {expected.Name()} is needed");
-        if (certificate.Equals(authorities.Root))
+        if (certificate.Role == CertificateRole.Root && authorities.Roots.Contains(certificate))
             return null;
         if (certificate.Role == CertificateRole.Root || authorities.IssuerOf(certificate) is not { } issuer)
             return new(RefusalCode.CertificateUntrusted, $"{certificate} doesn't chain to the pinned root by the CAs that are known here");
@@ -73,43 +74,73 @@ public static class ChainVerifier
             : null;
     }
 
-    private static Refusal? CheckPath(RoleCertificate leaf, TrustedAuthorities authorities, Func<RoleCertificate, Refusal?> check)
+    // A key has several certificates where a stolen CA has certified it too: one path that counts is enough. A root has no issuer.
+    private static Refusal? CheckPath(
+        RoleCertificate step,
+        TrustedAuthorities authorities,
+        Func<RoleCertificate, RoleCertificate?, Refusal?> check
+    )
     {
-        for (var step = leaf; step is not null; step = step.Equals(authorities.Root) ? null : authorities.IssuerOf(step))
+        if (step.Role == CertificateRole.Root)
+            return check(step, null);
+
+        Refusal? first = null;
+        foreach (var issuer in authorities.IssuerCandidates(step))
         {
-            if (check(step) is { } refusal)
-                return refusal;
+            if (!step.IsIssuedBy(issuer))
+                continue;
+            if ((check(step, issuer) ?? CheckPath(issuer, authorities, check)) is not { } refusal)
+                return null;
+            first ??= refusal;
         }
 
-        return null;
+        return first ?? throw new InvalidOperationException("The issuer was checked before the path.");
     }
 
-    private static Refusal? CheckNow(RoleCertificate step, TrustedAuthorities authorities, DateTimeOffset time, OverdueLists overdue)
+    private static Refusal? CheckNow(
+        RoleCertificate step,
+        RoleCertificate? issuer,
+        TrustedAuthorities authorities,
+        DateTimeOffset time,
+        OverdueLists overdue
+    )
     {
         if (!step.IsValidAt(time))
             return Expired(step, time);
-        if (step.Equals(authorities.Root))
-            return null;
-        if (authorities.IssuerOf(step) is not { } issuer || authorities.ListOf(issuer) is not { } list)
-            return Missing(step);
-        if (list.Revoked.TryGetValue(step.Serial, out var since))
+        if ((issuer is null ? authorities.EndedSince(step) : authorities.RevokedBy(issuer, step)) is { } since)
             return Revoked(step, since);
+        if (issuer is null)
+            return null;
 
-        return overdue == OverdueLists.Refused && time > list.NextUpdate
-            ? new(RefusalCode.RevocationsOverdue, $"list {list.Number} of {issuer} is overdue since {list.NextUpdate:u}")
-            : null;
+        var list = authorities.ListOf(issuer);
+        if (list is not null && (overdue == OverdueLists.Tolerated || time <= list.NextUpdate))
+            return null;
+
+        // A CA that has ended writes no lists. A step above refuses it, and gives the true reason.
+        if (authorities.EndedSince(issuer) is not null)
+            return null;
+        return list is null
+            ? Missing(step)
+            : new(RefusalCode.RevocationsOverdue, $"list {list.Number} of {issuer} is overdue since {list.NextUpdate:u}");
     }
 
-    private static Refusal? CheckAsOf(RoleCertificate step, TrustedAuthorities authorities, DateTimeOffset recordTime)
+    private static Refusal? CheckAsOf(
+        RoleCertificate step,
+        RoleCertificate? issuer,
+        TrustedAuthorities authorities,
+        DateTimeOffset recordTime
+    )
     {
         if (!step.IsValidAt(recordTime))
             return Expired(step, recordTime);
-        if (step.Equals(authorities.Root))
+        if (issuer is null)
+            return RevokedByThen(authorities.EndedSince(step));
+        if (authorities.EndedSince(issuer) is not null)
             return null;
-        if (authorities.IssuerOf(step) is not { } issuer || authorities.ListOf(issuer) is not { } list)
-            return Missing(step);
 
-        return list.Revoked.TryGetValue(step.Serial, out var since) && since <= recordTime ? Revoked(step, since) : null;
+        return authorities.ListOf(issuer) is null ? Missing(step) : RevokedByThen(authorities.RevokedBy(issuer, step));
+
+        Refusal? RevokedByThen(DateTimeOffset? since) => since <= recordTime ? Revoked(step, since.Value) : null;
     }
 
     // The time itself isn't told: it may be the highest that a CA has signed, which no clock here shows.

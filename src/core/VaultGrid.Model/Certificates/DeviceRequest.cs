@@ -38,6 +38,18 @@ public sealed class DeviceRequest
     /// </summary>
     public static Outcome<DeviceRequest> Parse(ReadOnlySpan<byte> der) => DeviceRequestParser.Parse(der);
 
+    /// <summary>
+    /// The pins' hash of a node. With one root it is the hash of the administrators' policy. With several it covers them too: else a silo
+    /// could pin a root of its own beside the true ones.
+    /// </summary>
+    /// <param name="admins">The hash of the administrators' policy in force.</param>
+    /// <param name="roots">The roots that are pinned.</param>
+    public static Hash256 PinsHashOf(Hash256 admins, TrustedAuthorities roots)
+    {
+        ArgumentNullException.ThrowIfNull(roots);
+        return roots.Roots.Length == 1 ? admins : Hash256.Of("provisioning-pins", [.. admins.AsSpan(), .. roots.RootsToBytes()]);
+    }
+
     /// <summary>The bytes that the D key signs: CertificationRequestInfo.</summary>
     /// <param name="node">The node.</param>
     /// <param name="key">The D key's public half.</param>

@@ -3,94 +3,52 @@ using System.Collections.Immutable;
 namespace VaultGrid.Model.Certificates;
 
 /// <summary>
-/// What is believed about the CAs: the pinned root, the CAs known under it and the newest revocation list of each. An immutable snapshot,
-/// so an answer computed from it stays true for it; <see cref="TryAdd"/> gives the next one, which never knows less.
+/// What is believed about the CAs: the pinned roots, the CAs known under them and the newest revocation list of each. An immutable
+/// snapshot, so an answer computed from it stays true for it; <see cref="TryAdd"/> gives the next one, which never knows less.
 /// </summary>
-public sealed class TrustedAuthorities
+public sealed partial class TrustedAuthorities
 {
-    // All by ThumbprintHex, but the first: by subject key identifier, which is unique in a set.
-    private readonly ImmutableDictionary<string, RoleCertificate> _byKeyId;
-    private readonly ImmutableDictionary<string, RevocationList> _lists;
-    private readonly ImmutableHashSet<CertificateKey> _keys;
+    // A key identifier or key has several certificates where a stolen CA has certified another CA's key.
+    private readonly ImmutableDictionary<string, ImmutableArray<RoleCertificate>> _byKeyId;
+    private readonly ImmutableDictionary<CertificateKey, ImmutableArray<RoleCertificate>> _byKey;
+    private readonly ImmutableDictionary<CertificateKey, RevocationList> _lists;
+    private readonly Lazy<ImmutableArray<RoleCertificate>> _authorities;
+    private readonly Lazy<DateTimeOffset> _highestSignedTime;
 
-    internal TrustedAuthorities(
-        RoleCertificate root,
-        ImmutableDictionary<string, RoleCertificate> byKeyId,
-        ImmutableDictionary<string, RevocationList> lists
+    private TrustedAuthorities(
+        ImmutableArray<RoleCertificate> roots,
+        ImmutableDictionary<string, ImmutableArray<RoleCertificate>> byKeyId,
+        ImmutableDictionary<CertificateKey, ImmutableArray<RoleCertificate>> byKey,
+        ImmutableDictionary<CertificateKey, RevocationList> lists
     )
     {
-        (Root, _byKeyId, _lists) = (root, byKeyId, lists);
-        _keys = byKeyId.Values.Select(authority => authority.Key).ToImmutableHashSet();
-
-        // One order, so that one set has one encoding.
-        Authorities =
-        [
-            .. byKeyId
-                .Values.OrderBy(authority => authority.Role)
-                .ThenBy(authority => authority.Cluster?.Number ?? 0)
-                .ThenBy(authority => authority.NotBefore)
-                .ThenBy(authority => authority.ThumbprintHex, StringComparer.Ordinal),
-        ];
-        HighestSignedTime = Authorities
-            .Where(authority => IssuerOf(authority) is { } issuer && Counts(issuer, authority.NotBefore))
-            .Select(authority => authority.NotBefore)
-            .Concat(
-                Authorities.Select(authority =>
-                    ListOf(authority) is { } list && Counts(authority, list.ThisUpdate) ? list.ThisUpdate : root.NotBefore
-                )
-            )
-            .Max();
+        (Roots, _byKeyId, _byKey, _lists) = (roots, byKeyId, byKey, lists);
+        _authorities = new(InOrder);
+        _highestSignedTime = new(() => Authorities.SelectMany(SignedTimes).Max());
     }
 
-    /// <summary>The pinned root.</summary>
-    public RoleCertificate Root { get; }
+    /// <summary>The newest of the pinned roots.</summary>
+    public RoleCertificate Root => Roots[^1];
 
-    /// <summary>Every CA known, the root first, then by role, cluster and age.</summary>
-    public ImmutableArray<RoleCertificate> Authorities { get; }
+    /// <summary>The pinned roots, oldest first. Each counts until the list of a later one revokes it.</summary>
+    public ImmutableArray<RoleCertificate> Roots { get; }
+
+    /// <summary>Every CA known, also those that have ended: the roots first, then by role, cluster and age.</summary>
+    public ImmutableArray<RoleCertificate> Authorities => _authorities.Value;
 
     /// <summary>
     /// The latest time that a CA signed while it and all above it counted: the starts of CA certificates and lists. Enclave time never
     /// falls below it.
     /// </summary>
-    public DateTimeOffset HighestSignedTime { get; }
+    public DateTimeOffset HighestSignedTime => _highestSignedTime.Value;
 
-    internal ImmutableDictionary<string, RoleCertificate> ByKeyId => _byKeyId;
+    internal IEnumerable<RoleCertificate> Unordered => _byKey.Values.SelectMany(same => same);
 
-    internal ImmutableDictionary<string, RevocationList> Lists => _lists;
-
-    /// <summary>The set that knows a root and nothing else: nothing verifies until lists are added.</summary>
-    public static Outcome<TrustedAuthorities> Pin(ReadOnlySpan<byte> rootDer)
-    {
-        if (!RoleCertificate.Parse(rootDer).Is(out var root, out var refusal))
-            return refusal;
-        if (root.Role != CertificateRole.Root)
-            return new Refusal(RefusalCode.CertificateRole, $"{root} is no root");
-        if (IssuingRules.Check(root, root) is { } broken)
-            return broken;
-
-        return new TrustedAuthorities(
-            root,
-            ImmutableDictionary.Create<string, RoleCertificate>(StringComparer.Ordinal).Add(KeyId(root.Fields.SubjectKeyId), root),
-            ImmutableDictionary.Create<string, RevocationList>(StringComparer.Ordinal)
-        );
-    }
-
-    /// <summary>Takes a bundle that is trusted as a whole: the root in it is pinned, and everything else verified under it.</summary>
-    /// <param name="bundle">The root, CAs and lists.</param>
+    /// <summary>Takes a bundle that is trusted as a whole: its roots are pinned, and everything else verified under them.</summary>
+    /// <param name="bundle">The roots, oldest first, CAs and lists.</param>
     /// <param name="time">Now.</param>
-    public static Outcome<TrustedAuthorities> Of(AuthorityBundle bundle, DateTimeOffset time)
-    {
-        ArgumentNullException.ThrowIfNull(bundle);
-        foreach (var certificate in bundle.Certificates)
-        {
-            if (!RoleCertificate.Parse(certificate.Span).Is(out var parsed, out var refusal))
-                return refusal;
-            if (parsed.Role == CertificateRole.Root)
-                return Pin(certificate.Span).Then(pinned => pinned.TryAdd(bundle, time));
-        }
-
-        return new Refusal(RefusalCode.CertificateUntrusted, "the bundle has no root");
-    }
+    public static Outcome<TrustedAuthorities> Of(AuthorityBundle bundle, DateTimeOffset time) =>
+        PinRoots(bundle).Then(pinned => pinned.TryAdd(bundle, time));
 
     /// <summary>Reads what <see cref="ToBytes"/> wrote, and verifies every signature in it again.</summary>
     public static Outcome<TrustedAuthorities> Restore(ReadOnlySpan<byte> stored)
@@ -100,18 +58,18 @@ public sealed class TrustedAuthorities
         if (bundle.Certificates.IsEmpty)
             return new Refusal(RefusalCode.InputMalformed, "a stored set of authorities starts with its root");
 
-        return Pin(bundle.Certificates[0].Span).Then(pinned => AuthorityMerge.Merge(pinned, bundle, time: null));
+        return PinRoots(bundle).Then(pinned => AuthorityMerge.Merge(pinned, bundle, time: null));
     }
 
     /// <summary>
     /// Takes CA certificates and lists, in any order, all or nothing. What is known already is skipped; a set that brings nothing new is
-    /// returned as it is. Refused: <c>certificate.untrusted</c> (not under the pinned root), <c>certificate.role</c> (no CA, or issued by
-    /// the wrong one), <c>certificate.key</c> (a CA's key under a second certificate), <c>state.conflict</c> (a second CA in force for the
-    /// same role and cluster), <c>revocations.malformed</c> (not signed by a CA of the set), <c>revocations.stale</c> (forgets a
+    /// returned as it is. Refused: <c>certificate.untrusted</c> (not under a pinned root), <c>certificate.role</c> (no CA, or issued by
+    /// the wrong one), <c>certificate.key</c> (a CA's key under a second certificate), <c>state.conflict</c> (a third CA in force for the
+    /// same role, cluster and issuer), <c>revocations.malformed</c> (not signed by a CA of the set), <c>revocations.stale</c> (forgets a
     /// revocation, reuses a number, or a bundle of older lists that brings nothing new).
     /// </summary>
     /// <param name="bundle">The certificates and lists.</param>
-    /// <param name="time">Now: a CA may be succeeded when it has expired or is revoked.</param>
+    /// <param name="time">Now: a CA that has expired isn't in force.</param>
     public Outcome<TrustedAuthorities> TryAdd(AuthorityBundle bundle, DateTimeOffset time)
     {
         ArgumentNullException.ThrowIfNull(bundle);
@@ -124,33 +82,61 @@ public sealed class TrustedAuthorities
     public RoleCertificate? IssuerOf(RoleCertificate certificate)
     {
         ArgumentNullException.ThrowIfNull(certificate);
-        return _byKeyId.TryGetValue(certificate.Fields.IssuerName, out var issuer) && certificate.NamesAsIssuer(issuer) ? issuer : null;
+        var candidates = IssuerCandidates(certificate);
+        if (candidates.Length == 1)
+            return certificate.NamesAsIssuer(candidates[0]) ? candidates[0] : null;
+
+        return candidates.Where(certificate.IsIssuedBy).MinBy(issuer => EndedSince(issuer) is not null)
+            ?? candidates.FirstOrDefault(certificate.NamesAsIssuer);
     }
 
     /// <summary>The newest list of a CA, or null.</summary>
     public RevocationList? ListOf(RoleCertificate authority)
     {
         ArgumentNullException.ThrowIfNull(authority);
-        return _lists.GetValueOrDefault(authority.ThumbprintHex);
+        return _lists.GetValueOrDefault(authority.Key);
     }
 
-    /// <summary>The CA in force at a time for a role (and cluster): valid then and not revoked by then. At most one, else null.</summary>
+    /// <summary>Since when a CA of this set, or one above it, is revoked; null where none is.</summary>
+    /// <remarks>
+    /// The date comes from the highest revocation. What a CA that has ended says of dates is void: its thief could have backdated it, and
+    /// so spoilt all evidence for good.
+    /// </remarks>
+    public DateTimeOffset? EndedSince(RoleCertificate authority)
+    {
+        ArgumentNullException.ThrowIfNull(authority);
+        if (authority.Role == CertificateRole.Root)
+            return RootEndedSince(authority);
+
+        DateTimeOffset? latest = null;
+        foreach (var issuer in IssuerCandidates(authority))
+        {
+            if (!authority.IsIssuedBy(issuer))
+                continue;
+            if ((EndedSince(issuer) ?? RevokedBy(issuer, authority)) is not { } since)
+                return null;
+            latest = latest > since ? latest : since;
+        }
+
+        return latest;
+    }
+
+    /// <summary>The newest CA in force at a time for a role (and cluster): valid then and not ended by then. Null where none is.</summary>
     public RoleCertificate? InForce(CertificateRole role, ClusterId? cluster, DateTimeOffset time) =>
-        Authorities.LastOrDefault(authority =>
-            authority.Role == role && authority.Cluster == cluster && authority.IsValidAt(time) && !(RevokedSince(authority) <= time)
-        );
+        AllInForce(role, cluster, time).LastOrDefault();
 
     /// <summary>
     /// The number of the newest list of the CA in force for a role: the Admin CA's is what requests name. Null without CA or list.
     /// </summary>
+    /// <remarks>A CA and its successor number their lists alike. The lower number is given, so that neither list can be withheld.</remarks>
     public ulong? ListNumber(CertificateRole role, ClusterId? cluster, DateTimeOffset time) =>
-        InForce(role, cluster, time) is { } authority ? ListOf(authority)?.Number : null;
+        AllInForce(role, cluster, time).Min(authority => ListOf(authority)?.Number);
 
     /// <summary>Everything known, as it travels.</summary>
     public AuthorityBundle ToBundle() =>
         new(
             [.. Authorities.Select(authority => authority.Der)],
-            [.. Authorities.Select(ListOf).OfType<RevocationList>().Select(list => list.Der)]
+            [.. Authorities.Select(ListOf).OfType<RevocationList>().Distinct().Select(list => list.Der)]
         );
 
     /// <summary>
@@ -180,22 +166,66 @@ public sealed class TrustedAuthorities
 
     internal static string KeyId(ReadOnlyMemory<byte> id) => Convert.ToHexStringLower(id.Span);
 
-    internal bool IsAuthorityKey(CertificateKey key) => _keys.Contains(key);
+    /// <summary>True where a CA that hasn't ended has this key.</summary>
+    internal bool IsAuthorityKey(CertificateKey key) =>
+        _byKey.TryGetValue(key, out var holders) && holders.Any(holder => EndedSince(holder) is null);
 
-    /// <summary>Since when a certificate is revoked by its issuer's newest list; null where it isn't (or nobody says).</summary>
-    internal DateTimeOffset? RevokedSince(RoleCertificate certificate) =>
-        IssuerOf(certificate) is { } issuer && ListOf(issuer) is { } list && list.Revoked.TryGetValue(certificate.Serial, out var since)
-            ? since
-            : null;
+    internal bool Knows(RoleCertificate authority) => _byKey.TryGetValue(authority.Key, out var holders) && holders.Contains(authority);
 
-    private bool Counts(RoleCertificate authority, DateTimeOffset time)
+    /// <summary>The CAs with the key identifier that a certificate names as its issuer's; nearly always one.</summary>
+    internal ImmutableArray<RoleCertificate> IssuerCandidates(RoleCertificate certificate) => WithKeyId(certificate.Fields.IssuerName);
+
+    internal ImmutableArray<RoleCertificate> WithKeyId(string keyId) => _byKeyId.GetValueOrDefault(keyId, []);
+
+    /// <summary>The other CAs that have the key or the key identifier of one.</summary>
+    internal IEnumerable<RoleCertificate> Namesakes(RoleCertificate authority) =>
+        _byKey[authority.Key].Union(WithKeyId(KeyId(authority.Fields.SubjectKeyId))).Where(other => !other.Equals(authority));
+
+    /// <summary>Since when the newest list of a CA revokes a certificate; null where it doesn't, or there is no list.</summary>
+    internal DateTimeOffset? RevokedBy(RoleCertificate issuer, RoleCertificate certificate) =>
+        ListOf(issuer) is { } list && list.Revoked.TryGetValue(certificate.Serial, out var since) ? since : null;
+
+    internal TrustedAuthorities With(RoleCertificate authority)
     {
-        for (var step = authority; ; step = IssuerOf(step)!)
-        {
-            if (!step.IsValidAt(time) || RevokedSince(step) <= time)
-                return false;
-            if (step.Equals(Root))
-                return true;
-        }
+        var keyId = KeyId(authority.Fields.SubjectKeyId);
+        return new(
+            authority.Role == CertificateRole.Root ? Roots.Add(authority) : Roots,
+            _byKeyId.SetItem(keyId, WithKeyId(keyId).Add(authority)),
+            _byKey.SetItem(authority.Key, _byKey.GetValueOrDefault(authority.Key, []).Add(authority)),
+            _lists
+        );
     }
+
+    internal TrustedAuthorities With(RoleCertificate issuer, RevocationList list) =>
+        new(Roots, _byKeyId, _byKey, _lists.SetItem(issuer.Key, list));
+
+    // One order, so that one set has one encoding.
+    private ImmutableArray<RoleCertificate> InOrder() =>
+        [
+            .. Roots,
+            .. Unordered
+                .Where(authority => authority.Role != CertificateRole.Root)
+                .OrderBy(authority => authority.Role)
+                .ThenBy(authority => authority.Cluster?.Number ?? 0)
+                .ThenBy(authority => authority.NotBefore)
+                .ThenBy(authority => authority.ThumbprintHex, StringComparer.Ordinal),
+        ];
+
+    private IEnumerable<RoleCertificate> AllInForce(CertificateRole role, ClusterId? cluster, DateTimeOffset time) =>
+        Authorities.Where(authority =>
+            authority.Role == role && authority.Cluster == cluster && authority.IsValidAt(time) && !(EndedSince(authority) <= time)
+        );
+
+    private IEnumerable<DateTimeOffset> SignedTimes(RoleCertificate authority)
+    {
+        if (authority.Role == CertificateRole.Root || Counts(IssuerOf(authority)!, authority.NotBefore))
+            yield return authority.NotBefore;
+        if (ListOf(authority) is { } list && Counts(authority, list.ThisUpdate))
+            yield return list.ThisUpdate;
+    }
+
+    private bool Counts(RoleCertificate authority, DateTimeOffset time) =>
+        authority.IsValidAt(time)
+        && !(EndedSince(authority) <= time)
+        && (authority.Role == CertificateRole.Root || Counts(IssuerOf(authority)!, time));
 }

@@ -20,6 +20,7 @@ public static class RequestActions
         [ChangeAdminsRequest.Name] = reader => new ChangeAdminsRequest(reader),
         [ChangeMembershipRequest.Name] = reader => new ChangeMembershipRequest(reader),
         [ChangeRightsRequest.Name] = reader => new ChangeRightsRequest(reader),
+        [ChangeRootRequest.Name] = reader => new ChangeRootRequest(reader),
         [RetireNodeRequest.Name] = reader => new RetireNodeRequest(reader),
         [RestoreNodeRequest.Name] = reader => new RestoreNodeRequest(reader),
         [RefreshKeyRequest.Name] = reader => new RefreshKeyRequest(reader),

@@ -59,6 +59,9 @@ public sealed record EnclaveStatus
     /// <summary>How many sessions with other clusters hold secrets here now, prepared ones included.</summary>
     public required uint Sessions { get; init; }
 
+    /// <summary>How many Roots it has pinned after the first.</summary>
+    public ulong RootChanges { get; init; }
+
     /// <summary>Writes it in VaultGrid's binary encoding.</summary>
     public void Write(WireWriter writer)
     {
@@ -69,6 +72,10 @@ public sealed record EnclaveStatus
         writer.Hash(Admins).U64(AdminsNumber).Hash(Membership).U64(MembershipNumber);
         writer.List(RevocationLists, KnownRevocationList.Write).Time(Time).List(Keys, HeldKey.Write);
         writer.Hash(AlarmsHash).List(Alarms, KnownAlarm.Write).U32(Sessions);
+
+        // Only where there is one: silos that predate rotation read no more.
+        if (RootChanges > 0)
+            writer.U64(RootChanges);
     }
 
     /// <summary>Reads what <see cref="Write"/> wrote.</summary>
@@ -93,7 +100,18 @@ public sealed record EnclaveStatus
             AlarmsHash = reader.Hash(),
             Alarms = reader.List(KnownAlarm.Told, KnownAlarm.Read),
             Sessions = reader.U32(),
+            RootChanges = ReadRootChanges(ref reader),
         };
+
+    private static ulong ReadRootChanges(ref WireReader reader)
+    {
+        if (reader.AtEnd || reader.Failed)
+            return 0;
+        var changes = reader.U64();
+        if (changes == 0)
+            reader.Fail("a number of changes that is zero is left out");
+        return changes;
+    }
 
     private static EnclavePhase ReadPhase(ref WireReader reader)
     {

@@ -41,6 +41,7 @@ internal sealed class ActionModule : IEnclaveModule
             trusts.Sealing,
             shares.Actions,
             deletion,
+            new RootChanging(services.Clock, services.Certificates, services.Maker),
             DestroyKeys
         );
         _refusals = new TokenBucket(services.Time, CallNotes.RefusalBurst, CallNotes.RefusalsPerSecond);

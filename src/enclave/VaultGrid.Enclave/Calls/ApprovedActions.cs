@@ -12,6 +12,7 @@ internal sealed class ApprovedActions(
     TrustSealing trusts,
     ShareActions shares,
     KeyDeletion deletion,
+    RootChanging roots,
     Action<VaultState> destroy
 )
 {
@@ -70,6 +71,7 @@ internal sealed class ApprovedActions(
             ChangePolicyRequest change => ChangePolicy(document, change, call, state),
             ChangeAdminsRequest change => ChangeAdmins(document, change, call, state),
             ChangeMembershipRequest change => ChangeMembership(document, change, call, state),
+            ChangeRootRequest change => roots.Change(document, change, call, state),
             ChangeRightsRequest => Endorse(document, call, state),
             RetireNodeRequest retire => Retire(document, retire, call, state),
             BootstrapTrustRequest bootstrap => trusts.Bootstrap(document, bootstrap, call, state),

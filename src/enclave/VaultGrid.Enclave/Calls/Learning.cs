@@ -3,7 +3,13 @@ namespace VaultGrid.Enclave;
 /// <summary>
 /// Takes approved records that other nodes carried out: all of a call or none. What is known is skipped. Runs under the vault's gate.
 /// </summary>
-internal sealed class Learning(RecordCheck records, Memberships memberships, PolicyChangeCheck policies, KeyDeletion deletion)
+internal sealed class Learning(
+    RecordCheck records,
+    Memberships memberships,
+    PolicyChangeCheck policies,
+    KeyDeletion deletion,
+    RootChanging roots
+)
 {
     private const int AnswerBytes = EnclaveLimits.Frame / 2;
 
@@ -16,6 +22,7 @@ internal sealed class Learning(RecordCheck records, Memberships memberships, Pol
         [
             .. state.AdminChanges,
             .. state.Memberships,
+            .. state.RootChanges,
             .. state.Deleted.Records,
             .. state.Keys.All.SelectMany(key => key.Evidence.Changes),
         ];
@@ -62,6 +69,7 @@ internal sealed class Learning(RecordCheck records, Memberships memberships, Pol
         {
             ChangeAdminsRequest request => Admins(record, document, request, state),
             ChangeMembershipRequest request => Membership(record, document, request, state),
+            ChangeRootRequest request => roots.Learn(record, document, request, state),
             DeleteKeyRequest request => deletion.Learn(record, document, request, state),
             _ => new Refusal(RefusalCode.RequestAction, $"a record of '{document.Request.Action}' can't be learned"),
         };

@@ -21,7 +21,7 @@ internal sealed class Provisioning(EnclaveClock clock, CertificateGate certifica
         // Before anything is made: who was promised hardware gets hardware or nothing.
         if (call.Adapter is { } wanted && wanted != adapter.Kind)
             return new Refusal(RefusalCode.NodeAdapter, $"this enclave rests on the adapter '{adapter.Kind}', not on '{wanted}'");
-        if (!TrustedAuthorities.Pin(call.Root.Span).Is(out var authorities, out var refusal))
+        if (!TrustedAuthorities.PinRoots(call.Root.Span).Is(out var authorities, out var refusal))
             return refusal;
         if (!PinnedPolicies.Read(call.Admins).Is(out var admins, out refusal))
             return refusal;
@@ -40,7 +40,11 @@ internal sealed class Provisioning(EnclaveClock clock, CertificateGate certifica
             return refusal;
         }
 
-        var statement = DeviceRequest.Statement(call.Node, key.PublicKey, admins.CurrentHash.AsSpan());
+        var statement = DeviceRequest.Statement(
+            call.Node,
+            key.PublicKey,
+            DeviceRequest.PinsHashOf(admins.CurrentHash, authorities).AsSpan()
+        );
         var request = DeviceRequest.Assemble(statement, key.PublicKey, key.Sign(statement));
         var next = state with
         {
@@ -88,7 +92,8 @@ internal sealed class Provisioning(EnclaveClock clock, CertificateGate certifica
         var known = state.Authorities!;
         if (der.IsEmpty)
             return known;
-        if (!AuthorityBundle.Parse(der.Span).Then(bundle => known.TryAdd(bundle, clock.Now)).Is(out var authorities, out var refusal))
+        var offered = AuthorityBundle.Parse(der.Span).Then(bundle => known.WithoutOtherRoots(bundle).CheckDates(clock.Horizon));
+        if (!offered.Then(bundle => known.TryAdd(bundle, clock.Now)).Is(out var authorities, out var refusal))
             return refusal;
         clock.Raise(authorities.HighestSignedTime);
         foreach (

@@ -7,7 +7,13 @@ namespace VaultGrid.Enclave;
 internal sealed class ProvisioningModule(EnclaveServices services, Func<int> sessions, KeyDeletion deletion) : IEnclaveModule
 {
     private readonly Provisioning _provisioning = new(services.Clock, services.Certificates, services.Adapter);
-    private readonly Learning _learning = new(services.Records, services.Memberships, services.Evidence.Changes, deletion);
+    private readonly Learning _learning = new(
+        services.Records,
+        services.Memberships,
+        services.Evidence.Changes,
+        deletion,
+        new RootChanging(services.Clock, services.Certificates, services.Maker)
+    );
 
     /// <inheritdoc/>
     public void Register(CallTable calls)

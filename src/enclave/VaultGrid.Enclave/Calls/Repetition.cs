@@ -12,7 +12,15 @@ internal static class Repetition
             return new Performed.Moved(moved.Phase);
         if (state.Alarms.WasClearedBy(document.Hash))
             return new Performed.AlarmsCleared(state.Alarms.Hash);
-        if ((In(state.AdminChanges, document) ?? In(state.Memberships, document) ?? In(state.Deleted.Records, document)) is { } record)
+        if (
+            (
+                In(state.AdminChanges, document)
+                ?? In(state.Memberships, document)
+                ?? In(state.RootChanges, document)
+                ?? In(state.Deleted.Records, document)
+            ) is
+            { } record
+        )
             return new Performed.Recorded(record);
         return state.Keys.All.Select(key => InKey(key, document)).FirstOrDefault(answer => answer is not null);
     }

@@ -25,13 +25,16 @@ internal static class StatusReport
             AlarmsHash = state.Alarms.Hash,
             Alarms = state.Alarms.Told,
             Sessions = (uint)sessions,
+            RootChanges = (ulong)(state.Authorities?.Roots.Length - 1 ?? 0),
         };
 
     private static IEnumerable<KnownRevocationList> Lists(VaultState state)
     {
         if (state.Authorities is not { } authorities)
             yield break;
-        foreach (var authority in authorities.Authorities.Take(EnclaveLimits.Authorities))
+        foreach (
+            var authority in authorities.Authorities.Where(each => authorities.EndedSince(each) is null).Take(EnclaveLimits.Authorities)
+        )
         {
             var name = authority.Cluster is { } cluster ? $"{authority.Role.Name()}/{cluster}" : authority.Role.Name();
             if (authorities.ListOf(authority) is { } list)

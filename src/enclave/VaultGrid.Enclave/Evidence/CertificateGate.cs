@@ -16,10 +16,10 @@ internal sealed class CertificateGate(EnclaveClock clock)
         OverdueLists overdue = OverdueLists.Refused
     )
     {
-        // What begins later than the host's clock says is judged as of then: whether it counts, and so proves that it is later.
+        // What begins a little later than the host's clock says is judged as of then: whether it counts, and so proves that it is later.
         var begins = certificate.NotBefore;
         var now = clock.Now;
-        var outcome = ChainVerifier.Verify(certificate, role, authorities, begins > now ? begins : now, overdue);
+        var outcome = ChainVerifier.Verify(certificate, role, authorities, begins > now && begins <= clock.Horizon ? begins : now, overdue);
 
         // An overdue list may lack the revocation of a CA, whose word on time would be worth nothing.
         var isCurrent = overdue == OverdueLists.Refused || ChainVerifier.Verify(certificate, role, authorities, begins).Refusal is null;

@@ -15,6 +15,7 @@ internal static class PhaseTable
         ChangePolicy = "change-policy",
         ChangeAdmins = "change-admins",
         ChangeMembership = "change-membership",
+        ChangeRoot = "change-root",
         RetireNode = "retire-node",
         RestoreNode = "restore-node",
         BootstrapTrust = "bootstrap-trust",
@@ -86,6 +87,7 @@ internal static class PhaseTable
                     or ClearAlarms
             ) => true,
             (Member, RepairShare or RestoreShare or DeleteKey or BackupKey or RestoreKey or ChangeRights) => true,
+            (Certified or Member or Held, ChangeRoot) => true,
             (Held, RestoreNode or RetireNode) => true,
             _ => false,
         };

@@ -15,7 +15,8 @@ internal sealed class StatementModule(EnclaveClock clock, KeyUse keys) : IEnclav
         );
     }
 
-    private static ClusterHistory HistoryOf(VaultState state) => new(state.Pins, [.. state.AdminChanges, .. state.Memberships]);
+    private static ClusterHistory HistoryOf(VaultState state) =>
+        new(state.Pins, [.. state.AdminChanges, .. state.Memberships, .. state.RootChanges]);
 
     // Without a path no key is used, so overdue lists don't stop the statement that shows which lists are missing.
     private Outcome<SignedStatement> Sign(StateQuery query, VaultState state)
@@ -33,7 +34,7 @@ internal sealed class StatementModule(EnclaveClock clock, KeyUse keys) : IEnclav
             Admins = state.Admins!.CurrentHash,
             Membership = state.MembershipHash,
             Root = Hash256.Sha256(authorities.Root.Der.Span),
-            Lists = [.. authorities.Authorities.Select(authorities.ListOf).OfType<RevocationList>().Select(StatedList.Of)],
+            Lists = [.. StatedList.AllOf(authorities)],
             Key = query.Key is { } asked ? KeyStatements.Of(asked, state) : null,
             Account = account,
         }.ToBytes();

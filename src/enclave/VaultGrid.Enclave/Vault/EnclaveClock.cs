@@ -23,9 +23,23 @@ internal sealed class EnclaveClock(TimeProvider time, DateTimeOffset floor)
     /// <summary>The lowest time that this clock shows.</summary>
     public DateTimeOffset Floor => new(Interlocked.Read(ref _floor), TimeSpan.Zero);
 
-    /// <summary>Takes note of a time that a CA signed; a lower one changes nothing.</summary>
+    /// <summary>
+    /// The latest time that a CA's word is taken for. It goes by the host's clock, not by the floor, which a CA could raise step by step.
+    /// </summary>
+    public DateTimeOffset Horizon
+    {
+        get
+        {
+            var (host, least) = (time.GetUtcNow() + AuthorityBundle.LargestLead, Floor);
+            return host > least ? host : least;
+        }
+    }
+
+    /// <summary>Takes note of a time that a CA signed; a lower one changes nothing, nor one beyond the <see cref="Horizon"/>.</summary>
     public void Raise(DateTimeOffset signed)
     {
+        if (signed <= Floor || signed > Horizon)
+            return;
         var seen = Interlocked.Read(ref _floor);
         while (signed.UtcTicks > seen)
         {

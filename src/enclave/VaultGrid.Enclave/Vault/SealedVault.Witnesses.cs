@@ -3,11 +3,17 @@ namespace VaultGrid.Enclave;
 /// <content>Steps and starts that wait for witnesses.</content>
 internal sealed partial class SealedVault
 {
+    // The state after a renewal that was refused only because an earlier step waits for witnesses; in memory alone.
+    private VaultState? _renewal;
+
     /// <summary>
     /// The newest certificate that this enclave was given, under which it speaks as a witness and to witnesses: also where the step that
     /// keeps it waits for them. Nodes whose certificates ran out together would wait for each other for ever.
     /// </summary>
-    public RoleCertificate? Certificate => (_step?.Next ?? _state).Certificate;
+    public RoleCertificate? Certificate => (_renewal ?? _step?.Next ?? _state).Certificate;
+
+    /// <summary>The newest authorities that this enclave was given, likewise: the others may speak under a new CA already.</summary>
+    public TrustedAuthorities? Authorities => (_renewal ?? _step?.Next ?? _state).Authorities;
 
     /// <summary>The named devices, with those of a step that waits: a replacement is a witness of the record that names it.</summary>
     public DeviceHistory Devices => (_step?.Next ?? _state).Devices;
@@ -50,6 +56,13 @@ internal sealed partial class SealedVault
     }
 
     private static Refusal Waits() => new(RefusalCode.WitnessPending, "a step of this node waits until other members have recorded it");
+
+    // The step that waits may be waiting for just this: witnesses that refuse the old certificate.
+    private void NoteRenewal(VaultState refused)
+    {
+        if (!Equals(refused.Certificate, _state.Certificate))
+            _renewal = refused;
+    }
 
     private WitnessNeed Request(WaitingVersion waiting) => new(waiting.Request(_state.Identity!.Key!, Certificate), default, default);
 

@@ -97,7 +97,11 @@ internal sealed partial class SealedVault : IDisposable
                 // Nor does a held enclave learn while its restoration waits: that takes effect as it was written, and the news would be
                 // forgotten.
                 if (waiting is not null && (step.Next.IsHeld ? !_files.IsSame(step.Next, _state) : IsStep(step.Next)))
+                {
+                    NoteRenewal(step.Next);
                     return Dropped(step.Next, Waits());
+                }
+
                 if (!TryKeep(step.Next, step.Note, step.After, call?.Entries))
                     return Dropped(step.Next, Broken());
 
@@ -266,7 +270,7 @@ internal sealed partial class SealedVault : IDisposable
     private void TakeEffect(VaultState next, AuditNote? note, CallEntries? call)
     {
         var before = _state;
-        (_state, _step, _start) = (next, null, null);
+        (_state, _step, _start, _renewal) = (next, null, null, null);
         if (before.Identity is null && next.Identity is { } made)
             Trail.Begin(made);
         if (note is not null)

@@ -3,13 +3,13 @@ namespace VaultGrid.Enclave;
 /// <summary>
 /// The formats of the sealed store: 1, the first; 2 knows wrap keys, alarms and threshold keys; 3 keeps what is newer in
 /// <see cref="StoreSections"/>; 4 is the same, with <see cref="StoreSteps"/> beside it; 5 allows gaps in keys' policies
-/// (<see cref="PolicyHistory"/>); 6 has membership records that name devices. A store is written in the oldest that can say what is in it:
-/// since the audit log is marked in it, format 3 from provisioning on.
+/// (<see cref="PolicyHistory"/>); 6 has membership records that name devices; 7 has several Roots. A store is written in the oldest that
+/// can say what is in it: since the audit log is marked in it, format 3 from provisioning on.
 /// </summary>
 internal static class StoreFormat
 {
     /// <summary>The newest that this program reads.</summary>
-    public const uint Newest = 6;
+    public const uint Newest = 7;
 
     /// <summary>From which on both parts have sections.</summary>
     public const uint Sections = 3;
@@ -25,9 +25,14 @@ internal static class StoreFormat
     /// <summary>From which on membership records may be of version 2.</summary>
     public const uint Devices = 6;
 
+    /// <summary>From which on the authorities may have several Roots.</summary>
+    public const uint Roots = 7;
+
     /// <summary>The oldest that can say what is in a state.</summary>
     public static uint For(VaultState state)
     {
+        if (state.Authorities is { Roots.Length: > 1 })
+            return Roots;
         if (state.NamesDevices)
             return Devices;
         if (state.Keys.All.Any(key => key.Policies.HasGaps))

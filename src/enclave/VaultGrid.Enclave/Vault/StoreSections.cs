@@ -31,6 +31,9 @@ internal sealed class StoreSections
 
         /// <summary><see cref="Enclave.DroppedPolicies"/>.</summary>
         DroppedPolicies = 6,
+
+        /// <summary><see cref="RootChangesSection"/>.</summary>
+        RootChanges = 7,
     }
 
     /// <summary>Numbers in the unversioned part.</summary>

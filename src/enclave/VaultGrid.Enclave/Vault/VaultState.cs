@@ -31,6 +31,9 @@ internal sealed record VaultState
 
     public TrustedAuthorities? Authorities { get; init; }
 
+    /// <summary>The changes of the Root since provisioning.</summary>
+    public ImmutableArray<ApprovedRecord> RootChanges { get; init; } = [];
+
     /// <summary>The administrators' policies given at provisioning, canonical bytes.</summary>
     public ImmutableArray<ReadOnlyMemory<byte>> Pins { get; init; } = [];
 

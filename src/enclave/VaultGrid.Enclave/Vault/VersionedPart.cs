@@ -143,7 +143,8 @@ internal static class VersionedPart
                 DroppedPolicies
                     .Read(sections[StoreSections.Versioned.DroppedPolicies].Span, next.Keys)
                     .Then<VaultState>(ring => next with { Keys = ring })
-            );
+            )
+            .Then(next => RootChangesSection.Read(next, sections[StoreSections.Versioned.RootChanges].Span));
     }
 
     private static Outcome<VaultState> ReadAdmins(VaultState state, IReadOnlyList<ReadOnlyMemory<byte>> pins)
@@ -188,7 +189,8 @@ internal static class VersionedPart
             .WithPieces(StoreSections.Versioned.Shares, SharesSection.Write(state))
             .With(StoreSections.Versioned.Limits, state.Limits.ToBytes())
             .With(StoreSections.Versioned.Deleted, state.Deleted.ToBytes())
-            .With(StoreSections.Versioned.DroppedPolicies, DroppedPolicies.Write(state.Keys));
+            .With(StoreSections.Versioned.DroppedPolicies, DroppedPolicies.Write(state.Keys))
+            .With(StoreSections.Versioned.RootChanges, RootChangesSection.Write(state.RootChanges));
     }
 
     private static StoreSections ReadSections(ref WireReader reader, uint format)

@@ -74,9 +74,9 @@ internal sealed class Witnessing(SealedVault vault, CertificateGate certificates
     {
         if (!certificates.Cache.Parse(said.Certificate.Span).Is(out var speaker, out var refusal))
             return refusal;
-        var counts = isAsker
-            ? certificates.NowOrAtItsEnd(speaker, CertificateRole.Device, state.Authorities!)
-            : certificates.Now(speaker, CertificateRole.Device, state.Authorities!, OverdueLists.Tolerated);
+        var counts = Counts(speaker, state.Authorities!, isAsker, state);
+        if (counts.Refusal?.Code == RefusalCode.CertificateUntrusted && !ReferenceEquals(vault.Authorities, state.Authorities))
+            counts = Counts(speaker, vault.Authorities!, isAsker, state);
         if (!counts.Is(out _, out refusal))
             return refusal;
         if (speaker.Cluster != state.Node.Cluster)
@@ -85,4 +85,10 @@ internal sealed class Witnessing(SealedVault vault, CertificateGate certificates
             ? speaker
             : new Refusal(RefusalCode.NodeForeign, $"the signature of {speaker} is not over this statement");
     }
+
+    // A node whose own certificate has expired uses no key. It takes the word of others like it, or none of them could be renewed.
+    private Outcome<RoleCertificate> Counts(RoleCertificate speaker, TrustedAuthorities authorities, bool isAsker, VaultState state) =>
+        isAsker || state.Certificate!.NotAfter < vault.Clock.Now
+            ? certificates.NowOrAtItsEnd(speaker, CertificateRole.Device, authorities)
+            : certificates.Now(speaker, CertificateRole.Device, authorities, OverdueLists.Tolerated);
 }

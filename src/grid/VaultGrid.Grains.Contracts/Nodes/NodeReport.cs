@@ -88,6 +88,11 @@ public sealed record NodeReport
     /// <summary>Its alarms, the highest first.</summary>
     [Id(16)]
     public ImmutableArray<AlarmReport> Alarms { get; init; } = [];
+
+    /// <summary>How many Roots it has pinned after the first.</summary>
+    /// <remarks>Not stored, so that silos that predate it read the state: a node that is down may show 0.</remarks>
+    [Id(17), JsonIgnore]
+    public ulong RootChanges { get; init; }
 }
 
 /// <summary>A revocation list that a node has.</summary>

@@ -64,7 +64,9 @@ internal sealed class ApprovalScreen(AuthoritiesView authorities, PolicyView pol
                 RefusalCode.ApprovalStranger,
                 $"{admin.Identity} with this key is not among the administrators of '{policy.KeyId}'"
             );
-        if (trusted is not null && Verify(certificate, trusted).Refusal is { } untrusted)
+
+        // The Root that is to go may have revoked everybody: whether such approvals are enough is the enclave's to say.
+        if (trusted is not null && request.Request is not ChangeRootRequest && Verify(certificate, trusted).Refusal is { } untrusted)
             return untrusted;
         if (gathered.Admins.Length >= Approval.Limit)
             return new Refusal(RefusalCode.ApprovalMalformed, $"a request gathers at most {Approval.Limit} approvals");

@@ -6,7 +6,7 @@ namespace VaultGrid.Grains.Approvals;
 internal static class ChangeSpread
 {
     /// <summary>
-    /// The answer with <see cref="RequestReport.Behind"/>, where it is a change of a policy, of administrators or of members.
+    /// The answer with <see cref="RequestReport.Behind"/>, where it is a change of a policy, of administrators, of members or of the Root.
     /// </summary>
     public static async ValueTask<Answer<RequestReport>> AddAsync(
         IGrainFactory grains,
@@ -14,7 +14,10 @@ internal static class ChangeSpread
         CancellationToken cancellationToken
     )
     {
-        if (answer.Value is not { State: RequestState.Done, Action: "change-policy" or "change-admins" or "change-membership" } report)
+        if (
+            answer.Value
+            is not { State: RequestState.Done, Action: "change-policy" or "change-admins" or "change-membership" or "change-root" } report
+        )
             return answer;
         var request = RecentRequests.Read(report.Request.Span).Value.Request;
         var lacks = LacksOf(request, report.Document.Span);
@@ -60,6 +63,9 @@ internal static class ChangeSpread
     // An enclave has accepted the document, so it can be read.
     private static Func<NodeReport, bool> LacksOf(Request request, ReadOnlySpan<byte> document)
     {
+        if (request is ChangeRootRequest root)
+            return node => node.RootChanges + 1 < root.Number;
+
         var number =
             request is ChangeMembershipRequest ? MembershipRecord.Parse(document).Value.Number : KeyPolicy.Parse(document).Value.Number;
         bool IsShort(ulong known, bool isSame) => known < number || (known == number && !isSame);

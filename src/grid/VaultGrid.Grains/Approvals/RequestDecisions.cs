@@ -111,6 +111,8 @@ internal static class RequestDecisions
             return RestoreDocument.Parse(document).Is(out _, out var unread)
                 ? null
                 : new Refusal(RefusalCode.RequestMalformed, unread.Detail);
+        if (request is ChangeRootRequest root)
+            return Hash256.Sha256(document) == root.Root ? null : NotNamed(root.Root);
         (Hash256 Named, string What)? named = request switch
         {
             CreateKeyRequest create => (create.FirstPolicy, "policy"),

@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Options;
 using VaultGrid.Enclave.Contracts;
+using VaultGrid.Grains.Clusters.Synchronisation;
 using VaultGrid.Grains.Enclaves;
 
 namespace VaultGrid.Grains.Authorities;
@@ -21,7 +22,11 @@ internal sealed partial class AuthoritiesGrain(
 
     public async Task<Answer<AuthoritiesBundle>> LearnAsync(AuthoritiesBundle bundle, CancellationToken cancellationToken)
     {
-        if (!AuthorityMergeStep.Add(kept.State.Set.Span, bundle.Bundle.Span, time.GetUtcNow()).Is(out var set, out var refusal))
+        var hasLaterRoot = AuthorityMergeStep.RootsIn(bundle.Bundle.Span) > Math.Max(1, AuthorityMergeStep.RootsIn(kept.State.Set.Span));
+        var rootChanges = hasLaterRoot ? await RootChangesAsync(cancellationToken) : [];
+        if (
+            !AuthorityMergeStep.Add(kept.State.Set.Span, bundle.Bundle.Span, time.GetUtcNow(), rootChanges).Is(out var set, out var refusal)
+        )
             return refusal;
 
         var next = set.ToBytes();
@@ -41,11 +46,35 @@ internal sealed partial class AuthoritiesGrain(
             return refusal;
 
         var nodes = await GrainFactory.GetGrain<IGridGrain>(IGridGrain.Key).GetNodesAsync(cancellationToken);
-        var verdicts = await Task.WhenAll(nodes.Nodes.Select(node => BringAsync(node, all, cancellationToken)));
+        var roots = AuthorityMergeStep.RootsIn(bundle.Bundle.Span);
+        var verdicts = await Task.WhenAll(nodes.Nodes.Select(node => BringAsync(node, all, roots, cancellationToken)));
         return new PublishedAuthorities([.. verdicts]);
     }
 
-    private async Task<NodeVerdict> BringAsync(NodeId node, AuthoritiesBundle bundle, CancellationToken cancellationToken)
+    private async Task<IReadOnlyList<ApprovedRecord>> RootChangesAsync(CancellationToken cancellationToken)
+    {
+        var nodes = await GrainFactory.GetGrain<IGridGrain>(IGridGrain.Key).GetNodesAsync(cancellationToken);
+        var told = await Task.WhenAll(
+            nodes.Nodes.Select(node => RecordPages.ReadAsync(GrainFactory.Enclave(node), RecordChain.Root, cancellationToken))
+        );
+        return
+        [
+            .. told.SelectMany(outcome => outcome.Is(out var records, out _) ? records : [])
+                .Where(record => record.Chain == RecordChain.Root)
+                .OrderBy(record => record.Number)
+                .Select(record => record.Record),
+        ];
+    }
+
+    // An enclave takes the lists under its own Roots and leaves the rest, which the publisher must be told.
+    private async Task<Refusal?> LackOfRootAsync(NodeId node, int roots, CancellationToken cancellationToken) =>
+        roots > 1
+        && (await GrainFactory.Enclave(node).AskAsync(new StatusCall(), cancellationToken)).Is(out var status, out _)
+        && status.RootChanges + 1 < (ulong)roots
+            ? new Refusal(RefusalCode.StateStale, $"it lacks Root {status.RootChanges + 2}, which needs an approved change-root")
+            : null;
+
+    private async Task<NodeVerdict> BringAsync(NodeId node, AuthoritiesBundle bundle, int roots, CancellationToken cancellationToken)
     {
         try
         {
@@ -54,7 +83,8 @@ internal sealed partial class AuthoritiesGrain(
                 .Enclave(node)
                 .AskAsync(new AddAuthoritiesCall(bundle.Bundle), cancellationToken)
                 .WaitAsync(1.5 * options.Value.EnclaveTimeout, time, cancellationToken);
-            return new NodeVerdict(node, outcome.Refusal is { } refusal ? Refused.Of(refusal) : null);
+            var refusal = outcome.Refusal ?? await LackOfRootAsync(node, roots, cancellationToken);
+            return new NodeVerdict(node, refusal is null ? null : Refused.Of(refusal));
         }
         catch (TimeoutException)
         {

@@ -36,6 +36,15 @@ internal static class NodeRoute
                     _ => null,
                 }
             ),
+            // Nodes that lack the Root come first, also held ones: a stolen Root may have revoked all their witnesses.
+            ChangeRootRequest change => Order(reports, report => (report.Phase, Lacks: report.RootChanges + 1 < change.Number) switch
+                {
+                    (NodeReport.Member, Lacks: true) => 0,
+                    (NodeReport.Certified or NodeReport.Held, Lacks: true) => 1,
+                    (NodeReport.Member or NodeReport.Certified or NodeReport.Held, _) => 2,
+                    (NodeReport.Detached, _) => 3,
+                    _ => null,
+                }),
             _ => throw new InvalidOperationException("An unlisted action."),
         };
 

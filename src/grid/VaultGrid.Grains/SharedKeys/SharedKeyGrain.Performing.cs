@@ -221,7 +221,7 @@ internal sealed partial class SharedKeyGrain
     {
         var certified = EnclaveDocuments.Certified(version.Certified.Span).Value;
         var call = new LearnVersionCall(
-            certified,
+            await RenewedVotes.OfAsync(desk, GrainFactory, certified, cancellationToken),
             key.Evidence,
             version.Request,
             [.. version.Approvals.Select(approval => new Approval(approval.Certificate, approval.Signature))]

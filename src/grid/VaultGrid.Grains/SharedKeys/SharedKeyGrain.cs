@@ -68,7 +68,13 @@ internal sealed partial class SharedKeyGrain(
             return refusal;
         var census = await ShareCensus.AskAsync(desk, GrainFactory, key, cancellationToken);
         ImmutableArray<ReadOnlyMemory<byte>> replacements = [.. kept.State.Replacements.Select(command => command.Request)];
-        return new SharedKeyEvidenceReport(kept.State.Certified, EnclaveDocuments.Of(key.Evidence), census.Statements, replacements)
+        var certified = await RenewedVotes.OfAsync(desk, GrainFactory, key.Certified, cancellationToken);
+        return new SharedKeyEvidenceReport(
+            EnclaveDocuments.Of(certified),
+            EnclaveDocuments.Of(key.Evidence),
+            census.Statements,
+            replacements
+        )
         {
             Voucher = EnclaveDocuments.Of(key.Voucher),
         };

@@ -24,6 +24,13 @@ internal sealed partial class AuthorityIntake(KnownAuthorities authorities, Time
         return null;
     }
 
+    /// <summary>Pins the later Roots of the relay's own file. The grid can name no Root.</summary>
+    public void TakeRoots(string pem)
+    {
+        if (AuthorityBundle.ParsePem(pem).Then(authorities.PinLaterRoots).Refusal is { } refusal)
+            Refused(logger, refusal.Code.Name(), refusal.Detail);
+    }
+
     [LoggerMessage(EventId = 5201, Level = LogLevel.Information, Message = "Took newer authorities: {Count} CAs are known")]
     private static partial void Took(ILogger logger, int count);
 

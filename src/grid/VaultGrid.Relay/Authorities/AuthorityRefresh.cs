@@ -60,6 +60,7 @@ internal sealed partial class AuthorityRefresh(
     {
         try
         {
+            intake.TakeRoots(IdentityFiles.Read(options.RootFile));
             intake.Take(new AuthorityFile(IdentityFiles.Read(options.AuthoritiesFile)));
         }
         catch (RelayStartException failure)

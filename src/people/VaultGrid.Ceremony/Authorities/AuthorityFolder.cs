@@ -16,10 +16,17 @@ internal sealed class AuthorityFolder
 {
     private readonly string _path;
 
-    private AuthorityFolder(string path, RoleCertificate certificate, Ledger ledger, RevocationList? list) =>
-        (_path, Certificate, Ledger, List) = (path, certificate, ledger, list);
+    private AuthorityFolder(string path, RoleCertificate certificate, int generation, Ledger ledger) =>
+        (_path, Certificate, Generation, Ledger) = (path, certificate, generation, ledger);
 
     public RoleCertificate Certificate { get; }
+
+    /// <summary>1 for the first CA of its identity, 2 for that one's successor.</summary>
+    public int Generation { get; }
+
+    public string FolderName => Path.GetFileName(_path);
+
+    public bool HasKeyOnToken => AuthorityKeyFile.IsOnToken(_path);
 
     public Ledger Ledger { get; private set; }
 
@@ -39,24 +46,26 @@ internal sealed class AuthorityFolder
         }
     }
 
-    /// <summary><c>root</c>, <c>admin-ca</c>, … <c>cluster-1</c>.</summary>
-    public static string NameOf(CertificateIdentity authority) =>
-        authority.Cluster is { } cluster ? $"cluster-{cluster}" : authority.Role.Name();
+    /// <summary><c>root</c>, <c>admin-ca</c>, … <c>cluster-1</c>; for successors <c>root.2</c>, <c>root.3</c>.</summary>
+    public static string NameOf(CertificateIdentity authority, int generation = 1) =>
+        (authority.Cluster is { } cluster ? $"cluster-{cluster}" : authority.Role.Name())
+        + (generation > 1 ? string.Create(CultureInfo.InvariantCulture, $".{generation}") : "");
 
     /// <summary>Makes the folder of a new CA.</summary>
     public static AuthorityFolder Create(
         string parent,
         RoleCertificate certificate,
+        int generation,
         SigningKey key,
         SecretBytes passphrase,
         KeyProtection protection
     )
     {
-        var path = Path.Combine(parent, NameOf(certificate.Identity));
+        var path = Path.Combine(parent, NameOf(certificate.Identity, generation));
         DurableFile.CreateDirectory(path);
         DurableFile.CreateDirectory(Path.Combine(path, "issued"));
         AuthorityKeyFile.Write(path, key, passphrase, protection);
-        var folder = new AuthorityFolder(path, certificate, Ledger.Empty, null);
+        var folder = new AuthorityFolder(path, certificate, generation, Ledger.Empty);
         DurableFile.Write(folder.LedgerPath, Ledger.Empty.ToText());
 
         // Last, because a folder with a certificate is a CA.
@@ -72,7 +81,8 @@ internal sealed class AuthorityFolder
             return refusal;
         if (bundle.Certificates.Length != 1 || !RoleCertificate.Parse(bundle.Certificates[0].Span).Is(out var certificate, out _))
             return new Refusal(RefusalCode.StoreTampered, $"certificate.pem of {name} holds no certificate of VaultGrid's");
-        if (!certificate.Role.IsAuthority() || NameOf(certificate.Identity) != name)
+        var generation = int.TryParse(Path.GetExtension(name).TrimStart('.'), CultureInfo.InvariantCulture, out var number) ? number : 1;
+        if (!certificate.Role.IsAuthority() || NameOf(certificate.Identity, generation) != name)
             return new Refusal(RefusalCode.StoreTampered, $"the folder {name} holds the certificate of {certificate}");
 
         var ledgerPath = Path.Combine(path, "ledger");
@@ -81,7 +91,7 @@ internal sealed class AuthorityFolder
         if (!Ledger.Parse(File.ReadAllText(ledgerPath)).Is(out var ledger, out refusal))
             return refusal with { Detail = $"{name}: {refusal.Detail}" };
 
-        var folder = new AuthorityFolder(path, certificate, ledger, null);
+        var folder = new AuthorityFolder(path, certificate, generation, ledger);
         return (folder.ReadList() ?? folder.ReadListLifetime()) is { } damaged ? damaged : folder;
     }
 
@@ -105,7 +115,16 @@ internal sealed class AuthorityFolder
         Ledger = next;
     }
 
-    public void Keep(RoleCertificate issued) => DurableFile.Write(Path.Combine(_path, "issued", $"{issued.Serial}.pem"), Pem(issued));
+    public void Keep(RoleCertificate issued) => DurableFile.Write(IssuedPath(issued.Serial), Pem(issued));
+
+    /// <summary>The copy of a certificate; null where a crash came between its ledger entry and its issue.</summary>
+    public RoleCertificate? Kept(CertificateSerial serial) =>
+        File.Exists(IssuedPath(serial))
+        && RoleCertificate.ParsePem(File.ReadAllText(IssuedPath(serial))).Is(out var issued, out _)
+        && issued.Serial == serial
+        && issued.IsIssuedBy(Certificate)
+            ? issued
+            : null;
 
     public void KeepListLifetime(TimeSpan lifetime)
     {
@@ -128,6 +147,8 @@ internal sealed class AuthorityFolder
     private string ListPath => Path.Combine(_path, "list.pem");
 
     private string ListLifetimePath => Path.Combine(_path, "list-lifetime");
+
+    private string IssuedPath(CertificateSerial serial) => Path.Combine(_path, "issued", $"{serial}.pem");
 
     private Refusal? ReadListLifetime()
     {

@@ -16,6 +16,8 @@ public static class AuthorityKeyFile
         && Directory.EnumerateFiles(directory, Reference, SearchOption.AllDirectories).Any()
         && !Directory.EnumerateFiles(directory, Pem, SearchOption.AllDirectories).Any();
 
+    internal static bool IsOnToken(string folder) => File.Exists(Path.Combine(folder, Reference));
+
     internal static void Write(string folder, SigningKey key, SecretBytes passphrase, KeyProtection protection)
     {
         if (key.Token is { } uri)

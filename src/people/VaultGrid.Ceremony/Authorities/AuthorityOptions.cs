@@ -23,6 +23,10 @@ public sealed record AuthorityOptions
     /// <value>None: such a key is refused.</value>
     public AskForPin? AskForPin { get; init; }
 
+    /// <summary>Whether new CAs write URIs as RFC 5280 asks. Version 0.1.0 can't read those.</summary>
+    /// <value>True.</value>
+    public bool QualifiesUris { get; init; } = true;
+
     /// <summary>How private key files are encrypted.</summary>
     /// <value>600,000 rounds.</value>
     public KeyProtection Protection { get; init; } = KeyProtection.Standard;

@@ -1,3 +1,4 @@
+using System.Security.Cryptography.X509Certificates;
 using VaultGrid.Ceremony.Keys;
 using VaultGrid.Crypto;
 using VaultGrid.Model;
@@ -29,7 +30,8 @@ public sealed partial class GridAuthorities
 
     private Refusal? CreateAll(IEnumerable<ClusterId> clusters, SecretBytes passphrase)
     {
-        QualifyUris();
+        if (_options.QualifiesUris)
+            QualifyUris();
         var root = CreateRoot(passphrase);
         if (root is not null)
             return root;
@@ -46,7 +48,7 @@ public sealed partial class GridAuthorities
         if (!NewKey(identity, passphrase).Is(out var made, out var refusal))
             return refusal;
         using var key = made;
-        var name = CertificateIssuer.NameOf(identity, _options.Organization);
+        var name = SubjectOf(identity);
         var since = Now - RoleCertificate.ClockDifference;
         var der = new CertificateIssuer(name, key).Issue(
             identity,
@@ -80,25 +82,44 @@ public sealed partial class GridAuthorities
     {
         if (!_options.TokenKeys.TryGetValue(identity, out var uri))
             return passphrase.Length > 0
-                ? SigningKey.Generate(_options.KeyKind)
+                ? SigningKey.Generate(KeyKindOf(identity))
                 : new Refusal(RefusalCode.InputMalformed, $"{identity} needs a key on a token, or a passphrase for its key file");
         if (!SigningKey.OnToken(uri, _options.AskForPin).Is(out var key, out var refusal))
             return refusal;
-        if (!Authorities.Any(ca => ca.Key.Equals(key.Public)) && !Issued.Any(issued => issued.KeyFingerprint == key.Public.Fingerprint))
+        if (
+            !Folders.Any(ca => ca.Certificate.Key.Equals(key.Public))
+            && !Issued.Any(issued => issued.KeyFingerprint == key.Public.Fingerprint)
+        )
             return key;
 
         key.Dispose();
         return new Refusal(RefusalCode.CertificateKey, $"{uri} is certified already: {identity} needs a key of its own");
     }
 
+    // A successor has its predecessor's name and kind of key.
+    private X500DistinguishedName SubjectOf(CertificateIdentity identity) =>
+        Folder(identity)?.Name ?? CertificateIssuer.NameOf(identity, _options.Organization);
+
+    private SigningKeyKind KeyKindOf(CertificateIdentity identity) =>
+        Folder(identity)?.Certificate.Key switch
+        {
+            null => _options.KeyKind,
+            { IsRsa: true } => SigningKeyKind.Rsa3072,
+            _ => SigningKeyKind.P256,
+        };
+
     private Outcome<RoleCertificate> Establish(RoleCertificate certificate, SigningKey key, SecretBytes passphrase)
     {
-        var folder = AuthorityFolder.Create(_path, certificate, key, passphrase, _options.Protection);
-        _folders.Add(AuthorityFolder.NameOf(certificate.Identity), folder);
+        var predecessor = Folder(certificate.Identity);
+        var folder = AuthorityFolder.Create(_path, certificate, (predecessor?.Generation ?? 0) + 1, key, passphrase, _options.Protection);
+        Add(folder);
 
         // A cluster that is added later goes by the schedule of the others.
-        if (certificate.Role == CertificateRole.ClusterCa && IssuerOf(certificate.Identity)?.ListLifetime is { } lifetime)
+        var model = predecessor ?? (certificate.Role == CertificateRole.ClusterCa ? IssuerOf(certificate.Identity) : null);
+        if (model?.ListLifetime is { } lifetime)
             folder.KeepListLifetime(lifetime);
-        return WriteList(folder, key).Then<RoleCertificate>(_ => certificate);
+
+        // Requests name lists by number, so a successor goes on where its predecessor is.
+        return WriteList(folder, key, Math.Max(1, predecessor?.Ledger.LastNumber ?? 0)).Then<RoleCertificate>(_ => certificate);
     }
 }

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using VaultGrid.Crypto;
 using VaultGrid.Model;
 using VaultGrid.Model.Certificates;
@@ -59,7 +58,7 @@ public sealed partial class GridAuthorities
     /// </summary>
     /// <param name="request">The enclave's request.</param>
     /// <param name="node">The node that is meant to be certified.</param>
-    /// <param name="pinsHash">SHA-256 of the pins that it must have been provisioned with, 32 bytes.</param>
+    /// <param name="pinsHash">The hash of the administrators' policy that it must have been provisioned with, 32 bytes.</param>
     /// <param name="passphrase">Of the Cluster CA's key file.</param>
     public Outcome<IssuedCertificate> CertifyDevice(DeviceRequest request, NodeId node, ReadOnlySpan<byte> pinsHash, SecretBytes passphrase)
     {
@@ -67,10 +66,13 @@ public sealed partial class GridAuthorities
         ArgumentNullException.ThrowIfNull(passphrase);
         if (request.Node != node)
             return new Refusal(RefusalCode.NodeForeign, $"the request is of node {request.Node}, not {node}");
-        if (!CryptographicOperations.FixedTimeEquals(request.PinsHash.Span, pinsHash))
+        if (!Trusted().Is(out var trusted, out var refusal))
+            return refusal;
+        if (pinsHash.Length != Hash256.Length || new Hash256(request.PinsHash.Span) != DeviceRequest.PinsHashOf(new(pinsHash), trusted))
             return new Refusal(
                 RefusalCode.StateConflict,
                 $"the enclave of node {node} was provisioned with other pins than these: don't certify it"
+                    + (trusted.Roots.Length > 1 ? $"; it needs all {trusted.Roots.Length} Roots of the bundle" : "")
             );
 
         return IssueLeaf(CertificateIdentity.Device(node), request.Key, ServerNames.None, passphrase);
@@ -90,17 +92,12 @@ public sealed partial class GridAuthorities
                 RefusalCode.CertificateRole,
                 $"{certificate.Identity} is a CA: only certificates of people, relays and nodes are renewed"
             );
-        if (IssuerOf(certificate.Identity) is not { } folder || !certificate.IsIssuedBy(folder.Certificate))
-            return new Refusal(RefusalCode.CertificateUntrusted, $"no CA here issued {certificate}");
 
+        // The signature of a CA that was replaced proves nothing: its key may be the reason.
         Recall(certificate);
-        var ofKey = folder.Ledger.SerialsOf(certificate.Key.Fingerprint);
-        if (
-            folder.Ledger.Revoked.FirstOrDefault(entry =>
-                entry.Serial == certificate.Serial || (ofKey.Contains(entry.Serial) && entry.Reason != RevocationReason.Superseded)
-            ) is
-            { } revoked
-        )
+        if (IssuerOf(certificate) is not { } folder || !folder.Ledger.HasIssued(certificate.Serial))
+            return new Refusal(RefusalCode.CertificateUntrusted, $"no CA here issued {certificate}");
+        if (RevocationOf(certificate) is { } revoked)
             return new Refusal(
                 RefusalCode.CertificateRevoked,
                 $"certificate {revoked.Serial} of {certificate.Identity}, with this key, is revoked since {revoked.Since:u}"
@@ -114,6 +111,15 @@ public sealed partial class GridAuthorities
         );
     }
 
+    private LedgerEntry.Revoked? RevocationOf(RoleCertificate certificate) =>
+        (
+            from folder in Generations(IssuerIdentity(certificate.Identity))
+            let ofKey = folder.Ledger.SerialsOf(certificate.Key.Fingerprint)
+            from entry in folder.Ledger.Revoked
+            where entry.Serial == certificate.Serial || (ofKey.Contains(entry.Serial) && entry.Reason != RevocationReason.Superseded)
+            select entry
+        ).FirstOrDefault();
+
     private Outcome<IssuedCertificate> IssueLeaf(
         CertificateIdentity identity,
         CertificateKey key,
@@ -125,7 +131,7 @@ public sealed partial class GridAuthorities
         if (names.Dns.Length + names.Addresses.Length > 0 != (identity.Role == CertificateRole.Relay))
             return new Refusal(RefusalCode.CertificateRole, "a relay's certificate has at least one server name, no other has any");
 
-        var holders = _folders.Values.SelectMany(folder => folder.Ledger.Issued).Where(entry => entry.KeyFingerprint == key.Fingerprint);
+        var holders = Folders.SelectMany(folder => folder.Ledger.Issued).Where(entry => entry.KeyFingerprint == key.Fingerprint);
         if (holders.FirstOrDefault(entry => entry.Identity != identity) is { } holder)
             return new Refusal(
                 RefusalCode.CertificateKey,
@@ -156,7 +162,7 @@ public sealed partial class GridAuthorities
             return refusal;
         if (ChainVerifier.Verify(issuer, issuer.Role, trusted, Now, OverdueLists.Tolerated).Refusal is { } unfit)
             return unfit;
-        if (!folder.OpenKey(passphrase).Is(out var signer, out refusal))
+        if (!folder.OpenKey(passphrase, _options.AskForPin).Is(out var signer, out refusal))
             return refusal;
 
         using (signer)
@@ -165,7 +171,7 @@ public sealed partial class GridAuthorities
             var serial = CertificateIssuer.DrawSerial();
             folder.Record(new LedgerEntry.Issued(serial, notAfter, key.Fingerprint, identity));
 
-            var subject = CertificateIssuer.NameOf(identity, _options.Organization);
+            var subject = SubjectOf(identity);
             var der = new CertificateIssuer(folder.Name, signer).Issue(
                 identity,
                 key,

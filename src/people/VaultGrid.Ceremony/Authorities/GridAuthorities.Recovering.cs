@@ -10,8 +10,9 @@ public sealed partial class GridAuthorities
     /// </summary>
     public IReadOnlyList<CertificateIdentity> MissingAuthorities =>
         [
-            .. from issued in Issued
-            where issued.Identity.Role.IsAuthority() && issued.RevokedSince is null && Folder(issued.Identity) is null
+            .. from issued in Issued.GroupBy(issued => issued.Identity, (_, all) => all.Last())
+            where issued.Identity.Role.IsAuthority() && issued.RevokedSince is null
+            where !Generations(issued.Identity).Exists(folder => folder.Certificate.Serial == issued.Serial)
             select issued.Identity,
         ];
 
@@ -29,7 +30,7 @@ public sealed partial class GridAuthorities
         {
             if (!RevocationList.Parse(der.Span).Is(out var list, out var refusal))
                 return refusal;
-            if (_folders.Values.FirstOrDefault(folder => list.IsIssuedBy(folder.Certificate)) is { } issuer)
+            if (Folders.FirstOrDefault(folder => list.IsIssuedBy(folder.Certificate)) is { } issuer)
                 own.Add((issuer, list));
         }
 
@@ -60,12 +61,12 @@ public sealed partial class GridAuthorities
         return behind;
     }
 
-    // A certificate that was issued after the backup proves itself by its signature.
+    // A certificate that was issued after the backup proves itself by the signature of the newest CA.
     private void Recall(RoleCertificate certificate)
     {
         if (
             IssuerOf(certificate.Identity) is not { } folder
-            || folder.Ledger.Issued.Any(entry => entry.Serial == certificate.Serial)
+            || folder.Ledger.HasIssued(certificate.Serial)
             || !certificate.IsIssuedBy(folder.Certificate)
         )
             return;

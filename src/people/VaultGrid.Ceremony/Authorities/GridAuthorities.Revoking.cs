@@ -7,6 +7,8 @@ namespace VaultGrid.Ceremony.Authorities;
 /// <content>Revocations and lists.</content>
 public sealed partial class GridAuthorities
 {
+    private const string RootIsRotated = "a root can't be revoked: replace it with 'ca rotate'";
+
     /// <summary>
     /// Revokes one certificate, given by its issuer and serial number, and writes the CA's next list. Repeating it changes no entry.
     /// </summary>
@@ -23,14 +25,17 @@ public sealed partial class GridAuthorities
     {
         ArgumentNullException.ThrowIfNull(authority);
         ArgumentNullException.ThrowIfNull(passphrase);
-        if (Folder(authority) is not { } folder)
+        if (Folder(authority) is null)
             return UnknownAuthority(authority);
-        if (folder.Ledger.Issued.FirstOrDefault(entry => entry.Serial == serial) is not { } issued)
+        if (
+            Generations(authority).SelectMany(folder => folder.Ledger.Issued).FirstOrDefault(entry => entry.Serial == serial)
+            is not { } issued
+        )
             return new Refusal(RefusalCode.ResourceUnknown, $"{authority} never issued a certificate with the serial number {serial}");
 
-        return RevokeAll(
-            folder,
-            reason == RevocationReason.KeyCompromise ? folder.Ledger.SerialsOf(issued.KeyFingerprint) : [serial],
+        return RevokeIssued(
+            authority,
+            entry => entry.Serial == serial || (reason == RevocationReason.KeyCompromise && entry.KeyFingerprint == issued.KeyFingerprint),
             reason,
             passphrase
         );
@@ -41,7 +46,7 @@ public sealed partial class GridAuthorities
     {
         ArgumentNullException.ThrowIfNull(certificate);
         if (certificate.Role == CertificateRole.Root)
-            return new Refusal(RefusalCode.CertificateRole, "a root can't be revoked: replace the grid's pins");
+            return new Refusal(RefusalCode.CertificateRole, RootIsRotated);
         Recall(certificate);
         return Revoke(IssuerIdentity(certificate.Identity), certificate.Serial, reason, passphrase);
     }
@@ -52,24 +57,24 @@ public sealed partial class GridAuthorities
         ArgumentNullException.ThrowIfNull(identity);
         ArgumentNullException.ThrowIfNull(passphrase);
         if (identity.Role == CertificateRole.Root)
-            return new Refusal(RefusalCode.CertificateRole, "a root can't be revoked: replace the grid's pins");
-        if (IssuerOf(identity) is not { } folder)
-            return UnknownAuthority(IssuerIdentity(identity));
+            return new Refusal(RefusalCode.CertificateRole, RootIsRotated);
+        var authority = IssuerIdentity(identity);
+        if (Folder(authority) is null)
+            return UnknownAuthority(authority);
 
-        var serials = folder.Ledger.Issued.Where(entry => entry.Identity == identity).Select(entry => entry.Serial).ToList();
-        return serials.Count == 0
-            ? new Refusal(RefusalCode.ResourceUnknown, $"{identity} has no certificate")
-            : RevokeAll(folder, serials, reason, passphrase);
+        return Generations(authority).SelectMany(folder => folder.Ledger.Issued).Any(entry => entry.Identity == identity)
+            ? RevokeIssued(authority, entry => entry.Identity == identity, reason, passphrase)
+            : new Refusal(RefusalCode.ResourceUnknown, $"{identity} has no certificate");
     }
 
-    /// <summary>Writes a CA's next list with the same entries and a new nextUpdate.</summary>
+    /// <summary>Writes a CA's next list with the same entries and a new nextUpdate; during a rotation, its predecessor's too.</summary>
     public Outcome<RevocationList> RefreshList(CertificateIdentity authority, SecretBytes passphrase)
     {
         ArgumentNullException.ThrowIfNull(authority);
         ArgumentNullException.ThrowIfNull(passphrase);
-        return Folder(authority) is { } folder
-            ? RevokeAll(folder, [], RevocationReason.Unspecified, passphrase)
-            : UnknownAuthority(authority);
+        return Folder(authority) is null
+            ? UnknownAuthority(authority)
+            : RevokeAll(authority, _ => [], RevocationReason.Unspecified, passphrase);
     }
 
     /// <summary>Writes the next list of every CA; stops at the first refusal, what was written before stands.</summary>
@@ -89,37 +94,72 @@ public sealed partial class GridAuthorities
     private static Refusal UnknownAuthority(CertificateIdentity authority) =>
         new(RefusalCode.ResourceUnknown, $"there is no CA {authority} here");
 
+    private Outcome<RevocationList> RevokeIssued(
+        CertificateIdentity authority,
+        Func<LedgerEntry.Issued, bool> isMeant,
+        RevocationReason reason,
+        SecretBytes passphrase
+    ) => RevokeAll(authority, folder => folder.Ledger.Issued.Where(isMeant).Select(entry => entry.Serial), reason, passphrase);
+
+    /// <summary>Has a CA and its predecessors revoke what is theirs. Those in force write their next lists, all with one number.</summary>
+    /// <returns>The list of the newest.</returns>
     private Outcome<RevocationList> RevokeAll(
-        AuthorityFolder folder,
-        IEnumerable<CertificateSerial> serials,
+        CertificateIdentity authority,
+        Func<AuthorityFolder, IEnumerable<CertificateSerial>> serialsOf,
         RevocationReason reason,
         SecretBytes passphrase
     )
     {
+        var generations = Generations(authority);
+        var number = generations.Max(folder => folder.Ledger.LastNumber) + 1;
+        if (!Revoke(generations[^1], Entries(generations[^1]), number, passphrase).Is(out var list, out var refusal))
+            return refusal;
+
+        foreach (var predecessor in generations.SkipLast(1))
+        {
+            var revoked = Entries(predecessor);
+
+            // Without a list, the entries still keep the key from being renewed.
+            if (!WritesLists(predecessor))
+                revoked.ForEach(predecessor.Record);
+            // Its key may be lost, which must not hold up the lists of the others: see PredecessorsBehind.
+            else if (Revoke(predecessor, revoked, number, passphrase).Refusal is { } failed && revoked.Count > 0)
+                return failed with
+                {
+                    Detail =
+                        $"{predecessor.FolderName} can't revoke its certificates, which count until its rotation is finished: {failed.Detail}",
+                };
+        }
+
+        return list;
+
+        List<LedgerEntry.Revoked> Entries(AuthorityFolder folder) =>
+            [
+                .. serialsOf(folder)
+                    .Where(serial => !folder.Ledger.IsRevoked(serial))
+                    .Select(serial => new LedgerEntry.Revoked(serial, Now, reason)),
+            ];
+    }
+
+    private Outcome<RevocationList> Revoke(AuthorityFolder folder, List<LedgerEntry.Revoked> revoked, ulong number, SecretBytes passphrase)
+    {
         if (folder.Ledger.LastUpdate > Now)
             return new Refusal(RefusalCode.StateConflict, $"this machine's clock is behind the last list, of {folder.Ledger.LastUpdate:u}");
-        if (!folder.OpenKey(passphrase).Is(out var key, out var refusal))
+        if (!folder.OpenKey(passphrase, _options.AskForPin).Is(out var key, out var refusal))
             return refusal;
 
         using (key)
         {
             // One that is recorded and has no room in a list would keep every later list from being made.
-            var revoked = serials
-                .Where(serial => !folder.Ledger.IsRevoked(serial))
-                .Select(serial => new LedgerEntry.Revoked(serial, Now, reason))
-                .ToList();
-            if (
-                revoked.Count > 0
-                && MakeList(folder, key, [.. folder.Ledger.Revoked, .. revoked], folder.Ledger.LastNumber + 1, Now).Refusal is { } full
-            )
+            if (revoked.Count > 0 && MakeList(folder, key, [.. folder.Ledger.Revoked, .. revoked], number, Now).Refusal is { } full)
                 return full;
             foreach (var entry in revoked)
                 folder.Record(entry);
-            return WriteList(folder, key);
+            return WriteList(folder, key, number);
         }
     }
 
-    private Outcome<RevocationList> WriteList(AuthorityFolder folder, SigningKey key)
+    private Outcome<RevocationList> WriteList(AuthorityFolder folder, SigningKey key, ulong number)
     {
         if ((folder.Certificate.Role == CertificateRole.Root ? _options.RootListLifetime : _options.ListLifetime) is { } chosen)
             folder.KeepListLifetime(chosen);
@@ -130,7 +170,6 @@ public sealed partial class GridAuthorities
             .Append(Since(folder.Certificate))
             .Append(folder.Ledger.LastUpdate ?? default)
             .Max();
-        var number = folder.Ledger.LastNumber + 1;
         folder.Record(new LedgerEntry.Listed(number, Now));
 
         if (!MakeList(folder, key, folder.Ledger.Revoked, number, thisUpdate).Is(out var list, out var refusal))
@@ -147,8 +186,12 @@ public sealed partial class GridAuthorities
         DateTimeOffset thisUpdate
     )
     {
-        var longest = folder.Certificate.Role.LongestIssued();
-        var kept = revoked.Where(entry => !RevocationList.MayForget(entry.Since, thisUpdate, longest));
+        // A CA's revocation is never left out: the CA stays in every bundle, and would count again.
+        var role = folder.Certificate.Role;
+        var kept =
+            role.PathLength() > 0
+                ? revoked
+                : revoked.Where(entry => !RevocationList.MayForget(entry.Since, thisUpdate, role.LongestIssued()));
         var der = new CertificateIssuer(folder.Name, key).List(
             number,
             kept,
@@ -159,7 +202,7 @@ public sealed partial class GridAuthorities
             ? RevocationList.Parse(der)
             : new Refusal(
                 RefusalCode.InputTooLarge,
-                $"the list of {folder.Certificate} is full: have another CA take its place, and revoke this one"
+                $"the list of {folder.Certificate} is full: have another CA take its place with 'ca rotate'"
             );
     }
 }

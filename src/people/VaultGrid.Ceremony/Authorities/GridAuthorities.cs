@@ -14,21 +14,23 @@ public sealed partial class GridAuthorities : IDisposable
     private readonly AuthorityOptions _options;
     private readonly TimeProvider _time;
     private readonly FileStream _lock;
-    private readonly SortedDictionary<string, AuthorityFolder> _folders = new(StringComparer.Ordinal);
+
+    // By the name of each identity's first folder: the CA and its successors, oldest first.
+    private readonly SortedDictionary<string, List<AuthorityFolder>> _generations = new(StringComparer.Ordinal);
 
     private GridAuthorities(string path, AuthorityOptions options, TimeProvider time, FileStream held) =>
         (_path, _options, _time, _lock) = (path, options, time, held);
 
-    /// <summary>The trust anchor that enclaves pin.</summary>
+    /// <summary>The trust anchor that enclaves pin; the newest, where it was rotated.</summary>
     public RoleCertificate Root => Folder(CertificateIdentity.Authority(CertificateRole.Root))!.Certificate;
 
-    /// <summary>Every CA's certificate.</summary>
-    public IReadOnlyList<RoleCertificate> Authorities => [.. _folders.Values.Select(folder => folder.Certificate).OrderBy(ca => ca.Role)];
+    /// <summary>Every CA's certificate; of one that was rotated, its newest successor's.</summary>
+    public IReadOnlyList<RoleCertificate> Authorities => [.. _generations.Values.Select(all => all[^1].Certificate).OrderBy(ca => ca.Role)];
 
     /// <summary>What all CAs gave out, oldest first per CA.</summary>
     public IReadOnlyList<IssueRecord> Issued =>
         [
-            .. _folders.Values.SelectMany(folder =>
+            .. Folders.SelectMany(folder =>
                 folder.Ledger.Issued.Select(entry => new IssueRecord(
                     folder.Certificate.Identity,
                     entry.Serial,
@@ -38,9 +40,12 @@ public sealed partial class GridAuthorities : IDisposable
                 )
                 {
                     KeyFingerprint = entry.KeyFingerprint,
+                    IssuerEndedSince = EndedSince(folder),
                 })
             ),
         ];
+
+    private IEnumerable<AuthorityFolder> Folders => _generations.Values.SelectMany(all => all);
 
     private DateTimeOffset Now => DateTimeOffset.FromUnixTimeSeconds(_time.GetUtcNow().ToUnixTimeSeconds());
 
@@ -120,17 +125,13 @@ public sealed partial class GridAuthorities : IDisposable
     }
 
     /// <summary>All CA certificates and their newest lists: the file <c>authorities.pem</c> that goes to everybody.</summary>
-    public AuthorityBundle Bundle()
-    {
-        var folders = _folders.Values.OrderBy(folder => folder.Certificate.Role).ToList();
-        return new(
-            [.. folders.Select(folder => folder.Certificate.Der)],
-            [.. folders.Select(folder => folder.List).OfType<RevocationList>().Select(list => list.Der)]
-        );
-    }
+    /// <remarks>
+    /// A CA that was replaced stays in it, since records of its time are verified under it. Its list is void and left out.
+    /// </remarks>
+    public AuthorityBundle Bundle() => BundleOf(Folders);
 
-    /// <summary>The bundle as everyone else will read it: pinned root, all signatures and rules checked.</summary>
-    public Outcome<TrustedAuthorities> Trusted() => TrustedAuthorities.Pin(Root.Der.Span).Then(pinned => pinned.TryAdd(Bundle(), Now));
+    /// <summary>The bundle as everyone else will read it: pinned roots, all signatures and rules checked.</summary>
+    public Outcome<TrustedAuthorities> Trusted() => TrustedAuthorities.Of(Bundle(), Now);
 
     /// <summary>The certificate and the CAs above it, without the root, in PEM.</summary>
     public string FullChainPem(RoleCertificate certificate)
@@ -138,9 +139,9 @@ public sealed partial class GridAuthorities : IDisposable
         ArgumentNullException.ThrowIfNull(certificate);
         var pem = AuthorityFolder.Pem(certificate);
         for (
-            var above = IssuerOf(certificate.Identity);
+            var above = IssuerOf(certificate);
             above is not null && above.Certificate.Role != CertificateRole.Root;
-            above = IssuerOf(above.Certificate.Identity)
+            above = IssuerOf(above.Certificate)
         )
             pem += AuthorityFolder.Pem(above.Certificate);
         return pem;
@@ -160,7 +161,7 @@ public sealed partial class GridAuthorities : IDisposable
                 continue;
             if (!AuthorityFolder.Open(path).Is(out var folder, out var refusal))
                 return refusal;
-            _folders.Add(Path.GetFileName(path), folder);
+            Add(folder);
         }
 
         if (Folder(CertificateIdentity.Authority(CertificateRole.Root)) is null)
@@ -170,9 +171,45 @@ public sealed partial class GridAuthorities : IDisposable
             : null;
     }
 
-    private AuthorityFolder? Folder(CertificateIdentity authority) => _folders.GetValueOrDefault(AuthorityFolder.NameOf(authority));
+    private void Add(AuthorityFolder folder)
+    {
+        var identity = folder.Certificate.Identity;
+        _generations[AuthorityFolder.NameOf(identity)] = [.. Generations(identity).Append(folder).OrderBy(each => each.Generation)];
+    }
+
+    private AuthorityBundle BundleOf(IEnumerable<AuthorityFolder> chosen)
+    {
+        var folders = chosen.OrderBy(folder => folder.Certificate.Role).ToList();
+        return new(
+            [.. folders.Select(folder => folder.Certificate.Der)],
+            [.. folders.Where(WritesLists).Select(folder => folder.List).OfType<RevocationList>().Select(list => list.Der)]
+        );
+    }
+
+    private List<AuthorityFolder> Generations(CertificateIdentity authority) =>
+        authority.Role.IsAuthority() && _generations.TryGetValue(AuthorityFolder.NameOf(authority), out var all) ? all : [];
+
+    /// <summary>The newest CA of an identity: the one that issues.</summary>
+    private AuthorityFolder? Folder(CertificateIdentity authority) => Generations(authority).LastOrDefault();
 
     private AuthorityFolder? IssuerOf(CertificateIdentity identity) => Folder(IssuerIdentity(identity));
+
+    private AuthorityFolder? IssuerOf(RoleCertificate certificate) =>
+        Generations(IssuerIdentity(certificate.Identity)).FindLast(folder => certificate.IsIssuedBy(folder.Certificate));
+
+    private bool WritesLists(AuthorityFolder folder) => folder == Folder(folder.Certificate.Identity) || EndedSince(folder) is null;
+
+    // By the lists that were written, which is what everybody else goes by.
+    private DateTimeOffset? EndedSince(AuthorityFolder folder)
+    {
+        var certificate = folder.Certificate;
+        if (certificate.Role == CertificateRole.Root)
+            return Generations(certificate.Identity).Where(root => root.Generation > folder.Generation).Min(Listed);
+        return IssuerOf(certificate) is { } issuer ? EndedSince(issuer) ?? Listed(issuer) : null;
+
+        DateTimeOffset? Listed(AuthorityFolder by) =>
+            by.List is { } list && list.Revoked.TryGetValue(certificate.Serial, out var since) ? since : null;
+    }
 
     private static CertificateIdentity IssuerIdentity(CertificateIdentity identity) =>
         identity.Role == CertificateRole.Device

@@ -18,4 +18,7 @@ public sealed record IssueRecord(
 {
     /// <summary>Tells a renewal from another key of the same identity, such as a passkey.</summary>
     public string KeyFingerprint { get; init; } = "";
+
+    /// <summary>Since when its CA, or one above that, is revoked; null where none is.</summary>
+    public DateTimeOffset? IssuerEndedSince { get; init; }
 }

@@ -28,6 +28,8 @@ internal sealed record Ledger(ImmutableArray<LedgerEntry> Entries)
 
     public bool IsRevoked(CertificateSerial serial) => Revoked.Any(entry => entry.Serial == serial);
 
+    public bool HasIssued(CertificateSerial serial) => Issued.Any(entry => entry.Serial == serial);
+
     public HashSet<CertificateSerial> SerialsOf(string keyFingerprint) =>
         [.. Issued.Where(entry => entry.KeyFingerprint == keyFingerprint).Select(entry => entry.Serial)];
 

@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Files;
 using VaultGrid.Client;
+using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Cli.Ca;
 
@@ -10,6 +11,10 @@ internal sealed class CaBundleCommand : LeafCommand
     private readonly Argument<string> _source = new("DIR") { Description = "Directory of the CAs, or a bundle that was written before" };
     private readonly Option<string?> _out = new("--out") { Description = "Where the bundle goes (PEM)", HelpName = "FILE" };
     private readonly Option<bool> _publish = new("--publish") { Description = "Hand the bundle to the grid: relays and every node" };
+    private readonly Option<string?> _only = new Option<string?>("--only")
+    {
+        Description = "Of each rotated CA only the old or the new one, for programs of version 0.2.0 and before",
+    }.Among("old", "new");
 
     public CaBundleCommand()
         : base(
@@ -21,13 +26,19 @@ internal sealed class CaBundleCommand : LeafCommand
         Arguments.Add(_source);
         Options.Add(_out);
         Options.Add(_publish);
+        Options.Add(_only);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
         if (run.Get(_out) is null && !run.Get(_publish))
             throw CommandEndedException.Usage("give --out FILE or --publish");
-        var pem = ReadPem(run);
+        if (run.Get(_only) is not null && (run.Get(_publish) || File.Exists(run.Get(_source))))
+            throw CommandEndedException.Usage("--only writes a file from the CAs' directory: the grid needs the whole bundle");
+        var bundle = Read(run);
+        if (run.Get(_publish))
+            _ = bundle.CheckDates(run.Now + AuthorityBundle.LargestLead).OrEnd(run.Get(_source));
+        var pem = bundle.ToPem();
         var report = new JsonObject();
         var lines = new Report(report);
         if (run.Get(_out) is { } path)
@@ -57,11 +68,11 @@ internal sealed class CaBundleCommand : LeafCommand
         );
     }
 
-    private string ReadPem(Invocation run)
+    private AuthorityBundle Read(Invocation run)
     {
         if (File.Exists(run.Get(_source)))
-            return CertificateFile.ReadBundle(run.Get(_source)).ToPem();
+            return CertificateFile.ReadBundle(run.Get(_source));
         using var authorities = CaDirectory.Open(run, _source);
-        return authorities.Bundle().ToPem();
+        return run.Get(_only) is { } only ? authorities.BundleOfOneGeneration(newest: only == "new") : authorities.Bundle();
     }
 }

@@ -15,6 +15,7 @@ internal static class CaCommands
             new CaSignDeviceCommand(),
             new CaRevokeCommand(),
             new CaRenewCommand(),
+            new CaRotateCommand(),
             new CaRefreshListsCommand(),
             new CaBundleCommand(),
             new CaCatchUpCommand(),

@@ -22,6 +22,10 @@ internal sealed class CaInitCommand : LeafCommand
     private readonly Option<string> _kind = CaDirectory.KeyKind();
     private readonly Option<string[]> _keys = TokenKeyOptions.Several();
     private readonly Option<bool> _fast = CaDirectory.UnsafeFast();
+    private readonly Option<bool> _unqualified = new("--unqualified-uris")
+    {
+        Description = "Write URIs in the form that version 0.1.0 reads, until 'ca upgrade'",
+    };
     private readonly ListLifetimeOptions _lifetimes = new();
 
     public CaInitCommand()
@@ -32,7 +36,9 @@ internal sealed class CaInitCommand : LeafCommand
         )
     {
         Arguments.Add(_directory);
-        foreach (var option in new Option[] { _clusters, _organization, _kind, _keys, _fast, _lifetimes.Others, _lifetimes.Root })
+        foreach (
+            var option in new Option[] { _clusters, _organization, _kind, _keys, _fast, _unqualified, _lifetimes.Others, _lifetimes.Root }
+        )
             Options.Add(option);
     }
 
@@ -52,6 +58,7 @@ internal sealed class CaInitCommand : LeafCommand
             KeyKind = CaDirectory.ParseKind(run.Get(_kind)),
             TokenKeys = TokenKeyOptions.Read(run.Get(_keys), names),
             AskForPin = run.TypedPins.Ask,
+            QualifiesUris = !run.Get(_unqualified),
             Protection = run.Get(_fast) ? KeyProtection.UnsafeFast : KeyProtection.Standard,
         };
         using var passphrase =

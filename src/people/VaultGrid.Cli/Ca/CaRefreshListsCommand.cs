@@ -36,7 +36,7 @@ internal sealed class CaRefreshListsCommand : LeafCommand
         using var authorities = CaDirectory.Open(run, _directory, _lifetimes.Read(run));
         using var passphrase = CaDirectory.Passphrase(run);
         if (!withoutRoot)
-            return Task.FromResult(Lists.Report(OrEnd(authorities.RefreshLists(passphrase)), authorities));
+            return Task.FromResult(Lists.Report(run, OrEnd(authorities.RefreshLists(passphrase)), authorities));
 
         var rootDue = authorities.Trusted().OrEnd().ListOf(authorities.Root)?.NextUpdate ?? run.Now;
         var (due, wayOut) = (
@@ -52,7 +52,7 @@ internal sealed class CaRefreshListsCommand : LeafCommand
             .ToList();
         if (rootDue < lists.Min(list => list.NextUpdate) + Notice)
             run.Screen.Progress($"warning: {due}: before then, {wayOut}");
-        return Task.FromResult(Lists.Report(lists, authorities));
+        return Task.FromResult(Lists.Report(run, lists, authorities));
     }
 
     private static IReadOnlyList<RevocationList> OrEnd(Outcome<IReadOnlyList<RevocationList>> lists) =>

@@ -52,6 +52,7 @@ internal sealed class CaRevokeCommand : LeafCommand
 
         using var authorities = CaDirectory.Open(run, _directory);
         using var passphrase = CaDirectory.Passphrase(run);
+        var before = Revoked(authorities);
         var list = (
             certificate is not null
                 ? authorities.Revoke(certificate, reason, passphrase)
@@ -59,20 +60,32 @@ internal sealed class CaRevokeCommand : LeafCommand
         ).OrEnd();
         if (certificate is not null && reason != RevocationReason.Superseded)
             WarnOfRenewals(run, authorities, certificate);
+        var count = Revoked(authorities) - before;
+        var report = Lists.Report(run, [list], authorities);
+        report.Json["newlyRevoked"] = count;
         return Task.FromResult(
-            Lists
-                .Report([list], authorities)
+            report
                 .Line(
-                    "it takes effect when the list is published: 'vaultgrid ca bundle DIR --out FILE' here, then 'vaultgrid ca bundle FILE --publish'"
+                    count switch
+                    {
+                        0 => "newly revoked: none, they were revoked before",
+                        1 => "newly revoked: 1 certificate",
+                        _ => $"newly revoked: {count} certificates",
+                    }
                 )
+                .Line(Lists.Publish)
         );
     }
+
+    private static int Revoked(GridAuthorities authorities) => authorities.Issued.Count(issued => issued.RevokedSince is not null);
 
     private static void WarnOfRenewals(Invocation run, GridAuthorities authorities, RoleCertificate revoked)
     {
         foreach (
             var other in authorities.Issued.Where(issued =>
-                issued.KeyFingerprint == revoked.Key.Fingerprint && issued.RevokedSince is null && issued.NotAfter > run.Now
+                issued.KeyFingerprint == revoked.Key.Fingerprint
+                && issued is { RevokedSince: null, IssuerEndedSince: null }
+                && issued.NotAfter > run.Now
             )
         )
             run.Screen.Progress(

@@ -24,12 +24,12 @@ internal sealed class CaShowCommand : LeafCommand
     {
         using var authorities = CaDirectory.Open(run, _directory);
         var trusted = authorities.Trusted().OrEnd();
-        var cas = trusted.Authorities.Select(ca => (Ca: ca, List: trusted.ListOf(ca))).ToList();
+        var cas = trusted.Authorities.Select(ca => (Ca: ca, List: trusted.ListOf(ca), Ended: trusted.EndedSince(ca))).ToList();
         var issued = run.Get(_expiring) is { } within
             ?
             [
                 .. authorities
-                    .Issued.Where(entry => entry.RevokedSince is null)
+                    .Issued.Where(entry => entry is { RevokedSince: null, IssuerEndedSince: null })
                     .OrderByDescending(entry => entry.NotAfter)
                     .DistinctBy(entry => entry.KeyFingerprint)
                     .Where(entry => entry.NotAfter <= run.Now + within)
@@ -48,6 +48,7 @@ internal sealed class CaShowCommand : LeafCommand
                             ["notAfter"] = UtcTime.Format(entry.Ca.NotAfter),
                             ["list"] = entry.List?.Number,
                             ["nextUpdate"] = entry.List is { } list ? UtcTime.Format(list.NextUpdate) : null,
+                            ["ended"] = entry.Ended is { } ended ? UtcTime.Format(ended) : null,
                         }
                 ),
             ]),
@@ -76,7 +77,9 @@ internal sealed class CaShowCommand : LeafCommand
                             entry.Ca.Identity.Uri,
                             UtcTime.Format(entry.Ca.NotAfter),
                             entry.List?.Number.ToString(CultureInfo.InvariantCulture) ?? "none",
-                            entry.List is { } list ? UtcTime.Format(list.NextUpdate) : "-",
+                            entry.List is { } list ? UtcTime.Format(list.NextUpdate)
+                            : entry.Ended is null ? "-"
+                            : "replaced",
                         }
                     )
                 )
@@ -88,7 +91,9 @@ internal sealed class CaShowCommand : LeafCommand
                             entry.Identity.Uri,
                             entry.Serial.ToString(),
                             UtcTime.Format(entry.NotAfter),
-                            entry.RevokedSince is { } since ? UtcTime.Format(since) : "no",
+                            entry.RevokedSince is { } since ? UtcTime.Format(since)
+                            : entry.IssuerEndedSince is null ? "no"
+                            : "with its CA",
                         }
                     )
                 )

@@ -9,8 +9,13 @@ namespace VaultGrid.Cli.Ca;
 /// <summary>The answer of commands that write revocation lists.</summary>
 internal static class Lists
 {
-    public static Report Report(IReadOnlyList<RevocationList> lists, GridAuthorities authorities)
+    public const string Publish =
+        "it takes effect when the list is published: 'vaultgrid ca bundle DIR --out FILE' here, then 'vaultgrid ca bundle FILE --publish'";
+
+    public static Report Report(Invocation run, IReadOnlyList<RevocationList> lists, GridAuthorities authorities)
     {
+        foreach (var behind in authorities.PredecessorsBehind)
+            run.Screen.Progress($"warning: the replaced CA {behind} wrote no new list: finish its rotation before its last one is overdue");
         var trusted = authorities.Trusted().OrEnd();
         var rows = trusted
             .Authorities.Select(authority => (Authority: authority, List: trusted.ListOf(authority)))

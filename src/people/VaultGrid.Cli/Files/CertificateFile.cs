@@ -70,14 +70,8 @@ internal static class CertificateFile
         return AuthorityBundle.Of(file).OrEnd();
     }
 
-    /// <summary>The one root in a file of certificates.</summary>
-    public static RoleCertificate ReadRoot(string path) =>
-        ReadBundle(path)
-            .Certificates.Select(der => RoleCertificate.Parse(der.Span).OrEnd(path))
-            .FirstOrDefault(certificate => certificate.Role == CertificateRole.Root)
-        ?? throw Running.CommandEndedException.Refused(
-            new Refusal(RefusalCode.CertificateUntrusted, $"{path} holds no Root CA's certificate")
-        );
+    /// <summary>The roots in a file of certificates, and nothing else of it.</summary>
+    public static TrustedAuthorities ReadRoots(string path) => TrustedAuthorities.PinRoots(ReadBundle(path)).OrEnd(path);
 
     /// <summary>A bundle as its readers check it: the root in it pinned, every signature and rule verified.</summary>
     public static TrustedAuthorities ReadTrusted(string path, DateTimeOffset now) =>

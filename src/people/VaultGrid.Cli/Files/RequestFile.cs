@@ -41,7 +41,7 @@ internal sealed record RequestFile(RequestDocument Request, byte[]? Document)
             path,
             request switch
             {
-                DealKeyRequest or RestoreShareRequest or RestoreKeyRequest => Binary,
+                DealKeyRequest or RestoreShareRequest or RestoreKeyRequest or ChangeRootRequest => Binary,
                 SignRequest { Algorithm: SigningAlgorithm.EthereumTypedData } => "json",
                 SignRequest { Algorithm: SigningAlgorithm.BitcoinTransaction } => "psbt",
                 SignRequest { Algorithm: SigningAlgorithm.EthereumTransaction } => Binary,
@@ -55,12 +55,12 @@ internal sealed record RequestFile(RequestDocument Request, byte[]? Document)
         Path.Combine(Path.GetDirectoryName(path) ?? "", $"{Path.GetFileNameWithoutExtension(path)}.document.{ending}");
 
     /// <summary>
-    /// The document as people read one: that of a deal is shown by what its manifest and policy say; a backup is not text.
+    /// The document as people read one: that of a deal is shown by what its manifest and policy say; a backup or certificate is not text.
     /// </summary>
     public byte[]? Policy =>
         (Document, Request.Request) switch
         {
-            (null, _) or (_, RestoreShareRequest or SignRequest) => null,
+            (null, _) or (_, RestoreShareRequest or SignRequest or ChangeRootRequest) => null,
             (_, RestoreKeyRequest) => KeyBackupFile.InDocument(Document).OrEnd().Policy.ToArray(),
             (_, DealKeyRequest deal) => DealPackage.ParseFor(deal, Document).OrEnd().FirstPolicy.ToArray(),
             _ => DocumentFileBytes(),
@@ -96,6 +96,7 @@ internal sealed record RequestFile(RequestDocument Request, byte[]? Document)
             ChangeRightsRequest change => new NamedDocument("rights document", change.Rights, utf8 =>
                 GridRights.Parse(utf8).Then<Hash256>(rights => rights.Hash())
             ),
+            ChangeRootRequest change => new NamedDocument("Root's certificate", change.Root, der => Hash256.Sha256(der)),
             BootstrapTrustRequest bootstrap => new NamedDocument("Trust", bootstrap.Trust, bytes =>
                 TrustBody.Parse(bytes, new CertificateCache()).Then<Hash256>(body => body.Hash)
             ),

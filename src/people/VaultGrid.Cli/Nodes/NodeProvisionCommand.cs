@@ -13,7 +13,7 @@ internal sealed class NodeProvisionCommand : LeafCommand
     private readonly Argument<NodeId> _node = Inputs.NodeArgument();
     private readonly Option<string> _root = new("--root")
     {
-        Description = "The Root CA's certificate, or a bundle that has it",
+        Description = "The Root CA's certificate, or a bundle that has it; after a rotation, all Roots",
         HelpName = "FILE",
         Required = true,
     };
@@ -56,11 +56,11 @@ internal sealed class NodeProvisionCommand : LeafCommand
     protected override async Task<Report> RunAsync(Invocation run)
     {
         var path = OutputFiles.Check(run.Get(_out));
-        var root = CertificateFile.ReadRoot(run.Get(_root));
+        var roots = CertificateFile.ReadRoots(run.Get(_root));
         var policies = run.Get(_admins).Select(AdminsInForce.Read).ToList();
         var provisioning = new NodeProvisioning(
             run.Get(_deviceKey),
-            root.Der,
+            roots.RootsToBytes(),
             [.. policies.Select(policy => (ReadOnlyMemory<byte>)policy.ToUtf8())],
             run.Get(_adapter)
         );
@@ -68,7 +68,10 @@ internal sealed class NodeProvisionCommand : LeafCommand
 
         // A silo carried the answer: what it says must be what was asked, or nothing is written that somebody could certify.
         var request = DeviceRequest.Parse(answer.Request.Span).OrEnd("the node's certificate request");
-        if (request.Node != run.Get(_node) || !PublicBytes.Equal(request.PinsHash.Span, policies[^1].Hash().AsSpan()))
+        if (
+            request.Node != run.Get(_node)
+            || !PublicBytes.Equal(request.PinsHash.Span, DeviceRequest.PinsHashOf(policies[^1].Hash(), roots).AsSpan())
+        )
             throw CommandEndedException.Refused(
                 new Refusal(
                     RefusalCode.JoinMismatch,

@@ -61,6 +61,7 @@ internal static class RequestCommands
                 KeyCustody.Copied
             ),
             new ChangeAdminsCommand(),
+            new ChangeRootCommand(),
             new ChangeMembershipCommand(),
             new ChangeRightsCommand("change-rights", "vaultgrid request new change-rights"),
             new RetireNodeCommand("retire-node", "vaultgrid request new retire-node 1/3 --purpose 'hardware replaced' --out retire.json"),

@@ -42,7 +42,7 @@ public sealed partial class LocalCeremony
     {
         var trusted = Trusted();
         var soon = _time.GetUtcNow() + (Terms.ListValidity / 2);
-        if (trusted.Authorities.All(authority => trusted.ListOf(authority)?.NextUpdate > soon))
+        if (trusted.Authorities.All(authority => trusted.EndedSince(authority) is not null || trusted.ListOf(authority)?.NextUpdate > soon))
             return;
         _ = Steps.Done(With(authorities => authorities.RefreshLists(_passphrase)), "renewing the revocation lists");
         WriteBundle();

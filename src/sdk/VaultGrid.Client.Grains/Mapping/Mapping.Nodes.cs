@@ -16,7 +16,7 @@ internal static partial class Mapping
             MembershipNumber = report.Membership is null ? null : report.MembershipNumber,
         };
 
-    [MapperIgnoreSource(nameof(NodeReport.AdminsNumber))]
+    [MapperIgnoreSource(nameof(NodeReport.AdminsNumber)), MapperIgnoreSource(nameof(NodeReport.RootChanges))]
     private static partial NodeStatus Copy(NodeReport report);
 
     [MapperIgnoreSource(nameof(HeldKeyReport.Kind))]

@@ -127,7 +127,7 @@ internal sealed class Access(RightsInForce inForce, CallerRights rights, KeyRegi
     private static RightsScope? Beyond(string action) =>
         action switch
         {
-            "change-rights" => Grid,
+            "change-rights" or "change-root" => Grid,
             "bootstrap-trust" => Trusts,
             _ => null,
         };

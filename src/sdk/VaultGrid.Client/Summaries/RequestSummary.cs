@@ -108,6 +108,11 @@ public static class RequestSummary
             case ChangeRightsRequest change:
                 Add("replaces rights", change.Replaces);
                 return Named("rights", change.Rights, GridRights.Parse(document), AddRights);
+            case ChangeRootRequest change:
+                Add("replaces Root", change.Replaces);
+                Add("new Root, SHA-256", Hex.Encode(change.Root.AsSpan()));
+                Add("warning", "the cluster trusts this Root for good: compare the fingerprint with the one that 'ca rotate' printed");
+                break;
             case RetireNodeRequest retire:
                 Add("node", $"{retire.Cluster}/{retire.Node}");
                 Add("its D key", retire.Replaces);

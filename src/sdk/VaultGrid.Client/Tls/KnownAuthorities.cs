@@ -14,7 +14,9 @@ public sealed class KnownAuthorities(TrustedAuthorities start)
     public TrustedAuthorities Current => Volatile.Read(ref _current);
 
     /// <summary>Pins a root and takes a bundle: PEM texts, as <c>vaultgrid ca</c> writes them.</summary>
-    /// <param name="rootPem">The Root CA's certificate, one <c>CERTIFICATE</c> block.</param>
+    /// <param name="rootPem">
+    /// The Root CA's certificate; where it was rotated, a <c>CERTIFICATE</c> block for each Root, oldest first.
+    /// </param>
     /// <param name="bundlePem">CA certificates and revocation lists.</param>
     /// <param name="time">Now.</param>
     /// <returns>What is known, or <c>input.malformed</c> and the refusals of <see cref="TrustedAuthorities.TryAdd"/>.</returns>
@@ -22,12 +24,15 @@ public sealed class KnownAuthorities(TrustedAuthorities start)
     {
         if (!AuthorityBundle.ParsePem(rootPem).Is(out var root, out var refusal))
             return refusal;
-        if (root.Certificates.Length != 1 || !root.Lists.IsEmpty)
-            return new Refusal(RefusalCode.InputMalformed, "the file of the root holds one certificate and nothing else");
+        var pinned = root.Certificates is [var only] ? TrustedAuthorities.Pin(only.Span) : TrustedAuthorities.PinRoots(root);
+        if (
+            !root.Lists.IsEmpty
+            || (root.Certificates.Length != 1 && (pinned.Refusal is not null || pinned.Value.Roots.Length != root.Certificates.Length))
+        )
+            return new Refusal(RefusalCode.InputMalformed, "the file of the root holds the certificates of Root CAs and nothing else");
 
-        return TrustedAuthorities
-            .Pin(root.Certificates[0].Span)
-            .Then(pinned => AuthorityBundle.ParsePem(bundlePem).Then(bundle => pinned.TryAdd(bundle, time)))
+        return pinned
+            .Then(roots => AuthorityBundle.ParsePem(bundlePem).Then(bundle => roots.TryAdd(roots.WithoutOtherRoots(bundle), time)))
             .Then<KnownAuthorities>(known => new KnownAuthorities(known));
     }
 
@@ -40,20 +45,25 @@ public sealed class KnownAuthorities(TrustedAuthorities start)
             .Then(bundle => TrustedAuthorities.Of(bundle, time))
             .Then<KnownAuthorities>(known => new KnownAuthorities(known));
 
-    /// <summary>Takes a newer bundle; what is known already is skipped.</summary>
+    /// <summary>
+    /// Takes a newer bundle. What is known already is skipped, and so is a Root that isn't pinned here. Nothing in it may be dated more
+    /// than <see cref="AuthorityBundle.LargestLead"/> ahead.
+    /// </summary>
     /// <param name="bundle">CA certificates and revocation lists.</param>
     /// <param name="time">Now.</param>
-    public Outcome<TrustedAuthorities> Take(AuthorityBundle bundle, DateTimeOffset time)
-    {
-        while (true)
+    public Outcome<TrustedAuthorities> Take(AuthorityBundle bundle, DateTimeOffset time) =>
+        Update(known =>
         {
-            var before = Current;
-            if (!before.TryAdd(bundle, time).Is(out var after, out var refusal))
-                return refusal;
-            if (ReferenceEquals(Interlocked.CompareExchange(ref _current, after, before), before))
-                return after;
-        }
-    }
+            var latest = time + AuthorityBundle.LargestLead;
+            return known
+                .WithoutOtherRoots(bundle)
+                .CheckDates(latest > known.HighestSignedTime ? latest : known.HighestSignedTime)
+                .Then(taken => known.TryAdd(taken, time));
+        });
+
+    /// <summary>Pins the successors of the newest Root that is known.</summary>
+    /// <param name="trusted">Roots, oldest first, that came by a way you trust: never the grid's bundle.</param>
+    public Outcome<TrustedAuthorities> PinLaterRoots(AuthorityBundle trusted) => Update(known => known.PinLaterRoots(trusted));
 
     /// <summary>
     /// Verifies a certificate for a role under what is known now; time never falls below the highest that a CA has signed.
@@ -70,5 +80,17 @@ public sealed class KnownAuthorities(TrustedAuthorities start)
     {
         var known = Current;
         return ChainVerifier.Verify(certificate, role, known, time > known.HighestSignedTime ? time : known.HighestSignedTime, overdue);
+    }
+
+    private Outcome<TrustedAuthorities> Update(Func<TrustedAuthorities, Outcome<TrustedAuthorities>> change)
+    {
+        while (true)
+        {
+            var before = Current;
+            if (!change(before).Is(out var after, out var refusal))
+                return refusal;
+            if (ReferenceEquals(Interlocked.CompareExchange(ref _current, after, before), before))
+                return after;
+        }
     }
 }

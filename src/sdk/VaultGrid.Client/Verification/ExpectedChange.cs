@@ -5,7 +5,7 @@ namespace VaultGrid.Client;
 /// <param name="Lack">What a member's statement lacks, in words; null if it confirms the change.</param>
 internal sealed record ExpectedChange(Hash256? Key, Func<MemberStatement, string?> Lack)
 {
-    /// <summary>Null for a request that changes no policy, administrators or members, and deletes no key.</summary>
+    /// <summary>Null for a request that changes no policy, administrators, members or Root, and deletes no key.</summary>
     public static ExpectedChange? Of(Request request, ReadOnlyMemory<byte> document) =>
         request switch
         {
@@ -22,6 +22,9 @@ internal sealed record ExpectedChange(Hash256? Key, Func<MemberStatement, string
                 member.Cluster.Memberships.Any(record => record.Hash() == change.Membership)
                     ? null
                     : $"it has membership record {member.Cluster.Membership!.Number}"
+            ),
+            ChangeRootRequest change => new(null, member =>
+                member.Roots.Contains(change.Root) ? null : $"it has the Root {member.State.Root}"
             ),
             _ => null,
         };

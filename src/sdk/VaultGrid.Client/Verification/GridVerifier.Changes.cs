@@ -11,7 +11,7 @@ public sealed partial class GridVerifier
 
     /// <summary>
     /// Confirms a request that the grid calls done. A new key is confirmed by one member, whose birth record names the request. A change
-    /// of a policy, of administrators or of members, and a deletion, are confirmed by each member of the request's clusters.
+    /// of a policy, of administrators, members or the Root, and a deletion, are confirmed by each member of the request's clusters.
     /// </summary>
     /// <param name="request">Your own copy of the request, for which <see cref="CanConfirm"/> holds.</param>
     /// <param name="status">The grid's answer.</param>
@@ -33,7 +33,7 @@ public sealed partial class GridVerifier
         if (ExpectedChange.Of(request.Request, status.Document ?? default) is not { } change)
             return await ConfirmBirthAsync(request.Hash, status.Key, clusters, cancellationToken).ConfigureAwait(false);
 
-        var question = new Question(Pins.Current, change.Key);
+        var question = new Question(Pins.Current, change.Key) { IgnoresRevocation = request.Request is ChangeRootRequest };
         var answers = new MemberAnswers();
         foreach (var cluster in clusters)
         {
@@ -71,6 +71,10 @@ public sealed partial class GridVerifier
                 return refusal;
             lists.Add(StatedList.Of(list));
         }
+
+        // Enclaves neither take nor state the list of a CA that is revoked.
+        if (TrustedAuthorities.Restore(bundle.ToBytes()).Is(out var whole, out _))
+            lists = [.. lists.Intersect(StatedList.AllOf(whole))];
 
         var question = new Question(Pins.Current);
         var pinned = question.Pins.Clusters.Where(pins => pins.Membership is not null).Select(pins => pins.Cluster).ToList();

@@ -55,12 +55,44 @@ internal sealed class MemberQueries(IVaultGrid grid, GridPins pins, KnownAuthori
             return refusal;
         if (!MemberStatement.Verify(signed, node, query, chains, question.Pins).Is(out var statement, out refusal))
             return refusal;
-        if (await CheckCertificateAsync(statement.Device, cancellationToken).ConfigureAwait(false) is { } revoked)
+        if (!(await RootsUpToAsync(statement, chains, question, cancellationToken).ConfigureAwait(false)).Is(out var roots, out refusal))
+            return refusal;
+        if (
+            !question.IgnoresRevocation
+            && await CheckCertificateAsync(statement.Device, cancellationToken).ConfigureAwait(false) is { } revoked
+        )
             return Unverified.Because(revoked.Detail);
-        if (statement.State.Root != Hash256.Sha256(authorities.Current.Root.Der.Span))
-            return Unverified.Because($"node {node} has another Root than the client's CA bundle");
         pins.Update(current => current.With(current.For(node.Cluster).Advance(statement.Cluster)));
-        return statement;
+        return statement with { Roots = roots };
+    }
+
+    // The member's Root must be one of the client's that hasn't ended, or follow the client's newest by approved records.
+    private async Task<Outcome<List<Hash256>>> RootsUpToAsync(
+        MemberStatement member,
+        RecordChains chains,
+        Question question,
+        CancellationToken cancellationToken
+    )
+    {
+        var stated = member.State.Root;
+        if (!authorities.Current.Roots.Any(IsStated) && chains.FollowRoots(member.State, authorities.Current, question.Pins) is { } later)
+        {
+            _ = authorities.PinLaterRoots(later);
+            await TakePublishedAsync(cancellationToken).ConfigureAwait(false);
+        }
+
+        var known = authorities.Current;
+        return known.Roots.FirstOrDefault(IsStated) is { } root && known.EndedSince(root) is null
+            ? known.Roots.Take(known.Roots.IndexOf(root) + 1).Select(each => new Hash256(each.Thumbprint.Span)).ToList()
+            : Unverified.Because($"node {member.State.Node} has another Root than the client's CA bundle");
+
+        bool IsStated(RoleCertificate each) => new Hash256(each.Thumbprint.Span) == stated;
+    }
+
+    private async Task TakePublishedAsync(CancellationToken cancellationToken)
+    {
+        var published = await grid.GetAuthoritiesAsync(cancellationToken).ConfigureAwait(false);
+        _ = published.Then(file => AuthorityBundle.ParsePem(file.Pem)).Then(bundle => authorities.Take(bundle, time.GetUtcNow()));
     }
 
     // A node that is silent for a moment is not given up: the next one is asked beside it.
@@ -118,8 +150,7 @@ internal sealed class MemberQueries(IVaultGrid grid, GridPins pins, KnownAuthori
         var refusal = Check();
         if (refusal?.Code is not (RefusalCode.CertificateUntrusted or RefusalCode.RevocationsMissing))
             return refusal;
-        var published = await grid.GetAuthoritiesAsync(cancellationToken).ConfigureAwait(false);
-        _ = published.Then(file => AuthorityBundle.ParsePem(file.Pem)).Then(bundle => authorities.Take(bundle, time.GetUtcNow()));
+        await TakePublishedAsync(cancellationToken).ConfigureAwait(false);
         return Check();
 
         Refusal? Check() => authorities.Verify(device, CertificateRole.Device, time.GetUtcNow(), OverdueLists.Tolerated).Refusal;
@@ -130,4 +161,8 @@ internal sealed class MemberQueries(IVaultGrid grid, GridPins pins, KnownAuthori
 /// <param name="Pins">The pins as they were before anybody was asked: no honest answer is older, while later pins may be newer.</param>
 /// <param name="Key">The hash of a key's birth record.</param>
 /// <param name="Path">A path of that key.</param>
-internal sealed record Question(PinSet Pins, Hash256? Key = null, DerivationPath? Path = null);
+internal sealed record Question(PinSet Pins, Hash256? Key = null, DerivationPath? Path = null)
+{
+    /// <summary>True to confirm a change of the Root: the members' certificates may have ended with the old one.</summary>
+    public bool IgnoresRevocation { get; init; }
+}

@@ -8,6 +8,9 @@ namespace VaultGrid.Client;
 /// <param name="Device">The signer's certificate.</param>
 internal sealed record MemberStatement(StateStatement State, VerifiedCluster Cluster, RoleCertificate Device)
 {
+    /// <summary>The hashes of the client's Roots, up to the one that the signer states as its newest.</summary>
+    public IReadOnlyList<Hash256> Roots { get; init; } = [];
+
     /// <summary>Checks signature, question, both chains and the signer's place in them. The certificate's chain is left. Pure.</summary>
     public static Outcome<MemberStatement> Verify(DeviceStatement signed, NodeId node, StateQuery query, RecordChains chains, PinSet pins)
     {

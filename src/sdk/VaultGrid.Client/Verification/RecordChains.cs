@@ -12,6 +12,7 @@ internal sealed class RecordChains
     private readonly Dictionary<Hash256, KeyPolicy> _policies = [];
     private readonly Dictionary<Hash256, MembershipRecord> _memberships = [];
     private readonly List<(RequestDocument Document, IReadOnlyList<RequestApproval> Approvals)> _requests = [];
+    private readonly Dictionary<Hash256, ReadOnlyMemory<byte>> _roots = [];
     private readonly CertificateCache _certificates = new();
 
     public RecordChains(ClusterId cluster, ClusterRecords records)
@@ -29,6 +30,8 @@ internal sealed class RecordChains
         {
             if (RequestDocument.Parse(record.Request.Span).Is(out var document, out _) && document.Request.IsFor(cluster))
                 _requests.Add((document, record.Approvals));
+            if (document?.Request is ChangeRootRequest)
+                _roots[Hash256.Sha256(record.Document.Span)] = record.Document;
         }
 
         Newest = _memberships.Values.MaxBy(membership => membership.Number);
@@ -54,6 +57,31 @@ internal sealed class RecordChains
             return refusal;
         var earlier = Ancestry(approving[0].Predecessor, _policies, policy => policy.Predecessor);
         return new VerifiedCluster(Cluster, [.. earlier, .. approving], memberships);
+    }
+
+    /// <summary>
+    /// The Roots from the client's newest to the one that a member states, oldest first. Null unless the pinned administrators or their
+    /// successors approved each step.
+    /// </summary>
+    public AuthorityBundle? FollowRoots(StateStatement state, TrustedAuthorities known, PinSet pins)
+    {
+        if (!FollowAdmins(state.Admins, pins.AdminsOf(Cluster)).Is(out var approving, out _))
+            return null;
+        var changes = _requests.Select(record => record.Document.Request).OfType<ChangeRootRequest>().ToList();
+        var chain = new Stack<ReadOnlyMemory<byte>>();
+        for (var root = state.Root; root != new Hash256(known.Root.Thumbprint.Span); )
+        {
+            var step = changes.Find(change =>
+                change.Root == root && approving.Exists(policy => IsApproved(policy, request => request == change))
+            );
+            if (step is null || !_roots.TryGetValue(root, out var certificate))
+                return null;
+            changes.Remove(step);
+            chain.Push(certificate);
+            root = step.Replaces;
+        }
+
+        return new AuthorityBundle([known.Root.Der, .. chain], []);
     }
 
     // Oldest first, as far back as the documents are there.

@@ -6,7 +6,7 @@ using VaultGrid.Model.Certificates;
 namespace VaultGrid.Grains.Clusters.Synchronisation;
 
 /// <summary>
-/// One run: lists, then records, then keys, since each needs the one before. Carries sealed packages and public values only.
+/// One run: lists and Roots, then records, then keys, since each needs the one before. Carries sealed packages and public values only.
 /// </summary>
 internal sealed class ClusterSynchroniser(IGrainFactory grains, AuthoritiesView authorities, ClusterId cluster)
 {
@@ -32,6 +32,8 @@ internal sealed class ClusterSynchroniser(IGrainFactory grains, AuthoritiesView 
         _others = await OthersAsync(all.Nodes, cancellationToken);
         var found = _reports;
         await BringListsAsync(cancellationToken);
+        while (await BringNextRootAsync(cancellationToken))
+            await BringListsAsync(cancellationToken);
         if (SyncPlan.LacksRecords(_reports) || _others.Any(other => SyncPlan.NewerPolicies(other, _reports).Count > 0))
             await BringRecordsAsync(cancellationToken);
         await CopyKeysAsync(cancellationToken);
@@ -45,12 +47,16 @@ internal sealed class ClusterSynchroniser(IGrainFactory grains, AuthoritiesView 
     {
         if (await authorities.GetAsync(grains, fresh: true, cancellationToken) is not { } known)
             return;
-        _lists = known
-            .Authorities.Where(authority => known.ListOf(authority) is not null)
-            .GroupBy(NameOf)
-            .ToDictionary(same => same.Key, same => same.Max(authority => known.ListOf(authority)!.Number));
+        var inForce = known
+            .Authorities.Where(authority => known.ListOf(authority) is not null && known.EndedSince(authority) is null)
+            .ToLookup(NameOf, authority => known.ListOf(authority)!.Number);
+        _lists = inForce.ToDictionary(same => same.Key, same => same.Max());
+
+        // A successor's lists have its predecessor's name and numbers: only their count shows that one is missing.
+        bool LacksSuccessor(NodeReport report) =>
+            inForce.Any(same => report.RevocationLists.Count(list => list.Issuer == same.Key) < same.Count());
         var behind = _reports
-            .Where(report => SyncPlan.Takes(report) && SyncPlan.LacksLists(report, _lists))
+            .Where(report => SyncPlan.Takes(report) && (SyncPlan.LacksLists(report, _lists) || LacksSuccessor(report)))
             .Select(report => report.Node)
             .ToList();
         if (behind.Count == 0)
@@ -67,6 +73,41 @@ internal sealed class ClusterSynchroniser(IGrainFactory grains, AuthoritiesView 
             })
         );
         await AskAgainAsync(behind, cancellationToken);
+    }
+
+    // One Root at a time, since the records after it are verified under its CAs. True where a node has come further.
+    private async Task<bool> BringNextRootAsync(CancellationToken cancellationToken)
+    {
+        var answering = _reports.Where(SyncPlan.Takes).ToList();
+        var behind = answering.FindAll(report => answering.Exists(other => other.RootChanges > report.RootChanges));
+        if (behind.Count == 0)
+            return false;
+
+        var told = await Task.WhenAll(answering.Select(source => ReadAsync(source, cancellationToken)));
+        var taken = new List<NodeId>();
+        foreach (var learner in behind)
+        {
+            var (before, offers) = SyncPlan.NextRootFor(learner, [.. told.SelectMany(records => records)]);
+
+            // Those that were made after the change are refused now, and brought again with the rest.
+            foreach (var record in before)
+                await OfferAsync(
+                    learner.Node,
+                    [
+                        [record],
+                    ],
+                    cancellationToken
+                );
+            if (!await OfferAsync(learner.Node, offers.Select(record => (IReadOnlyList<ApprovedRecord>)[record]), cancellationToken))
+                continue;
+            Of(learner.Node).Refusal = null;
+            taken.Add(learner.Node);
+        }
+
+        await AskAgainAsync([.. behind.Select(learner => learner.Node)], cancellationToken);
+        return behind.Exists(learner =>
+            taken.Contains(learner.Node) && _reports.Any(now => now.Node == learner.Node && now.RootChanges > learner.RootChanges)
+        );
     }
 
     // A cluster that was away when a key of several clusters got a new policy has to learn it from the others.

@@ -24,6 +24,7 @@ internal sealed class PlacedRecord(ApprovedRecord record, RecordChain chain, Has
                 ? policy.Number
                 : 0,
             RecordChain.Membership => MembershipRecord.Parse(record.Document.Span).Is(out var membership, out _) ? membership.Number : 0,
+            RecordChain.Root => ((ChangeRootRequest)RequestDocument.Parse(record.Request.Span).Value.Request).Number,
             RecordChain.Deletion => 1,
             _ => throw new InvalidOperationException("An unlisted chain."),
         };
@@ -37,6 +38,7 @@ internal sealed class PlacedRecord(ApprovedRecord record, RecordChain chain, Has
         {
             ChangeAdminsRequest => new PlacedRecord(record, RecordChain.Admins, null),
             ChangeMembershipRequest => new PlacedRecord(record, RecordChain.Membership, null),
+            ChangeRootRequest => new PlacedRecord(record, RecordChain.Root, null),
             DeleteKeyRequest delete => new PlacedRecord(record, RecordChain.Deletion, delete.Key),
             ChangePolicyRequest change => new PlacedRecord(record, RecordChain.KeyPolicy, change.Key),
             _ => null,
@@ -53,6 +55,7 @@ internal sealed class PlacedRecord(ApprovedRecord record, RecordChain chain, Has
         {
             RecordChain.Admins => Number > report.AdminsNumber,
             RecordChain.Membership => Number > report.MembershipNumber,
+            RecordChain.Root => Number > report.RootChanges + 1,
             RecordChain.KeyPolicy => report.Keys.Any(held => held.Key == key && Number > held.PolicyNumber),
 
             // A node that joins keeps in mind which names are taken; one that is held can't destroy anything yet.
@@ -67,6 +70,7 @@ internal enum RecordChain
 {
     Admins,
     Membership,
+    Root,
     Deletion,
     KeyPolicy,
 }

@@ -37,7 +37,7 @@ internal static class SyncPlan
     {
         // Two nodes may have carried out the same change: one record of each document is enough.
         var missing = records
-            .Where(record => record.Chain != RecordChain.KeyPolicy && record.IsMissingFrom(report))
+            .Where(record => record.Chain is not (RecordChain.KeyPolicy or RecordChain.Root) && record.IsMissingFrom(report))
             .DistinctBy(record => (record.Chain, Hash256.Sha256(record.Record.Document.Span)))
             .OrderBy(record => record.Number)
             .ToList();
@@ -56,6 +56,25 @@ internal static class SyncPlan
             .GroupBy(record => (Stage: Stage(record), record.Chain, record.Key), record => record.Record)
             .OrderBy(run => (run.Key.Stage, run.Key.Chain))
             .Select(run => (IReadOnlyList<ApprovedRecord>)[.. run]);
+    }
+
+    /// <summary>
+    /// The records of a node's next Root, and those that it must learn first. A node takes a Root only under the administrators in force,
+    /// so their later changes are left out.
+    /// </summary>
+    public static (IEnumerable<ApprovedRecord> Before, IEnumerable<ApprovedRecord> Offers) NextRootFor(
+        NodeReport report,
+        IReadOnlyList<PlacedRecord> records
+    )
+    {
+        var offers = records.Where(record => record.Chain == RecordChain.Root && record.Number == report.RootChanges + 2).ToList();
+        var admins = records.FirstOrDefault(record =>
+            record.Chain == RecordChain.Admins && offers.Exists(root => root.IsApprovedUnder(record))
+        );
+        var before = records.Where(record =>
+            record.Chain == RecordChain.Membership || (record.Chain == RecordChain.Admins && record.Number <= admins?.Number)
+        );
+        return (RecordsFor(report, before).SelectMany(run => run), offers.Select(record => record.Record));
     }
 
     /// <summary>A chain in parts that each fit one call.</summary>

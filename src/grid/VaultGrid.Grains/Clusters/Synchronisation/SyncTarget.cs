@@ -5,6 +5,7 @@ internal sealed class SyncTarget
 {
     private readonly Newest _admins;
     private readonly Newest _membership;
+    private readonly ulong _rootChanges;
     private readonly Dictionary<Hash256, Newest> _policies;
     private readonly List<HeldKeyReport> _copiedKeys;
 
@@ -14,6 +15,7 @@ internal sealed class SyncTarget
     {
         _admins = Newest.Of(nodes.Select(node => new Newest(node.Node, node.AdminsNumber, node.Admins)));
         _membership = Newest.Of(nodes.Select(node => new Newest(node.Node, node.MembershipNumber, node.Membership)));
+        _rootChanges = nodes.Select(node => node.RootChanges).DefaultIfEmpty().Max();
         _policies = nodes
             .Concat(others)
             .SelectMany(node => node.Keys.Select(key => (key.Key, Policy: new Newest(node.Node, key.PolicyNumber, key.Policy))))
@@ -31,6 +33,8 @@ internal sealed class SyncTarget
             yield return admins;
         if (_membership.Lack(node.MembershipNumber, node.Membership, "membership record", "") is { } membership)
             yield return membership;
+        if (node.RootChanges < _rootChanges && node.Phase != NodeReport.Detached)
+            yield return $"Root {_rootChanges + 1}";
         foreach (var key in node.Keys)
         {
             if (deleted.Contains(key.Key))
