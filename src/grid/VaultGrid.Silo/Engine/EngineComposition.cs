@@ -80,8 +80,9 @@ public static class EngineComposition
     {
         silo.ConfigureEndpoints(options.Address, options.SiloPort, options.GatewayPort, listenOnAnyHostAddress: false);
         NoticeWhoHangs(silo);
-        var drain = new GatewayDrain();
-        silo.AddIncomingGrainCallFilter(drain).Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>>(drain);
+        silo.Services.AddSingleton<GatewayDrain>()
+            .AddSingleton<IIncomingGrainCallFilter>(services => services.GetRequiredService<GatewayDrain>())
+            .AddSingleton<ILifecycleParticipant<ISiloLifecycle>>(services => services.GetRequiredService<GatewayDrain>());
 
         // Nobody gossips with a silo that joins: after all were killed at once it would probe a neighbour's dead predecessor for the minute
         // until it reads the table again.

@@ -13,7 +13,8 @@ public sealed class LocalProcess : IAsyncDisposable
 
     internal static readonly TimeSpan AskEvery = TimeSpan.FromMilliseconds(25);
 
-    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(5);
+    // A silo among others drains for up to 10 s.
+    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(15);
 
     // Where the runtime of this process is: a program's own host looks for one in fixed places only.
     private static readonly string Runtimes = Path.GetFullPath(Path.Combine(RuntimeEnvironment.GetRuntimeDirectory(), "..", "..", ".."));
