@@ -49,7 +49,8 @@ internal sealed partial class GivenSecrets
             message = Regex.Replace(message, $@"(?<![\w-]){Regex.Escape(value)}(?![\w-])", _ => instead);
         }
 
-        return message;
+        // A message may quote only a part of a value, such as its directory.
+        return PinValue().Replace(message, Hidden);
     }
 
     private static bool IsOption(string word) => word is ['-', '-', not '-', ..];
@@ -70,6 +71,9 @@ internal sealed partial class GivenSecrets
 
     [GeneratedRegex("passphrase|password|secret|private|mnemonic|(^|-)(pass|pin|seed)($|-)", RegexOptions.IgnoreCase)]
     private static partial Regex NameOfSecret();
+
+    [GeneratedRegex(@"(?<=pin-value=)\S+", RegexOptions.IgnoreCase)]
+    private static partial Regex PinValue();
 
     [GeneratedRegex(@"^\s*(0[xX])?[0-9a-fA-F]{60,}\s*$")]
     private static partial Regex LongHex();
