@@ -60,6 +60,16 @@ public sealed class ManualTime(DateTimeOffset start) : TimeProvider
         }
     }
 
+    /// <summary>Sets the clock forward as a host's is set: no timer rings, and each still has as long to go.</summary>
+    public void Jump(TimeSpan by)
+    {
+        lock (_gate)
+        {
+            _now += by;
+            _timers.ForEach(timer => timer.Postpone(by));
+        }
+    }
+
     private ManualTimer? NextDue(DateTimeOffset end)
     {
         lock (_gate)
@@ -99,6 +109,8 @@ public sealed class ManualTime(DateTimeOffset start) : TimeProvider
         }
 
         public void Consume() => DueAt = _period == Timeout.InfiniteTimeSpan || _period == TimeSpan.Zero ? null : DueAt + _period;
+
+        public void Postpone(TimeSpan by) => DueAt += by;
 
         public void Ring() => callback(state);
 

@@ -162,7 +162,7 @@ public sealed class RevocationTests : IAsyncLifetime
         // Whether its CA was revoked meanwhile is not known.
         var request = await RequestAsync();
         var later = _grid.Device(request);
-        _time.Advance(TimeSpan.FromDays(60));
+        _time.Jump(TimeSpan.FromDays(60));
         later.NotBefore = _time.GetUtcNow().AddMinutes(30);
         var time = (await _node.StatusAsync()).Time;
         Assert.NotNull((await _node.TryAsync(new WitnessCall(new SignedStatement(new byte[10], later.Der, new byte[10])))).Refusal);

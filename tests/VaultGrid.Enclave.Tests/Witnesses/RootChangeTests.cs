@@ -44,6 +44,61 @@ public sealed class RootChangeTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Backup_under_the_old_root_is_restored_in_a_node_that_began_under_the_new()
+    {
+        var (key, policy) = await First.CreateKeyAsync();
+        var admins = AdministratorList.Write([.. Old.Admins.Select(admin => new ReadOnlyMemory<byte>(admin.Der))]);
+        var made = await First.AskAsync(Old.Approved(BackupSteps.Request(Old, key, policy, null), admins));
+        var said = Assert.IsType<Performed.KeyBackedUp>(made).Backup;
+        var backup = ClusterKeyBackup.Parse(said.Statement.Span).Value;
+        Pass(TimeSpan.FromMinutes(1));
+
+        using var store = new TestStore(_cluster.Time);
+        var node = store.Start(Old);
+        var asked = await node.AskAsync(node.Provisioning() with { Root = (byte[])[.. Old.Root.Der, .. _next.Root.Der] });
+        await node.AskAsync(new CertifyCall(_next.Device(asked.Request.Span).Der, EndingBundle()));
+        var members = TestGrid.Membership([1]);
+        await node.AskAsync(Approved(Old.ChangeMembership(members), members.ToUtf8(), Renewed(0), Renewed(1)));
+
+        var session = SessionKeyStatement.Parse((await node.AskAsync(new SessionKeyCall())).Statement.Span, default).Value;
+        var pieces = Enumerable.Range(0, 2).Select(i => AdminPiece.Open(backup.Pieces, backup.Header(), Old.Admins[i], i, session));
+        var restore = new RestoreKeyRequest
+        {
+            Key = key,
+            Node = 1,
+            Backup = backup.Hash(),
+            Id = Old.NextId(),
+            Cluster = new ClusterId(1),
+            Policy = Old.AdminPolicy.Hash(),
+            Revocations = 1,
+            Expires = Old.In(TimeSpan.FromHours(1)),
+            Purpose = "all nodes were lost",
+        };
+        var restored = await node.AskAsync(Approved(restore, new RestoreDocument(said, [.. pieces]).ToBytes(), Renewed(0), Renewed(1)));
+        Assert.Equal(key, BackupSteps.KeyOf(restored));
+    }
+
+    [Fact]
+    public async Task Status_ends_with_the_number_of_changes_only_after_one()
+    {
+        var status = await First.StatusAsync();
+        var (before, after) = (new WireWriter(), new WireWriter());
+        status.Write(before);
+        (status with { RootChanges = 2 }).Write(after);
+        Assert.Equal([.. before.Written, 0, 0, 0, 0, 0, 0, 0, 2], after.ToArray());
+    }
+
+    [Fact]
+    public void Section_of_the_store_is_frozen()
+    {
+        const string Frozen = "00000001" + "0000000101" + "00000000" + "0000000102" + "0000000000000005" + "0000000103" + "0000000104";
+        var read = RootChangesSection.Read(VaultState.Fresh, Convert.FromHexString(Frozen)).Value.RootChanges;
+        Assert.Equal(DateTimeOffset.FromUnixTimeSeconds(5), Assert.Single(read).Time);
+        Assert.Equal(Frozen, Convert.ToHexString(RootChangesSection.Write(read)));
+        Refused.With(RefusalCode.StoreTampered, RootChangesSection.Read(VaultState.Fresh, Convert.FromHexString(Frozen + "00")));
+    }
+
+    [Fact]
     public async Task Expired_root_is_replaced_without_a_restart()
     {
         var (key, policy) = await First.CreateKeyAsync();
@@ -220,7 +275,7 @@ public sealed class RootChangeTests : IAsyncLifetime
 
     private void Pass(TimeSpan time)
     {
-        _cluster.Time.Advance(time);
+        _cluster.Time.Jump(time);
         Old.Now = _cluster.Time.GetUtcNow();
     }
 }
