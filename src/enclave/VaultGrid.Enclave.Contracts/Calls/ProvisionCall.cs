@@ -15,7 +15,7 @@ public enum DeviceKeyAlgorithm : byte
 /// <summary>Gives a fresh enclave its identity and its pins; it makes its D key and asks for a certificate.</summary>
 /// <param name="Node">Who it shall be.</param>
 /// <param name="DeviceKey">How its D key is made.</param>
-/// <param name="Root">The Root CA's certificate, DER: pinned for good.</param>
+/// <param name="Root">The Roots' certificates, oldest first, one DER value after the other.</param>
 /// <param name="Admins">
 /// The administrators' policies, canonical bytes, from number 1 to the one in force; each names its predecessor, so the last one's hash
 /// pins all.

@@ -71,7 +71,13 @@ internal static class CertificateFile
     }
 
     /// <summary>The roots in a file of certificates, and nothing else of it.</summary>
-    public static TrustedAuthorities ReadRoots(string path) => TrustedAuthorities.PinRoots(ReadBundle(path)).OrEnd(path);
+    public static TrustedAuthorities ReadRoots(string path)
+    {
+        var bundle = ReadBundle(path);
+        return bundle.Certificates.Any(der => RoleCertificate.Parse(der.Span).OrEnd(path).Role == CertificateRole.Root)
+            ? TrustedAuthorities.PinRoots(bundle).OrEnd(path)
+            : throw CommandEndedException.Refused(new Refusal(RefusalCode.CertificateUntrusted, $"{path} holds no Root CA's certificate"));
+    }
 
     /// <summary>A bundle as its readers check it: the root in it pinned, every signature and rule verified.</summary>
     public static TrustedAuthorities ReadTrusted(string path, DateTimeOffset now) =>
