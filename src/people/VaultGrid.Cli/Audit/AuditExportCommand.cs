@@ -1,7 +1,6 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Files;
-using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Audit;
 
@@ -29,9 +28,9 @@ internal sealed class AuditExportCommand : LeafCommand
     protected override async Task<Report> RunAsync(Invocation run)
     {
         var path = OutputFiles.Check(run.Get(_out));
-        var source = await AuditSource.AskAsync(run.Grid, run.Get(_cluster), run.Cancellation).OrEnd();
+        var source = await CoverageText.AskAsync(run, run.Get(_cluster));
         var entries = await AuditFile.WriteAsync(path, source, run.Cancellation);
-        return new Report(
+        var report = new Report(
             new JsonObject
             {
                 ["file"] = path,
@@ -39,5 +38,6 @@ internal sealed class AuditExportCommand : LeafCommand
                 ["root"] = source.Log.Root.ToString(),
             }
         ).Line($"{entries} entries in {path}").Field("root", source.Log.Root);
+        return CoverageText.OfGrid(run, source, report);
     }
 }

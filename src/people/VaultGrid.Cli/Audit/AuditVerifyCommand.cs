@@ -50,10 +50,9 @@ internal sealed class AuditVerifyCommand : LeafCommand
             ?? Grids.GridSettings.Of(run).Authorities
             ?? throw CommandEndedException.Usage("the CA bundle is not given", "give it by --authorities or --grid-authorities");
         var trusted = CertificateFile.ReadTrusted(bundle, run.Now);
-        var source = export is not null
-            ? AuditFile.Read(export)
-            : await AuditSource.AskAsync(run.Grid, cluster!.Value, run.Cancellation).OrEnd();
-        return Told(await source.VerifyAsync(trusted).OrEnd());
+        var source = export is not null ? AuditFile.Read(export) : await CoverageText.AskAsync(run, cluster!.Value);
+        var report = Told(await source.VerifyAsync(trusted).OrEnd());
+        return export is not null ? CoverageText.OfExport(run, source, report) : CoverageText.OfGrid(run, source, report);
     }
 
     private static Report Told(AuditVerdict verdict)

@@ -95,7 +95,7 @@ internal sealed class BackupVerifyCommand : KeyVerb
         var pieces = BackupFile.ReadPieces(run.Get(_pieces), backup, quorum);
         var document = new RestoreDocument(statement, pieces).ToBytes();
         var said = await run.Grid.VerifyBackupAsync(node, new BackupTest(document), run.Cancellation).OrEnd();
-        NodeSignature.Check(run, said, node, "the proof");
+        await NodeSignature.CheckAsync(run, said, node, "the proof");
         var proof = BackupProof.Parse(said.Statement.Span).OrEnd("the proof");
         if (proof.Document != Hash256.Sha256(document))
             throw CommandEndedException.Refused(

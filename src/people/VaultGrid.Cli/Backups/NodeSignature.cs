@@ -1,3 +1,4 @@
+using VaultGrid.Cli.Pins;
 using VaultGrid.Client;
 using VaultGrid.Model.Certificates;
 
@@ -6,8 +7,8 @@ namespace VaultGrid.Cli.Backups;
 /// <summary>Checks what an enclave has just signed about a backup: the backup itself, its session key, or the proof of a test.</summary>
 internal static class NodeSignature
 {
-    /// <summary>Ends the command unless the node's device key signed it, under the user's own copy of the root.</summary>
-    public static void Check(Invocation run, DeviceStatement said, NodeId node, string what)
+    /// <summary>Ends the command unless the node's device key signed it, under the user's own copy of the root and pins.</summary>
+    public static async Task CheckAsync(Invocation run, DeviceStatement said, NodeId node, string what)
     {
         var device = RoleCertificate
             .Parse(said.Certificate.Span)
@@ -15,6 +16,7 @@ internal static class NodeSignature
             .OrEnd("the node's certificate");
         if (device.Identity.Node != node || !device.Key.VerifiesStatement(said.Statement.Span, said.Signature.Span))
             throw NotOf(node, what);
+        await NamedDevice.CheckAsync(run, node, device);
     }
 
     public static CommandEndedException NotOf(NodeId node, string what) =>

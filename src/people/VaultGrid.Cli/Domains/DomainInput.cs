@@ -15,7 +15,11 @@ internal static class DomainInput
     public static async Task<Domain> ReadAsync(Invocation run, string text)
     {
         if (DomainId.TryParse(text, out var id))
+        {
+            _ = run.PinsOrWarn();
             return await run.Domains.GetAsync(id, run.Cancellation).OrEnd();
+        }
+
         var domain = TrustFile.ReadDomain(text);
         _ = DomainAssurance.Check(domain, run.Authorities.Current).OrEnd(text);
         return domain;

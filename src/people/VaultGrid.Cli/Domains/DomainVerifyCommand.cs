@@ -26,10 +26,15 @@ internal sealed class DomainVerifyCommand : LeafCommand
     {
         var authorities = _trust.Trusted(run);
         var text = run.Get(_domain);
-        var domain = DomainId.TryParse(text, out var id)
+        var isById = DomainId.TryParse(text, out var id);
+        var domain = isById
             ? DomainInput.Parse(((await run.Trusts.GetDomainAsync(id, run.Cancellation).OrEnd()).Document ?? default).Span)
             : TrustFile.ReadDomain(text);
+        if (isById && domain.Keys.Id != id)
+            throw CommandEndedException.Unverified($"the grid answered with Domain {domain.Keys.Id}, not {id}");
         _ = domain.Check(authorities).OrEnd();
+        if (isById && run.VerifierOrWarn() is { } verifier)
+            _ = await verifier.VerifyDomainAsync(domain, run.Cancellation).OrEnd();
         var chain = await _chain.VerifyAsync(run, domain.Trust, domain.Keys.First, authorities);
         var report = DomainText.Report(
             domain,

@@ -12,13 +12,10 @@ internal sealed class GridDoor : IDisposable
     private GridDoor(VaultGridClient client, Uri address, TlsIdentity identity, KnownAuthorities authorities, TimeProvider time)
     {
         (_client, Address, Identity, Authorities) = (client, address, identity, authorities);
-        Domains = new DomainClient(client.Trusts, identity, authorities, time);
         SharedKeys = new SharedKeyCaller(client.SharedKeys, identity, authorities, time);
     }
 
     public IVaultGrid Grid => _client;
-
-    public DomainClient Domains { get; }
 
     public SharedKeyCaller SharedKeys { get; }
 

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Ca;
+using VaultGrid.Client;
 using VaultGrid.LocalGrid;
 
 namespace VaultGrid.Cli.Grids;
@@ -112,6 +113,7 @@ internal sealed class GridUpCommand : LeafCommand
             KeyId? key = isLeft && !run.IsGiven(_key) ? null : run.Get(_key);
             await using var grid = await LocalVaultGrid.BringUpAsync(options, key, run.Time, run.Cancellation);
             TrustId? chain = run.Get(_bootstrap) ? await LocalTrusts.BootstrapAsync(grid, run.Cancellation) : null;
+            await PinAsync(run, grid, chain);
             key ??= await FirstKeyAsync(grid, run.Cancellation);
             if (grid.Chain is not null)
                 await OpenAccountAsync(run, grid, key.Value);
@@ -128,6 +130,20 @@ internal sealed class GridUpCommand : LeafCommand
     }
 
     // A grid that goes on is what it was: only what is said expressly can contradict that.
+    // Operators and users of Domains may not see a cluster, so they can't learn these pins themselves.
+    private static async Task PinAsync(Invocation run, LocalVaultGrid grid, TrustId? bootstrap)
+    {
+        if (!GridPins.Open(grid.Ceremony.PinsFile).Is(out var pins, out _))
+            return;
+        var verifier = new GridVerifier(grid.Client, pins, new KnownAuthorities(grid.Ceremony.Trusted()), run.Time);
+        foreach (var cluster in grid.IsLeft ? [] : grid.Clusters)
+            _ = await verifier.GetClusterAsync(cluster, run.Cancellation).OrEnd();
+        if (bootstrap is not { } chain)
+            return;
+        var status = await grid.Client.Trusts.GetChainAsync(chain, run.Cancellation).OrEnd();
+        pins.Update(current => current.WithChain(chain, status.First));
+    }
+
     private LocalGridOptions Asked(Invocation run, out bool isLeft)
     {
         var directory = run.Get(_directory);
@@ -200,7 +216,7 @@ internal sealed class GridUpCommand : LeafCommand
 
         // A grid that an earlier version left has none, and goes on as it is.
         if (File.Exists(ceremony.PinsFile))
-            settings[Client.GridPins.Variable] = ceremony.PinsFile;
+            settings[GridPins.Variable] = ceremony.PinsFile;
         var json = new JsonObject
         {
             ["grid"] = grid.Address.GetLeftPart(UriPartial.Authority),

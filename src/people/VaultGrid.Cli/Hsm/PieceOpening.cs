@@ -99,7 +99,7 @@ internal sealed class PieceOpening
     private static async Task<SessionKeyStatement> SessionKeyAsync(Invocation run, NodeId node)
     {
         var said = await run.Trusts.GetSessionKeyAsync(node, run.Cancellation).OrEnd();
-        NodeSignature.Check(run, new DeviceStatement(said.Statement, said.Certificate, said.Signature), node, "the session key");
+        await NodeSignature.CheckAsync(run, new DeviceStatement(said.Statement, said.Certificate, said.Signature), node, "the session key");
         var statement = SessionKeyStatement.Parse(said.Statement.Span, said.Signature).OrEnd("the node's session key");
         return statement.Node == node ? statement : throw NodeSignature.NotOf(node, "the session key");
     }

@@ -23,7 +23,7 @@ internal static class ShareBackups
         foreach (var statement in backup.Backups)
         {
             var share = ShareBackup.Parse(statement.Statement.Span).OrEnd("a backup");
-            NodeSignature.Check(run, statement, share.Node, "a backup");
+            await NodeSignature.CheckAsync(run, statement, share.Node, "a backup");
             recipients.Check(share.Pieces);
             var path = Path.Combine(folder, $"{key.KeyId}-v{key.Version}-share-{share.Share}.backup");
             var writer = new WireWriter();

@@ -72,7 +72,7 @@ internal sealed class KeyBackupCommand : KeyVerb
         var backup = ClusterKeyBackup.Parse(said.Statement.Span).OrEnd("the backup");
         if (backup.Key != key.Key)
             throw CommandEndedException.Refused(new Refusal(RefusalCode.InputMalformed, "the backup that came is of another key"));
-        NodeSignature.Check(run, said, backup.Node, "the backup");
+        await NodeSignature.CheckAsync(run, said, backup.Node, "the backup");
         recipients.Check(backup.Pieces);
 
         var writer = new WireWriter();

@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Files;
+using VaultGrid.Cli.Pins;
 using VaultGrid.Model.Certificates;
 using VaultGrid.Model.Json;
 
@@ -16,6 +17,10 @@ internal sealed class NodeAttestCommand : LeafCommand
         HelpName = "FILE",
     };
     private readonly Option<Hash256?> _measurement = Inputs.Hash("--measurement", "End with 1 where the enclave runs another program");
+    private readonly Option<Hash256?> _deviceKey = Inputs.Hash(
+        "--device-key",
+        "The hash that the enclave printed on its host, for one that is not a member yet (else the pins must name it)"
+    );
     private readonly Option<string?> _adapter = new("--adapter")
     {
         Description = "End with 1 where the enclave rests on something else",
@@ -30,7 +35,7 @@ internal sealed class NodeAttestCommand : LeafCommand
         )
     {
         Arguments.Add(_node);
-        foreach (var option in new Option[] { _authorities, _measurement, _adapter })
+        foreach (var option in new Option[] { _authorities, _measurement, _adapter, _deviceKey })
             Options.Add(option);
     }
 
@@ -57,6 +62,10 @@ internal sealed class NodeAttestCommand : LeafCommand
             throw Wrong($"it rests on '{said.Adapter}'");
         if (run.Get(_measurement) is { } measurement && measurement != said.Measurement)
             throw Wrong($"it runs a program with the measurement {said.Measurement}");
+        if (run.Get(_deviceKey) is not { } deviceKey)
+            await NamedDevice.CheckAsync(run, node, certificate);
+        else if (deviceKey != said.DeviceKey)
+            throw Wrong($"it has the device key {said.DeviceKey}");
         return Told(said);
     }
 

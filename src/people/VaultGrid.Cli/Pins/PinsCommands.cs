@@ -12,6 +12,7 @@ internal static class PinsCommands
             new PinsNewCommand(),
             new PinsShowCommand(),
             new PinsUpdateCommand(),
+            new PinsAddCommand(),
             new PinsForgetCommand()
         );
 

@@ -12,6 +12,7 @@ internal sealed class Invocation : IDisposable
     private readonly Lazy<Grids.GridDoor> _door;
     private readonly Lazy<GridPins?> _pins;
     private GridVerifier? _verifier;
+    private DomainClient? _domains;
     private bool _hasWarned;
 
     public Invocation(ParseResult parsed, CancellationToken cancellation)
@@ -61,7 +62,7 @@ internal sealed class Invocation : IDisposable
     public GridVerifier? Verifier => Pins is { } pins ? _verifier ??= new GridVerifier(Grid, pins, _door.Value.Authorities, Time) : null;
 
     /// <summary>The use of Domains, under the caller's certificate.</summary>
-    public DomainClient Domains => _door.Value.Domains;
+    public DomainClient Domains => _domains ??= new DomainClient(Trusts, Identity, _door.Value.Authorities, Time) { Verifier = Verifier };
 
     /// <summary>The CAs that the user goes by; no grid is asked for them.</summary>
     public KnownAuthorities Authorities => new(OwnAuthorities());
@@ -99,12 +100,15 @@ internal sealed class Invocation : IDisposable
     }
 
     /// <summary>The <see cref="Verifier"/> for an answer that the user will rely on. Without pins, the first call warns.</summary>
-    public GridVerifier? VerifierOrWarn()
+    public GridVerifier? VerifierOrWarn() => PinsOrWarn() is null ? null : Verifier;
+
+    /// <summary>The same for a check that needs no grid.</summary>
+    public GridPins? PinsOrWarn()
     {
-        if (Verifier is null && !_hasWarned)
+        if (Pins is null && !_hasWarned)
             Screen.Progress($"warning: not verified: without --pins or {GridPins.Variable}, this is only the grid's word");
         _hasWarned = true;
-        return Verifier;
+        return Pins;
     }
 
     public T Get<T>(Option<T> option) => _parsed.GetValue(option)!;

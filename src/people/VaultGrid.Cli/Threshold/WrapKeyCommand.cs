@@ -1,8 +1,10 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Files;
+using VaultGrid.Cli.Pins;
 using VaultGrid.Dealing;
 using VaultGrid.Enclave.Contracts;
+using VaultGrid.Model.Certificates;
 using VaultGrid.Model.Json;
 
 namespace VaultGrid.Cli.Threshold;
@@ -52,6 +54,9 @@ internal sealed class WrapKeyCommand : LeafCommand
             throw CommandEndedException.Refused(
                 new Refusal(RefusalCode.JoinMismatch, $"the answer is the wrap key of node {statement.Node} for '{statement.KeyId}'")
             );
+
+        // This also brings the pins up to date, which go to the dealer with the wrap key.
+        await NamedDevice.CheckAsync(run, node, RoleCertificate.Parse(said.Certificate.Span).OrEnd("the node's certificate"));
         new OutputFiles().Add(path, WrapKeyFile.ToText(said)).Write();
 
         return new Report(

@@ -60,6 +60,8 @@ internal sealed class BootstrapTrustCommand : LeafCommand
             Trust = body.Hash,
             Replaces = body.Predecessor,
         };
+        if (body.IsBootstrap)
+            run.Pins?.Update(pins => pins.WithChain(body.Id, body.Hash));
         return _request.Write(run, request, body.Bytes.ToArray());
     }
 

@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Security.Cryptography;
 using VaultGrid.Cli.Ca;
 using VaultGrid.Cli.Files;
+using VaultGrid.Cli.Pins;
 using VaultGrid.Client;
 using VaultGrid.Model.Certificates;
 
@@ -41,11 +42,12 @@ internal sealed class TrustHsmKeyCommand : LeafCommand
     {
         var status = await run.Trusts.NewHsmKeyAsync(chain, new HsmKeyRequest(node, kind), run.Cancellation).OrEnd();
         var key = HsmKey.Parse(status.Document.Span, new CertificateCache()).OrEnd("the grid's answer");
-        return key.Chain == chain && key.Hsm.Certificate.Identity == CertificateIdentity.Device(node) && key.Hsm.IsSigned(chain)
-            ? key
-            : throw CommandEndedException.Refused(
+        if (key.Chain != chain || key.Hsm.Certificate.Identity != CertificateIdentity.Device(node) || !key.Hsm.IsSigned(chain))
+            throw CommandEndedException.Refused(
                 new Refusal(RefusalCode.TrustSignature, "the grid's answer is not this node's key for this chain")
             );
+        await NamedDevice.CheckPinnedAsync(run, node, key.Hsm.Certificate);
+        return key;
     }
 
     protected override async Task<Report> RunAsync(Invocation run)

@@ -33,14 +33,23 @@ internal sealed class TrustSealCommand : LeafCommand
         if (!Hash256.TryParse(text, out var hash))
         {
             var trust = TrustFile.Read(text);
-            hash = (await run.Trusts.FileTrustAsync(new TrustSubmission(trust.ToBytes()), run.Cancellation).OrEnd()).Trust;
+            _ = await run.Trusts.FileTrustAsync(new TrustSubmission(trust.ToBytes()), run.Cancellation).OrEnd();
+            hash = trust.Hash;
         }
 
         var status = await run.Trusts.SealTrustAsync(hash, new TrustSealing(run.Get(_node)), run.Cancellation).OrEnd();
+        var sealedTrust = Trust.Parse((status.Document ?? default).Span, new CertificateCache()).OrEnd("the grid's answer");
+        if (sealedTrust.Hash != hash)
+            throw CommandEndedException.Unverified($"the grid answered with another Trust than {hash}");
+
+        // The user named this Trust by its file or hash, so it can be a chain's pin.
+        if (sealedTrust.Body.Number == 1)
+            run.Pins?.Update(pins =>
+                pins.Chains.Any(pin => pin.Chain == sealedTrust.Body.Id) ? pins : pins.WithChain(sealedTrust.Body.Id, hash)
+            );
         var report = TrustStatusText.Report(status);
         if (run.Get(_out) is not { } target)
             return report;
-        var sealedTrust = Trust.Parse((status.Document ?? default).Span, new CertificateCache()).OrEnd("the grid's answer");
         new OutputFiles().Add(target, TrustFile.ToFile(TrustFile.TrustKind, sealedTrust.ToBytes())).Write();
         return report.Field("written to", target);
     }

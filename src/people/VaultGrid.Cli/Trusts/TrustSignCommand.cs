@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using VaultGrid.Ceremony.Trusts;
 using VaultGrid.Cli.Approvals;
 using VaultGrid.Cli.Files;
+using VaultGrid.Cli.Pins;
 using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Trusts;
@@ -50,6 +51,8 @@ internal sealed class TrustSignCommand : LeafCommand
             );
         var before = (await _trust.PredecessorAsync(run, trust.Body))?.Body;
         _ = TrustReview.Check(trust.Body, before, _trust.Trusted(run), run.Now).OrEnd("don't sign this Trust");
+        foreach (var hsm in trust.Body.Hsms.Where(hsm => before is null || before.IndexOf(hsm.Signatory) < 0))
+            await NamedDevice.CheckPinnedAsync(run, hsm.Certificate.Identity.Node!.Value, hsm.Certificate);
         using var own = _operator.Open(run);
         Confirmation.Ask(run, TrustText.Report(trust, before), run.Get(_yes), $"sign as {own.Certificate.Identity.Uri}?");
 

@@ -34,19 +34,21 @@ public sealed record AuditSource(
                 ends.Add(new SignedAuditEnd(chain.Chain, said.Statement, said.Signature, nonce));
         }
 
-        return (await grid.GetAuditLogAsync(cluster, cancellationToken)).Then<AuditSource>(log => new AuditSource(
-            log,
-            ends,
-            EntriesAsync(grid, log, cancellationToken)
-        ));
+        if (!(await grid.GetAuditLogAsync(cluster, cancellationToken)).Is(out var log, out refusal))
+            return refusal;
+        return log.Cluster == cluster
+            ? new AuditSource(log, ends, EntriesAsync(grid, log, cancellationToken))
+            : new Refusal(RefusalCode.AuditTampered, $"the grid answered with the log of cluster {log.Cluster}, not of {cluster}");
     }
 
     /// <summary>
     /// Verifies certificates, chains, signatures, Merkle root, checkpoints and ends, in constant memory; <c>audit.tampered</c>,
-    /// <c>audit.truncated</c>.
+    /// <c>audit.truncated</c>. Which chains there are is the log's own word: compare them with pins (<see cref="AuditCoverage"/>).
     /// </summary>
     public async Task<Outcome<AuditVerdict>> VerifyAsync(TrustedAuthorities trusted)
     {
+        if (Log.Chains.Count == 0)
+            return new Refusal(RefusalCode.AuditTruncated, $"the log has no chain of any node of cluster {Log.Cluster}");
         var verifier = new AuditLogVerifier();
         foreach (var chain in Log.Chains)
         {
@@ -56,6 +58,11 @@ public sealed record AuditSource(
                 .Then(certificate => ChainVerifier.VerifyAsOf(certificate, CertificateRole.Device, trusted, certificate.NotBefore));
             if (device.Then(verifier.Add).Refusal is { } untrusted)
                 return untrusted with { Detail = $"node {chain.Node}: {untrusted.Detail}" };
+            if ((device.Value.Identity.Node, device.Value.Key.Hash) != (chain.Node, chain.Chain) || chain.Node.Cluster != Log.Cluster)
+                return new Refusal(
+                    RefusalCode.AuditTampered,
+                    $"the chain {chain.Chain} of node {chain.Node} in cluster {Log.Cluster} has another certificate, of {device.Value.Identity}"
+                );
         }
 
         foreach (var end in Ends)
@@ -64,6 +71,7 @@ public sealed record AuditSource(
                 return unsigned;
         }
 
+        var unseen = Log.Chains.Where(chain => chain.Number > 0).Select(chain => chain.Chain).ToHashSet();
         await foreach (var next in Entries)
         {
             if (
@@ -73,17 +81,20 @@ public sealed record AuditSource(
                 { } broken
             )
                 return broken;
+            unseen.Remove(next.Value.Chain);
         }
 
-        return verifier
-            .End(Log.Size, Log.Root)
-            .Then<AuditVerdict>(_ => new AuditVerdict(
-                verifier.Size,
-                verifier.Root,
-                verifier.Checkpoints,
-                [.. Log.Chains.Where(chain => Ends.All(end => end.Chain != chain.Chain)).Select(chain => chain.Node)],
-                [.. Log.Chains.Where(chain => chain.Finding is not null).Select(chain => $"node {chain.Node}: {chain.Finding}")]
-            ));
+        if (!verifier.End(Log.Size, Log.Root).Is(out _, out var refusal))
+            return refusal;
+        if (Log.Chains.FirstOrDefault(chain => unseen.Contains(chain.Chain)) is { } empty)
+            return new Refusal(RefusalCode.AuditTruncated, $"node {empty.Node}: all {empty.Number} entries are missing");
+        return new AuditVerdict(
+            verifier.Size,
+            verifier.Root,
+            verifier.Checkpoints,
+            [.. Log.Chains.Where(chain => Ends.All(end => end.Chain != chain.Chain)).Select(chain => chain.Node)],
+            [.. Log.Chains.Where(chain => chain.Finding is not null).Select(chain => $"node {chain.Node}: {chain.Finding}")]
+        );
     }
 
     private static async IAsyncEnumerable<Outcome<AuditEntryStatus>> EntriesAsync(

@@ -51,7 +51,7 @@ public static class DomainAssurance
         var isFirstList = keys.Users is null || keys.Revision == 1;
         return
             isFirstList
-            && (keys.First, keys.Current.Kind, keys.Owner) == (asked.First, asked.Kind, asked.Owner)
+            && (keys.First, keys.Trust, keys.Current.Kind, keys.Owner) == (asked.First, asked.Trust, asked.Kind, asked.Owner)
             && Equals(keys.Users, asked.Users)
             ? made
             : new Refusal(RefusalCode.DomainInvalid, $"the grid answered with another Domain {keys.Id} than the one that was asked for");
@@ -63,7 +63,8 @@ public static class DomainAssurance
         if (!DomainRules.CheckSuccession(before.Keys, next.Keys).Is(out _, out var refusal))
             return refusal;
         var hasNewMaster = next.Keys.Current.Version > before.Keys.Current.Version;
-        return hasNewMaster == asked.NewMaster && Equals(next.Keys.Users, asked.Users ?? before.Keys.Users)
+        return
+            (next.Keys.Trust, hasNewMaster) == (asked.Trust, asked.NewMaster) && Equals(next.Keys.Users, asked.Users ?? before.Keys.Users)
             ? next
             : new Refusal(
                 RefusalCode.DomainInvalid,

@@ -16,6 +16,12 @@ public sealed class DomainClient(ITrustGrid grid, TlsIdentity identity, KnownAut
     private readonly CertificateCache _certificates = new();
     private volatile StrongBox<NodeId>? _lastNode;
 
+    /// <summary>
+    /// Verifies Domains and chains that are named by id against the client's pins. Without one, a hostile grid can serve another Domain of
+    /// the same id.
+    /// </summary>
+    public GridVerifier? Verifier { get; init; }
+
     /// <summary>The node that answered last: to be shown, not to be decided by.</summary>
     public NodeId? LastNode => _lastNode?.Value;
 
@@ -24,7 +30,7 @@ public sealed class DomainClient(ITrustGrid grid, TlsIdentity identity, KnownAut
     {
         if (!(await grid.GetDomainAsync(domain, cancellationToken).ConfigureAwait(false)).Is(out var status, out var refusal))
             return refusal;
-        return Take(domain, status.Document ?? default);
+        return await TakeByIdAsync(domain, status.Document ?? default, cancellationToken).ConfigureAwait(false);
     }
 
     /// <summary>
@@ -57,9 +63,19 @@ public sealed class DomainClient(ITrustGrid grid, TlsIdentity identity, KnownAut
         if (!(await NewestAsync(chain, cancellationToken).ConfigureAwait(false)).Is(out var newest, out var refusal))
             return refusal;
         var (status, trust) = newest;
+        if (trust.Body.Id != chain)
+            return new Refusal(RefusalCode.TrustChain, $"the grid answered with a Trust of chain {trust.Body.Id}, not of {chain}");
+        if (
+            Verifier is not null
+            && !(await Verifier.VerifyTrustAsync(trust, status.First, cancellationToken).ConfigureAwait(false)).Is(out _, out refusal)
+        )
+            return refusal;
         var parameters = new DomainParameters.Create(kind, owner, status.First, trust.Hash) { Users = users };
         var answer = await AskAsync(domain, trust.Body, parameters, null, cancellationToken).ConfigureAwait(false);
-        return answer.Then(given => Take(domain, given.Answer.Domain ?? default)).Then(made => DomainAssurance.CheckMade(made, parameters));
+        return answer
+            .Then(given => Take(domain, given.Answer.Domain ?? default))
+            .Then(made => DomainAssurance.CheckMade(made, parameters))
+            .Then(Pin);
     }
 
     /// <summary>Has the key of a new file wrapped.</summary>
@@ -159,13 +175,23 @@ public sealed class DomainClient(ITrustGrid grid, TlsIdentity identity, KnownAut
         ArgumentNullException.ThrowIfNull(domain);
         if (!(await NewestAsync(domain.Trust.Body.Id, cancellationToken).ConfigureAwait(false)).Is(out var newest, out var refusal))
             return refusal;
+        if (
+            Verifier is not null
+            && newest.Trust.Hash != domain.Trust.Hash
+            && !(await Verifier.VerifyTrustAsync(newest.Trust, domain.Keys.First, cancellationToken).ConfigureAwait(false)).Is(
+                out _,
+                out refusal
+            )
+        )
+            return refusal;
         var parameters = new DomainParameters.Rotate(domain.Keys.Hash, newest.Trust.Hash, newMaster, oldest) { Users = users };
 
         // Who rotates must have a token in the Domain as it is.
         var answer = await AskAsync(domain.Keys.Id, domain.Trust.Body, parameters, domain, cancellationToken).ConfigureAwait(false);
         return answer
             .Then(given => Take(domain.Keys.Id, given.Answer.Domain ?? default))
-            .Then(next => DomainAssurance.CheckRotated(next, domain, parameters));
+            .Then(next => DomainAssurance.CheckRotated(next, domain, parameters))
+            .Then(Pin);
     }
 
     /// <summary>Has the grid serve the Domain no more; the caller must be permitted to rotate it.</summary>
@@ -312,8 +338,24 @@ public sealed class DomainClient(ITrustGrid grid, TlsIdentity identity, KnownAut
         return Trust.Parse((found.Document ?? default).Span, _certificates).Then<(ChainStatus, Trust)>(trust => (status, trust));
     }
 
-    /// <summary>Reads and checks the document that the grid answered for a Domain.</summary>
-    internal Outcome<Domain> Take(DomainId id, ReadOnlyMemory<byte> document) =>
+    /// <summary>Reads and checks the document that the grid answered for an id, also against the pins.</summary>
+    internal async Task<Outcome<Domain>> TakeByIdAsync(DomainId id, ReadOnlyMemory<byte> document, CancellationToken cancellationToken)
+    {
+        var taken = Take(id, document);
+        return Verifier is not null && taken.Is(out var domain, out _)
+            ? await Verifier.VerifyDomainAsync(domain, cancellationToken).ConfigureAwait(false)
+            : taken;
+    }
+
+    // The client asked for this revision itself.
+    private Outcome<Domain> Pin(Domain domain)
+    {
+        if (domain.Keys.Users is not null)
+            Verifier?.Pins.Update(pins => pins.WithDomain(domain.Keys));
+        return domain;
+    }
+
+    private Outcome<Domain> Take(DomainId id, ReadOnlyMemory<byte> document) =>
         Domain
             .Parse(document.Span, _certificates)
             .Then<Domain>(domain =>

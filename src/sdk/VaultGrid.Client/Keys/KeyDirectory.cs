@@ -34,7 +34,7 @@ public sealed class KeyDirectory
         _sources =
         [
             new ClusterKeySource(Caller),
-            new DomainKeySource(grid.Trusts, new DomainClient(grid.Trusts, identity, authorities, time)),
+            new DomainKeySource(grid.Trusts, new DomainClient(grid.Trusts, identity, authorities, time) { Verifier = verifier }),
         ];
     }
 

@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 namespace VaultGrid.Client;
 
 /// <summary>The content of a pins file: a client's root of trust, and the newest state that it has verified since. Immutable.</summary>
-public sealed record PinSet
+public sealed partial record PinSet
 {
     /// <summary>The version of the file's format.</summary>
     public const int FormatVersion = 1;
@@ -30,6 +30,8 @@ public sealed record PinSet
             FirstAdmins = firstAdmins,
             Clusters = [],
             Accounts = [],
+            Chains = [],
+            Domains = [],
         };
 
     /// <summary>The pins of a cluster; empty ones if it was never seen.</summary>

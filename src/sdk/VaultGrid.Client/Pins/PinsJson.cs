@@ -14,7 +14,14 @@ namespace VaultGrid.Client;
     RespectRequiredConstructorParameters = true,
     WriteIndented = true,
     NewLine = "\n",
-    Converters = [typeof(ClusterIdConverter), typeof(NodeIdConverter), typeof(KeyIdConverter), typeof(HashConverter)]
+    Converters = [
+        typeof(ClusterIdConverter),
+        typeof(NodeIdConverter),
+        typeof(KeyIdConverter),
+        typeof(HashConverter),
+        typeof(TrustIdConverter),
+        typeof(DomainIdConverter),
+    ]
 )]
 [JsonSerializable(typeof(PinSet))]
 internal sealed partial class PinsJson : JsonSerializerContext
@@ -43,6 +50,8 @@ internal sealed partial class PinsJson : JsonSerializerContext
 
     private static bool IsWhole(PinSet pins) =>
         HasNoNull(pins.Accounts)
+        && HasNoNull(pins.Chains)
+        && HasNoNull(pins.Domains)
         && HasNoNull(pins.Clusters)
         && pins.Clusters.All(cluster => HasNoNull(cluster.Devices) && HasNoNull(cluster.Keys))
         && pins.Clusters.DistinctBy(cluster => cluster.Cluster).Count() == pins.Clusters.Count;

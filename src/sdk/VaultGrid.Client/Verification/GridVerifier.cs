@@ -11,6 +11,7 @@ namespace VaultGrid.Client;
 public sealed partial class GridVerifier
 {
     private readonly MemberQueries _members;
+    private readonly TrustChains _chains;
 
     /// <summary>A verifier for one grid.</summary>
     /// <param name="grid">The grid, which only carries evidence.</param>
@@ -23,6 +24,7 @@ public sealed partial class GridVerifier
         ArgumentNullException.ThrowIfNull(pins);
         ArgumentNullException.ThrowIfNull(authorities);
         (Pins, _members) = (pins, new MemberQueries(grid, pins, authorities, time));
+        _chains = new TrustChains(grid, this, authorities);
     }
 
     /// <summary>The client's pins.</summary>

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using VaultGrid.Ceremony.Keys;
 using VaultGrid.Crypto;
 using VaultGrid.Enclave.Contracts;
@@ -12,24 +13,25 @@ internal sealed class CertifiedStranger : IDisposable
 {
     private readonly SigningKey _key = SigningKey.Generate(SigningKeyKind.P256);
     private readonly P256AgreementKey _session = P256AgreementKey.Generate();
-    private readonly RoleCertificate _certificate;
 
     public CertifiedStranger(LocalVaultGrid grid, NodeId node)
     {
         var statement = DeviceRequest.Statement(node, _key.Public, grid.Ceremony.AdminsPolicy.Hash().AsSpan());
         Request = DeviceRequest.Assemble(statement, _key.Public, _key.SignStatement(statement));
-        _certificate = grid.Ceremony.Certify(Request, node).Value.Certificate;
+        Certificate = grid.Ceremony.Certify(Request, node).Value.Certificate;
         Device = new KeyHolder(node, _key.Public.Hash);
     }
 
     /// <summary>Its certificate request, DER.</summary>
     public byte[] Request { get; }
 
+    public RoleCertificate Certificate { get; }
+
     public KeyHolder Device { get; }
 
     private static DateTimeOffset Now => DateTimeOffset.FromUnixTimeSeconds(TimeProvider.System.GetUtcNow().ToUnixTimeSeconds());
 
-    public SignedStatement Sign(byte[] statement) => new(statement, _certificate.Der, _key.SignStatement(statement));
+    public SignedStatement Sign(byte[] statement) => new(statement, Certificate.Der, _key.SignStatement(statement));
 
     public SignedStatement SessionKey() => Sign(Session().ToBytes());
 
@@ -49,7 +51,17 @@ internal sealed class CertifiedStranger : IDisposable
     {
         var time = Now;
         var signature = _key.SignStatement(ApprovedRecord.Statement(request.Utf8.Span, document, time));
-        return new ApprovedRecord(request.Utf8, approvals, document, time, _certificate.Der, signature);
+        return new ApprovedRecord(request.Utf8, approvals, document, time, Certificate.Der, signature);
+    }
+
+    /// <summary>Makes a real node's signed answer over REST its own, also where the statement names the device key.</summary>
+    public void TakeOver(JsonNode answer)
+    {
+        var real = RoleCertificate.Parse(Convert.FromHexString(((string)answer["certificate"]!)[2..])).Value.Key.Hash;
+        var statement = ((string)answer["statement"]!)[2..].Replace($"{real}"[2..], $"{Device.Device}"[2..], StringComparison.Ordinal);
+        answer["statement"] = $"0x{statement}";
+        answer["certificate"] = Hex.Encode(Certificate.Der.Span);
+        answer["signature"] = Hex.Encode(_key.SignStatement(Convert.FromHexString(statement)));
     }
 
     public void Dispose()

@@ -39,6 +39,6 @@ internal sealed class DomainKeySource(ITrustGrid grid, DomainClient domains) : I
             return refusal.Code == RefusalCode.DomainUnknown ? refusal with { Code = RefusalCode.KeyUnknown } : refusal;
         return status.Retired
             ? new Refusal(RefusalCode.KeyUnknown, $"Domain {id} was retired")
-            : domains.Take(id, status.Document ?? default);
+            : await domains.TakeByIdAsync(id, status.Document ?? default, cancellationToken).ConfigureAwait(false);
     }
 }

@@ -1,0 +1,40 @@
+using System.CommandLine;
+using VaultGrid.Cli.Trusts;
+
+namespace VaultGrid.Cli.Pins;
+
+/// <summary>Chains and Domains descend from no administrator's approval, so the user brings them.</summary>
+internal sealed class PinsAddCommand : LeafCommand
+{
+    private readonly Option<string?> _trust = new("--trust") { Description = "The first Trust of a chain", HelpName = "FILE" };
+    private readonly Option<string?> _domain = new("--domain") { Description = "A Domain, with its chain", HelpName = "FILE" };
+
+    public PinsAddCommand()
+        : base("add", "Pin a chain of Trusts or a Domain, by a file from somebody you trust", "vaultgrid pins add --domain salaries.json")
+    {
+        Options.Add(_trust);
+        Options.Add(_domain);
+    }
+
+    protected override Task<Report> RunAsync(Invocation run)
+    {
+        if (run.IsGiven(_trust) == run.IsGiven(_domain))
+            throw CommandEndedException.Usage("give one of --trust and --domain");
+        var pins = PinsCommands.Need(run);
+        if (run.Get(_trust) is { } file)
+        {
+            var first = TrustFile.Read(file).Body;
+            if (first.Number != 1)
+                throw CommandEndedException.Usage($"{file} is Trust {first.Number} of its chain: expected the first");
+            pins.Update(current => current.WithChain(first.Id, first.Hash));
+        }
+        else
+        {
+            var domain = TrustFile.ReadDomain(run.Get(_domain)!);
+            pins.Update(current => current.WithChain(domain.Trust.Body.Id, domain.Keys.First).WithDomain(domain.Keys));
+        }
+
+        PinsCommands.CheckSaved(pins);
+        return Task.FromResult(PinsText.Report(pins.Current));
+    }
+}
