@@ -7,7 +7,7 @@ metadata:
   namespace: vaultgrid-cluster-1
   labels:
     app.kubernetes.io/name: vault-node
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     vaultgrid.io/cluster: "1"
     vaultgrid.io/node: "1"
 spec:
@@ -53,7 +53,7 @@ spec:
                 namespaceSelector: { matchLabels: { vaultgrid.io/part: silos } }
       initContainers:
         - name: sealing-key
-          image: vaultgrid/enclave:0.2.0
+          image: vaultgrid/enclave:0.3.0
           imagePullPolicy: Never
           command:
             - sh
@@ -87,7 +87,7 @@ spec:
             - { name: sealing-key, mountPath: /secret, readOnly: true }
             - { name: sealing, mountPath: /sealing }
         - name: preflight
-          image: vaultgrid/enclave:0.2.0
+          image: vaultgrid/enclave:0.3.0
           imagePullPolicy: Never
           args:
             - preflight
@@ -118,7 +118,7 @@ spec:
           terminationMessagePolicy: FallbackToLogsOnError
       containers:
         - name: enclave
-          image: vaultgrid/enclave:0.2.0
+          image: vaultgrid/enclave:0.3.0
           imagePullPolicy: Never
           args:
             - run
@@ -158,7 +158,7 @@ spec:
             # A hung enclave doesn't act on SIGTERM.
             terminationGracePeriodSeconds: 5
         - name: silo
-          image: vaultgrid/silo:0.2.0
+          image: vaultgrid/silo:0.3.0
           imagePullPolicy: Never
           args:
             - run
@@ -240,7 +240,7 @@ metadata:
   namespace: vaultgrid-cluster-1
   labels:
     app.kubernetes.io/name: vault-node
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     vaultgrid.io/cluster: "1"
     vaultgrid.io/node: "2"
 spec:
@@ -286,7 +286,7 @@ spec:
                 namespaceSelector: { matchLabels: { vaultgrid.io/part: silos } }
       initContainers:
         - name: sealing-key
-          image: vaultgrid/enclave:0.2.0
+          image: vaultgrid/enclave:0.3.0
           imagePullPolicy: Never
           command:
             - sh
@@ -320,7 +320,7 @@ spec:
             - { name: sealing-key, mountPath: /secret, readOnly: true }
             - { name: sealing, mountPath: /sealing }
         - name: preflight
-          image: vaultgrid/enclave:0.2.0
+          image: vaultgrid/enclave:0.3.0
           imagePullPolicy: Never
           args:
             - preflight
@@ -351,7 +351,7 @@ spec:
           terminationMessagePolicy: FallbackToLogsOnError
       containers:
         - name: enclave
-          image: vaultgrid/enclave:0.2.0
+          image: vaultgrid/enclave:0.3.0
           imagePullPolicy: Never
           args:
             - run
@@ -391,7 +391,7 @@ spec:
             # A hung enclave doesn't act on SIGTERM.
             terminationGracePeriodSeconds: 5
         - name: silo
-          image: vaultgrid/silo:0.2.0
+          image: vaultgrid/silo:0.3.0
           imagePullPolicy: Never
           args:
             - run
@@ -473,7 +473,7 @@ metadata:
   namespace: vaultgrid-cluster-1
   labels:
     app.kubernetes.io/name: vault-node
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     vaultgrid.io/cluster: "1"
     vaultgrid.io/node: "3"
 spec:
@@ -519,7 +519,7 @@ spec:
                 namespaceSelector: { matchLabels: { vaultgrid.io/part: silos } }
       initContainers:
         - name: sealing-key
-          image: vaultgrid/enclave:0.2.0
+          image: vaultgrid/enclave:0.3.0
           imagePullPolicy: Never
           command:
             - sh
@@ -553,7 +553,7 @@ spec:
             - { name: sealing-key, mountPath: /secret, readOnly: true }
             - { name: sealing, mountPath: /sealing }
         - name: preflight
-          image: vaultgrid/enclave:0.2.0
+          image: vaultgrid/enclave:0.3.0
           imagePullPolicy: Never
           args:
             - preflight
@@ -584,7 +584,7 @@ spec:
           terminationMessagePolicy: FallbackToLogsOnError
       containers:
         - name: enclave
-          image: vaultgrid/enclave:0.2.0
+          image: vaultgrid/enclave:0.3.0
           imagePullPolicy: Never
           args:
             - run
@@ -624,7 +624,7 @@ spec:
             # A hung enclave doesn't act on SIGTERM.
             terminationGracePeriodSeconds: 5
         - name: silo
-          image: vaultgrid/silo:0.2.0
+          image: vaultgrid/silo:0.3.0
           imagePullPolicy: Never
           args:
             - run

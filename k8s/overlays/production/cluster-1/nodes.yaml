@@ -7,7 +7,7 @@ metadata:
   namespace: vaultgrid-cluster-1
   labels:
     app.kubernetes.io/name: vault-node
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     vaultgrid.io/cluster: "1"
     vaultgrid.io/node: "1"
 spec:
@@ -60,7 +60,7 @@ spec:
                 namespaceSelector: { matchLabels: { vaultgrid.io/part: silos } }
       initContainers:
         - name: sealing-key
-          image: registry.example/vaultgrid/enclave:0.2.0
+          image: registry.example/vaultgrid/enclave:0.3.0
           imagePullPolicy: IfNotPresent
           command:
             - sh
@@ -94,7 +94,7 @@ spec:
             - { name: sealing-key, mountPath: /secret, readOnly: true }
             - { name: sealing, mountPath: /sealing }
         - name: preflight
-          image: registry.example/vaultgrid/enclave:0.2.0
+          image: registry.example/vaultgrid/enclave:0.3.0
           imagePullPolicy: IfNotPresent
           args:
             - preflight
@@ -126,7 +126,7 @@ spec:
           terminationMessagePolicy: FallbackToLogsOnError
       containers:
         - name: enclave
-          image: registry.example/vaultgrid/enclave:0.2.0
+          image: registry.example/vaultgrid/enclave:0.3.0
           imagePullPolicy: IfNotPresent
           args:
             - run
@@ -167,7 +167,7 @@ spec:
             # A hung enclave doesn't act on SIGTERM.
             terminationGracePeriodSeconds: 5
         - name: silo
-          image: registry.example/vaultgrid/silo:0.2.0
+          image: registry.example/vaultgrid/silo:0.3.0
           imagePullPolicy: IfNotPresent
           args:
             - run
@@ -249,7 +249,7 @@ metadata:
   namespace: vaultgrid-cluster-1
   labels:
     app.kubernetes.io/name: vault-node
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     vaultgrid.io/cluster: "1"
     vaultgrid.io/node: "2"
 spec:
@@ -302,7 +302,7 @@ spec:
                 namespaceSelector: { matchLabels: { vaultgrid.io/part: silos } }
       initContainers:
         - name: sealing-key
-          image: registry.example/vaultgrid/enclave:0.2.0
+          image: registry.example/vaultgrid/enclave:0.3.0
           imagePullPolicy: IfNotPresent
           command:
             - sh
@@ -336,7 +336,7 @@ spec:
             - { name: sealing-key, mountPath: /secret, readOnly: true }
             - { name: sealing, mountPath: /sealing }
         - name: preflight
-          image: registry.example/vaultgrid/enclave:0.2.0
+          image: registry.example/vaultgrid/enclave:0.3.0
           imagePullPolicy: IfNotPresent
           args:
             - preflight
@@ -368,7 +368,7 @@ spec:
           terminationMessagePolicy: FallbackToLogsOnError
       containers:
         - name: enclave
-          image: registry.example/vaultgrid/enclave:0.2.0
+          image: registry.example/vaultgrid/enclave:0.3.0
           imagePullPolicy: IfNotPresent
           args:
             - run
@@ -409,7 +409,7 @@ spec:
             # A hung enclave doesn't act on SIGTERM.
             terminationGracePeriodSeconds: 5
         - name: silo
-          image: registry.example/vaultgrid/silo:0.2.0
+          image: registry.example/vaultgrid/silo:0.3.0
           imagePullPolicy: IfNotPresent
           args:
             - run
@@ -491,7 +491,7 @@ metadata:
   namespace: vaultgrid-cluster-1
   labels:
     app.kubernetes.io/name: vault-node
-    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/version: "0.3.0"
     vaultgrid.io/cluster: "1"
     vaultgrid.io/node: "3"
 spec:
@@ -544,7 +544,7 @@ spec:
                 namespaceSelector: { matchLabels: { vaultgrid.io/part: silos } }
       initContainers:
         - name: sealing-key
-          image: registry.example/vaultgrid/enclave:0.2.0
+          image: registry.example/vaultgrid/enclave:0.3.0
           imagePullPolicy: IfNotPresent
           command:
             - sh
@@ -578,7 +578,7 @@ spec:
             - { name: sealing-key, mountPath: /secret, readOnly: true }
             - { name: sealing, mountPath: /sealing }
         - name: preflight
-          image: registry.example/vaultgrid/enclave:0.2.0
+          image: registry.example/vaultgrid/enclave:0.3.0
           imagePullPolicy: IfNotPresent
           args:
             - preflight
@@ -610,7 +610,7 @@ spec:
           terminationMessagePolicy: FallbackToLogsOnError
       containers:
         - name: enclave
-          image: registry.example/vaultgrid/enclave:0.2.0
+          image: registry.example/vaultgrid/enclave:0.3.0
           imagePullPolicy: IfNotPresent
           args:
             - run
@@ -651,7 +651,7 @@ spec:
             # A hung enclave doesn't act on SIGTERM.
             terminationGracePeriodSeconds: 5
         - name: silo
-          image: registry.example/vaultgrid/silo:0.2.0
+          image: registry.example/vaultgrid/silo:0.3.0
           imagePullPolicy: IfNotPresent
           args:
             - run
