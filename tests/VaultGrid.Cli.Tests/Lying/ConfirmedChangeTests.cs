@@ -91,10 +91,20 @@ public sealed class ConfirmedChangeTests(LyingGrid grid) : LyingGridTest(grid)
     }
 
     [Fact]
-    public async Task Changes_of_administrators_and_members_are_confirmed_by_every_member()
+    public async Task Changes_of_lists_administrators_and_members_are_confirmed_by_every_member()
     {
         await using var own = await LyingGrid.StartAsync(new LocalGridOptions { Nodes = 3 });
         using var user = new GridUser(own);
+
+        await user.RunAsync("vaultgrid ca refresh-lists \"$C/ca\" && vaultgrid ca bundle \"$C/ca\" --out lists.pem");
+        own.Relay.Answer("POST /authorities", RelayAnswer.Of(new JsonObject { ["nodes"] = new JsonArray() }));
+        await user.RunAsync("vaultgrid pins update");
+        Assert.Equal(
+            ["1/1", "1/2", "1/3"],
+            UnconfirmedIn(await user.FailAsync("vaultgrid ca bundle lists.pem --publish --json", "it lacks"))
+        );
+        own.BeHonest();
+        await user.RunAsync("vaultgrid ca bundle lists.pem --publish");
 
         var admins = await user.ApprovedAsync(
             $"vaultgrid request new change-admins --cluster 1 --admins \"$C/admins.json\" {GridUser.Admins}"

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Files;
+using VaultGrid.Cli.Pins;
 using VaultGrid.Client;
 using VaultGrid.Model.Certificates;
 
@@ -60,12 +61,13 @@ internal sealed class CaBundleCommand : LeafCommand
             run.Screen.Progress(
                 $"warning: {behind} of {published.Nodes.Count} nodes have not taken the lists: until they have, what these revoke may still count there"
             );
-        return lines.Table(
+        lines.Table(
             ["node", "bundle"],
             published.Nodes.Select(node =>
                 new[] { node.Node.ToString(), node.Refusal is { } refusal ? $"{refusal.Code}: {refusal.Detail}" : "taken" }
             )
         );
+        return await PublishedLists.ConfirmAsync(run, bundle, published, lines);
     }
 
     private AuthorityBundle Read(Invocation run)
