@@ -3,7 +3,6 @@ using System.Text.Json;
 using VaultGrid.Crypto.Groups;
 using VaultGrid.Protocols.Dkls;
 using VaultGrid.Protocols.Tests.Dealing;
-using VaultGrid.Testing;
 
 namespace VaultGrid.Protocols.Tests.Dkls;
 

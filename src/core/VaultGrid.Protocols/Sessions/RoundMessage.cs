@@ -18,9 +18,6 @@ public sealed class RoundMessage
 
     private const int MaximumHeaderLength = 4 * 1024;
 
-    // Two lengths, round, sender, receiver and a hash.
-    private const int FieldsLength = (2 * sizeof(uint)) + 3 + Hash256.Length;
-
     private readonly byte[] _bytes;
     private readonly int _bodyLength;
 
@@ -40,8 +37,10 @@ public sealed class RoundMessage
             throw new ArgumentException($"A body has at most {BodyLimit} bytes.", nameof(body));
         (Header, Round, Sender, Receiver, Answers) = (header, round, sender, receiver, answers);
         _bodyLength = body.Length;
-        var writer = new WireWriter(header.Bytes.Length + FieldsLength + body.Length);
-        _bytes = writer.Bytes(header.Bytes).U8(round).U8(sender).U8(receiver).Hash(answers).Bytes(body).ToArray();
+
+        // The body is copied once: it may be long.
+        var head = new WireWriter().Bytes(header.Bytes).U8(round).U8(sender).U8(receiver).Hash(answers).U32((uint)body.Length);
+        _bytes = [.. head.Written, .. body];
         Hash = Hash256.Of("session-message", _bytes);
     }
 

@@ -27,15 +27,15 @@ internal sealed class Challenge
     /// <summary>μ: the hash of all rows' encoded dots.</summary>
     public Hash256 HashRows(ReadOnlySpan<byte> dots) => DklsHash.Of("rows", _key.AsSpan(), dots);
 
-    /// <summary>g_0 … g_703, and a few more. They are fixed only by v ‖ μ, when Alice can change nothing any more.</summary>
-    public LimbScalar[] Gadget(ReadOnlySpan<byte> vAndMu)
+    /// <summary>Writes g_0 … g_703. They are fixed only by v ‖ μ, when Alice can change nothing any more.</summary>
+    public void WriteGadget(ReadOnlySpan<byte> vAndMu, Span<LimbScalar> gadget)
     {
-        const int step = Pads.Batch * Pads.Width;
         var k5 = DklsHash.Of("gadget", _key.AsSpan(), vAndMu);
-        var gadget = new LimbScalar[(Extension.Rows + step - 1) / step * step];
         using var pads = new Pads(_field);
-        for (var m = 0; m < gadget.Length; m += step)
-            pads.Of(k5, m / Pads.Width, []).CopyTo(gadget.AsSpan(m));
-        return gadget;
+        for (var m = 0; m < gadget.Length; m += Pads.Batch * Pads.Width)
+        {
+            var scalars = pads.Of(k5, m / Pads.Width, []);
+            scalars[..Math.Min(scalars.Length, gadget.Length - m)].CopyTo(gadget[m..]);
+        }
     }
 }

@@ -45,7 +45,7 @@ internal static class Extension
         masked.CopyTo(extension[..MatrixLength]);
 
         var k2 = MatrixKey(k1, extension);
-        var mix = Mix(k2);
+        var mix = Mix(k2, stackalloc byte[MaskRows * MixLength]);
         using var rows = Transpose(zeros);
         using var folded = FoldRows(mix, rows);
         FoldBits(mix, choices.Span, extension.Slice(MatrixLength, FoldedLength));
@@ -72,7 +72,7 @@ internal static class Extension
     /// <summary>The h′ that an honest Bob has sent, by Alice's rows. After a lie it depends on Δ, so it is a secret.</summary>
     public static SecretBytes ExpectedProof(LinkSecrets link, ExtensionDigest digest, SecretBytes rows)
     {
-        using var folded = FoldRows(Mix(digest.MatrixKey), rows);
+        using var folded = FoldRows(Mix(digest.MatrixKey, stackalloc byte[MaskRows * MixLength]), rows);
         for (var l = 0; l < MaskRows; l++)
             Bits.XorIf(Bits.At(digest.Check, l), folded.Span.Slice(l * RowLength, RowLength), link.Delta.Span);
         var proof = new SecretBytes(Hash256.Length);
@@ -103,9 +103,8 @@ internal static class Extension
     }
 
     // M: public.
-    private static byte[] Mix(Hash256 k2)
+    private static Span<byte> Mix(Hash256 k2, Span<byte> mix)
     {
-        var mix = new byte[MaskRows * MixLength];
         KeyedShake.Expand(k2, 0, MaskRows, [], mix);
         return mix;
     }

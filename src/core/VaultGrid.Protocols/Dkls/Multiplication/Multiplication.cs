@@ -58,7 +58,8 @@ internal static class Multiplication
         var challenge = new Challenge(field, k3, answer[..QLength]);
         WriteProof(challenge, alpha.Span, Limbs(t1), Limbs(t2), t3.Span, answer[QLength..]);
 
-        var gadget = challenge.Gadget(answer[QLength..]);
+        Span<LimbScalar> gadget = stackalloc LimbScalar[Rows];
+        challenge.WriteGadget(answer[QLength..], gadget);
         var shares = new SecretBytes(2 * Scalar);
         WriteNegatedSum(field, gadget, Limbs(t1), shares.Span);
         WriteNegatedSum(field, gadget, Limbs(t2), shares.Span[Scalar..]);
@@ -82,8 +83,10 @@ internal static class Multiplication
     )
     {
         var challenge = new Challenge(field, k3, answer[..QLength]);
+        Span<LimbScalar> gadget = stackalloc LimbScalar[Rows];
+        challenge.WriteGadget(answer[QLength..], gadget);
         var (shares, proof) = (new SecretBytes(3 * Scalar), new SecretBytes(Hash256.Length));
-        WriteBobsShares(field, k3, challenge, rows.Span, choices.Span, answer, shares.Span, proof.Span);
+        WriteBobsShares(field, k3, challenge, gadget, rows.Span, choices.Span, answer, shares.Span, proof.Span);
         StackResidue.Wipe();
         return (shares, proof);
     }
@@ -163,6 +166,7 @@ internal static class Multiplication
         LimbField field,
         Hash256 k3,
         Challenge challenge,
+        ReadOnlySpan<LimbScalar> gadget,
         ReadOnlySpan<byte> rows,
         ReadOnlySpan<byte> choices,
         ReadOnlySpan<byte> answer,
@@ -170,7 +174,6 @@ internal static class Multiplication
         Span<byte> proof
     )
     {
-        var gadget = challenge.Gadget(answer[QLength..]);
         var v = LimbScalar.FromBigEndian(answer[QLength..]);
         using var pads = new Pads(field);
         using var block = new SecretBytes(Rows * Scalar);
