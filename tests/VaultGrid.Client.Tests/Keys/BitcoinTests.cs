@@ -7,6 +7,7 @@ public sealed class BitcoinTests(KeyGrid grid)
 {
     [Theory]
     [InlineData(KeyKind.Bip32, "m/84'/0'/0'", ScriptPubKeyType.Segwit)]
+    [InlineData(KeyKind.Ecdsa, "m/84/0/0", ScriptPubKeyType.Segwit)]
     [InlineData(KeyKind.Taproot, "m/86/0/0", ScriptPubKeyType.TaprootBIP86)]
     public async Task Every_input_of_a_PSBT_is_signed(KeyKind kind, string account, ScriptPubKeyType type)
     {

@@ -89,6 +89,23 @@ public sealed class SharedEd25519KeyTests(KeyGrid grid) : SharedKeyConformance(g
 
 public sealed class SharedBlsKeyTests(KeyGrid grid) : SharedKeyConformance(grid, KeyKind.Bls, KeyType.Bls12381, "m");
 
+public sealed class SharedEthereumKeyTests(KeyGrid grid)
+    : GridKeyConformance(grid, new(KeyCustody.Shared, KeyType.Secp256k1, SigningAlgorithm.EthereumTransaction, "m/44/60/0/0/7"))
+{
+    protected override Task<KeyReference> CreateAsync() =>
+        Grid.ShareAsync(Grid.Policy(NewName(), SigningAlgorithm.EthereumTransaction, "m/44/60/0/0/*", Rules), KeyKind.Ecdsa);
+}
+
+public sealed class SharedEcdsaKeyTests(KeyGrid grid)
+    : GridKeyConformance(
+        grid,
+        new(KeyCustody.Shared, KeyType.Secp256k1, SigningAlgorithm.EcdsaSecp256k1, "m/0/7") { OwnCall = RefusalCode.CallDenied }
+    )
+{
+    protected override Task<KeyReference> CreateAsync() =>
+        Grid.ShareAsync(Grid.Policy(NewName(), SigningAlgorithm.EcdsaSecp256k1, "m/0/*"), KeyKind.Ecdsa);
+}
+
 public abstract class DomainKeyConformance(KeyGrid grid, MasterKeyKind kind, KeyType type, KeyAlgorithm algorithm)
     : GridKeyConformance(grid, new(KeyCustody.Domain, type, algorithm))
 {

@@ -65,7 +65,7 @@ public sealed class AggregationGuardTests(HolderSite site) : IClassFixture<Holde
         var (_, three) = await SignedAsync(KeyKind.FrostSecp256k1, FrostProtocol.Name, count: 3);
         var messages = two
             .Packets.Append(three.Packets[^1])
-            .Select(packet => RoundMessage.Parse(new WireReader(packet.Body.Span).Bytes(SessionPacket.Limit)).Value)
+            .Select(packet => RoundMessage.Parse(new WireReader(packet.Body.Span).Bytes(SessionPacket.BodyLimit)).Value)
             .ToList();
         var (shared, asked) = (
             site.Holder.Inside.Key(key.Key).Shared!.Key,

@@ -10,7 +10,8 @@ public sealed class KeyKindsTests
     {
         var signsInSessions = kind.Custody() != KeyCustody.Copied && !kind.Algorithms().IsEmpty;
 
-        Assert.Equal(signsInSessions ? 1 : 0, SessionModule.Protocols().Count(protocol => protocol.Name == kind.Protocol()));
+        using var links = new Protocols.Dkls.LinkTable();
+        Assert.Equal(signsInSessions ? 1 : 0, SessionModule.Protocols(links).Count(protocol => protocol.Name == kind.Protocol()));
     }
 
     [Theory, MemberData(nameof(Kinds))]

@@ -330,7 +330,7 @@ public sealed class SharedSigningTests
     private static byte[] First(SessionPacket packet)
     {
         var reader = new Model.Wire.WireReader(packet.Body.Span);
-        return reader.Bytes(SessionPacket.Limit).ToArray();
+        return reader.Bytes(SessionPacket.BodyLimit).ToArray();
     }
 
     private static SessionPacket Lie(LyingDevice liar, Protocols.Sessions.RoundMessage message)

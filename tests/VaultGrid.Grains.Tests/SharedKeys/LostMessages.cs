@@ -22,6 +22,9 @@ internal sealed class LostMessages
     /// <summary>What a call waits for on its way, by the node that it is for.</summary>
     public Func<NodeId, EnclaveCallKind, Task>? Holds { get; set; }
 
+    /// <summary>Told of each session that a node is asked to open.</summary>
+    public Action<SessionPlan>? SeesSession { get; set; }
+
     /// <summary>Stands before the attachments that the silo was composed with.</summary>
     public void Attach(IServiceCollection services) =>
         services.AddSingleton<IEnclaveAttachments>(provider => new Attachments(this, provider.GetRequiredService<SocketAttachments>()));
@@ -41,6 +44,8 @@ internal sealed class LostMessages
         {
             if (owner.Holds is { } holds)
                 await holds(node, kind).WaitAsync(cancellationToken);
+            if (kind == EnclaveCallKind.OpenSession)
+                owner.SeesSession?.Invoke(Plan(body));
             if (kind == EnclaveCallKind.OpenCeremony && owner.LosesOpening is { } isLost && isLost(node, Opening(body)))
                 return new Refusal(RefusalCode.EnclaveDetached, "the call was lost");
             var answer = await inner.CallAsync(
@@ -61,6 +66,12 @@ internal sealed class LostMessages
         {
             var reader = new WireReader(answer.Span);
             return CeremonyAnswer.Read(ref reader).Stage == CeremonyStage.Done;
+        }
+
+        private static SessionPlan Plan(ReadOnlyMemory<byte> body)
+        {
+            var reader = new WireReader(body.Span);
+            return SessionPlan.Read(ref reader);
         }
 
         private static OpenCeremonyCall Opening(ReadOnlyMemory<byte> body)

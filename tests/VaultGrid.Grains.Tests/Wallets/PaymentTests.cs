@@ -205,10 +205,21 @@ public sealed class PaymentTests(WalletSite site) : WalletTests(site)
     }
 
     [Fact]
-    public async Task A_key_of_two_clusters_pays_and_speeds_up_alike()
+    public async Task A_key_of_two_clusters_pays_and_speeds_up_alike() =>
+        await PayAndSpeedUpAsync((await Site.Site.DealAsync(2, "dealt", Site.Policy("dealt", mark: ""))).KeyId);
+
+    [Fact]
+    public async Task A_key_that_four_nodes_share_pays_and_speeds_up_alike()
     {
-        var key = await Site.Site.DealAsync(2, "dealt", Site.Policy("dealt", mark: ""));
-        var account = await Site.OpenAsync(opening => opening with { Cluster = new ClusterId(2), KeyId = key.KeyId, Path = null });
+        var policy = Site.Policy("ecdsa", mark: "");
+        var request = Site.Site.GenerateShared("ecdsa", KeyKind.Ecdsa).Request;
+        await Site.Site.DoAsync(request with { FirstPolicy = policy.Hash(), Clusters = ClusterSet.Of(1, 2) }, policy.ToUtf8());
+        await PayAndSpeedUpAsync(policy.KeyId);
+    }
+
+    private async Task PayAndSpeedUpAsync(KeyId key)
+    {
+        var account = await Site.OpenAsync(opening => opening with { Cluster = new ClusterId(2), KeyId = key, Path = null });
         await Site.Chain.AutomineAsync(false);
         await account.PayAsync(account.Order("together"), Sent);
         await account.SpeedUpAsync("together");

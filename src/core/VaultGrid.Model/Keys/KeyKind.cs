@@ -25,4 +25,7 @@ public enum KeyKind
 
     /// <summary>Shares of a key of threshold authenticated encryption (DiSE), made without a dealer: <c>dise</c>.</summary>
     Dise,
+
+    /// <summary>Shares of a secp256k1 key, made without a dealer, for ECDSA signatures (DKLs23): <c>ecdsa</c>.</summary>
+    Ecdsa,
 }

@@ -30,6 +30,7 @@ public static class KeyKinds
         new(KeyKind.Ed25519, "ed25519", Shared, () => PrimeGroup.Ed25519, "frost", [SigningAlgorithm.Ed25519]),
         new(KeyKind.Bls, "bls", Shared, () => PrimeGroup.Bls12381G1, "bls", [Bls], HasChildKeys: false),
         new(KeyKind.Dise, "dise", Shared, () => PrimeGroup.Ristretto255, null, [], HasChildKeys: false),
+        new(KeyKind.Ecdsa, "ecdsa", Shared, () => PrimeGroup.Secp256k1, "dkls", WithEcdsa),
     ];
 
     /// <summary>The name in documents.</summary>

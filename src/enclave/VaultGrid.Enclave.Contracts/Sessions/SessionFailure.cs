@@ -5,7 +5,8 @@ namespace VaultGrid.Enclave.Contracts;
 /// <summary>Why an enclave's part of a session is over without a result. An enclave's word: it may be the one that lies.</summary>
 /// <param name="Kind">What went wrong.</param>
 /// <param name="Detail">
-/// The round in which it was found, or for <see cref="SessionFailureKind.Inconsistent"/> the protocol's number of the check.
+/// The round in which it was found, or for <see cref="SessionFailureKind.Inconsistent"/> the protocol's number of the check; for
+/// <see cref="SessionFailureKind.Unlinked"/> the peer's place.
 /// </param>
 /// <param name="Culprits">The smallest set of nodes that surely contains who caused it; empty where nobody can be named.</param>
 /// <param name="Why">One sentence.</param>
@@ -51,4 +52,7 @@ public enum SessionFailureKind : byte
 
     /// <summary>What the coordinator brought together makes no step.</summary>
     Refused = 5,
+
+    /// <summary>The enclave lacks the link with a peer, or has another one than the peer: the two have to make a new one.</summary>
+    Unlinked = 6,
 }

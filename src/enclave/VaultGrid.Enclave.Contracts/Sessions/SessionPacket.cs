@@ -17,6 +17,10 @@ public sealed record SessionPacket(Hash256 Session, byte Round, byte Sender, byt
     public const byte Coordinator = 255;
 
     /// <summary>The largest body, in bytes.</summary>
+    public const int BodyLimit = 80 * 1024;
+
+    /// <summary>The largest body of version 0.2.0.</summary>
+    [Obsolete("Bodies may be longer: use BodyLimit.")]
     public const int Limit = 48 * 1024;
 
     /// <summary>
@@ -27,14 +31,14 @@ public sealed record SessionPacket(Hash256 Session, byte Round, byte Sender, byt
     {
         // message ‖ signature; message = header ‖ round ‖ sender ‖ receiver ‖ hash ‖ body
         var reader = new WireReader(Receiver == Coordinator ? Body.Span : default);
-        var message = new WireReader(reader.Bytes(Limit));
+        var message = new WireReader(reader.Bytes(BodyLimit));
         reader.Bytes(EnclaveLimits.Statement);
         if (!reader.End("a packet for the coordinator", out var refusal))
             return refusal;
-        message.Bytes(Limit);
+        message.Bytes(BodyLimit);
         message.Fixed(3);
         message.Hash();
-        var result = message.Memory(Limit);
+        var result = message.Memory(BodyLimit);
         return message.End("a message for the coordinator", out refusal) ? result : refusal;
     }
 
@@ -48,5 +52,5 @@ public sealed record SessionPacket(Hash256 Session, byte Round, byte Sender, byt
 
     /// <summary>Reads what <see cref="Write"/> wrote.</summary>
     public static SessionPacket Read(ref WireReader reader) =>
-        new(reader.Hash(), reader.U8(), reader.U8(), reader.U8(), reader.Memory(Limit));
+        new(reader.Hash(), reader.U8(), reader.U8(), reader.U8(), reader.Memory(BodyLimit));
 }

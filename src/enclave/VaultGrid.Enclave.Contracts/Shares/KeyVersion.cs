@@ -17,7 +17,7 @@ namespace VaultGrid.Enclave.Contracts;
 /// Public key, chain code and sharing polynomial in the exponent: <c>SharedKey</c> of VaultGrid.Protocols in its own encoding.
 /// </param>
 /// <param name="PublicKey">
-/// The key as its verifiers have it: 33 bytes for frost-secp256k1, 32 (x only) for taproot, 32 for ed25519 and dise, 48 for bls.
+/// The key as its verifiers have it: 33 bytes for frost-secp256k1 and ecdsa, 32 (x only) for taproot, 32 for ed25519 and dise, 48 for bls.
 /// </param>
 public sealed record KeyVersion(
     Hash256 Key,

@@ -19,26 +19,17 @@ internal sealed class FrostSessions : ISessionProtocol
         RandomNumberGenerator random
     )
     {
-        var (part, suite) = ((Share)key.Material, key.Birth.Kind.Suite()!);
-        if (!Shareholders.Of(part, header).Is(out var holders, out var refusal))
-            return refusal;
-        if (!Shareholders.Take(key, out var lease).Is(out _, out refusal))
-            return refusal;
-        if (
-            FrostProtocol
-                .Open(
-                    lease.Value.Nonces!,
-                    part.Key,
-                    message => SharedAccounts.Derive(suite, part.Key, message),
-                    header,
-                    place,
-                    holders,
-                    approved
-                )
-                .Is(out var first, out refusal)
-        )
-            return new SessionOpening(first, lease);
-        lease.Dispose();
-        return refusal;
+        var (shared, suite) = (((Share)key.Material).Key, key.Birth.Kind.Suite()!);
+        return Shareholders.Open(key, header, (own, holders) =>
+            FrostProtocol.Open(
+                own.Nonces!,
+                shared,
+                message => SharedAccounts.Derive(suite, shared, message),
+                header,
+                place,
+                holders,
+                approved
+            )
+        );
     }
 }

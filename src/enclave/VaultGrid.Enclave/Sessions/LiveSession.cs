@@ -176,6 +176,7 @@ internal sealed class LiveSession : IDisposable
             return Mismatch("a step without messages and without a request is none");
 
         (var send, fault) = _run.Receive(new SessionInput(call.Round, messages, approved, random) { Witness = witness });
+        DropPackets();
         if (_run.HasEnded)
             GiveBack();
         var answer = Answer(send, fault, device);
@@ -258,6 +259,13 @@ internal sealed class LiveSession : IDisposable
             // Each message then gets its own when it is sent.
             Notices.Failed("boxes could not be made ahead", fault);
         }
+    }
+
+    // The run drops long messages once they are answered, and their packets go with them.
+    private void DropPackets()
+    {
+        foreach (var message in _packets.Keys.Where(message => !_run.Keeps(message)).ToList())
+            _packets.Remove(message);
     }
 
     private void DropBoxes()

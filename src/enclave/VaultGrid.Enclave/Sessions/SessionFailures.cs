@@ -36,6 +36,12 @@ internal static class SessionFailures
                 $"{wrong.Accuser} found that what it was sent does not fit the key (check {wrong.Check})"
             ),
             SessionFault.Refused refused => new(SessionFailureKind.Refused, 0, culprits, refused.Refusal.Detail),
+            SessionFault.Unlinked unlinked => new(
+                SessionFailureKind.Unlinked,
+                unlinked.Peer,
+                culprits,
+                $"this enclave has no link with the signer at place {unlinked.Peer}, or not the one that it names"
+            ),
             SessionFault.Enclave => null,
             _ => throw new InvalidOperationException("An unlisted fault."),
         };

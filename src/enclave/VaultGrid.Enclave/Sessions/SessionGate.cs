@@ -1,3 +1,4 @@
+using VaultGrid.Protocols.Dkls;
 using VaultGrid.Protocols.Sessions;
 
 namespace VaultGrid.Enclave;
@@ -12,6 +13,7 @@ internal sealed class SessionGate(KnownPeers peers, SessionKeys sessions)
     private static readonly HashSet<string?> OfSharedKeys =
     [
         .. Enum.GetValues<KeyKind>().Where(KeyKinds.IsShared).Select(KeyKinds.Protocol),
+        LinkProtocol.Name,
     ];
 
     /// <summary>Checks a plan that this enclave takes part in.</summary>

@@ -52,7 +52,7 @@ internal static class SessionMail
         using (letter)
         {
             var reader = new WireReader(letter.Span);
-            var bytes = reader.Bytes(SessionPacket.Limit);
+            var bytes = reader.Bytes(SessionPacket.BodyLimit);
             var signature = reader.Bytes(EnclaveLimits.Statement);
             if (!reader.End("a session's message", out _) || !RoundMessage.Parse(bytes).Is(out var message, out _))
                 return Mismatch("what was sealed is no message");
@@ -77,7 +77,7 @@ internal static class SessionMail
     )
     {
         var reader = new WireReader(packet.Body.Span);
-        var bytes = reader.Bytes(SessionPacket.Limit);
+        var bytes = reader.Bytes(SessionPacket.BodyLimit);
         var signature = reader.Bytes(EnclaveLimits.Statement);
         if (!reader.End("a session's message", out _) || !RoundMessage.Parse(bytes).Is(out var message, out _))
             return Mismatch("it is no message");

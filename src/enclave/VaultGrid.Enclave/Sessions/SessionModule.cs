@@ -1,3 +1,4 @@
+using VaultGrid.Protocols.Dkls;
 using VaultGrid.Protocols.Sessions;
 
 namespace VaultGrid.Enclave;
@@ -6,6 +7,7 @@ namespace VaultGrid.Enclave;
 internal sealed class SessionModule : IEnclaveModule
 {
     private readonly EnclaveServices _services;
+    private readonly LinkTable _links = new();
     private readonly SessionTable _table;
     private readonly SharedAggregation _aggregation;
     private readonly ITimer _hourly;
@@ -23,7 +25,7 @@ internal sealed class SessionModule : IEnclaveModule
             gate,
             new SessionApproval(services.Requests, services.Calls, rules, services.Audits),
             services.SessionKeys,
-            Protocols(),
+            Protocols(_links),
             witness
         );
         _aggregation = new SharedAggregation(services.Standing, gate);
@@ -43,10 +45,15 @@ internal sealed class SessionModule : IEnclaveModule
     public NoiseFilling Filling { get; }
 
     /// <summary>The protocols that sessions run.</summary>
-    public static ISessionProtocol[] Protocols() => [new EcdsaSessions(), new FrostSessions(), new BlsSessions()];
+    public static ISessionProtocol[] Protocols(LinkTable links) =>
+        [new EcdsaSessions(), new FrostSessions(), new BlsSessions(), new DklsSessions(links), new LinkSessions(links)];
 
-    /// <summary>Gives up all sessions of a key: its shares were replaced.</summary>
-    public void EndOf(Hash256 key) => _table.EndOf(key);
+    /// <summary>Gives up all sessions and links of a key: its shares were replaced or destroyed.</summary>
+    public void EndOf(Hash256 key)
+    {
+        _table.EndOf(key);
+        _links.Burn(key);
+    }
 
     /// <inheritdoc/>
     public void Register(CallTable calls)
@@ -75,6 +82,7 @@ internal sealed class SessionModule : IEnclaveModule
     {
         _hourly.Dispose();
         _table.Dispose();
+        _links.Dispose();
         _services.SessionKeys.Dispose();
     }
 

@@ -1,4 +1,5 @@
 using VaultGrid.Protocols;
+using VaultGrid.Protocols.Dkls;
 using VaultGrid.Protocols.Sessions;
 
 namespace VaultGrid.Enclave;
@@ -25,6 +26,27 @@ internal static class Shareholders
         }
 
         return indices;
+    }
+
+    /// <summary>These holders with the device keys that the key's version names for them.</summary>
+    public static DklsHolder[] WithDevices(VaultKey key, PartyIndex[] indices) =>
+        Array.ConvertAll(indices, index => new DklsHolder(index, ((Share)key.Material).Holders[index.Value - 1].Device));
+
+    /// <summary>Opens a protocol with this enclave's share and the participants' indices. The session keeps a lease of the share.</summary>
+    public static Outcome<SessionOpening> Open(
+        VaultKey key,
+        SessionHeader header,
+        Func<OpenSharedShare, PartyIndex[], Outcome<SessionStep>> open
+    )
+    {
+        if (!Of((Share)key.Material, header).Is(out var indices, out var refusal))
+            return refusal;
+        if (!Take(key, out var lease).Is(out _, out refusal))
+            return refusal;
+        if (open(lease.Value, indices).Is(out var first, out refusal))
+            return new SessionOpening(first, lease);
+        lease.Dispose();
+        return refusal;
     }
 
     /// <summary>A lease of this enclave's share; <c>state.conflict</c> where it is not here.</summary>

@@ -24,8 +24,8 @@ public sealed record LearnSharedKey(
 public sealed record SignMessage([property: Id(0)] ReadOnlyMemory<byte> Request, [property: Id(1)] ImmutableArray<GivenApproval> Approvals);
 
 /// <summary>A signature of a shared key.</summary>
-/// <param name="Algorithm"><c>schnorr</c>, <c>taproot</c>, <c>ed25519</c> or <c>bls</c>.</param>
-/// <param name="Signature">65, 64, 64 or 96 bytes.</param>
+/// <param name="Algorithm"><c>schnorr</c>, <c>taproot</c>, <c>ed25519</c>, <c>bls</c> or <c>ecdsa-secp256k1</c>.</param>
+/// <param name="Signature">65, 64, 64, 96 or 64 bytes.</param>
 /// <param name="PublicKey">The key that it verifies under: of the account and tweak that signed.</param>
 /// <param name="Path">The account's path.</param>
 /// <param name="Version">The version of the shares.</param>
@@ -42,7 +42,12 @@ public sealed record MessageSignatureReport(
     [property: Id(5)] ImmutableArray<NodeId> Signers,
     [property: Id(6)] ImmutableArray<BlameReport> Blamed,
     [property: Id(7)] bool IsPooled
-);
+)
+{
+    /// <summary>For ECDSA, the signature with its digest, recovery id and signed transaction; else null.</summary>
+    [Id(8)]
+    public SignatureReport? Ecdsa { get; init; }
+}
 
 /// <summary>What a node did wrong, as others say.</summary>
 /// <param name="Node">The node.</param>

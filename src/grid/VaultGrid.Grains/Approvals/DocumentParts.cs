@@ -135,7 +135,10 @@ internal sealed record DocumentParts(SignRequest Request, SigningReading Reading
     )
     {
         var signed = await grains.GetGrain<ISharedKeyGrain>(key.ToString()).SignAsync(message, cancellationToken);
-        return new Signed(signed.ToOutcome().Then<Made>(made => new Made(made.Signers[0], made.PublicKey, made.Signature, null)), null);
+        return new Signed(
+            signed.ToOutcome().Then<Made>(made => new Made(made.Signers[0], made.PublicKey, made.Signature, made.Ecdsa)),
+            null
+        );
     }
 
     private sealed record Made(NodeId Node, ReadOnlyMemory<byte> PublicKey, ReadOnlyMemory<byte> Bytes, SignatureReport? Signature);

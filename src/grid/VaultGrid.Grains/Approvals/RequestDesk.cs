@@ -38,6 +38,8 @@ internal sealed class RequestDesk(
 
     public HolderBook Holders => holders;
 
+    public UnsharedKeys Unshared { get; } = new();
+
     public GridGrainOptions Options => options.Value;
 
     public TimeProvider Time => time;

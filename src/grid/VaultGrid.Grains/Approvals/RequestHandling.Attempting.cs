@@ -27,7 +27,8 @@ internal sealed partial class RequestHandling
     )
     {
         var (grains, request) = (desk.Grains, Document.Request);
-        if (await SharedKeyExecution.TakesAsync(grains, request, cancellationToken))
+        var isUnshared = request is SignRequest signing && desk.Unshared.Contains(signing.Key);
+        if (!isUnshared && await SharedKeyExecution.TakesAsync(grains, request, cancellationToken))
         {
             var made = await KeyAllowance.WithinHoldersAsync<Attempt>(
                 grains,
@@ -46,6 +47,19 @@ internal sealed partial class RequestHandling
             return made.Is(out var attempt, out var refusal) ? attempt : new Attempt(refusal, []);
         }
 
+        var other = await AttemptUnsharedAsync(report, approvals, cancellationToken);
+        if (!isUnshared && request is SignRequest signed && other.Outcome.Refusal is null)
+            desk.Unshared.Add(signed.Key);
+        return other;
+    }
+
+    private async Task<Attempt> AttemptUnsharedAsync(
+        RequestReport report,
+        ImmutableArray<GivenApproval> approvals,
+        CancellationToken cancellationToken
+    )
+    {
+        var (grains, request) = (desk.Grains, Document.Request);
         if (request is ChangeRightsRequest)
         {
             var changed = await grains

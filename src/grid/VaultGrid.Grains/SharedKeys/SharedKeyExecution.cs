@@ -12,7 +12,6 @@ internal static class SharedKeyExecution
     public static async ValueTask<bool> TakesAsync(IGrainFactory grains, Request request, CancellationToken cancellationToken) =>
         request switch
         {
-            SignRequest { Subject: not (SigningSubject.Message or SigningSubject.Document { Account: not null }) } => false,
             SignRequest sign => await IsSharedAsync(grains, sign.Key, cancellationToken),
             GenerateKeyRequest or RefreshKeyRequest or ReshareKeyRequest or RepairShareRequest or RestoreShareRequest => true,
             DeleteKeyRequest delete => await IsSharedAsync(grains, delete.Key, cancellationToken),
@@ -94,7 +93,7 @@ internal static class SharedKeyExecution
             .GetGrain<ISharedKeyGrain>(request.Key.ToString())
             .SignAsync(new SignMessage(report.Request, approvals), cancellationToken);
         return signed.ToOutcome().Is(out var made, out var refusal)
-            ? new Attempt(new Carried(made.Signers[0], null, request.Key) { Message = made }, [])
+            ? new Attempt(new Carried(made.Signers[0], made.Ecdsa, request.Key) { Message = made.Ecdsa is null ? made : null }, [])
             : new Attempt(refusal, []);
     }
 

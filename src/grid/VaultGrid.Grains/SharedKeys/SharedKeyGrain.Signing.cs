@@ -15,7 +15,7 @@ internal sealed partial class SharedKeyGrain
             return refusal;
         if (intent.Key != key.Version.Key)
             return new Refusal(RefusalCode.KeyUnknown, "this is asked of another key");
-        if (!intent.MessageFor(key.Birth.Kind).Is(out var message, out refusal))
+        if (!intent.AlgorithmFor(key.Birth.Kind).Is(out var raw, out refusal))
             return refusal;
 
         var started = desk.Time.GetTimestamp();
@@ -32,7 +32,7 @@ internal sealed partial class SharedKeyGrain
         )
             result = await SignAsync(key = newer, job, cancellationToken);
 
-        var algorithm = message.Algorithm.Name();
+        var algorithm = raw.Name();
         desk.Instruments.OnSigned(algorithm, result.IsPrepared, result.Outcome.Refusal?.Code, desk.Time.GetElapsedTime(started));
         if (!result.Outcome.Is(out var signature, out refusal))
             return refusal;
@@ -47,7 +47,10 @@ internal sealed partial class SharedKeyGrain
             result.Signers,
             result.Blamed,
             result.IsPrepared
-        );
+        )
+        {
+            Ecdsa = signature.Ecdsa is { } ecdsa ? ecdsa with { Node = result.Signers[0], Participants = result.Signers } : null,
+        };
     }
 
     public async Task<Answer<EvaluationsReport>> EvaluateAsync(EvaluateKey command, CancellationToken cancellationToken)

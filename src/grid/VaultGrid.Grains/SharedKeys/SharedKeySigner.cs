@@ -3,8 +3,8 @@ using VaultGrid.Grains.Signing;
 namespace VaultGrid.Grains.SharedKeys;
 
 /// <summary>
-/// Puts one shared key before the coordinator, and keeps what outlives a signature: penalties, the hedging delay and presignatures. Used on
-/// the turns of the key's grain.
+/// Puts one shared key before the coordinator, and keeps what outlives a signature: penalties, the hedging delay, links and presignatures.
+/// Used on the turns of the key's grain.
 /// </summary>
 /// <param name="desk">The silo's services.</param>
 /// <param name="grains">The grain engine.</param>
@@ -26,6 +26,8 @@ internal sealed class SharedKeySigner(SharedKeyDesk desk, IGrainFactory grains, 
 
     private Presigner Presigner =>
         field ??= new(desk.Coordination, new PresignLimits(desk.Options.Pool, PresignAfter, PresignLife), GroupToPresign);
+
+    private LinkMaker Links => field ??= new(desk.Coordination, Presigner.DropWithAll);
 
     /// <summary>Signs with one version of the key.</summary>
     public async Task<SessionResult> SignAsync(KnownKey key, SigningJob job, CancellationToken cancellationToken)
@@ -64,8 +66,9 @@ internal sealed class SharedKeySigner(SharedKeyDesk desk, IGrainFactory grains, 
     private SigningGroup GroupOf(KnownKey key, uint turn)
     {
         var (version, first) = (key.Version, (int)(turn % (uint)key.Nodes.Count));
+        var chainCode = key.Birth.Kind.Signs(SigningAlgorithm.EcdsaSecp256k1) ? version.AccountRoot().Value.ChainCode.ToArray() : [];
         return new SigningGroup(
-            new ThresholdKey(key.Birth.Kind, version.Key, version.Number, version.Faulty + 1, version.PublicKey),
+            new ThresholdKey(key.Birth.Kind, version.Key, version.Number, version.Faulty + 1, version.PublicKey, chainCode),
             new ShareHolders(grains, [.. key.Nodes.Skip(first), .. key.Nodes.Take(first)]),
             new SessionLimits(desk.Options.StepTimeout, desk.Options.Deadline, TriesPerHolder * key.Nodes.Count),
             _penalties,
@@ -73,6 +76,7 @@ internal sealed class SharedKeySigner(SharedKeyDesk desk, IGrainFactory grains, 
         )
         {
             Load = _load,
+            Links = SessionFlows.Of(key.Birth.Kind) is { HasLinks: true } ? Links : null,
         };
     }
 }

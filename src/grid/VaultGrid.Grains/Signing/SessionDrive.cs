@@ -18,6 +18,9 @@ internal sealed class SessionDrive(SessionCoordination coordination, SigningGrou
     private readonly IEnclavePort[] _enclaves = [.. signers.Select(group.Reach)];
     private readonly List<SessionStepEntry> _steps = [];
     private readonly List<SessionMishap> _failures = [];
+    private readonly HashSet<NodeId> _awaited = [];
+    private List<LinkSession> _links = [];
+    private int _missedLinks;
     private Hash256 _id;
     private CancellationToken _deadline;
     private bool _isPreparing;
@@ -34,8 +37,8 @@ internal sealed class SessionDrive(SessionCoordination coordination, SigningGrou
     /// <summary>Null while a signer's session key is missing.</summary>
     public SessionPlan? Plan { get; private set; }
 
-    /// <summary>The signers that haven't answered their last call.</summary>
-    public HashSet<NodeId> Awaited { get; } = [];
+    /// <summary>The signers that haven't answered their last call, of this try or of a link that it waits for.</summary>
+    public IEnumerable<NodeId> Awaited => _awaited.Union(_links.SelectMany(link => link.Drive.Awaited));
 
     /// <summary>Everything that signers sent to the coordinator.</summary>
     public IReadOnlyList<SessionPacket> Published => _router.Published;
@@ -47,6 +50,9 @@ internal sealed class SessionDrive(SessionCoordination coordination, SigningGrou
     public ImmutableArray<SessionMishap> Failures => HasFailed ? [.. _failures.OrderBy(failure => signers.IndexOf(failure.Node))] : [];
 
     public bool HasFailed => _failures.Count > 0;
+
+    /// <summary>True where nothing failed but that links were missing: the same signers may well succeed in the next try.</summary>
+    public bool OnlyMissedLinks => _missedLinks > 0 && _missedLinks == _failures.Count;
 
     /// <summary>Runs the whole protocol.</summary>
     public async Task SignAsync(SigningJob job, CancellationToken deadline)
@@ -120,9 +126,9 @@ internal sealed class SessionDrive(SessionCoordination coordination, SigningGrou
 
     private async Task<SignedStatement?> SessionKeyAsync(NodeId node, int place)
     {
-        Awaited.Add(node);
+        _awaited.Add(node);
         var outcome = await coordination.SessionKeys.GetAsync(node, _enclaves[place], _deadline);
-        Awaited.Remove(node);
+        _awaited.Remove(node);
         if (!outcome.Is(out var statement, out var refusal))
             Fail(Opening, node, refusal);
         return statement;
@@ -131,8 +137,30 @@ internal sealed class SessionDrive(SessionCoordination coordination, SigningGrou
     // No step is sent before every part is open.
     private async Task OpenAsync(OpenSessionCall call)
     {
+        if (group.Links is { } links)
+            await AwaitLinksAsync(links);
+        if (HasFailed)
+            return;
         await Task.WhenAll(signers.Select((_, place) => AskAsync(Opening, place, call)));
         await AdvanceAsync();
+    }
+
+    private async Task AwaitLinksAsync(LinkMaker links)
+    {
+        _links = links.Of(group, signers);
+        var made = Task.WhenAll(_links.Select(link => link.Made));
+        await made.WaitAsync(_deadline)
+            .ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
+        if (!made.IsCompleted)
+        {
+            Fail(Opening, Awaited.FirstOrDefault(signers[0]), new Refusal(RefusalCode.EnclaveDetached, "its links were not made in time"));
+            return;
+        }
+
+        await made;
+
+        // A node that is down fails each of its links, and counts once.
+        _failures.AddRange(_links.SelectMany(link => link.Drive.Failures).DistinctBy(failure => failure.Node));
     }
 
     private Task AdvanceAsync()
@@ -164,9 +192,9 @@ internal sealed class SessionDrive(SessionCoordination coordination, SigningGrou
     {
         var (node, started) = (signers[place], coordination.Time.GetTimestamp());
         using var span = SessionInstruments.Round(_flow.Protocol, round, node);
-        Awaited.Add(node);
+        _awaited.Add(node);
         var outcome = await _enclaves[place].AskAsync(call, _deadline);
-        Awaited.Remove(node);
+        _awaited.Remove(node);
 
         var elapsed = coordination.Time.GetElapsedTime(started);
         coordination.Instruments.OnRound(_flow.Protocol, round, outcome.Refusal?.Code, elapsed);
@@ -175,11 +203,27 @@ internal sealed class SessionDrive(SessionCoordination coordination, SigningGrou
             _steps.Add(new SessionStepEntry(round, node, elapsed, isAnswered ? [.. answer!.Packets.Select(HashOf)] : []));
 
         if (!isAnswered)
-            Fail(round, node, refusal!);
-        else if (answer!.Failure is { } failure)
+            Fail(round, node, refusal!, IsAboutMail(call, refusal!) ? signers.Remove(node) : []);
+        else if (answer!.Failure is { Kind: SessionFailureKind.Unlinked } unlinked && IsPeer(unlinked.Detail, place))
+            MissLink(round, node, signers[unlinked.Detail]);
+        else if (answer.Failure is { } failure)
             Fail(round, node, new Refusal(RefusalCode.SessionAborted, failure.Why), [.. failure.Culprits]);
         else if (!answer.Packets.All(packet => packet.Session == _id && _router.TryPost(place, packet)))
             Fail(round, node, new Refusal(RefusalCode.SessionMismatch, "it sent a packet that leads nowhere"), node);
+    }
+
+    // Only its receiver can open a sealed packet, so nobody knows which of them spoiled it.
+    private bool IsAboutMail(EnclaveCall<SessionAnswer> call, Refusal refusal) =>
+        _flow.HasLinks && refusal.Code == RefusalCode.SessionMismatch && call is StepSessionCall { Packets.Count: > 0 };
+
+    private bool IsPeer(byte other, int place) => group.Links is not null && other < signers.Length && other != place;
+
+    // A prepared session has no links here: it may have been made with older ones, and the next try finds out.
+    private void MissLink(byte round, NodeId node, NodeId peer)
+    {
+        _links.Find(link => link.Drive.Signers.Contains(node) && link.Drive.Signers.Contains(peer))?.Miss();
+        _missedLinks++;
+        Fail(round, node, new Refusal(RefusalCode.SessionAborted, $"it has no link with {peer}, or not the one that {peer} names"), peer);
     }
 
     // Signers that get the request only with others' packets can check it while those work.

@@ -19,6 +19,7 @@ internal sealed class SessionRunner(SessionCoordination coordination, SigningGro
     private readonly List<Try> _running = [];
     private readonly ImmutableArray<SessionTry>.Builder _ended = ImmutableArray.CreateBuilder<SessionTry>();
     private bool _hasRefreshed;
+    private int _relinked;
 
     private TimeProvider Time => coordination.Time;
 
@@ -137,7 +138,7 @@ internal sealed class SessionRunner(SessionCoordination coordination, SigningGro
             drive.Abandon();
 
             // A call that was given up says nothing about the nodes that it waited for.
-            if (!deadline.IsCancellationRequested)
+            if (!deadline.IsCancellationRequested && !MayRelink(drive))
                 coordination.RecordFailure(group, drive, _failures);
         }
 
@@ -145,6 +146,9 @@ internal sealed class SessionRunner(SessionCoordination coordination, SigningGro
         _ended.Add(drive.ToJournal());
         return signature;
     }
+
+    // Nobody is at fault for a missing link, and a restarted signer misses one for each peer. Beyond that, one of the pair lies.
+    private bool MayRelink(SessionDrive drive) => drive.OnlyMissedLinks && ++_relinked <= group.Key.Threshold;
 
     private async Task<SessionSignature?> CombineAsync(SessionDrive drive, IExpectedSignature expected, CancellationToken deadline)
     {

@@ -26,9 +26,18 @@ internal sealed record SigningGroup(
     /// <summary>True where each step is recorded with the hashes of its packets.</summary>
     public bool HasJournal { get; init; }
 
-    /// <summary>The flow of the key's protocol.</summary>
-    public ISessionFlow Flow =>
-        SessionFlows.Of(Key.Kind) ?? throw new InvalidOperationException($"A key of kind '{Key.Kind.Name()}' signs in no session.");
+    /// <summary>Null where signers need no links.</summary>
+    public LinkMaker? Links { get; init; }
+
+    /// <summary>The flow of the key's protocol, unless another is given.</summary>
+    public ISessionFlow Flow
+    {
+        get =>
+            field
+            ?? SessionFlows.Of(Key.Kind)
+            ?? throw new InvalidOperationException($"A key of kind '{Key.Kind.Name()}' signs in no session.");
+        init;
+    }
 
     /// <summary>An empty record for one signature.</summary>
     public SessionFailures NewFailures() => new(Key.Threshold, Penalties, penalisesAbsence: !Candidates.TracksHealth);

@@ -24,6 +24,12 @@ internal sealed record SigningIntent(Hash256 Key, SigningSubject Subject, Deriva
             : new Refusal(RefusalCode.RequestAction, $"expected a request to sign, got '{document.Request.Action}'");
     }
 
+    /// <summary>The raw algorithm by which a shared key of this kind signs it.</summary>
+    public Outcome<SigningAlgorithm> AlgorithmFor(KeyKind kind) =>
+        Subject is not SigningSubject.Message && kind.Signs(SigningAlgorithm.EcdsaSecp256k1)
+            ? SigningAlgorithm.EcdsaSecp256k1
+            : MessageFor(kind).Then<SigningAlgorithm>(message => message.Algorithm);
+
     /// <summary>The message, for a kind of key that signs messages by one algorithm.</summary>
     public Outcome<SigningSubject.Message> MessageFor(KeyKind kind)
     {

@@ -38,6 +38,8 @@ internal sealed class HsmValsignCommand : LeafCommand
         var kind = SchemeOption.Read(run.Get(_scheme))!.Value;
         if (kind.Algorithm() is not { } algorithm)
             throw CommandEndedException.Usage("a symmetric key signs nothing");
+        if (kind == KeyKind.Ecdsa)
+            throw CommandEndedException.Usage("an ecdsa key signs no raw messages", "check its signatures with the chain's own tools");
         if (!WrittenHex.TryRead(run.Get(_publicKey), out var publicKey))
             throw CommandEndedException.Usage("--public-key is 0x and pairs of hex digits");
         var signature = (run.Get(_signature), run.Get(_signatureFile)) switch

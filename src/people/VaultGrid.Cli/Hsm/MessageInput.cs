@@ -46,9 +46,15 @@ internal sealed class MessageInput
 
     /// <summary>The message as a key signs it.</summary>
     public static SigningSubject.Message Subject(VerifiedKey key, byte[] message, string? tweak) =>
-        key.Birth.Kind.Algorithm() is { } algorithm
-            ? new SigningSubject.Message(algorithm, message, TweakOption.Read(tweak, algorithm))
-            : throw CommandEndedException.Refused(
+        key.Birth.Kind.Algorithm() switch
+        {
+            null => throw CommandEndedException.Refused(
                 new Refusal(RefusalCode.InputUnsupported, $"'{key.Birth.KeyId}' is a symmetric key: it signs nothing")
-            );
+            ),
+            SigningAlgorithm.EcdsaSecp256k1 => throw CommandEndedException.Usage(
+                $"'{key.Birth.KeyId}' is an ecdsa key: it signs no raw messages",
+                $"sign transactions, PSBTs and digests with 'vaultgrid key sign {key.Birth.KeyId}'"
+            ),
+            { } algorithm => new SigningSubject.Message(algorithm, message, TweakOption.Read(tweak, algorithm)),
+        };
 }

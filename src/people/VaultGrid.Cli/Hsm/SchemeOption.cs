@@ -9,6 +9,7 @@ internal static class SchemeOption
     {
         ["schnorr"] = KeyKind.FrostSecp256k1,
         ["taproot"] = KeyKind.Taproot,
+        ["ecdsa"] = KeyKind.Ecdsa,
         ["ed25519"] = KeyKind.Ed25519,
         ["bls"] = KeyKind.Bls,
         ["symmetric"] = KeyKind.Dise,
@@ -19,8 +20,8 @@ internal static class SchemeOption
         var option = new Option<string?>("--scheme")
         {
             Description = required
-                ? "schnorr, taproot, ed25519, bls or symmetric"
-                : "schnorr, taproot, ed25519, bls or symmetric: the key must be of it [default: the key's own]",
+                ? "schnorr, taproot, ecdsa, ed25519, bls or symmetric"
+                : "schnorr, taproot, ecdsa, ed25519, bls or symmetric: the key must be of it [default: the key's own]",
             HelpName = "SCHEME",
             Required = required,
         };

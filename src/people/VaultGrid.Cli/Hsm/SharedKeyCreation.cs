@@ -25,7 +25,7 @@ internal sealed class SharedKeyCreation
         var kind = SchemeOption.Read(run.Get(_scheme))
             ?? Enum.GetValues<KeyKind>().FirstOrDefault(each => each.Algorithm() is { } raw && algorithms.Contains(raw), KeyKind.Taproot);
         var holders = _holders.Read(run);
-        var policy = options.Policy.First(run, name, kind, "m");
+        var policy = options.Policy.First(run, name, kind, kind == KeyKind.Ecdsa ? "m/44/60/*/0/*" : "m");
         var (cluster, clusters) = HolderOptions.Scope(holders.Clusters);
         var terms = await options.Request.ReadAsync(run);
         var request = new GenerateKeyRequest

@@ -67,7 +67,7 @@ internal sealed class PolicyOptions
             Predecessor = null,
             Quorum = 0,
             Admins = [],
-            Algorithms = [kind.Algorithm() ?? SigningAlgorithm.EthereumTransaction],
+            Algorithms = [kind.Algorithm() is { } raw and not SigningAlgorithm.EcdsaSecp256k1 ? raw : SigningAlgorithm.EthereumTransaction],
             Paths = PolicyInputs.ReadPaths(defaultPaths),
         };
         var given = Over(run, defaults, kind);

@@ -31,6 +31,8 @@ internal static partial class Mapping
     [MapperRequiredMapping(RequiredMappingStrategy.Target)]
     public static partial SharedKeyEvidence ToStatus(SharedKeyEvidenceReport report);
 
+    // ECDSA signs requests only, and their status has its signature.
+    [MapperIgnoreSource(nameof(MessageSignatureReport.Ecdsa))]
     [MapProperty(nameof(MessageSignatureReport.Path), nameof(MessageSignatureStatus.KeyPath))]
     [MapProperty(nameof(MessageSignatureReport.IsPooled), nameof(MessageSignatureStatus.Pooled))]
     public static partial MessageSignatureStatus ToStatus(MessageSignatureReport report);

@@ -98,6 +98,8 @@ public sealed class VerifiedKey
     public Outcome<byte[]> PublicKeyOf(DerivationPath path, TaprootTweak? tweak)
     {
         ArgumentNullException.ThrowIfNull(path);
+        if (Birth.Kind == KeyKind.Ecdsa)
+            return ExtendedKeyOf(path).Then<byte[]>(extended => extended.PublicKey.Compressed.ToArray());
         if (SuiteOf(Birth.Kind) is not { } suite)
             return path.Steps.Length == 0
                 ? PublicKey.ToArray()
@@ -124,7 +126,7 @@ public sealed class VerifiedKey
             KeyKind.FrostSecp256k1 => FrostSuite.Secp256k1,
             KeyKind.Taproot => FrostSuite.Taproot,
             KeyKind.Ed25519 => FrostSuite.Ed25519,
-            KeyKind.Bls or KeyKind.Dise or KeyKind.Bip32 or KeyKind.ThresholdEcdsa => null,
+            KeyKind.Bls or KeyKind.Dise or KeyKind.Ecdsa or KeyKind.Bip32 or KeyKind.ThresholdEcdsa => null,
             _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, "Not a kind of key."),
         };
 

@@ -42,7 +42,7 @@ public sealed class OwnCallPayer
             if (
                 (await grid.GetKeyAsync(cluster, name, cancellationToken).ConfigureAwait(false)).Is(out var key, out refusal)
                 && key.Key == hash
-                && key.Kind != KeyKind.Taproot.Name()
+                && !(KeyKinds.TryParse(key.Kind, out var kind) && kind.IsShared())
             )
                 return KeyPolicy
                     .Parse(key.PolicyDocument.Span)

@@ -22,7 +22,7 @@ internal static class PacketCheck
     private static bool IsSigned(SessionPlan plan, SessionPacket packet)
     {
         var reader = new WireReader(packet.Body.Span);
-        var (message, signature) = (reader.Bytes(SessionPacket.Limit).ToArray(), reader.Bytes(EnclaveLimits.Statement).ToArray());
+        var (message, signature) = (reader.Bytes(SessionPacket.BodyLimit).ToArray(), reader.Bytes(EnclaveLimits.Statement).ToArray());
         return reader.End("a packet", out _)
             && RoleCertificate.Parse(plan.Participants[packet.Sender].Certificate.Span).Is(out var certificate, out _)
             && certificate.Key.VerifiesStatement(Tagged.Statement("session-message", message), signature);

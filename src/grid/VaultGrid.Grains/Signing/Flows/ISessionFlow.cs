@@ -20,6 +20,9 @@ internal interface ISessionFlow
     /// <summary>The round in which a prepared session takes its request; null where the protocol has no presignatures.</summary>
     byte? RequestRound => null;
 
+    /// <summary>True where each pair of signers keeps a link, and writes to each other in sealed packets.</summary>
+    bool HasLinks => false;
+
     /// <summary>Leaves out the candidates that can't sign together with a better one. The order, best first, stays.</summary>
     IEnumerable<NodeId> Compatible(IEnumerable<NodeId> ranked) => ranked;
 

@@ -44,6 +44,9 @@ internal sealed class Presigner : IPresignatures
 
     public void Drop(NodeId node) => _pool.Prune(presignature => presignature.Signers.Contains(node));
 
+    /// <summary>Discards those that all of these nodes take part in.</summary>
+    public void DropWithAll(ImmutableArray<NodeId> nodes) => _pool.Prune(presignature => nodes.All(presignature.Signers.Contains));
+
     public void Clear() => _pool.Prune(_ => true);
 
     /// <summary>Prepares sessions until the pool is full. Not to be called while a call is under way.</summary>
@@ -96,7 +99,8 @@ internal sealed class Presigner : IPresignatures
         if (presignature is null)
         {
             drive.Abandon();
-            _coordination.RecordFailure(group, drive, failures);
+            if (!drive.OnlyMissedLinks)
+                _coordination.RecordFailure(group, drive, failures);
             return drive.Failures[0].ToRefusal();
         }
 

@@ -1,0 +1,22 @@
+using System.Collections.Concurrent;
+
+namespace VaultGrid.Grains.Approvals;
+
+/// <summary>
+/// The keys that have signed as copied or dealt keys in this silo. A request doesn't name its key's custody, and a custody never changes,
+/// so only a key's first signature asks whether it is shared. Any thread may call.
+/// </summary>
+internal sealed class UnsharedKeys
+{
+    private const int Limit = 64 * 1024;
+
+    private readonly ConcurrentDictionary<Hash256, bool> _keys = new();
+
+    public bool Contains(Hash256 key) => _keys.ContainsKey(key);
+
+    public void Add(Hash256 key)
+    {
+        if (_keys.TryAdd(key, true) && _keys.Count > Limit)
+            _keys.Clear();
+    }
+}

@@ -1,0 +1,193 @@
+using System.Security.Cryptography;
+using VaultGrid.Protocols.Dkls;
+using VaultGrid.Protocols.Sessions;
+
+namespace VaultGrid.Enclave.Tests;
+
+/// <summary>ECDSA of a shared key between two of its four enclaves, with the test as their coordinator.</summary>
+public sealed class SharedEcdsaTests : IAsyncLifetime
+{
+    private static readonly string[] Pair = ["1/1", "2/2"];
+    private static readonly Hash256 Digest = Hash256.Sha256("payment"u8);
+
+    private SharedGrid _grid = null!;
+    private KeyPolicy _policy = null!;
+    private CertifiedVersion _version = null!;
+
+    private TestNode Honest => _grid[Pair[0]];
+
+    private int Links => CorePort.Field<LinkTable>(Honest.Inside.Module<SessionModule>(), "_links").Count;
+
+    public async ValueTask InitializeAsync()
+    {
+        _grid = await SharedGrid.StartAsync();
+        _policy = _grid.Policy(KeyKind.Ecdsa);
+        _version = (await _grid.Generate(KeyKind.Ecdsa, policy: _policy).RunAsync()).Certified;
+    }
+
+    public ValueTask DisposeAsync() => _grid.DisposeAsync();
+
+    [Fact]
+    public async Task Prepared_session_signs_only_an_approved_request_and_only_one()
+    {
+        await LinkAsync();
+        var plan = await PrepareAsync();
+        var request = Request("m/0/7");
+        await Honest.RefusesAsync(RefusalCode.ApprovalQuorum, Asking(plan, request with { Approvals = [request.Approvals[0]] }));
+
+        var inputs = await AllAsync(_ => Asking(plan, request));
+        var parts = await CarryAsync(plan, inputs);
+        var (signature, key) = EcdsaParts.Sum([.. parts.Select(part => part.Result().Value)], Digest).Value;
+        Assert.Equal(_version.Version.AccountRoot().Value.Derive([0, 7]).Value.PublicKey, key);
+        Assert.True(key.Verify(Digest.AsSpan(), signature));
+
+        var second = await Honest.AskAsync(Asking(plan, Request("m/0/8")));
+        Assert.Equal((0, SessionFailureKind.Refused), (second.Packets.Count, second.Failure?.Kind));
+    }
+
+    [Fact]
+    public async Task Prepared_session_keeps_none_of_its_packets()
+    {
+        await LinkAsync();
+        var plan = await PrepareAsync();
+        var table = CorePort.Field<SessionTable>(Honest.Inside.Module<SessionModule>(), "_table");
+        var session = CorePort.Field<IReadOnlyDictionary<Hash256, LiveSession>>(table, "_sessions")[plan.Session];
+        Assert.False(session.HasEnded);
+        Assert.Empty(CorePort.Field<Dictionary<Hash256, SessionPacket>>(session, "_packets"));
+    }
+
+    [Fact]
+    public async Task Reflected_or_garbled_packet_harms_neither_session_nor_link()
+    {
+        await LinkAsync();
+        var plan = await PlanAsync(DklsProtocol.Name);
+        var sent = await AllAsync(_ => new OpenSessionCall(plan, default, []));
+        var garbled = sent[1].Body.ToArray();
+        garbled[^100] ^= 1;
+        SessionPacket[] forged = [sent[0], sent[0] with { Sender = 1, Receiver = 0 }, sent[1] with { Body = garbled }];
+        foreach (var packet in forged)
+            await Honest.RefusesAsync(RefusalCode.SessionMismatch, Bringing(plan, packet));
+
+        Assert.Empty(await CarryAsync(plan, await CarryAsync(plan, sent)));
+        Assert.Equal(1, Links);
+        Assert.Empty((await Honest.StatusAsync()).Alarms);
+    }
+
+    [Fact]
+    public async Task Signed_lie_burns_the_link_for_its_prepared_sessions_and_three_end_the_retries()
+    {
+        for (var lies = 1u; lies <= AlarmCounters.Limit; lies++)
+        {
+            await LinkAsync();
+            var prepared = await PrepareAsync();
+            var plan = await PlanAsync(DklsProtocol.Name);
+            _ = await Honest.AskAsync(new OpenSessionCall(plan, default, []));
+
+            var failure = (await Honest.AskAsync(Bringing(plan, Lie(plan)))).Failure!;
+            Assert.Equal((SessionFailureKind.Inconsistent, (byte)DklsCheck.Form), (failure.Kind, failure.Detail));
+            Assert.Equal(lies, Honest.Inside.State.Alarms.Of(plan.Key, [NodeId.Parse(Pair[1])]));
+            AssertUnlinked(await Honest.AskAsync(Asking(prepared, Request("m"))));
+        }
+
+        await Honest.RefusesAsync(RefusalCode.SessionAlarmed, new OpenSessionCall(await PlanAsync(LinkProtocol.Name), default, []));
+    }
+
+    [Fact]
+    public async Task Links_end_with_a_refresh_and_with_a_restart()
+    {
+        await LinkAsync();
+        _version = (await _grid.Refresh(_version, _grid.RefreshRequest(_version)).RunAsync()).Certified;
+        Assert.Equal(0, Links);
+
+        await LinkAsync();
+        _ = await PrepareAsync();
+        _grid.Enclaves.Restart(Pair[0]);
+        AssertUnlinked(await Honest.AskAsync(new OpenSessionCall(await PlanAsync(DklsProtocol.Name), default, [])));
+    }
+
+    [Fact]
+    public async Task More_than_f_plus_one_signers_and_other_protocols_are_refused()
+    {
+        var three = await new SharedSession(_grid, _version, DklsProtocol.Name, "1/1", "1/2", "2/1").PlanAsync(
+            SessionPurpose.Presign,
+            default
+        );
+        await Honest.RefusesAsync(RefusalCode.InputMalformed, three.Opening(default));
+        await Honest.RefusesAsync(RefusalCode.KeyUnknown, new OpenSessionCall(await PlanAsync("frost"), default, []));
+
+        _version = (await _grid.Generate(KeyKind.Taproot, policy: _grid.Policy(KeyKind.Taproot, "other")).RunAsync()).Certified;
+        foreach (var protocol in (string[])[LinkProtocol.Name, DklsProtocol.Name])
+            await Honest.RefusesAsync(RefusalCode.KeyUnknown, new OpenSessionCall(await PlanAsync(protocol), default, []));
+    }
+
+    private static void AssertUnlinked(SessionAnswer answer)
+    {
+        Assert.Empty(answer.Packets);
+        Assert.Equal((SessionFailureKind.Unlinked, 1), (answer.Failure!.Kind, (int)answer.Failure.Detail));
+    }
+
+    private static StepSessionCall Bringing(SessionPlan plan, SessionPacket packet) =>
+        new(plan.Session, packet.Round, [packet], default, []);
+
+    private static StepSessionCall Asking(SessionPlan plan, PerformCall request) =>
+        new(plan.Session, DklsRound.Request, [], request.Request, request.Approvals);
+
+    // Random bytes under the peer's own device key, as from an enclave that was taken over.
+    private SessionPacket Lie(SessionPlan plan)
+    {
+        var liar = _grid[Pair[1]].Inside;
+        var cast = liar.Sessions.Check(plan, liar.State).Value;
+        var message = new RoundMessage(cast.Header, DklsRound.Extension, 1, 0, cast.Header.Hash, RandomNumberGenerator.GetBytes(100));
+        return SessionMail.Pack(message, cast, liar.State.Identity!.Key!);
+    }
+
+    private async Task<SessionPlan> PlanAsync(string protocol) =>
+        (await new SharedSession(_grid, _version, protocol, Pair).PlanAsync(SessionPurpose.Presign, default)).Plan;
+
+    private async Task LinkAsync()
+    {
+        var plan = await PlanAsync(LinkProtocol.Name);
+        Assert.Empty(await CarryAsync(plan, await AllAsync(_ => new OpenSessionCall(plan, default, []))));
+    }
+
+    private async Task<SessionPlan> PrepareAsync()
+    {
+        var plan = await PlanAsync(DklsProtocol.Name);
+        var extensions = await AllAsync(_ => new OpenSessionCall(plan, default, []));
+        Assert.Empty(await CarryAsync(plan, await CarryAsync(plan, extensions)));
+        return plan;
+    }
+
+    private Task<List<SessionPacket>> CarryAsync(SessionPlan plan, List<SessionPacket> sent) =>
+        AllAsync(place => Bringing(plan, sent[1 - place]));
+
+    private async Task<List<SessionPacket>> AllAsync(Func<int, EnclaveCall<SessionAnswer>> call)
+    {
+        var sent = new List<SessionPacket>();
+        foreach (var (place, node) in Pair.Index())
+        {
+            var answer = await _grid[node].AskAsync(call(place));
+            Assert.Null(answer.Failure);
+            sent.AddRange(answer.Packets);
+        }
+
+        return sent;
+    }
+
+    private PerformCall Request(string path) =>
+        _grid.Grid.Approved(
+            new SignRequest
+            {
+                Key = _version.Version.Key,
+                Path = DerivationPath.Parse(path).Value,
+                Subject = new SigningSubject.Digest(Digest),
+                Id = _grid.Grid.NextId(),
+                Cluster = new ClusterId(1),
+                Clusters = ClusterSet.Of(1, 2),
+                Policy = _policy.Hash(),
+                Revocations = 1,
+                Expires = _grid.Grid.In(TimeSpan.FromHours(1)),
+                Purpose = "a payment",
+            }
+        );
+}

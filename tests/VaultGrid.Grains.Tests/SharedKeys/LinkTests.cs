@@ -1,0 +1,64 @@
+using System.Collections.Concurrent;
+
+namespace VaultGrid.Grains.Tests.SharedKeys;
+
+/// <summary>The links and prepared sessions of an <c>ecdsa</c> key, by the sessions that the coordinator opens.</summary>
+public sealed class LinkTests
+{
+    [Fact]
+    public async Task Each_pair_is_linked_once_and_again_only_when_a_holder_has_lost_its_link()
+    {
+        var way = new LostMessages();
+        await using var site = await StartAsync(way, pool: 0);
+        var sign = await NewKeyAsync(site);
+        var opened = new ConcurrentDictionary<Hash256, string>();
+        way.SeesSession = plan => opened[plan.Session] = plan.Protocol;
+
+        _ = await Task.WhenAll(Enumerable.Range(0, 9).Select(_ => sign()));
+        Assert.Equal(3, opened.Values.Count(protocol => protocol == "dkls-link"));
+
+        // With the third holder gone, the restarted one is needed.
+        var (restarted, gone) = (site.Enclaves[0], site.Enclaves[2]);
+        await restarted.KillAsync();
+        await restarted.StartAsync();
+        await VaultSite.UntilAsync("it is back", async () => (await site.AskAsync(restarted.Node, new SessionKeyCall())).Refusal is null);
+        await gone.KillAsync();
+        var signed = await sign();
+        Assert.Contains(restarted.Node, signed.Signers);
+        Assert.All(signed.Blamed.Where(blame => blame.Why != "late"), blame => Assert.Equal(gone.Node, blame.Node));
+        Assert.Equal(4, opened.Values.Count(protocol => protocol == "dkls-link"));
+    }
+
+    [Fact]
+    public async Task Idle_key_prepares_sessions_and_signs_from_them()
+    {
+        await using var site = await StartAsync(new LostMessages(), pool: 2);
+        var sign = await NewKeyAsync(site);
+        await VaultSite.UntilAsync("a prepared session signs", async () => (await sign()).IsPooled);
+    }
+
+    private static Task<VaultSite> StartAsync(LostMessages way, int pool) =>
+        VaultSite.StartClustersAsync(
+            1,
+            4,
+            way.Attach,
+            ("VaultGrid:Grains:SharedKeys:HedgeAfter", "00:00:10"),
+            ("VaultGrid:Grains:SharedKeys:StepTimeout", "00:00:25"),
+            ("VaultGrid:Grains:SharedKeys:Pool", pool.ToString(System.Globalization.CultureInfo.InvariantCulture))
+        );
+
+    private static async Task<Func<Task<MessageSignatureReport>>> NewKeyAsync(VaultSite site)
+    {
+        var (request, policy) = site.GenerateShared("ether", KeyKind.Ecdsa, [.. site.Enclaves.Take(3).Select(enclave => enclave.Node)]);
+        var key = (await site.DoAsync(request, policy.ToUtf8())).Key!.Value;
+        return async () =>
+        {
+            var approved = site.Admins.Approved(site.Admins.Sign(key, policy, new SigningSubject.Digest(Hash256.Sha256("payment"u8)), "m"));
+            var order = new SignMessage(
+                approved.Request,
+                [.. approved.Approvals.Select(one => new GivenApproval(one.Certificate, one.Signature))]
+            );
+            return (await site.Grains.GetGrain<ISharedKeyGrain>(key.ToString()).SignAsync(order, VaultSite.Cancellation)).ToOutcome().Value;
+        };
+    }
+}
