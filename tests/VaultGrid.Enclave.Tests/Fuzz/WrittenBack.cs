@@ -21,6 +21,7 @@ internal static class WrittenBack
         ["CertificateSerial.Parse"] = "people copy serial numbers from OpenSSL, which prints upper case",
         ["AuditMark.Parse"] = "a subject that can't be shown is marked, by the tables of the runtime of the day",
         ["AbiFunction.Parse"] = "people write it, with any names and spaces",
+        ["Pkcs11Uri.Parse"] = "people write it, in any order and with any characters encoded",
         ["ContractDescriptor.Parse"] = "JSON that others write",
         ["TransactionJson.Parse"] = "likewise",
         ["TypedData.Parse"] = "likewise",
