@@ -113,9 +113,38 @@ public sealed class RootChangeTests : IAsyncLifetime
     public async Task Lost_root_is_replaced_by_a_quorum_while_its_list_is_overdue()
     {
         Pass(TimeSpan.FromDays(60));
+        await First.AskAsync(new AddAuthoritiesCall(Old.Bundle(Old.AdminCa.List(2, Now))));
         await First.RefusesAsync(RefusalCode.RevocationsOverdue, Old.Approved(Old.CreateKey(Old.KeyPolicy()), Old.KeyPolicy().ToUtf8()));
         await SpreadAsync(Change(Old.Admins[0], Old.Admins[1]));
         Assert.Equal(1ul, (await Second.StatusAsync()).RootChanges);
+    }
+
+    [Fact]
+    public async Task Quorum_whose_revocation_the_silo_withholds_gets_no_root_of_its_own_after_the_list_expired()
+    {
+        Pass(TimeSpan.FromDays(60));
+        await First.RefusesAsync(RefusalCode.ApprovalQuorum, Change(Old.Admins[0], Old.Admins[1]), "is overdue");
+        await SpreadAsync(Change([.. Old.Admins]));
+    }
+
+    [Fact]
+    public async Task Root_dated_ahead_is_not_pinned()
+    {
+        _next = new TestGrid(Now.AddDays(100));
+        await First.RefusesAsync(RefusalCode.CertificateExpired, Change([.. Old.Admins]), "more than an hour ahead");
+    }
+
+    [Fact]
+    public async Task Later_certificate_from_the_thief_does_not_keep_out_that_of_the_successor()
+    {
+        await SpreadAsync(Change(Old.Admins[0], Old.Admins[1]));
+        Pass(TimeSpan.FromMinutes(1));
+        var own = new CorePort(_cluster.Core(0)).State.Certificate!;
+        var request = new CorePort(_cluster.Core(0)).State.Identity!.Request;
+        await First.AskAsync(new CertifyCall(Old.Device(request.Span, Now).Der, default));
+        Assert.NotEqual(own, new CorePort(_cluster.Core(0)).State.Certificate);
+
+        await RenewAllAsync();
     }
 
     [Fact]

@@ -70,7 +70,7 @@ internal sealed class Provisioning(EnclaveClock clock, CertificateGate certifica
             return new Refusal(RefusalCode.CertificateKey, $"the key of {certificate} is not this enclave's");
         if (certificate.Identity.Node != state.Node)
             return new Refusal(RefusalCode.NodeForeign, $"{certificate} is not for this enclave's node {state.Node}");
-        if (state.Certificate is { } installed && certificate.NotBefore < installed.NotBefore)
+        if (state.Certificate is { } installed && certificate.NotBefore < installed.NotBefore && !HasEndedIssuer(installed, authorities))
             return new Refusal(RefusalCode.StateStale, $"{certificate} is older than the certificate that is installed");
 
         if (certificate.Equals(state.Certificate) && ReferenceEquals(authorities, state.Authorities))
@@ -86,6 +86,10 @@ internal sealed class Provisioning(EnclaveClock clock, CertificateGate certifica
             return refusal;
         return new Step<Done>(ReferenceEquals(authorities, state.Authorities) ? state : state with { Authorities = authorities }, default);
     }
+
+    // The thief of that CA may have had a later certificate installed than the successor's.
+    private static bool HasEndedIssuer(RoleCertificate certificate, TrustedAuthorities authorities) =>
+        authorities.IssuerOf(certificate) is { } issuer && authorities.EndedSince(issuer) is not null;
 
     private Outcome<TrustedAuthorities> Add(ReadOnlyMemory<byte> der, VaultState state)
     {

@@ -14,18 +14,8 @@ internal sealed class RootChanging(EnclaveClock clock, CertificateGate certifica
             .CheckPurpose()
             .Then(_ => document.CheckTime(now))
             .Then(_ => Standing.MayRecord(state))
-            .Then(_ =>
-                Approved(document, call.Approvals, state, certificate =>
-                    ChainVerifier.Verify(
-                        certificate,
-                        CertificateRole.Admin,
-                        state.Authorities!,
-                        WithinRoot(now, state),
-                        OverdueLists.Tolerated
-                    )
-                )
-            )
-            .Then(_ => RootChange.Apply(request, call.Document.Span, state.Authorities!));
+            .Then(_ => Approved(document, call.Approvals, state, admin => Counts(admin, state.Authorities!, WithinRoot(now, state))))
+            .Then(_ => Pin(request, call.Document, state));
         if (!changed.Is(out var authorities, out var refusal))
             return refusal;
 
@@ -45,7 +35,7 @@ internal sealed class RootChanging(EnclaveClock clock, CertificateGate certifica
                     ChainVerifier.VerifyAsOf(certificate, CertificateRole.Admin, state.Authorities, WithinRoot(record.Time, state))
                 )
             )
-            .Then(_ => RootChange.Apply(request, record.Document.Span, state.Authorities))
+            .Then(_ => Pin(request, record.Document, state))
             .Then<VaultState>(authorities => With(state, authorities, record));
     }
 
@@ -59,6 +49,22 @@ internal sealed class RootChanging(EnclaveClock clock, CertificateGate certifica
     // Under an expired Root, certificates are judged as of its last second.
     private static DateTimeOffset WithinRoot(DateTimeOffset time, VaultState state) =>
         time < state.Authorities!.Root.NotAfter ? time : state.Authorities.Root.NotAfter;
+
+    // The Root's list may be overdue, since its key may be lost. The Admin CA's may not: former administrators and a silo that withholds
+    // their revocation would have all the time in the world to name a Root of their own.
+    private static Outcome<RoleCertificate> Counts(RoleCertificate admin, TrustedAuthorities authorities, DateTimeOffset time)
+    {
+        if (ChainVerifier.Verify(admin, CertificateRole.Admin, authorities, time, OverdueLists.Tolerated).Refusal is { } refusal)
+            return refusal;
+        var issuer = authorities.IssuerOf(admin)!;
+        return time <= authorities.ListOf(issuer)?.NextUpdate
+            ? admin
+            : new Refusal(RefusalCode.RevocationsOverdue, $"the revocation list of {issuer} is overdue");
+    }
+
+    // A Root that is dated ahead would be in every later bundle, and have each of them refused.
+    private Outcome<TrustedAuthorities> Pin(ChangeRootRequest request, ReadOnlyMemory<byte> root, VaultState state) =>
+        new AuthorityBundle([root], []).CheckDates(clock.Horizon).Then(_ => RootChange.Apply(request, root.Span, state.Authorities!));
 
     // Only the policy in force counts, also for a record: a held node makes one from a store that may be rolled back.
     private Outcome<Done> Approved(
