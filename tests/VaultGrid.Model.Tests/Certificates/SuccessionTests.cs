@@ -115,6 +115,33 @@ public class SuccessionTests
     }
 
     [Fact]
+    public void CA_that_has_ended_cannot_make_the_set_grow_without_end()
+    {
+        var set = Add(Old.Trusted, ForgedGrid.Lists(Old.Root.List(2, End, (Old.DeviceCa.Serial, End))));
+        var filler = Enumerable.Range(0, 2000).Select(i => ((byte[])[0x22, .. BitConverter.GetBytes(i)], Start)).ToArray();
+        for (var round = 0; round < 20; round++)
+        {
+            var junk = ForgedGrid.Under(Old.DeviceCa, Old.ClusterOne.Identity);
+            set = Add(set, ForgedGrid.Bundle([junk], junk.List(1, Theft, filler)));
+        }
+
+        Assert.InRange(set.ToBytes().Length, 0, 300 << 10);
+    }
+
+    [Fact]
+    public void CAs_for_which_there_is_no_room_do_not_refuse_the_bundle()
+    {
+        var ended = Add(Old.Trusted.PinNext(New.Root.Der).Value, NewRootWithItsEnding);
+        var junk = Enumerable.Range(0, 600).Select(_ => ForgedGrid.Under(Old.Root, Old.DeviceCa.Identity)).ToList();
+        var below = ForgedGrid.Under(junk[^1], Old.ClusterOne.Identity);
+
+        var set = Add(ended, ForgedGrid.Bundle([.. junk, below], below.List(1, Theft), New.AdminCa.List(3, End)));
+
+        Assert.DoesNotContain(below.Parsed, set.Authorities);
+        Assert.Equal(3ul, set.ListNumber(CertificateRole.AdminCa, null, ForgedGrid.Now));
+    }
+
+    [Fact]
     public void List_number_is_the_lower_of_a_CA_and_its_successor()
     {
         var successor = ForgedGrid.Under(Old.Root, Old.AdminCa.Identity);

@@ -5,16 +5,19 @@ namespace VaultGrid.Model.Certificates;
 /// </summary>
 /// <remarks>
 /// Nothing that a stolen CA has put into a set may keep out the bundle that replaces it. So limits hold for each issuer alone, and a CA
-/// that has ended conflicts with nothing.
+/// that has ended conflicts with nothing. What it signed is still needed as evidence, but gets little room once its end is known.
 /// </remarks>
 internal sealed class AuthorityMerge
 {
     private const int MostPerIssuer = 4096;
     private const int MostInForce = 2;
+    private const int MostBytesOfEnded = 256 << 10;
 
     private readonly bool _isStored;
     private readonly List<RoleCertificate> _added = [];
+    private readonly HashSet<string> _leftOut = new(StringComparer.Ordinal);
     private TrustedAuthorities _set;
+    private long? _roomForEnded;
     private bool _brings;
     private bool _older;
 
@@ -55,10 +58,14 @@ internal sealed class AuthorityMerge
         if (certificate.Role == CertificateRole.Root)
             return new(RefusalCode.CertificateUntrusted, $"{certificate} is not the pinned root");
         if (_set.IssuerOf(certificate) is not { } issuer)
-            return new(RefusalCode.CertificateUntrusted, $"{certificate} doesn't chain to the pinned root");
+            return _leftOut.Contains(certificate.Fields.IssuerName)
+                ? LeaveOut(certificate)
+                : new(RefusalCode.CertificateUntrusted, $"{certificate} doesn't chain to the pinned root");
         if (IssuingRules.Check(certificate, issuer) is { } broken)
             return broken;
 
+        if (!TryMakeRoom(issuer, certificate.Der.Length, _set))
+            return LeaveOut(certificate);
         if (!_isStored && _set.Unordered.Count(other => other.NamesAsIssuer(issuer)) >= MostPerIssuer)
             return new(RefusalCode.InputTooLarge, $"at most {MostPerIssuer} CAs are kept under {issuer}");
 
@@ -68,6 +75,29 @@ internal sealed class AuthorityMerge
         return null;
     }
 
+    private Refusal? LeaveOut(RoleCertificate authority)
+    {
+        _leftOut.Add(TrustedAuthorities.KeyId(authority.Fields.SubjectKeyId));
+        return null;
+    }
+
+    // The thief of an ended CA could otherwise fill every store, and make the bundle too long to be sent.
+    private bool TryMakeRoom(RoleCertificate signer, int bytes, TrustedAuthorities beforeLists)
+    {
+        if (_isStored || beforeLists.EndedSince(signer) is null)
+            return true;
+
+        _roomForEnded ??=
+            MostBytesOfEnded
+            - beforeLists
+                .Unordered.Where(authority => beforeLists.EndedSince(authority) is not null)
+                .Sum(authority => (long)authority.Der.Length + (beforeLists.ListOf(authority)?.Der.Length ?? 0));
+        if (bytes > _roomForEnded)
+            return false;
+        _roomForEnded -= bytes;
+        return true;
+    }
+
     private Refusal? TakeLists(AuthorityBundle bundle)
     {
         var parsed = new List<(List<RoleCertificate> Issuers, RevocationList List)>();
@@ -75,22 +105,26 @@ internal sealed class AuthorityMerge
         {
             if (!RevocationList.Parse(der.Span).Is(out var list, out var refusal))
                 return refusal;
-            var issuers = _set.WithKeyId(TrustedAuthorities.KeyId(list.Fields.AuthorityKeyId)).Where(list.IsIssuedBy).ToList();
-            if (issuers.Count == 0)
+            var keyId = TrustedAuthorities.KeyId(list.Fields.AuthorityKeyId);
+            var issuers = _set.WithKeyId(keyId).Where(list.IsIssuedBy).ToList();
+            if (issuers.Count > 0)
+                parsed.Add((issuers, list));
+            else if (!_leftOut.Contains(keyId))
                 return new(RefusalCode.RevocationsMalformed, "a revocation list isn't signed by any CA that is known");
-            parsed.Add((issuers, list));
         }
+
+        var beforeLists = _set;
 
         // A list is taken after those that could end its issuer: of later roots, and of the CAs above.
         return parsed
             .OrderBy(each => each.Issuers.Min(issuer => issuer.Role))
             .ThenByDescending(each => each.Issuers.Max(_set.Roots.IndexOf))
             .ThenBy(each => each.List.Number)
-            .Select(each => Take(each.Issuers.MinBy(issuer => _set.EndedSince(issuer) is not null)!, each.List))
+            .Select(each => Take(each.Issuers.MinBy(issuer => _set.EndedSince(issuer) is not null)!, each.List, beforeLists))
             .FirstOrDefault(refusal => refusal is not null);
     }
 
-    private Refusal? Take(RoleCertificate issuer, RevocationList list)
+    private Refusal? Take(RoleCertificate issuer, RevocationList list, TrustedAuthorities beforeLists)
     {
         var held = _set.ListOf(issuer);
         if (held is not null && held.Der.Span.SequenceEqual(list.Der.Span))
@@ -98,6 +132,8 @@ internal sealed class AuthorityMerge
 
         // Whoever holds an ended CA's key may sign anything, with any date: news from nobody.
         if (!_isStored && _set.EndedSince(issuer) is { } ended && (held is not null || ended < list.ThisUpdate))
+            return null;
+        if (!TryMakeRoom(issuer, list.Der.Length, beforeLists))
             return null;
         if (list.Number < held?.Number)
         {
