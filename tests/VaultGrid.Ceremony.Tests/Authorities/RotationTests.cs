@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
 using VaultGrid.Ceremony.Authorities;
 using VaultGrid.Model;
 using VaultGrid.Model.Certificates;
@@ -57,6 +59,7 @@ public sealed class RotationTests : IDisposable
         var (first, again) = (Rotate(AdminCa), Rotate(AdminCa));
         Assert.Equal(first.Successors, again.Successors);
         Assert.Equal(first.Certificates, again.Certificates);
+        Assert.Equal((false, true), (first.IsRepeated, again.IsRepeated));
     }
 
     [Fact]
@@ -109,6 +112,68 @@ public sealed class RotationTests : IDisposable
     }
 
     [Fact]
+    public void Certificate_from_the_thief_is_not_renewed_under_the_serial_number_of_a_real_one()
+    {
+        using var stolen = StolenKey("admin-ca");
+        using var own = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        using var real = X509CertificateLoader.LoadCertificate(_admin.Der.Span);
+        var request = new CertificateRequest(real.SubjectName, own, HashAlgorithmName.SHA256);
+        foreach (var extension in real.Extensions)
+            request.CertificateExtensions.Add(extension);
+        var signer = X509SignatureGenerator.CreateForECDsa(stolen);
+        using var forged = request.Create(real.IssuerName, signer, _admin.NotBefore, _admin.NotAfter, real.SerialNumberBytes.Span);
+
+        _ = Rotate(AdminCa);
+        Finish(AdminCa);
+
+        Assert.Equal(
+            RefusalCode.CertificateUntrusted,
+            _ca.Grid.Renew(RoleCertificate.Parse(forged.RawData).Value, _ca.Passphrase).Refusal?.Code
+        );
+        Assert.Null(_ca.Grid.Renew(_admin, _ca.Passphrase).Refusal);
+    }
+
+    [Fact]
+    public void Catching_up_takes_no_list_from_the_thief_of_a_CA_that_has_ended()
+    {
+        using var stolen = StolenKey("admin-ca");
+        using var old = X509CertificateLoader.LoadCertificate(_ca.Grid.Trusted().Value.IssuerOf(_admin)!.Der.Span);
+        var builder = new CertificateRevocationListBuilder();
+        builder.AddEntry(Convert.FromHexString(_admin.Serial.ToString()), TestGrid.Start, X509RevocationReason.KeyCompromise);
+        var forged = builder.Build(
+            old.SubjectName,
+            X509SignatureGenerator.CreateForECDsa(stolen),
+            long.MaxValue,
+            TestGrid.Start.AddDays(7),
+            HashAlgorithmName.SHA256,
+            X509AuthorityKeyIdentifierExtension.CreateFromCertificate(old, includeKeyIdentifier: true, includeIssuerAndSerial: false),
+            TestGrid.Start
+        );
+        var renewed = Rotate(AdminCa).Certificates[0].Certificate;
+        Finish(AdminCa);
+
+        var published = _ca.Grid.Trusted().Value.ToBundle();
+        Assert.Empty(_ca.Grid.CatchUp(published with { Lists = published.Lists.Add(forged) }).Value);
+        Assert.Null(_ca.Grid.Renew(renewed, _ca.Passphrase).Refusal);
+    }
+
+    [Fact]
+    public void Rotation_that_left_somebody_out_cannot_be_finished_until_it_is_repeated()
+    {
+        _ = Rotate(AdminCa);
+        var ledger = Path.Combine(_ca.Files["authorities"], "admin-ca.2", "ledger");
+        File.WriteAllLines(
+            ledger,
+            [.. File.ReadLines(ledger).Where(line => !line.Contains(_admin.Identity.Uri, StringComparison.Ordinal))]
+        );
+        Assert.Null(_ca.Reopen().Refusal);
+        Assert.Equal(RefusalCode.StateConflict, _ca.Grid.FinishRotation(AdminCa, _ca.Passphrase).Refusal?.Code);
+
+        _ = Rotate(AdminCa);
+        Finish(AdminCa);
+    }
+
+    [Fact]
     public void Node_without_all_roots_is_not_certified()
     {
         _ = Rotate(Root);
@@ -129,6 +194,13 @@ public sealed class RotationTests : IDisposable
     }
 
     private string KeyOf(string folder) => Path.Combine(_ca.Files["authorities"], folder, "key.pem");
+
+    private ECDsa StolenKey(string folder)
+    {
+        var key = ECDsa.Create();
+        key.ImportFromEncryptedPem(File.ReadAllText(KeyOf(folder)), "correct horse");
+        return key;
+    }
 
     private Rotation Rotate(CertificateIdentity authority) => _ca.Grid.Rotate(authority, _ca.Passphrase).Value;
 

@@ -93,9 +93,8 @@ public sealed partial class GridAuthorities
                 $"{certificate.Identity} is a CA: only certificates of people, relays and nodes are renewed"
             );
 
-        // The signature of a CA that was replaced proves nothing: its key may be the reason.
         Recall(certificate);
-        if (IssuerOf(certificate) is not { } folder || !folder.Ledger.HasIssued(certificate.Serial))
+        if (!WasIssuedHere(certificate))
             return new Refusal(RefusalCode.CertificateUntrusted, $"no CA here issued {certificate}");
         if (RevocationOf(certificate) is { } revoked)
             return new Refusal(
@@ -110,6 +109,12 @@ public sealed partial class GridAuthorities
             certificate.Claims.All.Any() ? certificate.Claims : null
         );
     }
+
+    // The signature of a CA that was replaced proves nothing, since its key may be the reason. Nor does a serial number, which is public.
+    private bool WasIssuedHere(RoleCertificate certificate) =>
+        IssuerOf(certificate) is { } folder
+        && folder.Ledger.HasIssued(certificate.Serial)
+        && (folder == IssuerOf(certificate.Identity) || certificate.Equals(folder.Kept(certificate.Serial)));
 
     private LedgerEntry.Revoked? RevocationOf(RoleCertificate certificate) =>
         (

@@ -19,7 +19,8 @@ public sealed partial class GridAuthorities
     /// <summary>
     /// Takes CA certificates, list numbers and revocations from a bundle into the ledgers. Without them the next lists would reuse numbers
     /// or forget revocations, and no enclave would take those.
-    /// Only lists that a CA here signed count, and nothing is ever taken back. <c>certificate.untrusted</c>: the bundle has no such list.
+    /// Only lists of a CA here count, unless it has been replaced and revoked, and nothing is ever taken back.
+    /// <c>certificate.untrusted</c>: the bundle has no such list.
     /// </summary>
     /// <returns>The CAs that learned something.</returns>
     public Outcome<IReadOnlyList<CertificateIdentity>> CatchUp(AuthorityBundle published)
@@ -30,7 +31,7 @@ public sealed partial class GridAuthorities
         {
             if (!RevocationList.Parse(der.Span).Is(out var list, out var refusal))
                 return refusal;
-            if (Folders.FirstOrDefault(folder => list.IsIssuedBy(folder.Certificate)) is { } issuer)
+            if (Folders.FirstOrDefault(folder => list.IsIssuedBy(folder.Certificate)) is { } issuer && WritesLists(issuer))
                 own.Add((issuer, list));
         }
 

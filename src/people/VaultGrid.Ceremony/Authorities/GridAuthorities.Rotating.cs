@@ -27,7 +27,7 @@ public sealed partial class GridAuthorities
     {
         ArgumentNullException.ThrowIfNull(authority);
         ArgumentNullException.ThrowIfNull(passphrase);
-        if (Folder(authority) is null)
+        if (Folder(authority) is not { } newest)
             return UnknownAuthority(authority);
 
         var (successors, certificates) = (new List<Successor>(), new List<IssuedCertificate>());
@@ -43,9 +43,7 @@ public sealed partial class GridAuthorities
             if (successor.List is null && RefreshList(identity, passphrase).Refusal is { } unlisted)
                 return unlisted;
             successors.Add(new(successor.Certificate, successor.FolderName, predecessor.HasKeyOnToken && !successor.HasKeyOnToken));
-            foreach (
-                var old in PredecessorsInForce(identity).Union([predecessor]).SelectMany(ValidLeaves).Reverse().DistinctBy(leaf => leaf.Key)
-            )
+            foreach (var old in LeavesToReissue(identity))
             {
                 if (!Reissue(old, successor, passphrase).Is(out var issued, out var refusal))
                     return refusal;
@@ -53,7 +51,10 @@ public sealed partial class GridAuthorities
             }
         }
 
-        return new Rotation(successors, [.. certificates.OrderBy(issued => issued.Certificate.Identity.Uri, StringComparer.Ordinal)]);
+        return new Rotation(successors, [.. certificates.OrderBy(issued => issued.Certificate.Identity.Uri, StringComparer.Ordinal)])
+        {
+            IsRepeated = Folder(authority) == newest,
+        };
     }
 
     /// <summary>
@@ -72,8 +73,8 @@ public sealed partial class GridAuthorities
         var predecessors = PredecessorsInForce(authority).Select(folder => folder.Certificate.Serial).ToList();
         if (predecessors.Count == 0)
             return new Refusal(RefusalCode.StateConflict, $"no rotation of {authority} is under way");
-        if (AndBelow(authority).FirstOrDefault(identity => !IsUnderNewestIssuer(identity)) is { } left)
-            return new Refusal(RefusalCode.StateConflict, $"the rotation was interrupted before {left}: repeat it, then finish it");
+        if (AndBelow(authority).FirstOrDefault(identity => !IsUnderNewestIssuer(identity) || LeavesSomebodyOut(identity)) is { } left)
+            return new Refusal(RefusalCode.StateConflict, $"the rotation was interrupted at {left}: repeat it, then finish it");
 
         if (authority.Role != CertificateRole.Root)
             return RevokeIssued(
@@ -126,6 +127,17 @@ public sealed partial class GridAuthorities
 
     private Refusal? CreateSuccessor(CertificateIdentity authority, SecretBytes passphrase) =>
         authority.Role == CertificateRole.Root ? CreateRoot(passphrase) : CreateUnder(authority, passphrase).Refusal;
+
+    // The newest of each key.
+    private IEnumerable<RoleCertificate> LeavesToReissue(CertificateIdentity authority) =>
+        PredecessorsInForce(authority)
+            .Union(Generations(authority).SkipLast(1).TakeLast(1))
+            .SelectMany(ValidLeaves)
+            .Reverse()
+            .DistinctBy(leaf => leaf.Key);
+
+    private bool LeavesSomebodyOut(CertificateIdentity authority) =>
+        LeavesToReissue(authority).Any(leaf => Folder(authority)!.Ledger.SerialsOf(leaf.Key.Fingerprint).Count == 0);
 
     // What expired only because its CA did is valid in this sense.
     private IEnumerable<RoleCertificate> ValidLeaves(AuthorityFolder folder) =>

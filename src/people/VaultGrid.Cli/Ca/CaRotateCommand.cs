@@ -60,6 +60,10 @@ internal sealed class CaRotateCommand : LeafCommand
                 ? PassphraseSource.ReadNew(CaDirectory.PassphraseFile(run), "the CA")
                 : CaDirectory.Passphrase(run);
         var rotation = authorities.Rotate(authority, passphrase).OrEnd();
+        if (rotation.IsRepeated)
+            run.Screen.Progress(
+                $"warning: no new key was made, since the rotation to {rotation.Successors[0].Folder} isn't finished; to replace that key too, finish it and rotate again"
+            );
         foreach (var successor in rotation.Successors.Where(successor => successor.HasLeftToken))
             run.Screen.Progress($"warning: the key of {successor.Folder} is in a file, and its predecessor's was on a token (see --key)");
         return Task.FromResult(Write(rotation, authorities, directory, run.Get(_role)));
