@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using VaultGrid.Enclave.Contracts;
+using VaultGrid.LocalGrid;
 
 namespace VaultGrid.Cli.Tests.Lying;
 
@@ -55,6 +56,51 @@ public sealed class BackupLieTests(LyingGrid grid) : LyingGridTest(grid)
         });
 
         await User.FailAsync(Verify, "the proof is not node 1/2's");
+    }
+
+    [Fact]
+    public async Task Relay_cannot_pass_off_the_backup_of_another_key()
+    {
+        await User.RunAsync(await ApprovedBackupAsync("worthless", ""));
+        await User.RunAsync("rm key.backup");
+        var worthless = (string?)(await Relay.GetAsync("/clusters/1/keys/worthless")).Json["key"];
+        var backUp = await ApprovedBackupAsync("precious", "");
+        Relay.Replay("POST */backup");
+        Relay.Change("GET /clusters/1/keys/precious", key => key["key"] = worthless);
+
+        // The approved request names the key, so this needs no pins.
+        await User.FailAsync($"unset VAULTGRID_PINS; {backUp}", "is of another key");
+
+        Assert.False(File.Exists(User.PathOf("key.backup")));
+    }
+
+    [Fact]
+    public async Task Relay_cannot_pass_off_the_shares_of_another_key()
+    {
+        const string Shared = "--custody shared --scheme ed25519 --holders 1/1,1/2,1/3";
+        await User.EnactAsync($"vaultgrid key create cheap {Shared} {GridUser.Admins}");
+        await User.EnactAsync($"vaultgrid key create dear {Shared} {GridUser.Admins}");
+        await User.RunAsync($"vaultgrid key backup cheap {Admins} --out cheap");
+        Relay.Replay("POST */backup");
+
+        await User.FailAsync($"vaultgrid key backup dear {Admins} --out dear", "is of another key");
+    }
+
+    [Fact]
+    public async Task Relay_cannot_pass_the_test_of_a_Domain_that_no_HSM_opened()
+    {
+        var (desk, id, keeper) = (new DomainDesk(User), LocalTrusts.NewDomain(), DomainDesk.As("keeper"));
+        var chain = await desk.ChainAsync("owner");
+        await desk.ClientAsync("keeper", $"--claim {id}=all");
+        await User.RunAsync($"vaultgrid key create {id} --custody domain --chain {chain} {keeper}");
+        await User.RunAsync($"vaultgrid key backup {id} --out domain.backup {keeper}");
+        await User.RunAsync($"vaultgrid key backup verify domain.backup {keeper}");
+        var wrapped = Relay.Seen.First(seen => seen.Call.Path.EndsWith("/calls", StringComparison.Ordinal) && IsUse(seen.Answer));
+        Relay.Answer("POST /domains/*/calls", wrapped.Answer);
+
+        await User.FailAsync($"vaultgrid key backup verify domain.backup {keeper}", "error");
+
+        static bool IsUse(RelayAnswer answer) => answer.IsSuccess && answer.Json["result"] is not null;
     }
 
     [Fact]

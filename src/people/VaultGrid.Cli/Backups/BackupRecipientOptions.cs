@@ -70,7 +70,7 @@ internal sealed class BackupRecipientOptions
         {
             Approved = new ApprovedSubmission(document.Utf8, [.. approvals.Select(read => ApprovalFile.ForGrid(read.Approval))]),
         };
-        return new BackupRecipients(order, [.. policy.Admins.Select(request.RecipientFor)]);
+        return new BackupRecipients(order, [.. policy.Admins.Select(request.RecipientFor)]) { Request = request };
     }
 
     private static void CheckOpeners(Invocation run, KeyPolicy policy, BackupKeyRequest request, HashSet<Hash256> signOnly)

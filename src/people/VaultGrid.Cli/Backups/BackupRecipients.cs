@@ -8,6 +8,9 @@ namespace VaultGrid.Cli.Backups;
 /// <param name="Keys">The hash of the key that each piece must be for.</param>
 internal sealed record BackupRecipients(BackupOrder Order, IReadOnlyList<Hash256> Keys)
 {
+    /// <summary>The approved request; null if there is none.</summary>
+    public BackupKeyRequest? Request { get; init; }
+
     /// <summary>Ends the command where a backup that came is for anybody else.</summary>
     public void Check(IReadOnlyList<BackupPiece> pieces)
     {

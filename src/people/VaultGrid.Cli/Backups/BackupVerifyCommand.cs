@@ -61,15 +61,25 @@ internal sealed class BackupVerifyCommand : KeyVerb
         return VerifyAsync(run, statement, backup.Hash(), backup.Quorum, run.Get(_node), $"cluster {backup.Node.Cluster}'s secret of key");
     }
 
-    // A Domain has no pieces: an HSM of its Trust shows that it opens the document by using its master key once.
+    // A Domain has no pieces: an HSM of its Trust shows that it opens the document by using its master key.
     private static async Task<Report> VerifyDomainAsync(Invocation run, string path)
     {
         var domain = await DomainInput.ReadAsync(run, path);
         var master = domain.Keys.Current;
         if (master.Kind == MasterKeyKind.Aes256)
         {
-            using var probe = SecretBytes.Random(Aes256Gcm.KeyLength);
-            _ = await run.Domains.WrapAsync(domain, FileHeader.NewStreamPart(), probe, run.Cancellation).OrEnd();
+            var sent = RandomNumberGenerator.GetBytes(Aes256Gcm.KeyLength);
+            using var probe = SecretBytes.Take(sent.ToArray());
+            var header = await run.Domains.WrapAsync(domain, FileHeader.NewStreamPart(), probe, run.Cancellation).OrEnd();
+
+            // Anybody can answer with bytes that look like a wrapped key. Only an HSM can give the probe back.
+            using var back = await run.Domains.UnwrapAsync(domain, header, run.Cancellation).OrEnd();
+            var returned = new byte[back.Length];
+            back.CopyTo(returned);
+            if (!CryptographicOperations.FixedTimeEquals(sent, returned))
+                throw CommandEndedException.Refused(
+                    new Refusal(RefusalCode.InputMalformed, $"the key in {path} did not give back what it was given to encrypt")
+                );
         }
         else
         {

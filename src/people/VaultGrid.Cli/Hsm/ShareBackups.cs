@@ -25,6 +25,8 @@ internal static class ShareBackups
             var share = ShareBackup.Parse(statement.Statement.Span).OrEnd("a backup");
             await NodeSignature.CheckAsync(run, statement, share.Node, "a backup");
             recipients.Check(share.Pieces);
+            if (share.Certified.Version.Key != key.Key || (recipients.Request is { } request && request.Key != key.Key))
+                throw CommandEndedException.Refused(new Refusal(RefusalCode.InputMalformed, "a backup that came is of another key"));
             var path = Path.Combine(folder, $"{key.KeyId}-v{key.Version}-share-{share.Share}.backup");
             var writer = new WireWriter();
             SignedStatement.Write(writer, new SignedStatement(statement.Statement, statement.Certificate, statement.Signature));

@@ -70,8 +70,13 @@ internal sealed class KeyBackupCommand : KeyVerb
         var submission = recipients.Order.Approved! with { Document = AdministratorList.Write(recipients.Order.Administrators) };
         var said = await run.Grid.BackupKeyAsync(cluster, keyId, submission, run.Cancellation).OrEnd();
         var backup = ClusterKeyBackup.Parse(said.Statement.Span).OrEnd("the backup");
-        if (backup.Key != key.Key)
-            throw CommandEndedException.Refused(new Refusal(RefusalCode.InputMalformed, "the backup that came is of another key"));
+
+        // The grid could answer with a real backup of another key, or of another cluster's part, which would pass every test.
+        var asked = ClusterKeyBackup.Header(cluster, recipients.Request!.Key, recipients.Request.Replaces);
+        if (backup.Key != key.Key || !PublicBytes.Equal(backup.Header(), asked))
+            throw CommandEndedException.Refused(
+                new Refusal(RefusalCode.InputMalformed, "the backup that came is of another key, cluster or policy than was asked for")
+            );
         await NodeSignature.CheckAsync(run, said, backup.Node, "the backup");
         recipients.Check(backup.Pieces);
 
