@@ -1,4 +1,4 @@
-{{- /* What the schema can't say. */}}
+{{- /* What the schema can't say. `lookup` finds something only in a run that reaches a cluster, which `helm template` doesn't. */}}
 {{- if eq .Values.part "workloads" }}
 {{- $registry := required "images.registry is empty; set it to where you put the images, such as registry.example/vaultgrid" .Values.images.registry }}
 {{- if and (ne .Values.images.pullPolicy "Never") (not (regexMatch "^(localhost|[^/]*[.:][^/]*)(/|$)" $registry)) }}
@@ -10,7 +10,20 @@
 {{- fail (printf "nodes has '%s', but there are %v clusters of %v nodes" $id $.Values.clusters $.Values.nodesPerCluster) }}
 {{- end }}
 {{- end }}
+{{- range (lookup "apps/v1" "StatefulSet" "" "").items }}
+{{- $labels := .metadata.labels | default dict }}
+{{- $cluster := get $labels "vaultgrid.io/cluster" | int }}{{ $number := get $labels "vaultgrid.io/node" | int }}
+{{- $isNode := and (eq .metadata.namespace (printf "vaultgrid-cluster-%d" $cluster)) (eq .metadata.name (printf "node-%d" $number)) }}
+{{- if and $isNode (or (gt $cluster (int $.Values.clusters)) (gt $number (int $.Values.nodesPerCluster))) }}
+{{- fail (printf "%v clusters of %v nodes would stop node %d/%d; if you mean that, first delete the StatefulSet %s in %s" $.Values.clusters $.Values.nodesPerCluster $cluster $number .metadata.name .metadata.namespace) }}
+{{- end }}
+{{- end }}
+{{- range untilStep 1 (add1 .Values.clusters | int) 1 }}
+{{- $hosts := lookup "v1" "Namespace" "" (printf "vaultgrid-cluster-%d" .) | dig "metadata" "labels" "vaultgrid.io/hosts" "separate" }}
+{{- if and (eq $.Values.hosts "separate") (ne $hosts "separate") }}
+{{- fail (printf "hosts is separate, but the namespace vaultgrid-cluster-%d is labelled %s; apply part=kept with these values first" . $hosts) }}
+{{- end }}
+{{- end }}
 {{- else if lookup "v1" "Namespace" "" "default" }}
-{{- /* Only a run that reaches a cluster finds anything: `helm template` doesn't. */}}
 {{- fail "part=kept must not belong to a release; pipe 'helm template' into 'kubectl apply -f -'" }}
 {{- end }}

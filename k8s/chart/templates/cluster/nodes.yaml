@@ -43,7 +43,7 @@ spec:
         supplementalGroups: [{{ int $enclave.tpm.group }}]
         {{- end }}
       {{- with $node.priorityClassName }}
-      priorityClassName: {{ . }}
+      priorityClassName: {{ quote . }}
       {{- end }}
       {{- include "vaultgrid.placement" $node | indent 6 }}
       affinity:

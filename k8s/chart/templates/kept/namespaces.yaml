@@ -29,7 +29,7 @@ metadata:
 spec:
   accessModes: [ReadWriteOncePod]
   {{- with $.Values.store.storageClass }}
-  storageClassName: {{ . }}
+  storageClassName: {{ quote . }}
   {{- end }}
   resources:
     requests: { storage: {{ $.Values.store.size }} }

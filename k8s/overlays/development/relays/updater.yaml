@@ -42,7 +42,7 @@ data:
       objects | jq -s 'map(if .items then (.kind | rtrimstr("List")) as $kind | .items[] | .kind = $kind else . end)' | jq -c -f "$here/next-step.jq"
     }
     of() { jq -rc "$1" <<<"$step"; }
-    # The disruption budget has the last word on every step that stops something, also against a drain at the same time.
+    # The disruption budget is asked before every step that stops something. A dry run reserves nothing against a drain that begins just then.
     evict() {
       api POST "$pod/eviction${1:-}" \
         "$(of '{ apiVersion: "policy/v1", kind: "Eviction", metadata: { name: .pod }, deleteOptions: { preconditions: { uid } } }')"
@@ -175,7 +175,7 @@ spec:
         app.kubernetes.io/name: updater
         vaultgrid.io/part: updater
       annotations:
-        checksum/files: 199f6d4bb02b1669a9c415610a4081bd4723cedb07dc61d0eb4fd048bd41cdc4
+        checksum/files: 7fa64d0f0d6de484f2263df609006612b72d96f3ac7589625815ab7fcaa3aa69
     spec:
       serviceAccountName: updater
       automountServiceAccountToken: true

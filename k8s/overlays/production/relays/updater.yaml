@@ -44,7 +44,7 @@ data:
       objects | jq -s 'map(if .items then (.kind | rtrimstr("List")) as $kind | .items[] | .kind = $kind else . end)' | jq -c -f "$here/next-step.jq"
     }
     of() { jq -rc "$1" <<<"$step"; }
-    # The disruption budget has the last word on every step that stops something, also against a drain at the same time.
+    # The disruption budget is asked before every step that stops something. A dry run reserves nothing against a drain that begins just then.
     evict() {
       api POST "$pod/eviction${1:-}" \
         "$(of '{ apiVersion: "policy/v1", kind: "Eviction", metadata: { name: .pod }, deleteOptions: { preconditions: { uid } } }')"
@@ -177,7 +177,7 @@ spec:
         app.kubernetes.io/name: updater
         vaultgrid.io/part: updater
       annotations:
-        checksum/files: a255a41da2384231df912b8704a68bd48f31b6ef1dc768e16b0bbb5c36ebfb7f
+        checksum/files: c55df6e8072dff8e8c3c10202994c9086a5380566835a2a37ecd108bf53c4ce6
     spec:
       serviceAccountName: updater
       automountServiceAccountToken: true
