@@ -37,8 +37,7 @@ internal static class CommandLine
             return (int)ExitCode.Usage;
         }
 
-        // No response files: an argument that starts with @ means itself.
-        var parsed = Root().Parse(arguments, new ParserConfiguration { ResponseFileTokenReplacer = null });
+        var parsed = Parse(arguments);
         if (parsed.Action is ParseErrorAction || (parsed.Action is null && parsed.Errors.Count > 0))
             return Misused(parsed, arguments);
 
@@ -91,6 +90,23 @@ internal static class CommandLine
             Pins.PinsCommands.Group(),
             GridCommands.Group(),
         ];
+
+    private static ParseResult Parse(string[] arguments)
+    {
+        // No response files: an argument that starts with @ means itself.
+        var configuration = new ParserConfiguration { ResponseFileTokenReplacer = null };
+        var root = Root();
+        var parsed = root.Parse(arguments, configuration);
+
+        // With a request, 'key backup verify' backs up a key of that name, as it did before there was such a command.
+        if (
+            parsed.CommandResult.Command is not Backups.BackupVerifyCommand verify
+            || !arguments.Any(word => word.StartsWith("--request", StringComparison.Ordinal))
+        )
+            return parsed;
+        verify.Parents.OfType<Command>().Single().Subcommands.Remove(verify);
+        return root.Parse(arguments, configuration);
+    }
 
     private static int Misused(ParseResult parsed, string[] arguments)
     {

@@ -104,6 +104,16 @@ public sealed class BackupLieTests(LyingGrid grid) : LyingGridTest(grid)
     }
 
     [Fact]
+    public async Task Key_named_verify_is_backed_up_by_the_released_command_line()
+    {
+        var backUp = await ApprovedBackupAsync("verify", "");
+
+        await User.RunAsync(backUp.Replace("1/verify", "verify --cluster 1", StringComparison.Ordinal));
+
+        Assert.True(File.Exists(User.PathOf("key.backup")));
+    }
+
+    [Fact]
     public async Task Shares_go_to_a_recovery_key_only_with_approvals()
     {
         const string Share = "shares/backed-v1-share-2.backup";
