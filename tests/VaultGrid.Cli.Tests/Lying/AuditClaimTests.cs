@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using VaultGrid.Client;
 using VaultGrid.Client.Json;
+using VaultGrid.Crypto;
 using VaultGrid.Crypto.Merkle;
 using VaultGrid.LocalGrid;
 using VaultGrid.Model;
@@ -107,7 +108,7 @@ public sealed class AuditClaimTests(LyingGrid grid) : LyingGridTest(grid)
         await user.RunAsync("vaultgrid audit export 1 --out before.jsonl");
         await node.Process.KillAsync();
         Directory.Delete(node.Store, recursive: true);
-        Directory.CreateDirectory(node.Store, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
+        DurableFile.CreateDirectory(node.Store);
         await own.Real.RestartAsync(node.Id, Cancel);
         await own.Real.ReplaceAsync(node.Id, Cancel);
 

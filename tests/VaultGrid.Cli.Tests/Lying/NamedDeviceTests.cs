@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using VaultGrid.Crypto;
 using VaultGrid.Enclave.Contracts;
 using VaultGrid.Model;
 

@@ -1,4 +1,3 @@
-using VaultGrid.Crypto;
 using VaultGrid.Enclave.Contracts;
 using VaultGrid.LocalGrid;
 using VaultGrid.Model;

@@ -3,7 +3,6 @@ using VaultGrid.Client;
 using VaultGrid.Crypto;
 using VaultGrid.Enclave.Contracts;
 using VaultGrid.LocalGrid;
-using VaultGrid.Model;
 using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Cli.Tests.Lying;
