@@ -191,6 +191,34 @@ public sealed class NamedClusterTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_node_without_the_key_takes_no_stranger_for_the_witness_of_a_deletion_after_the_pinning()
+    {
+        await Pinning.PinAsync(One, Two);
+        _enclaves.Time.Advance(TimeSpan.FromHours(2));
+        Grid.Now = _enclaves.Time.GetUtcNow();
+        var abandoned = ForgedDeletion();
+
+        await Two.RefusesAsync(RefusalCode.NodeNotMember, new LearnCall([abandoned]));
+        Assert.Equal(_key, (await Two.CopyKeyAsync(One)).Key);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_new_node_takes_no_deletion_before_it_knows_the_named_devices(bool isAtVersion1)
+    {
+        var fresh = await CertifiedAsync("1/2", DeviceNaming.None with { IsRequired = true });
+        if (isAtVersion1)
+            await fresh.LearnFromAsync(One);
+
+        await fresh.AskAsync(new LearnCall([ForgedDeletion()]));
+
+        await One.AskAsync(Grid.Change(await Pinning.RecordAsync(InForce, One, fresh)));
+        await fresh.LearnFromAsync(One);
+        Assert.Equal(_key, (await fresh.CopyKeyAsync(One)).Key);
+    }
+
+    [Fact]
     public async Task An_unnamed_enclave_makes_no_record_that_the_others_would_refuse()
     {
         await Pinning.PinAsync(One, Two);
@@ -240,6 +268,14 @@ public sealed class NamedClusterTests : IAsyncLifetime
         Assert.Equal(frozen, (first with { Membership = record }).ToBytes());
         Assert.Equal(record, JoinStatement.Parse(frozen).Value.Membership);
         Assert.Null(JoinStatement.Parse(first.ToBytes()).Value.Membership);
+    }
+
+    // Administrators approved it, and no node carried it out.
+    private ApprovedRecord ForgedDeletion()
+    {
+        var approved = Grid.Approved(Grid.DeleteKey(_key, _policy));
+        var birth = One.Inside.Key(_key).Evidence.Birth.Document;
+        return Grid.Stranger("1/1").Witnesses(new PerformCall(approved.Request, approved.Approvals, birth), Grid.Now);
     }
 
     private async Task<TestNode> CertifiedAsync(string id, DeviceNaming? naming = null)

@@ -70,6 +70,8 @@ internal sealed class Learning(
             ChangeAdminsRequest request => Admins(record, document, request, state),
             ChangeMembershipRequest request => Membership(record, document, request, state),
             ChangeRootRequest request => roots.Learn(record, document, request, state),
+            // It is told again when its witness can be judged.
+            DeleteKeyRequest when memberships.AwaitsDevices(state) => state,
             DeleteKeyRequest request => deletion.Learn(record, document, request, state),
             _ => new Refusal(RefusalCode.RequestAction, $"a record of '{document.Request.Action}' can't be learned"),
         };

@@ -50,6 +50,17 @@ internal sealed class Memberships(bool requiresName)
             }
             : state;
 
+    /// <summary>True for a new enclave that can't tell a member from a stranger yet.</summary>
+    public bool AwaitsDevices(VaultState state) =>
+        state.Membership is null || (requiresName && state is { StoredPhase: EnclavePhase.Certified, NamesDevices: false });
+
+    /// <summary>True if a record is dated before a cluster that began with version 1 was pinned.</summary>
+    public static bool IsBeforeNaming(ApprovedRecord record, VaultState state)
+    {
+        var naming = state.Memberships.First(each => MembershipRecord.Parse(each.Document.Span).Value.Devices is not null);
+        return !ReferenceEquals(naming, state.Memberships[0]) && record.Time <= naming.Time + RoleCertificate.ClockDifference;
+    }
+
     private static bool IsFirstNamedLate(MembershipRecord next, VaultState state) =>
         state.NamesDevices && !state.Devices.Contains(state.Self) && next.DeviceOf(state.Node) == state.Self.Device;
 }

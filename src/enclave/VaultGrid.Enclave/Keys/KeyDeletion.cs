@@ -63,7 +63,8 @@ internal sealed class KeyDeletion(Standing standing, RequestCheck requests, Reco
             return refusal;
 
         // A node without the key only notes its name. It has to, also of deletions from before devices were named.
-        if (state.Keys.Find(request.Key).Refusal is null && CertificateGate.OnceNamed(witness, state).Refusal is { } unnamed)
+        var isHeld = state.Keys.Find(request.Key).Refusal is null;
+        if (CertificateGate.OnceNamed(witness, state).Refusal is { } unnamed && (isHeld || !Memberships.IsBeforeNaming(record, state)))
             return unnamed;
         return witness.Cluster is { } cluster && request.IsFor(cluster)
             ? Without(birth, record, state)
