@@ -73,6 +73,28 @@ public sealed class ConfirmedChangeTests(LyingGrid grid) : LyingGridTest(grid)
         Assert.Equal(["1/2"], UnconfirmedIn(await User.FailAsync($"vaultgrid request execute {approved} --json", "not confirmed by 1/2")));
     }
 
+    [Theory]
+    [InlineData("withheld-refresh", "refresh withheld-refresh", "1/1 1/2 1/3")]
+    [InlineData("withheld-resharing", "reshare withheld-resharing --holders 1/1,1/2,2/1 --faulty 1", "1/1 1/2 2/1")]
+    public async Task Relay_cannot_call_done_new_shares_that_it_withheld(string key, string change, string holders)
+    {
+        await User.EnactAsync(
+            $"vaultgrid key create {key} --custody shared --scheme ed25519 --holders 1/1,1/2,1/3 --faulty 1 {GridUser.Admins}"
+        );
+        var approved = await User.ApprovedAsync($"vaultgrid hsm {change}");
+        SayDone(Relay);
+        Assert.Equal(["1/1", "1/2", "1/3"], UnconfirmedIn(await User.TryAsync($"vaultgrid request execute {approved} --json")));
+        BeHonest();
+
+        // Every holder would confirm that it no longer has a version which never was.
+        Relay.Change("GET /shared-keys", page => page["items"]![0]!["versionHash"] = page["items"]![0]!["key"]!.ToString());
+        await User.FailAsync($"vaultgrid hsm {change} --purpose test --out stale.json", "disagree about the version");
+        BeHonest();
+
+        var done = await User.JsonAsync($"vaultgrid request execute {approved}");
+        Assert.Equal(holders.Split(' '), done["confirmedBy"]!.AsArray().GetValues<string>());
+    }
+
     [Fact]
     public async Task Shared_key_is_confirmed_by_its_holders_in_all_clusters()
     {

@@ -1,3 +1,4 @@
+using VaultGrid.Cli.Keys;
 using VaultGrid.Cli.Requests;
 using VaultGrid.Client;
 
@@ -13,22 +14,20 @@ internal sealed class HsmRefreshCommand(string name)
         "vaultgrid hsm refresh vault --purpose 'a laptop was lost' --out refresh.json"
     )
 {
-    protected override Task<Request> MakeAsync(Invocation run, SharedKeyStatus key, RequestTerms terms, Hash256 admins)
+    protected override async Task<Request> MakeAsync(Invocation run, SharedKeyStatus key, RequestTerms terms, Hash256 admins)
     {
         var (cluster, clusters) = HolderOptions.Scope(ClustersOf(key));
-        return Task.FromResult<Request>(
-            new RefreshKeyRequest
-            {
-                Id = terms.Id,
-                Cluster = cluster,
-                Clusters = clusters,
-                Policy = admins,
-                Revocations = terms.Revocations,
-                Expires = terms.Expires,
-                Purpose = terms.Purpose,
-                Key = key.Key,
-                Replaces = key.VersionHash,
-            }
-        );
+        return new RefreshKeyRequest
+        {
+            Id = terms.Id,
+            Cluster = cluster,
+            Clusters = clusters,
+            Policy = admins,
+            Revocations = terms.Revocations,
+            Expires = terms.Expires,
+            Purpose = terms.Purpose,
+            Key = key.Key,
+            Replaces = (await SharedKeyLookup.VerifiedAsync(run, key)).VersionHash,
+        };
     }
 }

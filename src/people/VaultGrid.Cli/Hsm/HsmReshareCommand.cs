@@ -37,7 +37,7 @@ internal sealed class HsmReshareCommand : SharedKeyRequestCommand
             Key = key.Key,
             Holders = holders,
             Devices = await _holders.DevicesAsync(run, holders, spansClusters: clusters is not null),
-            Replaces = key.VersionHash,
+            Replaces = (await SharedKeyLookup.VerifiedAsync(run, key)).VersionHash,
         };
     }
 }

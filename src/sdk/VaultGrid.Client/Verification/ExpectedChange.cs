@@ -5,7 +5,7 @@ namespace VaultGrid.Client;
 /// <param name="Lack">What a member's statement lacks, in words; null if it confirms the change.</param>
 internal sealed record ExpectedChange(Hash256? Key, Func<MemberStatement, string?> Lack)
 {
-    /// <summary>Null for a request that changes no policy, administrators, members or Root, and deletes no key.</summary>
+    /// <summary>Null for a request that changes no policy, shares, administrators, members or Root, and deletes no key.</summary>
     public static ExpectedChange? Of(Request request, ReadOnlyMemory<byte> document) =>
         request switch
         {
@@ -13,6 +13,8 @@ internal sealed record ExpectedChange(Hash256? Key, Func<MemberStatement, string
             DeleteKeyRequest delete => new(delete.Key, member =>
                 member.State.Key?.Standing is KeyStanding.Deleted ? null : "it has not deleted the key"
             ),
+            RefreshKeyRequest refresh => OfShares(refresh.Key, refresh.Replaces, null),
+            ReshareKeyRequest reshare => OfShares(reshare.Key, reshare.Replaces, reshare.Holders),
             ChangeAdminsRequest change => new(null, member =>
                 member.Cluster.Policies.Any(policy => policy.Hash() == change.NextPolicy)
                     ? null
@@ -37,6 +39,18 @@ internal sealed record ExpectedChange(Hash256? Key, Func<MemberStatement, string
                 ? $"it lacks {lacking} of the {lists.Count} lists"
                 : null
         );
+
+    // A refresh that is due replaces the version too, so a resharing is known by its holders.
+    private static ExpectedChange OfShares(Hash256 shared, Hash256 replaced, HolderSet? holders) =>
+        new(shared, member => member.State.Key switch
+            {
+                null or { Standing: KeyStanding.Released } => "it doesn't hold the key",
+                { Standing: KeyStanding.Deleted } => null,
+                var key when key.Shares == replaced => $"it has the version that was to be replaced, {replaced}",
+                var key when holders is not null && (!key.Holders.SequenceEqual(holders.Nodes) || key.Needed != holders.Faulty + 1) =>
+                    $"it has a version of other holders, {key.Shares}",
+                _ => null,
+            });
 
     // Enclaves forget old policies of a key, so a later one is known by its number.
     private static ExpectedChange OfPolicy(ChangePolicyRequest change, ReadOnlyMemory<byte> document)

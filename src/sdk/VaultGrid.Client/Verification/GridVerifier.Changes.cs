@@ -11,7 +11,7 @@ public sealed partial class GridVerifier
 
     /// <summary>
     /// Confirms a request that the grid calls done. A new key is confirmed by one member, whose birth record names the request. A change
-    /// of a policy, of administrators, members or the Root, and a deletion, are confirmed by each member of the request's clusters.
+    /// of a policy, shares, administrators, members or the Root, and a deletion, are confirmed by each member of the request's clusters.
     /// </summary>
     /// <param name="request">Your own copy of the request, for which <see cref="CanConfirm"/> holds.</param>
     /// <param name="status">The grid's answer.</param>
