@@ -17,6 +17,17 @@ internal static class Forgery
         return bytes;
     }
 
+    /// <summary>Answers for the wallet, whose only account is this one.</summary>
+    public static void ShowAccount(this LyingRelay relay, JsonObject account) => relay.On("* /wallet/accounts*", call => Task.FromResult(
+                RelayAnswer.Of(
+                    call is { Method: "GET", Path: "/wallet/accounts" } ? Page(account.DeepClone())
+                    : call.Path.EndsWith("/balances", StringComparison.Ordinal) ? Page()
+                    : account
+                )
+            ));
+
+    public static JsonObject Page(params JsonNode[] items) => new() { ["items"] = new JsonArray(items), ["next"] = null };
+
     public static JsonObject Record(RequestDocument request, IEnumerable<Approval> approvals, byte[] document) =>
         new()
         {

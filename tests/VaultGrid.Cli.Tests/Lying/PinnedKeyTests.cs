@@ -198,13 +198,7 @@ public sealed class PinnedKeyTests(LyingGrid grid) : LyingGridTest(grid)
             ["key"] = (await Real.Client.GetKeyAsync(new ClusterId(1), KeyId.Parse("treasury"), Cancel)).Value.Key.ToString(),
             ["payments"] = 0,
         };
-        Relay.On("* /wallet/accounts*", call => Task.FromResult(
-                RelayAnswer.Of(
-                    call is { Method: "GET", Path: "/wallet/accounts" } ? Page(account.DeepClone())
-                    : call.Path.EndsWith("/balances", StringComparison.Ordinal) ? Page()
-                    : account
-                )
-            ));
+        Relay.ShowAccount(account);
 
         await User.FailAsync("vaultgrid wallet show payouts", "is not that of 'treasury'");
         Assert.DoesNotContain(
@@ -220,15 +214,13 @@ public sealed class PinnedKeyTests(LyingGrid grid) : LyingGridTest(grid)
 
         Relay.Answer(
             "GET */address-book",
-            RelayAnswer.Of(Page(new JsonObject { ["address"] = theirs, ["lists"] = new JsonArray("book") }))
+            RelayAnswer.Of(Forgery.Page(new JsonObject { ["address"] = theirs, ["lists"] = new JsonArray("book") }))
         );
         await User.FailAsync("vaultgrid wallet book show payouts", $"doesn't list {theirs}");
 
         // No enclave is asked about a user's own key.
         (account["address"], account["key"], account["keyId"]) = (theirs, null, null);
         await User.FailAsync("vaultgrid wallet show payouts", $"than the pinned {ours}");
-
-        static JsonObject Page(params JsonNode[] items) => new() { ["items"] = new JsonArray(items), ["next"] = null };
     }
 
     [Fact]

@@ -1,5 +1,7 @@
+using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using VaultGrid.Ceremony.Approvals;
+using VaultGrid.Client;
 using VaultGrid.Crypto;
 using VaultGrid.LocalGrid;
 using VaultGrid.Model;
@@ -132,6 +134,111 @@ public sealed class PinnedMembersTests(LyingGrid grid) : LyingGridTest(grid)
             (await User.RunAsync($"unset VAULTGRID_PINS; {Write}")).Output,
             StringComparison.Ordinal
         );
+    }
+
+    [Fact]
+    public async Task Relay_cannot_slip_its_device_into_the_repair_of_a_share()
+    {
+        await User.EnactAsync(
+            $"vaultgrid key create repaired --custody shared --scheme ed25519 --holders 1/1,1/2,2/1 --faulty 1 {GridUser.Admins}"
+        );
+        using var stranger = new CertifiedStranger(Real, Node(2, 1));
+        var theirs = stranger.Device.Device.ToString();
+        var certificate = PemEncoding.WriteString("CERTIFICATE", stranger.Sign([]).Certificate.Span);
+        await File.WriteAllTextAsync(User.PathOf("stranger.pem"), certificate, Cancel);
+        Relay.Change("GET /clusters/2/nodes/1", node => node["deviceKey"] = theirs);
+        const string Write = "vaultgrid hsm replace repaired --node 2/1 --purpose test --out replace.json";
+
+        await User.FailAsync(Write, "has the D key that it was given its share with");
+        await User.FailAsync($"{Write} --certificate stranger.pem", "doesn't name the device of stranger.pem");
+        Assert.Contains(theirs, (await User.RunAsync($"unset VAULTGRID_PINS; {Write}")).Output, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Member_of_another_cluster_does_not_speak_for_a_copied_key()
+    {
+        // The stranger stands for a member of cluster 1 whose host is hostile.
+        using var stranger = new CertifiedStranger(Real, Node(1, 1));
+        var members = await NamingAsync(stranger);
+        var request = Change(members, Admins);
+        var record = Forgery.Record(request, Real.Requests.Approve(request, 2), members.ToUtf8());
+        var (two, name, path) = (new ClusterId(2), KeyId.Parse("treasury"), DerivationPath.Parse("m/44'/60'/0'/0/0").Value);
+        var key = (await Real.Client.GetKeyAsync(two, name, Cancel)).Value.Key;
+        var theirs = (await Real.Client.GetAccountAsync(One, name, path, Cancel)).Value;
+        Relay.ShowAccount(
+            new JsonObject
+            {
+                ["name"] = "payouts",
+                ["chain"] = "eip155:1",
+                ["address"] = theirs.Ethereum,
+                ["path"] = path.ToString(),
+                ["clusters"] = new JsonArray("2", "1"),
+                ["keyId"] = "treasury",
+                ["key"] = key.ToString(),
+                ["payments"] = 0,
+            }
+        );
+        Relay.Change("GET /clusters/1/records", shown => shown["records"]!.AsArray().Add(record.DeepClone()));
+        Relay.Withhold("GET /clusters/2/nodes/*/state", RefusalCode.NodeUnknown);
+        Relay.On("GET /clusters/1/nodes/*/state", async call =>
+        {
+            var answer = (await Relay.PassAsync(call with { Path = "/clusters/2/nodes/1/state" })).Json;
+            var signed = stranger.Sign(
+                Forgery.Edit(answer, state =>
+                    state with
+                    {
+                        Node = Node(1, 1),
+                        Membership = members.Hash(),
+                        Account = ExtendedPublicKey.Parse(theirs.ExtendedPublicKey).Value,
+                    }
+                )
+            );
+            (answer["certificate"], answer["signature"]) = (Hex.Encode(signed.Certificate.Span), Hex.Encode(signed.Signature.Span));
+            return RelayAnswer.Of(answer);
+        });
+
+        Assert.Empty((await User.FailAsync("vaultgrid wallet show payouts", "says the lying relay")).Output);
+    }
+
+    [Fact]
+    public async Task One_hostile_holder_shows_no_false_address_of_a_shared_key()
+    {
+        Assert.True(PathPattern.TryParse("m/0/*", out var paths));
+        var policy = Real.SharedKeys.Policy(KeyId.Parse("one-holder"), KeyKind.Taproot) with { Paths = [paths] };
+        var key = await Real.SharedKeys.GenerateAsync(policy, KeyKind.Taproot, Real.SharedKeys.Holders(3, 1), Cancel);
+        var path = DerivationPath.Parse("m/0/0").Value;
+        var ours = key.ExtendedKeyOf(path).Value;
+        var theirs = ExtendedPublicKey.Root(ours.PublicKey, new byte[32]);
+        using var client = VaultGridClient
+            .Create(new() { Address = Relay.Address }, Real.Identity, new(Real.Ceremony.Trusted()), TimeProvider.System)
+            .Value;
+        Assert.Equal(ours, (await AskAsync()).Value);
+
+        using var stranger = new CertifiedStranger(Real, Node(1, 1));
+        var members = await NamingAsync(stranger);
+        var request = Change(members, Admins);
+        ShowForged(stranger, Admins, members, Forgery.Record(request, Real.Requests.Approve(request, 2), members.ToUtf8()));
+        Assert.Equal(ours, (await AskAsync()).Value);
+
+        // A false root with all that follows from it, and then the true root with a false child.
+        foreach (var shallowest in new[] { 0, 1 })
+        {
+            SignAs(stranger, state =>
+                state with
+                {
+                    Membership = members.Hash(),
+                    Account = state.Query.Path!.Depth < shallowest ? state.Account : theirs.Derive([.. state.Query.Path.Steps]).Value,
+                }
+            );
+            Assert.Contains("doesn't follow from its birth record", (await AskAsync()).Refusal?.Detail, StringComparison.Ordinal);
+        }
+
+        Task<Outcome<ExtendedPublicKey>> AskAsync()
+        {
+            var pins = new GridPins(PinSet.Of(Admins.Hash()));
+            var verifier = new GridVerifier(client, pins, new(Real.Ceremony.Trusted()), TimeProvider.System);
+            return verifier.GetExtendedKeyAsync(key.Key, [One], path, Cancel);
+        }
     }
 
     private KeyPolicy FirstAlone() =>

@@ -25,7 +25,8 @@ internal sealed class HsmReplaceCommand : SharedKeyRequestCommand
             },
             new Option<string?>("--certificate")
             {
-                Description = "The node's new certificate (else the grid tells its D key; compare it before you approve)",
+                Description =
+                    "The node's new certificate (else its D key is the one that the members' record names; without pins, the grid's word)",
                 HelpName = "FILE",
             },
             new Option<string?>("--backup")
@@ -87,7 +88,19 @@ internal sealed class HsmReplaceCommand : SharedKeyRequestCommand
             );
     }
 
+    // Holders in other clusters don't have the node's membership record. They repair whichever device the request names.
     private async Task<Hash256> DeviceAsync(Invocation run, NodeId node)
+    {
+        if (run.VerifierOrWarn() is not { } verifier)
+            return await ClaimedDeviceAsync(run, node);
+        var record = (await verifier.GetClusterAsync(node, run.Cancellation).OrEnd()).Membership!;
+        var named = record.DeviceOf(node)!.Value;
+        return run.Get(_certificate) is not { } path || await ClaimedDeviceAsync(run, node) == named
+            ? named
+            : throw CommandEndedException.Unverified($"membership record {record.Number} doesn't name the device of {path}");
+    }
+
+    private async Task<Hash256> ClaimedDeviceAsync(Invocation run, NodeId node)
     {
         if (run.Get(_certificate) is { } path)
         {

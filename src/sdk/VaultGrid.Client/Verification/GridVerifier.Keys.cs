@@ -1,6 +1,6 @@
 namespace VaultGrid.Client;
 
-// Keys, addresses and accounts: the statement of one member is enough.
+// Keys and addresses: the statement of one member is enough.
 public sealed partial class GridVerifier
 {
     /// <summary>Checks that the pins have no other key in use under a name. It asks nobody.</summary>
@@ -84,57 +84,35 @@ public sealed partial class GridVerifier
     {
         ArgumentNullException.ThrowIfNull(clusters);
         ArgumentNullException.ThrowIfNull(path);
-        var stated = await StateAsync(key, path, clusters, KeyChecks.NotDeleted, cancellationToken).ConfigureAwait(false);
-        return stated.Then<ExtendedPublicKey>(state => state.Account!);
-    }
-
-    /// <summary>
-    /// Verifies that a wallet account's address is that of its key at its path, and the one that the account had before. Of a user's own
-    /// key no enclave knows: only the second is checked.
-    /// </summary>
-    /// <param name="name">The account's name that was asked for.</param>
-    /// <param name="account">The grid's answer.</param>
-    /// <param name="cancellationToken">Gives up waiting.</param>
-    public async Task<Outcome<WalletAccountStatus>> VerifyAccountAsync(
-        string name,
-        WalletAccountStatus account,
-        CancellationToken cancellationToken
-    )
-    {
-        ArgumentNullException.ThrowIfNull(account);
-        var seen = new AccountPin(account.Name, account.Chain, account.Address);
-        if (account.Name != name)
-            return Unverified.Because($"the grid answered for another account than '{name}'");
-        if (Pins.Current.Accounts.FirstOrDefault(pin => pin.Name == name) is { } pinned && pinned != seen)
-            return Unverified.Because($"the grid shows another address for '{name}' than the pinned {pinned.Address} on {pinned.Chain}");
-        if (
-            account is not { Key: null, KeyId: null }
-            && await CheckAddressAsync(account, cancellationToken).ConfigureAwait(false) is { } refusal
-        )
-            return refusal;
-        Pins.Update(pins => pins.With(seen));
-        return account;
+        return await ExtendedKeyAsync(key, path, clusters, KeyChecks.NotDeleted, cancellationToken).ConfigureAwait(false);
     }
 
     private static Outcome<StatedKey> KeyOf(Outcome<StateStatement> stated) => stated.Then<StatedKey>(state => state.Key!);
 
-    private async Task<Refusal?> CheckAddressAsync(WalletAccountStatus account, CancellationToken cancellationToken)
+    // No single member has a dealt or shared key, so none is believed about its addresses: they must follow from the birth record.
+    private async Task<Outcome<ExtendedPublicKey>> ExtendedKeyAsync(
+        Hash256 hash,
+        DerivationPath path,
+        IReadOnlyList<ClusterId> clusters,
+        Func<StatedKey, Refusal?> check,
+        CancellationToken cancellationToken
+    )
     {
-        if (
-            account is not { Key: { } hash, KeyId: { } name, Clusters: [var cluster, ..] }
-            || !DerivationPath.Parse(account.Path).Is(out var path, out _)
-        )
-            return Unverified.Because($"the account '{account.Name}' names no key, cluster or path");
-        if (CheckName(new KeyReference.Named(name, cluster), hash, null).Refusal is { } other)
-            return other;
-        var stated = await StateAsync(hash, path, account.Clusters, Check, cancellationToken).ConfigureAwait(false);
-        if (!stated.Is(out var state, out var refusal))
+        if (!(await StateAsync(hash, path, clusters, check, cancellationToken).ConfigureAwait(false)).Is(out var state, out var refusal))
             return refusal;
-        return account.HasAddressOf(path, state.Account!)
-            ? null
-            : Unverified.Because($"the address that the grid shows for '{account.Name}' is not that of '{name}' at {path}");
+        var (birth, account) = (state.Key!.Birth, state.Account!);
+        if (birth.Kind.Custody() == KeyCustody.Copied)
+            return account;
 
-        Refusal? Check(StatedKey key) => KeyChecks.NotDeleted(key) ?? KeyChecks.Differs(key, ("name", key.Birth.KeyId == name));
+        var ofRoot =
+            path.Depth == 0
+                ? state
+                : await StateAsync(hash, DerivationPath.Master, clusters, check, cancellationToken).ConfigureAwait(false);
+        if (!ofRoot.Is(out var root, out refusal))
+            return refusal;
+        return KeyChecks.Descends(account, path, root.Account!, birth)
+            ? account
+            : Unverified.Because($"the public key that node {state.Node} states for '{birth.KeyId}' doesn't follow from its birth record");
     }
 
     // A key of several clusters must stay usable while the first is down. Another one speaks for it only under the same administrators.
@@ -170,12 +148,12 @@ public sealed partial class GridVerifier
         {
             if (state.Key is not { Standing: KeyStanding.Held or KeyStanding.Deleted } key || (path is not null && state.Account is null))
                 return Unverified.Because($"node {state.Node} doesn't hold the key {hash}");
-            var speaksForHome =
-                state.Node.Cluster == home
-                || (state.Admins == question.Pins.AdminsOf(home) && (key.Standing == KeyStanding.Deleted || key.Clusters.Contains(home)));
-            return speaksForHome
+            return state.Node.Cluster == home || (state.Admins == question.Pins.AdminsOf(home) && IsJoint(key))
                 ? KeyChecks.AgainstPin(key, question.Pins.For(home).Find(hash), state.Node) ?? check(key)
                 : Unverified.Because($"node {state.Node} doesn't speak for cluster {home}");
         }
+
+        bool IsJoint(StatedKey key) =>
+            key.Birth.Kind.Custody() != KeyCustody.Copied && (key.Standing == KeyStanding.Deleted || key.Clusters.Contains(home));
     }
 }

@@ -63,6 +63,19 @@ internal static class KeyChecks
         );
     }
 
+    /// <summary>True if the root is the one that a dealt or shared key was born with, and leads to the account.</summary>
+    public static bool Descends(ExtendedPublicKey account, DerivationPath path, ExtendedPublicKey root, BirthRecord birth)
+    {
+        // The second is SharedKey.Fingerprint, whose package this one leaves out.
+        var fingerprint =
+            birth.Kind.Custody() == KeyCustody.Dealt
+                ? BirthRecord.FingerprintOf(root.PublicKey.Compressed, root.ChainCode)
+                : Hash256.Of("shared-key", [.. root.PublicKey.Compressed, .. root.ChainCode]);
+        return fingerprint == birth.Fingerprint
+            && ExtendedPublicKey.Root(root.PublicKey, root.ChainCode).Derive([.. path.Steps]).Is(out var derived, out _)
+            && derived.Equals(account);
+    }
+
     public static Refusal? Differs(StatedKey key, params (string What, bool IsSame)[] facts) =>
         Array.Find(facts, fact => !fact.IsSame).What is { } what
             ? Unverified.Because($"the grid and the enclaves disagree about the {what} of '{key.Birth.KeyId}'")

@@ -1,0 +1,105 @@
+using VaultGrid.Crypto.Bitcoin;
+
+namespace VaultGrid.Client;
+
+// Wallet accounts. No enclave knows them by name, so each keeps the address that was verified first.
+public sealed partial class GridVerifier
+{
+    /// <summary>
+    /// Verifies that a wallet account's address is that of its key at its path, and the one that the account had before. No enclave knows
+    /// a user's own key: its account must have been pinned by <see cref="VerifyOpenedAsync"/>.
+    /// </summary>
+    /// <param name="name">The account's name that was asked for.</param>
+    /// <param name="account">The grid's answer.</param>
+    /// <param name="cancellationToken">Gives up waiting.</param>
+    public async Task<Outcome<WalletAccountStatus>> VerifyAccountAsync(
+        string name,
+        WalletAccountStatus account,
+        CancellationToken cancellationToken
+    )
+    {
+        ArgumentNullException.ThrowIfNull(account);
+        return IsOwn(account) && Pins.Current.Accounts.All(pin => pin.Name != name)
+            ? Unverified.Because(
+                $"the grid says that '{name}' is of a user's own key, and the pins don't have it: open it again with that key"
+            )
+            : await PinAccountAsync(name, account, cancellationToken).ConfigureAwait(false);
+    }
+
+    /// <summary>Verifies and pins an account that was just opened. It must be of the key that was asked for.</summary>
+    /// <param name="opening">Your own copy of the opening.</param>
+    /// <param name="account">The grid's answer.</param>
+    /// <param name="cancellationToken">Gives up waiting.</param>
+    public async Task<Outcome<WalletAccountStatus>> VerifyOpenedAsync(
+        AccountOpening opening,
+        WalletAccountStatus account,
+        CancellationToken cancellationToken
+    )
+    {
+        ArgumentNullException.ThrowIfNull(opening);
+        ArgumentNullException.ThrowIfNull(account);
+        return IsAsOpened(opening, account)
+            ? await PinAccountAsync(opening.Name, account, cancellationToken).ConfigureAwait(false)
+            : Unverified.Because($"the grid shows '{opening.Name}' with another key or path than it was opened with");
+    }
+
+    private static bool IsOwn(WalletAccountStatus account) => account is { Key: null, KeyId: null };
+
+    private static bool IsAsOpened(AccountOpening opening, WalletAccountStatus account)
+    {
+        if (account.KeyId != opening.KeyId || (opening.Path is not null && account.Path != opening.Path))
+            return false;
+        if (opening.OwnKey is not { } own)
+            return !IsOwn(account) && account.Clusters is [var first, ..] && first == opening.Cluster;
+        return account.ExtendedPublicKey is null
+            ? string.Equals(account.Address, own, StringComparison.OrdinalIgnoreCase)
+            : HasAddressOf(account, own);
+    }
+
+    private static bool HasAddressOf(WalletAccountStatus account, string extendedKey) =>
+        ExportedKey.From(extendedKey, null).Is(out var exported, out _)
+        && DerivationPath.Parse(account.Path).Is(out var path, out _)
+        && account.HasAddressOf(path, exported.Key);
+
+    // The pin has the first address alone. Wallets derive all others from the extended key, so that must lead to it.
+    private static Refusal? CheckOwn(WalletAccountStatus account) =>
+        account.ExtendedPublicKey is not { } extended || HasAddressOf(account, extended)
+            ? null
+            : Unverified.Because($"the extended public key that the grid shows for '{account.Name}' doesn't lead to its address");
+
+    private async Task<Outcome<WalletAccountStatus>> PinAccountAsync(
+        string name,
+        WalletAccountStatus account,
+        CancellationToken cancellationToken
+    )
+    {
+        var seen = new AccountPin(account.Name, account.Chain, account.Address);
+        if (account.Name != name)
+            return Unverified.Because($"the grid answered for another account than '{name}'");
+        if (Pins.Current.Accounts.FirstOrDefault(pin => pin.Name == name) is { } pinned && pinned != seen)
+            return Unverified.Because($"the grid shows another address for '{name}' than the pinned {pinned.Address} on {pinned.Chain}");
+        if ((IsOwn(account) ? CheckOwn(account) : await CheckAddressAsync(account, cancellationToken).ConfigureAwait(false)) is { } refusal)
+            return refusal;
+        Pins.Update(pins => pins.With(seen));
+        return account;
+    }
+
+    private async Task<Refusal?> CheckAddressAsync(WalletAccountStatus account, CancellationToken cancellationToken)
+    {
+        if (
+            account is not { Key: { } hash, KeyId: { } name, Clusters: [var cluster, ..] }
+            || !DerivationPath.Parse(account.Path).Is(out var path, out _)
+        )
+            return Unverified.Because($"the account '{account.Name}' names no key, cluster or path");
+        if (CheckName(new KeyReference.Named(name, cluster), hash, null).Refusal is { } other)
+            return other;
+        var stated = await ExtendedKeyAsync(hash, path, account.Clusters, Check, cancellationToken).ConfigureAwait(false);
+        if (!stated.Is(out var extended, out var refusal))
+            return refusal;
+        return account.HasAddressOf(path, extended)
+            ? null
+            : Unverified.Because($"the address that the grid shows for '{account.Name}' is not that of '{name}' at {path}");
+
+        Refusal? Check(StatedKey key) => KeyChecks.NotDeleted(key) ?? KeyChecks.Differs(key, ("name", key.Birth.KeyId == name));
+    }
+}
