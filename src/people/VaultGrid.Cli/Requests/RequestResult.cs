@@ -7,6 +7,10 @@ namespace VaultGrid.Cli.Requests;
 /// <summary>A request's status as a command's answer. With pins, members must confirm a new key or a change that is called done.</summary>
 internal static class RequestResult
 {
+    // New shares are done once a quorum has them. The grid tells the other holders, and those that left, a moment later.
+    private const int PausesForShares = 30;
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(500);
+
     /// <summary>For the user's own copy of the request.</summary>
     public static Task<Report> ReportAsync(Invocation run, RequestFile file, RequestStatus status, bool isExecuted) =>
         ConfirmAsync(run, file.Request, status, file.ForGrid.Document, isExecuted);
@@ -39,7 +43,17 @@ internal static class RequestResult
             || run.VerifierOrWarn() is not { } verifier
         )
             return StatusText.Report(status);
-        var confirmation = await verifier.ConfirmAsync(request, status with { Document = document }, run.Cancellation).OrEnd();
+        var pauses = isExecuted && request.Request is RefreshKeyRequest or ReshareKeyRequest ? PausesForShares : 0;
+        var confirmation = await AskAsync();
+        while (confirmation is { Confirmed.Count: > 0, Unconfirmed.Count: > 0 } && pauses-- > 0)
+        {
+            await Task.Delay(Pause, run.Time, run.Cancellation);
+            confirmation = await AskAsync();
+        }
+
         return ConfirmationText.Add(run, StatusText.Report(status, isUnconfirmed: confirmation.Unconfirmed.Count > 0), confirmation);
+
+        Task<ChangeConfirmation> AskAsync() =>
+            verifier.ConfirmAsync(request, status with { Document = document }, run.Cancellation).OrEnd();
     }
 }
