@@ -319,7 +319,9 @@ internal sealed partial class CeremonyGrain([Kept("ceremony")] Kept<CeremonyStat
             );
             var key = GrainFactory.GetGrain<ISharedKeyGrain>(certified.Version.Key.ToString());
             await key.LearnAsync(learn, CancellationToken.None);
-            if (!courier.Members.All(member => member.IsDone))
+
+            // A holder that leaves is done once it has dealt, and keeps its share until it is told.
+            if (plan.Receivers.Count < plan.Members.Count || !courier.Members.All(member => member.IsDone))
                 _ = key.TendAsync(CancellationToken.None);
         }
 
