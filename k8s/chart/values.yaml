@@ -1,6 +1,6 @@
 # Production values. k8s/README.md explains how to install; values.schema.json refuses unknown names.
 
-# `workloads` is the release. `kept` is what outlives it: namespaces, claims and their guard. Apply that with kubectl.
+# `workloads` is the release. `kept` is what outlives it: namespaces and claims. Apply that with kubectl.
 part: workloads
 
 clusters: 3

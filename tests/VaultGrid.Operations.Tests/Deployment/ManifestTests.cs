@@ -34,7 +34,15 @@ public sealed class ManifestTests
                 .Order(),
             kept.OfKind("PersistentVolumeClaim").Select(claim => (Namespace(claim), Name(claim))).Order()
         );
-        Assert.Equal("vaultgrid-keys", Name(Assert.Single(kept.OfKind("ValidatingAdmissionPolicyBinding"))));
+    }
+
+    [Theory, MemberData(nameof(Sources))]
+    public async Task Deleting_what_is_kept_leaves_the_guard_that_refuses_it(string source)
+    {
+        Assert.DoesNotContain(await Manifests.KeptAsync(source), item => Kind(item) is not ("Namespace" or "PersistentVolumeClaim"));
+        var (guard, problems) = await Manifests.CheckAsync(await File.ReadAllTextAsync(Repository.PathOf("k8s", "guard.yaml")));
+        Assert.Equal("", problems);
+        Assert.Equal("vaultgrid-keys", Name(Assert.Single(guard.OfKind("ValidatingAdmissionPolicyBinding"))));
     }
 
     [Theory, MemberData(nameof(Sources))]

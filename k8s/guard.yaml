@@ -1,5 +1,5 @@
-{{- if eq .Values.part "kept" }}
 # Stops accidents. Whoever may delete these objects can also annotate them.
+# It is applied by itself: a command that deletes the namespaces and claims must not take it along.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -31,4 +31,3 @@ metadata:
 spec:
   policyName: vaultgrid-keys
   validationActions: [Deny]
-{{- end }}
