@@ -118,6 +118,25 @@ public sealed class NamedHolderTests
     }
 
     [Fact]
+    public async Task A_stranger_of_another_cluster_is_in_no_session()
+    {
+        await using var grid = await PinnedAsync(clusters: 2, nodes: 2);
+        var key = await Generate(grid, "named", NamedDevices.Of(AcrossClusters.Select(id => grid.Holder(id).Device))).RunAsync();
+        await grid["1/1"].AskAsync(await OpeningAsync(1));
+
+        await ImpersonateAsync(grid, "2/1");
+
+        await grid["1/1"].RefusesAsync(RefusalCode.SessionMismatch, await OpeningAsync(2), "another device of node 2/1");
+
+        async Task<OpenSessionCall> OpeningAsync(byte session)
+        {
+            var participants = await grid.DirectoryAsync([grid.Holder("1/1"), grid.Holder("2/1")]);
+            var (protocol, id) = (KeyKind.Ed25519.Protocol()!, Hash256.Sha256([session]));
+            return new(new SessionPlan(protocol, 1, id, key.Key, 1, SessionPurpose.Presign, default, participants), default, []);
+        }
+    }
+
+    [Fact]
     public async Task Pinned_clusters_sign_with_a_dealt_key_and_take_no_packet_without_its_proof()
     {
         await using var grid = new ThresholdGrid(clusters: 2);

@@ -28,6 +28,12 @@ internal static class Shareholders
         return indices;
     }
 
+    /// <summary>A peer of another cluster that has a holder's number and not its device key. No record here names such peers.</summary>
+    public static SessionPeer? Impostor(Share part, IEnumerable<SessionPeer> peers, ClusterId own) =>
+        peers.FirstOrDefault(peer =>
+            peer.Node.Cluster != own && part.Holders.Any(holder => holder.Node == peer.Node && holder.Device != peer.Device.Hash)
+        );
+
     /// <summary>These holders with the device keys that the key's version names for them.</summary>
     public static DklsHolder[] WithDevices(VaultKey key, PartyIndex[] indices) =>
         Array.ConvertAll(indices, index => new DklsHolder(index, ((Share)key.Material).Holders[index.Value - 1].Device));
