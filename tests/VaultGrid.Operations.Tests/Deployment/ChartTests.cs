@@ -17,6 +17,8 @@ public sealed class ChartTests
     [InlineData("images.tag=latest", "tag")]
     [InlineData("images.tag=latest #", "tag")]
     [InlineData("images.registry=registry.example/other #", "registry")]
+    [InlineData("images.registry=https://registry.example/vaultgrid", "registry")]
+    [InlineData("images.registry=registry.example/vaultgrid/", "registry")]
     [InlineData("enclave.software.formerSecret=unguarded", "formerSecret")]
     [InlineData("enclave.seccompProfile=a: b", "seccompProfile")]
     [InlineData("enclave.auditLimit=7", "auditLimit")]
