@@ -112,7 +112,8 @@ public sealed class AuditClaimTests(LyingGrid grid) : LyingGridTest(grid)
         await own.Real.RestartAsync(node.Id, Cancel);
         await own.Real.ReplaceAsync(node.Id, Cancel);
 
-        await user.RunAsync("vaultgrid audit verify 1");
+        var verified = await user.RunAsync("vaultgrid audit verify 1");
+        Assert.Contains("is a former device of node 1/2", verified.Output, StringComparison.Ordinal);
         var old = await user.RunAsync("vaultgrid audit verify --export before.jsonl");
         Assert.Contains($"{node.DeviceKey}: did it join later?", old.Error, StringComparison.Ordinal);
 

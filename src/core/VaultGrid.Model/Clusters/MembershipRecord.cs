@@ -76,7 +76,10 @@ public sealed record MembershipRecord
         if (Number != number + 1 || Predecessor != previous?.Hash() || Cluster != (previous?.Cluster ?? Cluster))
             return new Refusal(RefusalCode.StateConflict, $"membership record {Number} does not follow number {number}");
         if (Devices is null && previous?.Devices is not null)
-            return new Refusal(RefusalCode.StateConflict, $"membership record {Number} must name device keys, as number {number} does");
+            return new Refusal(
+                RefusalCode.StateConflict,
+                $"membership record {Number} must name device keys, as number {number} does: write it with version 0.3.0 or newer"
+            );
         return this;
     }
 

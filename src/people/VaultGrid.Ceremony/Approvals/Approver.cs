@@ -26,7 +26,7 @@ public static class Approver
         if (certificate.Role != CertificateRole.Admin)
             return new Refusal(RefusalCode.CertificateRole, $"{certificate} is a {certificate.Role.Name()}: admins alone approve");
         if (!key.Public.Equals(certificate.Key))
-            return new Refusal(RefusalCode.CertificateKey, $"the key file is not the key of {certificate}");
+            return new Refusal(RefusalCode.CertificateKey, $"the key is not the key of {certificate}");
 
         return new Approval(certificate.Der, key.SignStatement(ApprovalStatement.For(request.Hash)));
     }

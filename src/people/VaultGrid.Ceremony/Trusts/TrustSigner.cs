@@ -24,7 +24,7 @@ public static class TrustSigner
         if (certificate.Role != CertificateRole.Operator)
             return new Refusal(RefusalCode.CertificateRole, $"{certificate} is a {certificate.Role.Name()}: operators alone sign Trusts");
         if (!key.Public.Equals(certificate.Key))
-            return new Refusal(RefusalCode.CertificateKey, $"the key file is not the key of {certificate}");
+            return new Refusal(RefusalCode.CertificateKey, $"the key is not the key of {certificate}");
 
         return new OperatorSignature(certificate, key.SignStatement(OperatorSignature.Statement(trust.Hash)));
     }

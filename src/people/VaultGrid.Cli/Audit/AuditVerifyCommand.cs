@@ -52,7 +52,19 @@ internal sealed class AuditVerifyCommand : LeafCommand
         var trusted = CertificateFile.ReadTrusted(bundle, run.Now);
         var source = export is not null ? AuditFile.Read(export) : await CoverageText.AskAsync(run, cluster!.Value);
         var report = Told(await source.VerifyAsync(trusted).OrEnd());
+        if (run.Pins is { } pins)
+            NameFormerDevices(report, source, pins.Current);
         return export is not null ? CoverageText.OfExport(run, source, report) : CoverageText.OfGrid(run, source, report);
+    }
+
+    // A replaced node's chain stays unconfirmed for good, under the number that its successor has now.
+    private static void NameFormerDevices(Report report, AuditSource source, PinSet pins)
+    {
+        foreach (var device in pins.For(source.Log.Cluster).Devices.Where(device => !device.Member))
+        {
+            if (source.Log.Chains.Any(chain => chain.Chain == device.Key) && source.Ends.All(end => end.Chain != device.Key))
+                report.Line($"{device.Key} is a former device of node {device.Node}, so its end stays unconfirmed");
+        }
     }
 
     private static Report Told(AuditVerdict verdict)

@@ -47,6 +47,8 @@ internal sealed class CaBundleCommand : LeafCommand
             new OutputFiles().Add(path, pem).Write();
             report["file"] = path;
             lines.Line($"wrote {path}");
+            if (bundle.Lists.Any(der => RevocationList.Parse(der.Span).Is(out var list, out _) && list.NextUpdate < run.Now))
+                run.Screen.Progress($"warning: {path} has overdue lists: run 'vaultgrid ca refresh-lists DIR', and write it again");
         }
 
         if (!run.Get(_publish))

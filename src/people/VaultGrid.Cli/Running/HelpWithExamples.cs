@@ -31,7 +31,7 @@ internal sealed class HelpWithExamples(HelpAction help) : SynchronousCommandLine
                 break;
             case RootCommand:
                 output.WriteLine("Exit codes:");
-                output.WriteLine("  0 done, 1 refused, 2 usage, 3 unreachable");
+                output.WriteLine("  0 done, 1 refused, 2 usage, 3 unreachable, 4 not confirmed by every member");
                 break;
             case GroupCommand group when group.Subcommands.OfType<LeafCommand>().FirstOrDefault(below => !below.Hidden) is { } first:
                 output.WriteLine("Example:");

@@ -9,10 +9,35 @@ internal static class Hints
     /// A relay that turns a certificate away begins the detail with the code of the cause, and the way out depends on that. An ambiguous
     /// name has no code of its own, and its detail says what to do.
     /// </summary>
-    public static string? For(string code, string detail) =>
-        detail.StartsWith("several keys are named", StringComparison.Ordinal)
-            ? "'vaultgrid key list' shows which is which"
-            : (code == RefusalCode.CallerUnauthenticated.Name() ? For(detail.Split(':')[0]) : null) ?? For(code);
+    public static string? For(string code, string detail)
+    {
+        if (detail.StartsWith("several keys are named", StringComparison.Ordinal))
+            return "'vaultgrid key list' shows which is which";
+        if (code == RefusalCode.CallerUnauthenticated.Name() && RefusalCodes.TryParse(detail.Split(':')[0], out var cause))
+            return For(cause, detail);
+        return RefusalCodes.TryParse(code, out var known) ? For(known, detail) : null;
+    }
+
+    // Causes that share a code with others, and have a way out of their own.
+    private static string? For(RefusalCode code, string detail)
+    {
+        return code switch
+        {
+            RefusalCode.CertificateRevoked =>
+                $"{For(code)}; if a CA was replaced, the key stays, and its new certificate comes from 'vaultgrid ca rotate --out' or 'vaultgrid ca renew'",
+            RefusalCode.CertificateUntrusted when Says("chain to the pinned root") =>
+                $"{For(code)}; if a CA was rotated, get the newest bundle",
+            RefusalCode.ResourceUnknown when Says("there is no key file") && Says("/key.pem") =>
+                $"if this CA's key is in the safe, fetch it for this command; otherwise {For(code)}",
+            RefusalCode.SessionMismatch when Says("holders state it now") =>
+                $"check that this machine's clock is within 10 minutes of the holders', then {For(code)}",
+            RefusalCode.StateConflict when Says("the backup is of another version") =>
+                "a refresh or a resharing outdates the backups of shares: run 'vaultgrid key backup' again",
+            _ => For(code),
+        };
+
+        bool Says(string words) => detail.Contains(words, StringComparison.Ordinal);
+    }
 
     private static string? For(RefusalCode code) =>
         code switch
