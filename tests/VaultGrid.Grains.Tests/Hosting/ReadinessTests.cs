@@ -33,6 +33,24 @@ public sealed class ReadinessTests
     }
 
     [Fact]
+    public async Task A_silo_is_not_ready_while_an_empty_enclave_stands_in_for_a_member()
+    {
+        await using var site = await VaultSite.StartWithKeyAsync(2);
+        await site.Grid.SynchroniseAsync(VaultSite.Cluster, Cancellation);
+        var replaced = site.Enclaves[1];
+        await replaced.KillAsync();
+        replaced.Fresh();
+        await replaced.StartAsync();
+        await VaultSite.UntilAsync("it names the empty node", async () =>
+            (await site.UnreadyAsync())?.Detail == "node 1/2 is unprovisioned, and its cluster counts on it as a member"
+        );
+
+        await site.CertifyAsync(replaced.Node);
+        await site.Grid.SynchroniseAsync(VaultSite.Cluster, Cancellation);
+        await VaultSite.UntilAsync("it is ready", async () => await site.UnreadyAsync() is null);
+    }
+
+    [Fact]
     public async Task A_silo_that_is_silent_for_a_week_is_asked_no_more_until_it_speaks_again()
     {
         var time = new ShiftedTime();

@@ -1,12 +1,13 @@
 using VaultGrid.Grains;
+using VaultGrid.Grains.Clusters.Synchronisation;
 using VaultGrid.Silo.Hosting;
 
 namespace VaultGrid.Silo.Health;
 
 /// <summary>
 /// Whether this silo serves a request now: the grid has heard of its enclaves, relays had the time to find it, and every enclave of it
-/// answers through the grid, is not held, and is known to its cluster as one that answers. Whoever restarts silos one after the other goes
-/// on by this.
+/// answers through the grid, is neither held nor an empty replacement of a member, and is known to its cluster as one that answers. Whoever
+/// restarts silos one after the other goes on by this.
 /// </summary>
 internal sealed class SiloReadiness(IGrainFactory grains, SiloOptions options, TimeProvider time)
 {
@@ -47,8 +48,15 @@ internal sealed class SiloReadiness(IGrainFactory grains, SiloOptions options, T
         if (now.Phase is NodeReport.Detached or NodeReport.Held)
             return Unready($"node {node} is {now.Phase}");
 
-        // Calls are brought to whom the last check found.
         var known = await grains.GetGrain<IClusterGrain>(node.Cluster.ToString()).GetNodesAsync(cancellationToken);
+        if (now.Phase is not (NodeReport.Member or NodeReport.Retired))
+        {
+            var members = await MemberList.AmongAsync(grains, known.Nodes, cancellationToken);
+            if (members.Any(member => member.Node == node))
+                return Unready($"node {node} is {now.Phase}, and its cluster counts on it as a member");
+        }
+
+        // Calls are brought to whom the last check found.
         return known.Nodes.Any(report => report.Node == node && report.Phase == now.Phase)
             ? null
             : Unready($"cluster {node.Cluster} does not know yet that node {node} is back");

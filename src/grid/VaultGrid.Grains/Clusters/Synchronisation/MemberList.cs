@@ -4,7 +4,7 @@ using VaultGrid.Grains.Enclaves;
 namespace VaultGrid.Grains.Clusters.Synchronisation;
 
 /// <summary>Tells members from nodes that were removed or never admitted, which may be behind for ever.</summary>
-internal static class MemberList
+public static class MemberList
 {
     private const int Limit = 1024;
 
