@@ -26,7 +26,7 @@ public sealed class PinsFileTests : IDisposable
             {"v":1,"firstAdmins":"#","clusters":[{"cluster":"1","devices":[{"node":"1/2","key":"#","member":true}],
             "keys":[{"name":"k","kind":"bip32","key":"#","policy":{"number":3,"hash":"#"},"deleted":false}],
             "admins":{"number":1,"hash":"#"},"membership":{"number":2,"hash":"#"}}],
-            "accounts":[{"name":"a","chain":"eip155:1","address":"0x00"}]}
+            "accounts":[{"name":"a","chain":"eip155:1","address":"0x00"}],"chains":[],"domains":[]}
             """.Replace("#", First.ToString(), StringComparison.Ordinal);
         File.WriteAllText(PinsPath, text);
 
