@@ -5,6 +5,7 @@ using System.Text.Json;
 using VaultGrid.Crypto.Bls12381;
 using VaultGrid.Crypto.Groups;
 using VaultGrid.Crypto.Native;
+using VaultGrid.Crypto.Pkcs11;
 
 namespace VaultGrid.Crypto.Tests;
 
@@ -97,6 +98,7 @@ public sealed class RedactionTests
         [nameof(PaillierNoise)] = marker => new PaillierNoise(Limbs.FromBytes(marker.Span, 4)),
         [nameof(WrapKey)] = marker => WrapKey.Import(WrapKeyKind.P256, marker).Value,
         [nameof(MasterKey)] = marker => MasterKey.Open(marker, MasterKeyKind.Aes256, [], Aes256Gcm.Seal(marker, marker, []), []).Value,
+        [nameof(TokenLogin)] = marker => new TokenLogin(null!, null!, marker.Clone()),
         [nameof(PaillierNoisePool)] = _ => new PaillierNoisePool(PaillierKeys.Shared, 1),
     };
 
@@ -165,6 +167,9 @@ public sealed class RedactionTests
                 break;
             case P256AgreementKey key:
                 key.Export();
+                break;
+            case TokenLogin login:
+                login.Use(_ => 0);
                 break;
             case PreparedBox box:
                 box.Seal([], []);

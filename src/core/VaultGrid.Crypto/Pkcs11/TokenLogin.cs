@@ -1,23 +1,31 @@
+using System.Diagnostics;
+
 namespace VaultGrid.Crypto.Pkcs11;
 
 /// <summary>
 /// A read-only session with the token that a URI selects. A session that was lost is replaced once for each use. A PIN that the token
 /// refused is never sent again: tokens lock themselves.
 /// </summary>
+[DebuggerDisplay("TokenLogin(redacted)")]
 internal sealed class TokenLogin : IDisposable
 {
     private const int LongestPinFile = 1024;
 
     private readonly Lock _gate = new();
+
+    [DebuggerBrowsable(DebuggerBrowsableState.Never)]
     private readonly CryptokiModule _module;
     private readonly Pkcs11Uri _uri;
+
+    [DebuggerBrowsable(DebuggerBrowsableState.Never)]
     private CryptokiSession? _session;
     private bool _pinRefused;
     private bool _disposed;
 
-    private TokenLogin(CryptokiModule module, Pkcs11Uri uri, SecretBytes pin) => (_module, _uri, Pin) = (module, uri, pin);
+    internal TokenLogin(CryptokiModule module, Pkcs11Uri uri, SecretBytes pin) => (_module, _uri, Pin) = (module, uri, pin);
 
-    public SecretBytes Pin { get; }
+    [DebuggerBrowsable(DebuggerBrowsableState.Never)]
+    internal SecretBytes Pin { get; }
 
     /// <summary>Finds the token and gets its PIN; the first use logs in.</summary>
     /// <exception cref="IOException">The token or the PIN can't be had.</exception>
@@ -49,6 +57,8 @@ internal sealed class TokenLogin : IDisposable
             }
         }
     }
+
+    public override string ToString() => "TokenLogin(redacted)";
 
     public void Dispose()
     {
