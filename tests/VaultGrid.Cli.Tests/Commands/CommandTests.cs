@@ -47,6 +47,7 @@ public sealed class CommandTests
                 .Root()
                 .Parse(
                     typed
+                        .Replace("0x…", "0x4f1c…", StringComparison.Ordinal)
                         .Replace("0x4f1c…", $"0x{new string('4', 64)}", StringComparison.Ordinal)
                         .Replace("3f0c…", "3f0c1b2a-9a67-4c58-8e7f-1d2c3b4a5968", StringComparison.Ordinal)
                         .Replace("7d9b1c4e-…", "7d9b1c4e-9a67-4c58-8e7f-1d2c3b4a5968", StringComparison.Ordinal)
