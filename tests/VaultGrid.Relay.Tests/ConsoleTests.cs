@@ -82,7 +82,7 @@ public sealed class ConsoleTests(RelayFixture fixture) : IClassFixture<RelayFixt
         await RefusesAsync(HttpMethod.Post, "/console/api/clusters/0/verify", HttpStatusCode.BadRequest, RefusalCode.InputMalformed);
         await RefusesAsync(
             HttpMethod.Post,
-            "/console/api/clusters/1/verify",
+            "/console/api/clusters/3/verify",
             HttpStatusCode.RequestEntityTooLarge,
             RefusalCode.InputTooLarge
         );

@@ -51,7 +51,8 @@ internal static class OpenApiDocumentation
     private static void UnwrapDescriptions(OpenApiDocument document)
     {
         var types = document.Components?.Schemas?.Values ?? [];
-        foreach (var schema in types.Concat(types.SelectMany(type => type.Properties?.Values ?? [])))
+        var members = types.SelectMany(type => type.Properties?.Values ?? []).ToList();
+        foreach (var schema in types.Concat(members).Concat(members.SelectMany(member => member.OneOf ?? [])))
         {
             if (schema.Description?.Split('\n', StringSplitOptions.TrimEntries) is { Length: > 1 } lines)
                 schema.Description = string.Join(' ', lines);
