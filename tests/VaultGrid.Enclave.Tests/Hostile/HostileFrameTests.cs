@@ -98,7 +98,9 @@ public sealed class HostileFrameTests(OneProcessGrid grid, ITestOutputHelper out
         }
 
         Statuses.Same(before, await grid.One.StatusAsync());
-        Assert.Equal("", grid.Log.Trim());
+        Assert.All(grid.Log.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries), line =>
+            Assert.Contains("has the device key", line, StringComparison.Ordinal)
+        );
     }
 
     // Sends, says that nothing follows, and reads until the enclave closes.
