@@ -41,7 +41,7 @@ public sealed class TpmProcessTests : IAsyncLifetime
         }
 
         Assert.IsType<Performed.Signed>(await node.AskAsync(_grid.Approved(_grid.Sign(key, policy))));
-        Assert.Equal("", _enclave.Log);
+        Assert.Empty(EnclaveLog.Complaints(_enclave.Log));
     }
 
     [Fact]

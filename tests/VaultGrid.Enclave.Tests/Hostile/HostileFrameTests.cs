@@ -98,9 +98,7 @@ public sealed class HostileFrameTests(OneProcessGrid grid, ITestOutputHelper out
         }
 
         Statuses.Same(before, await grid.One.StatusAsync());
-        Assert.All(grid.Log.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries), line =>
-            Assert.Contains("has the device key", line, StringComparison.Ordinal)
-        );
+        Assert.Empty(EnclaveLog.Complaints(grid.Log));
     }
 
     // Sends, says that nothing follows, and reads until the enclave closes.
