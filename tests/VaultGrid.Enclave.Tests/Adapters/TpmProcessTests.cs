@@ -54,7 +54,7 @@ public sealed class TpmProcessTests : IAsyncLifetime
         _tpm.Extend(7);
         Assert.Equal(ExitCodes.Refused, await _enclave.TryStartAsync());
         await _enclave.SaidAsync("store.sealed: the store is sealed to other values of PCR 7 than they have now");
-        Assert.Single(_enclave.Log.Split('\n'));
+        Assert.Single(EnclaveLog.Complaints(_enclave.Log));
 
         _enclave.Adapter = null;
         Assert.Equal(ExitCodes.Refused, await _enclave.TryStartAsync());
