@@ -66,6 +66,7 @@ for c in 1 2 3; do
   v cluster pin $c "${devices[@]}" --ca "$C/ca" --purpose pin --out pin-$c.json; enact pin-$c.json
 done
 v pins new --admins "$C/admins.json" --out pins.json; export VAULTGRID_PINS=$PWD/pins.json
+v pins add --trust sealed.json
 v request new backup-key treasury --cluster 1 --purpose backup --out backup.json; approve backup.json
 v key backup treasury --cluster 1 --request backup.json --approval backup.json.1 --approval backup.json.2 "${admins[@]}" --out treasury.backup
 
