@@ -110,7 +110,7 @@ public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : ICl
         }
 
         Assert.Null(await AskAsync("treasury"));
-        Assert.Equal(RefusalCode.CallerRefused, await AskAsync("alpha"));
+        Assert.Equal(RefusalCode.CallerRefused, await AskAsync("zeta"));
     }
 
     [Fact]
