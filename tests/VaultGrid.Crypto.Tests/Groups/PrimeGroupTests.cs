@@ -8,6 +8,7 @@ public sealed class PrimeGroupTests
     private static readonly PrimeGroup[] Groups =
     [
         PrimeGroup.Secp256k1,
+        PrimeGroup.P256,
         PrimeGroup.Ed25519,
         PrimeGroup.Ristretto255,
         PrimeGroup.Bls12381G1,

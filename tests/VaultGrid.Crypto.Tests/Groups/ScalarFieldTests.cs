@@ -11,9 +11,10 @@ public sealed class ScalarFieldTests
         (PrimeGroup.Secp256k1, Number("fffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141"), false),
         (PrimeGroup.Ed25519, Number("1000000000000000000000000000000014def9dea2f79cd65812631a5cf5d3ed"), true),
         (ToyGroup.Instance, ToyGroup.Order, false),
+        (PrimeGroup.P256, Number("ffffffff00000000ffffffffffffffffbce6faada7179e84f3b9cac2fc632551"), false),
     ];
 
-    public static TheoryData<int> Each => [0, 1, 2];
+    public static TheoryData<int> Each => [0, 1, 2, 3];
 
     [Theory, MemberData(nameof(Each))]
     public void Every_operation_is_that_of_the_integers(int index)

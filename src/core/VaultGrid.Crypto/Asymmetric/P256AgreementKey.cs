@@ -15,7 +15,7 @@ public sealed class P256AgreementKey : IDisposable
     private P256AgreementKey(SecretBytes scalar)
     {
         _scalar = scalar;
-        PublicKey = P256PublicKey.OfPoint(P256Curve.TimesGenerator(scalar));
+        PublicKey = P256PublicKey.OfPoint(P256Curve.TimesGenerator(scalar)!);
     }
 
     /// <summary>What the other side needs; it belongs to this object.</summary>

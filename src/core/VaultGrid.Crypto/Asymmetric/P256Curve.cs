@@ -14,15 +14,20 @@ internal static unsafe class P256Curve
     /// <summary>Bytes of a scalar and of a coordinate.</summary>
     public const int ScalarLength = 32;
 
+    /// <summary>Bytes of a compressed point.</summary>
+    public const int CompressedLength = 1 + ScalarLength;
+
     private const int PointLength = P256PublicKey.Length;
 
-    // The order (FIPS 186-5, SP 800-186, 3.2.1.3).
-    private static readonly ScalarField Scalars = new(
-        Convert.FromHexString("ffffffff00000000ffffffffffffffffbce6faada7179e84f3b9cac2fc632551"),
-        littleEndian: false
-    );
+    // OpenSSL's multiplications keep the scalar's digits on the stack, in frames of less than 1 KB.
+    private const int StackDepth = 4096;
+
+    private static readonly ScalarField Scalars = new(Order, littleEndian: false);
 
     private static readonly Lazy<nint> Only = new(MakeGroup);
+
+    /// <summary>The group's order (SP 800-186, 3.2.1.3), big-endian.</summary>
+    public static byte[] Order => Convert.FromHexString("ffffffff00000000ffffffffffffffffbce6faada7179e84f3b9cac2fc632551");
 
     /// <summary>OpenSSL's group; lives as long as the process, and is only read.</summary>
     public static nint Group => Only.Value;
@@ -33,7 +38,30 @@ internal static unsafe class P256Curve
     public static bool IsPoint(ReadOnlySpan<byte> uncompressed)
     {
         using var work = new Work(Only.Value);
-        return work.TryRead(uncompressed);
+        return uncompressed is { Length: PointLength } and [OpenSsl.Uncompressed, ..] && work.TryRead(uncompressed);
+    }
+
+    /// <summary>The uncompressed form of a compressed point; null for anything else.</summary>
+    public static byte[]? Decompress(ReadOnlySpan<byte> compressed)
+    {
+        using var work = new Work(Only.Value);
+        var hasForm = compressed.Length == CompressedLength && (compressed[0] & ~1) == OpenSsl.Compressed;
+        return hasForm && work.TryRead(compressed) ? work.ToPoint() : null;
+    }
+
+    /// <summary>The sum of public points, all uncompressed; null for the identity.</summary>
+    public static byte[]? Sum(IReadOnlyList<byte[]> points)
+    {
+        using var sum = new Work(Only.Value);
+        using var next = new Work(Only.Value);
+        sum.Read(points[0]);
+        foreach (var point in points.Skip(1))
+        {
+            next.Read(point);
+            sum.Add(next);
+        }
+
+        return sum.ToPoint();
     }
 
     /// <summary>True for a number from 1 to the order less 1. The answer is public from here on.</summary>
@@ -47,15 +75,24 @@ internal static unsafe class P256Curve
         return fits;
     }
 
-    /// <summary>scalar·G, uncompressed.</summary>
-    /// <param name="scalar">One (<see cref="IsScalar"/>); stays the caller's.</param>
-    public static byte[] TimesGenerator(SecretBytes scalar)
+    /// <summary>scalar·G, uncompressed, in constant time; null for a scalar of 0.</summary>
+    /// <param name="scalar">Below the order; stays the caller's.</param>
+    public static byte[]? TimesGenerator(SecretBytes scalar)
     {
         using var work = new Work(Only.Value);
         work.TimesGenerator(scalar);
-        var point = new byte[PointLength];
-        work.Write(point);
-        return point;
+        return work.ToPoint();
+    }
+
+    /// <summary>scalar·point, uncompressed, in constant time; null for a scalar of 0.</summary>
+    /// <param name="scalar">Below the order; stays the caller's.</param>
+    /// <param name="point">One (<see cref="IsPoint"/>).</param>
+    public static byte[]? Product(SecretBytes scalar, ReadOnlySpan<byte> point)
+    {
+        using var work = new Work(Only.Value);
+        work.Read(point);
+        work.Times(scalar);
+        return work.ToPoint();
     }
 
     /// <summary>The x coordinate of scalar·point (NIST SP 800-56A, 5.7.1.2), in constant time: 32 bytes.</summary>
@@ -64,7 +101,7 @@ internal static unsafe class P256Curve
     public static SecretBytes XOfProduct(SecretBytes scalar, ReadOnlySpan<byte> point)
     {
         using var work = new Work(Only.Value);
-        NativeCallException.ThrowUnless(work.TryRead(point), 0, "EC_POINT_oct2point");
+        work.Read(point);
         work.Times(scalar);
         using var product = new SecretBytes(PointLength);
         work.Write(product.Span);
@@ -105,13 +142,12 @@ internal static unsafe class P256Curve
             throw new NativeCallException("EC_POINT_new", 0);
         }
 
-        public readonly bool TryRead(ReadOnlySpan<byte> uncompressed)
+        // OpenSSL also takes the hybrid form and the identity: callers check the form.
+        public readonly bool TryRead(ReadOnlySpan<byte> encoded)
         {
-            if (uncompressed.Length != PointLength || uncompressed[0] != OpenSsl.Uncompressed)
-                return false;
-            fixed (byte* bytes = uncompressed)
+            fixed (byte* bytes = encoded)
             {
-                if (OpenSsl.ReadPoint(_group, _point, bytes, PointLength, _context) == 1)
+                if (OpenSsl.ReadPoint(_group, _point, bytes, (nuint)encoded.Length, _context) == 1)
                     return true;
             }
 
@@ -119,10 +155,20 @@ internal static unsafe class P256Curve
             return false;
         }
 
+        public readonly void Read(ReadOnlySpan<byte> uncompressed) =>
+            NativeCallException.ThrowUnless(uncompressed.Length == PointLength && TryRead(uncompressed), 0, "EC_POINT_oct2point");
+
+        public readonly void Add(Work other)
+        {
+            var code = OpenSsl.Add(_group, _point, _point, other._point, _context);
+            NativeCallException.ThrowUnless(code == 1, code, "EC_POINT_add");
+        }
+
         public readonly void TimesGenerator(SecretBytes scalar)
         {
             var number = Number(scalar);
             var code = OpenSsl.Multiply(_group, _point, number, 0, 0, _context);
+            StackResidue.Wipe(StackDepth);
             OpenSsl.WipeNumber(number);
             NativeCallException.ThrowUnless(code == 1, code, "EC_POINT_mul");
         }
@@ -131,6 +177,7 @@ internal static unsafe class P256Curve
         {
             var number = Number(scalar);
             var code = OpenSsl.Multiply(_group, _point, 0, _point, number, _context);
+            StackResidue.Wipe(StackDepth);
             OpenSsl.WipeNumber(number);
             NativeCallException.ThrowUnless(code == 1, code, "EC_POINT_mul");
         }
@@ -144,6 +191,15 @@ internal static unsafe class P256Curve
             }
         }
 
+        public readonly byte[]? ToPoint()
+        {
+            if (OpenSsl.IsInfinity(_group, _point) == 1)
+                return null;
+            var point = new byte[PointLength];
+            Write(point);
+            return point;
+        }
+
         public readonly void Dispose()
         {
             OpenSsl.WipePoint(_point);
@@ -152,12 +208,15 @@ internal static unsafe class P256Curve
 
         private static nint Number(SecretBytes scalar)
         {
+            // BN_bin2bn skips leading zero bytes, and nonces that are known to have one give an ECDSA key away. So it reads 2^256 + scalar.
+            using var padded = new SecretBytes(1 + ScalarLength);
+            padded.Span[0] = 1;
+            scalar.CopyTo(padded.Span[1..]);
             var number = NotNull(OpenSsl.NewNumber(), "BN_secure_new");
             nint read;
-            fixed (byte* bytes = scalar.Span)
-                read = OpenSsl.ReadNumber(bytes, ScalarLength, number);
-            GC.KeepAlive(scalar);
-            if (read == 0)
+            fixed (byte* bytes = padded.Span)
+                read = OpenSsl.ReadNumber(bytes, padded.Length, number);
+            if (read == 0 || OpenSsl.KeepBits(number, 8 * ScalarLength) != 1)
             {
                 OpenSsl.WipeNumber(number);
                 throw new NativeCallException("BN_bin2bn", 0);

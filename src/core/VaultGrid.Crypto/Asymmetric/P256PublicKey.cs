@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using VaultGrid.Crypto.Groups;
 
 namespace VaultGrid.Crypto;
 
@@ -42,6 +43,14 @@ public sealed class P256PublicKey : IEquatable<P256PublicKey>
             : NotAPoint;
     }
 
+    /// <summary>The key that is an element of <see cref="PrimeGroup.P256"/>, other than the identity.</summary>
+    public static P256PublicKey Of(GroupElement element)
+    {
+        ArgumentNullException.ThrowIfNull(element);
+        PrimeGroup.P256.Require(element.Group);
+        return new(element.Point);
+    }
+
     /// <summary>The SubjectPublicKeyInfo (RFC 5480): 91 bytes of DER.</summary>
     public byte[] ToSubjectPublicKeyInfo() => [.. SubjectPublicKeyInfoPrefix, .. _uncompressed];
 
@@ -57,10 +66,10 @@ public sealed class P256PublicKey : IEquatable<P256PublicKey>
     /// <summary>True if this is an ECDSA signature over the digest.</summary>
     /// <param name="digest">SHA-256 of the message.</param>
     /// <param name="signature">DER (RFC 3279), strictly.</param>
-    internal bool VerifyDigest(ReadOnlySpan<byte> digest, ReadOnlySpan<byte> signature)
+    public bool VerifyDigest(ReadOnlySpan<byte> digest, ReadOnlySpan<byte> signature)
     {
         Span<byte> numbers = stackalloc byte[P256SignatureDer.FixedLength];
-        if (!P256SignatureDer.TryRead(signature, numbers))
+        if (digest.Length != Hash256.Length || !P256SignatureDer.TryRead(signature, numbers))
             return false;
         var table = Volatile.Read(ref _table);
         if (table is null && Interlocked.Increment(ref _verifications) % P256Table.WorthAfter == 0)

@@ -30,6 +30,9 @@ public abstract class PrimeGroup
     /// <summary>secp256k1 (SEC 2): 33-byte elements, big-endian scalars.</summary>
     public static PrimeGroup Secp256k1 => Secp256k1Group.Instance;
 
+    /// <summary>NIST P-256 (SP 800-186): 33-byte elements, big-endian scalars.</summary>
+    public static PrimeGroup P256 => P256Group.Instance;
+
     /// <summary>The prime-order subgroup of edwards25519 (RFC 8032): 32-byte elements, little-endian scalars.</summary>
     public static PrimeGroup Ed25519 => Ed25519Group.Instance;
 

@@ -15,6 +15,9 @@ internal static unsafe partial class OpenSsl
     /// <summary>NID_X9_62_prime256v1, obj_mac.h.</summary>
     public const int P256 = 415;
 
+    /// <summary>POINT_CONVERSION_COMPRESSED, ec.h. The first byte of that form is this with the parity of y.</summary>
+    public const int Compressed = 2;
+
     /// <summary>POINT_CONVERSION_UNCOMPRESSED, ec.h.</summary>
     public const int Uncompressed = 4;
 
@@ -67,6 +70,10 @@ internal static unsafe partial class OpenSsl
     // BIGNUM *BN_bin2bn(const unsigned char *s, int len, BIGNUM *ret); NULL = failed
     [LibraryImport(Library, EntryPoint = "BN_bin2bn")]
     internal static partial nint ReadNumber(byte* bytes, int length, nint number);
+
+    // int BN_mask_bits(BIGNUM *a, int n); keeps the lowest n bits, and fails if the number is shorter
+    [LibraryImport(Library, EntryPoint = "BN_mask_bits")]
+    internal static partial int KeepBits(nint number, int bits);
 
     // BN_CTX *BN_CTX_secure_new(void); NULL = failed
     [LibraryImport(Library, EntryPoint = "BN_CTX_secure_new")]
