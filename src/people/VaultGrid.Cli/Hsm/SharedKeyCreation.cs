@@ -14,7 +14,7 @@ internal sealed class SharedKeyCreation
     {
         _scheme.Required = needsScheme;
         if (!needsScheme)
-            _scheme.Description += " [default: the one that signs with --algorithm, else taproot]";
+            _scheme.Description += " [default: the one that signs with --algorithm, else ecdsa]";
     }
 
     public IEnumerable<Option> Options => _holders.All.Prepend(_scheme);
@@ -23,7 +23,7 @@ internal sealed class SharedKeyCreation
     {
         var algorithms = options.Policy.GivenAlgorithms(run);
         var kind = SchemeOption.Read(run.Get(_scheme))
-            ?? Enum.GetValues<KeyKind>().FirstOrDefault(each => each.Algorithm() is { } raw && algorithms.Contains(raw), KeyKind.Taproot);
+            ?? Enum.GetValues<KeyKind>().FirstOrDefault(each => each.Algorithm() is { } raw && algorithms.Contains(raw), KeyKind.Ecdsa);
         var holders = _holders.Read(run);
         var policy = options.Policy.First(run, name, kind, kind == KeyKind.Ecdsa ? "m/44/60/*/0/*" : "m");
         var (cluster, clusters) = HolderOptions.Scope(holders.Clusters);
