@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using System.Text.Json;
 using VaultGrid.Cli.Tests.Scripts;
 using VaultGrid.Crypto;
@@ -13,8 +14,9 @@ public sealed class HsmLossTests
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    [Fact]
-    public async Task A_fresh_device_gets_the_share_and_a_backup_serves_where_too_few_are_left()
+    [Theory]
+    [InlineData("ed25519"), InlineData("ecdsa-p256")]
+    public async Task A_fresh_device_gets_the_share_and_a_backup_serves_where_too_few_are_left(string scheme)
     {
         await using var grid = await LocalVaultGrid.BringUpAsync(
             new LocalGridOptions { Inside = new SiloInside(), Nodes = 3 },
@@ -26,10 +28,11 @@ public sealed class HsmLossTests
         await RunAsync(
             grid,
             files,
-            "vaultgrid hsm keygen vault --scheme ed25519 --holders 1/1,1/2,1/3 --faulty 1 --quorum 2 --admin \"$C/admin-1.pem\" --admin \"$C/admin-2.pem\" --admin \"$C/admin-3.pem\" --permit \"$C/client.pem\" --purpose vault --out vault.json"
+            $"vaultgrid hsm keygen vault --scheme {scheme} --holders 1/1,1/2,1/3 --faulty 1 --quorum 2 --admin \"$C/admin-1.pem\" --admin \"$C/admin-2.pem\" --admin \"$C/admin-3.pem\" --permit \"$C/client.pem\" --purpose vault --out vault.json"
         );
         await ApproveAsync(grid, files, "vault");
-        var publicKey = (await JsonAsync(grid, files, "vaultgrid hsm getpk vault")).GetProperty("publicKey").GetString()!;
+        var born = await JsonAsync(grid, files, "vaultgrid hsm getpk vault");
+        var publicKey = born.GetProperty("publicKey").GetString()!;
 
         // The third node's disk is lost; its fresh device is approved by its certificate, and the other two repair its share.
         await LoseAsync(grid, 3);
@@ -106,13 +109,23 @@ public sealed class HsmLossTests
         Assert.Equal("held", await StateAsync(grid, files, 3));
 
         // Two of three sign, one of them with what was restored.
-        var signed = await grid.SharedKeys.SignAsync(key, "hello"u8.ToArray(), Cancel);
+        var isEcdsa = scheme == "ecdsa-p256";
+        var signed = await grid.SharedKeys.SignAsync(key, isEcdsa ? SHA256.HashData("hello"u8) : "hello"u8.ToArray(), Cancel);
         Assert.Equal(["1/1", "1/3"], signed.Signers.Select(signer => signer.ToString()).Order());
         await RunAsync(
             grid,
             files,
-            $"vaultgrid hsm valsign --scheme ed25519 --public-key {publicKey} --message hello --signature {Hex.Encode(signed.Signature.Span)}"
+            $"vaultgrid hsm valsign --scheme {scheme} --public-key {publicKey} --message hello --signature {Hex.Encode(signed.Signature.Span)}"
         );
+        if (isEcdsa)
+        {
+            using var openSsl = ECDsa.Create();
+            openSsl.ImportFromPem(born.GetProperty("pem").GetString());
+            Assert.True(
+                openSsl.VerifyData("hello"u8, signed.Signature.Span, HashAlgorithmName.SHA256, DSASignatureFormat.Rfc3279DerSequence)
+            );
+        }
+
         Directory.Delete(files, recursive: true);
     }
 

@@ -89,6 +89,8 @@ public sealed class SharedEd25519KeyTests(KeyGrid grid) : SharedKeyConformance(g
 
 public sealed class SharedBlsKeyTests(KeyGrid grid) : SharedKeyConformance(grid, KeyKind.Bls, KeyType.Bls12381, "m");
 
+public sealed class SharedP256KeyTests(KeyGrid grid) : SharedKeyConformance(grid, KeyKind.EcdsaP256, KeyType.P256, "m");
+
 public sealed class SharedEthereumKeyTests(KeyGrid grid)
     : GridKeyConformance(grid, new(KeyCustody.Shared, KeyType.Secp256k1, SigningAlgorithm.EthereumTransaction, "m/44/60/0/0/7"))
 {

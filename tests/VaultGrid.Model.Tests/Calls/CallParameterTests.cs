@@ -31,6 +31,7 @@ public sealed class CallParameterTests
     [Theory]
     [InlineData(2, "schnorr", "m/7", "")]
     [InlineData(1, "ecdsa-secp256k1", "m/7", "")]
+    [InlineData(1, "ecdsa-p256", "m", "")]
     [InlineData(1, "rot13", "m/7", "")]
     [InlineData(1, "schnorr", "7", "")]
     [InlineData(1, "schnorr", "m/7", "none")]

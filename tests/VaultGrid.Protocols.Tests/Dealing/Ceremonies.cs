@@ -6,7 +6,7 @@ namespace VaultGrid.Protocols.Tests.Dealing;
 internal static class Ceremonies
 {
     public static PrimeGroup Group(string name) =>
-        new[] { PrimeGroup.Secp256k1, PrimeGroup.Ed25519, PrimeGroup.Ristretto255, PrimeGroup.Bls12381G1 }.Single(group =>
+        new[] { PrimeGroup.Secp256k1, PrimeGroup.P256, PrimeGroup.Ed25519, PrimeGroup.Ristretto255, PrimeGroup.Bls12381G1 }.Single(group =>
             group.Name == name
         );
 

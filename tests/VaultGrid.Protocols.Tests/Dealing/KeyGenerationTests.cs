@@ -20,6 +20,7 @@ public sealed class KeyGenerationTests
 
     [Theory]
     [InlineData("secp256k1", 4, 1)]
+    [InlineData("P-256", 4, 1)]
     [InlineData("ed25519", 4, 1)]
     [InlineData("ristretto255", 3, 1)]
     [InlineData("BLS12-381-G1", 4, 1)]

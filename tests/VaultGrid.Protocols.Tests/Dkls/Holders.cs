@@ -7,7 +7,7 @@ using VaultGrid.Protocols.Tests.Dealing;
 
 namespace VaultGrid.Protocols.Tests.Dkls;
 
-/// <summary>The holders of one key on secp256k1, numbered by their share indices, each with its table of links.</summary>
+/// <summary>The holders of one key, by default on secp256k1, numbered by their share indices, each with its table of links.</summary>
 internal sealed class Holders : IDisposable
 {
     public static readonly RandomNumberGenerator Random = RandomNumberGenerator.Create();
@@ -16,9 +16,9 @@ internal sealed class Holders : IDisposable
     // A link takes a tenth of a second, and nothing in it is of the key: the protocol runs once for each pair, and tests get copies.
     private static readonly ConcurrentDictionary<(int, int), Lazy<LinkSecrets[]>> Made = new();
 
-    public Holders(int n = 3, int f = 1)
+    public Holders(int n = 3, int f = 1, PrimeGroup? group = null)
     {
-        Shares = Ceremonies.Shares(PrimeGroup.Secp256k1, n, f).ToDictionary(pair => (int)pair.Key.Value, pair => pair.Value);
+        Shares = Ceremonies.Shares(group ?? PrimeGroup.Secp256k1, n, f).ToDictionary(pair => (int)pair.Key.Value, pair => pair.Value);
         Links = Shares.Keys.ToDictionary(holder => holder, _ => new LinkTable());
     }
 
@@ -52,6 +52,15 @@ internal sealed class Holders : IDisposable
         secrets.Ones.CopyTo(copy.Ones.Span);
         return copy;
     }
+
+    /// <summary>Every set of f + 1 holders.</summary>
+    public List<int[]> SetsOfSigners() =>
+        [
+            .. Enumerable
+                .Range(0, 1 << Shares.Count)
+                .Select(mask => Enumerable.Range(1, Shares.Count).Where(holder => (mask >> (holder - 1) & 1) == 1).ToArray())
+                .Where(signers => signers.Length == Key.Parameters.Signers),
+        ];
 
     /// <summary>Gives all pairs of these holders their links.</summary>
     public Holders Linked(params int[] holders)

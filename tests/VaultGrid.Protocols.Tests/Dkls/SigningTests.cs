@@ -15,11 +15,7 @@ public sealed class SigningTests
     public void Every_set_of_signers_makes_a_signature_that_OpenSSL_verifies(int n, int f, int sets)
     {
         using var holders = new Holders(n, f).Linked([.. Enumerable.Range(1, n)]);
-        var all = Enumerable
-            .Range(0, 1 << n)
-            .Select(mask => Enumerable.Range(1, n).Where(holder => (mask >> (holder - 1) & 1) == 1).ToArray())
-            .Where(signers => signers.Length == f + 1)
-            .ToList();
+        var all = holders.SetsOfSigners();
         Assert.Equal(sets, all.Count);
 
         foreach (var (number, signers) in all.Index())

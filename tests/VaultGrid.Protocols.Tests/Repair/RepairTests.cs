@@ -10,6 +10,7 @@ public sealed class RepairTests
 
     [Theory]
     [InlineData("secp256k1", 4, 1)]
+    [InlineData("P-256", 4, 1)]
     [InlineData("ed25519", 7, 2)]
     [InlineData("ristretto255", 5, 2)]
     [InlineData("secp256k1", 3, 1)]

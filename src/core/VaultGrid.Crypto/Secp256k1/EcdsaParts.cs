@@ -13,9 +13,7 @@ public static class EcdsaParts
 
     private const int PointsLength = 2 * PublicKey.CompressedLength;
 
-    private static readonly PrimeGroup Group = PrimeGroup.Secp256k1;
-
-    /// <summary>Adds the parts of all signers, and verifies the signature.</summary>
+    /// <summary>Adds the parts of all signers of a key on secp256k1, and verifies the signature.</summary>
     /// <param name="parts">One for each signer, in any order.</param>
     /// <param name="digest">What was signed.</param>
     /// <returns>
@@ -24,39 +22,62 @@ public static class EcdsaParts
     /// </returns>
     public static Outcome<(EcdsaSignature Signature, PublicKey Key)> Sum(IReadOnlyList<ReadOnlyMemory<byte>> parts, Hash256 digest)
     {
+        if (!Add(PrimeGroup.Secp256k1, parts).Is(out var sum, out var refusal))
+            return refusal;
+        var signature = EcdsaSignature.FromCompact([.. sum.R.Bytes, .. sum.S.Bytes], recoveryId: sum.Nonce.Bytes[0] & 1).Value;
+
+        // Recovery gives (s·R − h·G)/r, which is X′ exactly if (h·G + r·X′)/s = R. That checks the point: its x alone would let −s pass.
+        return signature.Recover(digest.AsSpan()).Is(out var key, out _) && PublicBytes.Equal(key.Compressed, sum.Key.Span)
+            ? (signature.ToLowS(), key)
+            : Invalid("their sum does not verify");
+    }
+
+    /// <summary>As <see cref="Sum"/>, for a key on P-256. The signature is in DER (RFC 3279), with low s.</summary>
+    public static Outcome<(byte[] Signature, P256PublicKey Key)> SumP256(IReadOnlyList<ReadOnlyMemory<byte>> parts, Hash256 digest)
+    {
+        var group = PrimeGroup.P256;
+        if (!Add(group, parts).Is(out var sum, out var refusal))
+            return refusal;
+        var inverse = sum.S.Invert();
+        if (
+            !group.Decode(sum.Key.Span).Is(out var key, out _)
+            || !group.CombineVarTime(group.Reduce(digest.AsSpan()) * inverse, key, sum.R * inverse).Equals(sum.Nonce)
+        )
+            return Invalid("their sum does not verify");
+        var negated = -sum.S;
+        var low = sum.S.Bytes.SequenceCompareTo(negated.Bytes) < 0 ? sum.S : negated;
+        return (DeviceKeyInfo.Signature(sum.R.Bytes, low.Bytes), P256PublicKey.Of(key));
+    }
+
+    private static Outcome<Unverified> Add(PrimeGroup group, IReadOnlyList<ReadOnlyMemory<byte>> parts)
+    {
         ArgumentNullException.ThrowIfNull(parts);
         if (parts.Count == 0 || parts.Any(part => part.Length != Length))
             return Invalid($"expected one or more parts of {Length} bytes");
-        var points = parts[0].Span[..PointsLength];
-        var (u, w) = (Group.Zero, Group.Zero);
+        var points = parts[0][..PointsLength];
+        var (u, w) = (group.Zero, group.Zero);
         foreach (var part in parts)
         {
-            if (!PublicBytes.Equal(points, part.Span[..PointsLength]))
+            if (!PublicBytes.Equal(points.Span, part.Span[..PointsLength]))
                 return Invalid("the signers name different nonce points or keys");
             if (
-                !Group.DecodeScalar(part.Span[PointsLength..^PrimeGroup.ScalarLength]).Is(out var ownU, out _)
-                || !Group.DecodeScalar(part.Span[^PrimeGroup.ScalarLength..]).Is(out var ownW, out _)
+                !group.DecodeScalar(part.Span[PointsLength..^PrimeGroup.ScalarLength]).Is(out var ownU, out _)
+                || !group.DecodeScalar(part.Span[^PrimeGroup.ScalarLength..]).Is(out var ownW, out _)
             )
                 return Invalid("a number is not below the group's order");
             (u, w) = (u + ownU, w + ownW);
         }
 
         if (
-            !Group.Decode(points[..PublicKey.CompressedLength]).Is(out var nonce, out _)
-            || !Group.DecodeScalar(nonce.Bytes[1..]).Is(out var r, out _)
+            !group.Decode(points.Span[..group.ElementLength]).Is(out var nonce, out _)
+            || !group.DecodeScalar(nonce.Bytes[1..]).Is(out var r, out _)
         )
             return Invalid("the nonce point is not on the curve, or its x is not below the group's order");
         var s = w * u.Invert();
-        if (!EcdsaSignature.FromCompact([.. r.Bytes, .. s.Bytes], recoveryId: nonce.Bytes[0] & 1).Is(out var signature, out _))
-            return Invalid("r or s is zero");
-
-        // Recovery gives (s·R − h·G)/r, which is X′ exactly if (h·G + r·X′)/s = R. That checks the point: its x alone would let −s pass.
-        return
-            signature.Recover(digest.AsSpan()).Is(out var key, out _)
-            && PublicBytes.Equal(key.Compressed, points[PublicKey.CompressedLength..])
-            ? (signature.ToLowS(), key)
-            : Invalid("their sum does not verify");
+        return r.IsZero || s.IsZero ? Invalid("r or s is zero") : new Unverified(nonce, points[group.ElementLength..], r, s);
     }
 
     private static Refusal Invalid(string why) => new(RefusalCode.InputMalformed, $"the parts give no ECDSA signature: {why}");
+
+    private sealed record Unverified(GroupElement Nonce, ReadOnlyMemory<byte> Key, PublicScalar R, PublicScalar S);
 }

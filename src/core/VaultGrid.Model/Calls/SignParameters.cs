@@ -37,9 +37,18 @@ public sealed record SignParameters(SigningSubject.Message Subject, DerivationPa
         var message = reader.Bytes(SigningSubject.Message.Limit).ToArray();
         if (
             !SigningAlgorithms.TryParse(name, out var algorithm)
-            || algorithm is not (SigningAlgorithm.Schnorr or SigningAlgorithm.Taproot or SigningAlgorithm.Ed25519 or SigningAlgorithm.Bls)
+            || algorithm
+                is not (
+                    SigningAlgorithm.Schnorr
+                    or SigningAlgorithm.Taproot
+                    or SigningAlgorithm.Ed25519
+                    or SigningAlgorithm.Bls
+                    or SigningAlgorithm.EcdsaP256
+                )
         )
             reader.Fail("their algorithm is none that signs messages");
+        if (algorithm == SigningAlgorithm.EcdsaP256 && message.Length != Hash256.Length)
+            reader.Fail($"ecdsa-p256 signs a digest of {Hash256.Length} bytes, not {message.Length}");
         TaprootTweak parsed = default;
         if (algorithm == SigningAlgorithm.Taproot ? !TaprootTweak.TryParse(tweak, out parsed) : tweak.Length > 0)
             reader.Fail("their tweak does not fit the algorithm");

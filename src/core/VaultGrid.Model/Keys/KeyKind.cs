@@ -28,4 +28,7 @@ public enum KeyKind
 
     /// <summary>Shares of a secp256k1 key, made without a dealer, for ECDSA signatures (DKLs23): <c>ecdsa</c>.</summary>
     Ecdsa,
+
+    /// <summary>Shares of a P-256 key, made without a dealer, for ECDSA signatures of digests (DKLs23): <c>ecdsa-p256</c>.</summary>
+    EcdsaP256,
 }

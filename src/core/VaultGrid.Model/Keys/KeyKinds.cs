@@ -31,6 +31,7 @@ public static class KeyKinds
         new(KeyKind.Bls, "bls", Shared, () => PrimeGroup.Bls12381G1, "bls", [Bls], HasChildKeys: false),
         new(KeyKind.Dise, "dise", Shared, () => PrimeGroup.Ristretto255, null, [], HasChildKeys: false),
         new(KeyKind.Ecdsa, "ecdsa", Shared, () => PrimeGroup.Secp256k1, "dkls", WithEcdsa),
+        new(KeyKind.EcdsaP256, "ecdsa-p256", Shared, () => PrimeGroup.P256, "dkls", [EcdsaP256], HasChildKeys: false),
     ];
 
     /// <summary>The name in documents.</summary>

@@ -12,10 +12,10 @@ public static class MessageSignatures
     private static ReadOnlySpan<byte> ChallengeTag => "FROST-secp256k1-SHA256-v1chal"u8;
 
     /// <summary>True where a signature is one of this key over this message.</summary>
-    /// <param name="algorithm"><c>schnorr</c>, <c>taproot</c>, <c>ed25519</c> or <c>bls</c>; anything else verifies nothing.</param>
-    /// <param name="publicKey">33 bytes, 32 (x only), 32 and 48: of the account and tweak that signed.</param>
-    /// <param name="message">The message.</param>
-    /// <param name="signature">65, 64, 64 and 96 bytes.</param>
+    /// <param name="algorithm"><c>schnorr</c>, <c>taproot</c>, <c>ed25519</c>, <c>bls</c> or <c>ecdsa-p256</c>; no other verifies.</param>
+    /// <param name="publicKey">33 bytes, 32 (x only), 32, 48 and 65: of the account and tweak that signed.</param>
+    /// <param name="message">The message; for <c>ecdsa-p256</c> its digest.</param>
+    /// <param name="signature">65, 64, 64 and 96 bytes, and DER.</param>
     public static bool Verify(
         SigningAlgorithm algorithm,
         ReadOnlySpan<byte> publicKey,
@@ -30,6 +30,7 @@ public static class MessageSignatures
             SigningAlgorithm.Bls => BlsPublicKey.Parse(publicKey).Is(out var key, out _)
                 && BlsSignature.Parse(signature).Is(out var read, out _)
                 && key.Verify(message, read),
+            SigningAlgorithm.EcdsaP256 => P256PublicKey.Parse(publicKey).Is(out var key, out _) && key.VerifyDigest(message, signature),
             SigningAlgorithm.EcdsaSecp256k1 or SigningAlgorithm.EthereumTransaction => false,
             _ when SigningSubject.Document.IsFor(algorithm) => false,
             _ => throw new ArgumentOutOfRangeException(nameof(algorithm), algorithm, "Not a signing algorithm."),

@@ -200,7 +200,7 @@ public sealed record KeyPolicy
         Algorithms.Contains(algorithm)
         || (
             Algorithms.Contains(SigningAlgorithm.EcdsaSecp256k1)
-            && algorithm is not (SigningAlgorithm.Schnorr or SigningAlgorithm.Ed25519 or SigningAlgorithm.Bls)
+            && algorithm is not (SigningAlgorithm.Schnorr or SigningAlgorithm.Ed25519 or SigningAlgorithm.Bls or SigningAlgorithm.EcdsaP256)
         );
 
     /// <summary>Checks that the key may sign this way there; <c>policy.algorithm</c>, <c>policy.path</c>.</summary>

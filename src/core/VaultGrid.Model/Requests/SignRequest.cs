@@ -33,6 +33,7 @@ public sealed record SignRequest : Request
                 Message(reader),
                 null
             ),
+            SigningAlgorithm.EcdsaP256 => new SigningSubject.Message(algorithm, reader.Hash("digest").ToArray(), null),
             SigningAlgorithm.EcdsaSecp256k1 => new SigningSubject.Digest(reader.Hash("digest")),
             _ when SigningSubject.Document.IsFor(algorithm) || reader.Has("document") => new SigningSubject.Document(
                 algorithm,
@@ -109,7 +110,7 @@ public sealed record SignRequest : Request
 
     private static CanonicalWriter WriteMessage(CanonicalWriter writer, SigningSubject.Message message)
     {
-        writer.Add("message", Hex.Encode(message.Bytes.Span));
+        writer.Add(message.Algorithm == SigningAlgorithm.EcdsaP256 ? "digest" : "message", Hex.Encode(message.Bytes.Span));
         return message.Tweak is { } tweak ? writer.Add("tweak", tweak) : writer;
     }
 

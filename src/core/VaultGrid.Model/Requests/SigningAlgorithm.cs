@@ -39,6 +39,9 @@ public enum SigningAlgorithm
     /// A message as older programs verify it, for addresses of a key from before taproot (BIP-137): <c>bitcoin-message-bip137</c>.
     /// </summary>
     BitcoinMessageLegacy,
+
+    /// <summary>ECDSA on P-256 over a raw 32-byte digest, which is the message; the signature is in DER: <c>ecdsa-p256</c>.</summary>
+    EcdsaP256,
 }
 
 /// <summary>The names of <see cref="SigningAlgorithm"/>.</summary>
@@ -59,6 +62,7 @@ public static class SigningAlgorithms
             SigningAlgorithm.BitcoinTransaction => "bitcoin-transaction",
             SigningAlgorithm.BitcoinMessage => "bitcoin-message",
             SigningAlgorithm.BitcoinMessageLegacy => "bitcoin-message-bip137",
+            SigningAlgorithm.EcdsaP256 => "ecdsa-p256",
             _ => throw new ArgumentOutOfRangeException(nameof(algorithm), algorithm, "Not a signing algorithm."),
         };
 

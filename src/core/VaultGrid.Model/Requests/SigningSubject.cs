@@ -23,9 +23,9 @@ public abstract record SigningSubject
         }
     }
 
-    /// <summary>A message of at most <see cref="Limit"/> bytes, for schemes that hash by themselves.</summary>
-    /// <param name="Algorithm">One of those schemes.</param>
-    /// <param name="Bytes">The message; for a taproot spend the 32 bytes of BIP-341's signature hash.</param>
+    /// <summary>A message of at most <see cref="Limit"/> bytes, for the raw algorithms other than ECDSA on secp256k1.</summary>
+    /// <param name="Algorithm">One of those algorithms.</param>
+    /// <param name="Bytes">The message; for a taproot spend BIP-341's signature hash, for ECDSA on P-256 a digest of 32 bytes.</param>
     /// <param name="Tweak">Which key of a taproot key signs; null for every other scheme.</param>
     public sealed record Message(SigningAlgorithm Algorithm, ReadOnlyMemory<byte> Bytes, TaprootTweak? Tweak) : SigningSubject
     {

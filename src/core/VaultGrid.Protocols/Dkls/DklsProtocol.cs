@@ -21,7 +21,7 @@ public static class DklsProtocol
     /// Opens this enclave's part with round 1. The enclave has checked that the header names this key, that every participant is the holder
     /// that <paramref name="holders"/> says, and request and approvals, where there is a request.
     /// </summary>
-    /// <param name="share">This enclave's share of a key on secp256k1; the caller keeps it until the session ends.</param>
+    /// <param name="share">This enclave's share of a key on secp256k1 or P-256; the caller keeps it until the session ends.</param>
     /// <param name="links">This enclave's links.</param>
     /// <param name="header">The session.</param>
     /// <param name="place">This enclave's place among the participants, from 0.</param>
@@ -48,8 +48,8 @@ public static class DklsProtocol
         var key = share.Key;
         if (header.Protocol != Name || header.ProtocolVersion != Version || header.ShareVersion != key.Version)
             return new Refusal(RefusalCode.StateConflict, "the header is of another protocol, or another version of the key");
-        if (key.Group != PrimeGroup.Secp256k1)
-            return new Refusal(RefusalCode.InputUnsupported, $"ECDSA takes a key on secp256k1, not on {key.Group}");
+        if (key.Group != PrimeGroup.Secp256k1 && key.Group != PrimeGroup.P256)
+            return new Refusal(RefusalCode.InputUnsupported, $"ECDSA takes a key on secp256k1 or P-256, not on {key.Group}");
         if (header.Subject.Approval != approved?.Approval)
             return new Refusal(RefusalCode.RequestConflict, "the session is held for another request than the one that was approved");
 

@@ -45,6 +45,9 @@ public sealed class SharedKey : IEquatable<SharedKey>
     public ExtendedPublicKey? ExtendedPublicKey =>
         Group == PrimeGroup.Secp256k1 ? new(Crypto.PublicKey.Parse(PublicKey.Bytes).Value, ChainCode.ToArray(), default) : null;
 
+    /// <summary>The public key as verifiers have it, FROST's suites aside: its encoding, but uncompressed on P-256.</summary>
+    public byte[] EncodePublicKey() => (Group == PrimeGroup.P256 ? P256PublicKey.Of(PublicKey).Bytes : PublicKey.Bytes).ToArray();
+
     /// <summary>What names the key in its birth record, the same in all its versions: public key and chain code.</summary>
     public Hash256 Fingerprint => Tagged.Hash("shared-key", [.. PublicKey.Bytes, .. ChainCode.AsSpan()]);
 

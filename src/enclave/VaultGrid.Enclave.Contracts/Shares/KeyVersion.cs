@@ -17,7 +17,8 @@ namespace VaultGrid.Enclave.Contracts;
 /// Public key, chain code and sharing polynomial in the exponent: <c>SharedKey</c> of VaultGrid.Protocols in its own encoding.
 /// </param>
 /// <param name="PublicKey">
-/// The key as its verifiers have it: 33 bytes for frost-secp256k1 and ecdsa, 32 (x only) for taproot, 32 for ed25519 and dise, 48 for bls.
+/// The key as its verifiers have it: 33 bytes for frost-secp256k1 and ecdsa, 32 (x only) for taproot, 32 for ed25519 and dise, 48 for bls,
+/// 65 for ecdsa-p256.
 /// </param>
 public sealed record KeyVersion(
     Hash256 Key,
@@ -33,7 +34,7 @@ public sealed record KeyVersion(
     /// <summary>The largest public side, in bytes.</summary>
     public const int SharedLimit = 8 * 1024;
 
-    private const int PublicKeyLimit = 64;
+    private const int PublicKeyLimit = P256PublicKey.Length;
 
     private static ReadOnlySpan<byte> Tag => "VaultGrid/v1/key-version\0"u8;
 

@@ -17,6 +17,5 @@ internal static class SharedKinds
         };
 
     /// <summary>The public key as its verifiers have it.</summary>
-    public static byte[] Encode(this KeyKind kind, SharedKey key) =>
-        kind.Suite()?.EncodeKey(key.PublicKey) ?? key.PublicKey.Bytes.ToArray();
+    public static byte[] Encode(this KeyKind kind, SharedKey key) => kind.Suite()?.EncodeKey(key.PublicKey) ?? key.EncodePublicKey();
 }

@@ -24,7 +24,7 @@ public sealed record LearnSharedKey(
 public sealed record SignMessage([property: Id(0)] ReadOnlyMemory<byte> Request, [property: Id(1)] ImmutableArray<GivenApproval> Approvals);
 
 /// <summary>A signature of a shared key.</summary>
-/// <param name="Algorithm"><c>schnorr</c>, <c>taproot</c>, <c>ed25519</c>, <c>bls</c> or <c>ecdsa-secp256k1</c>.</param>
+/// <param name="Algorithm"><c>schnorr</c>, <c>taproot</c>, <c>ed25519</c>, <c>bls</c>, <c>ecdsa-secp256k1</c> or <c>ecdsa-p256</c>.</param>
 /// <param name="Signature">65, 64, 64, 96 or 64 bytes.</param>
 /// <param name="PublicKey">The key that it verifies under: of the account and tweak that signed.</param>
 /// <param name="Path">The account's path.</param>

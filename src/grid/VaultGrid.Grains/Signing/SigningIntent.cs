@@ -34,7 +34,10 @@ internal sealed record SigningIntent(Hash256 Key, SigningSubject Subject, Deriva
     public Outcome<SigningSubject.Message> MessageFor(KeyKind kind)
     {
         if (Subject is not SigningSubject.Message message)
-            return new Refusal(RefusalCode.PolicyAlgorithm, $"{Path} signs by ECDSA, which a key of kind '{kind.Name()}' does not");
+            return new Refusal(
+                RefusalCode.PolicyAlgorithm,
+                $"{Path} signs by ECDSA on secp256k1, which a key of kind '{kind.Name()}' does not"
+            );
         return message.Algorithm == kind.Algorithm()
             ? message
             : new Refusal(RefusalCode.InputUnsupported, $"a key of kind '{kind.Name()}' does not sign '{message.Algorithm.Name()}'");

@@ -1,5 +1,7 @@
 using System.CommandLine;
+using System.Security.Cryptography;
 using System.Text.Json.Nodes;
+using VaultGrid.Cli.Files;
 using VaultGrid.Crypto.Bitcoin;
 using VaultGrid.Model.Effects;
 
@@ -11,6 +13,11 @@ internal sealed class HsmGetpkCommand : LeafCommand
     private readonly SharedKeyInput _key = new();
     private readonly Option<DerivationPath?> _path = Inputs.Path("Path of an account below the key [default: m, the key itself]");
     private readonly Option<string?> _tweak = TweakOption.Option();
+    private readonly Option<string?> _out = new("--out")
+    {
+        Description = "Where the public key of an ecdsa-p256 key goes (PEM), for 'ca issue --public-key' and openssl",
+        HelpName = "FILE",
+    };
 
     public HsmGetpkCommand()
         : base(
@@ -20,12 +27,14 @@ internal sealed class HsmGetpkCommand : LeafCommand
         )
     {
         Arguments.Add(_key.Key);
-        foreach (var option in new Option[] { _key.Scheme, _path, _tweak })
+        foreach (var option in new Option[] { _key.Scheme, _path, _tweak, _out })
             Options.Add(option);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
+        if (run.Get(_out) is { } file)
+            _ = OutputFiles.Check(file);
         var (key, _) = await _key.VerifyAsync(run);
         await Keys.SharedKeyLookup.VerifyPolicyAsync(run, key);
         var tweak = TweakOption.Read(run.Get(_tweak), key.Birth.Kind.Algorithm());
@@ -39,6 +48,10 @@ internal sealed class HsmGetpkCommand : LeafCommand
             ["publicKey"] = Hex.Encode(publicKey),
         };
         var report = new Report(json).Field("public key", Hex.Encode(publicKey)).Field("of", $"{key.Birth.KeyId} ({key.Key})");
+        if (key.Birth.Kind == KeyKind.EcdsaP256)
+            return WithPem(report, P256PublicKey.Parse(publicKey).OrEnd(), run.Get(_out));
+        if (run.IsGiven(_out))
+            throw CommandEndedException.Usage($"--out writes the PEM of an ecdsa-p256 key; '{key.Birth.KeyId}' is {key.Birth.Kind.Name()}");
         if (tweak is not { IsOutput: true } output)
             return report;
         if (
@@ -55,5 +68,15 @@ internal sealed class HsmGetpkCommand : LeafCommand
             .ToString();
         json["address"] = address;
         return report.Field("address", address);
+    }
+
+    private static Report WithPem(Report report, P256PublicKey key, string? file)
+    {
+        var pem = PemEncoding.WriteString("PUBLIC KEY", key.ToSubjectPublicKeyInfo()) + "\n";
+        report.Json["pem"] = pem;
+        if (file is null)
+            return report;
+        new OutputFiles().Add(file, pem).Write();
+        return report.Field("written to", file);
     }
 }

@@ -50,7 +50,7 @@ internal sealed class HsmValsignCommand : LeafCommand
             (null, { } file) => InputFile.Bytes(file),
             _ => throw CommandEndedException.Usage("give the signature once: --signature or --signature-file"),
         };
-        var valid = MessageSignatures.Verify(algorithm, publicKey, _message.Read(run), signature);
+        var valid = MessageSignatures.Verify(algorithm, publicKey, MessageInput.Signed(algorithm, _message.Read(run)), signature);
         return Task.FromResult(
             new Report(new JsonObject { ["valid"] = valid, ["algorithm"] = algorithm.Name() })
             {

@@ -32,7 +32,7 @@ internal sealed class MessageInput
             _ => throw CommandEndedException.Usage("give the message once: --message, --message-hex or --in"),
         };
 
-    /// <summary>The message, which a shared key signs as it is.</summary>
+    /// <summary>The message, of a size that fits into a request or call.</summary>
     public byte[] Read(Invocation run)
     {
         var bytes = ReadAny(run);
@@ -55,6 +55,10 @@ internal sealed class MessageInput
                 $"'{key.Birth.KeyId}' is an ecdsa key: it signs no raw messages",
                 $"sign transactions, PSBTs and digests with 'vaultgrid key sign {key.Birth.KeyId}'"
             ),
-            { } algorithm => new SigningSubject.Message(algorithm, message, TweakOption.Read(tweak, algorithm)),
+            { } algorithm => new SigningSubject.Message(algorithm, Signed(algorithm, message), TweakOption.Read(tweak, algorithm)),
         };
+
+    /// <summary>The bytes that holders sign for a message: its SHA-256 for ECDSA, which doesn't hash by itself.</summary>
+    public static byte[] Signed(SigningAlgorithm algorithm, byte[] message) =>
+        algorithm == SigningAlgorithm.EcdsaP256 ? Hash256.Sha256(message).ToArray() : message;
 }

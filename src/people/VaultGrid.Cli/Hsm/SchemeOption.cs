@@ -5,11 +5,14 @@ namespace VaultGrid.Cli.Hsm;
 /// <summary>The scheme of a shared key as people name it.</summary>
 internal static class SchemeOption
 {
+    private const string Names = "ecdsa, ecdsa-p256, schnorr, taproot, ed25519, bls or symmetric";
+
     private static readonly IReadOnlyDictionary<string, KeyKind> Known = new Dictionary<string, KeyKind>(StringComparer.Ordinal)
     {
         ["schnorr"] = KeyKind.FrostSecp256k1,
         ["taproot"] = KeyKind.Taproot,
         ["ecdsa"] = KeyKind.Ecdsa,
+        ["ecdsa-p256"] = KeyKind.EcdsaP256,
         ["ed25519"] = KeyKind.Ed25519,
         ["bls"] = KeyKind.Bls,
         ["symmetric"] = KeyKind.Dise,
@@ -19,9 +22,7 @@ internal static class SchemeOption
     {
         var option = new Option<string?>("--scheme")
         {
-            Description = required
-                ? "schnorr, taproot, ecdsa, ed25519, bls or symmetric"
-                : "schnorr, taproot, ecdsa, ed25519, bls or symmetric: the key must be of it [default: the key's own]",
+            Description = required ? Names : $"{Names}: the key must be of it [default: the key's own]",
             HelpName = "SCHEME",
             Required = required,
         };

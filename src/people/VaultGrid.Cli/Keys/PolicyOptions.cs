@@ -23,7 +23,7 @@ internal sealed class PolicyOptions
         _algorithms = new("--algorithm")
         {
             Description =
-                $"What the key may sign: {string.Join(", ", PolicyInputs.AlgorithmNames)}; raw digests are ecdsa-secp256k1 and taproot; "
+                $"What the key may sign: {string.Join(", ", PolicyInputs.AlgorithmNames)}; raw digests are ecdsa-secp256k1, ecdsa-p256 and taproot; "
                 + $"may be given again {Default("ethereum-transaction; for a shared key what its scheme signs")}",
             HelpName = "ALGORITHM",
             DefaultValueFactory = _ => [],

@@ -126,10 +126,10 @@ public sealed class VerifiedKey
             KeyKind.FrostSecp256k1 => FrostSuite.Secp256k1,
             KeyKind.Taproot => FrostSuite.Taproot,
             KeyKind.Ed25519 => FrostSuite.Ed25519,
-            KeyKind.Bls or KeyKind.Dise or KeyKind.Ecdsa or KeyKind.Bip32 or KeyKind.ThresholdEcdsa => null,
+            KeyKind.Bls or KeyKind.Dise or KeyKind.Ecdsa or KeyKind.EcdsaP256 or KeyKind.Bip32 or KeyKind.ThresholdEcdsa => null,
             _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, "Not a kind of key."),
         };
 
     private static byte[] Encoded(KeyKind kind, SharedKey shared) =>
-        SuiteOf(kind) is { } suite ? SigningKey.Of(suite, shared).Encoded : shared.PublicKey.Bytes.ToArray();
+        SuiteOf(kind) is { } suite ? SigningKey.Of(suite, shared).Encoded : shared.EncodePublicKey();
 }

@@ -8,13 +8,13 @@ public sealed record KeyAlgorithm
     private KeyAlgorithm(string name, SigningAlgorithm? inPolicies) => (Name, InPolicies) = (name, inPolicies);
 
     /// <summary>ECDSA on P-256 over a SHA-256 digest: <c>ecdsa-p256</c>.</summary>
-    public static KeyAlgorithm EcdsaP256 { get; } = new("ecdsa-p256", null);
+    public static KeyAlgorithm EcdsaP256 { get; } = Of(SigningAlgorithm.EcdsaP256);
 
     /// <summary>RSASSA-PSS over a SHA-256 digest, with a salt of 32 bytes: <c>rsa-pss</c>.</summary>
     public static KeyAlgorithm RsaPss { get; } = new("rsa-pss", null);
 
     /// <summary>All algorithms.</summary>
-    public static IReadOnlyList<KeyAlgorithm> All { get; } = [.. Enum.GetValues<SigningAlgorithm>().Select(Of), EcdsaP256, RsaPss];
+    public static IReadOnlyList<KeyAlgorithm> All { get; } = [.. Enum.GetValues<SigningAlgorithm>().Select(Of), RsaPss];
 
     /// <summary>The name, as in policies and on the command line.</summary>
     public string Name { get; }
@@ -23,7 +23,7 @@ public sealed record KeyAlgorithm
     public SigningAlgorithm? InPolicies { get; }
 
     /// <summary>True if it signs a digest of 32 bytes that the caller computed.</summary>
-    public bool SignsDigest => InPolicies is null or SigningAlgorithm.EcdsaSecp256k1;
+    public bool SignsDigest => InPolicies is null or SigningAlgorithm.EcdsaSecp256k1 or SigningAlgorithm.EcdsaP256;
 
     /// <inheritdoc cref="Of"/>
     public static implicit operator KeyAlgorithm(SigningAlgorithm algorithm) => Of(algorithm);

@@ -3,7 +3,7 @@ namespace VaultGrid.Client;
 /// <summary>A signature of a shared key.</summary>
 public sealed record MessageSignatureStatus
 {
-    /// <summary><c>schnorr</c>, <c>taproot</c>, <c>ed25519</c> or <c>bls</c>.</summary>
+    /// <summary><c>schnorr</c>, <c>taproot</c>, <c>ed25519</c>, <c>bls</c> or <c>ecdsa-p256</c>.</summary>
     public required string Algorithm { get; init; }
 
     /// <summary>65 bytes (R ‖ z, RFC 9591), 64 (BIP-340), 64 (RFC 8032) or 96 (G2, compressed).</summary>

@@ -9,13 +9,17 @@ public sealed record SharedKeyStatus
     /// <summary>The hash of its birth record: how requests and calls name it.</summary>
     public required Hash256 Key { get; init; }
 
-    /// <summary>Its kind: <c>frost-secp256k1</c>, <c>taproot</c>, <c>ed25519</c>, <c>bls</c> or <c>dise</c>.</summary>
+    /// <summary>
+    /// Its kind: <c>ecdsa</c>, <c>ecdsa-p256</c>, <c>frost-secp256k1</c>, <c>taproot</c>, <c>ed25519</c>, <c>bls</c> or <c>dise</c>.
+    /// </summary>
     public required string Kind { get; init; }
 
     /// <summary><c>in-use</c> or <c>deleted</c>.</summary>
     public required string State { get; init; }
 
-    /// <summary>The key as its verifiers have it: 33 bytes, 32 (x only) for taproot, 32 for ed25519 and dise, 48 for bls.</summary>
+    /// <summary>
+    /// The key as its verifiers have it: 33 bytes, 32 (x only) for taproot, 32 for ed25519 and dise, 48 for bls, 65 for ecdsa-p256.
+    /// </summary>
     public required ReadOnlyMemory<byte> PublicKey { get; init; }
 
     /// <summary>The clusters that its birth was approved for.</summary>

@@ -176,8 +176,10 @@ public static class RequestSummary
         switch (request.Subject)
         {
             case SigningSubject.Digest digest:
-                add("digest", digest.Value);
-                add("warning", "a raw digest: nobody can see what its signature does");
+                AddDigest(digest.Value.AsSpan(), add);
+                break;
+            case SigningSubject.Message { Algorithm: SigningAlgorithm.EcdsaP256 } digest:
+                AddDigest(digest.Bytes.Span, add);
                 break;
             case SigningSubject.Message message:
                 add("message", Hex.Encode(message.Bytes.Span));
@@ -189,6 +191,12 @@ public static class RequestSummary
                     add(label, value);
                 break;
         }
+    }
+
+    private static void AddDigest(ReadOnlySpan<byte> digest, Action<string, object?> add)
+    {
+        add("digest", Hex.Encode(digest));
+        add("warning", "a raw digest: nobody can see what its signature does");
     }
 
     private static void AddMembership(MembershipRecord record, Action<string, object?> add)

@@ -47,6 +47,7 @@ public sealed class PolicyRulesTests
     [InlineData(SigningAlgorithm.Schnorr)]
     [InlineData(SigningAlgorithm.Ed25519)]
     [InlineData(SigningAlgorithm.Bls)]
+    [InlineData(SigningAlgorithm.EcdsaP256)]
     public void Rules_and_what_nobody_can_read_do_not_mix(SigningAlgorithm raw)
     {
         var mixed = Policy() with { Algorithms = [SigningAlgorithm.EthereumTransaction, raw] };

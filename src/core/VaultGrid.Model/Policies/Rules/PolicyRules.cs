@@ -223,6 +223,7 @@ public sealed class PolicyRules
     private static bool IsRaw(SigningAlgorithm algorithm) =>
         algorithm
             is SigningAlgorithm.EcdsaSecp256k1
+                or SigningAlgorithm.EcdsaP256
                 or SigningAlgorithm.Schnorr
                 or SigningAlgorithm.Taproot
                 or SigningAlgorithm.Ed25519

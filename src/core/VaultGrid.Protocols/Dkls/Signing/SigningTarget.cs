@@ -11,13 +11,22 @@ namespace VaultGrid.Protocols.Dkls;
 /// <param name="Account">X′ = X + τ·G.</param>
 internal sealed record SigningTarget(Hash256 Approved, PublicScalar Digest, PublicScalar Tweak, GroupElement Account)
 {
-    /// <summary>Derives the account of a key on secp256k1 by BIP-32.</summary>
-    /// <returns>The target; refused: a message that is no digest, a Taproot tweak, or a hardened step.</returns>
+    /// <summary>Derives the account of a key on secp256k1 by BIP-32. A key on P-256 has no accounts.</summary>
+    /// <returns>The target; refused: a message that is no digest, a Taproot tweak, or a step that the key doesn't have.</returns>
     public static Outcome<SigningTarget> Of(SharedKey key, ApprovedMessage approved)
     {
         if (approved.Message.Length != Hash256.Length || approved.Variant.Length != 0)
             return new Refusal(RefusalCode.InputUnsupported, "ECDSA signs a digest of 32 bytes, without a Taproot tweak");
-        var child = ChildKey.Root(key.ExtendedPublicKey!);
+        var digest = key.Group.Reduce(approved.Message);
+        if (key.ExtendedPublicKey is not { } root)
+            return approved.Path.Depth == 0
+                ? new SigningTarget(approved.Hash, digest, key.Group.Zero, key.PublicKey)
+                : new Refusal(
+                    RefusalCode.InputUnsupported,
+                    $"a key on {key.Group} has no children: expected the path m, not {approved.Path}"
+                );
+
+        var child = ChildKey.Root(root);
         foreach (var step in approved.Path.Steps)
         {
             if (!child.Step(step).Is(out child, out var refusal))
@@ -25,6 +34,6 @@ internal sealed record SigningTarget(Hash256 Approved, PublicScalar Digest, Publ
         }
 
         var account = key.Group.Decode(child.PublicKey.Compressed).Value;
-        return new SigningTarget(approved.Hash, key.Group.Reduce(approved.Message), child.Tweak, account);
+        return new SigningTarget(approved.Hash, digest, child.Tweak, account);
     }
 }

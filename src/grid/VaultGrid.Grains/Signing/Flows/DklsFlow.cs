@@ -17,9 +17,14 @@ internal sealed class DklsFlow : ISessionFlow
     public bool HasLinks => true;
 
     public Outcome<IExpectedSignature> Expect(ThresholdKey key, SigningJob job) =>
-        job.ReadIntent().Then(intent => EcdsaVerifier.Of(intent, key)).Then<IExpectedSignature>(verifier => new Expected(verifier));
+        job.ReadIntent()
+            .Then(intent =>
+                key.Kind == KeyKind.EcdsaP256
+                    ? P256Verifier.Of(intent, key).Then<IExpectedSignature>(verifier => new Expected(verifier.Sum))
+                    : EcdsaVerifier.Of(intent, key).Then<IExpectedSignature>(verifier => new Expected(verifier.Sum))
+            );
 
-    private sealed class Expected(EcdsaVerifier verifier) : IExpectedSignature
+    private sealed class Expected(Func<IReadOnlyList<ReadOnlyMemory<byte>>, Outcome<SessionSignature>> sum) : IExpectedSignature
     {
         public Task<Outcome<SessionSignature>> CombineAsync(IReadOnlyList<SessionPacket> results) => Task.FromResult(Combine(results));
 
@@ -33,10 +38,7 @@ internal sealed class DklsFlow : ISessionFlow
                 parts.Add(part);
             }
 
-            // The sum verifies under the key that the signers name; the verifier has the account that was asked for.
-            return EcdsaParts.Sum(parts, verifier.Digest).Is(out var sum, out var refusal)
-                ? verifier.Verify([.. sum.Signature.Compact, (byte)sum.Signature.RecoveryId!.Value])
-                : SessionSignature.Invalid(refusal.Detail);
+            return sum(parts);
         }
     }
 }

@@ -3,7 +3,7 @@ using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Grains.Signing;
 
-/// <summary>Verifies one ECDSA signature against the digest and the account that the grid has computed itself.</summary>
+/// <summary>Verifies one ECDSA signature on secp256k1 against the digest and the account that the grid has computed itself.</summary>
 /// <param name="Digest">The digest.</param>
 /// <param name="Path">The account's path below the key.</param>
 /// <param name="PublicKey">The account's public key.</param>
@@ -21,6 +21,12 @@ internal sealed record EcdsaVerifier(Hash256 Digest, DerivationPath Path, Public
                 .Then(transaction => Of(transaction.SigningHash, intent.Path, transaction, key)),
             _ => new Refusal(RefusalCode.PolicyAlgorithm, "an ECDSA key signs a digest or a transaction, not a message"),
         };
+
+    /// <summary>Adds the signers' parts. They verify under the key that they name, which must be the account that was asked for.</summary>
+    public Outcome<SessionSignature> Sum(IReadOnlyList<ReadOnlyMemory<byte>> parts) =>
+        EcdsaParts.Sum(parts, Digest).Is(out var sum, out var refusal)
+            ? Verify([.. sum.Signature.Compact, (byte)sum.Signature.RecoveryId!.Value])
+            : SessionSignature.Invalid(refusal.Detail);
 
     /// <summary>Reads and verifies r ‖ s ‖ v.</summary>
     public Outcome<SessionSignature> Verify(ReadOnlySpan<byte> result)

@@ -89,8 +89,8 @@ internal sealed class ExpectedSignature
     private SignaturePart? VerifyPart(SigningPart part, ReadOnlyMemory<byte> signature)
     {
         var digest = part.Digest.ToArray();
-        if (Key.Type != KeyType.Secp256k1)
-            return VerifiesNist(digest, signature.Span) ? new SignaturePart(part.Path, Key.Bytes, signature) : null;
+        if (Key.Type == KeyType.Rsa3072)
+            return VerifiesRsa(digest, signature.Span) ? new SignaturePart(part.Path, Key.Bytes, signature) : null;
 
         var account = (Subject as SigningSubject.Document)?.Account;
         var key = account is null
@@ -117,15 +117,8 @@ internal sealed class ExpectedSignature
         return isValid ? new SignaturePart(part.Path, key.Compressed.ToArray(), signature[..Compact], recoveryId) : null;
     }
 
-    private bool VerifiesNist(byte[] digest, ReadOnlySpan<byte> signature)
+    private bool VerifiesRsa(byte[] digest, ReadOnlySpan<byte> signature)
     {
-        if (Key.Type == KeyType.P256)
-        {
-            using var ecdsa = ECDsa.Create();
-            ecdsa.ImportSubjectPublicKeyInfo(P256PublicKey.Parse(Key.Bytes.Span).Value.ToSubjectPublicKeyInfo(), out _);
-            return ecdsa.VerifyHash(digest, signature, DSASignatureFormat.Rfc3279DerSequence);
-        }
-
         using var rsa = RSA.Create();
         rsa.ImportSubjectPublicKeyInfo(Key.Bytes.Span, out _);
         return rsa.VerifyHash(digest, signature, HashAlgorithmName.SHA256, RSASignaturePadding.Pss);

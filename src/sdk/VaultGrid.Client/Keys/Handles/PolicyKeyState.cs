@@ -25,6 +25,7 @@ internal sealed record PolicyKeyState(
                 [] => KeyType.Symmetric,
                 [SigningAlgorithm.Ed25519, ..] => KeyType.Ed25519,
                 [SigningAlgorithm.Bls, ..] => KeyType.Bls12381,
+                [SigningAlgorithm.EcdsaP256, ..] => KeyType.P256,
                 _ => KeyType.Secp256k1,
             },
             Algorithms = [.. Kind.Algorithms().Where(Policy.Allows).Select(KeyAlgorithm.Of)],
