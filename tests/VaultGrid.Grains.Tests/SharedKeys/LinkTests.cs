@@ -32,9 +32,41 @@ public sealed class LinkTests
     [Fact]
     public async Task Idle_key_prepares_sessions_and_signs_from_them()
     {
-        await using var site = await StartAsync(new LostMessages(), pool: 2);
+        var way = new LostMessages();
+        await using var site = await StartAsync(way, pool: 2);
         var sign = await NewKeyAsync(site);
-        await VaultSite.UntilAsync("a prepared session signs", async () => (await sign()).IsPooled);
+        var prepared = new ConcurrentDictionary<Hash256, SessionPlan>();
+        way.SeesSession = plan => _ = plan is { Protocol: "dkls", Purpose: SessionPurpose.Presign } && prepared.TryAdd(plan.Session, plan);
+        Assert.False((await sign()).IsPooled);
+
+        // Sessions are prepared one at a time: the first is in the pool when the second begins.
+        await VaultSite.UntilAsync("a session is prepared", () => Task.FromResult(prepared.Count == 2));
+        var signed = await sign();
+        Assert.True(signed.IsPooled);
+        Assert.Empty(signed.Blamed);
+    }
+
+    [Fact]
+    public async Task Step_does_not_overtake_a_slow_one_for_the_same_signer()
+    {
+        var way = new LostMessages();
+        await using var site = await StartAsync(way, pool: 0);
+        var sign = await NewKeyAsync(site);
+        _ = await Task.WhenAll(sign(), sign(), sign());
+
+        // Holders take turns, so the first signs next. Its peer's answer makes a second step due while its first is held.
+        var (steps, overtaken) = (0, new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously));
+        way.Holds = async (node, kind) =>
+        {
+            if (node != site.Enclaves[0].Node || kind != EnclaveCallKind.StepSession)
+                return;
+            if (Interlocked.Increment(ref steps) > 1)
+                overtaken.TrySetResult();
+            else
+                Assert.NotSame(overtaken.Task, await Task.WhenAny(overtaken.Task, Task.Delay(500, VaultSite.Cancellation)));
+        };
+        Assert.Contains(site.Enclaves[0].Node, (await sign()).Signers);
+        Assert.Equal(3, steps);
     }
 
     private static Task<VaultSite> StartAsync(LostMessages way, int pool) =>

@@ -34,7 +34,21 @@ public sealed class SessionFlowTests
             Assert.True(router.TryPost(2, Packet(round, 2, 0)));
             Assert.True(router.TryTakeStep(out var step));
             Assert.Equal((0, round, 2), (step.Place, step.Round, step.Packets.Count));
+            router.End(step);
         }
+    }
+
+    [Fact]
+    public void Step_waits_for_the_signers_step_before_it()
+    {
+        var router = new PacketRouter(SessionFlows.Of(KeyKind.Ecdsa)!, 2);
+        Assert.True(router.TryPost(1, Packet(1, 1, 0)));
+        Assert.True(router.TryTakeStep(out var first));
+        Assert.True(router.TryPost(1, Packet(2, 1, 0)));
+        Assert.False(router.TryTakeStep(out _));
+        router.End(first);
+        Assert.True(router.TryTakeStep(out var second));
+        Assert.Equal(2, second.Round);
     }
 
     [Theory]

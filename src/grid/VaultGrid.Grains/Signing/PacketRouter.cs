@@ -8,7 +8,8 @@ internal sealed class PacketRouter(ISessionFlow flow, int signers)
 {
     private readonly HashSet<(byte Round, byte Sender, byte Receiver)> _seen = [];
     private readonly Dictionary<(int Place, byte Round), List<SessionPacket>> _inboxes = [];
-    private readonly Queue<DueStep> _due = [];
+    private readonly List<DueStep> _due = [];
+    private readonly HashSet<int> _stepping = [];
     private readonly List<SessionPacket> _published = [];
 
     /// <summary>The packets for the coordinator, broadcasts among them.</summary>
@@ -44,11 +45,23 @@ internal sealed class PacketRouter(ISessionFlow flow, int signers)
     {
         _published.AddRange(broadcasts);
         foreach (var place in Enumerable.Range(0, signers).Where(place => flow.BeginsRequest(place, signers)))
-            _due.Enqueue(new DueStep(place, round, [.. broadcasts.Where(packet => packet.Round == round && packet.Sender != place)]));
+            _due.Add(new DueStep(place, round, [.. broadcasts.Where(packet => packet.Round == round && packet.Sender != place)]));
     }
 
-    /// <summary>Takes out a step that is due.</summary>
-    public bool TryTakeStep([MaybeNullWhen(false)] out DueStep step) => _due.TryDequeue(out step);
+    /// <summary>Takes out a step that is due, of a signer that has none under way.</summary>
+    /// <remarks>A fast peer's next packet can come early, and an enclave ends a session whose steps overtake each other.</remarks>
+    public bool TryTakeStep([NotNullWhen(true)] out DueStep? step)
+    {
+        step = _due.Find(due => !_stepping.Contains(due.Place));
+        if (step is null)
+            return false;
+        _due.Remove(step);
+        _stepping.Add(step.Place);
+        return true;
+    }
+
+    /// <summary>Notes that a step was answered.</summary>
+    public void End(DueStep step) => _stepping.Remove(step.Place);
 
     private void Deliver(int place, SessionPacket packet)
     {
@@ -56,7 +69,7 @@ internal sealed class PacketRouter(ISessionFlow flow, int signers)
             _inboxes[(place, packet.Round)] = inbox = [];
         inbox.Add(packet);
         if (inbox.Count == flow.Takes(packet.Round, signers))
-            _due.Enqueue(new DueStep(place, packet.Round, [.. inbox]));
+            _due.Add(new DueStep(place, packet.Round, [.. inbox]));
     }
 }
 

@@ -185,6 +185,7 @@ internal sealed class SessionDrive(SessionCoordination coordination, SigningGrou
             step.Place,
             new StepSessionCall(_id, step.Round, step.Packets, job?.Request ?? default, job?.Approvals ?? [])
         );
+        _router.End(step);
         await AdvanceAsync();
     }
 
