@@ -38,6 +38,28 @@ public sealed class MultiplicationTests
     }
 
     [Theory]
+    [InlineData(Secp256k1)]
+    [InlineData(P256)]
+    public void Sums_that_are_reduced_late_hold_the_greatest_operands(string order)
+    {
+        var (field, q) = (new LimbField(Convert.FromHexString(order)), Number(Convert.FromHexString(order)));
+        BigInteger[] edges = [0, 1, ulong.MaxValue, q - 1, (BigInteger.One << 256) - 1];
+        foreach (var a in edges)
+        foreach (var b in edges)
+        {
+            LimbScalar[] Many(BigInteger number) => [.. Enumerable.Repeat(Scalar(number), Extension.Rows)];
+            Assert.Equal(Scalar(Extension.Rows * a * b % q), field.SumOfProducts(Many(a), Many(b)));
+            Assert.Equal(
+                Scalar(((a * b) + (a * (q - 1))) % q),
+                field.Combine([Scalar(a), Scalar(a)], field.Tabulate(Scalar(b % q), Scalar(q - 1)))
+            );
+        }
+
+        static LimbScalar Scalar(BigInteger number) =>
+            LimbScalar.FromLittleEndian([.. number.ToByteArray(isUnsigned: true), .. new byte[32]]);
+    }
+
+    [Theory]
     [InlineData(Secp256k1, 32)]
     [InlineData(P256, 48)]
     public void Pads_are_reduced_from_enough_bytes_to_be_uniform(string order, int length)

@@ -1,4 +1,6 @@
 using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
+using static VaultGrid.Crypto.Groups.WideSum;
 
 namespace VaultGrid.Crypto.Groups;
 
@@ -11,6 +13,8 @@ internal sealed class LimbField
 {
     private const MethodImplOptions Hot = MethodImplOptions.AggressiveOptimization;
     private const MethodImplOptions Inline = MethodImplOptions.AggressiveInlining;
+
+    private const int Limbs = LimbScalar.Length / sizeof(ulong);
 
     private readonly LimbScalar _modulus;
     private readonly LimbScalar _squaredRadix; // R^2 mod m
@@ -60,29 +64,57 @@ internal sealed class LimbField
     [MethodImpl(Hot)]
     public LimbScalar MultiplyMontgomery(in LimbScalar a, in LimbScalar b)
     {
-        var (t0, t1, t2, t3, t4) = (0UL, 0UL, 0UL, 0UL, 0UL);
+        WideSum sum = default;
         var (x, x1, x2, x3) = (a.L0, a.L1, a.L2, a.L3);
-        for (var i = 0; i < 4; i++)
+        for (var i = 0; i < Limbs; i++)
         {
-            var carry = 0UL;
-            t0 = MultiplyAdd(x, b.L0, t0, ref carry);
-            t1 = MultiplyAdd(x, b.L1, t1, ref carry);
-            t2 = MultiplyAdd(x, b.L2, t2, ref carry);
-            t3 = MultiplyAdd(x, b.L3, t3, ref carry);
-            t4 += carry;
-            var t5 = Below(t4, carry);
-
-            var k = t0 * _inverse;
-            carry = 0;
-            _ = MultiplyAdd(k, _modulus.L0, t0, ref carry);
-            t0 = MultiplyAdd(k, _modulus.L1, t1, ref carry);
-            t1 = MultiplyAdd(k, _modulus.L2, t2, ref carry);
-            t2 = MultiplyAdd(k, _modulus.L3, t3, ref carry);
-            t3 = t4 + carry;
-            t4 = t5 + Below(t3, carry);
+            sum.Add(x, b);
+            sum.DropLimb(_modulus, _inverse);
             (x, x1, x2) = (x1, x2, x3);
         }
-        return SubtractModulusOnce(new(t0, t1, t2, t3), t4);
+        return SubtractModulusOnce(sum.Low, sum.High.L0);
+    }
+
+    /// <summary>Σ a_i·b_i of many numbers of 256 bits. Only the sums for each limb of a are reduced, and joined by Horner's rule.</summary>
+    [MethodImpl(Hot)]
+    public LimbScalar SumOfProducts(ReadOnlySpan<LimbScalar> a, ReadOnlySpan<LimbScalar> b)
+    {
+        ArgumentOutOfRangeException.ThrowIfNotEqual(b.Length, a.Length);
+        var limbs = MemoryMarshal.Cast<LimbScalar, ulong>(a);
+        LimbScalar total = default;
+        for (var limb = Limbs - 1; limb >= 0; limb--)
+        {
+            WideSum sum = default;
+            for (var i = 0; i < b.Length; i++)
+                sum.Add(limbs[(Limbs * i) + limb], b[i]);
+            total = Add(TimesLimb(total), Reduce(sum.High, sum.Low));
+        }
+        return total;
+    }
+
+    /// <summary>Prepares factors that <see cref="Combine"/> uses many times: c·2^(128 + 64·j) for each factor c and each limb j.</summary>
+    public LimbScalar[] Tabulate(params ReadOnlySpan<LimbScalar> factors)
+    {
+        var table = new LimbScalar[Limbs * factors.Length];
+        for (var i = 0; i < table.Length; i++)
+            table[i] = TimesLimb(i % Limbs == 0 ? TimesLimb(factors[i / Limbs]) : table[i - 1]);
+        return table;
+    }
+
+    /// <summary>Σ a_i·c_i of any numbers of 256 bits and tabulated factors, with two steps of reduction in all.</summary>
+    [MethodImpl(Hot)]
+    public LimbScalar Combine(ReadOnlySpan<LimbScalar> a, ReadOnlySpan<LimbScalar> table)
+    {
+        var limbs = MemoryMarshal.Cast<LimbScalar, ulong>(a);
+        ArgumentOutOfRangeException.ThrowIfNotEqual(table.Length, limbs.Length);
+        WideSum sum = default;
+        for (var i = 0; i < limbs.Length; i++)
+            sum.Add(limbs[i], table[i]);
+
+        // The sum is far below 2^128·m, so two steps leave less than 2m.
+        sum.DropLimb(_modulus, _inverse);
+        sum.DropLimb(_modulus, _inverse);
+        return SubtractModulusOnce(sum.Low, sum.High.L0);
     }
 
     /// <summary>a^(m − 2), the inverse of a; 0 for 0.</summary>
@@ -103,7 +135,7 @@ internal sealed class LimbField
     }
 
     /// <summary>a mod m, for any a of 256 bits.</summary>
-    [MethodImpl(Hot)]
+    [MethodImpl(Hot | Inline)]
     public LimbScalar Reduce(in LimbScalar a) =>
         _modulus.L3 >> 63 != 0 ? SubtractModulusOnce(a, 0) : MultiplyMontgomery(TimesRadix(a), LimbScalar.One);
 
@@ -118,19 +150,7 @@ internal sealed class LimbField
         return borrow != 0;
     }
 
-    [MethodImpl(Inline)]
-    private static ulong Below(ulong a, ulong b) => Unsafe.BitCast<bool, byte>(a < b);
-
-    [MethodImpl(Inline)]
-    private static ulong MultiplyAdd(ulong a, ulong b, ulong addend, ref ulong carry)
-    {
-        var high = Math.BigMul(a, b, out var product);
-        var low = product + addend;
-        high += Below(low, addend);
-        low += carry;
-        carry = high + Below(low, carry);
-        return low;
-    }
+    private LimbScalar TimesLimb(in LimbScalar a) => Multiply(new(0, 1, 0, 0), a);
 
     [MethodImpl(Inline)]
     private static ulong AddWithCarry(ulong a, ulong b, ref ulong carry)

@@ -9,6 +9,7 @@ namespace VaultGrid.Crypto.Groups;
 /// <see cref="SecretBytes"/>, and call <see cref="StackResidue.Wipe"/> after computing with them.
 /// </summary>
 [DebuggerDisplay("LimbScalar(redacted)")]
+[method: MethodImpl(MethodImplOptions.AggressiveInlining)]
 internal readonly struct LimbScalar(ulong l0, ulong l1, ulong l2, ulong l3)
 {
     /// <summary>Bytes of the number, encoded and in memory.</summary>

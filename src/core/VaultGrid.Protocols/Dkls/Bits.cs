@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
 
 namespace VaultGrid.Protocols.Dkls;
@@ -6,6 +7,9 @@ namespace VaultGrid.Protocols.Dkls;
 /// <summary>Strings of secret bits: no branch and no index depends on one. Bit m is bit m mod 8 of byte m/8, lowest first.</summary>
 internal static class Bits
 {
+    // Bits of a vector: matrices are transposed in squares of this side.
+    private const int Side = 128;
+
     /// <summary>Bit m: 0 or 1.</summary>
     public static int At(ReadOnlySpan<byte> bits, int m) => (bits[m >> 3] >> (m & 7)) & 1;
 
@@ -29,37 +33,40 @@ internal static class Bits
         XorIf(bit, a, b);
     }
 
-    /// <summary>Transposes a matrix that is stored line by line: bit j of line i becomes bit i of line j.</summary>
-    /// <param name="source">The matrix; its lines have whole bytes.</param>
-    /// <param name="lines">Its number of lines, a multiple of 8.</param>
+    /// <summary>Transposes a matrix of 128 lines that is stored line by line: bit j of line i becomes bit i of line j.</summary>
+    /// <param name="source">The matrix; a line has a multiple of 16 bytes.</param>
     /// <param name="target">As long as the source.</param>
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public static void Transpose(ReadOnlySpan<byte> source, int lines, Span<byte> target)
+    [MethodImpl(MethodImplOptions.AggressiveOptimization | MethodImplOptions.NoInlining)]
+    public static void Transpose(ReadOnlySpan<byte> source, Span<byte> target)
     {
-        var (sourceWidth, targetWidth) = (source.Length / lines, lines / 8);
-        for (var i = 0; i < targetWidth; i++)
+        var from = MemoryMarshal.Cast<byte, Vector128<ulong>>(source);
+        var squares = from.Length / Side;
+        for (var s = 0; s < squares; s++)
         {
-            for (var j = 0; j < sourceWidth; j++)
+            var square = MemoryMarshal.Cast<byte, Vector128<ulong>>(target).Slice(s * Side, Side);
+
+            // The corners of blocks of 128, 64, … 2 bits are exchanged (Warren, Hacker's Delight, 7-3).
+            for (var i = 0; i < Side / 2; i++)
             {
-                var block = 0UL;
-                for (var k = 0; k < 8; k++)
-                    block |= (ulong)source[(((8 * i) + k) * sourceWidth) + j] << (8 * k);
-
-                // 8 × 8 bits: the corners of blocks of 2, 4 and 8 are exchanged (Warren, Hacker's Delight, 7-3).
-                block = Exchange(block, 7, 0x00AA00AA00AA00AA);
-                block = Exchange(block, 14, 0x0000CCCC0000CCCC);
-                block = Exchange(block, 28, 0x00000000F0F0F0F0);
-
-                for (var k = 0; k < 8; k++)
-                    target[(((8 * j) + k) * targetWidth) + i] = (byte)(block >> (8 * k));
+                var (upper, lower) = (from[(i * squares) + s], from[((i + (Side / 2)) * squares) + s]);
+                square[i] = Vector128.Create(upper[0], lower[0]);
+                square[i + (Side / 2)] = Vector128.Create(upper[1], lower[1]);
             }
+
+            var mask = (ulong)uint.MaxValue;
+            for (var half = Side / 4; half > 0; half /= 2, mask ^= mask << half)
+                ExchangeCorners(square, half, Vector128.Create(mask));
         }
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static ulong Exchange(ulong block, int distance, ulong mask)
+    private static void ExchangeCorners(Span<Vector128<ulong>> square, int half, Vector128<ulong> mask)
     {
-        var difference = (block ^ (block >> distance)) & mask;
-        return block ^ difference ^ (difference << distance);
+        for (var i = 0; i < Side; i = (i + half + 1) & ~half)
+        {
+            var difference = ((square[i] >>> half) ^ square[i + half]) & mask;
+            square[i] ^= difference << half;
+            square[i + half] ^= difference;
+        }
     }
 }

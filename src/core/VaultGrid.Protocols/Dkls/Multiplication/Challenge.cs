@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using VaultGrid.Crypto.Groups;
 
 namespace VaultGrid.Protocols.Dkls;
@@ -7,22 +8,18 @@ internal sealed class Challenge
 {
     private readonly LimbField _field;
     private readonly Hash256 _key; // k4
-
-    // In Montgomery form, so that one Montgomery product gives χ·a.
-    private readonly LimbScalar _chi1;
-    private readonly LimbScalar _chi2;
+    private readonly LimbScalar[] _chi; // χ1 and χ2, tabulated
 
     public Challenge(LimbField field, Hash256 k3, ReadOnlySpan<byte> q)
     {
         (_field, _key) = (field, DklsHash.Of("challenge", k3.AsSpan(), q));
         using var pads = new Pads(field);
-        var chi = pads.Of(_key, 0, []);
-        (_chi1, _chi2) = (field.TimesRadix(chi[0]), field.TimesRadix(chi[1]));
+        _chi = field.Tabulate(pads.Of(_key, 0, [])[..2]);
     }
 
     /// <summary>dot(a) = χ1·a1 + χ2·a2 + a3.</summary>
-    public LimbScalar Dot(in LimbScalar a1, in LimbScalar a2, in LimbScalar a3) =>
-        _field.Add(_field.Add(_field.MultiplyMontgomery(a1, _chi1), _field.MultiplyMontgomery(a2, _chi2)), a3);
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public LimbScalar Dot(in LimbScalar a1, in LimbScalar a2, in LimbScalar a3) => _field.Add(_field.Combine([a1, a2], _chi), a3);
 
     /// <summary>μ: the hash of all rows' encoded dots.</summary>
     public Hash256 HashRows(ReadOnlySpan<byte> dots) => DklsHash.Of("rows", _key.AsSpan(), dots);

@@ -98,7 +98,7 @@ internal static class Extension
     private static SecretBytes Transpose(SecretBytes columns)
     {
         var rows = new SecretBytes(MatrixLength);
-        Bits.Transpose(columns.Span, Columns, rows.Span);
+        Bits.Transpose(columns.Span, rows.Span);
         return rows;
     }
 
@@ -109,22 +109,31 @@ internal static class Extension
         return mix;
     }
 
-    // Four rows at a time: their 16 sums are tabled, and each M_l picks one. Indexes depend on M only.
+    // Eight rows at a time: the 16 sums of each four are tabled, and each M_l picks two. Indexes depend on M only.
     [MethodImpl(MethodImplOptions.AggressiveOptimization | MethodImplOptions.NoInlining)]
     private static SecretBytes FoldRows(ReadOnlySpan<byte> mix, SecretBytes rows)
     {
         var folded = new SecretBytes(MaskRows * RowLength);
         var source = MemoryMarshal.Cast<byte, Vector128<byte>>(rows.Span);
         var target = MemoryMarshal.Cast<byte, Vector128<byte>>(folded.Span);
-        using var block = new SecretBytes(16 * RowLength);
-        var sums = MemoryMarshal.Cast<byte, Vector128<byte>>(block.Span);
+        using var block = new SecretBytes(2 * 16 * RowLength);
+        var low = MemoryMarshal.Cast<byte, Vector128<byte>>(block.Span)[..16];
+        var high = MemoryMarshal.Cast<byte, Vector128<byte>>(block.Span).Slice(16, 16);
         source[Rows..].CopyTo(target);
-        for (var m = 0; m < Rows; m += 4)
+        for (var m = 0; m < Rows; m += 8)
         {
-            for (var subset = 1; subset < sums.Length; subset++)
-                sums[subset] = sums[subset & (subset - 1)] ^ source[m + BitOperations.TrailingZeroCount(subset)];
-            for (var l = 0; l < MaskRows; l++)
-                target[l] ^= sums[(mix[(l * MixLength) + (m >> 3)] >> (m & 7)) & 15];
+            for (var subset = 1; subset < 16; subset++)
+            {
+                var (rest, row) = (subset & (subset - 1), m + BitOperations.TrailingZeroCount(subset));
+                low[subset] = low[rest] ^ source[row];
+                high[subset] = high[rest] ^ source[row + 4];
+            }
+
+            for (int l = 0, at = m / 8; l < target.Length; l++, at += MixLength)
+            {
+                var picks = mix[at];
+                target[l] ^= low[picks & 15] ^ high[picks >> 4];
+            }
         }
         return folded;
     }
@@ -132,12 +141,14 @@ internal static class Extension
     [MethodImpl(MethodImplOptions.AggressiveOptimization | MethodImplOptions.NoInlining)]
     private static void FoldBits(ReadOnlySpan<byte> mix, ReadOnlySpan<byte> choices, Span<byte> folded)
     {
+        var words = MemoryMarshal.Cast<byte, ulong>(choices);
         folded.Clear();
         for (var l = 0; l < MaskRows; l++)
         {
-            var sum = 0u;
-            for (var i = 0; i < MixLength; i++)
-                sum ^= (uint)(mix[(l * MixLength) + i] & choices[i]);
+            var line = MemoryMarshal.Cast<byte, ulong>(mix.Slice(l * MixLength, MixLength));
+            var sum = 0UL;
+            for (var i = 0; i < line.Length; i++)
+                sum ^= line[i] & words[i];
             var bit = (BitOperations.PopCount(sum) & 1) ^ Bits.At(choices, Rows + l);
             folded[l / 8] |= (byte)(bit << (l % 8));
         }

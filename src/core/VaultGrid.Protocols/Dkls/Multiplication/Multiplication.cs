@@ -150,15 +150,10 @@ internal static class Multiplication
         challenge.HashRows(dots).CopyTo(vAndMu[Scalar..]);
     }
 
-    // t_e = −Σ g_m·T_m,e. Each Montgomery product lacks a factor R, which the sum gets once.
+    // t_e = −Σ g_m·T_m,e.
     [MethodImpl(OnSecrets)]
-    private static void WriteNegatedSum(LimbField field, ReadOnlySpan<LimbScalar> gadget, ReadOnlySpan<LimbScalar> t, Span<byte> share)
-    {
-        LimbScalar sum = default;
-        for (var m = 0; m < Rows; m++)
-            sum = field.Subtract(sum, field.MultiplyMontgomery(gadget[m], t[m]));
-        field.TimesRadix(sum).WriteBigEndian(share);
-    }
+    private static void WriteNegatedSum(LimbField field, ReadOnlySpan<LimbScalar> gadget, ReadOnlySpan<LimbScalar> t, Span<byte> share) =>
+        field.Subtract(default, field.SumOfProducts(gadget, t)).WriteBigEndian(share);
 
     // D_m = pad(m, V_m) + b_m·Q_m; β = Σ g_m·b_m; d_e = Σ g_m·D_m,e; μ = H(dot(D_0) − b_0·v, …).
     [MethodImpl(OnSecrets)]
@@ -176,9 +171,12 @@ internal static class Multiplication
     {
         var v = LimbScalar.FromBigEndian(answer[QLength..]);
         using var pads = new Pads(field);
-        using var block = new SecretBytes(Rows * Scalar);
-        var dots = block.Span;
-        var (beta, sum1, sum2) = (default(LimbScalar), default(LimbScalar), default(LimbScalar));
+        using var dots = new SecretBytes(Rows * Scalar);
+        using var block1 = new SecretBytes(Rows * Scalar);
+        using var block2 = new SecretBytes(Rows * Scalar);
+        var d1 = Limbs(block1);
+        var d2 = Limbs(block2);
+        LimbScalar beta = default;
         for (var first = 0; first < Rows; first += Pads.Batch)
         {
             var pad = pads.Of(k3, first, rows.Slice(first * Extension.RowLength, BatchLength));
@@ -186,19 +184,17 @@ internal static class Multiplication
             {
                 var bit = (ulong)Bits.At(choices, m);
                 var q = answer.Slice(m * QRowLength, QRowLength);
-                var d1 = field.Add(pad[0], ScalarAt(q, 0).TimesBit(bit));
-                var d2 = field.Add(pad[1], ScalarAt(q, 1).TimesBit(bit));
+                d1[m] = field.Add(pad[0], ScalarAt(q, 0).TimesBit(bit));
+                d2[m] = field.Add(pad[1], ScalarAt(q, 1).TimesBit(bit));
                 var d3 = field.Add(pad[2], ScalarAt(q, 2).TimesBit(bit));
-                field.Subtract(challenge.Dot(d1, d2, d3), v.TimesBit(bit)).WriteBigEndian(dots[(m * Scalar)..]);
+                field.Subtract(challenge.Dot(d1[m], d2[m], d3), v.TimesBit(bit)).WriteBigEndian(dots.Span[(m * Scalar)..]);
                 beta = field.Add(beta, gadget[m].TimesBit(bit));
-                sum1 = field.Add(sum1, field.MultiplyMontgomery(gadget[m], d1));
-                sum2 = field.Add(sum2, field.MultiplyMontgomery(gadget[m], d2));
             }
         }
 
         beta.WriteBigEndian(shares);
-        field.TimesRadix(sum1).WriteBigEndian(shares[Scalar..]);
-        field.TimesRadix(sum2).WriteBigEndian(shares[(2 * Scalar)..]);
-        challenge.HashRows(dots).CopyTo(proof);
+        field.SumOfProducts(gadget, d1).WriteBigEndian(shares[Scalar..]);
+        field.SumOfProducts(gadget, d2).WriteBigEndian(shares[(2 * Scalar)..]);
+        challenge.HashRows(dots.Span).CopyTo(proof);
     }
 }
