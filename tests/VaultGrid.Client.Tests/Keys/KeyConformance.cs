@@ -49,7 +49,8 @@ public abstract class KeyConformance(KeyGrid grid, Specimen specimen)
         var listed = Assert.Single(await Owner.ListAsync(null, Cancel).Must(), key => key.Name == opened.Name);
 
         Assert.Equal(opened.Algorithms, listed.Algorithms);
-        Assert.Equal(opened, listed with { Algorithms = opened.Algorithms });
+        Assert.Equal(opened.Clusters, listed.Clusters);
+        Assert.Equal(opened, listed with { Algorithms = opened.Algorithms, Clusters = opened.Clusters });
         Assert.All(await Owner.ListAsync(specimen.Custody, Cancel).Must(), key => Assert.Equal(specimen.Custody, key.Custody));
     }
 

@@ -60,15 +60,23 @@ public sealed class RsaOaepPrivateKey : IDisposable
     /// The plaintext, or <see cref="RefusalCode.InputMalformed"/>: one answer for every cause, so that none can be told from another
     /// (Manger's attack).
     /// </returns>
-    public Outcome<SecretBytes> Decrypt(ReadOnlySpan<byte> ciphertext)
+    public Outcome<SecretBytes> Decrypt(ReadOnlySpan<byte> ciphertext) => Decrypt(_key, ciphertext);
+
+    /// <summary>The key as PrivateKeyInfo in DER, to be stored sealed.</summary>
+    public SecretBytes Export() => Export(_key);
+
+    /// <summary>Releases the key; OpenSSL wipes it.</summary>
+    public void Dispose() => _key.Dispose();
+
+    /// <summary>Always the same text.</summary>
+    public override string ToString() => "RsaOaepPrivateKey(redacted)";
+
+    internal static Outcome<SecretBytes> Decrypt(RSA key, ReadOnlySpan<byte> ciphertext)
     {
-        using var room = new SecretBytes(_key.KeySize / 8);
+        using var room = new SecretBytes(key.KeySize / 8);
         try
         {
-            if (
-                ciphertext.Length == room.Length
-                && _key.TryDecrypt(ciphertext, room.Span, RSAEncryptionPadding.OaepSHA256, out var written)
-            )
+            if (ciphertext.Length == room.Length && key.TryDecrypt(ciphertext, room.Span, RSAEncryptionPadding.OaepSHA256, out var written))
                 return room.Slice(0, written);
         }
         catch (CryptographicException)
@@ -78,19 +86,12 @@ public sealed class RsaOaepPrivateKey : IDisposable
         return new Refusal(RefusalCode.InputMalformed, "the ciphertext is not one of RSA-OAEP for this key");
     }
 
-    /// <summary>The key as PrivateKeyInfo in DER, to be stored sealed.</summary>
-    public SecretBytes Export()
+    internal static SecretBytes Export(RSA key)
     {
         // 8 KiB hold a key of 8192 bits.
         using var room = new SecretBytes(8 * 1024);
-        return _key.TryExportPkcs8PrivateKey(room.Span, out var written)
+        return key.TryExportPkcs8PrivateKey(room.Span, out var written)
             ? room.Slice(0, written)
             : throw new InvalidOperationException("The key is longer than it can be.");
     }
-
-    /// <summary>Releases the key; OpenSSL wipes it.</summary>
-    public void Dispose() => _key.Dispose();
-
-    /// <summary>Always the same text.</summary>
-    public override string ToString() => "RsaOaepPrivateKey(redacted)";
 }

@@ -7,6 +7,7 @@ namespace VaultGrid.Crypto;
 /// Signs with RSA-PSS, SHA-256 in all places and a salt of 32 bytes (RFC 8017, 8.1). The key lies in OpenSSL's memory, which is not locked
 /// but wiped when freed.
 /// </summary>
+[Obsolete("Use RsaMasterKey.")]
 [DebuggerDisplay("RsaPssPrivateKey(redacted)")]
 public sealed class RsaPssPrivateKey : IDisposable
 {

@@ -70,13 +70,8 @@ public sealed class MasterKey : IDisposable
     /// <summary>Always the same text.</summary>
     public override string ToString() => "MasterKey(redacted)";
 
-    private static SecretBytes Draw(MasterKeyKind kind)
-    {
-        if (kind != MasterKeyKind.Rsa3072)
-            return SecretBytes.Random(32);
-        using var rsa = RsaOaepPrivateKey.Generate();
-        return rsa.Export();
-    }
+    private static SecretBytes Draw(MasterKeyKind kind) =>
+        RsaMasterKey.BitsOf(kind) is { } bits ? RsaMasterKey.Draw(bits) : SecretBytes.Random(32);
 
     // Takes the secret over: wiped here where it is refused.
     private static Outcome<MasterKey> Take(MasterKeyKind kind, SecretBytes secret)
@@ -89,7 +84,7 @@ public sealed class MasterKey : IDisposable
 
     private static Outcome<byte[]> PublicHalf(MasterKeyKind kind, SecretBytes secret)
     {
-        if (kind != MasterKeyKind.Rsa3072 && secret.Length != 32)
+        if (RsaMasterKey.BitsOf(kind) is null && secret.Length != 32)
             return new Refusal(RefusalCode.InputMalformed, "the master key has 32 bytes");
         switch (kind)
         {
@@ -107,12 +102,11 @@ public sealed class MasterKey : IDisposable
                     return refusal;
                 using (secp)
                     return secp.PublicKey.Compressed.ToArray();
-            case MasterKeyKind.Rsa3072:
-                if (!RsaOaepPrivateKey.Import(secret).Is(out var rsa, out refusal))
+            case MasterKeyKind.Rsa2048 or MasterKeyKind.Rsa3072:
+                if (!RsaMasterKey.Import(kind, secret).Is(out var rsa, out refusal))
                     return refusal;
                 using (rsa)
-                using (var publicKey = rsa.ToPublic())
-                    return publicKey.ToSubjectPublicKeyInfo();
+                    return rsa.ToSubjectPublicKeyInfo();
             default:
                 return new Refusal(RefusalCode.InputUnsupported, "the master key's kind is unknown to this version");
         }

@@ -17,4 +17,7 @@ public enum MasterKeyKind : byte
 
     /// <summary>RSA of 3072 bits: PrivateKeyInfo in DER; public SubjectPublicKeyInfo in DER.</summary>
     Rsa3072 = 5,
+
+    /// <summary>RSA of 2048 bits, in the same forms.</summary>
+    Rsa2048 = 6,
 }

@@ -65,12 +65,12 @@ public abstract record DomainParameters
     }
 
     /// <summary>
-    /// Decrypts with a master key of kind rsa-3072: RSA-OAEP, SHA-256, no label (<c>domain-decrypt</c>). Answer: the plaintext sealed to
+    /// Decrypts with an RSA master key: RSA-OAEP, SHA-256, no label (<c>domain-decrypt</c>). Answer: the plaintext sealed to
     /// the answer key.
     /// </summary>
     /// <param name="Keys">The hash of the Domain's keys.</param>
     /// <param name="Master">The version of the master key; 0 for the newest.</param>
-    /// <param name="Ciphertext">384 bytes.</param>
+    /// <param name="Ciphertext">As many bytes as the modulus has.</param>
     public sealed record DecryptData(Hash256 Keys, uint Master, ReadOnlyMemory<byte> Ciphertext) : DomainParameters
     {
         /// <inheritdoc/>
@@ -79,12 +79,22 @@ public abstract record DomainParameters
 
     /// <summary>
     /// Signs (<c>domain-sign</c>): ed25519 the message; ecdsa-p256 (DER), ecdsa-secp256k1 (r ‖ s ‖ recovery id, 65 bytes, low s) and
-    /// rsa-3072 (PSS, SHA-256, salt of 32) the message as a SHA-256 digest of 32 bytes.
+    /// RSA (PSS, SHA-256, salt of 32) the message as a SHA-256 digest of 32 bytes.
     /// </summary>
     /// <param name="Keys">The hash of the Domain's keys.</param>
     /// <param name="Master">The version of the master key; 0 for the newest.</param>
     /// <param name="Message">At most 64 KiB, or 32 bytes.</param>
     public sealed record Sign(Hash256 Keys, uint Master, ReadOnlyMemory<byte> Message) : DomainParameters
+    {
+        /// <inheritdoc/>
+        public override string Action => "domain-sign";
+    }
+
+    /// <summary>Signs with an RSA master key and PKCS#1 v1.5 (<c>domain-sign</c>).</summary>
+    /// <param name="Keys">The hash of the Domain's keys.</param>
+    /// <param name="Master">The version of the master key; 0 for the newest.</param>
+    /// <param name="DigestInfo">A <see cref="Crypto.DigestInfo"/>; the enclave signs nothing else.</param>
+    public sealed record SignPkcs1(Hash256 Keys, uint Master, ReadOnlyMemory<byte> DigestInfo) : DomainParameters
     {
         /// <inheritdoc/>
         public override string Action => "domain-sign";
@@ -137,6 +147,7 @@ public abstract record DomainParameters
                 DecryptFile decrypt => writer.U8(3).Hash(decrypt.Keys).Fixed(decrypt.Header.Span),
                 DecryptData decrypt => writer.U8(4).Hash(decrypt.Keys).U32(decrypt.Master).Bytes(decrypt.Ciphertext.Span),
                 Sign sign => writer.U8(5).Hash(sign.Keys).U32(sign.Master).Bytes(sign.Message.Span),
+                SignPkcs1 sign => writer.U8(10).Hash(sign.Keys).U32(sign.Master).Bytes(sign.DigestInfo.Span),
                 Rotate rotate => DomainUsers.Write(
                     writer
                         .U8(rotate.Users is null ? (byte)6 : (byte)9)
@@ -189,6 +200,8 @@ public abstract record DomainParameters
                 return ReadCreate(ref reader) with { Users = DomainUsers.Read(ref reader) };
             case 9:
                 return ReadRotate(ref reader) with { Users = DomainUsers.Read(ref reader) };
+            case 10:
+                return new SignPkcs1(reader.Hash(), reader.U32(), reader.Bytes(DigestInfo.Limit).ToArray());
             default:
                 reader.Fail("their form is unknown");
                 return null;

@@ -274,6 +274,7 @@ internal sealed class DomainUse(
             DomainParameters.DecryptFile decrypt => decrypt.Keys,
             DomainParameters.DecryptData decrypt => decrypt.Keys,
             DomainParameters.Sign sign => sign.Keys,
+            DomainParameters.SignPkcs1 sign => sign.Keys,
             _ => null,
         };
 

@@ -7,6 +7,7 @@ internal sealed class MasterKeyUse(SessionKeys sessions)
     public static Outcome<uint> VersionFor(DomainParameters use, DomainKeys keys)
     {
         var kind = keys.Current.Kind;
+        var isRsa = RsaMasterKey.BitsOf(kind) is not null;
         switch (use)
         {
             case DomainParameters.Encrypt:
@@ -20,9 +21,11 @@ internal sealed class MasterKeyUse(SessionKeys sessions)
                     ? header.MasterVersion
                     : new Refusal(RefusalCode.FileTampered, "the file belongs to another Domain");
             case DomainParameters.DecryptData decrypt:
-                return kind == MasterKeyKind.Rsa3072 ? OrNewest(decrypt.Master, keys) : NotFor(kind, "decrypt data");
+                return isRsa ? OrNewest(decrypt.Master, keys) : NotFor(kind, "decrypt data");
             case DomainParameters.Sign sign:
                 return kind != MasterKeyKind.Aes256 ? OrNewest(sign.Master, keys) : NotFor(kind, "sign");
+            case DomainParameters.SignPkcs1 sign:
+                return isRsa ? OrNewest(sign.Master, keys) : NotFor(kind, "sign with PKCS#1 v1.5");
             default:
                 throw new InvalidOperationException("An unlisted use of a master key.");
         }
@@ -48,8 +51,9 @@ internal sealed class MasterKeyUse(SessionKeys sessions)
         {
             DomainParameters.Encrypt encrypt => Encrypt(encrypt, domain, version, master.Key, call),
             DomainParameters.DecryptFile decrypt => DecryptFile(decrypt, master.Key, call, body),
-            DomainParameters.DecryptData decrypt => DecryptData(decrypt, master.Key, call, body),
+            DomainParameters.DecryptData decrypt => DecryptData(decrypt, master, call, body),
             DomainParameters.Sign sign => Sign(sign, master),
+            DomainParameters.SignPkcs1 sign => master.WithRsa(rsa => rsa.SignPkcs1(sign.DigestInfo.Span)),
             _ => throw new InvalidOperationException("An unlisted use of a master key."),
         };
         return result.Is(out var bytes, out var refusal) ? new DomainAnswer(version, bytes) : refusal;
@@ -92,13 +96,12 @@ internal sealed class MasterKeyUse(SessionKeys sessions)
 
     private static Outcome<byte[]> DecryptData(
         DomainParameters.DecryptData decrypt,
-        MasterKey master,
+        OpenMaster master,
         AdmittedCall call,
         ReadOnlySpan<byte> body
     )
     {
-        using var rsa = RsaOaepPrivateKey.Import(master.Secret).Value;
-        if (!rsa.Decrypt(decrypt.Ciphertext.Span).Is(out var plaintext, out var refusal))
+        if (!master.WithRsa(rsa => rsa.Decrypt(decrypt.Ciphertext.Span)).Is(out var plaintext, out var refusal))
             return refusal;
         using (plaintext)
             return SealedBox.Seal(call.AnswerKey, CallSecrets.InAnswer(body), [], plaintext);
@@ -128,9 +131,9 @@ internal sealed class MasterKeyUse(SessionKeys sessions)
                     return (byte[])[.. signature.Compact, (byte)signature.RecoveryId!.Value];
                 }
 
-            case MasterKeyKind.Rsa3072:
-                using (var rsa = RsaPssPrivateKey.Import(master.Secret).Value)
-                    return rsa.SignDigest(digest);
+            case MasterKeyKind.Rsa2048
+            or MasterKeyKind.Rsa3072:
+                return open.WithRsa(rsa => rsa.SignPss(digest));
             default:
                 throw new InvalidOperationException("An unlisted kind of master key.");
         }

@@ -3,7 +3,7 @@ using System.Diagnostics;
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// An opened master key, and the signing key that the platform made of it where it signs on P-256. Safe for use from any thread.
+/// An opened master key, and the key that the platform made of it for P-256 or RSA. Safe for use from any thread.
 /// </summary>
 [DebuggerDisplay("OpenMaster(redacted)")]
 internal sealed class OpenMaster(MasterKey key) : IDisposable
@@ -13,6 +13,9 @@ internal sealed class OpenMaster(MasterKey key) : IDisposable
 
     [DebuggerBrowsable(DebuggerBrowsableState.Never)]
     private P256SigningKey? _p256;
+
+    [DebuggerBrowsable(DebuggerBrowsableState.Never)]
+    private RsaMasterKey? _rsa;
 
     /// <summary>The master key; it belongs to this object.</summary>
     [DebuggerBrowsable(DebuggerBrowsableState.Never)]
@@ -28,10 +31,18 @@ internal sealed class OpenMaster(MasterKey key) : IDisposable
         }
     }
 
+    /// <summary>Uses the RSA key. It is imported once, since that costs more than a signature.</summary>
+    public T WithRsa<T>(Func<RsaMasterKey, T> use)
+    {
+        lock (_gate)
+            return use(_rsa ??= RsaMasterKey.Import(key.Kind, key.Secret).Value);
+    }
+
     /// <inheritdoc/>
     public void Dispose()
     {
         _p256?.Dispose();
+        _rsa?.Dispose();
         key.Dispose();
     }
 

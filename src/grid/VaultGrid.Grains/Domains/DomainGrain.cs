@@ -149,6 +149,7 @@ internal sealed class DomainGrain(
             DomainParameters.DecryptFile decrypt => decrypt.Keys,
             DomainParameters.DecryptData decrypt => decrypt.Keys,
             DomainParameters.Sign sign => sign.Keys,
+            DomainParameters.SignPkcs1 sign => sign.Keys,
             _ => null,
         };
 

@@ -7,7 +7,7 @@ namespace VaultGrid.Cli.Domains;
 internal sealed class DomainOpenCommand : LeafCommand
 {
     private readonly Argument<string> _domain = new("DOMAIN") { Description = DomainInput.Description };
-    private readonly Argument<string> _ciphertext = new("FILE") { Description = "RSA-OAEP with SHA-256, 384 bytes" };
+    private readonly Argument<string> _ciphertext = new("FILE") { Description = "RSA-OAEP with SHA-256, as long as the modulus" };
     private readonly Option<string> _out = new("--out")
     {
         Description = "Where the plaintext goes ('-': standard output)",
@@ -16,11 +16,7 @@ internal sealed class DomainOpenCommand : LeafCommand
     };
 
     public DomainOpenCommand()
-        : base(
-            "decrypt",
-            "Decrypt with a key-pair Domain of kind rsa-3072",
-            "vaultgrid domain use decrypt 7d9b1c4e-… secret.bin --out secret.txt"
-        )
+        : base("decrypt", "Decrypt with an RSA Domain", "vaultgrid domain use decrypt 7d9b1c4e-… secret.bin --out secret.txt")
     {
         Arguments.Add(_domain);
         Arguments.Add(_ciphertext);

@@ -46,7 +46,7 @@ internal sealed class DomainPublicKeyCommand : LeafCommand
         if (Spki(master) is not { } spki)
             return run.Get(_out) is null
                 ? report
-                : throw CommandEndedException.Usage($"PEM is for ecdsa-p256 and rsa-3072; this is {MasterKeyKinds.Name(master.Kind)}");
+                : throw CommandEndedException.Usage($"PEM is for ecdsa-p256 and RSA; this is {MasterKeyKinds.Name(master.Kind)}");
 
         var pem = PemEncoding.WriteString("PUBLIC KEY", spki) + "\n";
         json["pem"] = pem;
@@ -60,7 +60,7 @@ internal sealed class DomainPublicKeyCommand : LeafCommand
     {
         switch (master.Kind)
         {
-            case MasterKeyKind.Rsa3072:
+            case MasterKeyKind.Rsa2048 or MasterKeyKind.Rsa3072:
                 return master.Public.ToArray();
             case MasterKeyKind.EcdsaP256:
                 return P256PublicKey.Parse(master.Public.Span).OrEnd().ToSubjectPublicKeyInfo();

@@ -1,4 +1,4 @@
-using VaultGrid.Model.Certificates;
+using System.Security.Cryptography;
 
 namespace VaultGrid.Cli.Domains;
 
@@ -18,8 +18,12 @@ internal static class DomainSignatures
                     && PublicKey.Parse(master.Public.Span).Is(out var key, out _)
                     && EcdsaSignature.FromCompact(signature[..64].ToArray(), signature[64]).Is(out var parsed, out _)
                     && key.Verify(Hash256.Sha256(message).AsSpan(), parsed);
-            case MasterKeyKind.Rsa3072:
-                return CertificateKey.Parse(master.Public.Span).Is(out var rsa, out _) && rsa.VerifiesStatement(message, signature);
+            case MasterKeyKind.Rsa2048 or MasterKeyKind.Rsa3072:
+                using (var rsa = RSA.Create())
+                {
+                    rsa.ImportSubjectPublicKeyInfo(master.Public.Span, out _);
+                    return rsa.VerifyData(message, signature, HashAlgorithmName.SHA256, RSASignaturePadding.Pss);
+                }
             case MasterKeyKind.Aes256:
             default:
                 return false;

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Security.Cryptography;
 using VaultGrid.Cli.Ca;
 using VaultGrid.Cli.Hsm;
 using VaultGrid.Cli.Requests;
@@ -48,12 +49,14 @@ internal sealed class SignInputOptions
         };
     }
 
+    private static bool TakesDigest(KeyAlgorithm algorithm) => algorithm.SignsDigest || algorithm == KeyAlgorithm.RsaPkcs1;
+
     private bool Fits(Invocation run, KeyAlgorithm algorithm) =>
         algorithm.InPolicies switch
         {
             SigningAlgorithm.EthereumTransaction => run.IsGiven(_transaction),
             SigningAlgorithm.BitcoinTransaction => run.IsGiven(_psbt),
-            _ => _message.All.Any(run.IsGiven) || (algorithm.SignsDigest && run.IsGiven(_digest)),
+            _ => _message.All.Any(run.IsGiven) || (TakesDigest(algorithm) && run.IsGiven(_digest)),
         };
 
     private KeyAlgorithm Choose(Invocation run, KeyDescription key)
@@ -81,6 +84,9 @@ internal sealed class SignInputOptions
             return TransactionFile.Read(transaction).Transaction.EncodeUnsigned();
         if (run.Get(_psbt) is { } psbt)
             return PsbtFile.Read(psbt).ToBytes();
-        return algorithm.SignsDigest ? (run.Get(_digest) ?? Hash256.Sha256(_message.ReadAny(run))).ToArray() : _message.ReadAny(run);
+        if (!TakesDigest(algorithm))
+            return _message.ReadAny(run);
+        var digest = (run.Get(_digest) ?? Hash256.Sha256(_message.ReadAny(run))).ToArray();
+        return algorithm.SignsDigest ? digest : DigestInfo.Encode(HashAlgorithmName.SHA256, digest);
     }
 }

@@ -6,6 +6,9 @@ internal sealed class SharedKeyHandle(GridCaller caller, SharedKeySource source,
 {
     private volatile VerifiedKey _key = opened;
 
+    // Evaluations are checked against one version of the shares; signatures hold across versions.
+    protected override string Route => Description.Type == KeyType.Symmetric ? _key.Certified.Version.Hash().ToString() : base.Route;
+
     protected override async Task<Outcome<PolicyKeyState>> ReadAsync(CancellationToken cancellationToken) =>
         (await source.ReadAsync(State.Hash, cancellationToken).ConfigureAwait(false)).Then<PolicyKeyState>(key => StateOf(_key = key));
 
@@ -33,6 +36,12 @@ internal sealed class SharedKeyHandle(GridCaller caller, SharedKeySource source,
         var answer = await keys.SignAsync(_key, new SignParameters(message, path), cancellationToken).ConfigureAwait(false);
         return answer.Then<SignResult>(signed => new SignResult.Signed([new SignaturePart(path, signed.PublicKey, signed.Signature)]));
     }
+
+    protected override async Task<Outcome<byte[]>> WrapAsync(SecretBytes dataKey, CancellationToken cancellationToken) =>
+        (await keys.EncryptAsync(_key, dataKey, cancellationToken).ConfigureAwait(false)).Then<byte[]>(evaluated => evaluated.Value);
+
+    protected override async Task<Outcome<SecretBytes>> UnwrapAsync(ReadOnlyMemory<byte> wrapped, CancellationToken cancellationToken) =>
+        (await keys.DecryptAsync(_key, wrapped, cancellationToken).ConfigureAwait(false)).Then<SecretBytes>(evaluated => evaluated.Value);
 
     private static PolicyKeyState StateOf(VerifiedKey key) =>
         new(new KeyReference.Shared(key.Key), key.Key, key.Birth.Kind, key.Policy, key.Clusters?.All ?? [key.Cluster]);

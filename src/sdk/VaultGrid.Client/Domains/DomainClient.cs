@@ -122,7 +122,7 @@ public sealed class DomainClient(ITrustGrid grid, TlsIdentity identity, KnownAut
             return await WrapAsync(domain, header.StreamPart, fileKey, cancellationToken).ConfigureAwait(false);
     }
 
-    /// <summary>Decrypts with a key-pair Domain of kind rsa-3072 (OAEP, SHA-256).</summary>
+    /// <summary>Decrypts with an RSA Domain (OAEP, SHA-256).</summary>
     public Task<Outcome<SecretBytes>> DecryptAsync(
         Domain domain,
         uint master,
@@ -144,12 +144,21 @@ public sealed class DomainClient(ITrustGrid grid, TlsIdentity identity, KnownAut
     )
     {
         ArgumentNullException.ThrowIfNull(domain);
-        var parameters = new DomainParameters.Sign(domain.Keys.Hash, master, message);
-        var answer = await AskAsync(domain.Keys.Id, domain.Trust.Body, parameters, domain, cancellationToken).ConfigureAwait(false);
-        if (!answer.Is(out var given, out var refusal))
-            return refusal;
-        given.Dispose();
-        return given.Answer;
+        return await SignAsync(domain, new DomainParameters.Sign(domain.Keys.Hash, master, message), cancellationToken)
+            .ConfigureAwait(false);
+    }
+
+    /// <summary>Signs a <see cref="DigestInfo"/> with an RSA Domain and PKCS#1 v1.5.</summary>
+    /// <returns>The signature with the version of the master key that made it.</returns>
+    public Task<Outcome<DomainAnswer>> SignPkcs1Async(
+        Domain domain,
+        uint master,
+        ReadOnlyMemory<byte> digestInfo,
+        CancellationToken cancellationToken
+    )
+    {
+        ArgumentNullException.ThrowIfNull(domain);
+        return SignAsync(domain, new DomainParameters.SignPkcs1(domain.Keys.Hash, master, digestInfo), cancellationToken);
     }
 
     /// <summary>Has the next revision written for the newest Trust, with a new master key if asked.</summary>
@@ -206,6 +215,28 @@ public sealed class DomainClient(ITrustGrid grid, TlsIdentity identity, KnownAut
             node: null
         );
         return await grid.RetireDomainAsync(domain.Keys.Id, call, cancellationToken).ConfigureAwait(false);
+    }
+
+    internal KeyOperations OwnCallsOn(Domain domain)
+    {
+        var caller = identity.Certificate;
+        KeyOperations If(DomainOperations needed, KeyOperations operation) =>
+            (domain.Keys.Users?.Permit(caller.Key.Hash, needed) ?? caller.Claims.Permit(domain.Keys.Id, needed))
+                ? operation
+                : KeyOperations.None;
+
+        return If(DomainOperations.Sign, KeyOperations.Sign)
+            | If(DomainOperations.Encrypt, KeyOperations.Encrypt)
+            | If(DomainOperations.Decrypt, KeyOperations.Decrypt);
+    }
+
+    private async Task<Outcome<DomainAnswer>> SignAsync(Domain domain, DomainParameters parameters, CancellationToken cancellationToken)
+    {
+        var answer = await AskAsync(domain.Keys.Id, domain.Trust.Body, parameters, domain, cancellationToken).ConfigureAwait(false);
+        if (!answer.Is(out var given, out var refusal))
+            return refusal;
+        given.Dispose();
+        return given.Answer;
     }
 
     private async Task<Outcome<SecretBytes>> OpenAsync(Domain domain, DomainParameters parameters, CancellationToken cancellationToken)

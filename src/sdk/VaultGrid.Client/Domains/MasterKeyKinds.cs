@@ -9,6 +9,7 @@ public static class MasterKeyKinds
         (MasterKeyKind.Ed25519, "ed25519"),
         (MasterKeyKind.EcdsaP256, "ecdsa-p256"),
         (MasterKeyKind.EcdsaSecp256k1, "ecdsa-secp256k1"),
+        (MasterKeyKind.Rsa2048, "rsa-2048"),
         (MasterKeyKind.Rsa3072, "rsa-3072"),
     ];
 

@@ -12,6 +12,9 @@ public interface IKey
     /// <summary>The key as it was last read: when it was opened, or when a request for approval was filed.</summary>
     KeyDescription Description { get; }
 
+    /// <summary>What this caller may do by its own calls, as last read. Enclaves decide, and a policy's rules may permit less.</summary>
+    KeyOperations OwnCalls { get; }
+
     /// <summary>The public key at a path; <see cref="DerivationPath.Master"/> is the key itself.</summary>
     /// <returns>
     /// The public key; <c>input.unsupported</c> for a symmetric key or a path that the key can't derive, <c>policy.path</c> for one that
@@ -33,4 +36,26 @@ public interface IKey
     /// <param name="cancellationToken">Gives up waiting.</param>
     /// <returns>The signature, or the request while it is pending; <c>request.expired</c> when it is too late.</returns>
     Task<Outcome<SignResult>> ResumeAsync(ReadOnlyMemory<byte> request, CancellationToken cancellationToken);
+
+    /// <summary>Encrypts with a symmetric key: AES-256-GCM here, under a fresh data key that the key wraps.</summary>
+    /// <param name="plaintext">Stays the caller's.</param>
+    /// <param name="associatedData">Authenticated, and not part of the result: decrypting needs the same bytes.</param>
+    /// <param name="cancellationToken">Gives up waiting.</param>
+    /// <returns>
+    /// The ciphertext; <c>input.unsupported</c> for a key that isn't symmetric, <c>call.denied</c> if the caller may not.
+    /// </returns>
+    Task<Outcome<byte[]>> EncryptAsync(SecretBytes plaintext, ReadOnlyMemory<byte> associatedData, CancellationToken cancellationToken);
+
+    /// <summary>Decrypts what <see cref="EncryptAsync"/> wrote or, with an RSA key, OAEP with SHA-256 and no label.</summary>
+    /// <param name="ciphertext">The ciphertext.</param>
+    /// <param name="associatedData">What it was encrypted with; empty for RSA.</param>
+    /// <param name="cancellationToken">Gives up waiting.</param>
+    /// <returns>
+    /// The plaintext, which the caller disposes of; <c>input.malformed</c> if either input was changed or is another key's.
+    /// </returns>
+    Task<Outcome<SecretBytes>> DecryptAsync(
+        ReadOnlyMemory<byte> ciphertext,
+        ReadOnlyMemory<byte> associatedData,
+        CancellationToken cancellationToken
+    );
 }

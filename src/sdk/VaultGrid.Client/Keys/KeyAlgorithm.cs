@@ -13,8 +13,11 @@ public sealed record KeyAlgorithm
     /// <summary>RSASSA-PSS over a SHA-256 digest, with a salt of 32 bytes: <c>rsa-pss</c>.</summary>
     public static KeyAlgorithm RsaPss { get; } = new("rsa-pss", null);
 
+    /// <summary>RSASSA-PKCS1-v1_5 over a <see cref="DigestInfo"/>: <c>rsa-pkcs1</c>.</summary>
+    public static KeyAlgorithm RsaPkcs1 { get; } = new("rsa-pkcs1", null);
+
     /// <summary>All algorithms.</summary>
-    public static IReadOnlyList<KeyAlgorithm> All { get; } = [.. Enum.GetValues<SigningAlgorithm>().Select(Of), RsaPss];
+    public static IReadOnlyList<KeyAlgorithm> All { get; } = [.. Enum.GetValues<SigningAlgorithm>().Select(Of), RsaPss, RsaPkcs1];
 
     /// <summary>The name, as in policies and on the command line.</summary>
     public string Name { get; }
@@ -23,7 +26,7 @@ public sealed record KeyAlgorithm
     public SigningAlgorithm? InPolicies { get; }
 
     /// <summary>True if it signs a digest of 32 bytes that the caller computed.</summary>
-    public bool SignsDigest => InPolicies is null or SigningAlgorithm.EcdsaSecp256k1 or SigningAlgorithm.EcdsaP256;
+    public bool SignsDigest => InPolicies is SigningAlgorithm.EcdsaSecp256k1 or SigningAlgorithm.EcdsaP256 || this == RsaPss;
 
     /// <inheritdoc cref="Of"/>
     public static implicit operator KeyAlgorithm(SigningAlgorithm algorithm) => Of(algorithm);

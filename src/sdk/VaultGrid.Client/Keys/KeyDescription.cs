@@ -23,6 +23,15 @@ public sealed record KeyDescription
 
     /// <summary>The policy in force; null for Domains and isolated keys. It is a copy: enclaves go by their own.</summary>
     public KeyPolicy? Policy { get; init; }
+
+    /// <summary>The hash of its birth record, which tells it from an earlier key of its name; null where it has no policy.</summary>
+    public Hash256? Birth { get; init; }
+
+    /// <summary>The clusters that hold it, ascending; none where it has no policy.</summary>
+    public IReadOnlyList<ClusterId> Clusters { get; init; } = [];
+
+    /// <summary>The revision of a Domain, which grows when its master keys or users change; 0 for other keys.</summary>
+    public ulong Revision { get; init; }
 }
 
 /// <summary>The curve or cipher of a key, and the encoding of its public key.</summary>
@@ -45,6 +54,9 @@ public enum KeyType
 
     /// <summary>A key that only encrypts, and has no public key.</summary>
     Symmetric,
+
+    /// <summary>RSA of 2048 bits: a SubjectPublicKeyInfo in DER.</summary>
+    Rsa2048,
 }
 
 /// <summary>The child keys that a key has.</summary>

@@ -2,7 +2,7 @@ namespace VaultGrid.Client;
 
 /// <summary>
 /// The master key that was a Domain's newest when it was opened. The handle stays with that key after a rotation, so that its public key
-/// never changes.
+/// never changes. A symmetric Domain's handle follows rotations.
 /// </summary>
 internal sealed class DomainKeyHandle(DomainKeySource source, DomainClient domains, Domain opened) : KeyHandle
 {
@@ -18,7 +18,16 @@ internal sealed class DomainKeyHandle(DomainKeySource source, DomainClient domai
     private readonly DomainMaster _master = opened.Keys.Current;
     private volatile Domain _domain = opened;
 
-    public override KeyDescription Description { get; } = Describe(opened.Keys.Id, opened.Keys.Current.Kind);
+    public override KeyDescription Description { get; } = Describe(opened.Keys.Id, opened.Keys.Current.Kind, opened.Keys.Revision);
+
+    public override KeyOperations OwnCalls =>
+        domains.OwnCallsOn(_domain)
+        & Description.Type switch
+        {
+            KeyType.Symmetric => KeyOperations.Encrypt | KeyOperations.Decrypt,
+            KeyType.Rsa2048 or KeyType.Rsa3072 => KeyOperations.Sign | KeyOperations.Decrypt,
+            _ => KeyOperations.Sign,
+        };
 
     protected override string Route => _domain.Keys.Hash.ToString();
 
@@ -30,7 +39,7 @@ internal sealed class DomainKeyHandle(DomainKeySource source, DomainClient domai
             )
         );
 
-    public static KeyDescription Describe(DomainId id, MasterKeyKind kind)
+    public static KeyDescription Describe(DomainId id, MasterKeyKind kind, ulong revision)
     {
         (KeyType Type, KeyAlgorithm[] Algorithms) key = kind switch
         {
@@ -38,7 +47,8 @@ internal sealed class DomainKeyHandle(DomainKeySource source, DomainClient domai
             MasterKeyKind.Ed25519 => (KeyType.Ed25519, [SigningAlgorithm.Ed25519]),
             MasterKeyKind.EcdsaP256 => (KeyType.P256, [KeyAlgorithm.EcdsaP256]),
             MasterKeyKind.EcdsaSecp256k1 => (KeyType.Secp256k1, [.. OnSecp256k1]),
-            MasterKeyKind.Rsa3072 => (KeyType.Rsa3072, [KeyAlgorithm.RsaPss]),
+            MasterKeyKind.Rsa2048 => (KeyType.Rsa2048, [KeyAlgorithm.RsaPss, KeyAlgorithm.RsaPkcs1]),
+            MasterKeyKind.Rsa3072 => (KeyType.Rsa3072, [KeyAlgorithm.RsaPss, KeyAlgorithm.RsaPkcs1]),
             _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, "Not a kind of master key."),
         };
         return new KeyDescription
@@ -49,6 +59,7 @@ internal sealed class DomainKeyHandle(DomainKeySource source, DomainClient domai
             Type = key.Type,
             Algorithms = key.Algorithms,
             Derivation = KeyDerivation.None,
+            Revision = revision,
         };
     }
 
@@ -59,7 +70,7 @@ internal sealed class DomainKeyHandle(DomainKeySource source, DomainClient domai
     {
         if (!(await source.ReadAsync(_domain.Keys.Id, cancellationToken).ConfigureAwait(false)).Is(out var domain, out var refusal))
             return refusal;
-        if (!domain.Keys.Masters.Any(_master.IsSameKey))
+        if (Description.Type != KeyType.Symmetric && !domain.Keys.Masters.Any(_master.IsSameKey))
             return new Refusal(
                 RefusalCode.KeyUnknown,
                 $"Domain {Description.Name} has dropped master key {_master.Version}: open it again"
@@ -73,14 +84,37 @@ internal sealed class DomainKeyHandle(DomainKeySource source, DomainClient domai
 
     protected override async Task<Outcome<SignResult>> CallAsync(ExpectedSignature expected, CancellationToken cancellationToken)
     {
+        if (expected.Input.Algorithm == KeyAlgorithm.RsaPkcs1)
+            return Verified(
+                await domains.SignPkcs1Async(_domain, _master.Version, expected.Input.Data, cancellationToken).ConfigureAwait(false)
+            );
         var message = expected.Subject is SigningSubject.Message ? expected.Input.Data : expected.Reading.Parts[0].Digest.ToArray();
         if (message.Length > DomainParameters.MessageLimit)
             return new Refusal(
                 RefusalCode.InputTooLarge,
                 $"a message has at most {DomainParameters.MessageLimit} bytes, not {message.Length}: sign its hash"
             );
-        var answer = await domains.SignAsync(_domain, _master.Version, message, cancellationToken).ConfigureAwait(false);
-        return answer.Then(given => expected.Verify(given.Result.GetValueOrDefault()));
+        return Verified(await domains.SignAsync(_domain, _master.Version, message, cancellationToken).ConfigureAwait(false));
+
+        Outcome<SignResult> Verified(Outcome<DomainAnswer> answer) =>
+            answer.Then(given => expected.Verify(given.Result.GetValueOrDefault()));
+    }
+
+    protected override async Task<Outcome<byte[]>> WrapAsync(SecretBytes dataKey, CancellationToken cancellationToken)
+    {
+        var wrapped = await domains.WrapAsync(_domain, FileHeader.NewStreamPart(), dataKey, cancellationToken).ConfigureAwait(false);
+        return wrapped.Then<byte[]>(header => header.Bytes.ToArray());
+    }
+
+    protected override async Task<Outcome<SecretBytes>> UnwrapAsync(ReadOnlyMemory<byte> wrapped, CancellationToken cancellationToken)
+    {
+        if (Description.Type != KeyType.Symmetric)
+            return wrapped.Length <= DomainParameters.CiphertextLimit
+                ? await domains.DecryptAsync(_domain, _master.Version, wrapped, cancellationToken).ConfigureAwait(false)
+                : KeyEnvelope.Malformed;
+        return FileHeader.Parse(wrapped.Span).Is(out var header, out _) && header.Domain == _domain.Keys.Id.Value
+            ? await domains.UnwrapAsync(_domain, header, cancellationToken).ConfigureAwait(false)
+            : KeyEnvelope.Malformed;
     }
 
     protected override Task<Outcome<SignResult>> RequestApprovalAsync(

@@ -16,7 +16,7 @@ internal sealed class DomainKeySource(ITrustGrid grid, DomainClient domains) : I
         foreach (var status in all)
         {
             if (!status.Retired && MasterKeyKinds.TryParse(status.Kind, out var kind))
-                keys.Add(DomainKeyHandle.Describe(status.Domain, kind));
+                keys.Add(DomainKeyHandle.Describe(status.Domain, kind, status.Revision));
         }
 
         return keys;

@@ -45,6 +45,8 @@ internal sealed class ExpectedSignature
                 RefusalCode.InputMalformed,
                 $"{input.Algorithm} signs a digest of {Hash256.Length} bytes, not {input.Data.Length}"
             );
+        if (input.Algorithm == KeyAlgorithm.RsaPkcs1 && DigestInfo.Split(input.Data.Span).Refusal is { } malformed)
+            return malformed;
         var subject = SubjectOf(input, key);
         return SigningReader
             .Read(subject, input.Path, input.Data.Span, TokenBook.BuiltIn)
@@ -67,6 +69,7 @@ internal sealed class ExpectedSignature
     private static SigningSubject SubjectOf(SignInput input, PublicKeyInfo key) =>
         input.Algorithm.InPolicies switch
         {
+            null when input.Algorithm == KeyAlgorithm.RsaPkcs1 => new SigningSubject.Digest(Hash256.Sha256(input.Data.Span)),
             null or SigningAlgorithm.EcdsaSecp256k1 => new SigningSubject.Digest(new Hash256(input.Data.Span)),
             SigningAlgorithm.Taproot => new SigningSubject.Message(SigningAlgorithm.Taproot, input.Data, input.Tweak ?? TaprootTweak.None),
             { } algorithm when algorithm == SigningAlgorithm.EthereumTransaction || SigningSubject.Document.IsFor(algorithm) =>
@@ -89,7 +92,7 @@ internal sealed class ExpectedSignature
     private SignaturePart? VerifyPart(SigningPart part, ReadOnlyMemory<byte> signature)
     {
         var digest = part.Digest.ToArray();
-        if (Key.Type == KeyType.Rsa3072)
+        if (Key.Type is KeyType.Rsa2048 or KeyType.Rsa3072)
             return VerifiesRsa(digest, signature.Span) ? new SignaturePart(part.Path, Key.Bytes, signature) : null;
 
         var account = (Subject as SigningSubject.Document)?.Account;
@@ -121,7 +124,10 @@ internal sealed class ExpectedSignature
     {
         using var rsa = RSA.Create();
         rsa.ImportSubjectPublicKeyInfo(Key.Bytes.Span, out _);
-        return rsa.VerifyHash(digest, signature, HashAlgorithmName.SHA256, RSASignaturePadding.Pss);
+        if (Input.Algorithm == KeyAlgorithm.RsaPss)
+            return rsa.VerifyHash(digest, signature, HashAlgorithmName.SHA256, RSASignaturePadding.Pss);
+        var info = DigestInfo.Split(Input.Data.Span).Value;
+        return rsa.VerifyHash(info.Digest, signature, info.Hash, RSASignaturePadding.Pkcs1);
     }
 
     private static ReadOnlyMemory<byte> Tweaked(PublicKey key, TaprootTweak tweak)

@@ -12,6 +12,8 @@ internal abstract class KeyHandle : IKey
 
     public abstract KeyDescription Description { get; }
 
+    public virtual KeyOperations OwnCalls => KeyOperations.Sign;
+
     public async Task<Outcome<PublicKeyInfo>> GetPublicKeyAsync(DerivationPath path, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(path);
@@ -37,21 +39,54 @@ internal abstract class KeyHandle : IKey
         if (authorisation is Authorisation.Approvals approvals)
             return await RequestApprovalAsync(expected, approvals, cancellationToken).ConfigureAwait(false);
 
-        var route = Route;
-        var outcome = await CallAsync(expected, cancellationToken).ConfigureAwait(false);
-
-        // A busy grid isn't asked for more. Holders in clusters that a call doesn't name look unavailable, though.
-        if (outcome.Refusal is not { } refused || (refused.Code.IsRetriable() && refused.Code != RefusalCode.GridUnavailable))
-            return outcome;
-
-        // A handle may live for months, while its key is reshared, re-wrapped or deleted.
-        var reloaded = await ReloadAsync(cancellationToken).ConfigureAwait(false);
-        if (reloaded.Refusal is { Code: RefusalCode.KeyUnknown } deleted)
-            return deleted;
-        return Route == route ? outcome : await CallAsync(expected, cancellationToken).ConfigureAwait(false);
+        return await WithReloadAsync(() => CallAsync(expected, cancellationToken), cancellationToken).ConfigureAwait(false);
     }
 
     public abstract Task<Outcome<SignResult>> ResumeAsync(ReadOnlyMemory<byte> request, CancellationToken cancellationToken);
+
+    public async Task<Outcome<byte[]>> EncryptAsync(
+        SecretBytes plaintext,
+        ReadOnlyMemory<byte> associatedData,
+        CancellationToken cancellationToken
+    )
+    {
+        ArgumentNullException.ThrowIfNull(plaintext);
+        cancellationToken.ThrowIfCancellationRequested();
+        if (Description.Type != KeyType.Symmetric)
+            return new Refusal(RefusalCode.InputUnsupported, $"'{Description.Name}' doesn't encrypt: it is no symmetric key");
+        using var dataKey = SecretBytes.Random(Aes256Gcm.KeyLength);
+        var wrapped = await WithReloadAsync(() => WrapAsync(dataKey, cancellationToken), cancellationToken).ConfigureAwait(false);
+        return wrapped.Then<byte[]>(wrappedKey => KeyEnvelope.Seal(dataKey, wrappedKey, plaintext, associatedData.Span));
+    }
+
+    public async Task<Outcome<SecretBytes>> DecryptAsync(
+        ReadOnlyMemory<byte> ciphertext,
+        ReadOnlyMemory<byte> associatedData,
+        CancellationToken cancellationToken
+    )
+    {
+        cancellationToken.ThrowIfCancellationRequested();
+        if (Description.Type is KeyType.Rsa2048 or KeyType.Rsa3072)
+            return associatedData.IsEmpty
+                ? await WithReloadAsync(() => UnwrapAsync(ciphertext, cancellationToken), cancellationToken).ConfigureAwait(false)
+                : new Refusal(
+                    RefusalCode.InputUnsupported,
+                    $"'{Description.Name}' decrypts OAEP without a label, so it takes no associated data"
+                );
+        if (Description.Type != KeyType.Symmetric)
+            return new Refusal(
+                RefusalCode.InputUnsupported,
+                $"'{Description.Name}' doesn't decrypt: it is neither a symmetric nor an RSA key"
+            );
+        if (!KeyEnvelope.Split(ciphertext.Span).Is(out var envelope, out var refusal))
+            return refusal;
+        var unwrapped = await WithReloadAsync(() => UnwrapAsync(envelope.WrappedKey, cancellationToken), cancellationToken)
+            .ConfigureAwait(false);
+        if (!unwrapped.Is(out var dataKey, out refusal))
+            return refusal.Code is RefusalCode.InputMalformed or RefusalCode.FileTampered ? KeyEnvelope.Malformed : refusal;
+        using (dataKey)
+            return envelope.Open(dataKey, associatedData.Span);
+    }
 
     /// <summary>The part of the key's state that calls name. A call that was refused under an outdated one is made again.</summary>
     protected abstract string Route { get; }
@@ -76,6 +111,14 @@ internal abstract class KeyHandle : IKey
         CancellationToken cancellationToken
     );
 
+    /// <summary>Wraps a data key. A custody that has symmetric keys overrides it.</summary>
+    protected virtual Task<Outcome<byte[]>> WrapAsync(SecretBytes dataKey, CancellationToken cancellationToken) =>
+        throw new NotSupportedException();
+
+    /// <summary>Opens a wrapped data key, or an RSA ciphertext. A custody that has such keys overrides it.</summary>
+    protected virtual Task<Outcome<SecretBytes>> UnwrapAsync(ReadOnlyMemory<byte> wrapped, CancellationToken cancellationToken) =>
+        throw new NotSupportedException();
+
     /// <summary>Checks an input, and finds the public key that its signature must verify under.</summary>
     protected async Task<Outcome<ExpectedSignature>> ExpectAsync(SignInput input, CancellationToken cancellationToken)
     {
@@ -89,6 +132,23 @@ internal abstract class KeyHandle : IKey
         if (_publicKeys.TryGetValue(path, out var known))
             return ExpectedSignature.Of(input, known);
         return (await GetPublicKeyAsync(path, cancellationToken).ConfigureAwait(false)).Then(key => ExpectedSignature.Of(input, key));
+    }
+
+    private async Task<Outcome<T>> WithReloadAsync<T>(Func<Task<Outcome<T>>> call, CancellationToken cancellationToken)
+        where T : notnull
+    {
+        var route = Route;
+        var outcome = await call().ConfigureAwait(false);
+
+        // A busy grid isn't asked for more. Holders in clusters that a call doesn't name look unavailable, though.
+        if (outcome.Refusal is not { } refused || (refused.Code.IsRetriable() && refused.Code != RefusalCode.GridUnavailable))
+            return outcome;
+
+        // A handle may live for months, while its key is reshared, re-wrapped or deleted.
+        var reloaded = await ReloadAsync(cancellationToken).ConfigureAwait(false);
+        if (reloaded.Refusal is { Code: RefusalCode.KeyUnknown } deleted)
+            return deleted;
+        return Route == route ? outcome : await call().ConfigureAwait(false);
     }
 
     private Refusal? CheckPath(DerivationPath path)

@@ -8,6 +8,11 @@ internal abstract class PolicyKey(GridCaller caller, PolicyKeyState opened) : Ke
 
     public override KeyDescription Description => _state.Description;
 
+    public override KeyOperations OwnCalls =>
+        _state
+            .Policy.Permissions.Where(grant => grant.Permits(caller.Identity.Certificate, grant.Operations))
+            .Aggregate(KeyOperations.None, (all, grant) => all | grant.Operations);
+
     protected GridCaller Caller => caller;
 
     protected PolicyKeyState State => _state;

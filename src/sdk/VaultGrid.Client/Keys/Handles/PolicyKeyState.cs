@@ -34,6 +34,8 @@ internal sealed record PolicyKeyState(
                 : Kind.Custody() == KeyCustody.Copied ? KeyDerivation.Hardened
                 : KeyDerivation.NonHardened,
             Policy = Policy,
+            Birth = Hash,
+            Clusters = Clusters,
         };
 
     /// <summary>Describes the keys of a listing. One that a newer grid has made, and this version can't read, is left out.</summary>

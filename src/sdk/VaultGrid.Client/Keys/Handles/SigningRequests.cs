@@ -109,7 +109,11 @@ internal static class SigningRequests
             return refusal;
         var isEthereum = expected.Subject is SigningSubject.Document { Account: null };
         var self = isEthereum ? EthereumAddress.Of(PublicKey.Parse(expected.Key.Bytes.Span).Value).ToString() : null;
-        return rules.Judge(reading, self, policy.Quorum) is Judgement.Permitted
+
+        // A permit that names callers is for their own calls alone.
+        return
+            rules.Judge(reading, self, policy.Quorum) is Judgement.Permitted { Settlement: var settlement }
+            && settlement.Effects.All(effect => effect.Permits.Any(permit => permit.Callers.IsEmpty))
             ? null
             : new Refusal(RefusalCode.PolicyRules, $"the rules of '{policy.KeyId}' don't permit this, whoever approves it");
     }
