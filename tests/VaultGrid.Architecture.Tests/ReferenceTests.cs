@@ -29,6 +29,7 @@ public sealed class ReferenceTests
         ["VaultGrid.Dpk"] = ["VaultGrid.Chain", "VaultGrid.Client"],
         ["VaultGrid.Telemetry"] = [],
         ["VaultGrid.Channels"] = ["VaultGrid.Client"],
+        ["VaultGrid.Agent"] = ["VaultGrid.Chain", "VaultGrid.Client", "VaultGrid.Client.Secrets"],
         ["VaultGrid.Relay"] =
         [
             "VaultGrid.Platform",
@@ -57,6 +58,7 @@ public sealed class ReferenceTests
         ], // it plays all parts on one machine, the dealer's too
         ["VaultGrid.Cli"] =
         [
+            "VaultGrid.Agent",
             "VaultGrid.Dpk",
             "VaultGrid.Client.Device",
             "VaultGrid.Ceremony",

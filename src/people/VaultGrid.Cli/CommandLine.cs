@@ -85,6 +85,7 @@ internal static class CommandLine
             new DecryptCommand(),
             HsmCommands.Group(),
             UserDevices.DeviceCommands.Group(),
+            new Agents.AgentCommand(),
             DpkCommands.Group(),
             RelayCommands.Group(),
             Pins.PinsCommands.Group(),

@@ -1,6 +1,7 @@
 using VaultGrid.Cli.Files;
 using VaultGrid.Client;
 using VaultGrid.Client.Secrets;
+using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Cli.Grids;
 
@@ -51,10 +52,34 @@ internal sealed class GridDoor : IDisposable
     }
 
     /// <summary>
-    /// For commands that run for months: takes a renewed certificate from its files. One whose passphrase was typed stays as it is.
+    /// For commands that run for months: takes a renewed certificate from its files, and the grid's newest revocation lists. A certificate
+    /// whose passphrase was typed stays as it is.
     /// </summary>
-    /// <exception cref="CommandEndedException">Another certificate lies there, and it can't be taken; the one in use stays.</exception>
-    public void Renew(Invocation run)
+    public async Task RefreshAsync(Invocation run)
+    {
+        try
+        {
+            Renew(run);
+        }
+        catch (Exception unfit) when (unfit is CommandEndedException or IOException or UnauthorizedAccessException)
+        {
+            run.Screen.Progress($"the certificate in the files is not taken: {unfit.Message}");
+        }
+
+        if (
+            (await Grid.GetAuthoritiesAsync(run.Cancellation)).Is(out var file, out _)
+            && AuthorityBundle.ParsePem(file.Pem).Is(out var bundle, out _)
+        )
+            _ = Authorities.Take(bundle, run.Now);
+    }
+
+    public void Dispose()
+    {
+        _client.Dispose();
+        Identity.Dispose();
+    }
+
+    private void Renew(Invocation run)
     {
         using var own = Own(run, GridSettings.Of(run));
         if (!own.OpensUnattended || own.Certificate.Equals(Identity.Certificate))
@@ -64,12 +89,6 @@ internal sealed class GridDoor : IDisposable
             return;
         renewed.Dispose();
         throw CommandEndedException.Refused(refusal);
-    }
-
-    public void Dispose()
-    {
-        _client.Dispose();
-        Identity.Dispose();
     }
 
     private static OwnKey Own(Invocation run, GridSettings settings) =>

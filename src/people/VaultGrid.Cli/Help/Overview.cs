@@ -18,7 +18,7 @@ internal static class Overview
 
     private static readonly (string Heading, string[] Commands)[] Audiences =
     [
-        ("For those who pay, sign and encrypt", ["wallet", "key", "device", "request", "sign", "encrypt", "decrypt", "domain"]),
+        ("For those who pay, sign and encrypt", ["wallet", "key", "device", "request", "sign", "encrypt", "decrypt", "domain", "agent"]),
         ("For administrators, who approve", ["approve", "policy", "rights", "hsm", "threshold"]),
         ("For those who run the grid", ["grid", "ca", "node", "cluster", "relay"]),
         ("For operators of Trusts", ["trust", "operator"]),

@@ -80,26 +80,12 @@ internal sealed class RelayServeCommand : LeafCommand
 
     private DateTimeOffset _refreshed;
 
-    // News of revocations has to reach a process that runs for months, and so has its own next certificate.
     private async Task RefreshAsync(Invocation run, GridDoor door)
     {
         if ((run.Now - _refreshed).Duration() < TimeSpan.FromMinutes(1))
             return;
         _refreshed = run.Now;
-        try
-        {
-            door.Renew(run);
-        }
-        catch (CommandEndedException unfit)
-        {
-            run.Screen.Progress($"the certificate in the files is not taken: {unfit.Message}");
-        }
-
-        if (
-            (await door.Grid.GetAuthoritiesAsync(run.Cancellation)).Is(out var file, out _)
-            && AuthorityBundle.ParsePem(file.Pem).Is(out var bundle, out _)
-        )
-            _ = door.Authorities.Take(bundle, run.Now);
+        await door.RefreshAsync(run);
     }
 
     private static Report Report(IReadOnlyList<ServedMessage> all)

@@ -1,0 +1,115 @@
+using System.Buffers;
+using System.Net;
+using System.Security.Cryptography;
+using Microsoft.AspNetCore.Http;
+
+namespace VaultGrid.Agent;
+
+/// <summary>The checks and limits before a front end sees a request. Headers are judged before any of the body is read.</summary>
+internal sealed class HttpGate(HttpFrontEnd frontEnd, AccessToken? token, TimeProvider time, Action<string> log)
+{
+    public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(60);
+
+    public async Task ServeAsync(HttpContext http)
+    {
+        http.Response.Headers.CacheControl = "no-store";
+        if (Check(http) is var (status, reason))
+        {
+            await RefuseAsync(http.Response, status, reason);
+            return;
+        }
+
+        using var timeout = new CancellationTokenSource(Timeout, time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(http.RequestAborted, timeout.Token);
+        http.RequestAborted = either.Token;
+        byte[] body = [];
+        try
+        {
+            body = await ReadBodyAsync(http);
+            await frontEnd.AnswerAsync(http, body);
+        }
+        catch (BadHttpRequestException bad)
+        {
+            await RefuseAsync(
+                http.Response,
+                bad.StatusCode,
+                $"expected a complete body of at most {frontEnd.BodyLimit} bytes, sent without delay"
+            );
+        }
+        catch (Exception) when (either.IsCancellationRequested)
+        {
+            await RefuseAsync(http.Response, StatusCodes.Status504GatewayTimeout, $"no answer within {Timeout.TotalSeconds} seconds");
+        }
+        catch (Exception fault)
+        {
+            // A message may quote the request.
+            log($"warning: {frontEnd.Name}: an internal fault ({fault.GetType().Name})");
+            await RefuseAsync(http.Response, StatusCodes.Status500InternalServerError, "an internal fault of the agent");
+        }
+        finally
+        {
+            CryptographicOperations.ZeroMemory(body);
+        }
+    }
+
+    // Not Sec-Fetch-Mode: Node's fetch sends that too.
+    private static bool IsFromWebPage(IHeaderDictionary headers) =>
+        headers.ContainsKey("Origin") || headers.ContainsKey("Sec-Fetch-Site") || headers.ContainsKey("Sec-Fetch-Dest");
+
+    private static bool IsLoopback(string host) =>
+        host.Equals("localhost", StringComparison.OrdinalIgnoreCase)
+        || (IPAddress.TryParse(host, out var address) && IPAddress.IsLoopback(address));
+
+    private static async Task RefuseAsync(HttpResponse response, int status, string reason)
+    {
+        if (response.HasStarted)
+        {
+            response.HttpContext.Abort();
+            return;
+        }
+
+        (response.StatusCode, response.ContentType, response.ContentLength) = (status, "text/plain", reason.Length + 1);
+        response.Headers.Connection = "close";
+        if (status == StatusCodes.Status401Unauthorized)
+            response.Headers.WWWAuthenticate = "Bearer, Basic realm=\"vaultgrid\"";
+        if (status == StatusCodes.Status405MethodNotAllowed)
+            response.Headers.Allow = HttpMethods.Post;
+        await response.WriteAsync(reason + "\n", CancellationToken.None);
+    }
+
+    private (int Status, string Reason)? Check(HttpContext http)
+    {
+        var request = http.Request;
+        if (IsFromWebPage(request.Headers))
+            return (StatusCodes.Status403Forbidden, "the agent takes no calls from web pages");
+
+        // A page can point its own name at this machine (DNS rebinding). With TLS the certificate stops that.
+        if (!request.IsHttps && !IsLoopback(request.Host.Host))
+            return (StatusCodes.Status403Forbidden, "without TLS, the Host header must be localhost or a loopback address");
+        if (!frontEnd.ChecksCredentials && token?.Admits(request.Headers.Authorization.ToString()) != true)
+            return (
+                StatusCodes.Status401Unauthorized,
+                "send the token of --token-file as a bearer token, or as the password of basic authentication"
+            );
+        if (!HttpMethods.IsPost(request.Method))
+            return (StatusCodes.Status405MethodNotAllowed, "expected POST");
+        return request.ContentLength > frontEnd.BodyLimit
+            ? (StatusCodes.Status413PayloadTooLarge, $"a body has at most {frontEnd.BodyLimit} bytes")
+            : null;
+    }
+
+    private static async Task<byte[]> ReadBodyAsync(HttpContext http)
+    {
+        var reader = http.Request.BodyReader;
+        var read = await reader.ReadAsync(http.RequestAborted);
+        while (!read.IsCompleted)
+        {
+            reader.AdvanceTo(read.Buffer.Start, read.Buffer.End);
+            read = await reader.ReadAsync(http.RequestAborted);
+        }
+
+        var body = read.Buffer.ToArray();
+        reader.AdvanceTo(read.Buffer.End);
+        return body;
+    }
+}

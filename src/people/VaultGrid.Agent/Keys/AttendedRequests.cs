@@ -1,0 +1,152 @@
+using System.Collections.Concurrent;
+using VaultGrid.Model.Json;
+using VaultGrid.Model.Wire;
+
+namespace VaultGrid.Agent;
+
+/// <summary>
+/// Signatures that need approvals, for clients that know nothing of them: the first call files a request, and the same call resumes it.
+/// A call is any bytes that a front end takes to be equal for equal calls. Safe from any thread.
+/// </summary>
+public sealed class AttendedRequests
+{
+    private readonly ConcurrentDictionary<Hash256, Task> _turns = new();
+    private readonly RequestStore _store;
+    private readonly string _client;
+    private readonly Action<string> _log;
+
+    internal AttendedRequests(RequestStore store, string client, Action<string> log) => (_store, _client, _log) = (store, client, log);
+
+    /// <summary>True if approvers might permit what was refused to an own call.</summary>
+    public static bool MayHelp(Refusal ownCall) => ownCall.Code is RefusalCode.CallDenied or RefusalCode.PolicyRules;
+
+    /// <summary>
+    /// Resumes the request that is filed for a call, or files one. A signed request gives its signature again, until it expires or is
+    /// forgotten.
+    /// </summary>
+    /// <param name="key">The key.</param>
+    /// <param name="call">The call.</param>
+    /// <param name="prepare">Makes the data to sign. It runs only before filing, so what it chooses is frozen.</param>
+    /// <param name="purpose">One line for the approvers.</param>
+    /// <param name="cancellationToken">Gives up waiting.</param>
+    public async Task<Outcome<SignResult>> SignAsync(
+        AgentKey key,
+        ReadOnlyMemory<byte> call,
+        Func<CancellationToken, Task<Outcome<SignInput>>> prepare,
+        string purpose,
+        CancellationToken cancellationToken
+    )
+    {
+        var hash = HashOf(key, call.Span);
+
+        // Equal calls take turns, so that they file one request.
+        var turn = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        while (_turns.GetOrAdd(hash, turn.Task) is var held && held != turn.Task)
+            await held.WaitAsync(cancellationToken);
+        try
+        {
+            return await ResumeAsync(key, hash, cancellationToken) ?? await FileAsync(key, hash, prepare, purpose, cancellationToken);
+        }
+        finally
+        {
+            _turns.TryRemove(hash, out _);
+            turn.SetResult();
+        }
+    }
+
+    public bool Has(AgentKey key, ReadOnlySpan<byte> call) => _store.Find(HashOf(key, call)) is not null;
+
+    /// <summary>Lets the same call file a new request. The old one stays at the grid until it expires.</summary>
+    public void Forget(AgentKey key, ReadOnlySpan<byte> call) => _store.Remove(HashOf(key, call));
+
+    /// <summary>The frozen inputs of a key's requests that are remembered.</summary>
+    public IReadOnlyList<SignInput> InputsOf(AgentKey key) =>
+        [.. _store.All.Where(filed => filed.Key == key.Id).Select(filed => filed.Input)];
+
+    // Any other refusal may pass, and must not cost the approvals that were given.
+    private static bool IsFinal(Refusal refusal) =>
+        refusal.Code
+            is RefusalCode.RequestExpired
+                or RefusalCode.RequestUnknown
+                or RefusalCode.PolicySuperseded
+                or RefusalCode.PolicyPath
+                or RefusalCode.PolicyAlgorithm
+                or RefusalCode.KeyUnknown;
+
+    /// <returns>Null if a new request is needed.</returns>
+    private async Task<Outcome<SignResult>?> ResumeAsync(AgentKey key, Hash256 call, CancellationToken cancellationToken)
+    {
+        if (_store.Find(call) is not { } filed)
+            return null;
+        var outcome = await key.Handle.ResumeAsync(filed.Request, cancellationToken);
+        if (!outcome.Is(out var result, out var refusal))
+        {
+            if (!IsFinal(refusal))
+                return outcome;
+            _store.Remove(call);
+            _log($"dropped request {IdOf(filed)} for {key.Name}: {refusal}");
+            return new Refusal(refusal.Code, $"{refusal.Detail}; the same call again files a new request");
+        }
+
+        if (result is SignResult.Signed)
+        {
+            if (_store.MarkSigned(call))
+                _log($"request {IdOf(filed)} for {key.Name} is signed");
+            return outcome;
+        }
+
+        if (filed.Policy >= key.Description.Policy?.Number)
+            return outcome;
+        _store.Remove(call);
+        _log($"dropped request {IdOf(filed)} for {key.Name}: the key has a new policy");
+        return null;
+    }
+
+    private async Task<Outcome<SignResult>> FileAsync(
+        AgentKey key,
+        Hash256 call,
+        Func<CancellationToken, Task<Outcome<SignInput>>> prepare,
+        string purpose,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!_store.TryReserve())
+            return new Refusal(
+                RefusalCode.GridOverloaded,
+                $"{_store.Limit} requests of this agent wait for approval: no more are filed until some are signed or expire"
+            );
+        try
+        {
+            if (!(await prepare(cancellationToken)).Is(out var input, out var refusal))
+                return refusal;
+            if (input.Data.Length > FiledRequest.ByteLimit)
+                return new Refusal(
+                    RefusalCode.InputTooLarge,
+                    $"the agent files at most {FiledRequest.ByteLimit} bytes for approval, not {input.Data.Length}"
+                );
+
+            // Front ends reuse their buffers. And a caller that hangs up must not leave a request that the agent doesn't know.
+            input = input with { Data = input.Data.ToArray() };
+            var outcome = await key.Handle.SignAsync(input, new Authorisation.Approvals(Shorten(purpose)), CancellationToken.None);
+            if (outcome.Is(out var result, out _) && result is SignResult.AwaitingApproval pending)
+            {
+                _store.Add(call, new FiledRequest(key.Id, key.Description.Policy!.Number, pending.Expires, input, pending.Request));
+                _log($"filed request {pending.Id} for {key.Name}: repeat the call once it is approved");
+            }
+
+            return outcome;
+        }
+        finally
+        {
+            _store.Release();
+        }
+    }
+
+    private static RequestId IdOf(FiledRequest filed) => RequestDocument.Parse(filed.Request.Span).Value.Request.Id;
+
+    private static string Shorten(string purpose) =>
+        PlainText.Tidy(purpose.Length > Request.PurposeLimit ? purpose[..Request.PurposeLimit] : purpose);
+
+    private Hash256 HashOf(AgentKey key, ReadOnlySpan<byte> call) =>
+        Hash256.Of("agent-call", new WireWriter().Text(_client).Fixed(key.Id.ToByteArray(bigEndian: true)).Bytes(call).Written);
+}

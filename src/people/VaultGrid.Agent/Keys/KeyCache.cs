@@ -1,0 +1,70 @@
+namespace VaultGrid.Agent;
+
+/// <summary>A listed key.</summary>
+/// <param name="Listed">The grid's word for it.</param>
+/// <param name="Opened">The key as it last opened; null if it never did.</param>
+/// <param name="Failure">Why the last try to open it failed; null if it didn't.</param>
+internal sealed record CachedKey(KeyDescription Listed, AgentKey? Opened, Refusal? Failure);
+
+/// <summary>Keeps handles for the keys that the grid lists, and opens only those that are new or changed. One caller at a time.</summary>
+internal sealed class KeyCache(KeyDirectory directory, KeyNames names, TimeProvider time)
+{
+    private const int OpenedAtOnce = 8;
+
+    private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(1);
+
+    private Dictionary<KeyReference, CachedKey> _keys = [];
+
+    public async Task<Outcome<IReadOnlyList<CachedKey>>> UpdateAsync(CancellationToken stopping)
+    {
+        if (!(await AskAsync(cancel => directory.ListAsync(null, cancel), stopping)).Is(out var all, out var refusal))
+            return refusal;
+        var listed = all.Where(names.IsWanted).DistinctBy(key => key.Reference).ToList();
+        var updated = new CachedKey[listed.Count];
+        var options = new ParallelOptions { MaxDegreeOfParallelism = OpenedAtOnce, CancellationToken = stopping };
+        await Parallel.ForAsync(0, listed.Count, options, async (at, cancel) => updated[at] = await UpdateAsync(listed[at], cancel));
+        _keys = updated.ToDictionary(key => key.Listed.Reference);
+        return updated;
+    }
+
+    private static ulong VersionOf(KeyDescription key) => key.Policy?.Number ?? key.Revision;
+
+    private static bool IsUnchanged(KeyDescription before, KeyDescription now) =>
+        before.Birth == now.Birth && VersionOf(before) == VersionOf(now) && before.Clusters.SequenceEqual(now.Clusters);
+
+    private async Task<CachedKey> UpdateAsync(KeyDescription listed, CancellationToken stopping)
+    {
+        var before = _keys.GetValueOrDefault(listed.Reference);
+        if (before is { Failure: null } && IsUnchanged(before.Listed, listed))
+            return before;
+
+        // A handle that was verified serves until a newer one is: enclaves go by the newest policy anyway.
+        var held = before?.Opened?.Description.Birth == listed.Birth ? before?.Opened : null;
+        if (
+            !(await AskAsync(cancel => KeyOpener.OpenAsync(directory, listed.Reference, cancel), stopping)).Is(
+                out var opened,
+                out var refusal
+            )
+        )
+            return new CachedKey(listed, refusal.Code == RefusalCode.KeyUnknown ? null : held, refusal);
+        return held is not null && VersionOf(opened.Description) < VersionOf(held.Description)
+            ? new CachedKey(listed, held, new Refusal(RefusalCode.StateStale, "the grid shows an older version of it than before"))
+            : new CachedKey(listed, opened, null);
+    }
+
+    // No answer of the grid, and no lack of one, may end the catalogue.
+    private async Task<Outcome<T>> AskAsync<T>(Func<CancellationToken, Task<Outcome<T>>> ask, CancellationToken stopping)
+        where T : notnull
+    {
+        using var timeout = new CancellationTokenSource(Timeout, time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(stopping, timeout.Token);
+        try
+        {
+            return await ask(either.Token);
+        }
+        catch (Exception fault) when (!stopping.IsCancellationRequested)
+        {
+            return new Refusal(RefusalCode.GridUnavailable, $"the grid gave no usable answer in time ({fault.GetType().Name})");
+        }
+    }
+}

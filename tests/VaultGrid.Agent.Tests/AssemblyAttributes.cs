@@ -1,0 +1,6 @@
+using System.Runtime.Versioning;
+using VaultGrid.Agent.Tests;
+
+[assembly: AssemblyFixture(typeof(AgentGrid))]
+[assembly: CollectionBehavior(DisableTestParallelization = true)]
+[assembly: SupportedOSPlatform("linux")]
