@@ -16,7 +16,11 @@ public sealed class SharedEcdsaTests : IAsyncLifetime
 
     private TestNode Honest => _grid[Pair[0]];
 
-    private int Links => CorePort.Field<LinkTable>(Honest.Inside.Module<SessionModule>(), "_links").Count;
+    private LinkTable LinkTable => CorePort.Field<LinkTable>(Honest.Inside.Module<SessionModule>(), "_links");
+
+    private SessionTable Table => CorePort.Field<SessionTable>(Honest.Inside.Module<SessionModule>(), "_table");
+
+    private int Links => LinkTable.Count;
 
     public async ValueTask InitializeAsync()
     {
@@ -50,10 +54,80 @@ public sealed class SharedEcdsaTests : IAsyncLifetime
     {
         await LinkAsync();
         var plan = await PrepareAsync();
-        var table = CorePort.Field<SessionTable>(Honest.Inside.Module<SessionModule>(), "_table");
-        var session = CorePort.Field<IReadOnlyDictionary<Hash256, LiveSession>>(table, "_sessions")[plan.Session];
+        var session = CorePort.Field<IReadOnlyDictionary<Hash256, LiveSession>>(Table, "_sessions")[plan.Session];
         Assert.False(session.HasEnded);
         Assert.Empty(CorePort.Field<Dictionary<Hash256, SessionPacket>>(session, "_packets"));
+    }
+
+    [Fact]
+    public async Task Prepared_sessions_steps_are_urgent_from_its_request_on()
+    {
+        await LinkAsync();
+        var (plan, request) = (await PrepareAsync(), Request("m"));
+        Assert.False(Honest.Inside.IsUrgent(new StepSessionCall(plan.Session, DklsRound.Answer, [], default, [])));
+        Assert.True(Honest.Inside.IsUrgent(Asking(plan, request)));
+        var inputs = await AllAsync(_ => Asking(plan, request));
+        Assert.True(Honest.Inside.IsUrgent(Bringing(plan, inputs[1])));
+    }
+
+    [Theory]
+    [InlineData("_live", SessionTable.Capacity)]
+    [InlineData("_pairings", 1024)]
+    public async Task Full_enclave_gives_up_prepared_sessions_for_a_request_but_not_for_more_of_them(string count, int most)
+    {
+        await LinkAsync();
+        var (prepared, request) = (await PrepareAsync(), Request("m"));
+        using var full = Moment.Of(count == "_live" ? Table : LinkTable, count, most);
+        await Honest.RefusesAsync(RefusalCode.EnclaveBusy, new OpenSessionCall(await PlanAsync(DklsProtocol.Name), default, []));
+        Assert.True(Table.IsPresigning(prepared.Session));
+
+        Assert.Single((await Honest.AskAsync(await OpeningAsync(request))).Packets);
+        await Honest.RefusesAsync(RefusalCode.SessionUnknown, Asking(prepared, request));
+        await Honest.RefusesAsync(RefusalCode.EnclaveBusy, await OpeningAsync(request));
+    }
+
+    [Fact]
+    public async Task Prepared_sessions_on_burnt_links_keep_no_new_link_out()
+    {
+        // As after a silo's crash: its successor links anew, and knows nothing of what was prepared.
+        await LinkAsync();
+        var orphan = await PrepareAsync();
+        await LinkAsync();
+        using var full = Moment.Of(LinkTable, "_making", 63);
+        await LinkAsync();
+        await Honest.RefusesAsync(RefusalCode.SessionUnknown, Asking(orphan, Request("m")));
+    }
+
+    [Fact]
+    public async Task Share_that_was_restored_to_a_fresh_device_signs()
+    {
+        await LinkAsync();
+        var (key, node) = (_version.Version.Key, Pair[1]);
+        var said = await _grid[node]
+            .AskAsync(new BackupShareCall(key, [.. _grid.Grid.Admins.Select(admin => (ReadOnlyMemory<byte>)admin.Der)]));
+        var (backup, old) = (ShareBackup.Parse(said.Statement.Span).Value, _grid.Holder(node));
+        await _grid.Enclaves.ReplaceAsync(node);
+        var replacing = _grid.ReplaceRequest(key, old, await _grid.LearnDeviceAsync(node));
+        _ = await _grid[node].AskAsync(new LearnVersionCall(_version, await Honest.AskAsync(new DescribeKeyCall(key)), default, []));
+        foreach (var holder in Pair)
+            _ = await _grid[holder].AskAsync(replacing);
+
+        var session = SessionKeyStatement.Parse((await _grid[node].AskAsync(new SessionKeyCall())).Statement.Span, default).Value;
+        var header = ShareBackup.Header(_version.Version, backup.Node, backup.Share);
+        OpenedPiece[] pieces =
+        [
+            .. Enumerable.Range(0, 2).Select(i => AdminPiece.Open(backup.Pieces, header, _grid.Grid.Admins[i], i, session)),
+        ];
+        var restoring = _grid.RestoreRequest(key, node, backup.Hash(), _version.Version.Hash());
+        _ = await _grid[node].AskAsync(_grid.Grid.Approved(restoring, new RestoreDocument(said, pieces).ToBytes()));
+
+        // The link with the lost device doesn't serve the fresh one.
+        AssertUnlinked(await Honest.AskAsync(new OpenSessionCall(await PlanAsync(DklsProtocol.Name), default, [])));
+        await LinkAsync();
+        var (plan, request) = (await PrepareAsync(), Request("m"));
+        var parts = await CarryAsync(plan, await AllAsync(_ => Asking(plan, request)));
+        var (_, signer) = EcdsaParts.Sum([.. parts.Select(part => part.Result().Value)], Digest).Value;
+        Assert.Equal(_version.Version.AccountRoot().Value.PublicKey, signer);
     }
 
     [Fact]
@@ -143,6 +217,13 @@ public sealed class SharedEcdsaTests : IAsyncLifetime
 
     private async Task<SessionPlan> PlanAsync(string protocol) =>
         (await new SharedSession(_grid, _version, protocol, Pair).PlanAsync(SessionPurpose.Presign, default)).Plan;
+
+    private async Task<OpenSessionCall> OpeningAsync(PerformCall request)
+    {
+        var session = new SharedSession(_grid, _version, DklsProtocol.Name, Pair);
+        _ = await session.PlanAsync(SessionPurpose.Request, Hash256.Sha256(request.Request.Span).ToArray());
+        return session.Opening(request.Request, request.Approvals);
+    }
 
     private async Task LinkAsync()
     {

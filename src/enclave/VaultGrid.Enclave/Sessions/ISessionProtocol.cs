@@ -16,6 +16,9 @@ internal interface ISessionProtocol
     /// </summary>
     bool Accepts(KeyKind kind) => kind.Protocol() == Name;
 
+    /// <summary>False where a session never takes a request, and so is no presignature although it is opened as one.</summary>
+    bool Signs => true;
+
     /// <summary>Opens this enclave's part with a key that it <see cref="Accepts"/>.</summary>
     /// <param name="key">The key that the header names.</param>
     /// <param name="header">The session, checked.</param>

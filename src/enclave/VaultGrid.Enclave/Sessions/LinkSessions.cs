@@ -11,6 +11,9 @@ internal sealed class LinkSessions(LinkTable links) : ISessionProtocol
     public string Name => LinkProtocol.Name;
 
     /// <inheritdoc/>
+    public bool Signs => false;
+
+    /// <inheritdoc/>
     public bool Accepts(KeyKind kind) => kind.Protocol() == DklsProtocol.Name;
 
     /// <inheritdoc/>

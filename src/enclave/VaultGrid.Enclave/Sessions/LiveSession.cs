@@ -27,6 +27,7 @@ internal sealed class LiveSession : IDisposable
     private readonly Dictionary<(byte Round, byte Receiver), PreparedBox?> _boxes = [];
     private IReadOnlyList<(byte Round, byte Receiver)> _letters;
     private IDisposable? _uses;
+    private volatile bool _hasRequest;
     private bool _over;
     private bool _alarmed;
     private bool _disposed;
@@ -58,6 +59,9 @@ internal sealed class LiveSession : IDisposable
 
     /// <summary>True once no secret of it is left.</summary>
     public bool HasEnded => _run.HasEnded;
+
+    /// <summary>True while it is opened without a request and has been brought none: nobody waits for it.</summary>
+    public bool IsPresigning => Cast.Header.Subject is SessionSubject.Presign && !_hasRequest;
 
     /// <summary>What the opening sends; the same bytes each time.</summary>
     public Outcome<SessionAnswer> Open(IDeviceKey device, CallContext context)
@@ -118,6 +122,7 @@ internal sealed class LiveSession : IDisposable
         {
             if (_disposed)
                 return Unknown(call.Session);
+            _hasRequest |= approved is not null;
             answer = Take(call, approved, device, random, witness, out fault);
         }
 

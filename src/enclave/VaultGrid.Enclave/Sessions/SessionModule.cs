@@ -95,9 +95,9 @@ internal sealed class SessionModule : IEnclaveModule
 
     private bool IsStepAwaited(ReadOnlySpan<byte> body)
     {
+        // Mostly the session's id decides, and the packets needn't be copied.
         var reader = new WireReader(body);
-        var step = StepSessionCall.Read(ref reader);
-        return !step.Request.IsEmpty || !_table.IsPresigning(step.Session);
+        return !_table.IsPresigning(new WireReader(body).Hash()) || !StepSessionCall.Read(ref reader).Request.IsEmpty;
     }
 
     // What an opening sends signs nothing yet: its entry goes before those of the steps that follow, and they wait for it; one that is the
@@ -111,13 +111,17 @@ internal sealed class SessionModule : IEnclaveModule
     }
 
     // A part's last step waits until the log tells of its opening or request; not for its own entry, which says that it is over. One that
-    // was spoiled waits for the entry that says so.
+    // was spoiled waits for the entry that says so. What an earlier step sends signs nothing yet, like an opening's.
     private Outcome<SessionAnswer> Step(StepSessionCall call, CallContext context)
     {
         var (stepped, request) = (_table.Step(call, context), context.Entries.Awaited);
         _ = context.Noted(stepped, answer => CallNotes.Stepped(call, answer));
-        if (stepped.Is(out var answer, out _) && answer.Failure is null && context.Entries.Awaited > request)
+        if (!stepped.Is(out var answer, out _) || answer.Failure is not null)
+            return stepped;
+        if (context.Entries.Awaited > request)
             context.Entries.WaitForThoseBefore();
+        else if (!answer.HasEnded)
+            context.Entries.WaitForNone(isNeeded: true);
         return stepped;
     }
 

@@ -30,6 +30,9 @@ internal sealed class SessionTable(
     /// <summary>How long a prepared session waits for its request.</summary>
     public static readonly TimeSpan PreparedLife = TimeSpan.FromHours(1);
 
+    // So many at once, so that the walk over all sessions is rare.
+    private const int EvictedTogether = 16;
+
     private readonly ConcurrentDictionary<Hash256, LiveSession> _sessions = new();
     private readonly RandomNumberGenerator _random = RandomNumberGenerator.Create();
     private int _disposed;
@@ -39,9 +42,8 @@ internal sealed class SessionTable(
     /// <summary>How many sessions hold secrets, those that are just opening included.</summary>
     public int Live => Volatile.Read(ref _live);
 
-    /// <summary>True for a session that was opened without its request.</summary>
-    public bool IsPresigning(Hash256 id) =>
-        _sessions.TryGetValue(id, out var session) && session.Cast.Header.Subject is SessionSubject.Presign;
+    /// <summary>True for a session that was opened without a request, and has been brought none.</summary>
+    public bool IsPresigning(Hash256 id) => _sessions.TryGetValue(id, out var session) && session.IsPresigning;
 
     /// <summary>The session key of this hour, signed.</summary>
     public Outcome<SignedStatement> SessionKey(VaultState state)
@@ -223,7 +225,9 @@ internal sealed class SessionTable(
             cast = cast with { Proof = proof };
         }
 
-        if (!TryTakePlace())
+        // Presignatures only save time. They give way to requests and links, or those of a lost silo would keep both out for an hour.
+        var mayEvict = header.Subject is not SessionSubject.Presign || !protocol.Signs;
+        if (!TryTakePlace() && !(mayEvict && EvictPresignatures() && TryTakePlace()))
             return new Refusal(RefusalCode.EnclaveBusy, $"{Capacity} sessions are under way");
         LiveSession? opened = null;
         try
@@ -234,11 +238,12 @@ internal sealed class SessionTable(
                 return claimed;
             if (!cast.Own.TryHold(out var own))
                 return new Refusal(RefusalCode.SessionUnknown, "the session key is gone");
-            if (
-                !protocol
-                    .Open(key, header, cast.Place, approved is [var message] ? message : null, _random)
-                    .Is(out var opening, out refusal)
-            )
+            Outcome<SessionOpening> outcome;
+            do
+            {
+                outcome = protocol.Open(key, header, cast.Place, approved is [var message] ? message : null, _random);
+            } while (outcome.Refusal?.Code == RefusalCode.EnclaveBusy && mayEvict && EvictPresignatures());
+            if (!outcome.Is(out var opening, out refusal))
             {
                 own.Dispose();
                 return refusal;
@@ -275,6 +280,19 @@ internal sealed class SessionTable(
         if (Volatile.Read(ref _disposed) != 0 || !isCurrent)
             Forget(opened);
         return opened;
+    }
+
+    // The oldest first. False where there is none.
+    private bool EvictPresignatures()
+    {
+        var oldest = _sessions
+            .Values.Where(session => session.IsPresigning && !session.HasEnded)
+            .Where(session => protocols.Any(protocol => protocol.Signs && protocol.Name == session.Cast.Header.Protocol))
+            .OrderBy(session => session.Until)
+            .Take(EvictedTogether)
+            .ToList();
+        oldest.ForEach(Forget);
+        return oldest.Count > 0;
     }
 
     // Taken before a session opens and given back when its last secret is gone: many openings at once can't pass the limit together.
