@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 
 namespace VaultGrid.Engine.Tests.State;
 
@@ -16,4 +17,7 @@ public sealed class Account
 
     [Id(3)]
     public Place? Place { get; set; }
+
+    [Id(4), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Note { get; set; }
 }

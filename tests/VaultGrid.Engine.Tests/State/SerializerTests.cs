@@ -36,6 +36,10 @@ public sealed class SerializerTests
         Assert.Null(read.Place);
     }
 
+    [Fact]
+    public void A_member_that_is_left_out_when_null_is_stored_when_it_has_a_value() =>
+        Assert.Equal("kept", Serializer.Deserialize<Account>(Serializer.Serialize(new Account { Note = "kept" }))!.Note);
+
     [Theory]
     [InlineData("""{"vg":2,"state":{"0":5}}""")]
     [InlineData("""{"vg":1,"state":{"0":5,"9":1}}""")]

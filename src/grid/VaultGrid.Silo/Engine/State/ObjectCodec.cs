@@ -29,7 +29,8 @@ internal sealed class ObjectCodec : StateCodec
                 .. _members.Value.Values.Select(known => new Written(
                     JsonEncodedText.Encode(known.Member.Key),
                     known.Member.Getter(),
-                    known.Codec
+                    known.Codec,
+                    known.Member.OmitsNull
                 )),
             ]
         );
@@ -39,8 +40,14 @@ internal sealed class ObjectCodec : StateCodec
     {
         foreach (var member in _written.Value)
         {
+            var held = member.Get(value);
+            if (held is null && member.OmitsNull)
+            {
+                continue;
+            }
+
             writer.WritePropertyName(member.Name);
-            member.Codec.WriteNullable(writer, member.Get(value));
+            member.Codec.WriteNullable(writer, held);
         }
     }
 
@@ -72,5 +79,5 @@ internal sealed class ObjectCodec : StateCodec
         return value;
     }
 
-    private readonly record struct Written(JsonEncodedText Name, Func<object, object?> Get, StateCodec Codec);
+    private readonly record struct Written(JsonEncodedText Name, Func<object, object?> Get, StateCodec Codec, bool OmitsNull);
 }

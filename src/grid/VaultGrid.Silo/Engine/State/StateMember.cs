@@ -6,7 +6,7 @@ using System.Text.Json.Serialization;
 namespace VaultGrid.Silo.Engine.State;
 
 /// <summary>A member of a stored object.</summary>
-internal sealed record StateMember(string Key, FieldInfo Field)
+internal sealed record StateMember(string Key, FieldInfo Field, bool OmitsNull)
 {
     /// <summary>What reads it from an object, compiled: state is written with every request.</summary>
     public Func<object, object?> Getter()
@@ -19,6 +19,7 @@ internal sealed record StateMember(string Key, FieldInfo Field)
     /// <summary>The members with an <c>[Id]</c>, in the order of their keys, base classes last.</summary>
     /// <remarks>
     /// A <c>[JsonIgnore]</c> property travels in messages and is not stored: older silos refuse state with a member that they don't know.
+    /// With the condition <c>WhenWritingNull</c> it is stored where it has a value, so that they still read all other state.
     /// </remarks>
     /// <exception cref="NotSupportedException">Two members have the same id, or a property with an id is not automatic.</exception>
     public static IReadOnlyList<StateMember> Of(Type type)
@@ -34,7 +35,11 @@ internal sealed record StateMember(string Key, FieldInfo Field)
             }
 
             members.AddRange(
-                declared.Select(member => new StateMember(prefix + member.Id.ToString(CultureInfo.InvariantCulture), member.Field))
+                declared.Select(member => new StateMember(
+                    prefix + member.Id.ToString(CultureInfo.InvariantCulture),
+                    member.Field,
+                    member.OmitsNull
+                ))
             );
             prefix += "^";
         }
@@ -42,25 +47,27 @@ internal sealed record StateMember(string Key, FieldInfo Field)
         return members;
     }
 
-    private static IEnumerable<(uint Id, FieldInfo Field)> OfLevel(Type level)
+    private static IEnumerable<(uint Id, FieldInfo Field, bool OmitsNull)> OfLevel(Type level)
     {
         const BindingFlags Declared = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
         foreach (var field in level.GetFields(Declared))
         {
             if (field.GetCustomAttribute<IdAttribute>(inherit: false) is { } id)
             {
-                yield return (id.Id, field);
+                yield return (id.Id, field, false);
             }
         }
 
         foreach (var property in level.GetProperties(Declared))
         {
-            if (property.GetCustomAttribute<IdAttribute>(inherit: false) is { } id && !property.IsDefined(typeof(JsonIgnoreAttribute)))
+            var ignored = property.GetCustomAttribute<JsonIgnoreAttribute>()?.Condition;
+            if (property.GetCustomAttribute<IdAttribute>(inherit: false) is { } id && ignored != JsonIgnoreCondition.Always)
             {
                 yield return (
                     id.Id,
                     level.GetField($"<{property.Name}>k__BackingField", Declared)
-                        ?? throw new NotSupportedException($"{level}.{property.Name} has an [Id] but is no automatic property.")
+                        ?? throw new NotSupportedException($"{level}.{property.Name} has an [Id] but is no automatic property."),
+                    ignored == JsonIgnoreCondition.WhenWritingNull
                 );
             }
         }
