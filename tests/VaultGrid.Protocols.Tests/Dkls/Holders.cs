@@ -17,8 +17,11 @@ internal sealed class Holders : IDisposable
     private static readonly ConcurrentDictionary<(int, int), Lazy<LinkSecrets[]>> Made = new();
 
     public Holders(int n = 3, int f = 1, PrimeGroup? group = null)
+        : this(Ceremonies.Shares(group ?? PrimeGroup.Secp256k1, n, f)) { }
+
+    public Holders(IReadOnlyDictionary<PartyIndex, KeyShare> shares)
     {
-        Shares = Ceremonies.Shares(group ?? PrimeGroup.Secp256k1, n, f).ToDictionary(pair => (int)pair.Key.Value, pair => pair.Value);
+        Shares = shares.ToDictionary(pair => (int)pair.Key.Value, pair => pair.Value);
         Links = Shares.Keys.ToDictionary(holder => holder, _ => new LinkTable());
     }
 
@@ -73,7 +76,8 @@ internal sealed class Holders : IDisposable
         return this;
     }
 
-    public void Keep(int own, int peer, LinkSecrets secrets) => Links[own].Add(Header(LinkProtocol.Name, [own]), Holder(peer), secrets);
+    public void Keep(int own, int peer, LinkSecrets secrets) =>
+        Links[own].Add(Header(LinkProtocol.Name, [own], version: Key.Version), Holder(peer), secrets);
 
     public Link.Lease? Lease(int own, int peer) => Links[own].TryLease(Header(LinkProtocol.Name, [own]), Holder(peer));
 

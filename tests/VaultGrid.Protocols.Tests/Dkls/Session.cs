@@ -16,7 +16,12 @@ internal sealed class Session : IDisposable
     public Session(Holders holders, int[] signers, ApprovedMessage? request)
     {
         (_holders, _signers, Request) = (holders, signers, request);
-        Header = Holders.Header(DklsProtocol.Name, signers, request is null ? null : new SessionSubject.Request(request.Approval));
+        Header = Holders.Header(
+            DklsProtocol.Name,
+            signers,
+            request is null ? null : new SessionSubject.Request(request.Approval),
+            holders.Key.Version
+        );
         Runs = [.. Places.Select(Open)];
         Sent = [.. Runs.SelectMany(run => run.Opening)];
     }

@@ -93,7 +93,7 @@ public sealed class RepairTests
                 .Refusal!.Code
         );
 
-    private static StepResult<KeyShare> Run(RepairSession session, IReadOnlyDictionary<PartyIndex, KeyShare> shares, DeviceKeys keys)
+    internal static StepResult<KeyShare> Run(RepairSession session, IReadOnlyDictionary<PartyIndex, KeyShare> shares, DeviceKeys keys)
     {
         var helpers = session.Helpers.ToDictionary(h => h, h => RepairHelper.Start(session, shares[h], keys.Of(h)));
         using var receiver = new RepairReceiver(session);
