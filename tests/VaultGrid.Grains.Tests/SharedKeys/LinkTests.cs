@@ -47,6 +47,26 @@ public sealed class LinkTests
     }
 
     [Fact]
+    public async Task Key_in_use_links_all_its_holders_when_idle_and_again_after_a_refresh()
+    {
+        var way = new LostMessages();
+        await using var site = await StartAsync(way, pool: 1);
+        var links = new ConcurrentDictionary<Hash256, SessionPlan>();
+        way.SeesSession = plan => _ = plan.Protocol == "dkls-link" && links.TryAdd(plan.Session, plan);
+
+        // The signature and the prepared session need two of the three.
+        _ = await (await NewKeyAsync(site))();
+        await UntilLinkedAsync(version: 1);
+        _ = await site.DoAsync(site.RefreshShared(await site.VersionAsync(links.Values.First().Key)));
+        await UntilLinkedAsync(version: 2);
+
+        Task UntilLinkedAsync(uint version) =>
+            VaultSite.UntilAsync($"version {version} has all links", () =>
+                Task.FromResult(links.Values.Count(plan => plan.ShareVersion == version) >= 3)
+            );
+    }
+
+    [Fact]
     public async Task Step_does_not_overtake_a_slow_one_for_the_same_signer()
     {
         var way = new LostMessages();

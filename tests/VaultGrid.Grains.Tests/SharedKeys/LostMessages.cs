@@ -25,6 +25,12 @@ internal sealed class LostMessages
     /// <summary>Told of each session that a node is asked to open.</summary>
     public Action<SessionPlan>? SeesSession { get; set; }
 
+    /// <summary>Which nodes get no calls of sessions, as if they were down.</summary>
+    public Func<NodeId, bool>? IsDown { get; set; }
+
+    /// <summary>What the silo hears in place of a node's answer in a session.</summary>
+    public Func<NodeId, SessionAnswer, Outcome<SessionAnswer>>? Changes { get; set; }
+
     /// <summary>Stands before the attachments that the silo was composed with.</summary>
     public void Attach(IServiceCollection services) =>
         services.AddSingleton<IEnclaveAttachments>(provider => new Attachments(this, provider.GetRequiredService<SocketAttachments>()));
@@ -44,6 +50,9 @@ internal sealed class LostMessages
         {
             if (owner.Holds is { } holds)
                 await holds(node, kind).WaitAsync(cancellationToken);
+            var isOfSession = kind is EnclaveCallKind.OpenSession or EnclaveCallKind.StepSession;
+            if (isOfSession && owner.IsDown?.Invoke(node) is true)
+                return new Refusal(RefusalCode.EnclaveDetached, "the call was lost");
             if (kind == EnclaveCallKind.OpenSession)
                 owner.SeesSession?.Invoke(Plan(body));
             if (kind == EnclaveCallKind.OpenCeremony && owner.LosesOpening is { } isLost && isLost(node, Opening(body)))
@@ -53,6 +62,8 @@ internal sealed class LostMessages
                 kind == EnclaveCallKind.StepCeremony && owner.Loses is { } loses ? Without(body, loses) : body,
                 cancellationToken
             );
+            if (isOfSession && owner.Changes is { } change)
+                return answer.Then(honest => Changed(honest, change));
             return
                 owner.LosesEnds
                 && kind is EnclaveCallKind.OpenCeremony or EnclaveCallKind.StepCeremony
@@ -78,6 +89,19 @@ internal sealed class LostMessages
         {
             var reader = new WireReader(body.Span);
             return OpenCeremonyCall.Read(ref reader);
+        }
+
+        private Outcome<ReadOnlyMemory<byte>> Changed(
+            ReadOnlyMemory<byte> answer,
+            Func<NodeId, SessionAnswer, Outcome<SessionAnswer>> change
+        )
+        {
+            var reader = new WireReader(answer.Span);
+            if (!change(node, SessionAnswer.Read(ref reader)).Is(out var changed, out var refusal))
+                return refusal;
+            var writer = new WireWriter();
+            SessionAnswer.Write(writer, changed);
+            return new ReadOnlyMemory<byte>(writer.ToArray());
         }
 
         private ReadOnlyMemory<byte> Without(ReadOnlyMemory<byte> body, Func<NodeId, CeremonyMessage, bool> loses)

@@ -4,8 +4,8 @@ namespace VaultGrid.Grains.Tests.Signing;
 
 public sealed class SignerChoiceTests
 {
-    private readonly NodePenalties _penalties = new(TimeSpan.FromHours(1), TimeProvider.System);
-    private readonly SessionFailures _failures;
+    private NodePenalties _penalties = new(TimeSpan.FromHours(1), TimeProvider.System);
+    private SessionFailures _failures;
 
     public SignerChoiceTests() => _failures = new SessionFailures(2, _penalties, penalisesAbsence: false);
 
@@ -63,6 +63,50 @@ public sealed class SignerChoiceTests
     }
 
     [Fact]
+    public void Set_that_failed_a_check_is_never_repeated()
+    {
+        _failures.Add(NodesOf("1/1 1/2"), []);
+        _failures.Bar(NodesOf("1/1 1/2"));
+        Assert.Equal(RefusalCode.GridUnavailable, Choose(2, "1/1 1/2", KeyKind.Ecdsa).Code());
+        _failures.Add(NodesOf("1/1 1/3"), []);
+        _failures.Add(NodesOf("1/2 1/3"), []);
+        Assert.Equal("1/1 1/3", Chosen(2, "1/1 1/2 1/3", KeyKind.Ecdsa));
+    }
+
+    [Theory]
+    [InlineData(3, 1, 3)]
+    [InlineData(4, 1, 3)]
+    [InlineData(7, 2, 12)]
+    public void Wrong_sums_of_any_f_holders_end_with_honest_signers_and_no_blame(int n, int f, int mostTries)
+    {
+        var holders = string.Join(' ', Enumerable.Range(1, n).Select(index => $"1/{index}"));
+        foreach (var liars in Enumerable.Range(0, 1 << n).Where(mask => int.PopCount(mask) == f))
+        {
+            _penalties = new NodePenalties(TimeSpan.FromHours(1), TimeProvider.System);
+            _failures = new SessionFailures(f + 1, _penalties, penalisesAbsence: true);
+            var tries = 1;
+            for (; tries <= mostTries && Choose(f + 1, holders, KeyKind.Ecdsa).Value is var signers && signers.Any(Lies); tries++)
+                _failures.Add(signers, [new SessionMishap(4, signers[0], "session.aborted", "", signers)]);
+            Assert.InRange(tries, 1, mostTries);
+            Assert.Empty(_failures.Blames.ToReports());
+
+            bool Lies(NodeId node) => (liars >> (int)(node.Index - 1) & 1) == 1;
+        }
+    }
+
+    [Fact]
+    public void Required_signer_is_in_every_set_whatever_is_held_against_it()
+    {
+        var required = NodeId.Parse("1/3");
+        _penalties.Add(required);
+        _penalties.Block(NodesOf("1/1 1/3"));
+        Assert.Equal(NodesOf("1/2 1/3").AsEnumerable(), Choose(2, "1/1 1/2 1/3", KeyKind.Ecdsa, required).Value);
+        _penalties.Block(NodesOf("1/2 1/3"));
+        Assert.Equal(RefusalCode.SessionAlarmed, Choose(2, "1/1 1/2 1/3", KeyKind.Ecdsa, required).Code());
+        Assert.Equal(RefusalCode.GridUnavailable, Choose(2, "1/1 1/2", KeyKind.Ecdsa, required).Code());
+    }
+
+    [Fact]
     public void Set_that_an_alarm_blocks_is_never_chosen()
     {
         _penalties.Block(NodesOf("1/1 2/1"));
@@ -83,7 +127,12 @@ public sealed class SignerChoiceTests
     private string Chosen(int threshold, string candidates, KeyKind kind = KeyKind.ThresholdEcdsa) =>
         string.Join(' ', Choose(threshold, candidates, kind).Value);
 
-    private Outcome<ImmutableArray<NodeId>> Choose(int threshold, string candidates, KeyKind kind = KeyKind.ThresholdEcdsa)
+    private Outcome<ImmutableArray<NodeId>> Choose(
+        int threshold,
+        string candidates,
+        KeyKind kind = KeyKind.ThresholdEcdsa,
+        NodeId? required = null
+    )
     {
         var key = new ThresholdKey(kind, default, 1, threshold, default);
         var group = new SigningGroup(
@@ -96,6 +145,6 @@ public sealed class SignerChoiceTests
         {
             Load = new SessionLoad(TimeProvider.System),
         };
-        return SignerChoice.Choose(group, NodesOf(candidates), _failures);
+        return SignerChoice.Choose(group, NodesOf(candidates), _failures, required);
     }
 }

@@ -67,6 +67,20 @@ public sealed class BitcoinPaymentTests(WalletSite site) : WalletTests(site)
     }
 
     [Fact]
+    public async Task A_shared_ECDSA_key_spends_several_coins_and_speeds_up()
+    {
+        var policy = Site.Policy("dkls", mark: "");
+        var request = Site.Site.GenerateShared("dkls", KeyKind.Ecdsa).Request;
+        await Site.Site.DoAsync(request with { FirstPolicy = policy.Hash(), Clusters = ClusterSet.Of(1, 2) }, policy.ToUtf8());
+        var account = await OpenAsync(opening => opening with { KeyId = policy.KeyId }, coins: 3);
+        await account.PayAsync(account.Order("shared", "2.5"), Sent);
+        await account.SpeedUpAsync("shared");
+        var faster = await account.UntilAsync("shared", payment => payment is { Unsigned: null, State: Sent });
+        Assert.Equal(faster.Transactions[1].Hash, (await account.UntilAsync("shared", Final)).Hash);
+        Assert.Equal(2.5m, await ReceivedAsync(account));
+    }
+
+    [Fact]
     public async Task What_the_pool_has_thrown_out_is_sped_up()
     {
         var account = await OpenAsync(opening => opening with { Path = "m/84'/1'/1'" }, coins: 2);

@@ -101,6 +101,12 @@ public sealed record RequestReport
     /// <summary>The members that still lack a change that is done. Told with each answer about one request, and never stored.</summary>
     [Id(23), JsonIgnore]
     public ImmutableArray<NodeId> Behind { get; init; } = [];
+
+    /// <summary>
+    /// The holders of a shared key that failed their part of a signing that is done, unless <see cref="Message"/> has them.
+    /// </summary>
+    [Id(24), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<BlameReport>? Blamed { get; init; }
 }
 
 /// <summary>One signature of a document.</summary>

@@ -27,6 +27,13 @@ public interface ISharedKeyGrain : IGrainWithStringKey
     [Alias("sign")]
     Task<Answer<MessageSignatureReport>> SignAsync(SignMessage command, CancellationToken cancellationToken);
 
+    /// <summary>Has an ECDSA key sign at most 8 bytes under its audit tag.</summary>
+    /// <param name="message">The bytes.</param>
+    /// <param name="holder">A holder that must be among the signers; null for any.</param>
+    /// <param name="cancellationToken">Gives up.</param>
+    [Alias("audit-sign")]
+    Task<Answer<MessageSignatureReport>> AuditSignAsync(ReadOnlyMemory<byte> message, NodeId? holder, CancellationToken cancellationToken);
+
     /// <summary>How many requests and calls it has signed through this grid.</summary>
     [Alias("signatures")]
     Task<long> CountSignaturesAsync(CancellationToken cancellationToken);

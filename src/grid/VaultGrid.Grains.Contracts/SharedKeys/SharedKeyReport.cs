@@ -51,6 +51,12 @@ public sealed record SharedKeyReport
     /// <summary>True where the policy asks for a refresh now.</summary>
     [Id(11)]
     public bool IsRefreshDue { get; init; }
+
+    /// <summary>
+    /// The holders whose messages in signing sessions were found wrong, since this version came or the grain was activated.
+    /// </summary>
+    [Id(12)]
+    public ImmutableArray<BlameReport> Blamed { get; init; } = [];
 }
 
 /// <summary>A holder of a share.</summary>

@@ -32,6 +32,9 @@ internal sealed record Carried(NodeId Node, SignatureReport? Signature, Hash256?
     /// <summary>The signature of a shared key, where it asked for one.</summary>
     public MessageSignatureReport? Message { get; init; }
 
+    /// <summary>The holders of a shared key that failed their part, unless <see cref="Message"/> has them.</summary>
+    public ImmutableArray<BlameReport> Blamed { get; init; } = [];
+
     /// <summary>The ceremony that did it, where one did.</summary>
     public Hash256? Ceremony { get; init; }
 

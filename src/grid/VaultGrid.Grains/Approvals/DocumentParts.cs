@@ -52,7 +52,7 @@ internal sealed record DocumentParts(SignRequest Request, SigningReading Reading
         if (!Read(report.Request, report.Document).Is(out var parts, out var refusal))
             return new Attempt(refusal, []);
         var (all, signatures, started) = (parts.Reading.Parts, parts.SignedOf(report), TimeProvider.System.GetTimestamp());
-        var (session, begun) = (report.Session, signatures.Count);
+        var (session, begun, blames) = (report.Session, signatures.Count, new Blames());
         while (true)
         {
             var number = signatures.Count;
@@ -82,14 +82,18 @@ internal sealed record DocumentParts(SignRequest Request, SigningReading Reading
             session = signed.Session;
             if (!signed.Outcome.Is(out var made, out refusal))
                 return Cut(refusal);
+            foreach (var blame in made.Blamed)
+                blames.Add(blame);
 
             // A document of Ethereum's has one part, and the answer that all its signatures have.
             if (parts.Request.Subject is SigningSubject.Document { Account: null })
-                return new Attempt(new Carried(made.Node, made.Signature, parts.Request.Key), [], session);
+                return Done(new Carried(made.Node, made.Signature, parts.Request.Key));
             signatures.Add(new PartSignatureReport(all[number].Path.ToString(), all[number].Digest, made.PublicKey, made.Bytes));
             if (signatures.Count == all.Length)
-                return new Attempt(new Carried(made.Node, null, parts.Request.Key) { Signatures = signatures.ToImmutable() }, [], session);
+                return Done(new Carried(made.Node, null, parts.Request.Key) { Signatures = signatures.ToImmutable() });
         }
+
+        Attempt Done(Carried carried) => new(carried with { Blamed = blames.ToReports() }, [], session);
 
         Attempt Unfinished() =>
             Cut(
@@ -121,7 +125,7 @@ internal sealed record DocumentParts(SignRequest Request, SigningReading Reading
         var ended = await SessionRuns.RunAsync(grains, order, cancellationToken);
         return ended.Signature is { } signature
             ? new Signed(
-                new Made(signature.Node, signature.PublicKey, (byte[])[.. signature.R.Span, .. signature.S.Span], signature),
+                new Made(signature.Node, signature.PublicKey, (byte[])[.. signature.R.Span, .. signature.S.Span], signature, []),
                 ended.Session
             )
             : new Signed(ended.Refusal!.ToRefusal(), ended.Session);
@@ -136,12 +140,18 @@ internal sealed record DocumentParts(SignRequest Request, SigningReading Reading
     {
         var signed = await grains.GetGrain<ISharedKeyGrain>(key.ToString()).SignAsync(message, cancellationToken);
         return new Signed(
-            signed.ToOutcome().Then<Made>(made => new Made(made.Signers[0], made.PublicKey, made.Signature, made.Ecdsa)),
+            signed.ToOutcome().Then<Made>(made => new Made(made.Signers[0], made.PublicKey, made.Signature, made.Ecdsa, made.Blamed)),
             null
         );
     }
 
-    private sealed record Made(NodeId Node, ReadOnlyMemory<byte> PublicKey, ReadOnlyMemory<byte> Bytes, SignatureReport? Signature);
+    private sealed record Made(
+        NodeId Node,
+        ReadOnlyMemory<byte> PublicKey,
+        ReadOnlyMemory<byte> Bytes,
+        SignatureReport? Signature,
+        ImmutableArray<BlameReport> Blamed
+    );
 
     private sealed record Signed(Outcome<Made> Outcome, Hash256? Session);
 }

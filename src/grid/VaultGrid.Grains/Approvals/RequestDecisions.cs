@@ -70,6 +70,7 @@ internal static class RequestDecisions
             Signature = carried.Signature,
             Message = carried.Message,
             Signatures = carried.Signatures,
+            Blamed = carried.Blamed.IsEmpty ? null : carried.Blamed,
             Ceremony = carried.Ceremony ?? report.Ceremony,
             Key = carried.Key,
         };

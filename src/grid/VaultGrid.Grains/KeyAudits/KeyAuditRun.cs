@@ -41,16 +41,21 @@ internal sealed class KeyAuditRun(IGrainFactory grains, SessionCoordination coor
 
         if (!asked.ToOutcome().Is(out var report, out var refusal))
             return tally.Failed("part", [.. nodes.Select(node => node.Node)], refusal).ToKey("");
+        var isKnown = KeyKinds.TryParse(report.Kind, out var kind);
         if (report.Threshold is { } threshold)
         {
             if (everything || threshold.Clusters[0] == cluster)
                 await new TogetherAudit(grains, coordination, report, threshold, tally).RunAsync(cancellationToken);
         }
-        else if (KeyKinds.TryParse(report.Kind, out var kind) && kind.Custody() == KeyCustody.Copied)
+        else if (isKnown && kind.Custody() == KeyCustody.Copied)
         {
             var root = await RootAsync(report, cancellationToken);
             foreach (var node in nodes.Where(node => Holds(node, key)))
                 await SignAsync(key, node.Node, root, tally, cancellationToken);
+        }
+        else if (isKnown && kind is (KeyKind.Ecdsa or KeyKind.EcdsaP256))
+        {
+            await SignWithSharesAsync(key, nodes.Where(node => Holds(node, key)).Select(node => node.Node), tally, cancellationToken);
         }
 
         return tally.ToKey(report.Kind);
@@ -119,6 +124,37 @@ internal sealed class KeyAuditRun(IGrainFactory grains, SessionCoordination coor
         tally
             .Failed("signature", [node], new Refusal(RefusalCode.KeyBroken, $"what node {node} made is no signature of '{key.KeyId}'"))
             .IsBroken(node);
+    }
+
+    // Each holder signs once, in whatever company works. The key's grain verifies the signature.
+    private async Task SignWithSharesAsync(
+        ClusterKey key,
+        IEnumerable<NodeId> holders,
+        AuditTally tally,
+        CancellationToken cancellationToken
+    )
+    {
+        var shared = grains.GetGrain<ISharedKeyGrain>(key.Key.ToString());
+        var (signers, suspects) = (new HashSet<NodeId>(), new List<NodeId>());
+        foreach (var holder in holders.Where(holder => !signers.Contains(holder)))
+        {
+            var outcome = await PatientlyAsync(
+                async () => (await shared.AuditSignAsync(AuditTally.Message(), holder, cancellationToken)).ToOutcome(),
+                cancellationToken
+            );
+            if (outcome.Is(out var signed, out var refusal))
+            {
+                tally.Passed();
+                signers.UnionWith(signed.Signers);
+                continue;
+            }
+
+            tally.Failed("session", [holder], refusal);
+            if (refusal.Code is RefusalCode.SessionAborted or RefusalCode.SessionAlarmed)
+                suspects.Add(holder);
+        }
+
+        tally.Suspect([.. suspects.Except(signers)]);
     }
 
     private static bool Verifies(EcdsaAnswer answer, ReadOnlyMemory<byte> message, PublicKey? root)

@@ -72,6 +72,8 @@ internal sealed class KeyGrain([Kept("key")] Kept<KeyState> kept, IRequestHistor
             return refusal;
         if (report.Threshold is { } threshold)
             return await AuditTogetherAsync(report.Key, threshold, command, cancellationToken);
+        if (report.Kind == KeyKind.Ecdsa.Name())
+            return await AuditSharesAsync(report.Key, command, cancellationToken);
 
         var asked = await AskHoldersAsync(command.Node, new AuditSignCall(report.Key, command.Message), cancellationToken);
         if (!asked.Is(out var answer, out refusal))
@@ -115,6 +117,15 @@ internal sealed class KeyGrain([Kept("key")] Kept<KeyState> kept, IRequestHistor
         );
         await SessionRuns.KeepAsync(GrainFactory, ended.Session, cancellationToken);
         return ended.Signature is { } signature ? signature : ended.Refusal!.ToRefusal();
+    }
+
+    private async Task<Answer<SignatureReport>> AuditSharesAsync(Hash256 key, AuditSign command, CancellationToken cancellationToken)
+    {
+        NodeId? holder = command.Node is { } number ? new NodeId(_cluster, number) : null;
+        var signed = await GrainFactory
+            .GetGrain<ISharedKeyGrain>(key.ToString())
+            .AuditSignAsync(command.Message, holder, cancellationToken);
+        return signed.ToOutcome().Then<SignatureReport>(made => made.Ecdsa!);
     }
 
     private async Task<Outcome<KeyReport>> RefreshAsync(CancellationToken cancellationToken)

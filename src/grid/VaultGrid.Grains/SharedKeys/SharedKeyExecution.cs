@@ -92,9 +92,10 @@ internal static class SharedKeyExecution
         var signed = await grains
             .GetGrain<ISharedKeyGrain>(request.Key.ToString())
             .SignAsync(new SignMessage(report.Request, approvals), cancellationToken);
-        return signed.ToOutcome().Is(out var made, out var refusal)
-            ? new Attempt(new Carried(made.Signers[0], made.Ecdsa, request.Key) { Message = made.Ecdsa is null ? made : null }, [])
-            : new Attempt(refusal, []);
+        if (!signed.ToOutcome().Is(out var made, out var refusal))
+            return new Attempt(refusal, []);
+        var carried = new Carried(made.Signers[0], made.Ecdsa, request.Key);
+        return new Attempt(made.Ecdsa is null ? carried with { Message = made } : carried with { Blamed = made.Blamed }, []);
     }
 
     private static async Task<Attempt> HoldAsync(

@@ -1,3 +1,4 @@
+using VaultGrid.Enclave.Contracts;
 using VaultGrid.Grains.Signing;
 
 namespace VaultGrid.Grains.SharedKeys;
@@ -18,39 +19,37 @@ internal sealed partial class SharedKeyGrain
         if (!intent.AlgorithmFor(key.Birth.Kind).Is(out var raw, out refusal))
             return refusal;
 
-        var started = desk.Time.GetTimestamp();
         var job = SigningJob.ForRequest(command.Request, command.Approvals, intent.Clusters) with { Intent = intent };
-        var result = await SignAsync(key, job, cancellationToken);
-
-        // Holders that are at another version refuse: a ceremony has just ended, and this grain hears of it from them.
-        while (
-            result.Outcome.Refusal is { } stale
-            && MayBeStale(stale.Code)
-            && desk.Time.GetElapsedTime(started) < desk.Options.Deadline
-            && await FindNewerAsync(key, cancellationToken)
-            && InUse().Is(out var newer, out _)
-        )
-            result = await SignAsync(key = newer, job, cancellationToken);
-
-        var algorithm = raw.Name();
-        desk.Instruments.OnSigned(algorithm, result.IsPrepared, result.Outcome.Refusal?.Code, desk.Time.GetElapsedTime(started));
-        if (!result.Outcome.Is(out var signature, out refusal))
-            return refusal;
-        if (CallDocument.Is(command.Request.Span))
+        var signed = await SignWithNewestAsync(key, job, raw, cancellationToken);
+        if (signed.Value is not null && CallDocument.Is(command.Request.Span))
             _signedCalls++;
-        return new MessageSignatureReport(
-            algorithm,
-            signature.Bytes,
-            signature.PublicKey,
-            intent.Path.ToString(),
-            key.Version.Number,
-            result.Signers,
-            result.Blamed,
-            result.IsPrepared
-        )
+        return signed;
+    }
+
+    public async Task<Answer<MessageSignatureReport>> AuditSignAsync(
+        ReadOnlyMemory<byte> message,
+        NodeId? holder,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!InUse().Is(out var key, out var refusal))
+            return refusal;
+        if (key.Birth.Kind is not (KeyKind.Ecdsa or KeyKind.EcdsaP256))
+            return new Refusal(RefusalCode.InputUnsupported, $"a key of kind '{key.Birth.Kind.Name()}' makes no audit signatures");
+        if (holder is { } node && !key.Nodes.Contains(node))
+            return new Refusal(RefusalCode.KeyUnknown, $"node {node} holds no share of '{key.Birth.KeyId}'");
+
+        var job = SigningJob.ForAudit(key.Version.Key, message, [.. key.Nodes.Select(one => one.Cluster).Distinct()]);
+        var algorithm = key.Birth.Kind.Algorithm()!.Value;
+
+        // A key on another curve takes its digests as messages.
+        if (algorithm != SigningAlgorithm.EcdsaSecp256k1)
         {
-            Ecdsa = signature.Ecdsa is { } ecdsa ? ecdsa with { Node = result.Signers[0], Participants = result.Signers } : null,
-        };
+            var digest = new SigningSubject.Message(algorithm, AuditSignCall.DigestOf(message.Span).ToArray(), null);
+            job = job with { Intent = job.Intent! with { Subject = digest } };
+        }
+
+        return await SignWithNewestAsync(key, job with { RequiredSigner = holder }, algorithm, cancellationToken);
     }
 
     public async Task<Answer<EvaluationsReport>> EvaluateAsync(EvaluateKey command, CancellationToken cancellationToken)
@@ -69,6 +68,52 @@ internal sealed partial class SharedKeyGrain
 
     private static bool MayBeStale(RefusalCode code) =>
         code is RefusalCode.SessionAborted or RefusalCode.GridUnavailable || code.Cause() == RefusalCause.NodeUnfit;
+
+    private async Task<Answer<MessageSignatureReport>> SignWithNewestAsync(
+        KnownKey key,
+        SigningJob job,
+        SigningAlgorithm raw,
+        CancellationToken cancellationToken
+    )
+    {
+        var started = desk.Time.GetTimestamp();
+        var result = await SignAsync(key, job, cancellationToken);
+
+        // Holders that are at another version refuse: a ceremony has just ended, and this grain hears of it from them.
+        while (
+            result.Outcome.Refusal is { } stale
+            && MayBeStale(stale.Code)
+            && desk.Time.GetElapsedTime(started) < desk.Options.Deadline
+            && await FindNewerAsync(key, cancellationToken)
+            && InUse().Is(out var newer, out _)
+        )
+            result = await SignAsync(key = newer, job, cancellationToken);
+
+        var algorithm = raw.Name();
+        desk.Instruments.OnSigned(algorithm, result.IsPrepared, result.Outcome.Refusal?.Code, desk.Time.GetElapsedTime(started));
+        if (!result.Outcome.Is(out var signature, out var refusal))
+            return refusal;
+        return new MessageSignatureReport(
+            algorithm,
+            signature.Bytes,
+            signature.PublicKey,
+            job.Intent!.Path.ToString(),
+            key.Version.Number,
+            result.Signers,
+            result.Blamed,
+            result.IsPrepared
+        )
+        {
+            Ecdsa = signature.Ecdsa is { } ecdsa
+                ? ecdsa with
+                {
+                    Node = result.Signers[0],
+                    Session = result.Tries[^1].Id,
+                    Participants = result.Signers,
+                }
+                : null,
+        };
+    }
 
     private async Task<SessionResult> SignAsync(KnownKey key, SigningJob job, CancellationToken cancellationToken)
     {

@@ -56,6 +56,7 @@ internal sealed partial class SharedKeyGrain(
             History = kept.State.History,
             IsDeleted = kept.State.IsDeleted,
             IsRefreshDue = census.IsRefreshDue(key.Version),
+            Blamed = Signer.Accused,
         };
     }
 
@@ -98,6 +99,7 @@ internal sealed partial class SharedKeyGrain(
             return refusal;
         if (!isNewer)
             return Nothing.Value;
+        Signer.OnNewVersion();
         LogVersion(logger, key.Birth.KeyId, certified.Version.Number, key.Nodes.Count, certified.Version.Faulty);
         return Nothing.Value;
     }

@@ -1,3 +1,4 @@
+using VaultGrid.Enclave.Contracts;
 using VaultGrid.Grains.Signing;
 
 namespace VaultGrid.Grains.SharedKeys;
@@ -25,22 +26,37 @@ internal sealed class SharedKeySigner(SharedKeyDesk desk, IGrainFactory grains, 
     private uint _signatures;
 
     private Presigner Presigner =>
-        field ??= new(desk.Coordination, new PresignLimits(desk.Options.Pool, PresignAfter, PresignLife), GroupToPresign);
+        field ??= new(desk.Coordination, new PresignLimits(desk.Options.Pool, PresignAfter, PresignLife), GroupToPrepare);
 
     private LinkMaker Links => field ??= new(desk.Coordination, Presigner.DropWithAll);
+
+    /// <summary>The holders whose messages were found wrong with the version in force, in signatures or in their preparation.</summary>
+    public ImmutableArray<BlameReport> Accused => _penalties.Accused;
 
     /// <summary>Signs with one version of the key.</summary>
     public async Task<SessionResult> SignAsync(KnownKey key, SigningJob job, CancellationToken cancellationToken)
     {
         // Under a limit over time every signer counts the payment, so the same holders are asked each time, and no others beside them.
         var group = IsCounted(key) ? GroupOf(key, 0) : GroupOf(key, _signatures++) with { Hedging = _hedging };
-        if (Presigns(key))
+        if (group.MayPresign && job.Purpose == SessionPurpose.Request)
             group = group with { Presignatures = Presigner };
 
         var result = await new SessionRunner(desk.Coordination, group, job).RunAsync(cancellationToken);
-        if (group.Presignatures is not null)
-            _ = UnderWay.Share(ref _filling, () => Presigner.FillAsync(CancellationToken.None));
+
+        // An audit doesn't show that the key is in use.
+        if (job.Purpose == SessionPurpose.Request)
+            PrepareWhenIdle();
         return result;
+    }
+
+    /// <summary>
+    /// Takes note of new shares. They end all links, which a key in use makes again before its next signature needs them.
+    /// </summary>
+    public void OnNewVersion()
+    {
+        _penalties.ClearAccusations();
+        if (_filling is not null && GroupToPrepare() is { Links: not null })
+            PrepareWhenIdle();
     }
 
     /// <summary>Collects partial evaluations of a DiSE key.</summary>
@@ -56,11 +72,17 @@ internal sealed class SharedKeySigner(SharedKeyDesk desk, IGrainFactory grains, 
 
     private static bool IsCounted(KnownKey key) => key.Policy.Rules is { HasTotals: true };
 
+    private static bool HasLinks(KnownKey key) => SessionFlows.Of(key.Birth.Kind) is { HasLinks: true };
+
     private bool Presigns(KnownKey key) =>
         desk.Options.Pool > 0 && !IsCounted(key) && SessionFlows.Of(key.Birth.Kind)?.RequestRound is not null;
 
-    private SigningGroup? GroupToPresign() =>
-        !_isStopped && inUse().Is(out var key, out _) && Presigns(key) ? GroupOf(key, _signatures + (uint)Presigner.Count) : null;
+    private bool Prepares(KnownKey key) => Presigns(key) || (desk.Options.Pool > 0 && HasLinks(key));
+
+    private void PrepareWhenIdle() => _ = UnderWay.Share(ref _filling, () => Presigner.FillAsync(CancellationToken.None));
+
+    private SigningGroup? GroupToPrepare() =>
+        !_isStopped && inUse().Is(out var key, out _) && Prepares(key) ? GroupOf(key, _signatures + (uint)Presigner.Count) : null;
 
     // Holders take turns at being asked first.
     private SigningGroup GroupOf(KnownKey key, uint turn)
@@ -76,7 +98,8 @@ internal sealed class SharedKeySigner(SharedKeyDesk desk, IGrainFactory grains, 
         )
         {
             Load = _load,
-            Links = SessionFlows.Of(key.Birth.Kind) is { HasLinks: true } ? Links : null,
+            MayPresign = Presigns(key),
+            Links = HasLinks(key) ? Links : null,
         };
     }
 }

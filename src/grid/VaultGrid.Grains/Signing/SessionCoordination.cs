@@ -23,9 +23,21 @@ internal sealed class SessionCoordination(
     public CancellationToken Stopping => silo.ApplicationStopping;
 
     /// <summary>Draws the consequences of a try that gave no signature or presignature.</summary>
-    public void RecordFailure(SigningGroup group, SessionDrive drive, SessionFailures failures)
+    /// <returns>False where only links were missing: nobody is at fault, and the same signers may try again.</returns>
+    public bool RecordFailure(SigningGroup group, SessionDrive drive, SessionFailures failures)
     {
-        var reported = drive.Failures;
+        // A presignature may be older than its signers' links.
+        var excused = drive.IsResumed || failures.MayRelink(drive.MissedLinks) ? drive.MissedLinks : [];
+        var reported = drive.Failures.RemoveRange(excused);
+        if (excused.Count > 0 && reported.IsEmpty)
+            return false;
+
+        Record(group, drive, reported, failures);
+        return true;
+    }
+
+    private void Record(SigningGroup group, SessionDrive drive, ImmutableArray<SessionMishap> reported, SessionFailures failures)
+    {
         var forgers = reported.Any(failure => failure.KnownCode() == RefusalCode.SessionMismatch)
             ? PacketCheck.Unsigned(drive.Plan!, drive.Signers, drive.Published)
             : [];
@@ -34,6 +46,8 @@ internal sealed class SessionCoordination(
         foreach (var forger in forgers)
             failures.Convict(forger, "signature");
         failures.Add(drive.Signers, forgers.Count == 0 ? reported : []);
+        if (drive.HasFailedCheck)
+            failures.Bar(drive.Signers);
 
         // The nodes did as they should where the caller was at fault, or a limit was reached.
         var faults = reported.Where(failure => !failure.IsRightful()).ToList();

@@ -19,8 +19,8 @@ internal sealed class SessionDrive(SessionCoordination coordination, SigningGrou
     private readonly List<SessionStepEntry> _steps = [];
     private readonly List<SessionMishap> _failures = [];
     private readonly HashSet<NodeId> _awaited = [];
+    private readonly List<SessionMishap> _missedLinks = [];
     private List<LinkSession> _links = [];
-    private int _missedLinks;
     private Hash256 _id;
     private CancellationToken _deadline;
     private bool _isPreparing;
@@ -51,8 +51,15 @@ internal sealed class SessionDrive(SessionCoordination coordination, SigningGrou
 
     public bool HasFailed => _failures.Count > 0;
 
-    /// <summary>True where nothing failed but that links were missing: the same signers may well succeed in the next try.</summary>
-    public bool OnlyMissedLinks => _missedLinks > 0 && _missedLinks == _failures.Count;
+    /// <summary>True for a try that began as a presignature.</summary>
+    public bool IsResumed => _resumedFor is not null;
+
+    /// <summary>Those of the failures in which a signer lacks its link with the one culprit.</summary>
+    public IReadOnlyList<SessionMishap> MissedLinks => _missedLinks;
+
+    /// <summary>True where a check of linked signers has failed, other than that of their links.</summary>
+    public bool HasFailedCheck =>
+        _flow.HasLinks && _failures.Except(_missedLinks).Any(failure => failure.KnownCode() == RefusalCode.SessionAborted);
 
     /// <summary>Runs the whole protocol.</summary>
     public async Task SignAsync(SigningJob job, CancellationToken deadline)
@@ -112,7 +119,7 @@ internal sealed class SessionDrive(SessionCoordination coordination, SigningGrou
         _failures.Add(new SessionMishap(round, node, why.Code.Name(), why.Detail, culprits));
 
     /// <summary>The try as a journal has it.</summary>
-    public SessionTry ToJournal() => new(_id, _resumedFor is not null, signers, [.. _steps], Failures);
+    public SessionTry ToJournal() => new(_id, IsResumed, signers, [.. _steps], Failures);
 
     private async Task<SessionPlan?> PlanAsync(SessionPurpose purpose, ReadOnlyMemory<byte> subject)
     {
@@ -223,8 +230,8 @@ internal sealed class SessionDrive(SessionCoordination coordination, SigningGrou
     private void MissLink(byte round, NodeId node, NodeId peer)
     {
         _links.Find(link => link.Drive.Signers.Contains(node) && link.Drive.Signers.Contains(peer))?.Miss();
-        _missedLinks++;
         Fail(round, node, new Refusal(RefusalCode.SessionAborted, $"it has no link with {peer}, or not the one that {peer} names"), peer);
+        _missedLinks.Add(_failures[^1]);
     }
 
     // Signers that get the request only with others' packets can check it while those work.

@@ -19,7 +19,9 @@ internal sealed class SessionRunner(SessionCoordination coordination, SigningGro
     private readonly List<Try> _running = [];
     private readonly ImmutableArray<SessionTry>.Builder _ended = ImmutableArray.CreateBuilder<SessionTry>();
     private bool _hasRefreshed;
-    private int _relinked;
+
+    // Tries that only found links missing. They don't count towards the limit: there is at most one for each pair of holders.
+    private int _unlinked;
 
     private TimeProvider Time => coordination.Time;
 
@@ -77,7 +79,7 @@ internal sealed class SessionRunner(SessionCoordination coordination, SigningGro
 
     private async ValueTask<Outcome<Try>> BeginAsync(IExpectedSignature expected, CancellationToken deadline)
     {
-        if (Begun >= group.Limits.Tries)
+        if (Begun - _unlinked >= group.Limits.Tries)
             return NoSignature;
         var started = Time.GetTimestamp();
 
@@ -106,7 +108,7 @@ internal sealed class SessionRunner(SessionCoordination coordination, SigningGro
     }
 
     private Outcome<ImmutableArray<NodeId>> Choose(IEnumerable<NodeId> candidates) =>
-        SignerChoice.Choose(group, candidates.Where(node => job.Admits(node) && !IsAwaited(node)), _failures);
+        SignerChoice.Choose(group, candidates.Where(node => job.Admits(node) && !IsAwaited(node)), _failures, job.RequiredSigner);
 
     private bool IsAwaited(NodeId node) => _running.Exists(one => one.Drive.Awaited.Contains(node));
 
@@ -138,17 +140,14 @@ internal sealed class SessionRunner(SessionCoordination coordination, SigningGro
             drive.Abandon();
 
             // A call that was given up says nothing about the nodes that it waited for.
-            if (!deadline.IsCancellationRequested && !MayRelink(drive))
-                coordination.RecordFailure(group, drive, _failures);
+            if (!deadline.IsCancellationRequested && !coordination.RecordFailure(group, drive, _failures))
+                _unlinked++;
         }
 
         _running.Remove(ended);
         _ended.Add(drive.ToJournal());
         return signature;
     }
-
-    // Nobody is at fault for a missing link, and a restarted signer misses one for each peer. Beyond that, one of the pair lies.
-    private bool MayRelink(SessionDrive drive) => drive.OnlyMissedLinks && ++_relinked <= group.Key.Threshold;
 
     private async Task<SessionSignature?> CombineAsync(SessionDrive drive, IExpectedSignature expected, CancellationToken deadline)
     {
@@ -157,7 +156,9 @@ internal sealed class SessionRunner(SessionCoordination coordination, SigningGro
             return signature;
         if (expected is not IExpectedAggregate aggregate)
         {
-            drive.Fail(results[0].Round, drive.Signers[results[0].Sender], refusal, drive.Signers);
+            // Each signer's part is a check of the session like any other. One signer's whole result was checked by its enclave.
+            var why = _flow.HasLinks ? new Refusal(RefusalCode.SessionAborted, refusal.Detail) : refusal;
+            drive.Fail(results[0].Round, drive.Signers[results[0].Sender], why, drive.Signers);
             return null;
         }
 

@@ -23,6 +23,9 @@ internal sealed record SigningGroup(
     /// <summary>Null where every signature runs the whole protocol.</summary>
     public IPresignatures? Presignatures { get; init; }
 
+    /// <summary>False where idle time goes into links alone.</summary>
+    public bool MayPresign { get; init; } = true;
+
     /// <summary>True where each step is recorded with the hashes of its packets.</summary>
     public bool HasJournal { get; init; }
 

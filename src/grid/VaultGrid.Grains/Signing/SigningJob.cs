@@ -19,6 +19,9 @@ internal sealed record SigningJob(
     /// <summary>The only nodes that may sign; empty where all may.</summary>
     public ImmutableArray<NodeId> FixedSigners { get; init; } = [];
 
+    /// <summary>A node that must be among the signers; null where none must.</summary>
+    public NodeId? RequiredSigner { get; init; }
+
     /// <summary>The request's meaning, where the caller has read it already.</summary>
     public SigningIntent? Intent { get; init; }
 

@@ -74,10 +74,12 @@ internal sealed class SignCommand : LeafCommand
         }
 
         if (sign.Subject is SigningSubject.Document { Account: not null })
-            return SignedBitcoinText.Report(sign, order.Document!, status.Signatures ?? throw Unsigned(), run.Get(_out));
+            return WithBlame(SignedBitcoinText.Report(sign, order.Document!, status.Signatures ?? throw Unsigned(), run.Get(_out)));
         var answer = status.Signature ?? throw Unsigned();
         SignatureMatches.Check(sign, order.Document, answer);
-        return SignatureText.Report(answer, sign.Algorithm);
+        return WithBlame(SignatureText.Report(answer, sign.Algorithm));
+
+        Report WithBlame(Report report) => HsmText.Blamed(report, status.Blamed ?? []);
     }
 
     private static CommandEndedException Unsigned() =>

@@ -36,6 +36,7 @@ internal static class HsmText
                 }
             )
         );
+        Blamed(report, key.Blamed ?? []);
         return KeyPolicy.Parse(key.PolicyDocument.Span).Is(out var policy, out _) ? report.AddAll(PolicyText.Lines(policy)) : report;
     }
 

@@ -31,8 +31,11 @@ internal sealed class KeyAuditCommand : LeafCommand
         if (!WrittenHex.TryRead(run.Get(_message), out var message))
             throw CommandEndedException.Usage("--message is not 0x and pairs of hex digits");
         var key = await _key.LocateWithPolicyAsync(run, "audit signatures");
-        if (key.Shared is not null)
-            throw CommandEndedException.Usage("a shared key has no audit signatures", "'vaultgrid key show' lists its holders");
+        if (key.Shared is { } shared && shared.Kind != KeyKind.Ecdsa.Name())
+            throw CommandEndedException.Usage(
+                "of shared keys only those of scheme 'ecdsa' make audit signatures",
+                "'vaultgrid key show' lists its holders"
+            );
         var answer = await run.Grid.AuditSignAsync(key.Cluster, key.Name, run.Get(_node), message, run.Cancellation).OrEnd();
         return SignatureText.AuditReport(answer);
     }

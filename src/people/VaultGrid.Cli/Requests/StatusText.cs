@@ -56,6 +56,7 @@ internal static class StatusText
             report.AddAll(HsmText.Signature(Verified(status, message)).Parts);
         if (status.Signatures is not null)
             report.AddAll(SignedBitcoinText.Lines(status));
+        HsmText.Blamed(report, status.Blamed ?? []);
         if (status.Refusal is { } refusal)
             report.Field("last refusal", $"{refusal.Code}: {refusal.Detail}");
         return report;

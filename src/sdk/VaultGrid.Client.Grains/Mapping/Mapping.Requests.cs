@@ -14,6 +14,7 @@ internal static partial class Mapping
     [MapProperty(nameof(RequestReport.Parts), nameof(RequestStatus.Parts), Use = nameof(PartsOrNull))]
     [MapProperty(nameof(RequestReport.Behind), nameof(RequestStatus.Behind), Use = nameof(NodesOrNull))]
     [MapProperty(nameof(RequestReport.Signatures), nameof(RequestStatus.Signatures), Use = nameof(SignaturesOrNull))]
+    [MapProperty(nameof(RequestReport.Blamed), nameof(RequestStatus.Blamed), Use = nameof(BlamesOrNull))]
     [MapperIgnoreSource(nameof(RequestReport.Customers))]
     public static partial RequestStatus ToStatus(RequestReport report);
 

@@ -52,6 +52,7 @@ internal static partial class Mapping
     [MapperIgnoreSource(nameof(CeremonyReport.Before))]
     public static partial CeremonyStatus ToStatus(CeremonyReport report);
 
+    [MapProperty(nameof(SharedKeyReport.Blamed), nameof(SharedKeyStatus.Blamed), Use = nameof(AccusedOrNull))]
     [MapperIgnoreSource(nameof(SharedKeyReport.Certified)), MapperIgnoreSource(nameof(SharedKeyReport.IsDeleted))]
     private static partial SharedKeyStatus ToStatus(
         SharedKeyReport report,
@@ -64,6 +65,11 @@ internal static partial class Mapping
 
     [MapProperty(nameof(BlameReport.IsProven), nameof(Blame.Proven))]
     private static partial Blame ToStatus(BlameReport blame);
+
+    private static IReadOnlyList<Blame>? BlamesOrNull(ImmutableArray<BlameReport>? blamed) => AccusedOrNull(blamed ?? []);
+
+    private static IReadOnlyList<Blame>? AccusedOrNull(ImmutableArray<BlameReport> blamed) =>
+        blamed.IsDefaultOrEmpty ? null : [.. blamed.Select(ToStatus)];
 
     private static ImmutableArray<NodeId> NodesOrEmpty(IReadOnlyList<NodeId>? nodes) => [.. nodes ?? []];
 

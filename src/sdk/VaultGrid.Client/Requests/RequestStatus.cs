@@ -75,6 +75,12 @@ public sealed record RequestStatus
     /// <summary>The signature of a shared key, where it asked for one and is done.</summary>
     public MessageSignatureStatus? Message { get; init; }
 
+    /// <summary>
+    /// The holders of a shared key that failed their part of a signing that is done. Left out where there are none, and where
+    /// <see cref="Message"/> has them.
+    /// </summary>
+    public IReadOnlyList<Blame>? Blamed { get; init; }
+
     /// <summary>The ceremony that was last held for it, where it changes the shares of a key.</summary>
     public Hash256? Ceremony { get; init; }
 

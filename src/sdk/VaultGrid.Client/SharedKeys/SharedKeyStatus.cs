@@ -51,6 +51,12 @@ public sealed record SharedKeyStatus
 
     /// <summary>True where the policy asks for a refresh now.</summary>
     public required bool IsRefreshDue { get; init; }
+
+    /// <summary>
+    /// The holders whose messages in signing sessions were found wrong, since this version came or the key's silo started. Left out where
+    /// there are none.
+    /// </summary>
+    public IReadOnlyList<Blame>? Blamed { get; init; }
 }
 
 /// <summary>A holder of a share.</summary>

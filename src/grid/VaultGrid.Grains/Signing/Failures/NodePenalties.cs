@@ -1,8 +1,8 @@
 namespace VaultGrid.Grains.Signing;
 
 /// <summary>
-/// The nodes that spoiled a key's sessions lately, and the sets that an alarm blocks, so that the next signatures begin with others. In
-/// memory only: a wrong penalty costs a try. Any thread may call.
+/// The nodes that spoiled a key's sessions lately, and the sets that an alarm blocks, so that the next signatures begin with others; and
+/// who was accused of a wrong message, for the key's status. In memory only: a wrong penalty costs a try. Any thread may call.
 /// </summary>
 /// <param name="duration">The life of a node's penalties, from its last one.</param>
 /// <param name="time">The clock.</param>
@@ -11,6 +11,17 @@ internal sealed class NodePenalties(TimeSpan duration, TimeProvider time)
     private readonly Lock _gate = new();
     private readonly Dictionary<NodeId, (int Count, DateTimeOffset Since)> _nodes = [];
     private readonly List<(ImmutableArray<NodeId> Signers, DateTimeOffset Since)> _blocked = [];
+    private Blames _accused = new();
+
+    /// <summary>The nodes whose messages were found wrong. Unlike a penalty, that neither expires nor is forgiven.</summary>
+    public ImmutableArray<BlameReport> Accused
+    {
+        get
+        {
+            lock (_gate)
+                return _accused.ToReports();
+        }
+    }
 
     /// <summary>The nodes that have a penalty.</summary>
     public ImmutableArray<NodeId> Penalised
@@ -33,6 +44,18 @@ internal sealed class NodePenalties(TimeSpan duration, TimeProvider time)
     {
         lock (_gate)
             _nodes[node] = (Of(node) + 1, time.GetUtcNow());
+    }
+
+    public void Accuse(NodeId node, string why, NodeId? accuser)
+    {
+        lock (_gate)
+            _accused.Add(node, why, accuser);
+    }
+
+    public void ClearAccusations()
+    {
+        lock (_gate)
+            _accused = new Blames();
     }
 
     public void Forgive(NodeId node)

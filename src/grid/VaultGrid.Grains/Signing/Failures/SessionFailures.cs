@@ -13,6 +13,8 @@ internal sealed class SessionFailures(int threshold, NodePenalties penalties, bo
 
     private readonly List<SessionMishap> _all = [];
     private readonly List<(ImmutableArray<NodeId> Signers, bool IsBlocked)> _failedSets = [];
+    private readonly List<ImmutableArray<NodeId>> _barred = [];
+    private readonly HashSet<(NodeId Node, NodeId Peer)> _relinked = [];
     private readonly Dictionary<NodeId, Standing> _nodes = [];
 
     // The signers whose own certificate would explain all refusals of certificates so far; null before the first.
@@ -45,6 +47,24 @@ internal sealed class SessionFailures(int threshold, NodePenalties penalties, bo
     public bool IsBlocked(ImmutableArray<NodeId> signers) =>
         _failedSets.Exists(set => set.IsBlocked && set.Signers.SequenceEqual(signers)) || penalties.IsBlocked(signers);
 
+    /// <summary>True where these signers together aren't asked again for this signature.</summary>
+    public bool IsBarred(ImmutableArray<NodeId> signers) => _barred.Exists(set => set.SequenceEqual(signers));
+
+    /// <summary>Rules out signers that failed a check together: another try would cost another link and another alarm.</summary>
+    public void Bar(ImmutableArray<NodeId> signers) => _barred.Add(signers);
+
+    /// <summary>
+    /// Takes the links that a try has missed. True unless one of them was made anew for this signature already: a restart explains the
+    /// first loss, and only a lie the second.
+    /// </summary>
+    public bool MayRelink(IReadOnlyList<SessionMishap> missed)
+    {
+        var isFirst = missed.All(link => !_relinked.Contains((link.Node, link.Culprits[0])));
+        foreach (var link in missed)
+            _relinked.UnionWith([(link.Node, link.Culprits[0]), (link.Culprits[0], link.Node)]);
+        return isFirst;
+    }
+
     /// <summary>Takes a try that failed.</summary>
     public void Add(ImmutableArray<NodeId> signers, ImmutableArray<SessionMishap> failures)
     {
@@ -71,7 +91,7 @@ internal sealed class SessionFailures(int threshold, NodePenalties penalties, bo
     {
         Of(node).IsOut = true;
         penalties.Add(node);
-        Blames.Add(node, why, accuser);
+        Accuse(node, why, accuser);
     }
 
     /// <summary>Notes a node that a later try overtook.</summary>
@@ -119,8 +139,18 @@ internal sealed class SessionFailures(int threshold, NodePenalties penalties, bo
         var accused = failure.Culprits.Where(signers.Contains).ToList();
         foreach (var node in accused.Union([failure.Node]))
             Suspect(node);
+
+        // A fault that any signer may have caused, such as a wrong sum, names nobody.
+        if (accused.Count == signers.Length)
+            return;
         foreach (var node in accused)
-            Blames.Add(node, failure.Code, node == failure.Node ? null : failure.Node);
+            Accuse(node, failure.Code, node == failure.Node ? null : failure.Node);
+    }
+
+    private void Accuse(NodeId node, string why, NodeId? accuser)
+    {
+        Blames.Add(node, why, accuser);
+        penalties.Accuse(node, why, accuser);
     }
 
     // No penalty unless others sign after all: a caller must not be able to bring nodes under suspicion.

@@ -1,9 +1,9 @@
 namespace VaultGrid.Grains.Signing;
 
 /// <summary>
-/// Has the holders of one key make the links that their sessions need, when the first one does. A new link ends the sessions on the old
-/// one, so callers share one session for a pair, and a pair is linked again only when a try has missed its newest link. Used on the turns
-/// of one activation.
+/// Has the holders of one key make their links: when a session needs one, and the others in idle time. A new link ends the sessions on the
+/// old one, so callers share one session for a pair, and a pair is linked again only when a try has missed its newest link. Used on the
+/// turns of one activation.
 /// </summary>
 /// <param name="coordination">The silo's services.</param>
 /// <param name="linking">Told of each pair whose link is about to be replaced.</param>
@@ -13,18 +13,29 @@ internal sealed class LinkMaker(SessionCoordination coordination, Action<Immutab
 
     /// <summary>The link of each pair of these signers, which are in ascending order; those that are missing are begun.</summary>
     public List<LinkSession> Of(SigningGroup group, ImmutableArray<NodeId> signers) =>
-        [.. signers.SelectMany((first, place) => signers.Skip(place + 1).Select(second => Of(group, first, second)))];
+        [.. Pairs(signers).Select(pair => Find(group, pair) ?? Begin(group, pair))];
 
-    private LinkSession Of(SigningGroup group, NodeId first, NodeId second)
+    /// <summary>Begins one link that two of these holders lack, and that no alarm blocks; null where there is none.</summary>
+    public LinkSession? BeginMissing(SigningGroup group, ImmutableArray<NodeId> holders) =>
+        Pairs(SignerChoice.Ascending(holders))
+            .Where(pair => Find(group, pair) is null && !group.Penalties.IsBlocked(pair))
+            .Select(pair => Begin(group, pair))
+            .FirstOrDefault();
+
+    private static IEnumerable<ImmutableArray<NodeId>> Pairs(ImmutableArray<NodeId> nodes) =>
+        nodes.SelectMany((first, place) => nodes.Skip(place + 1).Select(second => ImmutableArray.Create(first, second)));
+
+    private LinkSession? Find(SigningGroup group, ImmutableArray<NodeId> pair) =>
+        _links.TryGetValue((group.Key.ShareVersion, pair[0], pair[1]), out var known) && !known.IsLost ? known : null;
+
+    private LinkSession Begin(SigningGroup group, ImmutableArray<NodeId> pair)
     {
         var version = group.Key.ShareVersion;
-        if (_links.TryGetValue((version, first, second), out var known) && !known.IsLost)
-            return known;
-        foreach (var outdated in _links.Keys.Where(pair => pair.Version < version).ToList())
+        foreach (var outdated in _links.Keys.Where(link => link.Version < version).ToList())
             _links.Remove(outdated);
 
-        linking([first, second]);
-        var drive = new SessionDrive(coordination, group with { Flow = LinkFlow.Instance, Links = null }, [first, second]);
-        return _links[(version, first, second)] = new LinkSession(drive, coordination.Stopping);
+        linking(pair);
+        var drive = new SessionDrive(coordination, group with { Flow = LinkFlow.Instance, Links = null }, pair);
+        return _links[(version, pair[0], pair[1])] = new LinkSession(drive, coordination.Stopping);
     }
 }

@@ -2,7 +2,8 @@ namespace VaultGrid.Grains.Signing;
 
 /// <summary>
 /// Keeps one key's <see cref="PresignaturePool"/> filled, one session at a time and only while nobody waits for a signature, and has
-/// enclaves wipe what leaves it unused. Used on the turns of one activation.
+/// enclaves wipe what leaves it unused. With a full pool it has the links made that other signers would need. Used on the turns of one
+/// activation.
 /// </summary>
 internal sealed class Presigner : IPresignatures
 {
@@ -49,8 +50,8 @@ internal sealed class Presigner : IPresignatures
 
     public void Clear() => _pool.Prune(_ => true);
 
-    /// <summary>Prepares sessions until the pool is full. Not to be called while a call is under way.</summary>
-    /// <returns>The reason why the pool stays short, or null.</returns>
+    /// <summary>Prepares sessions until the pool is full, and then links. Not to be called while a call is under way.</summary>
+    /// <returns>The reason why it stopped early, or null.</returns>
     public async Task<Refusal?> FillAsync(CancellationToken cancellationToken)
     {
         while (!cancellationToken.IsCancellationRequested && !IsStopping && _current() is { } group)
@@ -63,9 +64,14 @@ internal sealed class Presigner : IPresignatures
             }
 
             _pool.Prune(presignature => IsSpoiled(presignature, group));
-            if (_pool.Count >= _limits.Size)
+            Refusal? refusal;
+            if (group.MayPresign && _pool.Count < _limits.Size)
+                refusal = await PrepareAsync(group, cancellationToken);
+            else if (group.Links is { } links && links.BeginMissing(group, await UnpenalisedAsync(group, cancellationToken)) is { } link)
+                refusal = await AwaitAsync(link, group);
+            else
                 break;
-            if (await PrepareAsync(group, cancellationToken) is { } refusal)
+            if (refusal is not null)
                 return refusal;
         }
 
@@ -77,38 +83,52 @@ internal sealed class Presigner : IPresignatures
         || presignature.Signers.Any(node => group.Penalties.Of(node) > 0)
         || group.Penalties.IsBlocked(presignature.Signers);
 
+    private static async Task<ImmutableArray<NodeId>> UnpenalisedAsync(SigningGroup group, CancellationToken cancellationToken) =>
+        [.. (await group.Candidates.ListAsync(fresh: false, cancellationToken)).Where(node => group.Penalties.Of(node) == 0)];
+
     private async Task<Refusal?> PrepareAsync(SigningGroup group, CancellationToken cancellationToken)
     {
         var (started, failures) = (_coordination.Time.GetUtcNow(), group.NewFailures());
         using var late = new CancellationTokenSource(group.Limits.Deadline, _coordination.Time);
         using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, late.Token, _coordination.Stopping);
-        var candidates = await group.Candidates.ListAsync(fresh: false, deadline.Token);
-        if (
-            !SignerChoice
-                .Choose(group, candidates.Where(node => group.Penalties.Of(node) == 0), failures)
-                .Is(out var signers, out var refusal)
-        )
+        if (!SignerChoice.Choose(group, await UnpenalisedAsync(group, deadline.Token), failures).Is(out var signers, out var refusal))
             return refusal;
 
-        var drive = new SessionDrive(_coordination, group, signers);
-        var presignature = await drive.PrepareAsync(deadline.Token);
-
-        // The parts that enclaves hold of it expire.
-        if (IsStopping || cancellationToken.IsCancellationRequested)
-            return null;
-        if (presignature is null)
+        while (true)
         {
-            drive.Abandon();
-            if (!drive.OnlyMissedLinks)
-                _coordination.RecordFailure(group, drive, failures);
-            return drive.Failures[0].ToRefusal();
-        }
+            var drive = new SessionDrive(_coordination, group, signers);
+            var presignature = await drive.PrepareAsync(deadline.Token);
 
+            // The parts that enclaves hold of it expire.
+            if (IsStopping || cancellationToken.IsCancellationRequested)
+                return null;
+            if (presignature is not null)
+            {
+                Add(presignature, group, started + _limits.Life);
+                return null;
+            }
+
+            drive.Abandon();
+            if (_coordination.RecordFailure(group, drive, failures))
+                return drive.Failures[0].ToRefusal();
+        }
+    }
+
+    private void Add(Presignature presignature, SigningGroup group, DateTimeOffset until)
+    {
         _prepared = group;
-        _pool.Add(presignature, started + _limits.Life);
+        _pool.Add(presignature, until);
         _coordination.Instruments.OnPrepared(presignature.Plan.Protocol);
         _coordination.Instruments.OnDepth(presignature.Plan.Protocol, 1);
-        return null;
+    }
+
+    private async Task<Refusal?> AwaitAsync(LinkSession link, SigningGroup group)
+    {
+        await link.Made;
+        if (IsStopping || !link.Drive.HasFailed)
+            return null;
+        _ = _coordination.RecordFailure(group, link.Drive, group.NewFailures());
+        return link.Drive.Failures[0].ToRefusal();
     }
 
     // Enclaves hold a presignature's secrets until they are told, or for an hour.

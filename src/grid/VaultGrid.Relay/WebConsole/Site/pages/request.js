@@ -17,6 +17,8 @@ function approvers(status, policy) {
   ];
 }
 
+const signers = status => status.message?.signers ?? status.signature?.participants;
+
 const progress = (status, policy) => card(['Request ', badge(status.state)],
   status.refusal && (status.state === 'open' ? notice('busy', 'At the last attempt: ', status.refusal.detail) : failure(status.refusal)),
   facts({
@@ -25,8 +27,8 @@ const progress = (status, policy) => card(['Request ', badge(status.state)],
     [status.state === 'open' ? 'Expires' : 'Ended']: time(status.state === 'open' ? status.expires : status.changed),
     'Carried out by': status.node && `node ${status.node}`,
     Clusters: status.parts?.map(part => h('p', {}, `${part.cluster}: ${part.refusal?.detail ?? (part.node ? 'done' : 'not yet')}`)),
-    'Signed by': status.message && `nodes ${status.message.signers.join(', ')}`,
-    'Who failed': status.message?.blamed.map(blame => `${blame.node} (${blame.why})`).join(', '),
+    'Signed by': signers(status) && `nodes ${signers(status).join(', ')}`,
+    'Who failed': (status.blamed ?? status.message?.blamed)?.map(blame => `${blame.node} (${blame.why})`).join(', '),
     Signature: hash((status.signature ?? status.message)?.signature),
     'Signed transaction': hash(status.signature?.rawTransaction ?? status.signedBitcoin?.transaction),
     Session: status.session && link(`sessions/session/${status.session}`, 'Who signed'),

@@ -1,0 +1,83 @@
+using VaultGrid.Grains.Tests.Sessions;
+
+namespace VaultGrid.Grains.Tests.SharedKeys;
+
+/// <summary>An <c>ecdsa</c> key of four holders, through its ceremonies and audits.</summary>
+public sealed class EcdsaLifeTests : IAsyncLifetime
+{
+    private readonly EcdsaSite _fixture = new() { Nodes = 4 };
+
+    private static CancellationToken Cancellation => VaultSite.Cancellation;
+
+    private VaultSite Site => _fixture.Site;
+
+    public ValueTask InitializeAsync() => _fixture.InitializeAsync();
+
+    public ValueTask DisposeAsync() => _fixture.DisposeAsync();
+
+    [Fact]
+    public async Task Every_pair_signs_for_one_address_across_refresh_repair_and_resharing()
+    {
+        var key = await EcdsaKey.GenerateAsync(Site, 4, 1);
+        var account = (await Site.VersionAsync(key.Hash)).AccountRoot().Value.Derive(0, 7).Value.PublicKey;
+        var judge = new EcdsaJudge();
+        await AllSignAsync(key.Holders);
+
+        _ = await Site.DoAsync(Site.RefreshShared(await Site.VersionAsync(key.Hash)));
+        await AllSignAsync(key.Holders);
+
+        // The version stays, and so do the others' links with the lost device.
+        var lost = key.Holders[1];
+        _ = await Site.DoAsync(Site.ReplaceShared(key.Hash, lost, await Site.ReplaceDeviceAsync(lost)));
+        await AllSignAsync(key.Holders);
+
+        _ = await Site.DoAsync(Site.ReshareShared(await Site.VersionAsync(key.Hash), key.Holders[1..]));
+        await AllSignAsync(key.Holders[1..]);
+        Assert.Equal(6 + 6 + 6 + 3, await judge.AssertAllAsync());
+
+        async Task AllSignAsync(NodeId[] holders)
+        {
+            foreach (var pair in EcdsaKey.Pairs(holders))
+            {
+                var signed = (await _fixture.WithOnlyAsync(pair, () => Site.DoAsync(key.Request()))).Signature!;
+                Assert.Equal(pair, signed.Participants);
+                judge.Add(account, signed.Digest, EcdsaSignature.FromCompact([.. signed.R.Span, .. signed.S.Span], signed.V).Value);
+            }
+        }
+    }
+
+    [Fact]
+    public async Task Audits_have_each_holder_sign_and_suspect_the_one_whose_parts_are_wrong()
+    {
+        var key = await EcdsaKey.GenerateAsync(Site, 3, 1);
+        var p256 = await EcdsaKey.GenerateAsync(Site, 3, 1, policy => policy with { Paths = [policy.Paths[0]] }, KeyKind.EcdsaP256);
+        _ = await Site.Grid.SynchroniseAsync(VaultSite.Cluster, Cancellation);
+
+        byte[] message = [1, 2, 3];
+        var signed = (await Site.Grid.AuditSignAsync(VaultSite.Cluster, key.Policy.KeyId, 3, message, Cancellation)).Value;
+        SignatureChecks.Verify(signed, AuditSignCall.DigestOf(message));
+        Assert.Equal((await Site.VersionAsync(key.Hash)).PublicKey.ToArray(), signed.PublicKey.ToArray());
+        Assert.Contains(key.Holders[2], signed.Participants!);
+        var stranger = await Site.Grid.AuditSignAsync(VaultSite.Cluster, key.Policy.KeyId, 4, message, Cancellation);
+        Assert.Equal(RefusalCode.KeyUnknown, stranger.Code());
+
+        // Three shares are checked, and two sessions have all three holders sign.
+        var sound = await AuditAsync();
+        Assert.Equal(new[] { key.Hash, p256.Hash }.ToHashSet(), sound.Select(audited => audited.Key).ToHashSet());
+        Assert.All(sound, audited => Assert.Empty(audited.Failures));
+        Assert.All(sound, audited => Assert.Equal(3 + 2, audited.Checks));
+
+        var liar = key.Holders[1];
+        _fixture.Way.Changes = (node, answer) => node == liar ? FaultySignerTests.Spoiled(node, answer, "wrong part") : answer;
+        Assert.All(await AuditAsync(), audited => Assert.Equal([liar], audited.Suspects));
+    }
+
+    private async Task<IReadOnlyList<AuditedKeyStatus>> AuditAsync()
+    {
+        var audit = (await Site.Grid.StartKeyAuditAsync(VaultSite.Cluster, new KeyAuditOrder(true), Cancellation)).Value;
+        await VaultSite.UntilAsync("the audit ends", async () =>
+            (audit = (await Site.Grid.GetKeyAuditAsync(VaultSite.Cluster, Cancellation)).Value).Finished is not null
+        );
+        return audit.Keys;
+    }
+}
