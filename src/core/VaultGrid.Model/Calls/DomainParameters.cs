@@ -49,6 +49,11 @@ public abstract record DomainParameters
     public sealed record Encrypt(Hash256 Keys, ReadOnlyMemory<byte> StreamPart, Hash256 SessionKey, ReadOnlyMemory<byte> FileKey)
         : DomainParameters
     {
+        /// <summary>
+        /// Asks for the answer as an <see cref="AuthenticatedAnswer"/>. Without it, a relay can answer in the HSM's place.
+        /// </summary>
+        public bool Authenticated { get; init; }
+
         /// <inheritdoc/>
         public override string Action => "domain-encrypt";
     }
@@ -60,6 +65,11 @@ public abstract record DomainParameters
     /// <param name="Header">The file's header, 150 bytes.</param>
     public sealed record DecryptFile(Hash256 Keys, ReadOnlyMemory<byte> Header) : DomainParameters
     {
+        /// <summary>
+        /// Asks for the answer as an <see cref="AuthenticatedAnswer"/>. Without it, a relay can answer in the HSM's place.
+        /// </summary>
+        public bool Authenticated { get; init; }
+
         /// <inheritdoc/>
         public override string Action => "domain-decrypt";
     }
@@ -73,6 +83,11 @@ public abstract record DomainParameters
     /// <param name="Ciphertext">As many bytes as the modulus has.</param>
     public sealed record DecryptData(Hash256 Keys, uint Master, ReadOnlyMemory<byte> Ciphertext) : DomainParameters
     {
+        /// <summary>
+        /// Asks for the answer as an <see cref="AuthenticatedAnswer"/>. Without it, a relay can answer in the HSM's place.
+        /// </summary>
+        public bool Authenticated { get; init; }
+
         /// <inheritdoc/>
         public override string Action => "domain-decrypt";
     }
@@ -139,13 +154,17 @@ public abstract record DomainParameters
                     create.Users
                 ),
                 Encrypt encrypt => writer
-                    .U8(2)
+                    .U8(encrypt.Authenticated ? (byte)11 : (byte)2)
                     .Hash(encrypt.Keys)
                     .Fixed(encrypt.StreamPart.Span)
                     .Hash(encrypt.SessionKey)
                     .Fixed(encrypt.FileKey.Span),
-                DecryptFile decrypt => writer.U8(3).Hash(decrypt.Keys).Fixed(decrypt.Header.Span),
-                DecryptData decrypt => writer.U8(4).Hash(decrypt.Keys).U32(decrypt.Master).Bytes(decrypt.Ciphertext.Span),
+                DecryptFile decrypt => writer.U8(decrypt.Authenticated ? (byte)12 : (byte)3).Hash(decrypt.Keys).Fixed(decrypt.Header.Span),
+                DecryptData decrypt => writer
+                    .U8(decrypt.Authenticated ? (byte)13 : (byte)4)
+                    .Hash(decrypt.Keys)
+                    .U32(decrypt.Master)
+                    .Bytes(decrypt.Ciphertext.Span),
                 Sign sign => writer.U8(5).Hash(sign.Keys).U32(sign.Master).Bytes(sign.Message.Span),
                 SignPkcs1 sign => writer.U8(10).Hash(sign.Keys).U32(sign.Master).Bytes(sign.DigestInfo.Span),
                 Rotate rotate => DomainUsers.Write(
@@ -180,16 +199,11 @@ public abstract record DomainParameters
             case 1:
                 return ReadCreate(ref reader);
             case 2:
-                return new Encrypt(
-                    reader.Hash(),
-                    reader.Fixed(FileHeader.StreamPartLength).ToArray(),
-                    reader.Hash(),
-                    reader.Fixed(SealedFileKey).ToArray()
-                );
+                return ReadEncrypt(ref reader);
             case 3:
-                return new DecryptFile(reader.Hash(), reader.Fixed(FileHeader.Length).ToArray());
+                return ReadDecryptFile(ref reader);
             case 4:
-                return new DecryptData(reader.Hash(), reader.U32(), reader.Bytes(CiphertextLimit).ToArray());
+                return ReadDecryptData(ref reader);
             case 5:
                 return new Sign(reader.Hash(), reader.U32(), reader.Bytes(MessageLimit).ToArray());
             case 6:
@@ -202,6 +216,12 @@ public abstract record DomainParameters
                 return ReadRotate(ref reader) with { Users = DomainUsers.Read(ref reader) };
             case 10:
                 return new SignPkcs1(reader.Hash(), reader.U32(), reader.Bytes(DigestInfo.Limit).ToArray());
+            case 11:
+                return ReadEncrypt(ref reader) with { Authenticated = true };
+            case 12:
+                return ReadDecryptFile(ref reader) with { Authenticated = true };
+            case 13:
+                return ReadDecryptData(ref reader) with { Authenticated = true };
             default:
                 reader.Fail("their form is unknown");
                 return null;
@@ -210,6 +230,14 @@ public abstract record DomainParameters
 
     private static Create ReadCreate(ref WireReader reader) =>
         new(ReadKind(ref reader), reader.Text(OwnerLimit), reader.Hash(), reader.Hash());
+
+    private static Encrypt ReadEncrypt(ref WireReader reader) =>
+        new(reader.Hash(), reader.Fixed(FileHeader.StreamPartLength).ToArray(), reader.Hash(), reader.Fixed(SealedFileKey).ToArray());
+
+    private static DecryptFile ReadDecryptFile(ref WireReader reader) => new(reader.Hash(), reader.Fixed(FileHeader.Length).ToArray());
+
+    private static DecryptData ReadDecryptData(ref WireReader reader) =>
+        new(reader.Hash(), reader.U32(), reader.Bytes(CiphertextLimit).ToArray());
 
     private static Rotate ReadRotate(ref WireReader reader) => new(reader.Hash(), reader.Hash(), reader.Flag(), reader.U32());
 

@@ -34,31 +34,65 @@ public sealed record SessionKeyOffer(NodeId Node, P256PublicKey Key, Hash256 Nam
     )
     {
         ArgumentNullException.ThrowIfNull(trust);
-        var reader = new WireReader(statement);
-        if (!PublicBytes.Equal(reader.Fixed(Tag.Length), Tag))
-            reader.Fail("it does not start with its tag");
-        var (cluster, index) = (reader.U32(), reader.U32());
-        if (cluster == 0 || index == 0)
-            reader.Fail("a node's number is 0");
-        var point = reader.Fixed(P256PublicKey.Length);
-        var (from, to) = (reader.Time(), reader.Time());
-        if (!reader.End("the session key's statement", out var refusal))
+        if (!Stated.From(statement).Is(out var stated, out var refusal))
             return refusal;
-
         if (!RoleCertificate.Parse(certificate).Is(out var device, out refusal))
             return refusal;
         if (trust.IndexOf(Signatory.Of(device)) < 0)
             return new Refusal(RefusalCode.TrustStranger, $"{device.Identity} is no HSM of this Trust: seal nothing to it");
-        var node = new NodeId(new ClusterId(cluster), index);
-        if (device.Identity.Node != node || !device.Key.VerifiesStatement(statement, signature))
+        if (device.Identity.Node != stated.Node || !device.Key.VerifiesStatement(statement, signature))
             return new Refusal(RefusalCode.CallInvalid, $"the session key is not signed by {device.Identity}");
-        if (now < from - Skew || now > to + Skew)
-            return new Refusal(
-                RefusalCode.CallExpired,
-                $"the session key of {device.Identity} is not of this hour: ask for it again, or compare the clocks"
-            );
-        return P256PublicKey.Parse(point).Is(out var key, out refusal) ? new SessionKeyOffer(node, key, Hash256.Sha256(point)) : refusal;
+        return stated.At(now, device);
     }
 
-    private static ReadOnlySpan<byte> Tag => "VaultGrid/v1/session-key\0"u8;
+    /// <summary>The same for a statement that comes without a certificate: the Trust has the D key.</summary>
+    internal static Outcome<SessionKeyOffer> CheckInAnswer(
+        ReadOnlySpan<byte> statement,
+        ReadOnlySpan<byte> signature,
+        TrustBody trust,
+        DateTimeOffset now
+    )
+    {
+        if (!Stated.From(statement).Is(out var stated, out var refusal))
+            return refusal;
+        foreach (var device in trust.Hsms.Select(hsm => hsm.Certificate))
+        {
+            if (device.Identity.Node == stated.Node && device.Key.VerifiesStatement(statement, signature))
+                return stated.At(now, device);
+        }
+
+        return new Refusal(RefusalCode.TrustStranger, $"no HSM of the Trust has signed the session key of {stated.Node}");
+    }
+
+    private sealed record Stated(NodeId Node, byte[] Point, DateTimeOffset Start, DateTimeOffset End)
+    {
+        private static ReadOnlySpan<byte> Tag => "VaultGrid/v1/session-key\0"u8;
+
+        public static Outcome<Stated> From(ReadOnlySpan<byte> statement)
+        {
+            var reader = new WireReader(statement);
+            if (!PublicBytes.Equal(reader.Fixed(Tag.Length), Tag))
+                reader.Fail("it does not start with its tag");
+            var (cluster, index) = (reader.U32(), reader.U32());
+            if (cluster == 0 || index == 0)
+                reader.Fail("a node's number is 0");
+            var point = reader.Fixed(P256PublicKey.Length).ToArray();
+            var (start, end) = (reader.Time(), reader.Time());
+            return reader.End("the session key's statement", out var refusal)
+                ? new Stated(new NodeId(new ClusterId(cluster), index), point, start, end)
+                : refusal;
+        }
+
+        public Outcome<SessionKeyOffer> At(DateTimeOffset now, RoleCertificate device)
+        {
+            if (now < Start - Skew || now > End + Skew)
+                return new Refusal(
+                    RefusalCode.CallExpired,
+                    $"the session key of {device.Identity} is not of this hour: ask for it again, or compare the clocks"
+                );
+            return P256PublicKey.Parse(Point).Is(out var key, out var refusal)
+                ? new SessionKeyOffer(Node, key, Hash256.Sha256(Point))
+                : refusal;
+        }
+    }
 }

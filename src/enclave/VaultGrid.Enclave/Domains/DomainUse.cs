@@ -78,7 +78,7 @@ internal sealed class DomainUse(
                 id,
                 call.Call,
                 admitted,
-                use.Do(asked, id, version, master.Value, admitted, call.Call.Body.Span),
+                use.Do(asked, id, version, master.Value, admitted, call.Call.Body, place.State.Identity!),
                 context
             );
         }

@@ -38,20 +38,39 @@ internal sealed class MasterKeyUse(SessionKeys sessions)
     /// <param name="master">The master key.</param>
     /// <param name="call">The call, admitted.</param>
     /// <param name="body">Its body's bytes.</param>
+    /// <param name="identity">The enclave's identity.</param>
     public Outcome<DomainAnswer> Do(
         DomainParameters use,
         DomainId domain,
         uint version,
         OpenMaster master,
         AdmittedCall call,
-        ReadOnlySpan<byte> body
+        ReadOnlyMemory<byte> body,
+        DeviceIdentity identity
     )
     {
+        var answer = new CallAnswer(sessions, identity, call, body);
         var result = use switch
         {
+            DomainParameters.Encrypt { Authenticated: true } encrypt => Answer(
+                Encrypt(encrypt, domain, version, master.Key, call).Then<SecretBytes>(wrapped => SecretBytes.Take(wrapped)),
+                isAuthenticated: true,
+                version,
+                answer
+            ),
             DomainParameters.Encrypt encrypt => Encrypt(encrypt, domain, version, master.Key, call),
-            DomainParameters.DecryptFile decrypt => DecryptFile(decrypt, master.Key, call, body),
-            DomainParameters.DecryptData decrypt => DecryptData(decrypt, master, call, body),
+            DomainParameters.DecryptFile decrypt => Answer(
+                FileKeyWrap.Unwrap(master.Key.Secret, FileHeader.Parse(decrypt.Header.Span).Value),
+                decrypt.Authenticated,
+                version,
+                answer
+            ),
+            DomainParameters.DecryptData decrypt => Answer(
+                master.WithRsa(rsa => rsa.Decrypt(decrypt.Ciphertext.Span)),
+                decrypt.Authenticated,
+                version,
+                answer
+            ),
             DomainParameters.Sign sign => Sign(sign, master),
             DomainParameters.SignPkcs1 sign => master.WithRsa(rsa => rsa.SignPkcs1(sign.DigestInfo.Span)),
             _ => throw new InvalidOperationException("An unlisted use of a master key."),
@@ -81,30 +100,12 @@ internal sealed class MasterKeyUse(SessionKeys sessions)
         }
     }
 
-    private static Outcome<byte[]> DecryptFile(
-        DomainParameters.DecryptFile decrypt,
-        MasterKey master,
-        AdmittedCall call,
-        ReadOnlySpan<byte> body
-    )
+    private static Outcome<byte[]> Answer(Outcome<SecretBytes> opened, bool isAuthenticated, uint version, CallAnswer answer)
     {
-        if (!FileKeyWrap.Unwrap(master.Secret, FileHeader.Parse(decrypt.Header.Span).Value).Is(out var fileKey, out var refusal))
+        if (!opened.Is(out var secret, out var refusal))
             return refusal;
-        using (fileKey)
-            return SealedBox.Seal(call.AnswerKey, CallSecrets.InAnswer(body), [], fileKey);
-    }
-
-    private static Outcome<byte[]> DecryptData(
-        DomainParameters.DecryptData decrypt,
-        OpenMaster master,
-        AdmittedCall call,
-        ReadOnlySpan<byte> body
-    )
-    {
-        if (!master.WithRsa(rsa => rsa.Decrypt(decrypt.Ciphertext.Span)).Is(out var plaintext, out var refusal))
-            return refusal;
-        using (plaintext)
-            return SealedBox.Seal(call.AnswerKey, CallSecrets.InAnswer(body), [], plaintext);
+        using (secret)
+            return isAuthenticated ? answer.Authenticated(version, secret) : answer.Anonymous(secret);
     }
 
     private static Outcome<byte[]> Sign(DomainParameters.Sign sign, OpenMaster open)

@@ -39,11 +39,9 @@ internal sealed class CallSigner : IDisposable
         return new DomainCall(_body, signer.Der, signature, bytes, node);
     }
 
-    /// <summary>Opens a secret of the answer.</summary>
-    public Outcome<SecretBytes> Open(ReadOnlySpan<byte> box) =>
-        SealedBox.Open(_answerKey, CallSecrets.InAnswer(_body), [], box).Is(out var secret, out _)
-            ? secret
-            : new Refusal(RefusalCode.EnclaveFault, "the answer doesn't open with this call's own key");
+    /// <summary>Opens the answer; <c>enclave.fault</c> unless an HSM of the Trust wrote it for this call.</summary>
+    public Outcome<SecretBytes> Open(DomainAnswer answer, TrustBody trust, DateTimeOffset now) =>
+        AuthenticatedAnswer.Open(answer.Result.GetValueOrDefault().Span, _answerKey, _body, answer.Master, trust, now);
 
     public void Dispose() => _answerKey.Dispose();
 }

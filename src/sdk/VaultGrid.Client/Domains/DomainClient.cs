@@ -104,7 +104,11 @@ public sealed class DomainClient(ITrustGrid grid, TlsIdentity identity, KnownAut
         ArgumentNullException.ThrowIfNull(domain);
         ArgumentNullException.ThrowIfNull(header);
         return header.Domain == domain.Keys.Id.Value
-            ? OpenAsync(domain, new DomainParameters.DecryptFile(domain.Keys.Hash, header.Bytes), cancellationToken)
+            ? OpenAsync(
+                domain,
+                new DomainParameters.DecryptFile(domain.Keys.Hash, header.Bytes) { Authenticated = true },
+                cancellationToken
+            )
             : Task.FromResult<Outcome<SecretBytes>>(
                 new Refusal(RefusalCode.DomainInvalid, $"the file belongs to Domain {new DomainId(header.Domain)}, not to {domain.Keys.Id}")
             );
@@ -131,7 +135,11 @@ public sealed class DomainClient(ITrustGrid grid, TlsIdentity identity, KnownAut
     )
     {
         ArgumentNullException.ThrowIfNull(domain);
-        return OpenAsync(domain, new DomainParameters.DecryptData(domain.Keys.Hash, master, ciphertext), cancellationToken);
+        return OpenAsync(
+            domain,
+            new DomainParameters.DecryptData(domain.Keys.Hash, master, ciphertext) { Authenticated = true },
+            cancellationToken
+        );
     }
 
     /// <summary>Signs with a key-pair Domain: ed25519 the message, others its SHA-256 digest.</summary>
@@ -245,7 +253,7 @@ public sealed class DomainClient(ITrustGrid grid, TlsIdentity identity, KnownAut
         if (!answer.Is(out var given, out var refusal))
             return refusal;
         using (given)
-            return given.Signer.Open((given.Answer.Result ?? default).Span);
+            return given.Signer.Open(given.Answer, domain.Trust.Body, time.GetUtcNow());
     }
 
     private async Task<Outcome<FileHeader>> WrapAtSomeAsync(
@@ -263,8 +271,8 @@ public sealed class DomainClient(ITrustGrid grid, TlsIdentity identity, KnownAut
             // An enclave that started since its session key was asked for has another one.
             if (answer.Refusal?.Code == RefusalCode.CallInvalid)
                 answer = await WrapAtAsync(node, domain, streamPart, fileKey, cancellationToken).ConfigureAwait(false);
-            if (answer.Is(out var given, out var refusal))
-                return FileHeader.Create(streamPart.Span, domain.Keys.Id.Value, given.Master, (given.Result ?? default).Span);
+            if (answer.Is(out var header, out var refusal))
+                return header;
             if (!DomainRoute.GoesOn(refusal.Code))
                 return refusal;
             last = DomainRoute.Telling(last, refusal);
@@ -273,7 +281,7 @@ public sealed class DomainClient(ITrustGrid grid, TlsIdentity identity, KnownAut
         return last ?? DomainRoute.Nobody;
     }
 
-    private async Task<Outcome<DomainAnswer>> WrapAtAsync(
+    private async Task<Outcome<FileHeader>> WrapAtAsync(
         NodeId node,
         Domain domain,
         ReadOnlyMemory<byte> streamPart,
@@ -298,8 +306,18 @@ public sealed class DomainClient(ITrustGrid grid, TlsIdentity identity, KnownAut
             return refusal;
         using var signer = new CallSigner(identity, new CallTarget.OfDomain(domain.Keys.Id));
         var box = signer.Seal(fileKey, offer, "domain-encrypt");
-        var call = signer.Sign(new DomainParameters.Encrypt(domain.Keys.Hash, streamPart, offer.Name, box), node.Cluster, now, node);
-        return await CallAsync(domain.Keys.Id, call, domain, cancellationToken).ConfigureAwait(false);
+        var parameters = new DomainParameters.Encrypt(domain.Keys.Hash, streamPart, offer.Name, box) { Authenticated = true };
+        var call = signer.Sign(parameters, node.Cluster, now, node);
+        if (!(await CallAsync(domain.Keys.Id, call, domain, cancellationToken).ConfigureAwait(false)).Is(out var answer, out refusal))
+            return refusal;
+        if (!signer.Open(answer, domain.Trust.Body, time.GetUtcNow()).Is(out var opened, out refusal))
+            return refusal;
+        using (opened)
+        {
+            var wrapped = new byte[opened.Length];
+            opened.CopyTo(wrapped);
+            return FileHeader.Create(streamPart.Span, domain.Keys.Id.Value, answer.Master, wrapped);
+        }
     }
 
     private Task<Outcome<Asked>> AskAsync(
