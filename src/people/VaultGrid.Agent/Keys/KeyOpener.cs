@@ -51,8 +51,10 @@ internal static class KeyOpener
         return new Guid(id, bigEndian: true);
     }
 
+    // Ciphertexts name a symmetric key by its id, so that must not follow the policy.
     private static DerivationPath PathOf(KeyDescription key) =>
-        key.Policy is { Paths: [var first, ..] paths } && !paths.Any(pattern => pattern.Allows(DerivationPath.Master))
+        key is { Type: not KeyType.Symmetric, Policy.Paths: [var first, ..] paths }
+        && !paths.Any(pattern => pattern.Allows(DerivationPath.Master))
             ? DerivationPath.Parse(first.ToString().Replace('*', '0')).Value
             : DerivationPath.Master;
 
