@@ -35,6 +35,27 @@ public sealed class ReplacementFeeTests(AnvilFixture anvil) : EvmTest(anvil)
     }
 
     [Fact]
+    public async Task A_transaction_with_an_access_list_is_cancelled_but_not_sped_up()
+    {
+        var client = await ThroughAsync(1);
+        var listed = new Eip2930Transaction
+        {
+            ChainId = client.ChainId,
+            Nonce = 0,
+            To = Payer,
+            Value = 1,
+            GasLimit = Plain,
+            GasPrice = 8 * Gwei,
+        }.WithNonce(7);
+
+        var cancellation = await client.CancelAsync(Payer, listed).Value();
+
+        Assert.Equal((7UL, UInt256.Zero), (cancellation.Nonce, cancellation.Value));
+        Assert.True(cancellation.GasPriceLimit > 9 * Gwei);
+        await client.SpeedUpAsync(listed).Refused(RefusalCode.InputUnsupported, "types 0 and 2");
+    }
+
+    [Fact]
     public async Task A_payment_at_MaxFeeRate_is_cancelled_by_one_step_beyond_it()
     {
         var (client, first) = (await ThroughAsync(1, settings => settings.MaxFeeRate = 8), Offering(8 * Gwei));

@@ -61,15 +61,46 @@ public sealed partial class EvmChain
         return priced with { Transaction = (TransactionDraft.Of(priced.Transaction) with { Call = trial with { Value = rest } }).Build() };
     }
 
-    // State changes while people approve: a payee who empties a token balance makes the transfer fill a fresh slot. A plain transfer runs
-    // no code and can't get dearer.
-    private static Gas WithMargin(Gas estimate)
+    /// <summary>
+    /// Checks a transaction that somebody else has built and priced, without simulating it. It is refused where the next block couldn't
+    /// take it for its chain, its gas or its price: <c>chain.mismatch</c>, <c>transaction.malformed</c>, <c>chain.fee</c>.
+    /// </summary>
+    public async Task<Outcome<PreparedTransaction>> CheckAsync(
+        EthereumTransaction transaction,
+        CancellationToken cancellationToken = default
+    )
     {
-        const ulong PlainTransfer = 21_000,
-            FreshSlot = 22_100,
-            Eip7825Cap = 1 << 24;
-        var raised = estimate.Units + Math.Max(estimate.Units / 5, FreshSlot);
-        return estimate.Units <= PlainTransfer ? estimate : new(estimate.Units <= Eip7825Cap ? Math.Min(raised, Eip7825Cap) : raised);
+        if ((ForeignChain(transaction) ?? await GasFaultAsync(transaction, cancellationToken)) is { } fault)
+            return fault;
+        if (!(await BaseFeeAsync(cancellationToken)).Is(out var baseFee, out var refusal))
+            return refusal;
+        if (transaction.GasPriceLimit < baseFee.Wei)
+        {
+            var offer = new GasPrice(transaction.GasPriceLimit);
+            return new Refusal(RefusalCode.ChainFee, $"the transaction offers {offer} for gas, less than the base fee of {baseFee}");
+        }
+
+        var dataFee = await DataFeeAsync(transaction, cancellationToken);
+        return dataFee.Then<PreparedTransaction>(fee => new PreparedTransaction(transaction, fee));
+    }
+
+    private async Task<Refusal?> GasFaultAsync(EthereumTransaction transaction, CancellationToken cancellationToken)
+    {
+        if (TransactionWarnings.WhyUnsendable(transaction) is { } why)
+            return new Refusal(RefusalCode.TransactionMalformed, why);
+        if (transaction.GasLimit <= Gas.Eip7825Cap)
+            return null;
+
+        var limits = await _nodes.GatherAsync(
+            async node => (await BlockOfAsync(node, BlockTag.Latest)).Count("gasLimit"),
+            cancellationToken
+        );
+        if (!limits.Is(out var poll, out var refusal))
+            return refusal;
+        var most = poll.AtLeast(limit => limit);
+        return transaction.GasLimit > most
+            ? new Refusal(RefusalCode.TransactionMalformed, $"the gas limit is above a whole block's of {most}")
+            : null;
     }
 
     private static Refusal Lacking(EthereumAddress account, Asset asset, UInt256 has, UInt256 needs, string what) =>
@@ -85,7 +116,7 @@ public sealed partial class EvmChain
         var (estimate, offer) = (EstimateAsync(call, cancellationToken), FeesAsync(urgency, cancellationToken));
         if (!(await estimate).Is(out var gas, out var refusal) || !(await offer).Is(out var fees, out refusal))
             return refusal;
-        if (!new TransactionDraft(ChainId, nonce, call, WithMargin(gas), fees).Build().Checked().Is(out var transaction, out refusal))
+        if (!new TransactionDraft(ChainId, nonce, call, gas.WithMargin(), fees).Build().Checked().Is(out var transaction, out refusal))
             return refusal;
         return (await DataFeeAsync(transaction, cancellationToken)).Then<PreparedTransaction>(dataFee => new PreparedTransaction(
             transaction,

@@ -42,27 +42,29 @@ public sealed partial class EvmChain
         CancellationToken cancellationToken = default
     )
     {
-        var nothing = new EvmCall(from) { From = from };
-        if (!DraftOf(last).Is(out var draft, out var refusal))
-            return refusal;
-        if (!(await EstimateAsync(nothing, cancellationToken)).Is(out var estimate, out refusal))
+        var (nothing, offered) = (new EvmCall(from) { From = from }, GasFees.Of(last));
+        if (ForeignChain(last) is { } foreign)
+            return foreign;
+        if (last is Eip4844Transaction)
+            return new Refusal(RefusalCode.InputUnsupported, "nodes replace a transaction with blobs only by another with blobs");
+        if (!(await EstimateAsync(nothing, cancellationToken)).Is(out var estimate, out var refusal))
             return refusal;
         if (!(await MarketAsync(Urgency.Fast, cancellationToken)).Is(out var market, out refusal))
             return refusal;
 
-        var (gas, least) = (WithMargin(estimate), draft.Fees.MaxFee.Raised());
+        var (gas, least) = (estimate.WithMargin(), offered.MaxFee.Raised());
         var allowed = PriceWithin(feeCeiling, gas);
         if (least.Wei > allowed.Wei)
             return AboveCeiling($"a cancellation must offer {least} for gas", feeCeiling, least.Times(gas));
 
         // A payment that offers MaxFeeRate can still be cancelled, by the one step beyond it.
-        if (draft.Fees.MaxFee.Wei > MaxGasPrice.Wei)
+        if (offered.MaxFee.Wei > MaxGasPrice.Wei)
             return new Refusal(
                 RefusalCode.ChainFee,
                 $"a cancellation must offer {least} for gas: raise the chain's MaxFeeRate of {MaxGasPrice}"
             );
-        var fees = market.Outbid(draft.Fees, new(Min(allowed.Wei, Max(MaxGasPrice.Wei, least.Wei))));
-        return (draft with { Call = nothing, Gas = gas, AccessList = [], Fees = fees }).Build().Checked();
+        var fees = market.Outbid(offered, new(Min(allowed.Wei, Max(MaxGasPrice.Wei, least.Wei))));
+        return new TransactionDraft(ChainId, last.Nonce, nothing, gas, fees).Build().Checked();
     }
 
     // A node may estimate any gas, also none.
@@ -82,6 +84,6 @@ public sealed partial class EvmChain
             return foreign;
         return last is Eip155Transaction or Eip1559Transaction
             ? TransactionDraft.Of(last)
-            : new Refusal(RefusalCode.InputUnsupported, "only transactions of types 0 and 2 are replaced");
+            : new Refusal(RefusalCode.InputUnsupported, "only transactions of types 0 and 2 are sped up");
     }
 }

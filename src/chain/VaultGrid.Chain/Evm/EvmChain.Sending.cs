@@ -7,12 +7,16 @@ public sealed partial class EvmChain
     /// Hands a transaction to all nodes and returns at the first acceptance. Store it before: after a crash, send the same bytes again.
     /// </summary>
     public Task<SendAnswer> SendAsync(SignedEthereumTransaction signed, CancellationToken cancellationToken = default) =>
+        SendAsync(signed, null, cancellationToken);
+
+    /// <summary>The same with the blobs that a transaction of type 3 names; null for any other.</summary>
+    public Task<SendAnswer> SendAsync(SignedEthereumTransaction signed, BlobSidecar? blobs, CancellationToken cancellationToken) =>
         ForeignChain(signed.Transaction) is { } foreign
             ? Task.FromResult(new SendAnswer(SendVerdict.Rejected, foreign.Detail))
             : Broadcast.SendAsync(
                 _nodes,
                 "eth_sendRawTransaction",
-                Hex.Encode(signed.Encoded.Span),
+                Hex.Encode(blobs is null ? signed.Encoded.Span : blobs.Wrap(signed)),
                 signed.Hash.ToString(),
                 PoolWordings.Classify,
                 cancellationToken

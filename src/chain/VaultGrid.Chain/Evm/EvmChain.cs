@@ -27,6 +27,16 @@ public sealed partial class EvmChain : IDisposable
     /// <summary>The chain's id.</summary>
     public ulong ChainId { get; }
 
+    /// <summary>The id of the chain that a node says it is on, for a caller that has no other source of it.</summary>
+    public static async Task<Outcome<ulong>> AskChainIdAsync(NodeSettings node, TimeProvider time, CancellationToken cancellationToken)
+    {
+        // Settings must name some chain. Nothing compares it here.
+        using var nodes = new NodeSet(new ChainSettings { ChainId = 1, Nodes = [node] }, _ => Task.CompletedTask, time);
+        return (await nodes.AnyAsync(async one => (await one.CallAsync("eth_chainId")).Count(), cancellationToken)).Then<ulong>(id =>
+            id is > 0 and <= EthereumChain.MaxNumber ? id : new Refusal(RefusalCode.ChainMismatch, $"the node names the chain id {id}")
+        );
+    }
+
     /// <summary>The number of the newest block that a quorum has.</summary>
     public Task<Outcome<ulong>> HeightAsync(CancellationToken cancellationToken = default) =>
         _nodes.HeightAsync(node => HeightOfAsync(node, BlockTag.Latest), cancellationToken);
@@ -64,6 +74,10 @@ public sealed partial class EvmChain : IDisposable
     /// <summary>Calls any other method, on the first node that answers. Nothing is compared, and the call may be repeated.</summary>
     public Task<Outcome<JsonElement>> AskAsync(string method, JsonArray parameters, CancellationToken cancellationToken = default) =>
         _nodes.AnyAsync(node => node.CallAsync(method, [.. parameters.Select(parameter => parameter?.DeepClone())]), cancellationToken);
+
+    /// <summary>The same for a caller that passes the answer on: a node's error is an answer too.</summary>
+    public Task<Outcome<NodeAnswer>> ForwardAsync(string method, JsonArray parameters, CancellationToken cancellationToken = default) =>
+        _nodes.AnyAsync(node => NodeAnswer.AskAsync(node, method, parameters), cancellationToken);
 
     /// <summary>Closes the connections.</summary>
     public void Dispose() => _nodes.Dispose();

@@ -38,6 +38,13 @@ public static class TransactionWarnings
         return all.OfType<string>();
     }
 
+    /// <summary>Why the chain will refuse a transaction for its gas or its size; null if nothing in it says so.</summary>
+    public static string? WhyUnsendable(EthereumTransaction transaction)
+    {
+        ArgumentNullException.ThrowIfNull(transaction);
+        return LowGas(transaction) ?? MuchGas(transaction) ?? LongCode(transaction) ?? ManyBlobs(transaction);
+    }
+
     internal static string? NoChain(EthereumTransaction transaction) =>
         transaction.ChainNumber is null ? "bound to no chain: anybody can repeat it on every chain where this account has funds" : null;
 

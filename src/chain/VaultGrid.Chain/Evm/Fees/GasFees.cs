@@ -12,7 +12,24 @@ public sealed record GasFees(GasPrice MaxFee, GasPrice? Tip)
 
 /// <summary>An amount of gas: a type of its own, so that it can't take the place of a price.</summary>
 /// <param name="Units">How much.</param>
-public readonly record struct Gas(ulong Units);
+public readonly record struct Gas(ulong Units)
+{
+    /// <summary>The most that one transaction may use on Ethereum.</summary>
+    internal const ulong Eip7825Cap = 1 << 24;
+
+    /// <summary>The gas limit for a transaction whose estimate this is.</summary>
+    /// <remarks>
+    /// State changes while people approve: a payee who empties a token balance makes the transfer fill a fresh slot. A plain transfer runs
+    /// no code and can't get dearer.
+    /// </remarks>
+    public Gas WithMargin()
+    {
+        const ulong PlainTransfer = 21_000,
+            FreshSlot = 22_100;
+        var raised = Units + Math.Max(Units / 5, FreshSlot);
+        return Units <= PlainTransfer ? this : new(Units <= Eip7825Cap ? Math.Min(raised, Eip7825Cap) : raised);
+    }
+}
 
 /// <summary>The price of one unit of gas.</summary>
 /// <param name="Wei">The price in wei.</param>

@@ -9,9 +9,5 @@ public sealed record PreparedTransaction(EthereumTransaction Transaction, UInt25
     public UInt256 MostFee => (Transaction.FeeLimit ?? UInt256.MaxValue).Plus(DataFee.Times(2));
 
     /// <summary>The same at another nonce, for callers that take the nonce last.</summary>
-    public PreparedTransaction WithNonce(ulong nonce) =>
-        this with
-        {
-            Transaction = (TransactionDraft.Of(Transaction) with { Nonce = nonce }).Build(),
-        };
+    public PreparedTransaction WithNonce(ulong nonce) => this with { Transaction = Transaction.WithNonce(nonce) };
 }

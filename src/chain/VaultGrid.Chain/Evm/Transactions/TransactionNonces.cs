@@ -1,0 +1,20 @@
+namespace VaultGrid.Chain.Evm;
+
+/// <summary>For callers that take a transaction's nonce last.</summary>
+public static class TransactionNonces
+{
+    /// <summary>The same transaction, of any type, at another nonce.</summary>
+    public static EthereumTransaction WithNonce(this EthereumTransaction transaction, ulong nonce)
+    {
+        ArgumentNullException.ThrowIfNull(transaction);
+        if (transaction.Nonce == nonce)
+            return transaction;
+
+        // A typed transaction has its type before the list, and its chain before the nonce (EIP-2718).
+        var before = transaction is LegacyTransaction or Eip155Transaction ? 0 : 1;
+        var unsigned = transaction.EncodeUnsigned();
+        RlpItem[] fields = [.. ((RlpItem.List)Rlp.Decode(unsigned.AsSpan(before)).Value).Items];
+        fields[before] = RlpItem.Of(nonce);
+        return EthereumTransaction.DecodeUnsigned([.. unsigned.AsSpan(0, before), .. RlpItem.ListOf(fields).Encode()]).Value;
+    }
+}
