@@ -27,7 +27,16 @@ public sealed record OrderPayment(
     [property: Id(8)] DateTimeOffset? Expires = null,
     [property: Id(9)] bool CallerSigns = false,
     [property: Id(10)] bool Unlisted = false
-);
+)
+{
+    /// <summary>An unsigned transaction that the caller built; empty where the wallet builds it.</summary>
+    [Id(11)]
+    public ReadOnlyMemory<byte> Transaction { get; init; }
+
+    /// <summary>The nonce that it must get; null for the first that is free.</summary>
+    [Id(12)]
+    public long? Nonce { get; init; }
+}
 
 /// <summary>Speeds a payment up, or cancels it. The other members are those of the SDK's <c>ReplacementOrder</c>.</summary>
 [GenerateSerializer, Immutable, Alias("vg.wallet.replace.v1")]

@@ -219,7 +219,7 @@ internal sealed partial class AccountDesk
         // A real payment closes a gap as well, and saves its fee.
         if (
             _ledger.UnderWay.FirstOrDefault(payment => payment is { Order: null, State: PaymentState.AwaitsSignature }) is { } filler
-            && make().Refusal is null
+            && (order.Nonce is { } wanted ? filler.Nonce == (ulong)wanted : make().Refusal is null)
         )
             await _signing.WithdrawAsync(filler, $"payment {order.Id} takes its nonce", cancellationToken);
 

@@ -33,6 +33,7 @@ internal sealed class PaymentWriter(
         if (payment.Order == HashOf(order))
             return true;
         return payment.Order is not null
+            && order.Transaction.IsEmpty
             && (await TermsAsync(cancellationToken)).Is(out var terms, out _)
             && terms.Book.Find(order.To).Is(out var payee, out _)
             && TransferOf(order, payee.Address, terms).Is(out var transfer, out _)
@@ -42,6 +43,9 @@ internal sealed class PaymentWriter(
 
     // The order as it was spelt. It still tells a repetition after a payee or a token has been renamed.
     private static Hash256 HashOf(OrderPayment order) =>
+        order.Transaction.IsEmpty ? HashOfSpelling(order) : Hash256.Of("payment-transaction", order.Transaction.Span);
+
+    private static Hash256 HashOfSpelling(OrderPayment order) =>
         Hash256.Of(
             "payment-order",
             new[] { order.To, order.Amount, order.Asset }
@@ -91,6 +95,8 @@ internal sealed class PaymentWriter(
         )
             return refusal;
         if (!TransferOf(order, payee.Address, terms).Is(out var transfer, out refusal))
+            return refusal;
+        if (!BuiltTransaction.AddTo(transfer, order, ledger.Account).Is(out transfer, out refusal))
             return refusal;
         if (!(await onChain.DraftAsync(transfer with { Caller = order.Caller }, cancellationToken)).Is(out var place, out refusal))
             return refusal;
@@ -234,8 +240,8 @@ internal sealed class PaymentWriter(
             Order = HashOf(order),
             Detail = callerSigns ? PaymentDecisions.WaitsForCaller : "waits for approvals",
             Chain = account.Chain,
-            To = transfer.To,
-            Payee = payee,
+            To = draft.Created ?? transfer.To,
+            Payee = draft.Created is null ? payee : null,
             Amount = draft.Amount,
             Asset = chain.Assets(terms.Tokens).UnitOf(transfer.Asset),
             Coin = chain.Coin.Unit(),

@@ -12,6 +12,9 @@ internal static class WalletLimits
     /// <summary>Bytes of call data: a request holds its transaction in hex.</summary>
     public const int Data = 16 * 1024;
 
+    /// <summary>Bytes of a transaction that its caller built: room for the longest creation code (EIP-3860).</summary>
+    public const int Transaction = 64 * 1024;
+
     /// <summary>Questions of one account that its chain's nodes have at a time.</summary>
     public const int Questions = 8;
 }

@@ -43,6 +43,15 @@ public sealed record PaymentOrder
 
     /// <summary>True pays an address that the address book lacks, where the key's rules allow that.</summary>
     public bool? Unlisted { get; init; }
+
+    /// <summary>
+    /// An unsigned EVM transaction of at most 64 KiB that the caller built and signs. The wallet changes only its nonce. The order's payee
+    /// and amount must be its recipient and value; the payee of a deployment is the account itself.
+    /// </summary>
+    public ReadOnlyMemory<byte>? Transaction { get; init; }
+
+    /// <summary>The nonce that such a transaction must get. Left out, it gets the first that is free.</summary>
+    public long? Nonce { get; init; }
 }
 
 /// <summary>How a payment is sped up or cancelled.</summary>

@@ -73,11 +73,19 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
             if (isToken && Lack(asset, amount!.Value, held, others) is { } lackOfToken)
                 return lackOfToken;
 
+            var wanted = transfer.Built?.Nonce;
+            var nonce = FirstBeside(others, Math.Max(mined, wanted ?? 0));
+            if (wanted is not null && nonce != wanted)
+                return new Refusal(
+                    RefusalCode.WalletConflict,
+                    $"nonce {wanted} is used, or another payment has it; the first free one is {FirstBeside(others, mined)}"
+                );
+
             // A cancellation needs no more gas than what it replaces.
-            var nonce = FirstBeside(others, mined);
             return new Draft(prepared.WithNonce(nonce).Transaction.EncodeUnsigned(), prepared.MostFee, amount ?? transaction.Value, nonce)
             {
                 CancelFee = GasFees.Of(transaction).MaxFee.Raised().Times(new Gas(transaction.GasLimit)),
+                Created = transaction.To is null ? BuiltTransaction.ContractOf(_address, nonce).ToString() : null,
             };
         });
     }
@@ -157,6 +165,8 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
         CancellationToken cancellationToken
     )
     {
+        if (transfer.Built is { } built)
+            return chain.CheckAsync(built.Transaction, cancellationToken);
         var to = EthereumAddress.Parse(transfer.To).Value;
         if (amount is not { } exact)
             return chain.PrepareSweepAsync(_address, to, Coin, nonce, cancellationToken: cancellationToken);

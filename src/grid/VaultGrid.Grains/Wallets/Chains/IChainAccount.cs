@@ -48,6 +48,9 @@ internal sealed record Transfer(string To, Asset Asset, UInt256? Amount, ReadOnl
 {
     /// <summary>Who orders it, for <see cref="AccountLedger.Holding"/>.</summary>
     public string? Caller { get; init; }
+
+    /// <summary>The transaction, where the caller built it.</summary>
+    public BuiltTransaction? Built { get; init; }
 }
 
 /// <summary>An unsigned transaction, what it pays, and the most that the chain takes for it.</summary>
@@ -55,6 +58,9 @@ internal sealed record Draft(ReadOnlyMemory<byte> Transaction, UInt256 MaxFee, U
 {
     /// <summary>The least fee of a cancellation that nodes take in its place. A fee ceiling must cover it.</summary>
     public UInt256 CancelFee { get; init; }
+
+    /// <summary>The contract that it creates, which depends on its nonce.</summary>
+    public string? Created { get; init; }
 
     /// <summary>What whoever orders it should know, such as the coins that a sweep leaves.</summary>
     public ImmutableArray<string> Warnings { get; init; } = [];
