@@ -41,6 +41,7 @@ public sealed partial class AgentGrid : IAsyncLifetime
         var options = new LocalGridOptions
         {
             SmallClusters = 1,
+            Chain = new LocalChainOptions(),
             OneCallerForMany = true,
             StepTimeout = TimeSpan.FromMinutes(3),
         };

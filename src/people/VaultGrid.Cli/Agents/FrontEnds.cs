@@ -18,5 +18,6 @@ internal static class FrontEnds
     public static IReadOnlyList<IFrontEndOptions> Create() =>
         [
             // In the order of '--help'.
+            new JsonRpcOptions(),
         ];
 }

@@ -1,0 +1,34 @@
+namespace VaultGrid.Agent.Ethereum;
+
+/// <summary>Ethereum's JSON-RPC in front of the agent's keys (docs/json-rpc.md).</summary>
+public static class EthereumFrontEnd
+{
+    // Six blobs in hex, with their proofs.
+    private const int BodyLimit = 2 * 1024 * 1024;
+
+    /// <summary>Adds the front end to a host. Neither the grid nor the node has to be up.</summary>
+    public static void AddTo(AgentHost host, AgentCore core, EthereumOptions options)
+    {
+        ArgumentNullException.ThrowIfNull(host);
+        ArgumentNullException.ThrowIfNull(core);
+        ArgumentNullException.ThrowIfNull(options);
+
+        var directory = Path.Combine(core.StateDirectory, "ethereum");
+        var accounts = new EthereumAccounts(core.Keys, options.Accounts);
+        var chain = new ChainPin(options, directory, core.Time, core.Log);
+        var senders = new AccountSenders(core, directory);
+        var methods = new EthereumMethods(
+            accounts,
+            chain,
+            new MessageSigner(core, accounts),
+            new TransactionSigner(core, senders),
+            senders
+        );
+
+        host.ServeHttp(
+            new HttpFrontEnd("ethereum", options.Address, new JsonRpcEndpoint(methods.AnswerAsync).AnswerAsync) { BodyLimit = BodyLimit }
+        );
+        host.Own(new SendFollower(core, accounts, chain, senders));
+        host.Own(chain);
+    }
+}

@@ -1,0 +1,52 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using VaultGrid.Chain;
+using VaultGrid.Chain.Evm;
+using VaultGrid.Crypto.Ethereum;
+
+namespace VaultGrid.Agent.Ethereum;
+
+/// <summary>The chain that the front end signs for, and its node if it has one. Thread-safe.</summary>
+internal sealed class AgentChain : IDisposable
+{
+    private static readonly TimeSpan FeeAge = TimeSpan.FromSeconds(1);
+
+    private readonly EvmChain? _node;
+    private readonly SharedAnswer<Outcome<GasFees>> _fees;
+
+    public AgentChain(ulong id, EthereumOptions options, TimeProvider time)
+    {
+        (Id, MaxFee) = (id, options.MaxFee);
+        _node = options.Node is { } node ? new EvmChain(new ChainSettings { ChainId = id, Nodes = [node] }, time) : null;
+        _fees = new(async () => Node.Is(out var client, out var refusal) ? await client.FeesAsync() : refusal, time);
+    }
+
+    public ulong Id { get; }
+
+    /// <inheritdoc cref="EthereumOptions.MaxFee"/>
+    public UInt256 MaxFee { get; }
+
+    public Outcome<EvmChain> Node =>
+        _node is null ? new Refusal(RefusalCode.InputUnsupported, "this needs a node: start the agent with --chain-node") : _node;
+
+    /// <summary>What to offer for gas now.</summary>
+    public Task<Outcome<GasFees>> FeesAsync(CancellationToken cancellationToken) => _fees.GetAsync(FeeAge).WaitAsync(cancellationToken);
+
+    /// <summary>The node's result, or its error with the data that libraries decode.</summary>
+    public async Task<RpcResult<JsonElement>> AskAsync(string method, JsonArray parameters, CancellationToken cancellationToken)
+    {
+        if (
+            !Node.Is(out var node, out var refusal)
+            || !(await node.ForwardAsync(method, parameters, cancellationToken)).Is(out var answer, out refusal)
+        )
+            return refusal;
+        return answer.Error is { } error ? RpcError.Of(error) : answer.Result;
+    }
+
+    /// <summary>True if the node shows a transaction, in its pool or in a block. False proves nothing.</summary>
+    public async Task<bool> ShowsAsync(Hash256 transaction) =>
+        (await AskAsync("eth_getTransactionByHash", [(JsonNode)transaction.ToString()], CancellationToken.None)).Is(out var found, out _)
+        && found.ValueKind == JsonValueKind.Object;
+
+    public void Dispose() => _node?.Dispose();
+}

@@ -1,0 +1,144 @@
+using VaultGrid.Chain;
+using VaultGrid.Chain.Evm;
+using VaultGrid.Crypto.Ethereum;
+
+namespace VaultGrid.Agent.Ethereum;
+
+/// <summary>
+/// The nonces of an address that the wallet doesn't have. No counter runs ahead: a send takes the lowest nonce that neither the node nor
+/// a record holds, so the next send fills any gap.
+/// </summary>
+internal sealed class NodeLedger : INonceLedger
+{
+    private readonly EvmChain _node;
+    private readonly EthereumAddress _address;
+    private readonly SendJournal _journal;
+    private readonly SharedAnswer<Outcome<Counts>> _counts;
+
+    public NodeLedger(EvmChain node, EthereumAddress address, SendJournal journal, TimeProvider time)
+    {
+        (_node, _address, _journal) = (node, address, journal);
+        _counts = new(CountAsync, time);
+    }
+
+    public string? Wallet => null;
+
+    public async Task<Outcome<ulong>> NextAsync(EthereumTransaction transaction, long since)
+    {
+        // Before the counts: a record that goes in between is mined, and in them.
+        var held = _journal.All.Where(record => record.HoldsNonce).Select(record => record.Nonce).ToHashSet();
+        if (!(await _counts.GetAsync(since)).Is(out var counts, out var refusal))
+            return refusal;
+        var nonce = counts.Pending;
+        while (held.Contains(nonce))
+            nonce++;
+        return nonce;
+    }
+
+    // The record that the sender stores is the reservation. A wanted nonce may replace a transaction, as at any node.
+    public async Task<Outcome<ulong>> ReserveAsync(
+        string id,
+        EthereumTransaction transaction,
+        ulong? wanted,
+        DateTimeOffset expires,
+        long since
+    )
+    {
+        if (wanted is not { } nonce)
+            return await NextAsync(transaction, since);
+        return (await _counts.GetAsync(since)).Then<ulong>(counts =>
+            nonce >= counts.Mined
+                ? nonce
+                : new Refusal(RefusalCode.ChainRefused, $"nonce too low: {nonce} is used, and the next is {counts.Pending}")
+        );
+    }
+
+    public Task ReleaseAsync(string id) => Task.CompletedTask;
+
+    public async Task<Outcome<Standing>> FindAsync(SendRecord record, bool isNonceGiven, long since)
+    {
+        if (!(await _counts.GetAsync(since)).Is(out var counts, out var refusal))
+            return refusal;
+        if (isNonceGiven)
+            return record.Nonce < counts.Mined ? new Standing.Void() : new Standing.Open();
+
+        var isHeld = _journal.All.Exists(other => other.Id != record.Id && other.HoldsNonce && other.Nonce == record.Nonce);
+        if (record.Nonce >= counts.Pending && !isHeld)
+            return new Standing.Open();
+        if (record.Offered is not [.., var last] || await IsMinedAsync(record.Rival))
+            return new Standing.Void();
+
+        var earlier = $"an earlier try of this call left as {last.Hash} with nonce {record.Nonce}";
+        return record.Nonce >= counts.Mined
+            ? new Refusal(RefusalCode.ChainUnavailable, $"{earlier}, which another transaction has now: repeat the call when that is mined")
+            : new Refusal(
+                RefusalCode.ChainUnknown,
+                $"{earlier}, which is used now, and the node doesn't show by what: check the chain, and give a 'nonce' to pay anyway"
+            );
+    }
+
+    public async Task<Outcome<Done>> OfferAsync(string id, SignedEthereumTransaction signed, BlobSidecar? blobs)
+    {
+        var answer = await _node.SendAsync(signed, blobs, CancellationToken.None);
+        if (answer.IsAccepted)
+            return default(Done);
+
+        // The node may have it after all, and no record holds its nonce.
+        _counts.Forget();
+        return answer.Verdict switch
+        {
+            SendVerdict.InsufficientFunds => new Refusal(RefusalCode.ChainFunds, answer.Detail),
+            SendVerdict.Underpriced or SendVerdict.ReplacementUnderpriced => new Refusal(RefusalCode.ChainFee, answer.Detail),
+            SendVerdict.Rejected => new Refusal(RefusalCode.ChainRefused, answer.Detail),
+            _ => new Refusal(
+                RefusalCode.ChainUnavailable,
+                $"the node hasn't confirmed {signed.Hash} ({answer.Detail}): it may have been sent; repeat the same call, which pays once"
+            ),
+        };
+    }
+
+    /// <summary>Forgets answered sends that are mined, and offers those again that the node has lost.</summary>
+    /// <returns>Why accepted sends can't be mined; null if nothing holds them up.</returns>
+    public async Task<string?> FollowAsync(long since)
+    {
+        var sent = _journal.All.FindAll(record => record is { Wallet: null, State: SendState.Accepted or SendState.Answered });
+        if (sent.Count == 0 || !(await _counts.GetAsync(since)).Is(out var counts, out _))
+            return null;
+        foreach (var mined in sent.Where(record => record.State == SendState.Answered && record.Nonce < counts.Mined))
+            _journal.Remove(mined.Id);
+
+        var next = counts.Pending;
+        foreach (var lost in sent.Where(record => record.Nonce >= counts.Pending))
+        {
+            if (lost.Nonce > next)
+                return $"nonce {lost.Nonce} waits for nonce {next}, which {WhoHas(next)}";
+            if (lost.Offered.FirstOrDefault(signed => signed.Hash == lost.Hash) is not { Transaction: not Eip4844Transaction } whole)
+                return $"the node has lost {lost.Hash} with nonce {lost.Nonce}: send it again with that 'nonce'";
+
+            var answer = await _node.SendAsync(whole, CancellationToken.None);
+            if (!answer.IsAccepted && answer.Verdict != SendVerdict.Spent)
+                return $"the node has lost {lost.Hash} with nonce {lost.Nonce}, and doesn't take it again ({answer.Detail})";
+            next = lost.Nonce + 1;
+        }
+
+        return null;
+    }
+
+    private string WhoHas(ulong nonce) =>
+        _journal.All.Exists(record => record.Nonce == nonce && record.State == SendState.Filed)
+            ? "a send has that awaits approval, or its repetition"
+            : "the next send takes";
+
+    private async Task<bool> IsMinedAsync(Hash256? transaction) =>
+        transaction is { } hash && (await _node.ReceiptAsync(hash)).Is(out var status, out _) && status.Receipt is not null;
+
+    private async Task<Outcome<Counts>> CountAsync()
+    {
+        var (mined, pending) = (_node.NonceAsync(_address), _node.NonceAsync(_address, BlockTag.Pending));
+        if (!(await mined).Is(out var inBlocks, out var refusal) || !(await pending).Is(out var withPool, out refusal))
+            return refusal;
+        return new Counts(inBlocks, Math.Max(inBlocks, withPool));
+    }
+
+    private sealed record Counts(ulong Mined, ulong Pending);
+}

@@ -1,0 +1,116 @@
+using VaultGrid.Chain.Evm;
+using VaultGrid.Crypto.Ethereum;
+
+namespace VaultGrid.Agent.Ethereum;
+
+/// <summary>
+/// The nonces of an address that is an account of the wallet. Each send is one of its payments, which it sends and follows. It chooses
+/// the nonce and nothing else: the agent signs the transaction that it built itself.
+/// </summary>
+internal sealed class WalletLedger(IWallet wallet, string account, EthereumAddress address) : INonceLedger
+{
+    public string? Wallet => account;
+
+    /// <summary>The name of the wallet's account of an address; empty if it has none that this client may see.</summary>
+    public static async Task<Outcome<string>> FindAccountAsync(IWallet wallet, ulong chainId, EthereumAddress address)
+    {
+        var (chain, written, claimed) = ($"eip155:{chainId}", address.ToString(), "");
+        var query = new PageQuery { Limit = PageQuery.LimitMax };
+        do
+        {
+            if (!(await wallet.ListAccountsAsync(query, CancellationToken.None)).Is(out var page, out var refusal))
+                return refusal.Code is RefusalCode.CallerRefused or RefusalCode.InputUnsupported or RefusalCode.ResourceUnknown
+                    ? ""
+                    : refusal;
+            foreach (var found in page.Items.Where(found => found.Chain == chain && found.Address == written))
+            {
+                // Anybody can claim an address as their own, so the account of the grid's key goes first.
+                if (found.Key is not null)
+                    return found.Name;
+                claimed = claimed.Length == 0 ? found.Name : claimed;
+            }
+
+            query = query with { After = page.Next };
+        } while (query.After is not null);
+        return claimed;
+    }
+
+    public async Task<Outcome<ulong>> NextAsync(EthereumTransaction transaction, long since) =>
+        (await wallet.PreviewAsync(account, OrderOf(SendRecord.NewId(), transaction), CancellationToken.None)).Then(payment =>
+            NonceOf(payment, transaction, null)
+        );
+
+    public async Task<Outcome<ulong>> ReserveAsync(
+        string id,
+        EthereumTransaction transaction,
+        ulong? wanted,
+        DateTimeOffset expires,
+        long since
+    )
+    {
+        var order = OrderOf(id, transaction) with { Nonce = (long?)wanted, Expires = expires };
+        var ordered = await wallet.SendAsync(account, order, CancellationToken.None);
+        var nonce = ordered.Then(payment => NonceOf(payment, transaction, wanted));
+
+        // An order whose answer was lost may have its nonce all the same.
+        if (nonce.Refusal is { } refusal && (ordered.Refusal is null || refusal.Code.IsRetriable()))
+            await ReleaseAsync(id);
+        return nonce;
+    }
+
+    // If this fails, the wallet drops the payment when it expires.
+    public Task ReleaseAsync(string id) => wallet.CancelAsync(account, id, new ReplacementOrder { FreeId = true }, CancellationToken.None);
+
+    public async Task<Outcome<Standing>> FindAsync(SendRecord record, bool isNonceGiven, long since) =>
+        (await wallet.GetPaymentAsync(account, record.Id, CancellationToken.None)).Then<Standing>(payment =>
+            payment.State switch
+            {
+                PaymentStates.Unsigned => new Standing.Open(),
+                PaymentStates.Dropped or PaymentStates.Cancelled => new Standing.Void(),
+                PaymentStates.Unknown when record.Offered.IsEmpty => new Standing.Void(),
+                not PaymentStates.Unknown when Hash256.TryParse(payment.Hash, out var hash) => new Standing.Taken(hash),
+                _ => new Refusal(
+                    RefusalCode.ChainUnknown,
+                    $"an earlier try of this call is payment {record.Id} of '{account}', which is {payment.State}: {payment.Detail}"
+                ),
+            }
+        );
+
+    public async Task<Outcome<Done>> OfferAsync(string id, SignedEthereumTransaction signed, BlobSidecar? blobs)
+    {
+        if (
+            (await wallet.SubmitSignedAsync(account, id, new SignedPayment(signed.Encoded), CancellationToken.None)).Refusal
+            is not { } refusal
+        )
+            return default(Done);
+        await ReleaseAsync(id);
+        return refusal with
+        {
+            Detail = $"the wallet hasn't confirmed payment {id} ({refusal.Detail}): repeat the same call, which pays once",
+        };
+    }
+
+    // The key's rules decide about payees, with or without an address book.
+    private PaymentOrder OrderOf(string id, EthereumTransaction transaction) =>
+        new()
+        {
+            Id = id,
+            To = (transaction.To ?? address).ToString(),
+            Amount = EtherAmount.ToEther(transaction.Value),
+            Transaction = transaction.EncodeUnsigned(),
+            Purpose = "eth_sendTransaction through an agent",
+            CallerSigns = true,
+            Unlisted = true,
+        };
+
+    private Outcome<ulong> NonceOf(PaymentStatus payment, EthereumTransaction transaction, ulong? wanted)
+    {
+        var isAsOrdered =
+            payment is { Nonce: >= 0, Unsigned: { } built }
+            && (wanted is null || wanted == (ulong)payment.Nonce)
+            && PublicBytes.Equal(built.Span, transaction.WithNonce((ulong)payment.Nonce).EncodeUnsigned());
+        return isAsOrdered
+            ? (ulong)payment.Nonce!.Value
+            : new Refusal(RefusalCode.WalletSignature, $"the wallet's account '{account}' has changed the transaction: upgrade all silos");
+    }
+}

@@ -1,0 +1,23 @@
+using VaultGrid.Crypto.Ethereum;
+
+namespace VaultGrid.Agent.Ethereum;
+
+/// <summary>A call of <c>eth_signTransaction</c> or <c>eth_sendTransaction</c>, with the account and the chain that it is for.</summary>
+internal sealed class AccountCall(RpcCall rpc, AgentChain chain, EthereumAccount account, TransactionCall transaction)
+{
+    private Task<RpcResult<EthereumTransaction>>? _priced;
+
+    public RpcCall Rpc { get; } = rpc;
+
+    public AgentChain Chain => chain;
+
+    public EthereumAccount Account => account;
+
+    public TransactionCall Transaction => transaction;
+
+    /// <inheritdoc cref="RpcCall.Purpose"/>
+    public string Purpose { get; set; } = rpc.Purpose;
+
+    /// <summary>The transaction with gas and fees, and with nonce 0 unless the call has one. The node is asked once.</summary>
+    public Task<RpcResult<EthereumTransaction>> PriceAsync() => _priced ??= TransactionPricing.PriceAsync(chain, transaction, Rpc.Aborted);
+}

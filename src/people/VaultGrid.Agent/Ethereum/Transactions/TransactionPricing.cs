@@ -1,0 +1,81 @@
+using System.Globalization;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using VaultGrid.Chain.Evm;
+using VaultGrid.Crypto.Ethereum;
+
+namespace VaultGrid.Agent.Ethereum;
+
+/// <summary>Fills in the gas and fees that a call leaves out, and holds every transaction to the fee ceiling.</summary>
+internal static class TransactionPricing
+{
+    public static async Task<RpcResult<EthereumTransaction>> PriceAsync(
+        AgentChain chain,
+        TransactionCall call,
+        CancellationToken cancellationToken
+    )
+    {
+        var fees = call.HasFees ? null : chain.FeesAsync(cancellationToken);
+        Gas gas = default;
+        if (!call.HasGas && !(await EstimateAsync(chain, call, cancellationToken)).Is(out gas, out var error))
+            return error;
+
+        GasFees? offer = null;
+        if (fees is not null && !(await fees).Is(out offer, out var refusal))
+            return refusal;
+        if (!call.With(gas, offer).Is(out var transaction, out refusal))
+            return refusal;
+
+        // Clients get their own numbers from the same node, so those are checked too.
+        if (transaction.FeeLimit <= chain.MaxFee)
+            return transaction;
+        var (fee, coin) = (transaction.FeeLimit ?? UInt256.MaxValue, EthereumChain.CoinOf(chain.Id));
+        return new Refusal(
+            RefusalCode.ChainFee,
+            $"the fee may reach {EtherAmount.ToEther(fee)} {coin} ({transaction.GasLimit} gas at {new GasPrice(transaction.GasPriceLimit)}), "
+                + $"more than the agent's --max-fee of {EtherAmount.ToEther(chain.MaxFee)}"
+        );
+    }
+
+    private static async Task<RpcResult<Gas>> EstimateAsync(AgentChain chain, TransactionCall call, CancellationToken cancellationToken)
+    {
+        if (
+            !(await chain.AskAsync("eth_estimateGas", new JsonArray(SimulationOf(call)), cancellationToken)).Is(
+                out var result,
+                out var error
+            )
+        )
+            return error;
+        var digits = result.ValueKind == JsonValueKind.String && result.GetString() is ['0', 'x', .. var hex] ? hex : "";
+        return long.TryParse(digits, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var units) && units > 0
+            ? new Gas((ulong)units).WithMargin()
+            : new Refusal(RefusalCode.ChainUnavailable, "the node's estimate of gas is malformed");
+    }
+
+    // Without fees, so that a node doesn't limit the gas by the balance.
+    private static JsonObject SimulationOf(TransactionCall call)
+    {
+        var json = EvmCall.Of(call.From, call.Draft).ToJson();
+        var written = JsonNode.Parse(TransactionJson.Write(call.Draft))!;
+        foreach (var name in (string[])["accessList", "blobVersionedHashes"])
+        {
+            if (written[name] is JsonArray { Count: > 0 } list)
+                json[name] = list.DeepClone();
+        }
+
+        if (call.Draft is Eip7702Transaction delegating)
+            json["authorizationList"] = new JsonArray([.. delegating.Authorizations.Select(JsonOf)]);
+        return json;
+    }
+
+    private static JsonObject JsonOf(Eip7702Authorization authorization) =>
+        new()
+        {
+            ["chainId"] = HexQuantity.Of(authorization.ChainId),
+            ["address"] = authorization.Code.ToString(),
+            ["nonce"] = HexQuantity.Of(authorization.Nonce),
+            ["yParity"] = HexQuantity.Of((ulong)authorization.Signature.RecoveryId!.Value),
+            ["r"] = HexQuantity.Of(UInt256.FromBigEndian(authorization.Signature.R)),
+            ["s"] = HexQuantity.Of(UInt256.FromBigEndian(authorization.Signature.S)),
+        };
+}

@@ -1,0 +1,75 @@
+using System.Collections.Concurrent;
+using System.Text.Json.Nodes;
+using VaultGrid.Chain.Evm;
+using VaultGrid.Crypto.Ethereum;
+
+namespace VaultGrid.Agent.Ethereum;
+
+/// <summary>
+/// <c>eth_signTransaction</c>. It reserves no nonce, since nobody knows whether the transaction will be sent. A call that is complete asks
+/// no node and writes no file. Thread-safe.
+/// </summary>
+internal sealed class TransactionSigner(AgentCore core, AccountSenders senders)
+{
+    private const int RememberedLimit = 4096;
+
+    // The approved transactions that callers have got, by the name under which their requests were filed.
+    private readonly ConcurrentDictionary<Hash256, EthereumTransaction> _handedOut = new();
+
+    public async Task<RpcResult<JsonNode?>> SignAsync(AccountCall call)
+    {
+        if (!(await call.PriceAsync()).Is(out var transaction, out var error))
+            return error;
+        if (call.Transaction.Nonce is null)
+        {
+            if (!senders.Of(call.Chain, call.Account.Address).Is(out var sender, out var refusal))
+                return refusal;
+            if (!(await sender.NextNonceAsync(transaction)).Is(out var nonce, out refusal))
+                return refusal;
+            transaction = transaction.WithNonce(nonce);
+        }
+
+        // With another nonce it is another payment: both could be mined.
+        var name = Hash256.Of(
+            "ethereum-sign",
+            RlpItem.ListOf(RlpItem.Of(call.Transaction.Intent.AsSpan()), RlpItem.Of(transaction.Nonce)).Encode()
+        );
+        if (!(await SignAsync(call, name, call.Account.InputOf(transaction))).Is(out var result, out var refused))
+            return refused;
+        return result is SignResult.AwaitingApproval request
+            ? RpcError.Of(request)
+            : RpcResult.Bytes(((SignResult.Signed)result).Transaction!.Value.Span);
+    }
+
+    private async Task<Outcome<SignResult>> SignAsync(AccountCall call, Hash256 name, SignInput input)
+    {
+        var (key, aborted) = (call.Account.Key, call.Rpc.Aborted);
+
+        // Whoever has the signature and asks with other fees wants to replace that transaction.
+        if (_handedOut.TryGetValue(name, out var earlier) && call.Transaction.Reprices(earlier) && _handedOut.TryRemove(name, out _))
+            core.Requests.Forget(key, name.AsSpan());
+
+        if (call.Account.TakesOwnCalls && !core.Requests.Has(key, name.AsSpan()))
+        {
+            var own = await key.Handle.SignAsync(input, Authorisation.OwnCall, aborted);
+            if (own.Refusal is not { } refusal || !call.Account.MayBeApproved(refusal))
+                return own;
+        }
+
+        var attended = await core.Requests.SignAsync(
+            key,
+            name.ToArray(),
+            _ => Task.FromResult<Outcome<SignInput>>(input),
+            call.Purpose,
+            aborted
+        );
+        if (attended.Is(out var result, out _) && result is SignResult.Signed { Transaction: { } raw })
+        {
+            if (_handedOut.Count >= RememberedLimit)
+                _handedOut.Clear();
+            _handedOut[name] = EthereumTransaction.DecodeSigned(raw.Span).Value.Transaction;
+        }
+
+        return attended;
+    }
+}

@@ -1,0 +1,76 @@
+using System.CommandLine;
+using System.Net;
+using VaultGrid.Agent;
+using VaultGrid.Agent.Ethereum;
+using VaultGrid.Chain;
+using VaultGrid.Cli.Dpk;
+using VaultGrid.Crypto.Ethereum;
+
+namespace VaultGrid.Cli.Agents;
+
+/// <summary>The options of the Ethereum front end.</summary>
+internal sealed class JsonRpcOptions : IFrontEndOptions
+{
+    private const string NodeVariable = "VAULTGRID_CHAIN_NODE";
+
+    private readonly Option<IPEndPoint?> _address = ListenOption.Create("--ethereum", "Serve Ethereum's JSON-RPC here");
+    private readonly Option<string[]> _keys = new("--key")
+    {
+        Description = "An account of --ethereum: its key, and its path unless that is the wallet's default; may be given again",
+        HelpName = "KEY[@PATH]",
+    };
+    private readonly Option<string?> _node = new("--chain-node")
+    {
+        Description = $"The chain's node for --ethereum; one with an API key is better given in {NodeVariable}",
+        HelpName = "URL",
+    };
+    private readonly Option<ulong?> _chain = new("--chain-id")
+    {
+        Description = "The only chain that --ethereum signs transactions for [default: the one that the node names at first contact]",
+        HelpName = "N",
+    };
+    private readonly Option<string> _maxFee = DpkInputs.Ether(
+        "--max-fee",
+        "The most that a transaction of --ethereum may pay for gas, in the chain's coin",
+        EtherAmount.ToEther(EthereumOptions.DefaultMaxFee)
+    );
+
+    public IEnumerable<Option> All => [_address, _keys, _node, _chain, _maxFee];
+
+    public void AddTo(AgentHost host, AgentCore core, Invocation run)
+    {
+        if (run.Get(_address) is not { } address)
+        {
+            if (All.FirstOrDefault(run.IsGiven) is { } stray)
+                throw CommandEndedException.Usage($"{stray.Name} goes with --ethereum");
+            return;
+        }
+
+        if (run.Get(_keys) is not { Length: > 0 } keys)
+            throw CommandEndedException.Usage("--ethereum needs --key, such as --key 1/treasury");
+        var options = new EthereumOptions(address, [.. keys.Select(AccountOf)])
+        {
+            Node = NodeOf(run.Get(_node) ?? Environment.GetEnvironmentVariable(NodeVariable)),
+            ChainId = run.Get(_chain),
+            MaxFee = run.Wei(_maxFee),
+        };
+        if (options is { Node: null, ChainId: null })
+            throw CommandEndedException.Usage("--ethereum needs --chain-node", "or --chain-id alone, to sign without sending");
+        if (options.ChainId is 0 or > EthereumChain.MaxNumber)
+            throw CommandEndedException.Usage($"--chain-id is 1 to {EthereumChain.MaxNumber}");
+        EthereumFrontEnd.AddTo(host, core, options);
+    }
+
+    // The message leaves the text out: it may hold an API key.
+    private static NodeSettings? NodeOf(string? text) =>
+        string.IsNullOrEmpty(text) ? null
+        : Uri.TryCreate(text, UriKind.Absolute, out var url) && url.Scheme is "http" or "https" ? new NodeSettings { Url = url }
+        : throw CommandEndedException.Usage("--chain-node takes a URL that begins with http:// or https://");
+
+    private OfferedAccount AccountOf(string text)
+    {
+        var parts = text.Split('@', 2);
+        _ = Client.KeyReference.Parse(parts[0]).OrUsage(_keys);
+        return new OfferedAccount(parts[0], parts is [_, var path] ? DerivationPath.Parse(path).OrUsage(_keys) : null);
+    }
+}
