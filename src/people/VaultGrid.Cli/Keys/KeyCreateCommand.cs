@@ -33,7 +33,7 @@ internal sealed class KeyCreateCommand : KeyVerb
         Offer([KeyCustody.Dealt], _dealt.Options);
         Offer([KeyCustody.Domain], _domain.Options);
         Offer(ForPolicies, [.. policy.Common, request.Purpose, request.Expires]);
-        Offer(ForClusters, [policy.Rules]);
+        Offer(ForPolicies, [policy.Rules]);
 
         // The dealer has no grid to ask.
         (admins.Required, request.Authorities.Required) = (true, true);

@@ -26,8 +26,7 @@ internal sealed class KeyPolicyCommand : KeyVerb
     {
         _key = new KeyInput(only);
         _key.AddTo(this);
-        Offer(ForPolicies, [.. _policy.Common, _nobody]);
-        Offer(ForClusters, [_policy.Rules, _noRules]);
+        Offer(ForPolicies, [.. _policy.Common, _nobody, _policy.Rules, _noRules]);
         Offer([KeyCustody.Shared], [_policy.Refresh, _never]);
         Offer(ForPolicies, [.. _inForce.All, .. _request.All]);
     }
