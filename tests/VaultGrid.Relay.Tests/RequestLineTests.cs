@@ -47,7 +47,7 @@ public sealed class RequestLineTests(RelayFixture fixture) : IClassFixture<Relay
     private IEnumerable<string> EndpointsWith<TMark>() =>
         fixture
             .Relay.Services.GetRequiredService<EndpointDataSource>()
-            .Endpoints.Where(endpoint => endpoint.Metadata.OfType<TMark>().Any())
+            .Endpoints.Where(endpoint => endpoint.Metadata.OfType<TMark>().Any() && !endpoint.Metadata.OfType<GrpcMethod>().Any())
             .Select(endpoint => endpoint.Metadata.GetMetadata<IEndpointNameMetadata>()?.EndpointName ?? endpoint.DisplayName!);
 
     private static async Task<string> SendAsync(MethodInfo method, Func<IVaultGrid, object> of, bool sparse)

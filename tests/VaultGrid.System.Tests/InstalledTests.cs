@@ -45,8 +45,14 @@ public sealed class InstalledTests(InstalledTests.Clone clone) : IClassFixture<I
     {
         var prefix = Path.Combine(_folder, "prefix");
         await clone.MakeAsync("install", $"PREFIX={prefix}");
-        Assert.All(["share/man/man1/vaultgrid-ca.1", "share/bash-completion/completions/vaultgrid", "lib/vaultgrid/vaultgrid-silo"], file =>
-            Assert.True(File.Exists(Path.Combine(prefix, file)), file)
+        Assert.All(
+            [
+                "share/man/man1/vaultgrid-ca.1",
+                "share/bash-completion/completions/vaultgrid",
+                "share/vaultgrid/bridge.proto",
+                "lib/vaultgrid/vaultgrid-silo",
+            ],
+            file => Assert.True(File.Exists(Path.Combine(prefix, file)), file)
         );
         Assert.Contains(
             "--sealing-key-file FILE",

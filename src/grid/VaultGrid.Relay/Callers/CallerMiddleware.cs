@@ -39,7 +39,7 @@ internal sealed class CallerMiddleware(
             return;
         }
 
-        using var admission = limits.Admit(caller, isWork: !HttpMethods.IsGet(http.Request.Method) && !Has<BringsLists>(http));
+        using var admission = limits.Admit(caller, IsWork(http));
         if (admission.Refusal is { } tooMuch)
         {
             await new ProblemResult(tooMuch, admission.RetryAfter).ExecuteAsync(http);
@@ -54,6 +54,9 @@ internal sealed class CallerMiddleware(
 
     private static bool IsOpen(PathString path) =>
         path.StartsWithSegments("/health", StringComparison.Ordinal) || path.StartsWithSegments("/openapi", StringComparison.Ordinal);
+
+    private static bool IsWork(HttpContext http) =>
+        !HttpMethods.IsGet(http.Request.Method) && !Has<OnlyReads>(http) && !Has<BringsLists>(http);
 
     private static OverdueLists Overdue(HttpContext http) => Has<BringsLists>(http) ? OverdueLists.Tolerated : OverdueLists.Refused;
 
@@ -71,7 +74,11 @@ internal sealed class CallerMiddleware(
     private async Task WithinTimeAsync(HttpContext http)
     {
         var gone = http.RequestAborted;
-        using var limit = new CancellationTokenSource(bounds.RequestTimeout, time);
+
+        // A gRPC deadline can shorten the relay's limit, never lengthen it.
+        var deadline = GrpcProtocol.IsCall(http.Request) ? GrpcProtocol.Timeout(http.Request) : null;
+        var allowed = deadline < bounds.RequestTimeout ? deadline.Value : bounds.RequestTimeout;
+        using var limit = new CancellationTokenSource(allowed, time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(gone, limit.Token);
         http.RequestAborted = either.Token;
         try
@@ -84,9 +91,9 @@ internal sealed class CallerMiddleware(
             http.RequestAborted = gone;
             var late = new Refusal(
                 RefusalCode.GridUnavailable,
-                $"the grid did not answer within {bounds.RequestTimeout.TotalSeconds:0.###} seconds; ask again: what was begun is not lost"
+                $"the grid did not answer within {allowed.TotalSeconds:0.###} seconds; ask again: what was begun is not lost"
             );
-            await new ProblemResult(late).ExecuteAsync(http);
+            await new ProblemResult(late, status: allowed == deadline ? StatusCodes.Status504GatewayTimeout : null).ExecuteAsync(http);
         }
         finally
         {
@@ -97,6 +104,12 @@ internal sealed class CallerMiddleware(
 
 /// <summary>Marks what holds nothing of a grid and needs no caller: a page has to load before it can say why its user is refused.</summary>
 internal sealed class OpenToAll;
+
+/// <summary>Marks what gives the grid no work, whatever its HTTP method: every gRPC call is a POST.</summary>
+internal sealed class OnlyReads
+{
+    public static OnlyReads Instance { get; } = new();
+}
 
 /// <summary>Marks what a relay may ask for itself: public data that it needs to do its work.</summary>
 internal sealed class OpenToRelays

@@ -68,7 +68,7 @@ public static class RelayHosting
             : throw new RelayStartException(refusal.Detail);
 
     /// <summary>
-    /// Serves the REST interface, its OpenAPI document and its health: everything of <see cref="MapVaultGrid"/> behind the caller's check.
+    /// Serves REST (<see cref="MapVaultGrid"/>) and gRPC behind the caller's check, and the OpenAPI document and health.
     /// </summary>
     public static WebApplication UseVaultGridRelay(this WebApplication app)
     {
@@ -78,6 +78,7 @@ public static class RelayHosting
         app.UseMiddleware<CallerMiddleware>();
         app.UseMiddleware<PathMiddleware>();
         app.MapVaultGrid();
+        OperationEndpoints.MapGrpc(app);
         app.MapOpenApi("/openapi/{documentName}.json");
         HealthResource.Map(app);
         ConsoleSite.Map(app);
@@ -93,7 +94,7 @@ public static class RelayHosting
     {
         var v1 = endpoints.MapGroup("/v1");
         v1.AddEndpointFilter<QueryFilter>();
-        OperationEndpoints.Map(v1);
+        OperationEndpoints.MapRest(v1);
         return v1;
     }
 }

@@ -4,9 +4,13 @@ using VaultGrid.Grains;
 
 namespace VaultGrid.Relay;
 
-/// <summary>Serves one HTTP request: reads the operation's arguments, and calls the grid on behalf of the verified caller.</summary>
-internal sealed class OperationRequest(HttpContext http) : IOperationVisitor<IResult>, IRequestReader
+/// <summary>
+/// Serves one call, by REST or gRPC: reads the operation's arguments, and calls the grid on behalf of the verified caller.
+/// </summary>
+internal abstract class OperationRequest(HttpContext http) : IOperationVisitor<IResult>, IRequestReader
 {
+    protected HttpContext Http => http;
+
     public async Task<IResult> VisitAsync<TArguments, TAnswer>(Operation<TArguments, TAnswer> operation)
         where TArguments : notnull
         where TAnswer : notnull
@@ -19,21 +23,26 @@ internal sealed class OperationRequest(HttpContext http) : IOperationVisitor<IRe
             return new ProblemResult(misnamed);
         if (!(await operation.Route.ReadAsync(this)).Is(out var arguments, out var refusal))
             return new ProblemResult(refusal);
-        if (operation.Route.BodyType is null && BodyReader.Absent(http) is { } unexpected)
+        if (operation.Route.BodyType is null && CheckNoBody() is { } unexpected)
             return new ProblemResult(unexpected);
-
-        var answer = await operation.Call(http.Grid(), arguments, http.RequestAborted);
+        if (!(await operation.Call(http.Grid(), arguments, http.RequestAborted)).Is(out var answer, out refusal))
+            return new ProblemResult(refusal);
 
         // Lists that the grid accepted apply here from the next request on, not from the next refresh.
-        if (operation.CarriesRevocationLists && arguments is AuthorityFile published && answer.Refusal is null)
+        if (operation.CarriesRevocationLists && arguments is AuthorityFile published)
             http.RequestServices.GetRequiredService<AuthorityIntake>().Take(published);
-        return Answering.Result(answer, OperationJson.Answer<TAnswer>());
+        return Answer(answer, OperationJson.Answer<TAnswer>());
     }
 
-    public string? Text(string name) => PathValue(name) ?? (string?)http.Request.Query[name];
+    public abstract string? Text(string name);
 
-    public Task<Outcome<T>> BodyAsync<T>(JsonTypeInfo<T> type)
-        where T : notnull => BodyReader.ReadAsync(http, type);
+    public abstract Task<Outcome<T>> BodyAsync<T>(JsonTypeInfo<T> type)
+        where T : notnull;
 
-    private string? PathValue(string name) => http.GetRouteValue(name) as string;
+    protected abstract string? PathValue(string name);
+
+    protected abstract Refusal? CheckNoBody();
+
+    protected abstract IResult Answer<T>(T answer, JsonTypeInfo<T> type)
+        where T : notnull;
 }

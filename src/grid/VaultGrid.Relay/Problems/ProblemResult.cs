@@ -5,42 +5,52 @@ using Microsoft.AspNetCore.WebUtilities;
 
 namespace VaultGrid.Relay;
 
-/// <summary>A refusal as an HTTP answer: problem details with the stable code, and when to come back where that helps.</summary>
+/// <summary>A refusal as problem details or as a gRPC status: with the stable code, and when to come back where that helps.</summary>
 internal sealed class ProblemResult(Refusal refusal, TimeSpan? retryAfter = null, int? status = null) : IResult
 {
     private static readonly TimeSpan SoonAgain = TimeSpan.FromSeconds(1);
 
-    public async Task ExecuteAsync(HttpContext httpContext)
+    private int Status => status ?? ProblemStatus.Of(refusal.Code);
+
+    private TimeSpan? Pause =>
+        refusal.Code.IsRetriable() ? TimeSpan.FromSeconds(Math.Max(1, Math.Ceiling((retryAfter ?? SoonAgain).TotalSeconds))) : null;
+
+    public Task ExecuteAsync(HttpContext httpContext)
     {
-        var response = httpContext.Response;
-        response.StatusCode = status ?? ProblemStatus.Of(refusal.Code);
+        RelayInstruments.OnRefused(refusal.Code);
+        Activity.Current?.SetTag("vaultgrid.refusal", refusal.Code.Name());
+        if (!GrpcProtocol.IsCall(httpContext.Request))
+            return WriteProblemAsync(httpContext);
+        GrpcProtocol.WriteRefusal(httpContext.Response, refusal, GrpcStatuses.Of(Status), Pause);
+        return Task.CompletedTask;
+    }
+
+    private async Task WriteProblemAsync(HttpContext http)
+    {
+        var response = http.Response;
+        response.StatusCode = Status;
         response.ContentType = ProblemDetails.MediaType;
         response.Headers.CacheControl = "no-store";
         if (refusal.Code == RefusalCode.CallerUnauthenticated)
             response.Headers.WWWAuthenticate = "ClientCertificate";
 
         // What didn't arrive may still come: nobody should take this connection for the next request.
-        if (response.StatusCode == StatusCodes.Status408RequestTimeout && HttpProtocol.IsHttp11(httpContext.Request.Protocol))
+        if (Status == StatusCodes.Status408RequestTimeout && HttpProtocol.IsHttp11(http.Request.Protocol))
             response.Headers.Connection = "close";
-        if (refusal.Code.IsRetriable())
-        {
-            var seconds = Math.Max(1, Math.Ceiling((retryAfter ?? SoonAgain).TotalSeconds));
-            response.Headers.RetryAfter = seconds.ToString(CultureInfo.InvariantCulture);
-        }
+        if (Pause is { } pause)
+            response.Headers.RetryAfter = pause.TotalSeconds.ToString(CultureInfo.InvariantCulture);
 
-        RelayInstruments.OnRefused(refusal.Code);
         var name = refusal.Code.Name();
-        Activity.Current?.SetTag("vaultgrid.refusal", name);
         var details = new ProblemDetails(
             ProblemDetails.TypePrefix + name,
-            ReasonPhrases.GetReasonPhrase(response.StatusCode),
-            response.StatusCode,
+            ReasonPhrases.GetReasonPhrase(Status),
+            Status,
             refusal.Detail,
             name
         );
         await response.Body.WriteAsync(
             JsonSerializer.SerializeToUtf8Bytes(details, VaultGridJson.Answers.ProblemDetails),
-            httpContext.RequestAborted
+            http.RequestAborted
         );
     }
 }

@@ -7,7 +7,7 @@ using VaultGrid.Model.Json;
 
 namespace VaultGrid.Relay;
 
-/// <summary>Reads a JSON body: whole, within size and time, then strictly.</summary>
+/// <summary>Reads a body: whole, within size and time, and JSON strictly.</summary>
 internal static class BodyReader
 {
     private const int PathMax = 100;
@@ -21,15 +21,34 @@ internal static class BodyReader
         if (http.Request.ContentLength > limits.RequestBody)
             return TooLarge(limits);
 
-        using var limit = new CancellationTokenSource(limits.BodyTimeout, http.RequestServices.GetRequiredService<TimeProvider>());
+        return await ReadWholeAsync(
+            http,
+            received => received.Length > limits.RequestBody ? TooLarge(limits) : null,
+            body => Parse(body, type)
+        );
+    }
+
+    /// <summary>Reads a body of any format within the time limit.</summary>
+    /// <param name="http">The request.</param>
+    /// <param name="checkSize">Sees all that has arrived so far, and ends the reading with a refusal.</param>
+    /// <param name="parse">Sees the whole body, and must not keep it.</param>
+    public static async Task<Outcome<T>> ReadWholeAsync<T>(
+        HttpContext http,
+        Func<ReadOnlySequence<byte>, Refusal?> checkSize,
+        Func<ReadOnlySequence<byte>, Outcome<T>> parse
+    )
+        where T : notnull
+    {
+        var timeout = http.RequestServices.GetRequiredService<RelayLimits>().BodyTimeout;
+        using var limit = new CancellationTokenSource(timeout, http.RequestServices.GetRequiredService<TimeProvider>());
         using var either = CancellationTokenSource.CreateLinkedTokenSource(http.RequestAborted, limit.Token);
         try
         {
-            return await ReadAsync(http.Request.BodyReader, limits, type, either.Token);
+            return await ReadAsync(http.Request.BodyReader, checkSize, parse, either.Token);
         }
         catch (OperationCanceledException) when (limit.IsCancellationRequested && !http.RequestAborted.IsCancellationRequested)
         {
-            return new Refusal(RefusalCode.InputTimeout, $"the body did not arrive within {limits.BodyTimeout.TotalSeconds:0.###} seconds");
+            return new Refusal(RefusalCode.InputTimeout, $"the body did not arrive within {timeout.TotalSeconds:0.###} seconds");
         }
     }
 
@@ -37,8 +56,8 @@ internal static class BodyReader
     // request.
     private static async Task<Outcome<T>> ReadAsync<T>(
         PipeReader body,
-        RelayLimits limits,
-        JsonTypeInfo<T> type,
+        Func<ReadOnlySequence<byte>, Refusal?> checkSize,
+        Func<ReadOnlySequence<byte>, Outcome<T>> parse,
         CancellationToken cancellationToken
     )
         where T : notnull
@@ -46,8 +65,8 @@ internal static class BodyReader
         while (true)
         {
             var read = await body.ReadAsync(cancellationToken);
-            var isTooLarge = read.Buffer.Length > limits.RequestBody;
-            if (!isTooLarge && !read.IsCompleted)
+            var tooLarge = checkSize(read.Buffer);
+            if (tooLarge is null && !read.IsCompleted)
             {
                 body.AdvanceTo(read.Buffer.Start, read.Buffer.End);
                 continue;
@@ -55,7 +74,7 @@ internal static class BodyReader
 
             try
             {
-                return isTooLarge ? TooLarge(limits) : Parse(read.Buffer, type);
+                return tooLarge ?? parse(read.Buffer);
             }
             finally
             {
@@ -70,7 +89,7 @@ internal static class BodyReader
             ? null
             : new(RefusalCode.InputMalformed, "this resource takes no body");
 
-    private static Outcome<T> Parse<T>(ReadOnlySequence<byte> body, JsonTypeInfo<T> type)
+    public static Outcome<T> Parse<T>(ReadOnlySequence<byte> body, JsonTypeInfo<T> type)
         where T : notnull
     {
         try

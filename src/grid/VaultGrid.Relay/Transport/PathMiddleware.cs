@@ -11,12 +11,23 @@ internal sealed class PathMiddleware(RequestDelegate next)
 {
     private static readonly SearchValues<char> Own = SearchValues.Create("abcdefghijklmnopqrstuvwxyz0123456789-./");
 
-    public Task InvokeAsync(HttpContext http) =>
-        IsOwn(PathOf(http.Features.GetRequiredFeature<IHttpRequestFeature>().RawTarget))
+    public Task InvokeAsync(HttpContext http)
+    {
+        var target = http.Features.GetRequiredFeature<IHttpRequestFeature>().RawTarget;
+        if (http.GetEndpoint()?.Metadata.GetMetadata<GrpcMethod>()?.Path == target)
+            return next(http);
+        if (GrpcProtocol.IsCall(http.Request))
+        {
+            var unknown = new Refusal(RefusalCode.ResourceUnknown, "there is no such gRPC method: bridge.proto lists them");
+            return new ProblemResult(unknown, status: StatusCodes.Status501NotImplemented).ExecuteAsync(http);
+        }
+
+        return IsOwn(PathOf(target))
             ? next(http)
             : new ProblemResult(
                 new Refusal(RefusalCode.InputMalformed, "a path is written in one way: a-z, 0-9, '-' and single '/', nothing encoded")
             ).ExecuteAsync(http);
+    }
 
     internal static bool IsOwn(ReadOnlySpan<char> path) =>
         !path.ContainsAnyExcept(Own)

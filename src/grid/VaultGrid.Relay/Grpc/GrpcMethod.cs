@@ -1,0 +1,63 @@
+using Google.Protobuf.Reflection;
+using VaultGrid.Client.Operations;
+using VaultGrid.Rpc.V1;
+using DomainOperations = VaultGrid.Client.Operations.DomainOperations;
+
+namespace VaultGrid.Relay;
+
+/// <summary>An operation of the table as a method of bridge.proto, which has its name. Marks the method's endpoint.</summary>
+internal sealed class GrpcMethod
+{
+    private const string Service = "vaultgrid.v1.Bridge";
+
+    private readonly string _name;
+
+    private GrpcMethod(IOperation operation)
+    {
+        Operation = operation;
+        _name = char.ToUpperInvariant(operation.Id[0]) + operation.Id[1..];
+        Path = $"/{Service}/{_name}";
+    }
+
+    // Listed here and not read from the descriptor: building that would slow the start of every relay, also of one that only serves REST.
+    public static IReadOnlyList<GrpcMethod> All { get; } =
+    [
+        new(GridOperations.GetGrid),
+        new(ClusterOperations.GetCluster),
+        new(AuthorityOperations.GetAuthorities),
+        new(ClusterKeyOperations.ListKeys),
+        new(ClusterKeyOperations.GetKey),
+        new(ClusterKeyOperations.GetAccount),
+        new(SharedKeyOperations.ListSharedKeys),
+        new(SharedKeyOperations.GetSharedKey),
+        new(DomainOperations.ListDomains),
+        new(DomainOperations.GetDomain),
+        new(RequestOperations.ListRequests),
+        new(RequestOperations.GetRequest),
+        new(RequestOperations.SubmitRequest),
+        new(RequestOperations.ApproveRequest),
+        new(RequestOperations.ExecuteRequest),
+        new(RequestOperations.ExecuteApproved),
+        new(SharedKeyOperations.SignMessage),
+        new(DomainOperations.CallDomain),
+        new(ClusterKeyOperations.AuditSign),
+        new(ClusterOperations.StartKeyAudit),
+        new(ClusterOperations.GetKeyAudit),
+        new(AuditOperations.GetAuditLog),
+        new(AuditOperations.ListAudit),
+        new(AuditOperations.ProveAudit),
+        new(AuditOperations.GetAuditHead),
+    ];
+
+    public IOperation Operation { get; }
+
+    public string Path { get; }
+
+    public MethodDescriptor Descriptor => field ??= BridgeReflection.Descriptor.Services[0].FindMethodByName(_name);
+
+    /// <summary>
+    /// True where the request message is the operation's body. Otherwise its scalar fields are the route's parameters, and the body is its
+    /// one field that is a message.
+    /// </summary>
+    public bool TakesOnlyBody => Operation.Route.BodyType is not null && !Operation.Route.PathNames.Any();
+}

@@ -1,0 +1,92 @@
+using System.Buffers;
+using System.Buffers.Binary;
+using System.Globalization;
+using Google.Protobuf;
+
+namespace VaultGrid.Relay;
+
+/// <summary>
+/// Unary gRPC over HTTP/2 (PROTOCOL-HTTP2.md in grpc/grpc). It is written here so that a call passes the relay's own checks of size and
+/// time, and every refusal carries its code.
+/// </summary>
+internal static class GrpcProtocol
+{
+    public const string CodeTrailer = "vaultgrid-code";
+
+    private const string MediaType = "application/grpc";
+    private const string StatusTrailer = "grpc-status";
+
+    // A flag for compression, then the message's length.
+    private const int PrefixLength = 5;
+    private const int TimeoutDigitsMax = 8;
+
+    public static bool IsCall(HttpRequest request) =>
+        request.ContentType is MediaType or $"{MediaType}+proto" && HttpProtocol.IsHttp2(request.Protocol);
+
+    /// <summary>The time that the caller allows; null if it names none that is well-formed.</summary>
+    public static TimeSpan? Timeout(HttpRequest request)
+    {
+        if (
+            request.Headers["grpc-timeout"] is not [{ Length: > 1 and <= TimeoutDigitsMax + 1 } text]
+            || !long.TryParse(text.AsSpan(..^1), NumberStyles.None, CultureInfo.InvariantCulture, out var count)
+        )
+            return null;
+        return text[^1] switch
+        {
+            'H' => TimeSpan.FromHours((int)count),
+            'M' => TimeSpan.FromMinutes(count),
+            'S' => TimeSpan.FromSeconds(count),
+            'm' => TimeSpan.FromMilliseconds(count),
+            'u' => TimeSpan.FromMicroseconds(count),
+            'n' => TimeSpan.FromTicks(count / TimeSpan.NanosecondsPerTick),
+            _ => null,
+        };
+    }
+
+    /// <summary>Reads a call's one message.</summary>
+    public static Task<Outcome<byte[]>> ReadMessageAsync(HttpContext http, int limit) =>
+        BodyReader.ReadWholeAsync(http, received => CheckSize(received, limit), Unframe);
+
+    public static async Task WriteMessageAsync(HttpContext http, IMessage message)
+    {
+        var frame = new byte[PrefixLength + message.CalculateSize()];
+        BinaryPrimitives.WriteInt32BigEndian(frame.AsSpan(1), frame.Length - PrefixLength);
+        message.WriteTo(frame.AsSpan(PrefixLength));
+        http.Response.ContentType = MediaType;
+        http.Response.AppendTrailer(StatusTrailer, Text(GrpcStatus.Ok));
+        await http.Response.Body.WriteAsync(frame, http.RequestAborted);
+    }
+
+    /// <summary>Answers with trailers only, which travel as the headers.</summary>
+    public static void WriteRefusal(HttpResponse response, Refusal refusal, GrpcStatus status, TimeSpan? retryAfter)
+    {
+        response.StatusCode = StatusCodes.Status200OK;
+        response.ContentType = MediaType;
+        response.Headers[StatusTrailer] = Text(status);
+        response.Headers["grpc-message"] = Uri.EscapeDataString(refusal.Detail);
+        response.Headers["grpc-accept-encoding"] = "identity";
+        response.Headers[CodeTrailer] = refusal.Code.Name();
+        if (retryAfter is { } pause)
+            response.Headers["grpc-retry-pushback-ms"] = ((long)pause.TotalMilliseconds).ToString(CultureInfo.InvariantCulture);
+    }
+
+    // The prefix announces the size, so nobody has to wait for a message that is too large.
+    private static Refusal? CheckSize(ReadOnlySequence<byte> received, int limit) =>
+        Math.Max(AnnouncedLength(received) ?? 0, received.Length - PrefixLength) > limit
+            ? new Refusal(RefusalCode.InputTooLarge, $"a gRPC message has at most {limit} bytes")
+            : null;
+
+    private static Outcome<byte[]> Unframe(ReadOnlySequence<byte> body)
+    {
+        if (AnnouncedLength(body) != body.Length - PrefixLength)
+            return new Refusal(RefusalCode.InputMalformed, "a gRPC call has exactly one whole message");
+        if (body.Slice(0, 1).ToArray() is not [0])
+            return new Refusal(RefusalCode.InputUnsupported, "the gRPC message is compressed: send it uncompressed");
+        return body.Slice(PrefixLength).ToArray();
+    }
+
+    private static long? AnnouncedLength(ReadOnlySequence<byte> received) =>
+        received.Length < PrefixLength ? null : BinaryPrimitives.ReadUInt32BigEndian(received.Slice(1, sizeof(uint)).ToArray());
+
+    private static string Text(GrpcStatus status) => ((int)status).ToString(CultureInfo.InvariantCulture);
+}
