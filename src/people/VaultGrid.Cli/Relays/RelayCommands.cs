@@ -10,6 +10,7 @@ internal static class RelayCommands
             "Channels between relays that no network connects",
             new RelayExportCommand(),
             new RelayImportCommand(),
+            new RelayLinkCommand(),
             new RelayServeCommand()
         );
 }
