@@ -25,6 +25,19 @@ public sealed class GrpcCallerTests(RelayFixture fixture) : IClassFixture<RelayF
         }
     }
 
+    [Fact]
+    public async Task A_long_refusal_is_cut_to_what_clients_take()
+    {
+        using var grpc = new GrpcCaller(Relay, fixture.Authorities.Client("refused"));
+        Relay.Grid.Before = (_, _) => Task.FromResult<Refusal?>(new Refusal(RefusalCode.KeyUnknown, new string('\u20bf', 20_000)));
+        var refused = await GrpcCaller.AssertRefusedAsync(
+            grpc.CallAsync("GetCluster", Cluster),
+            StatusCode.NotFound,
+            RefusalCode.KeyUnknown
+        );
+        Assert.Matches("^\u20bf{100,800}$", refused.Status.Detail);
+    }
+
     [Theory]
     [InlineData(RefusalCode.RequestMalformed, StatusCode.InvalidArgument)]
     [InlineData(RefusalCode.ApprovalQuorum, StatusCode.PermissionDenied)]

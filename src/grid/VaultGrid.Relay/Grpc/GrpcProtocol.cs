@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Buffers.Binary;
 using System.Globalization;
+using System.Text;
 using Google.Protobuf;
 
 namespace VaultGrid.Relay;
@@ -19,6 +20,9 @@ internal static class GrpcProtocol
     // A flag for compression, then the message's length.
     private const int PrefixLength = 5;
     private const int TimeoutDigitsMax = 8;
+
+    // Clients drop trailers of more than 8 KiB, and the refusal's code with them.
+    private const int DetailMax = 4096;
 
     public static bool IsCall(HttpRequest request) =>
         request.ContentType is MediaType or $"{MediaType}+proto" && HttpProtocol.IsHttp2(request.Protocol);
@@ -63,7 +67,7 @@ internal static class GrpcProtocol
         response.StatusCode = StatusCodes.Status200OK;
         response.ContentType = MediaType;
         response.Headers[StatusTrailer] = Text(status);
-        response.Headers["grpc-message"] = Uri.EscapeDataString(refusal.Detail);
+        response.Headers["grpc-message"] = PercentEncode(refusal.Detail);
         response.Headers["grpc-accept-encoding"] = "identity";
         response.Headers[CodeTrailer] = refusal.Code.Name();
         if (retryAfter is { } pause)
@@ -87,6 +91,17 @@ internal static class GrpcProtocol
 
     private static long? AnnouncedLength(ReadOnlySequence<byte> received) =>
         received.Length < PrefixLength ? null : BinaryPrimitives.ReadUInt32BigEndian(received.Slice(1, sizeof(uint)).ToArray());
+
+    // Only what must be encoded: some clients leave an encoded '/' or ':' as it is.
+    private static string PercentEncode(string detail)
+    {
+        var encoded = new StringBuilder();
+        foreach (var rune in detail.EnumerateRunes().TakeWhile(_ => encoded.Length < DetailMax))
+            encoded.Append(rune.Value is >= ' ' and <= '~' and not '%' ? rune.ToString() : Uri.EscapeDataString(rune.ToString()));
+
+        // HTTP/2 forbids blanks around a header's value.
+        return encoded.ToString().Trim();
+    }
 
     private static string Text(GrpcStatus status) => ((int)status).ToString(CultureInfo.InvariantCulture);
 }
