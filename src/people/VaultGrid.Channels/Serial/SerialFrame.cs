@@ -1,7 +1,7 @@
 namespace VaultGrid.Channels;
 
 /// <summary>
-/// The frames of a serial line (docs/formats.md, "Frames of a serial line"). The outer side asks and the inner side replies. Every query
+/// The frames of a serial line (Serial/SPEC.md, "Queries and replies"). The outer side asks and the inner side replies. Every query
 /// can be repeated without harm.
 /// </summary>
 internal enum SerialFrameKind : byte
