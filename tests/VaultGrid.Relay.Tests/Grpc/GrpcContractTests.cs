@@ -30,6 +30,7 @@ public sealed class GrpcContractTests(RelayFixture fixture) : IClassFixture<Rela
     public void Every_declared_method_is_served() =>
         Assert.Equal(Service.Methods.Select(method => $"/{Service.FullName}/{method.Name}"), GrpcMethod.All.Select(method => method.Path));
 
+    // A member that is added to an answer gets the next free number in bridge.proto, and its line in the frozen file.
     [Fact]
     public void Every_member_of_a_REST_answer_has_a_field_of_its_type() =>
         Assert.All(GrpcMethod.All, method => AssertAlike(method.Operation.AnswerType, method.Descriptor.OutputType));

@@ -7,7 +7,7 @@ using Google.Protobuf;
 namespace VaultGrid.Relay;
 
 /// <summary>
-/// Unary gRPC over HTTP/2 (PROTOCOL-HTTP2.md in grpc/grpc). It is written here so that a call passes the relay's own checks of size and
+/// Unary calls by the specification "gRPC over HTTP2". It is written here so that a call passes the relay's own checks of size and
 /// time, and every refusal carries its code.
 /// </summary>
 internal static class GrpcProtocol
