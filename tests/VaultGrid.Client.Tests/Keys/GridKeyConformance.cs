@@ -98,15 +98,7 @@ public sealed class SharedEthereumKeyTests(KeyGrid grid)
         Grid.ShareAsync(Grid.Policy(NewName(), SigningAlgorithm.EthereumTransaction, "m/44/60/0/0/*", Rules), KeyKind.Ecdsa);
 }
 
-public sealed class SharedEcdsaKeyTests(KeyGrid grid)
-    : GridKeyConformance(
-        grid,
-        new(KeyCustody.Shared, KeyType.Secp256k1, SigningAlgorithm.EcdsaSecp256k1, "m/0/7") { OwnCall = RefusalCode.CallDenied }
-    )
-{
-    protected override Task<KeyReference> CreateAsync() =>
-        Grid.ShareAsync(Grid.Policy(NewName(), SigningAlgorithm.EcdsaSecp256k1, "m/0/*"), KeyKind.Ecdsa);
-}
+public sealed class SharedEcdsaKeyTests(KeyGrid grid) : SharedKeyConformance(grid, KeyKind.Ecdsa, KeyType.Secp256k1, "m/0/7");
 
 public abstract class DomainKeyConformance(KeyGrid grid, MasterKeyKind kind, KeyType type, KeyAlgorithm algorithm)
     : GridKeyConformance(grid, new(KeyCustody.Domain, type, algorithm))

@@ -3,7 +3,7 @@ using VaultGrid.Model.Wire;
 namespace VaultGrid.Model;
 
 /// <summary>What stands beside a call that has a message signed (action <see cref="Action"/>): the same as in a request to sign.</summary>
-/// <param name="Subject">The message.</param>
+/// <param name="Subject">The message; for ECDSA on either curve the digest.</param>
 /// <param name="Path">The account that signs; <c>m</c> for the key itself.</param>
 public sealed record SignParameters(SigningSubject.Message Subject, DerivationPath Path)
 {
@@ -35,20 +35,10 @@ public sealed record SignParameters(SigningSubject.Message Subject, DerivationPa
             reader.Fail($"they are not of version {Version}");
         var (name, path, tweak) = (reader.Text(NameLimit), reader.Text(PathLimit), reader.Text(TweakLimit));
         var message = reader.Bytes(SigningSubject.Message.Limit).ToArray();
-        if (
-            !SigningAlgorithms.TryParse(name, out var algorithm)
-            || algorithm
-                is not (
-                    SigningAlgorithm.Schnorr
-                    or SigningAlgorithm.Taproot
-                    or SigningAlgorithm.Ed25519
-                    or SigningAlgorithm.Bls
-                    or SigningAlgorithm.EcdsaP256
-                )
-        )
+        if (!SigningAlgorithms.TryParse(name, out var algorithm) || !algorithm.IsRaw())
             reader.Fail("their algorithm is none that signs messages");
-        if (algorithm == SigningAlgorithm.EcdsaP256 && message.Length != Hash256.Length)
-            reader.Fail($"ecdsa-p256 signs a digest of {Hash256.Length} bytes, not {message.Length}");
+        if (algorithm.SignsDigest() && message.Length != Hash256.Length)
+            reader.Fail($"{name} signs a digest of {Hash256.Length} bytes, not {message.Length}");
         TaprootTweak parsed = default;
         if (algorithm == SigningAlgorithm.Taproot ? !TaprootTweak.TryParse(tweak, out parsed) : tweak.Length > 0)
             reader.Fail("their tweak does not fit the algorithm");

@@ -12,10 +12,10 @@ public static class MessageSignatures
     private static ReadOnlySpan<byte> ChallengeTag => "FROST-secp256k1-SHA256-v1chal"u8;
 
     /// <summary>True where a signature is one of this key over this message.</summary>
-    /// <param name="algorithm"><c>schnorr</c>, <c>taproot</c>, <c>ed25519</c>, <c>bls</c> or <c>ecdsa-p256</c>; no other verifies.</param>
-    /// <param name="publicKey">33 bytes, 32 (x only), 32, 48 and 65: of the account and tweak that signed.</param>
-    /// <param name="message">The message; for <c>ecdsa-p256</c> its digest.</param>
-    /// <param name="signature">65, 64, 64 and 96 bytes, and DER.</param>
+    /// <param name="algorithm">A raw one (<see cref="SigningAlgorithms.IsRaw"/>); any other verifies nothing.</param>
+    /// <param name="publicKey">The key of the account and tweak that signed, as its verifiers have it: x alone for Taproot.</param>
+    /// <param name="message">The message; for ECDSA its digest.</param>
+    /// <param name="signature">In its standard form: for ECDSA r ‖ s with a low s on secp256k1, and DER on P-256.</param>
     public static bool Verify(
         SigningAlgorithm algorithm,
         ReadOnlySpan<byte> publicKey,
@@ -31,10 +31,18 @@ public static class MessageSignatures
                 && BlsSignature.Parse(signature).Is(out var read, out _)
                 && key.Verify(message, read),
             SigningAlgorithm.EcdsaP256 => P256PublicKey.Parse(publicKey).Is(out var key, out _) && key.VerifyDigest(message, signature),
-            SigningAlgorithm.EcdsaSecp256k1 or SigningAlgorithm.EthereumTransaction => false,
+            SigningAlgorithm.EcdsaSecp256k1 => VerifyEcdsa(publicKey, message, signature),
+            SigningAlgorithm.EthereumTransaction => false,
             _ when SigningSubject.Document.IsFor(algorithm) => false,
             _ => throw new ArgumentOutOfRangeException(nameof(algorithm), algorithm, "Not a signing algorithm."),
         };
+
+    private static bool VerifyEcdsa(ReadOnlySpan<byte> publicKey, ReadOnlySpan<byte> digest, ReadOnlySpan<byte> signature) =>
+        digest.Length == Hash256.Length
+        && PublicKey.Parse(publicKey).Is(out var key, out _)
+        && EcdsaSignature.FromCompact(signature).Is(out var read, out _)
+        && read.IsLowS
+        && key.Verify(digest, read);
 
     // RFC 9591, appendix B and section 6.5: z·G − c·PK = R, c = H2(R ‖ PK ‖ message).
     private static bool VerifySchnorr(ReadOnlySpan<byte> publicKey, ReadOnlySpan<byte> message, ReadOnlySpan<byte> signature)

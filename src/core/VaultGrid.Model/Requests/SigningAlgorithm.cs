@@ -44,7 +44,7 @@ public enum SigningAlgorithm
     EcdsaP256,
 }
 
-/// <summary>The names of <see cref="SigningAlgorithm"/>.</summary>
+/// <summary>The names and properties of <see cref="SigningAlgorithm"/>.</summary>
 public static class SigningAlgorithms
 {
     /// <summary>The name in documents.</summary>
@@ -65,6 +65,15 @@ public static class SigningAlgorithms
             SigningAlgorithm.EcdsaP256 => "ecdsa-p256",
             _ => throw new ArgumentOutOfRangeException(nameof(algorithm), algorithm, "Not a signing algorithm."),
         };
+
+    /// <summary>True if it signs bytes whose meaning no enclave can read.</summary>
+    public static bool IsRaw(this SigningAlgorithm algorithm) =>
+        algorithm.SignsDigest()
+        || algorithm is SigningAlgorithm.Schnorr or SigningAlgorithm.Taproot or SigningAlgorithm.Ed25519 or SigningAlgorithm.Bls;
+
+    /// <summary>True if it signs a digest of 32 bytes that the caller computed.</summary>
+    public static bool SignsDigest(this SigningAlgorithm algorithm) =>
+        algorithm is SigningAlgorithm.EcdsaSecp256k1 or SigningAlgorithm.EcdsaP256;
 
     /// <summary>Reads a name.</summary>
     public static bool TryParse(string text, out SigningAlgorithm algorithm)

@@ -23,9 +23,10 @@ public abstract record SigningSubject
         }
     }
 
-    /// <summary>A message of at most <see cref="Limit"/> bytes, for the raw algorithms other than ECDSA on secp256k1.</summary>
+    /// <summary>A message of at most <see cref="Limit"/> bytes, for a raw algorithm.</summary>
+    /// <remarks>For <c>ecdsa-secp256k1</c> only calls have one; requests have a <see cref="Digest"/>.</remarks>
     /// <param name="Algorithm">One of those algorithms.</param>
-    /// <param name="Bytes">The message; for a taproot spend BIP-341's signature hash, for ECDSA on P-256 a digest of 32 bytes.</param>
+    /// <param name="Bytes">The message; for a taproot spend BIP-341's signature hash, for ECDSA a digest of 32 bytes.</param>
     /// <param name="Tweak">Which key of a taproot key signs; null for every other scheme.</param>
     public sealed record Message(SigningAlgorithm Algorithm, ReadOnlyMemory<byte> Bytes, TaprootTweak? Tweak) : SigningSubject
     {

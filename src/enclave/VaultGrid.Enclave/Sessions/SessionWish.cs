@@ -80,10 +80,11 @@ internal sealed record SessionWish(SigningSubject Subject, SigningAlgorithm Algo
 
     private Outcome<ApprovedMessage> Whole(VaultKey key)
     {
-        if (key.Birth.Kind.Signs(SigningAlgorithm.EcdsaSecp256k1))
-            return KeySigner.DigestOf(Subject).Then<ApprovedMessage>(digest => new ApprovedMessage(Hash, digest.AsSpan(), Path));
-        return Subject is SigningSubject.Message message && message.Algorithm == key.Birth.Kind.Algorithm()
-            ? new ApprovedMessage(Hash, message.Bytes.Span, Path, message.Tweak?.ToString() ?? "")
+        // Only shared kinds have a raw algorithm, so a dealt key signs no digest for a call, whomever its policy permits.
+        if (Subject is SigningSubject.Message message && message.Algorithm == key.Birth.Kind.Algorithm())
+            return new ApprovedMessage(Hash, message.Bytes.Span, Path, message.Tweak?.ToString() ?? "");
+        return key.Birth.Kind.Signs(SigningAlgorithm.EcdsaSecp256k1)
+            ? KeySigner.DigestOf(Subject).Then<ApprovedMessage>(digest => new ApprovedMessage(Hash, digest.AsSpan(), Path))
             : new Refusal(RefusalCode.PolicyAlgorithm, $"a key of kind {key.Birth.Kind.Name()} does not sign with {Algorithm.Name()}");
     }
 

@@ -9,7 +9,7 @@ namespace VaultGrid.Grains;
 /// <param name="Path">The derivation path.</param>
 /// <param name="Node">The node that signed; in a session the last of its participants.</param>
 /// <param name="Transaction">The signed transaction as a network takes it; empty where none was asked for.</param>
-/// <param name="Session">The session in which several clusters signed; null where one node did.</param>
+/// <param name="Session">The session in which several nodes signed; null where one did.</param>
 /// <param name="Participants">Who took part in it; empty where one node signed.</param>
 [GenerateSerializer, Immutable, Alias("vg.key.signature.v1")]
 public sealed record SignatureReport(

@@ -26,6 +26,8 @@ internal sealed class SharedKeyHandle(GridCaller caller, SharedKeySource source,
 
     protected override async Task<Outcome<SignResult>> CallAsync(ExpectedSignature expected, CancellationToken cancellationToken)
     {
+        if (expected.Subject is SigningSubject.Digest)
+            return await CallForDigestAsync(expected, cancellationToken).ConfigureAwait(false);
         if (expected.Subject is not SigningSubject.Message message)
             return await base.CallAsync(expected, cancellationToken).ConfigureAwait(false);
         if (SigningRequests.CheckSize(expected) is { } tooLarge)
@@ -45,6 +47,20 @@ internal sealed class SharedKeyHandle(GridCaller caller, SharedKeySource source,
 
     private static PolicyKeyState StateOf(VerifiedKey key) =>
         new(new KeyReference.Shared(key.Key), key.Key, key.Birth.Kind, key.Policy, key.Clusters?.All ?? [key.Cluster]);
+
+    private async Task<Outcome<SignResult>> CallForDigestAsync(ExpectedSignature expected, CancellationToken cancellationToken)
+    {
+        var digest = new SigningSubject.Message(SigningAlgorithm.EcdsaSecp256k1, expected.Input.Data, null);
+        var answer = await keys.SignAsync(_key, new SignParameters(digest, expected.Input.Path), cancellationToken).ConfigureAwait(false);
+        if (!answer.Is(out var signed, out var refusal))
+            return refusal;
+
+        // The answer is r ‖ s, and one of the two recovery ids gives the key.
+        var even = WithRecoveryId(0);
+        return even.Refusal is null ? even : WithRecoveryId(1);
+
+        Outcome<SignResult> WithRecoveryId(byte id) => expected.Verify(new ReadOnlyMemory<byte>([.. signed.Signature.Span, id]));
+    }
 
     private bool LeadsTo(DerivationPath path) => State.Policy.Paths.Any(pattern => pattern.AllowsAbove(path));
 }

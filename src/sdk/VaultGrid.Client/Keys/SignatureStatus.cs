@@ -38,7 +38,7 @@ public sealed record SignatureStatus
     /// <summary>The node that signed; in a session the last of its participants.</summary>
     public required NodeId Node { get; init; }
 
-    /// <summary>The session in which several clusters signed; left out where one node did.</summary>
+    /// <summary>The session in which several nodes signed; left out where one did. Only a dealt key's has a journal.</summary>
     public Hash256? Session { get; init; }
 
     /// <summary>Who took part in it, in order.</summary>

@@ -3,10 +3,10 @@ namespace VaultGrid.Client;
 /// <summary>A signature of a shared key.</summary>
 public sealed record MessageSignatureStatus
 {
-    /// <summary><c>schnorr</c>, <c>taproot</c>, <c>ed25519</c>, <c>bls</c> or <c>ecdsa-p256</c>.</summary>
+    /// <summary><c>schnorr</c>, <c>taproot</c>, <c>ed25519</c>, <c>bls</c>, <c>ecdsa-secp256k1</c> or <c>ecdsa-p256</c>.</summary>
     public required string Algorithm { get; init; }
 
-    /// <summary>65 bytes (R ‖ z, RFC 9591), 64 (BIP-340), 64 (RFC 8032) or 96 (G2, compressed).</summary>
+    /// <summary>65 bytes (R ‖ z, RFC 9591), 64 (BIP-340), 64 (RFC 8032), 96 (G2, compressed), 64 (r ‖ s) or DER.</summary>
     public required ReadOnlyMemory<byte> Signature { get; init; }
 
     /// <summary>The key that it verifies under: of the account and tweak that signed.</summary>

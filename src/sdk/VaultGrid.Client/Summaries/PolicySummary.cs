@@ -66,7 +66,7 @@ public static class PolicySummary
                 );
         }
 
-        if (policy.Algorithms.Any(algorithm => algorithm is SigningAlgorithm.EcdsaSecp256k1 or SigningAlgorithm.EcdsaP256))
+        if (policy.Algorithms.Any(SigningAlgorithms.SignsDigest))
             lines.Add(new SummaryLine("warning", "raw digests are allowed: nobody can see what such a signature does"));
         return lines;
     }

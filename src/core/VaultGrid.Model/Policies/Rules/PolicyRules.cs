@@ -160,7 +160,7 @@ public sealed class PolicyRules
     {
         if (policy.KeyId == KeyId.Provisioning)
             return "the provisioning policy signs nothing: no rules";
-        if (policy.Algorithms.FirstOrDefault(IsRaw, (SigningAlgorithm)(-1)) is var raw and >= 0)
+        if (policy.Algorithms.FirstOrDefault(SigningAlgorithms.IsRaw, (SigningAlgorithm)(-1)) is var raw and >= 0)
             return $"it has rules, and allows '{raw.Name()}': what such signatures do can't be read, so they would void the rules; leave out one or the other";
         var admins = policy.Admins.Select(admin => admin.Identity).ToHashSet(StringComparer.Ordinal);
         if (Groups.FirstOrDefault(group => !group.Identities.All(admins.Contains)) is { } group)
@@ -219,15 +219,6 @@ public sealed class PolicyRules
 
     private static (PolicyRule Permit, string Clause) MisfitOf(RuleMatcher permit, Effect effect, RuleCase judged) =>
         (permit.Rule, permit.Match(effect, judged, out var misfit) == Fit.Yes ? "" : misfit!);
-
-    private static bool IsRaw(SigningAlgorithm algorithm) =>
-        algorithm
-            is SigningAlgorithm.EcdsaSecp256k1
-                or SigningAlgorithm.EcdsaP256
-                or SigningAlgorithm.Schnorr
-                or SigningAlgorithm.Taproot
-                or SigningAlgorithm.Ed25519
-                or SigningAlgorithm.Bls;
 
     private static ImmutableArray<T> Ordered<T>(IEnumerable<T> items)
         where T : notnull => [.. items.OrderBy(item => item.ToString(), StringComparer.Ordinal)];

@@ -16,6 +16,12 @@ internal sealed record EcdsaVerifier(Hash256 Digest, DerivationPath Path, Public
         intent.Subject switch
         {
             SigningSubject.Digest digest => Of(digest.Value, intent.Path, null, key),
+            SigningSubject.Message call when call.Algorithm == key.Kind.Algorithm() => Of(
+                new Hash256(call.Bytes.Span),
+                intent.Path,
+                null,
+                key
+            ),
             SigningSubject.EthereumTransaction subject => EthereumTransaction
                 .DecodeUnsigned(subject.Unsigned.Span)
                 .Then(transaction => Of(transaction.SigningHash, intent.Path, transaction, key)),
