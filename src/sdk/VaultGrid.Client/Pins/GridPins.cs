@@ -71,7 +71,7 @@ public sealed class GridPins
             Reload();
             var before = _pins;
             _pins = change(before);
-            if (_file is null || PinsJson.Write(_pins).AsSpan().SequenceEqual(PinsJson.Write(before)))
+            if (_file is null || ReferenceEquals(_pins, before) || PinsJson.Write(_pins).AsSpan().SequenceEqual(PinsJson.Write(before)))
                 return;
             try
             {
@@ -99,7 +99,7 @@ public sealed class GridPins
     {
         try
         {
-            if (_file is not null)
+            if (_file is not null && !_file.Holds(_stored))
                 _ = TryTake(_file.Read());
         }
         catch (Exception fault) when (PinsFile.IsFailure(fault))

@@ -45,6 +45,8 @@ public sealed partial record PinSet
     public PinSet With(ClusterPins cluster)
     {
         ArgumentNullException.ThrowIfNull(cluster);
+        if (Clusters.Contains(cluster))
+            return this;
         var others = Clusters.Where(pins => pins.Cluster != cluster.Cluster);
         return this with { Clusters = [.. others.Append(cluster).OrderBy(pins => pins.Cluster.Number)] };
     }
@@ -73,6 +75,10 @@ public sealed record ClusterPins(
     DocumentPin? Membership = null
 )
 {
+    private static readonly Comparer<Hash256> ByBytes = Comparer<Hash256>.Create(
+        (one, other) => one.AsSpan().SequenceCompareTo(other.AsSpan())
+    );
+
     internal KeyPin? Find(Hash256 key) => Keys.FirstOrDefault(pin => pin.Key == key);
 
     internal ClusterPins Advance(VerifiedCluster seen)
@@ -96,7 +102,8 @@ public sealed record ClusterPins(
     internal ClusterPins Advance(StatedKey seen)
     {
         var hash = seen.Birth.Hash();
-        var pin = Find(hash) ?? new KeyPin(seen.Birth.KeyId, seen.Birth.Kind.Name(), hash);
+        var known = Find(hash);
+        var pin = known ?? new KeyPin(seen.Birth.KeyId, seen.Birth.Kind.Name(), hash);
         var next =
             seen.Standing == KeyStanding.Deleted
                 ? pin with
@@ -107,8 +114,10 @@ public sealed record ClusterPins(
                 {
                     Policy = DocumentPin.Newer(pin.Policy, new(seen.PolicyNumber, seen.Policy)),
                 };
+        if (next == known)
+            return this;
         var keys = Keys.Where(other => other.Key != hash).Append(next);
-        return this with { Keys = [.. keys.OrderBy(key => $"{key.Name} {key.Key}", StringComparer.Ordinal)] };
+        return this with { Keys = [.. keys.OrderBy(key => key.Name.ToString(), StringComparer.Ordinal).ThenBy(key => key.Key, ByBytes)] };
     }
 }
 

@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Diagnostics;
 using System.Security.Cryptography;
 
@@ -16,6 +17,15 @@ internal sealed class PinsFile(string path)
     public static bool IsFailure(Exception fault) => fault is IOException or UnauthorizedAccessException;
 
     public byte[] Read() => File.ReadAllBytes(Path);
+
+    /// <summary>True if this is its content. Every check asks, and a file with many keys is too large to allocate each time.</summary>
+    public bool Holds(ReadOnlySpan<byte> content)
+    {
+        using var file = File.OpenHandle(Path);
+        using var buffer = MemoryPool<byte>.Shared.Rent(content.Length + 1);
+        var length = RandomAccess.Read(file, buffer.Memory.Span, 0);
+        return buffer.Memory.Span[..length].SequenceEqual(content);
+    }
 
     /// <summary>Waits for other writers. Dispose of the stream to let them in.</summary>
     public FileStream Lock()
