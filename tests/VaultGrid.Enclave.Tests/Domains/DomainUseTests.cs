@@ -58,6 +58,7 @@ public sealed class DomainUseTests : IAsyncLifetime
     [InlineData(MasterKeyKind.Ed25519)]
     [InlineData(MasterKeyKind.EcdsaP256)]
     [InlineData(MasterKeyKind.EcdsaSecp256k1)]
+    [InlineData(MasterKeyKind.Rsa2048)]
     [InlineData(MasterKeyKind.Rsa3072)]
     public async Task A_key_pair_signs_what_its_public_half_verifies(MasterKeyKind kind)
     {
@@ -89,6 +90,47 @@ public sealed class DomainUseTests : IAsyncLifetime
             .RefusesAsync(
                 RefusalCode.InputMalformed,
                 _grid.Call(new DomainParameters.DecryptData(domain.Keys.Hash, 1, new byte[384])).Use(domain)
+            );
+    }
+
+    [Fact]
+    public async Task PKCS1_signs_nothing_but_a_DigestInfo_and_only_with_RSA()
+    {
+        var domain = await _grid.CreateAsync(1, _first, MasterKeyKind.Rsa2048);
+        using var rsa = RSA.Create();
+        rsa.ImportSubjectPublicKeyInfo(domain.Keys.Current.Public.Span, out _);
+        var digest = SHA256.HashData("a statement"u8);
+        var info = DigestInfo.Encode(HashAlgorithmName.SHA256, digest);
+
+        var answer = await _grid[2].AskAsync(_grid.Call(new DomainParameters.SignPkcs1(domain.Keys.Hash, 0, info)).Use(domain));
+
+        Assert.True(rsa.VerifyHash(digest, answer.Result.Span, HashAlgorithmName.SHA256, RSASignaturePadding.Pkcs1));
+        foreach (
+            var other in (byte[][])
+                [
+                    [],
+                    digest,
+                    info[..^1],
+                    [.. info, 0],
+                    [0x31, .. info[1..]],
+                ]
+        )
+            await _grid[2]
+                .RefusesAsync(
+                    RefusalCode.InputMalformed,
+                    _grid.Call(new DomainParameters.SignPkcs1(domain.Keys.Hash, 0, other)).Use(domain)
+                );
+        var ciphertext = rsa.Encrypt(digest, RSAEncryptionPadding.OaepSHA256);
+        await _grid[2]
+            .RefusesAsync(
+                RefusalCode.CallMalformed,
+                _grid.Call(new DomainParameters.SignPkcs1(domain.Keys.Hash, 0, ciphertext)).Use(domain)
+            );
+        var pair = await _grid.CreateAsync(1, _first, MasterKeyKind.EcdsaP256, id: _grid.Other);
+        await _grid[1]
+            .RefusesAsync(
+                RefusalCode.DomainUse,
+                _grid.Call(new DomainParameters.SignPkcs1(pair.Keys.Hash, 0, info), _grid.Other).Use(pair)
             );
     }
 
