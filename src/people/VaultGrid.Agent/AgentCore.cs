@@ -30,7 +30,7 @@ public sealed class AgentCore : IAsyncDisposable
         var directory = new KeyDirectory(grid, identity, authorities, time, pins).WithSharedKeys();
         Verifier = directory.Verifier;
         var store = new RequestStore(Path.Combine(StateDirectory, "requests"), settings.RequestLimit, time, log);
-        Requests = new AttendedRequests(store, Client.Identity.Uri, log);
+        Requests = new AttendedRequests(grid, store, Client.Identity.Uri, log);
         Keys = new KeyCatalogue(directory, settings, time, log);
     }
 

@@ -11,11 +11,13 @@ namespace VaultGrid.Agent;
 public sealed class AttendedRequests
 {
     private readonly ConcurrentDictionary<Hash256, Task> _turns = new();
+    private readonly IVaultGrid _grid;
     private readonly RequestStore _store;
     private readonly string _client;
     private readonly Action<string> _log;
 
-    internal AttendedRequests(RequestStore store, string client, Action<string> log) => (_store, _client, _log) = (store, client, log);
+    internal AttendedRequests(IVaultGrid grid, RequestStore store, string client, Action<string> log) =>
+        (_grid, _store, _client, _log) = (grid, store, client, log);
 
     /// <summary>True if approvers might permit what was refused to an own call.</summary>
     public static bool MayHelp(Refusal ownCall) => ownCall.Code is RefusalCode.CallDenied or RefusalCode.PolicyRules;
@@ -63,42 +65,31 @@ public sealed class AttendedRequests
     public IReadOnlyList<SignInput> InputsOf(AgentKey key) =>
         [.. _store.All.Where(filed => filed.Key == key.Id).Select(filed => filed.Input)];
 
-    // Any other refusal may pass, and must not cost the approvals that were given.
-    private static bool IsFinal(Refusal refusal) =>
-        refusal.Code
-            is RefusalCode.RequestExpired
-                or RefusalCode.RequestUnknown
-                or RefusalCode.PolicySuperseded
-                or RefusalCode.PolicyPath
-                or RefusalCode.PolicyAlgorithm
-                or RefusalCode.KeyUnknown;
-
     /// <returns>Null if a new request is needed.</returns>
+    /// <remarks>
+    /// No refusal of the grid ends a request. Otherwise a hostile relay could keep a signed payment, and have it filed again under the
+    /// next nonce. A request ends by this clock, or with its policy, which the handle has verified.
+    /// </remarks>
     private async Task<Outcome<SignResult>?> ResumeAsync(AgentKey key, Hash256 call, CancellationToken cancellationToken)
     {
         if (_store.Find(call) is not { } filed)
             return null;
         var outcome = await key.Handle.ResumeAsync(filed.Request, cancellationToken);
-        if (!outcome.Is(out var result, out var refusal))
-        {
-            if (!IsFinal(refusal))
-                return outcome;
-            _store.Remove(call);
-            _log($"dropped request {IdOf(filed)} for {key.Name}: {refusal}");
-            return new Refusal(refusal.Code, $"{refusal.Detail}; the same call again files a new request");
-        }
+        if (outcome.Refusal?.Code == RefusalCode.RequestUnknown)
+            outcome = (await _grid.SubmitAsync(filed.Submission, cancellationToken)).Refusal
+                ?? await key.Handle.ResumeAsync(filed.Request, cancellationToken);
 
-        if (result is SignResult.Signed)
+        if (outcome.Is(out var result, out var refusal) && result is SignResult.Signed)
         {
             if (_store.MarkSigned(call))
-                _log($"request {IdOf(filed)} for {key.Name} is signed");
+                _log($"request {filed.Parsed?.Id} for {key.Name} is signed");
             return outcome;
         }
 
-        if (filed.Policy >= key.Description.Policy?.Number)
+        if (filed.Policy >= key.Description.Policy?.Number || refusal?.Code.IsRetriable() == true)
             return outcome;
         _store.Remove(call);
-        _log($"dropped request {IdOf(filed)} for {key.Name}: the key has a new policy");
+        _log($"dropped request {filed.Parsed?.Id} for {key.Name}: the key has a new policy");
         return null;
     }
 
@@ -141,8 +132,6 @@ public sealed class AttendedRequests
             _store.Release();
         }
     }
-
-    private static RequestId IdOf(FiledRequest filed) => RequestDocument.Parse(filed.Request.Span).Value.Request.Id;
 
     private static string Shorten(string purpose) =>
         PlainText.Tidy(purpose.Length > Request.PurposeLimit ? purpose[..Request.PurposeLimit] : purpose);

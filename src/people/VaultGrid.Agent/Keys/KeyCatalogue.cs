@@ -49,12 +49,15 @@ public sealed class KeyCatalogue : IAsyncDisposable
     {
         var reference = KeyReference.Parse(nameOrReference).Is(out var parsed, out _) ? parsed : null;
         bool IsMeant(KeyDescription key) => reference is not null && _names.Means(reference, key);
-        return FindAsync(
-            reference?.ToString() ?? "of that name",
-            list => list.Named(nameOrReference) is { } key ? [key] : [.. list.All.Where(each => IsMeant(each.Description))],
-            IsMeant,
-            cancellationToken
-        );
+        List<AgentKey> Search(KeyList list)
+        {
+            if (list.Named(nameOrReference) is { } key)
+                return [key];
+            var namesakes = list.All.Where(each => each.Description.Name == nameOrReference).ToList();
+            return namesakes.Count > 1 ? namesakes : [.. list.All.Where(each => IsMeant(each.Description))];
+        }
+
+        return FindAsync(reference?.ToString() ?? "of that name", Search, IsMeant, cancellationToken);
     }
 
     /// <summary>The same by <see cref="AgentKey.Id"/>.</summary>
