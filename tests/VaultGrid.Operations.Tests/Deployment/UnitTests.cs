@@ -12,7 +12,10 @@ public sealed class UnitTests : IDisposable
     public UnitTests()
     {
         foreach (var file in Directory.GetFiles(Repository.PathOf("silo-config", "systemd"), "*.service"))
-            File.Copy(file, Path.Combine(_folder, Path.GetFileName(file).Replace("@.", "@1-2.", StringComparison.Ordinal)));
+        {
+            var instance = file.EndsWith("agent@.service", StringComparison.Ordinal) ? "@www-data." : "@1-2.";
+            File.Copy(file, Path.Combine(_folder, Path.GetFileName(file).Replace("@.", instance, StringComparison.Ordinal)));
+        }
     }
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
@@ -21,6 +24,7 @@ public sealed class UnitTests : IDisposable
     [InlineData("vaultgrid-enclave@1-2.service", MostExposed)]
     [InlineData("vaultgrid-silo.service", MostExposedOfOthers)]
     [InlineData("vaultgrid-relay.service", MostExposedOfOthers)]
+    [InlineData("vaultgrid-agent@www-data.service", MostExposedOfOthers)]
     public async Task Systemd_understands_each_setting_and_calls_it_safe(string unit, string threshold)
     {
         if (!Tool.Has("systemd-analyze"))
@@ -43,6 +47,7 @@ public sealed class UnitTests : IDisposable
     [Theory]
     [InlineData("vaultgrid-silo.service")]
     [InlineData("vaultgrid-relay.service")]
+    [InlineData("vaultgrid-agent@www-data.service")]
     public void A_servers_filter_ends_by_allowing_what_the_runtime_needs(string unit) =>
         Assert.Equal(
             "SystemCallFilter=sched_setaffinity",
