@@ -1,0 +1,10 @@
+namespace VaultGrid.Pkcs11;
+
+internal enum OperationKind
+{
+    Sign,
+    Verify,
+    Encrypt,
+    Decrypt,
+    Digest,
+}
