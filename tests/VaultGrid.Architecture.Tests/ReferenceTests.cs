@@ -29,7 +29,9 @@ public sealed class ReferenceTests
         ["VaultGrid.Dpk"] = ["VaultGrid.Chain", "VaultGrid.Client"],
         ["VaultGrid.Telemetry"] = [],
         ["VaultGrid.Channels"] = ["VaultGrid.Client"],
-        ["VaultGrid.Agent"] = ["VaultGrid.Chain", "VaultGrid.Client", "VaultGrid.Client.Secrets"],
+        ["VaultGrid.Agent"] = ["VaultGrid.Chain", "VaultGrid.Client", "VaultGrid.Client.Secrets", "VaultGrid.Pkcs11.Contracts"],
+        ["VaultGrid.Pkcs11.Contracts"] = [],
+        ["VaultGrid.Pkcs11"] = ["VaultGrid.Pkcs11.Contracts"], // it runs inside other people's programs
         ["VaultGrid.Relay"] =
         [
             "VaultGrid.Platform",
@@ -114,13 +116,13 @@ public sealed class ReferenceTests
     }
 
     [Fact]
-    public void Only_crypto_and_the_enclave_may_use_unsafe_code()
+    public void Only_crypto_the_enclave_and_the_PKCS11_module_may_use_unsafe_code()
     {
         var unsafeProjects = Directory
             .GetFiles(Repository.PathOf("src"), "*.csproj", SearchOption.AllDirectories)
             .Where(path => File.ReadAllText(path).Contains("<AllowUnsafeBlocks>true", StringComparison.Ordinal))
             .Select(path => Path.GetFileNameWithoutExtension(path)!)
             .Order();
-        Assert.Equal(["VaultGrid.Crypto", "VaultGrid.Enclave"], unsafeProjects);
+        Assert.Equal(["VaultGrid.Crypto", "VaultGrid.Enclave", "VaultGrid.Pkcs11"], unsafeProjects);
     }
 }

@@ -13,7 +13,7 @@ internal sealed class AgentCommand : LeafCommand
         : base(
             "agent",
             "Offer this client's keys to other software: PKCS#11, Ethereum JSON-RPC, a KMS API",
-            "vaultgrid agent --offer 1/treasury"
+            "vaultgrid agent --socket agent.sock --offer 1/treasury"
         )
     {
         foreach (var option in _frontEnds.SelectMany(frontEnd => frontEnd.All).Concat(_options.All))

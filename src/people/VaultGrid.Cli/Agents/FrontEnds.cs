@@ -18,6 +18,7 @@ internal static class FrontEnds
     public static IReadOnlyList<IFrontEndOptions> Create() =>
         [
             // In the order of '--help'.
+            new Pkcs11Options(),
             new JsonRpcOptions(),
         ];
 }
