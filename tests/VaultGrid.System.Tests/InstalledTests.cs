@@ -51,6 +51,7 @@ public sealed class InstalledTests(InstalledTests.Clone clone) : IClassFixture<I
                 "share/bash-completion/completions/vaultgrid",
                 "share/vaultgrid/bridge.proto",
                 "lib/vaultgrid/vaultgrid-silo",
+                "lib/libvaultgrid-pkcs11.so",
             ],
             file => Assert.True(File.Exists(Path.Combine(prefix, file)), file)
         );
