@@ -29,6 +29,7 @@ async function withEthers() {
     signMessage: (message) => signer.signMessage(message),
     signTypedData: () => signer.signTypedData(domain, types, note),
     errorOf: (fault) => fault.info?.error ?? fault.error,
+    statusOf: (fault) => fault.response?.statusCode,
     end: () => provider.destroy(),
   };
 }
@@ -46,6 +47,7 @@ async function withViem() {
     signMessage: (message) => client.signMessage({ account, message }),
     signTypedData: () => client.signTypedData({ account, domain, types, primaryType: "Note", message: note }),
     errorOf: (fault) => fault.walk(),
+    statusOf: (fault) => fault.walk().status,
     end: () => {},
   };
 }
@@ -53,6 +55,8 @@ async function withViem() {
 const client = await (library === "ethers" ? withEthers() : withViem());
 const chain = new ethers.JsonRpcProvider(node, chainId, { staticNetwork: true, cacheTimeout: -1 });
 const failure = (transaction) => client.send(transaction).then(() => ({}), client.errorOf);
+// On a busy machine the agent's time for an answer may run out. A repeated call pays once.
+const insist = (transaction) => client.send(transaction).catch((fault) => (client.statusOf(fault) === 504 ? insist(transaction) : Promise.reject(fault)));
 const large = { to: payee, value: 3n * ether };
 
 async function pays(what, amount, work) {
@@ -74,7 +78,7 @@ async function first() {
   checks.that(refused.code === -32003 && refused.data?.code === "policy.rules", `a payment to a stranger got ${JSON.stringify(refused)}`);
 
   const nonce = await chain.getTransactionCount(client.address);
-  const receipts = await pays("a hundred equal payments", 700n, () => Promise.all(Array.from({ length: 100 }, () => client.send({ to: payee, value: 7n }))));
+  const receipts = await pays("a hundred equal payments", 700n, () => Promise.all(Array.from({ length: 100 }, () => insist({ to: payee, value: 7n }))));
   checks.that(new Set(receipts.map(({ hash }) => hash)).size === 100, "a hundred sends share hashes");
   checks.that((await chain.getTransactionCount(client.address)) === nonce + 100, "a hundred sends did not take a hundred nonces");
 

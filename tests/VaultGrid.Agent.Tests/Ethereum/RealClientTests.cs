@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using VaultGrid.Testing;
 
 namespace VaultGrid.Agent.Tests.Ethereum;
 

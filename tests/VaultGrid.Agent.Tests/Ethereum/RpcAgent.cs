@@ -4,7 +4,6 @@ using System.Text;
 using System.Text.Json.Nodes;
 using VaultGrid.Agent.Ethereum;
 using VaultGrid.Chain;
-using VaultGrid.Testing;
 
 namespace VaultGrid.Agent.Tests.Ethereum;
 

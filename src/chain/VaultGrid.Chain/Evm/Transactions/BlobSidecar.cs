@@ -34,7 +34,8 @@ public sealed class BlobSidecar
             ? new BlobSidecar(blobs, commitments, proofs)
             : new Refusal(
                 RefusalCode.TransactionMalformed,
-                $"each of the 'blobs' has {BlobLength} bytes, one of the 'commitments', and 1 or {CellsPerBlob} 'proofs' of {PointLength} bytes"
+                $"each of the 'blobs' has {BlobLength} bytes, one of the 'commitments', "
+                    + $"and 1 or {CellsPerBlob} 'proofs' of {PointLength} bytes"
             );
     }
 

@@ -37,18 +37,19 @@ internal sealed record RpcError(long Code, string Message, JsonNode? Data = null
         return new(CodeOf(refusal.Code), message, new JsonObject { ["code"] = refusal.Code.Name() });
     }
 
-    public static RpcError Of(SignResult.AwaitingApproval request) =>
-        new(
-            Unauthorized,
-            $"request {request.Id} {(request.Reason is { Code: RefusalCode.PolicyWaiting } delay ? $"waits ({delay.Detail})" : "waits for approval")}: "
-                + "repeat this call once it is approved",
-            new JsonObject
-            {
-                ["request"] = request.Id,
-                ["approvals"] = request.Approvals,
-                ["expires"] = UtcTime.Format(request.Expires),
-            }
-        );
+    public static RpcError Of(SignResult.AwaitingApproval request)
+    {
+        var state = request.Reason is { Code: RefusalCode.PolicyWaiting } delay
+            ? $"is approved and waits ({delay.Detail}): repeat this call then"
+            : "waits for approval: repeat this call once it is approved";
+        var data = new JsonObject
+        {
+            ["request"] = request.Id,
+            ["approvals"] = request.Approvals,
+            ["expires"] = UtcTime.Format(request.Expires),
+        };
+        return new(Unauthorized, $"request {request.Id} {state}", data);
+    }
 
     private static int CodeOf(RefusalCode code) =>
         code switch

@@ -37,7 +37,7 @@ internal sealed class ChainPin : IDisposable
             return refusal;
 
         var source = _options.ChainId is null ? ", which the node named at first contact; --chain-id sets it" : "";
-        _log($"ethereum: signing transactions for chain {EthereumChain.Label(id)}{source}");
+        _log($"ethereum: signing transactions for {EthereumChain.Label(id)}{source}");
         return _chain = new AgentChain(id, _options, _time);
     }
 

@@ -103,12 +103,8 @@ internal sealed class SendAttempt(AgentCore core, SendJournal journal, INonceLed
             return refusal;
 
         var terms = new Authorisation.Approvals(call.Purpose, life);
-        if (
-            !(await Key.Handle.SignAsync(call.Account.InputOf(record.Transaction), terms, CancellationToken.None)).Is(
-                out var result,
-                out refusal
-            )
-        )
+        var filed = await Key.Handle.SignAsync(call.Account.InputOf(record.Transaction), terms, CancellationToken.None);
+        if (!filed.Is(out var result, out refusal))
         {
             await ledger.ReleaseAsync(record.Id);
             return refusal;
@@ -208,7 +204,7 @@ internal sealed class SendAttempt(AgentCore core, SendJournal journal, INonceLed
         await ledger.ReleaseAsync(record.Id);
         journal.Remove(record.Id);
         if (!record.Request.IsEmpty)
-            call.Purpose += $"; replaces request {RequestOf(record).Id} with nonce {record.Nonce}: check that that has not paid";
+            call.Purpose += $"; replaces request {RequestOf(record).Id} with nonce {record.Nonce}: check that it has not paid";
     }
 
     private static Request RequestOf(SendRecord record) => RequestDocument.Parse(record.Request.Span).Value.Request;

@@ -30,9 +30,10 @@ internal static class TransactionPricing
         if (transaction.FeeLimit <= chain.MaxFee)
             return transaction;
         var (fee, coin) = (transaction.FeeLimit ?? UInt256.MaxValue, EthereumChain.CoinOf(chain.Id));
+        var price = new GasPrice(transaction.GasPriceLimit);
         return new Refusal(
             RefusalCode.ChainFee,
-            $"the fee may reach {EtherAmount.ToEther(fee)} {coin} ({transaction.GasLimit} gas at {new GasPrice(transaction.GasPriceLimit)}), "
+            $"the fee may reach {EtherAmount.ToEther(fee)} {coin} ({transaction.GasLimit} gas at {price}), "
                 + $"more than the agent's --max-fee of {EtherAmount.ToEther(chain.MaxFee)}"
         );
     }
