@@ -1,10 +1,9 @@
-using System.Reflection;
 using System.Text.RegularExpressions;
 
 namespace VaultGrid.Cli.Tests.Lying;
 
 /// <summary>
-/// SECURITY.md names a test of this folder as <c>[its name with spaces][ItsClass]</c>, in the last column of its tables of claims.
+/// SECURITY.md names a test as <c>[its name with spaces][ItsClass]</c>, in the last column of its tables of claims.
 /// </summary>
 public sealed partial class SecurityPageTests
 {
@@ -23,12 +22,13 @@ public sealed partial class SecurityPageTests
         Assert.All(TestLink().Matches(Page), link =>
         {
             var (name, type) = (link.Groups["name"].Value.Replace(' ', '_'), link.Groups["class"].Value);
-            var method = typeof(LyingGrid).Assembly.GetType($"{typeof(LyingGrid).Namespace}.{type}")?.GetMethod(name);
-            Assert.True(method?.GetCustomAttribute<FactAttribute>() is { Skip: null, Explicit: false }, $"no test {type}.{name} runs");
+            var file = Page.Split('\n').Single(line => line.StartsWith($"[{type}]: ", StringComparison.Ordinal)).Split(' ')[1];
+            Assert.EndsWith($"/{type}.cs", file, StringComparison.Ordinal);
 
-            var file = $"tests/VaultGrid.Cli.Tests/Lying/{type}.cs";
-            Assert.Contains($"\n[{type}]: {file}\n", Page, StringComparison.Ordinal);
-            Assert.True(File.Exists(Repository.PathOf(file)), $"{file} is missing");
+            // Tests of other projects are known only by their source.
+            var source = File.ReadAllText(Repository.PathOf(file));
+            var test = source.Split("\n\n").FirstOrDefault(block => block.Contains($" {name}(", StringComparison.Ordinal)) ?? "";
+            Assert.True(RunningTest().IsMatch(test), $"no test {type}.{name} runs");
         });
     }
 
@@ -50,4 +50,8 @@ public sealed partial class SecurityPageTests
 
     [GeneratedRegex(@"\[(?<name>[^\]\[]+)\]\[(?<class>\w+)\]")]
     private static partial Regex TestLink();
+
+    // An attribute with arguments may skip its test.
+    [GeneratedRegex(@"\[(Fact|Theory)[\],]")]
+    private static partial Regex RunningTest();
 }
