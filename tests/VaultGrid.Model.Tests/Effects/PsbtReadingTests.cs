@@ -55,6 +55,35 @@ public sealed class PsbtReadingTests : IDisposable
         Assert.Equal(RefusalCode.InputUnsupported, PsbtReading.Of(signed.Finalized(), wallet.Account).Refusal?.Code);
     }
 
+    [Theory, MemberData(nameof(Wallets))]
+    public void Imported_account_at_m_signs_what_it_signed_at_its_old_path_but_for_taproot(
+        BitcoinAccountType type,
+        uint version,
+        bool relative
+    )
+    {
+        using var wallet = new TestWallet(3, type);
+        var psbt = new PsbtDraft()
+            .Spend(_theirs, 1, Million)
+            .Spend(wallet, 5, Million, relative: relative)
+            .Pay(_theirs.Script(0, 0), Million)
+            .Return(wallet, 1, 4, 990_000)
+            .Build(version);
+        var before = PsbtReading.Of(psbt, wallet.Account).Value;
+        var root = ExtendedPublicKey.Root(wallet.Account.Key.PublicKey, wallet.Account.Key.ChainCode);
+        var after = PsbtReading.Of(psbt, DerivationPath.Master, root);
+
+        if (type == BitcoinAccountType.P2tr)
+        {
+            Assert.Equal(RefusalCode.InputUnsupported, after.Refusal?.Code);
+            return;
+        }
+
+        Assert.Equal(("m/0/5", before.Parts[0].Digest), (Assert.Single(after.Value.Parts).Path.ToString(), after.Value.Parts[0].Digest));
+        Assert.Equal("m/1/4", Assert.Single(after.Value.Returns).ToString());
+        Assert.Equal(before.Effects.Select(effect => effect.Text), after.Value.Effects.Select(effect => effect.Text));
+    }
+
     [Fact]
     public void A_taproot_key_may_be_named_by_the_output_that_it_makes()
     {

@@ -42,7 +42,8 @@ public static class AddressUse
             : new Refusal(RefusalCode.InputUnsupported, $"a key of kind {kind.Name()} can't sign for Ethereum");
     }
 
-    // m / purpose' / coin' / account' / branch / index, with or without the marks.
+    // m / purpose' / coin' / account' / branch / index, with or without the marks; or m / branch / index of an imported account.
     private static bool IsAddressOf(BitcoinAccountType type, DerivationPath path) =>
-        path.Depth == 5 && BitcoinAccount.TypeOf(path) == type && path.Steps[3] <= 1 && !DerivationPath.IsHardened(path.Steps[4]);
+        path.Steps is [.., <= 1, < DerivationPath.Hardened]
+        && (path.Depth == 2 ? type != BitcoinAccountType.P2tr : path.Depth == 5 && BitcoinAccount.TypeOf(path) == type);
 }

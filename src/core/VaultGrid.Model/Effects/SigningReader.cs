@@ -88,9 +88,9 @@ public static class SigningReader
 
     private static Outcome<SigningReading> ReadPsbt(DerivationPath path, ExtendedPublicKey key, ReadOnlySpan<byte> document)
     {
-        if (!BitcoinAccount.Of(path, key).Is(out var account, out var refusal) || !Psbt.Parse(document).Is(out var psbt, out refusal))
-            return refusal;
-        return PsbtReading.Of(psbt, account);
+        if (path.Depth > 0 && BitcoinAccount.Of(path, key).Refusal is { } noAccount)
+            return noAccount;
+        return Psbt.Parse(document).Then(psbt => PsbtReading.Of(psbt, path, key));
     }
 
     private static Outcome<SigningReading> ReadMessage(

@@ -65,6 +65,8 @@ internal static class SubjectFile
                 "give the account's extended public key with --xpub, and its path with --path",
                 "'vaultgrid key xpub' tells it; change is known by it"
             );
-        return PsbtReading.Of(psbt, BitcoinAccount.Of(path, key).OrEnd("--path")).OrEnd(file);
+        return path.Depth == 0
+            ? PsbtReading.Of(psbt, path, key).OrEnd(file)
+            : PsbtReading.Of(psbt, BitcoinAccount.Of(path, key).OrEnd("--path")).OrEnd(file);
     }
 }

@@ -151,7 +151,11 @@ public sealed class BitcoinAccount
     /// </summary>
     internal AccountPlace? PlaceOf(DerivationPath path)
     {
-        var below = path.StartsWith(Path) ? path.Steps[Path.Depth..] : path.Steps;
+        // Wallets go on naming the keys of an imported account, which is at m, by their old paths.
+        var below =
+            Path.Depth == 0 ? path.Steps[Math.Max(0, path.Depth - 2)..]
+            : path.StartsWith(Path) ? path.Steps[Path.Depth..]
+            : path.Steps;
         return below is [Receiving or Change, < DerivationPath.Hardened] ? new AccountPlace(below[0], below[1]) : null;
     }
 

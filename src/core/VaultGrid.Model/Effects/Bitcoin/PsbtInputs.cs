@@ -87,6 +87,10 @@ internal sealed class PsbtInputs
         return true;
     }
 
+    /// <summary>True if a key of the account spends an input.</summary>
+    public static bool IsOwn(PsbtInput input, BitcoinAccount account) =>
+        input.Spent.Is(out var spent, out _) && OwnPlace(input, spent, account, []) is not null;
+
     /// <summary>The place below the account whose key spends an input; null for inputs of others.</summary>
     private static AccountPlace? OwnPlace(PsbtInput input, SpentOutput spent, BitcoinAccount account, HashSet<uint> fingerprints)
     {

@@ -50,6 +50,36 @@ public static class PsbtReading
         };
     }
 
+    /// <summary>
+    /// Reads a PSBT for the account at a path. An imported account is at <c>m</c>, which tells neither type nor network: it counts as of
+    /// the main network, and has the type of the first input that it can spend with ECDSA.
+    /// </summary>
+    /// <param name="psbt">The PSBT.</param>
+    /// <param name="path">The account's path.</param>
+    /// <param name="key">Its extended public key.</param>
+    public static Outcome<SigningReading> Of(Psbt psbt, DerivationPath path, ExtendedPublicKey key)
+    {
+        ArgumentNullException.ThrowIfNull(psbt);
+        ArgumentNullException.ThrowIfNull(path);
+        var account = path.Depth == 0 ? Imported(psbt, key) : BitcoinAccount.Of(path, key);
+        return account.Then(known => Of(psbt, known));
+    }
+
+    private static Outcome<BitcoinAccount> Imported(Psbt psbt, ExtendedPublicKey key)
+    {
+        Outcome<BitcoinAccount> As(BitcoinAccountType type) => BitcoinAccount.Of(DerivationPath.Master, key, type, BitcoinNetwork.Mainnet);
+        if (!As(BitcoinAccountType.P2wpkh).Is(out var usual, out var refusal))
+            return refusal;
+        BitcoinAccount[] accounts =
+        [
+            .. BitcoinAccountTypes.OfOneKey.Where(type => type != BitcoinAccountType.P2tr).Select(type => As(type).Value),
+        ];
+
+        // No more than a transaction can have: each takes derivations, and the reading refuses a longer one anyway.
+        var inputs = psbt.Inputs.Take((int)(BitcoinTransaction.MostStandardWeight / BitcoinAccountType.P2wpkh.SigningWeight()));
+        return inputs.SelectMany(input => accounts.Where(account => PsbtInputs.IsOwn(input, account))).FirstOrDefault(usual);
+    }
+
     // Where nothing is paid (coins are gathered), the fee is measured against what is spent.
     private static IEnumerable<string> FeeWarnings(ulong fee, ulong paid, ulong spent)
     {
