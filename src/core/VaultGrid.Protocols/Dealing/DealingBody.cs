@@ -38,6 +38,8 @@ internal sealed record DealingBody(FeldmanCommitment Commitment, PossessionProof
             return new ProtocolFault.Cheated(dealer, ProtocolCheck.CommitmentLength);
         if (ceremony.Kind == DealingKind.Reshare && !elements[0].Equals(ceremony.Previous!.PublicShare(dealer)))
             return new ProtocolFault.Cheated(dealer, ProtocolCheck.ConstantTerm);
+        if (ceremony.Imported is { } imported && !PublicBytes.Equal(elements[0].Bytes, imported.PublicKey.Compressed))
+            return new ProtocolFault.Cheated(dealer, ProtocolCheck.ConstantTerm);
         if (proof is not null && !proof.Holds(ceremony.Binding, dealer, elements[0]))
             return new ProtocolFault.Cheated(dealer, ProtocolCheck.Proof);
         return new DealingBody(new FeldmanCommitment(ceremony.Group, elements), proof);

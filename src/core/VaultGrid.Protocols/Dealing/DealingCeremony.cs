@@ -15,9 +15,18 @@ public sealed class DealingCeremony
     internal const string TranscriptKind = "dealing-transcript";
     internal const string SealedKind = "dealing-sealed";
 
-    private DealingCeremony(DealingKind kind, PrimeGroup group, Hash256 session, Roster dealers, Roster receivers, SharedKey? previous)
+    private DealingCeremony(
+        DealingKind kind,
+        PrimeGroup group,
+        Hash256 session,
+        Roster dealers,
+        Roster receivers,
+        SharedKey? previous,
+        ExtendedPublicKey? imported = null
+    )
     {
         (Kind, Group, Session, Dealers, Receivers, Previous) = (kind, group, session, dealers, receivers, previous);
+        Imported = imported;
         Binding = Tagged.Hash(
             "dealing-ceremony",
             new WireWriter()
@@ -28,7 +37,7 @@ public sealed class DealingCeremony
                 .U8(dealers.Parameters.Faulty)
                 .U8(receivers.Parameters.Parties)
                 .U8(receivers.Parameters.Faulty)
-                .Bytes(previous?.ToBytes())
+                .Bytes(previous?.ToBytes() ?? imported?.ToBytes())
                 .Written
         );
     }
@@ -50,6 +59,9 @@ public sealed class DealingCeremony
 
     /// <summary>The version that is replaced; null for a new key.</summary>
     public SharedKey? Previous { get; }
+
+    /// <summary>The public key and chain code that an import must keep; null for other kinds.</summary>
+    public ExtendedPublicKey? Imported { get; }
 
     /// <summary>Hash of all the above.</summary>
     public Hash256 Binding { get; }
@@ -95,6 +107,18 @@ public sealed class DealingCeremony
         ArgumentNullException.ThrowIfNull(receivers);
         Require(current, holders);
         return new(DealingKind.Reshare, current.Group, session, holders, receivers, current);
+    }
+
+    /// <summary>The first version of a key on secp256k1 that one dealer has whole.</summary>
+    /// <param name="key">Its public key and chain code.</param>
+    /// <param name="session">The hash of the session's header.</param>
+    /// <param name="dealer">Verifies the dealer, as party 1.</param>
+    /// <param name="receivers">The holders.</param>
+    public static DealingCeremony Import(ExtendedPublicKey key, Hash256 session, IStatementVerifier dealer, Roster receivers)
+    {
+        ArgumentNullException.ThrowIfNull(key);
+        ArgumentNullException.ThrowIfNull(receivers);
+        return new(DealingKind.Import, PrimeGroup.Secp256k1, session, new(ThresholdParameters.OneDealer, dealer), receivers, null, key);
     }
 
     private static void Require(SharedKey current, Roster holders)

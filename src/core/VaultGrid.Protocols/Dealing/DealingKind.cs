@@ -11,4 +11,7 @@ public enum DealingKind
 
     /// <summary>New shares of the same key for other parties or another f: the dealers' old shares as constant terms.</summary>
     Reshare = 3,
+
+    /// <summary>The first shares of a key that exists: one dealer, with the key as its constant term.</summary>
+    Import = 4,
 }

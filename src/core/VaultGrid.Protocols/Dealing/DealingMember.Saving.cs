@@ -9,7 +9,7 @@ public sealed partial class DealingMember
     /// </summary>
     public SavedState Save() =>
         DealingMemberState.Save(
-            _committed?.Save() ?? _revealed?.Save(),
+            _committed?.Save() ?? (IsImport ? null : _revealed?.Save()),
             _list,
             _certified?.Certificate,
             _acknowledged > 0 && Result is null ? _receiver!.Save() : null,

@@ -177,7 +177,7 @@ public sealed partial class DealingMember : IDisposable
                 AddAcknowledgement(ack);
                 break;
             case DealingOutputKind.Complaint when SignedMessage.Parse(body).Is(out var complaint, out _) && complaint.From == from:
-                if (_revealed is { } dealer && dealer.Open(complaint, _signer).Is(out var opened, out _))
+                if (!IsImport && _revealed is { } dealer && dealer.Open(complaint, _signer).Is(out var opened, out _))
                     Say(DealingOutputKind.Opening, opened.ToBytes());
                 break;
             case DealingOutputKind.Opening when SignedMessage.Parse(body).Is(out var opening, out _) && opening.From == from:

@@ -21,7 +21,7 @@ internal static class DealtKey
             ceremony.Receivers.Parameters,
             ceremony.NextVersion,
             commitment,
-            ceremony.Previous?.ChainCode ?? ChainCode(transcript),
+            ceremony.Imported is { } imported ? new Hash256(imported.ChainCode) : ceremony.Previous?.ChainCode ?? ChainCode(transcript),
             transcript
         );
     }

@@ -1,3 +1,5 @@
+using VaultGrid.Crypto.Groups;
+
 namespace VaultGrid.Protocols;
 
 /// <summary>
@@ -35,6 +37,12 @@ public sealed class RevealedDealer : IDisposable
             throw new ArgumentException("The ceremony doesn't reshare this version of this key.", nameof(ceremony));
         return Start(ceremony, share.Index, SecretPolynomial.WithConstant(share.Secret, ceremony.Degree), signer);
     }
+
+    /// <summary>The dealer of an import: a sharing of the whole key, which is copied.</summary>
+    internal static RevealedDealer Import(DealingCeremony ceremony, SecretScalar key, IStatementSigner signer) =>
+        ceremony.Kind == DealingKind.Import
+            ? Start(ceremony, new PartyIndex(1), SecretPolynomial.WithConstant(key, ceremony.Degree), signer)
+            : throw new ArgumentException("The ceremony is not an import.", nameof(ceremony));
 
     /// <summary>
     /// The share of one receiver, 32 bytes, to be sealed to its session key; the caller disposes of it. Asked again it is the same: a lost

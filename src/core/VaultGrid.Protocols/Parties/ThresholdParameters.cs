@@ -10,6 +10,9 @@ public sealed record ThresholdParameters
 
     private ThresholdParameters(int parties, int faulty) => (Parties, Faulty) = (parties, faulty);
 
+    /// <summary>The dealer of an import, which has the whole key: nothing can be kept from it, and nothing done without it.</summary>
+    internal static ThresholdParameters OneDealer { get; } = new(1, 0);
+
     /// <summary>n.</summary>
     public int Parties { get; }
 

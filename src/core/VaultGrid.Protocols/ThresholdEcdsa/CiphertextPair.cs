@@ -12,16 +12,20 @@ internal sealed record CiphertextPair(PaillierCiphertext A, PaillierCiphertext B
     /// <summary>Reads a pair: both lengths, then range and common factors of A, then of B.</summary>
     public static SessionFault? Read(SigningSession session, RoundMessage message, out CiphertextPair pair)
     {
-        pair = null!;
+        pair = Of(session, message.Body)!;
+        return pair is null ? new SessionFault.Malformed(message.From, message.Round) : null;
+    }
+
+    /// <summary>The same for a body alone; null if it is no pair.</summary>
+    public static CiphertextPair? Of(SigningSession session, ReadOnlySpan<byte> body)
+    {
         var paillier = session.Share.Paillier;
-        if (
-            message.Body.Length != 2 * paillier.CiphertextLength
-            || !paillier.Read(message.Body[..paillier.CiphertextLength]).Is(out var a, out _)
-            || !paillier.Read(message.Body[paillier.CiphertextLength..]).Is(out var b, out _)
-        )
-            return new SessionFault.Malformed(message.From, message.Round);
-        pair = new CiphertextPair(a, b);
-        return null;
+        return
+            body.Length == 2 * paillier.CiphertextLength
+            && paillier.Read(body[..paillier.CiphertextLength]).Is(out var a, out _)
+            && paillier.Read(body[paillier.CiphertextLength..]).Is(out var b, out _)
+            ? new CiphertextPair(a, b)
+            : null;
     }
 
     /// <summary>getAB of c_1: A_1 = E(z_1), B_1 = E(x_1·z_1 mod q).</summary>

@@ -32,16 +32,19 @@ internal sealed class SigningSession
 
     public GroupElement PublicKey => Share.Statement.Chain[^1];
 
-    public static Outcome<SigningSession> Of(ThresholdShare share, SessionHeader header, int place, PaillierNoisePool noise)
+    public static Outcome<SigningSession> Of(
+        ThresholdShare share,
+        SessionHeader header,
+        int place,
+        PaillierNoisePool noise,
+        string protocol = ThresholdEcdsaProtocol.Name
+    )
     {
         ArgumentNullException.ThrowIfNull(share);
         ArgumentNullException.ThrowIfNull(header);
         ArgumentNullException.ThrowIfNull(noise);
-        if (header.Protocol != ThresholdEcdsaProtocol.Name || header.ProtocolVersion != ThresholdEcdsaProtocol.Version)
-            return new Refusal(
-                RefusalCode.InputUnsupported,
-                $"this is version {ThresholdEcdsaProtocol.Version} of {ThresholdEcdsaProtocol.Name}"
-            );
+        if (header.Protocol != protocol || header.ProtocolVersion != ThresholdEcdsaProtocol.Version)
+            return new Refusal(RefusalCode.InputUnsupported, $"this is version {ThresholdEcdsaProtocol.Version} of {protocol}");
         if (!share.Statement.Table.Combination([.. header.Participants.Select(p => p.Cluster)]).Is(out var combination, out var refusal))
             return refusal;
         if (place < 0 || place >= header.Participants.Count || header.Participants[place].Cluster != share.Cluster)
