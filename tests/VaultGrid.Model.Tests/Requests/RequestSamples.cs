@@ -201,6 +201,12 @@ internal static class RequestSamples
                 Expires = Expires,
                 Purpose = "a third site",
             },
+            ["import-key"] = Import(
+                new ImportSource.InGrid(Key, Other, [NodeId.Parse("3/1"), NodeId.Parse("1/1")], NamedDevices.Of(Device(9), Device(1)))
+            ),
+            ["import-key-outside"] = Import(
+                new ImportSource.Outside(NodeId.Parse("1/2")) { Box = new byte[SealedBox.Overhead + PrivateKey.Length] }
+            ),
             ["repair-share"] = new RepairShareRequest
             {
                 Key = Key,
@@ -282,6 +288,27 @@ internal static class RequestSamples
             Revocations = 7,
             Expires = Expires,
             Purpose = "rent, \"Q1\"",
+        };
+
+    private static Hash256 Device(byte number) => Hash256.Of("test", [number]);
+
+    private static ImportKeyRequest Import(ImportSource source) =>
+        new()
+        {
+            KeyId = KeyId.Parse("moved"),
+            Holders = Holders(1, "1/1", "1/2", "2/1"),
+            Devices = NamedDevices.Of(Device(1), Device(2), Device(3)),
+            FirstPolicy = Other,
+            Account = Account,
+            Path = DerivationPath.Master,
+            Source = source,
+            Id = Id,
+            Cluster = Cluster,
+            Clusters = ClusterSet.Of(1, 2, 3),
+            Policy = Policy,
+            Revocations = 1,
+            Expires = Expires,
+            Purpose = "into shares",
         };
 
     private static BootstrapTrustRequest Bootstrap(Hash256? replaces) =>

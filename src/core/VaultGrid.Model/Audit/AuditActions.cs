@@ -40,6 +40,9 @@ public static class AuditActions
     /// <summary>A key, or its newer policies, came from another node.</summary>
     public const string Accept = "key.accept";
 
+    /// <summary>A key was dealt to the holders of an import, or a part of a dealt key was sent towards that dealer.</summary>
+    public const string Export = "key.export";
+
     /// <summary>A wrap key was made for a dealer.</summary>
     public const string WrapKey = "key.wrap";
 

@@ -8,6 +8,9 @@ public sealed record BirthRecord
     /// <summary>The version of the record's format.</summary>
     public const uint Version = 1;
 
+    /// <summary>The version for imported shared keys: members <c>importedKey</c> and <c>importedPath</c>.</summary>
+    public const uint VersionImported = 2;
+
     private const string What = "the birth record";
 
     /// <summary>The name that people gave the key.</summary>
@@ -27,15 +30,25 @@ public sealed record BirthRecord
     /// <summary>The hash of the request that it was made by.</summary>
     public required Hash256 Request { get; init; }
 
+    /// <summary>
+    /// Where a shared key came from that existed before its holders had it; null for every other key. The key's hash covers it, so it
+    /// never changes.
+    /// </summary>
+    public ImportOrigin? Imported { get; init; }
+
     /// <summary>Writes it down.</summary>
-    public byte[] ToUtf8() =>
-        new CanonicalWriter(Version)
+    public byte[] ToUtf8()
+    {
+        var writer = new CanonicalWriter(Imported is null ? Version : VersionImported)
             .Add("keyId", KeyId)
             .Add("kind", Kind.Name())
             .Add("fingerprint", Fingerprint)
             .Add("policy", Policy)
-            .Add("request", Request)
-            .ToUtf8();
+            .Add("request", Request);
+        if (Imported is { } origin)
+            writer.Add("importedKey", origin.Key).Add("importedPath", origin.Path);
+        return writer.ToUtf8();
+    }
 
     /// <summary>The hash that names the key.</summary>
     public Hash256 Hash() => Hash256.Of("birth-record", ToUtf8());
@@ -61,7 +74,7 @@ public sealed record BirthRecord
         if (!CanonicalObject.Parse(utf8, RefusalCode.InputMalformed, What).Is(out var document, out var refusal))
             return refusal;
 
-        var reader = new DocumentReader(document, RefusalCode.InputMalformed, What, Version);
+        var reader = new DocumentReader(document, RefusalCode.InputMalformed, What, Version, VersionImported);
         var record = new BirthRecord
         {
             KeyId = reader.Parsed<KeyId>("keyId", KeyId.TryParse),
@@ -69,6 +82,8 @@ public sealed record BirthRecord
             Fingerprint = reader.Hash("fingerprint"),
             Policy = reader.Hash("policy"),
             Request = reader.Hash("request"),
+            Imported =
+                reader.Version == VersionImported ? new ImportOrigin(reader.HashOrNone("importedKey"), reader.Path("importedPath")) : null,
         };
         return reader.End(out refusal) ? record : refusal;
     }

@@ -50,6 +50,15 @@ public sealed record PathPattern
         return path.Depth <= _steps.Length && Fits(path);
     }
 
+    /// <summary>The pattern as seen from an account: <c>m/0/*</c> for <c>m/44'/60'/*'/0/*</c> at <c>m/44'/60'/3'</c>.</summary>
+    /// <returns>Null if the pattern doesn't lead through the account, or has a hardened step below it.</returns>
+    public PathPattern? Below(DerivationPath account)
+    {
+        if (!AllowsAbove(account) || _steps.Skip(account.Depth).Any(step => step.Hardened))
+            return null;
+        return new PathPattern(string.Join('/', _text.Split('/').Skip(account.Depth + 1).Prepend("m")), _steps[account.Depth..]);
+    }
+
     /// <summary>True where some path fits both patterns.</summary>
     internal bool Overlaps(PathPattern other) =>
         _steps.Length == other._steps.Length

@@ -7,7 +7,7 @@ namespace VaultGrid.Model;
 /// Asks nodes of one or several clusters to generate a key together, without a dealer: the same action as <see cref="CreateKeyRequest"/>,
 /// with the holders and f in place of one node. Approved, in every cluster, by the administrators pinned at provisioning.
 /// </summary>
-public sealed record GenerateKeyRequest : Request
+public sealed record GenerateKeyRequest : Request, ISharedKeyBirth
 {
     /// <summary>A request made here.</summary>
     public GenerateKeyRequest() { }

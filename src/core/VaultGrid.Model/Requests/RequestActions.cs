@@ -16,6 +16,7 @@ public static class RequestActions
             reader.Has("manifest") ? new DealKeyRequest(reader)
             : reader.Has("nodes") ? new GenerateKeyRequest(reader)
             : new CreateKeyRequest(reader),
+        [ImportKeyRequest.Name] = reader => new ImportKeyRequest(reader),
         [ChangePolicyRequest.Name] = reader => new ChangePolicyRequest(reader),
         [ChangeAdminsRequest.Name] = reader => new ChangeAdminsRequest(reader),
         [ChangeMembershipRequest.Name] = reader => new ChangeMembershipRequest(reader),

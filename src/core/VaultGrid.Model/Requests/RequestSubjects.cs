@@ -9,7 +9,7 @@ public static class RequestSubjects
         {
             CreateKeyRequest create => create.KeyId,
             DealKeyRequest deal => deal.KeyId,
-            GenerateKeyRequest generate => generate.KeyId,
+            ISharedKeyBirth shared => shared.KeyId,
             _ => null,
         };
 
@@ -26,6 +26,7 @@ public static class RequestSubjects
             ReshareKeyRequest reshare => reshare.Key,
             RepairShareRequest repair => repair.Key,
             RestoreShareRequest restore => restore.Key,
+            ImportKeyRequest import => import.Origin.Key,
             ClearAlarmsRequest clear => clear.Key,
             _ => null,
         };

@@ -75,4 +75,7 @@ public enum CeremonyMessageKind : byte
 
     /// <summary>A helper's sum for the holder that is helped, sealed.</summary>
     RepairSum = 11,
+
+    /// <summary>The import of a dealt key: an exporter's ciphertexts for the next one, sealed.</summary>
+    Ciphertexts = 12,
 }

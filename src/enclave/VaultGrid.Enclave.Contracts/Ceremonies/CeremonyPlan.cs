@@ -45,6 +45,34 @@ public sealed record CeremonyPlan(
     /// </summary>
     public bool IsOfPending => Kind == CeremonyKind.Repair && Key == default;
 
+    /// <summary>True for a ceremony that makes a key's first version.</summary>
+    public bool IsBirth => Kind is CeremonyKind.Generate or CeremonyKind.Import;
+
+    /// <summary>
+    /// The only plan of an import: a coordinator chooses nothing, not even the id. Its members are the holders, then the exporters that
+    /// are no holders.
+    /// </summary>
+    /// <param name="request">The request.</param>
+    /// <param name="hash">Its hash.</param>
+    public static CeremonyPlan OfImport(ImportKeyRequest request, Hash256 hash)
+    {
+        ArgumentNullException.ThrowIfNull(request);
+        var holders = request.Holders.Nodes.Zip(request.Devices.Keys, (node, device) => new KeyHolder(node, device)).ToList();
+        var exporters = request.Exporters.Select(exporter => new KeyHolder(exporter.Node, exporter.Device)).ToList();
+        var members = holders.Union(exporters).ToList();
+        return new CeremonyPlan(
+            Hash256.Of("import-ceremony", hash.AsSpan()),
+            CeremonyKind.Import,
+            default,
+            default,
+            hash,
+            members,
+            [(byte)members.IndexOf(exporters[^1])],
+            [.. Enumerable.Range(0, holders.Count).Select(place => (byte)place)],
+            (byte)request.Holders.Faulty
+        );
+    }
+
     /// <summary>The plan in canonical encoding.</summary>
     public byte[] ToBytes() =>
         new WireWriter()
@@ -102,4 +130,9 @@ public enum CeremonyKind : byte
     /// not learn it. Needs no request: the holder's D key proves that it is the one.
     /// </summary>
     Repair = 4,
+
+    /// <summary>
+    /// A key that exists becomes a shared one, approved by <c>import-key</c>. Its plan is <see cref="CeremonyPlan.OfImport"/>.
+    /// </summary>
+    Import = 5,
 }

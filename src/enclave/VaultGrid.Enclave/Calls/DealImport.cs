@@ -13,7 +13,7 @@ internal sealed class DealImport(EnclaveClock clock, Standing standing, RequestC
             return refusal;
         if (!Births.Room(call.KeyId, state).Is(out _, out refusal))
             return refusal;
-        if (Find(call.KeyId, state) is { } waiting)
+        if (state.WrapKeyFor(call.KeyId) is { } waiting)
             return new Step<SignedStatement>(state, Signed(waiting, state));
         if (state.WrapKeys.Length >= EnclaveLimits.WrapKeys)
             return new Refusal(RefusalCode.EnclaveBusy, $"{EnclaveLimits.WrapKeys} wrap keys wait for their dealers");
@@ -77,7 +77,7 @@ internal sealed class DealImport(EnclaveClock clock, Standing standing, RequestC
             return refusal;
         if (key is null)
             return new Refusal(RefusalCode.EnclaveBusy, "the enclave's state moved while the import was checked; try again");
-        if (Find(request.KeyId, state) is not { } spent)
+        if (state.WrapKeyFor(request.KeyId) is not { } spent)
             return Spent(request);
 
         var next = state with { Keys = state.Keys.With(key.Take()), WrapKeys = state.WrapKeys.Remove(spent) };
@@ -99,8 +99,6 @@ internal sealed class DealImport(EnclaveClock clock, Standing standing, RequestC
             $"the part is wrapped for a wrap key that this enclave doesn't have, or has used: deal '{request.KeyId}' anew"
         );
 
-    private static WrapKey? Find(KeyId keyId, VaultState state) => state.WrapKeys.FirstOrDefault(wrap => wrap.Statement.KeyId == keyId);
-
     private static SignedStatement Signed(WrapKey wrap, VaultState state)
     {
         var statement = wrap.Statement.ToBytes();
@@ -119,7 +117,7 @@ internal sealed class DealImport(EnclaveClock clock, Standing standing, RequestC
                 $"the part of cluster {state.Node.Cluster} is wrapped for {recipient.Node}, this is {state.Node}"
             );
         if (
-            Find(request.KeyId, state) is not { } wrap
+            state.WrapKeyFor(request.KeyId) is not { } wrap
             || wrap.Statement.Hash() != recipient.WrapKey
             || !wrap.Scalar.TryTake(out var scalar)
         )

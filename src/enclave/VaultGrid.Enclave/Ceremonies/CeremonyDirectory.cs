@@ -65,7 +65,10 @@ internal sealed class CeremonyDirectory(KnownPeers peers, CeremonyPlan plan)
     }
 
     /// <summary>The parties at some places, as protocols have them: the first has index 1.</summary>
-    public Roster Roster(IReadOnlyList<byte> places, ThresholdParameters parameters) => new(parameters, new Verifier(this, places));
+    public Roster Roster(IReadOnlyList<byte> places, ThresholdParameters parameters) => new(parameters, VerifierOf(places));
+
+    /// <summary>Verifies the parties at some places: the first has index 1.</summary>
+    public IStatementVerifier VerifierOf(IReadOnlyList<byte> places) => new Verifier(this, places);
 
     /// <summary>Remembers a statement that this enclave signed itself: it needs no verification.</summary>
     public void Note(byte place, ReadOnlySpan<byte> statement, ReadOnlySpan<byte> signature) =>

@@ -6,7 +6,7 @@ namespace VaultGrid.Enclave;
 /// Whether a ceremony may be held, checked by every member for itself: places, this enclave's own, then what its kind asks for: the request
 /// and its approvals, the key, the version in force and its holders.
 /// </summary>
-internal sealed class CeremonyGate(EnclaveClock clock, RequestCheck requests, SharedEvidenceCheck evidence)
+internal sealed class CeremonyGate(EnclaveClock clock, RequestCheck requests, SharedEvidenceCheck evidence, ImportGate imports)
 {
     /// <summary>Checks a plan.</summary>
     /// <param name="call">The call that opens it.</param>
@@ -24,6 +24,7 @@ internal sealed class CeremonyGate(EnclaveClock clock, RequestCheck requests, Sh
         return plan.Kind switch
         {
             CeremonyKind.Generate => Generate(plan, place, call, isApproved, state),
+            CeremonyKind.Import => Import(plan, place, call, isApproved, state),
             CeremonyKind.Refresh => Refresh(plan, place, call, isApproved, state),
             CeremonyKind.Reshare => Reshare(plan, place, call, isApproved, state),
             CeremonyKind.Repair => Repair(plan, place, call, state),
@@ -50,7 +51,7 @@ internal sealed class CeremonyGate(EnclaveClock clock, RequestCheck requests, Sh
         var place = Array.IndexOf(nodes, state.Node);
         if (place < 0)
             return Mismatch($"this enclave, {state.Node}, is not in it");
-        if (!plan.Dealers.Contains((byte)place) && !plan.Receivers.Contains((byte)place))
+        if (plan.Kind != CeremonyKind.Import && !plan.Dealers.Contains((byte)place) && !plan.Receivers.Contains((byte)place))
             return Mismatch("this enclave neither deals nor receives");
         return plan.Members[place].Device == state.Identity!.KeyHash
             ? (byte)place
@@ -80,7 +81,33 @@ internal sealed class CeremonyGate(EnclaveClock clock, RequestCheck requests, Sh
             return Mismatch("its members are not the nodes of the request, in their order");
         if (!isApproved && !NamedHolders.OfPlan(plan.Members, request.Devices, [], state).Is(out _, out refusal))
             return refusal;
-        if (!Room(request.KeyId, isApproved, state).Is(out _, out refusal))
+        return Birth(plan, place, document, call, isApproved, state);
+    }
+
+    private Outcome<CeremonyOpening> Import(CeremonyPlan plan, byte place, OpenCeremonyCall call, bool isApproved, VaultState state)
+    {
+        if (!RequestDocument.Parse(call.Request.Span).Is(out var document, out var refusal))
+            return refusal;
+        if (document.Request is not ImportKeyRequest request)
+            return Action(document);
+        if (plan.Hash() != CeremonyPlan.OfImport(request, document.Hash).Hash())
+            return Mismatch("it is not the one that follows from the request");
+        if (!isApproved && !imports.Check(document, plan, call.Approvals, state).Is(out _, out refusal))
+            return refusal;
+        return Birth(plan, place, document, call, isApproved, state);
+    }
+
+    private static Outcome<CeremonyOpening> Birth(
+        CeremonyPlan plan,
+        byte place,
+        RequestDocument document,
+        OpenCeremonyCall call,
+        bool isApproved,
+        VaultState state
+    )
+    {
+        var request = (ISharedKeyBirth)document.Request;
+        if (!Room(request.KeyId, isApproved, state).Is(out _, out var refusal))
             return refusal;
         if (!Births.FirstPolicy(call.Document.Span, request.FirstPolicy, request.KeyId).Is(out var policies, out refusal))
             return refusal;

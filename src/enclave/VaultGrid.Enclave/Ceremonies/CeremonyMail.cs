@@ -1,12 +1,12 @@
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// What is secret in a ceremony, on its way: 32 bytes and the sender's signature over their hash, sealed to the receiver's session key,
+/// What is secret in a ceremony, on its way: its bytes and the sender's signature over their hash, sealed to the receiver's session key,
 /// whose name stands before the box. Nobody else can make one, so a share that does not fit was sent by its dealer and by nobody else.
 /// </summary>
 internal static class CeremonyMail
 {
-    /// <summary>Bytes of a secret.</summary>
+    /// <summary>Bytes of a share.</summary>
     public const int SecretLength = 32;
 
     /// <summary>Signs and seals.</summary>
@@ -21,7 +21,7 @@ internal static class CeremonyMail
     )
     {
         var signature = device.Sign(Statement(ceremony, kind, from, to, secret));
-        using var letter = new SecretBuffer(SecretLength + signature.Length);
+        using var letter = new SecretBuffer(secret.Length + signature.Length);
         letter.Write(secret);
         letter.Write(signature);
         using var plaintext = letter.ToSecret();
@@ -44,12 +44,14 @@ internal static class CeremonyMail
     /// <param name="take">
     /// Tried first, with the secret, which stays this method's: true where it was taken without anybody's signature, and null is returned.
     /// </param>
+    /// <param name="length">The secret's length, in bytes.</param>
     public static SecretBytes? Open(
         Hash256 ceremony,
         CeremonyMessage message,
         CeremonyDirectory directory,
         SessionKeys keys,
-        Func<SecretBytes, bool>? take = null
+        Func<SecretBytes, bool>? take = null,
+        int length = SecretLength
     )
     {
         if (
@@ -65,15 +67,15 @@ internal static class CeremonyMail
                 return null;
             using (letter)
             {
-                if (letter.Length <= SecretLength)
+                if (letter.Length <= length)
                     return null;
-                var secret = letter.Slice(0, SecretLength);
+                var secret = letter.Slice(0, length);
                 if (
                     take?.Invoke(secret) != true
                     && directory.Verify(
                         message.From,
                         Statement(ceremony, message.Kind, message.From, message.To, secret),
-                        letter.Span[SecretLength..]
+                        letter.Span[length..]
                     )
                 )
                     return secret;

@@ -9,14 +9,15 @@ internal sealed class CeremonyModule : IEnclaveModule
     {
         Evidence = new SharedEvidenceCheck(services.Certificates, services.Records);
         Keeper = new ShareKeeper(services.Clock, sessions.EndOf);
-        Gate = new CeremonyGate(services.Clock, services.Requests, Evidence);
+        var imports = new ImportGate(services.Requests, new ListedApprovals(services.Certificates));
+        Gate = new CeremonyGate(services.Clock, services.Requests, Evidence, imports);
         Table = new CeremonyTable(
             services.Vault,
             services.Clock,
             services.Peers,
             services.Standing,
             Gate,
-            new CeremonyParts(services.Clock, services.SessionKeys, Keeper, services.Vault)
+            new CeremonyParts(services.Clock, services.SessionKeys, Keeper, services.Vault, imports)
         );
     }
 
@@ -61,7 +62,10 @@ internal sealed class CeremonyModule : IEnclaveModule
     private Outcome<CeremonyAnswer> Open(OpenCeremonyCall call, CallContext context)
     {
         var opened = context.Noted(Table.Open(call, context), _ => CeremonyNotes.Opened(call));
-        context.Entries.WaitForNone(isNeeded: false);
+
+        // But the answer of an exporter may carry the old key.
+        if (!CeremonyPlan.Parse(call.Plan.Span).Is(out var plan, out _) || plan.Kind != CeremonyKind.Import)
+            context.Entries.WaitForNone(isNeeded: false);
         return opened;
     }
 }

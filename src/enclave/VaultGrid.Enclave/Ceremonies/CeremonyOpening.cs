@@ -31,7 +31,13 @@ internal sealed record CeremonyOpening(
     public bool IsLate { get; init; }
 
     /// <summary>What it makes the next version of.</summary>
-    public CeremonySubject Subject => new(Plan.Key, Plan.Version, Plan.Kind == CeremonyKind.Generate ? Policies.Current.KeyId : null);
+    public CeremonySubject Subject => new(Plan.Key, Plan.Version, Plan.IsBirth ? Policies.Current.KeyId : null);
+
+    /// <summary>The request of an import; null for other ceremonies.</summary>
+    public ImportKeyRequest? Import => Document?.Request as ImportKeyRequest;
+
+    /// <summary>Until when this enclave must not forget the ceremony: the dealer of an import deals once for a request.</summary>
+    public DateTimeOffset KeptUntil => Import is { } request && Dealer is not null ? request.Expires : default;
 
     /// <summary>This enclave's place among the dealers, or null.</summary>
     public PartyIndex? Dealer => DealingMapping.Index(Plan.Dealers, Place);

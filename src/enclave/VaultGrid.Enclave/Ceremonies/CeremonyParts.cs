@@ -5,4 +5,11 @@ namespace VaultGrid.Enclave;
 /// <param name="SessionKeys">Opens what was sealed to this enclave.</param>
 /// <param name="Keeper">Takes the share when the ceremony is over.</param>
 /// <param name="Vault">Keeps the name of a new key for it.</param>
-internal sealed record CeremonyParts(EnclaveClock Clock, SessionKeys SessionKeys, ShareKeeper Keeper, SealedVault Vault);
+/// <param name="Imports">Says whether an old key may be touched.</param>
+internal sealed record CeremonyParts(
+    EnclaveClock Clock,
+    SessionKeys SessionKeys,
+    ShareKeeper Keeper,
+    SealedVault Vault,
+    ImportGate Imports
+);

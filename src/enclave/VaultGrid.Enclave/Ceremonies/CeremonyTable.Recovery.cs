@@ -74,7 +74,7 @@ internal sealed partial class CeremonyTable
             if (!gate.Check(snapshot.Call, isApproved: true, state).Is(out var opening, out refusal))
                 return refusal;
             if (snapshot.Public.IsEmpty)
-                return new LeftCeremony(opening.Plan, opening.Subject, clock, journal);
+                return new LeftCeremony(opening.Plan, opening.Subject, clock, journal) { KeptUntil = opening.KeptUntil };
             var directory = new CeremonyDirectory(peers, opening.Plan);
             directory.Take(snapshot.Call.Directory, state, fromJournal: true);
             return LiveDealing.Resume(opening, snapshot, saved, directory, journal, parts, state).Then<LiveCeremony>(live => live);

@@ -101,7 +101,13 @@ internal sealed partial class CeremonyTable(
             if (!_ceremonies.TryGetValue(call.Ceremony, out var live) || live is LeftCeremony)
                 return default(Done);
             if (live is LiveDealing { IsDone: false } ? live.TrySetAside() : TryDrop(live))
+            {
+                // Asked once it is set aside, when no step can make it deal any more.
+                if (live is LiveDealing { IsUnusedImport: true })
+                    TryDrop(live);
                 return default(Done);
+            }
+
             return new Refusal(
                 RefusalCode.StateConflict,
                 "this enclave has voted, or dealt its share: the version may be in force elsewhere, and its certificate decides"
@@ -165,6 +171,7 @@ internal sealed partial class CeremonyTable(
             if (vault.State.Phase == EnclavePhase.Retired)
                 Destroy();
             EndOver();
+            _undone.ForEach(live => live.SweepExport());
             foreach (var live in _ceremonies.Values.Where(live => live.Heard < clock.Now - Patience).ToArray())
             {
                 if (live is not LiveDealing { IsDone: false })
@@ -362,6 +369,7 @@ internal sealed partial class CeremonyTable(
         [
             .. _ceremonies
                 .Values.Where(live => live is LiveDealing { IsSetAside: true, IsDone: false } or LeftCeremony)
+                .Where(live => live.KeptUntil < clock.Now)
                 .OrderBy(live => live is LeftCeremony)
                 .ThenBy(live => live.Heard),
         ];

@@ -23,6 +23,9 @@ internal abstract class LiveCeremony(CeremonyPlan plan, EnclaveClock clock) : ID
     /// </summary>
     public bool IsSetAside { get; private set; }
 
+    /// <summary>Until when it keeps its slot, also if it is set aside or left.</summary>
+    public DateTimeOffset KeptUntil { get; init; }
+
     /// <summary>How often it was set aside, or went on again.</summary>
     public long Turn { get; private set; }
 
@@ -70,6 +73,8 @@ internal abstract class LiveCeremony(CeremonyPlan plan, EnclaveClock clock) : ID
             if (IsSetAside != isAside)
                 Turn++;
             IsSetAside = isAside;
+            if (isAside)
+                OnSetAside();
             return true;
         }
     }
@@ -110,6 +115,9 @@ internal abstract class LiveCeremony(CeremonyPlan plan, EnclaveClock clock) : ID
 
     /// <summary>What <see cref="Status"/> does, under the gate.</summary>
     protected abstract Outcome<CeremonyAnswer> Repeat(VaultState state, CallContext context);
+
+    /// <summary>Wipes what must not wait for the ceremony to go on; under the gate.</summary>
+    protected virtual void OnSetAside() { }
 
     /// <summary>Wipes what is in memory, and destroys what is on disk where it is not needed any more; once.</summary>
     protected abstract void Wipe(bool isForGood);

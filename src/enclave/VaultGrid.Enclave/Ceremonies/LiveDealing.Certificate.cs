@@ -56,20 +56,21 @@ internal sealed partial class LiveDealing
                 Fingerprint = shared.Fingerprint,
                 Policy = _opening.Policies.CurrentHash,
                 Request = document!.Hash,
+                Imported = _opening.Import?.Origin,
             };
-        if (Plan.Kind == CeremonyKind.Generate && !_parts.Vault.TryClaim(_birth.KeyId, _birth.Hash()))
+        if (Plan.IsBirth && !_parts.Vault.TryClaim(_birth.KeyId, _birth.Hash()))
             return new Refusal(RefusalCode.KeyExists, $"the name '{_birth.KeyId}' was taken meanwhile");
         _version = new KeyVersion(
             _birth.Hash(),
             shared.Version,
-            Plan.Kind == CeremonyKind.Generate ? null : Plan.Version,
+            Plan.IsBirth ? null : Plan.Version,
             _header,
             [.. Plan.Receivers.Select(place => Plan.Members[place])],
             Plan.Faulty,
             shared.ToBytes(),
             _opening.Kind.Encode(shared)
         );
-        if (!_isVoting && Plan.Kind != CeremonyKind.Generate)
+        if (!_isVoting && !Plan.IsBirth)
             Say(CeremonyStanding.Of(Plan, _version.Hash()).ToBytes(), VersionVote.SealedOnly, state);
         return null;
     }
@@ -78,7 +79,7 @@ internal sealed partial class LiveDealing
     // it comes to its end (Refresh/SPEC.md). Of a new key nobody holds anything yet.
     private bool MayVote() =>
         _isVoting
-        || Plan.Kind == CeremonyKind.Generate
+        || Plan.IsBirth
         || (
             _votes.Count >= Receivers.CertificateQuorum
             && VersionChoice.MayVote(Receivers, _votes.Count(said => HasSealed(Plan.Receivers[said.Key - 1], said.Value)))
@@ -113,7 +114,7 @@ internal sealed partial class LiveDealing
 
     private void Unclaim()
     {
-        if (Plan.Kind == CeremonyKind.Generate && _birth is { } birth)
+        if (Plan.IsBirth && _birth is { } birth)
             _parts.Vault.Unclaim(birth.KeyId, birth.Hash());
     }
 
@@ -153,6 +154,7 @@ internal sealed partial class LiveDealing
         (_certified, _evidence) = (certified, evidence);
         Unclaim();
         _journal.Release();
+        _exporter?.Dispose();
         _member.Dispose();
         return default(Done);
     }

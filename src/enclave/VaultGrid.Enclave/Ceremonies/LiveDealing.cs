@@ -48,6 +48,7 @@ internal sealed partial class LiveDealing : LiveCeremony
     {
         (_opening, _call, _openedAt, _directory, _journal, _member, _parts) = (opening, call, openedAt, directory, journal, member, parts);
         (_header, _isLate) = (opening.Plan.Hash(), opening.IsLate);
+        (_exporter, KeptUntil) = (Exporter.Of(opening, call.Approvals, directory, parts, member), opening.KeptUntil);
     }
 
     public override CeremonySubject Subject => _opening.Subject;
@@ -145,7 +146,7 @@ internal sealed partial class LiveDealing : LiveCeremony
     {
         using var nothing = new SavedState([], SecretBytes.Random(1));
         using var snapshot = CeremonySnapshot.Write(_call, _openedAt, [], nothing);
-        return new LeftCeremony(Plan, Subject, _parts.Clock, journals.Keep(snapshot));
+        return new LeftCeremony(Plan, Subject, _parts.Clock, journals.Keep(snapshot)) { KeptUntil = KeptUntil };
     }
 
     protected override Outcome<CeremonyAnswer> Take(StepCeremonyCall call, VaultState state, CallContext context)
@@ -157,16 +158,17 @@ internal sealed partial class LiveDealing : LiveCeremony
         _directory.Take(call.Directory, state);
         foreach (var message in call.Messages)
             Receive(message);
-        return Advance(call.Proposal, state, repeat: false, context);
+        return Advance(call.Messages, call.Proposal, state, repeat: false, context);
     }
 
     protected override Outcome<CeremonyAnswer> Repeat(VaultState state, CallContext context) =>
         IsDone ? Answer(_words)
         : _hasWithdrawn ? CeremonyTable.Withdrawn()
-        : Advance(CeremonyProposal.None, state, repeat: true, context);
+        : Advance([], CeremonyProposal.None, state, repeat: true, context);
 
     protected override void Wipe(bool isForGood)
     {
+        _exporter?.Dispose();
         _member.Dispose();
         if (IsDone)
             return;
@@ -179,8 +181,9 @@ internal sealed partial class LiveDealing : LiveCeremony
 
     public override string ToString() => "LiveDealing(redacted)";
 
-    // An old share is dealt later: DealOldShare.
-    private static PartyIndex? DealerOf(CeremonyOpening opening) => opening.Plan.Kind == CeremonyKind.Reshare ? null : opening.Dealer;
+    // An old share is dealt later, by DealOldShare, and so is an old key, by its exporter.
+    private static PartyIndex? DealerOf(CeremonyOpening opening) =>
+        opening.Plan.Kind is CeremonyKind.Reshare or CeremonyKind.Import ? null : opening.Dealer;
 
     // The gate has compared n and f with those of a request or of a version.
     private static DealingCeremony Ceremony(CeremonyOpening opening, CeremonyDirectory directory)
@@ -196,6 +199,12 @@ internal sealed partial class LiveDealing : LiveCeremony
                 opening.Current!,
                 plan.Hash(),
                 directory.Roster(plan.Dealers, opening.Current!.Parameters),
+                directory.Roster(plan.Receivers, receivers)
+            ),
+            CeremonyKind.Import => DealingCeremony.Import(
+                opening.Import!.Account,
+                plan.Hash(),
+                directory.VerifierOf(plan.Dealers),
                 directory.Roster(plan.Receivers, receivers)
             ),
             CeremonyKind.Repair => throw new InvalidOperationException("A repair deals nothing."),
@@ -282,7 +291,13 @@ internal sealed partial class LiveDealing : LiveCeremony
         }
     }
 
-    private Outcome<CeremonyAnswer> Advance(CeremonyProposal proposal, VaultState state, bool repeat, CallContext context)
+    private Outcome<CeremonyAnswer> Advance(
+        IReadOnlyList<CeremonyMessage> brought,
+        CeremonyProposal proposal,
+        VaultState state,
+        bool repeat,
+        CallContext context
+    )
     {
         // Who comes late says and keeps nothing before more others than can lie have said something here: an honest one of them found it
         // approved in time.
@@ -290,6 +305,8 @@ internal sealed partial class LiveDealing : LiveCeremony
             return Answer([]);
         (repeat, _isLate) = (repeat || _isLate, false);
         DealOldShare(state);
+        if (_exporter?.Advance(brought, state, context).Refusal is { } unexported)
+            return unexported;
         var said = _member.Advance(DealingMapping.Proposal(Plan, proposal));
         if (_member.Result is not null && _version is null && MakeVersion(state) is { } taken)
             return taken;
@@ -303,6 +320,8 @@ internal sealed partial class LiveDealing : LiveCeremony
         foreach (var output in repeat ? _member.Said : said)
             messages.Add(new CeremonyMessage(DealingMapping.Kind(output.Kind), _opening.Place, CeremonyMessage.All, output.Body));
         AddShares(messages, repeat, state);
+        if (_exporter?.Mail(repeat, state) is { } ciphertexts)
+            messages.Add(ciphertexts);
         messages.AddRange(_words.Skip(repeat ? 0 : _told));
         _told = _words.Count;
         if (_isVoting && Finish(context).Is(out _, out var refusal) is false)

@@ -21,14 +21,19 @@ internal sealed class SharedEvidenceCheck(CertificateGate certificates, RecordCh
         if (!BirthRecord.Parse(evidence.Birth.Document.Span).Is(out var birth, out refusal))
             return refusal;
         if (
-            document.Request is not GenerateKeyRequest request
+            document.Request is not ISharedKeyBirth request
             || request.KeyId != birth.KeyId
             || request.Kind != birth.Kind
             || request.FirstPolicy != birth.Policy
             || document.Hash != birth.Request
+            || !HasOrigin(birth, document.Request as ImportKeyRequest)
         )
             return Mismatch("the birth record isn't what its request asked for");
-        if (!records.Verify(evidence.Birth, document, state.Admins!, state, ofAnyCluster: true).Is(out var witness, out refusal))
+        if (
+            !records
+                .Verify(OfAdministrators(evidence.Birth, document, state), document, state.Admins!, state, ofAnyCluster: true)
+                .Is(out var witness, out refusal)
+        )
             return refusal;
         if (witness.Identity.Node is not { } node || !request.Holders.Contains(node))
             return Mismatch("its witness was none of the nodes that generated the key");
@@ -57,7 +62,7 @@ internal sealed class SharedEvidenceCheck(CertificateGate certificates, RecordCh
     /// </summary>
     public bool HasNamedOrigin(KeyEvidence evidence, CertifiedVersion certified, VaultState state)
     {
-        var request = (GenerateKeyRequest)RequestDocument.Parse(evidence.Birth.Request.Span).Value.Request;
+        var request = (ISharedKeyBirth)RequestDocument.Parse(evidence.Birth.Request.Span).Value.Request;
         var witness = CertificateGate.DeviceOf(certificates.Cache.Parse(evidence.Birth.Witness.Span).Value);
         return request.Devices?.Keys.Contains(witness.Device) is true
             || state.Devices.Contains(witness)
@@ -153,6 +158,23 @@ internal sealed class SharedEvidenceCheck(CertificateGate certificates, RecordCh
             ? key
             : Mismatch("the version is not one of this key");
     }
+
+    // An imported key says so, and is the key that was approved. The fingerprint is SharedKey's.
+    private static bool HasOrigin(BirthRecord birth, ImportKeyRequest? import) =>
+        birth.Imported == import?.Origin
+        && (
+            import is null
+            || birth.Fingerprint == Hash256.Of("shared-key", [.. import.Account.PublicKey.Compressed, .. import.Account.ChainCode])
+        );
+
+    // An import has the approvals of the old key's administrators too. Those were for its exporters to verify.
+    private ApprovedRecord OfAdministrators(ApprovedRecord birth, RequestDocument document, VaultState state) =>
+        document.Request is ImportKeyRequest && state.Admins!.InForceAt(document.Request.Policy, birth.Time).Is(out var admins, out _)
+            ? birth with
+            {
+                Approvals = new ListedApprovals(certificates).In(admins, birth.Approvals),
+            }
+            : birth;
 
     private static Refusal NoQuorum() =>
         new(RefusalCode.SessionMismatch, "the votes for the version are not those of a quorum of its holders");

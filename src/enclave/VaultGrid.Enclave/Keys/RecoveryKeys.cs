@@ -6,19 +6,17 @@ namespace VaultGrid.Enclave;
 /// </summary>
 internal sealed class RecoveryKeys(CertificateGate certificates)
 {
+    private readonly ListedApprovals _listed = new(certificates);
+
     /// <summary>
     /// The approvals that the cluster's quorum is counted among: all but those of the key's administrators who aren't the cluster's.
     /// </summary>
     public List<Approval> OfCluster(IReadOnlyList<Approval> approvals, KeyPolicy policy, VaultState state) =>
-        [.. approvals.Where(approval => IsListed(approval, state.Admins!.Current) || !IsListed(approval, policy))];
+        [.. approvals.Where(approval => _listed.IsListed(approval, state.Admins!.Current) || !_listed.IsListed(approval, policy))];
 
     /// <summary>Checks the key's quorum. No passkey counts: its holder sees only what the relay shows.</summary>
     public Outcome<Done> Approved(RequestDocument document, IReadOnlyList<Approval> approvals, KeyPolicy policy, VaultState state) =>
-        ApprovalCheck
-            .Check(document, [.. approvals.Where(approval => IsListed(approval, policy))], policy, certificates.Cache, certificate =>
-                certificates.Now(certificate, CertificateRole.Admin, state.Authorities!)
-            )
-            .Then<Done>(_ => default(Done));
+        _listed.CheckQuorum(document, approvals, policy, state);
 
     /// <summary>The key for each piece, in the order of the policy; <c>approval.stranger</c>, <c>approval.duplicate</c>.</summary>
     /// <param name="request">The approved request.</param>
@@ -52,8 +50,4 @@ internal sealed class RecoveryKeys(CertificateGate certificates)
 
         return recipients;
     }
-
-    private bool IsListed(Approval approval, KeyPolicy policy) =>
-        certificates.Cache.Parse(approval.Certificate.Span).Is(out var certificate, out _)
-        && policy.Admins.Contains(PolicyAdmin.Of(certificate));
 }

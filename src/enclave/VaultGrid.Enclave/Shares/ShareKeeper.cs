@@ -29,7 +29,7 @@ internal sealed class ShareKeeper(EnclaveClock clock, Action<Hash256> endSession
         {
             var name = $"{birth.KeyId} version {certified.Version.Number}";
             Share Part(Share? before) => Share.Of(certified, share.Key, birth.Kind, state.Self, share.Clone(), clock.NowInSeconds, before);
-            if (opening.Plan.Kind != CeremonyKind.Generate && state.Keys.Find(opening.Plan.Key).Is(out var known, out _))
+            if (!opening.Plan.IsBirth && state.Keys.Find(opening.Plan.Key).Is(out var known, out _))
             {
                 // The key may have been told to this enclave since the opening, with other policies than came with that.
                 var replaced = PlannedPolicy.CheckReached(opening.Plan, known, known.Policies).Then(_ => Follows(known, certified));
@@ -114,7 +114,7 @@ internal sealed class ShareKeeper(EnclaveClock clock, Action<Hash256> endSession
                 null,
                 $"{birth.KeyId} version {certified.Version.Number} learned"
             );
-            return new Step<Done>(step.Next, default, null, step.Note);
+            return new Step<Done>(step.Next, default, step.After, step.Note);
         });
 
     /// <summary>The share of the version in force was repaired.</summary>
@@ -147,15 +147,21 @@ internal sealed class ShareKeeper(EnclaveClock clock, Action<Hash256> endSession
             ? old
             : new Refusal(RefusalCode.StateConflict, $"the version does not follow the one of '{known.Birth.KeyId}' that is in force here");
 
-    private Step<KeyEvidence> Step(VaultKey key, VaultState state, Share? old, string name) =>
-        new(
+    private Step<KeyEvidence> Step(VaultKey key, VaultState state, Share? old, string name)
+    {
+        // The request of a key from outside stays in its evidence, and with it the box that this wrap key opens.
+        var spent = key.Birth.Imported is null ? null : state.WrapKeyFor(key.Birth.KeyId);
+        return new(
             state with
             {
                 Keys = state.Keys.With(key),
+                WrapKeys = spent is null ? state.WrapKeys : state.WrapKeys.Remove(spent),
             },
             key.Evidence,
             () =>
             {
+                spent?.Scalar.Close();
+
                 // Of a new key there are no sessions to be looked for among thousands.
                 if (old is null)
                     return;
@@ -164,4 +170,5 @@ internal sealed class ShareKeeper(EnclaveClock clock, Action<Hash256> endSession
             },
             new AuditNote(VersionAction) { Key = key.Hash, Subject = name }
         );
+    }
 }

@@ -64,6 +64,9 @@ internal sealed record VaultState
     /// <summary>Wrap keys that wait for their dealers.</summary>
     public ImmutableArray<WrapKey> WrapKeys { get; init; } = [];
 
+    /// <summary>The wrap key that waits for a key of this name, or null.</summary>
+    public WrapKey? WrapKeyFor(KeyId name) => WrapKeys.FirstOrDefault(wrap => wrap.Statement.KeyId == name);
+
     /// <summary>Chains of Trusts that this enclave has wrap keys for.</summary>
     public HeldChains Chains { get; init; } = HeldChains.Empty;
 

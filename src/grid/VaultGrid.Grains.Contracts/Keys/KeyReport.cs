@@ -47,6 +47,10 @@ public sealed record KeyReport
     /// <summary>What there is to know of a key that several clusters hold; null for a key of one.</summary>
     [Id(10)]
     public ThresholdReport? Threshold { get; init; }
+
+    /// <summary>True for a shared key that existed before it was shared; else null.</summary>
+    [Id(11)]
+    public bool? Imported { get; init; }
 }
 
 /// <summary>The public side of a key that several clusters hold.</summary>

@@ -111,6 +111,9 @@ public static class CeremonyKinds
     /// <summary>A new key.</summary>
     public const string Generate = "generate";
 
+    /// <summary>The first shares of a key that existed before.</summary>
+    public const string Import = "import";
+
     /// <summary>New shares for the same holders.</summary>
     public const string Refresh = "refresh";
 

@@ -57,6 +57,10 @@ public sealed record SharedKeyReport
     /// </summary>
     [Id(12)]
     public ImmutableArray<BlameReport> Blamed { get; init; } = [];
+
+    /// <summary>True if the key existed before it was shared; else null.</summary>
+    [Id(13)]
+    public bool? Imported { get; init; }
 }
 
 /// <summary>A holder of a share.</summary>
@@ -91,7 +95,7 @@ public sealed record ShareReport(
 /// <summary>A version of a shared key.</summary>
 /// <param name="Number">Its number, from 1.</param>
 /// <param name="Hash">The hash that requests name it by.</param>
-/// <param name="Made">The ceremony that made it: <c>generate</c>, <c>refresh</c> or <c>reshare</c>.</param>
+/// <param name="Made">The ceremony that made it: <c>generate</c>, <c>import</c>, <c>refresh</c> or <c>reshare</c>.</param>
 /// <param name="Parties">n.</param>
 /// <param name="Faulty">f.</param>
 /// <param name="Seen">When the grid learnt of it.</param>

@@ -59,7 +59,11 @@ internal sealed class ApprovalScreen(AuthoritiesView authorities, PolicyView pol
                 $"{admin.Identity} approved already, or another administrator did with the same key"
             );
         var passkey = passkeys?.Find(admin);
-        if (passkey is null && policy is not null && !policy.Admins.Contains(admin))
+        if (passkey is not null && request.Request is ImportKeyRequest)
+            return new Refusal(RefusalCode.ApprovalStranger, $"no passkey approves an import: {admin.Identity} must use their own key");
+
+        // An import has the approvers of the old key too. Enclaves pass over whom neither policy lists.
+        if (passkey is null && policy is not null && request.Request is not ImportKeyRequest && !policy.Admins.Contains(admin))
             return new Refusal(
                 RefusalCode.ApprovalStranger,
                 $"{admin.Identity} with this key is not among the administrators of '{policy.KeyId}'"

@@ -117,7 +117,7 @@ internal static class RequestDecisions
         (Hash256 Named, string What)? named = request switch
         {
             CreateKeyRequest create => (create.FirstPolicy, "policy"),
-            GenerateKeyRequest generate => (generate.FirstPolicy, "policy"),
+            ISharedKeyBirth shared => (shared.FirstPolicy, "policy"),
             DealKeyRequest => throw new InvalidOperationException("A deal's document is a package."),
             ChangePolicyRequest change => (change.NextPolicy, "policy"),
             ChangeAdminsRequest change => (change.NextPolicy, "policy"),

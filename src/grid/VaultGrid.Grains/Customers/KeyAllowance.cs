@@ -29,8 +29,8 @@ internal static class KeyAllowance
     {
         ImmutableArray<KeyPlace> Places(HolderSet holders, KeyId name) =>
             [.. holders.Clusters.Select(cluster => new KeyPlace(cluster, request.Id, name))];
-        if (request is GenerateKeyRequest generate)
-            return await WithinAsync(grains, Places(generate.Holders, generate.KeyId), carryOut, cancellationToken);
+        if (request is ISharedKeyBirth birth)
+            return await WithinAsync(grains, Places(birth.Holders, birth.KeyId), carryOut, cancellationToken);
         if (request is not ReshareKeyRequest reshare)
             return await carryOut();
 

@@ -29,6 +29,7 @@ internal static class EvidenceReading
             Holders = key.Holders,
             Created = evidence.Birth.Time,
             Signatures = 0,
+            Imported = birth.Imported is null ? null : true,
             Threshold = threshold is null
                 ? null
                 : new ThresholdReport(

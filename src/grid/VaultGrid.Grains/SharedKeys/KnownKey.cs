@@ -38,9 +38,9 @@ internal sealed record KnownKey(
             .Then<KnownKey>(parsed => new KnownKey(certified, evidence, birth, parsed, policy) { Voucher = voucher });
     }
 
-    /// <summary>The clusters that its birth was approved for.</summary>
+    /// <summary>The clusters of its first holders.</summary>
     public ImmutableArray<ClusterId> Clusters =>
-        RequestDocument.Parse(Evidence.Birth.Request.Span).Is(out var document, out _)
-            ? document.Request.Clusters?.All ?? [document.Request.Cluster]
+        RequestDocument.Parse(Evidence.Birth.Request.Span).Is(out var document, out _) && document.Request is ISharedKeyBirth birth
+            ? birth.Holders.Clusters
             : [.. Nodes.Select(node => node.Cluster).Distinct()];
 }

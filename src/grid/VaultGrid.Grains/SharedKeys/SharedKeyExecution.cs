@@ -13,7 +13,7 @@ internal static class SharedKeyExecution
         request switch
         {
             SignRequest sign => await IsSharedAsync(grains, sign.Key, cancellationToken),
-            GenerateKeyRequest or RefreshKeyRequest or ReshareKeyRequest or RepairShareRequest or RestoreShareRequest => true,
+            ISharedKeyBirth or RefreshKeyRequest or ReshareKeyRequest or RepairShareRequest or RestoreShareRequest => true,
             DeleteKeyRequest delete => await IsSharedAsync(grains, delete.Key, cancellationToken),
             ChangePolicyRequest change => await IsSharedAsync(grains, change.Key, cancellationToken),
             _ => false,
@@ -25,7 +25,7 @@ internal static class SharedKeyExecution
     /// <summary>
     /// True for what every holder has once it is done, as its key's grain sees to: nothing has to be carried from node to node behind it.
     /// </summary>
-    public static bool LeavesAllAlike(Request request) => request is GenerateKeyRequest or RefreshKeyRequest or ReshareKeyRequest;
+    public static bool LeavesAllAlike(Request request) => request is ISharedKeyBirth or RefreshKeyRequest or ReshareKeyRequest;
 
     /// <summary>
     /// Carries it out as far as it goes; signatures of a document for so long (<see cref="GridGrainOptions.SigningPatience"/>).
@@ -43,12 +43,12 @@ internal static class SharedKeyExecution
         {
             case SignRequest sign:
                 return await SignAsync(grains, report, sign, approvals, patience, cancellationToken);
-            case GenerateKeyRequest generate:
+            case ISharedKeyBirth birth:
                 return await HoldAsync(
                     grains,
                     report,
-                    generate.Holders.Nodes[0],
-                    CeremonyKinds.Generate,
+                    birth.Holders.Nodes[0],
+                    birth is ImportKeyRequest ? CeremonyKinds.Import : CeremonyKinds.Generate,
                     null,
                     approvals,
                     cancellationToken

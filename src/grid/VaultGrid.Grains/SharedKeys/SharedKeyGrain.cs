@@ -54,6 +54,7 @@ internal sealed partial class SharedKeyGrain(
             Certified = kept.State.Certified,
             Holders = census.ToReports(key.Version),
             History = kept.State.History,
+            Imported = key.Birth.Imported is null ? null : true,
             IsDeleted = kept.State.IsDeleted,
             IsRefreshDue = census.IsRefreshDue(key.Version),
             Blamed = Signer.Accused,

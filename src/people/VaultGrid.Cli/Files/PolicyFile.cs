@@ -20,7 +20,7 @@ internal static class PolicyFile
         if (RequestDocument.Parse(utf8).Is(out var request, out _))
         {
             return
-                request.Request is CreateKeyRequest or DealKeyRequest or GenerateKeyRequest or ChangePolicyRequest
+                request.Request is CreateKeyRequest or DealKeyRequest or ISharedKeyBirth or ChangePolicyRequest
                 && RequestFile.Read(path).Policy is { } beside
                 ? KeyPolicy.Parse(beside).OrEnd(path)
                 : throw CommandEndedException.Usage(

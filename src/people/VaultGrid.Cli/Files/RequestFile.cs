@@ -75,7 +75,7 @@ internal sealed record RequestFile(RequestDocument Request, byte[]? Document)
         request switch
         {
             CreateKeyRequest create => PolicyNamed(create.FirstPolicy),
-            GenerateKeyRequest generate => PolicyNamed(generate.FirstPolicy),
+            ISharedKeyBirth shared => PolicyNamed(shared.FirstPolicy),
             RestoreShareRequest restore => new NamedDocument("backup with its opened pieces", restore.Backup, bytes =>
                 RestoreDocument
                     .Parse(bytes)
@@ -120,7 +120,7 @@ internal sealed record RequestFile(RequestDocument Request, byte[]? Document)
         {
             BootstrapTrustRequest => DocumentFile.Read(TrustBodyKind, SavedText.ToUtf8(file).AsSpan().TrimEnd("\r\n"u8)).OrEnd(path),
             CreateKeyRequest
-            or GenerateKeyRequest
+            or ISharedKeyBirth
             or ChangePolicyRequest
             or ChangeAdminsRequest
             or ChangeMembershipRequest

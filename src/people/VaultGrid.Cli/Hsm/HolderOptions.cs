@@ -50,15 +50,7 @@ internal sealed class HolderOptions
         var given = _devices.Read(run, holders.Nodes);
         if (given.Count == 0 && !spansClusters)
             return null;
-        await DeviceOption.CompareWithGridAsync(run, given);
-
-        var records = new Dictionary<ClusterId, MembershipRecord>();
-        foreach (var cluster in holders.Nodes.Except(given.Keys).Select(node => node.Cluster).Distinct())
-        {
-            if (run.HasAskedGrid && await MembershipAsync(run, cluster) is { Devices: not null } record)
-                records[cluster] = record;
-        }
-
+        var records = await RecordsAsync(run, holders.Nodes, given);
         if (given.Count == 0 && records.Count == 0)
         {
             run.Screen.Progress(
@@ -67,9 +59,42 @@ internal sealed class HolderOptions
             return null;
         }
 
-        return DeviceOption.ForAll(holders.Nodes, node =>
+        return Devices(holders.Nodes, given, records);
+    }
+
+    /// <summary>The device keys of a request that must name them all; ends the command if one isn't known.</summary>
+    public async Task<Dictionary<NodeId, Hash256>> AllDevicesAsync(Invocation run, IReadOnlyList<NodeId> nodes)
+    {
+        var given = _devices.Read(run, nodes);
+        var records = await RecordsAsync(run, nodes, given);
+        return nodes.Zip(Devices(nodes, given, records).Keys).ToDictionary();
+    }
+
+    private static NamedDevices Devices(
+        IReadOnlyList<NodeId> nodes,
+        Dictionary<NodeId, Hash256> given,
+        Dictionary<ClusterId, MembershipRecord> records
+    ) =>
+        DeviceOption.ForAll(nodes, node =>
             given.TryGetValue(node, out var key) ? key : records.GetValueOrDefault(node.Cluster)?.DeviceOf(node)
         );
+
+    // The membership records that name the devices which were not given.
+    private static async Task<Dictionary<ClusterId, MembershipRecord>> RecordsAsync(
+        Invocation run,
+        IReadOnlyList<NodeId> nodes,
+        Dictionary<NodeId, Hash256> given
+    )
+    {
+        await DeviceOption.CompareWithGridAsync(run, given);
+        var records = new Dictionary<ClusterId, MembershipRecord>();
+        foreach (var cluster in nodes.Except(given.Keys).Select(node => node.Cluster).Distinct())
+        {
+            if (run.HasAskedGrid && await MembershipAsync(run, cluster) is { Devices: not null } record)
+                records[cluster] = record;
+        }
+
+        return records;
     }
 
     private static async Task<MembershipRecord?> MembershipAsync(Invocation run, ClusterId cluster) =>

@@ -19,7 +19,7 @@ internal sealed class SharedKeyListing(PageOptions paging)
                 {
                     key.KeyId.ToString(),
                     SchemeOption.NameOf(key.Kind),
-                    key.State,
+                    key.Imported is true ? $"{key.State}, imported" : key.State,
                     $"({key.Holders.Count}, {key.Faulty})",
                     key.Version.ToString(CultureInfo.InvariantCulture),
                     key.Key.ToString(),

@@ -19,6 +19,8 @@ internal sealed class AccountKey
     /// <summary>Only a key of one cluster has hardened children; others have accounts at the same numbers without the mark.</summary>
     public bool HasHardened => _kind.Custody() == KeyCustody.Copied;
 
+    public KeyKind Kind => _kind;
+
     public KeyPolicy Policy => _key.Policy;
 
     public static async Task<AccountKey> FetchAsync(Invocation run, KeyInput input)

@@ -7,7 +7,7 @@ internal static class KeyCommands
     public static Command Group() =>
         new GroupCommand(
             "key",
-            "Keys of every custody: create, list, show, sign, change the policy, back up, restore, delete",
+            "Keys of every custody: create, move, list, show, sign, change the policy, back up, restore, delete",
             new KeyCreateCommand(
                 "create",
                 """
@@ -17,6 +17,7 @@ internal static class KeyCommands
                 vaultgrid key create 7d9b1c4e-… --custody domain --chain 3f0c… --kind ed25519 --out domain.json
                 """
             ),
+            new KeyMoveCommand(),
             new KeyListCommand(),
             new KeyShowCommand("vaultgrid key show 1/treasury"),
             new KeySignCommand(),

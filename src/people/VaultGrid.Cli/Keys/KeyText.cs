@@ -43,6 +43,12 @@ internal static class KeyText
             )
         );
 
+    /// <summary>The line of an imported key; none for another.</summary>
+    public static IEnumerable<Report.Part> Origin(bool isImported) =>
+        isImported
+            ? [new Report.Part.Field("origin", "imported: it was whole before it was shared, so prefer a generated key for funds")]
+            : [];
+
     private static IEnumerable<Report.Part> Together(KeyStatus key) =>
         key.Threshold is not { } shared
             ? []
@@ -69,6 +75,7 @@ internal static class KeyText
             .Field("held by", string.Join(", ", key.Holders))
             .AddAll(Together(key))
             .Field("born", UtcTime.Format(key.Created))
+            .AddAll(Origin(key.Imported is true))
             .Field("signatures", key.Signatures);
         return KeyPolicy.Parse(key.PolicyDocument.Span).Is(out var policy, out var refusal)
             ? report.AddAll(PolicyText.Lines(policy))

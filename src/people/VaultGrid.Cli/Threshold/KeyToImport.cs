@@ -39,12 +39,11 @@ internal sealed class KeyToImport
     public IEnumerable<Option> All => [_key, _mnemonic, _account, _passphrase, _chainCode];
 
     /// <summary>Says where the whole key remains after the deal, and what to do about it; null where none is imported.</summary>
-    public string? Warning(Invocation run) =>
+    public string? Warning(Invocation run, string done = "all clusters have imported their parts") =>
         run.Get(_mnemonic) is { } mnemonic
             ? $"{NameOf(mnemonic)} still holds the whole key, and the wallet's other accounts, which were NOT imported: "
-                + "move their funds before you destroy every copy of the words, once all clusters have imported their parts"
-        : run.Get(_key) is { } file
-            ? $"{file} still holds the whole key, and so does every copy of it: destroy them when all clusters have imported their parts"
+                + "move their funds before you destroy every copy of the words, once {done}"
+        : run.Get(_key) is { } file ? $"{file} still holds the whole key, and so does every copy of it: destroy them when {done}"
         : null;
 
     /// <summary>Where the key may sign unless the command says otherwise.</summary>
@@ -67,6 +66,10 @@ internal sealed class KeyToImport
         chainCode = run.Get(_chainCode)?.ToArray() ?? [];
         return run.Get(_key) is { } path ? ReadKey(run, path) : null;
     }
+
+    /// <summary>The account's path in its wallet; <c>m</c> for a key from a file.</summary>
+    public DerivationPath PathInWallet(Invocation run) =>
+        run.Get(_mnemonic) is null ? DerivationPath.Master : run.Get(_account) ?? FirstEthereumAccount;
 
     private void CheckCombination(Invocation run)
     {

@@ -110,7 +110,10 @@ internal sealed class Access(RightsInForce inForce, CallerRights rights, KeyRegi
             {
                 if (!placed.Allows(rights, right))
                     return rights.Lacks(right, "this request's key");
-                (clusters, name) = (clusters.Except(placed.Clusters), placed.Name);
+
+                // An import takes the right on its new key as well.
+                if (name is null)
+                    (clusters, name) = (clusters.Except(placed.Clusters), placed.Name);
             }
             else if (refusal.Code.IsRetriable())
             {
@@ -136,7 +139,7 @@ internal sealed class Access(RightsInForce inForce, CallerRights rights, KeyRegi
         (request.Clusters?.All ?? [request.Cluster]).Union(
             request switch
             {
-                GenerateKeyRequest generate => generate.Holders.Nodes.Select(node => node.Cluster),
+                ISharedKeyBirth birth => birth.Holders.Nodes.Select(node => node.Cluster),
                 ReshareKeyRequest reshare => reshare.Holders.Nodes.Select(node => node.Cluster),
                 _ => [],
             }

@@ -46,7 +46,14 @@ internal sealed class SharedKeyHandle(GridCaller caller, SharedKeySource source,
         (await keys.DecryptAsync(_key, wrapped, cancellationToken).ConfigureAwait(false)).Then<SecretBytes>(evaluated => evaluated.Value);
 
     private static PolicyKeyState StateOf(VerifiedKey key) =>
-        new(new KeyReference.Shared(key.Key), key.Key, key.Birth.Kind, key.Policy, key.Clusters?.All ?? [key.Cluster]);
+        new(
+            new KeyReference.Shared(key.Key),
+            key.Key,
+            key.Birth.Kind,
+            key.Policy,
+            key.Clusters?.All ?? [key.Cluster],
+            key.Birth.Imported is not null
+        );
 
     private async Task<Outcome<SignResult>> CallForDigestAsync(ExpectedSignature expected, CancellationToken cancellationToken)
     {

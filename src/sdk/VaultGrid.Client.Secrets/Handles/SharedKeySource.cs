@@ -9,7 +9,14 @@ internal sealed class SharedKeySource(GridCaller caller, SharedKeyCaller keys) :
         (await InUseAsync(null, cancellationToken).ConfigureAwait(false)).Then<List<KeyDescription>>(all =>
             PolicyKeyState.Describe(
                 all.Select(key =>
-                    PolicyKeyState.Read(new KeyReference.Shared(key.Key), key.Key, key.Kind, key.PolicyDocument, key.Clusters)
+                    PolicyKeyState.Read(
+                        new KeyReference.Shared(key.Key),
+                        key.Key,
+                        key.Kind,
+                        key.PolicyDocument,
+                        key.Clusters,
+                        key.Imported is true
+                    )
                 )
             )
         );

@@ -32,6 +32,9 @@ public sealed record KeyDescription
 
     /// <summary>The revision of a Domain, which grows when its master keys or users change; 0 for other keys.</summary>
     public ulong Revision { get; init; }
+
+    /// <summary>True for a shared key that existed before it was shared: whoever stole it then still has it.</summary>
+    public bool Imported { get; init; }
 }
 
 /// <summary>The curve or cipher of a key, and the encoding of its public key.</summary>

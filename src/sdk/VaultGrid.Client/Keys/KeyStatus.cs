@@ -35,6 +35,9 @@ public sealed record KeyStatus
 
     /// <summary>What there is to know of a key that several clusters hold; left out for a key of one.</summary>
     public ThresholdStatus? Threshold { get; init; }
+
+    /// <summary>True for a shared key that existed before it was shared. Null for every other.</summary>
+    public bool? Imported { get; init; }
 }
 
 /// <summary>The public side of a key that several clusters hold.</summary>

@@ -57,6 +57,9 @@ public sealed record SharedKeyStatus
     /// there are none.
     /// </summary>
     public IReadOnlyList<Blame>? Blamed { get; init; }
+
+    /// <summary>True if the key existed before it was shared (docs/moving.md). Null for every other.</summary>
+    public bool? Imported { get; init; }
 }
 
 /// <summary>A holder of a share.</summary>
@@ -69,7 +72,7 @@ public sealed record ShareStatus(NodeId Node, int Share, string State, long Vers
 /// <summary>A version of a key.</summary>
 /// <param name="Number">Its number, from 1.</param>
 /// <param name="Hash">Its hash.</param>
-/// <param name="Made">The ceremony that made it: <c>generate</c>, <c>refresh</c> or <c>reshare</c>.</param>
+/// <param name="Made">The ceremony that made it: <c>generate</c>, <c>import</c>, <c>refresh</c> or <c>reshare</c>.</param>
 /// <param name="Parties">n.</param>
 /// <param name="Faulty">f.</param>
 /// <param name="Seen">When the grid learnt of it.</param>

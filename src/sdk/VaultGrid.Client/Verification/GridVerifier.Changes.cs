@@ -7,7 +7,7 @@ public sealed partial class GridVerifier
 {
     /// <summary>True for a request whose result <see cref="ConfirmAsync"/> confirms.</summary>
     public static bool CanConfirm(Request request) =>
-        request is CreateKeyRequest or DealKeyRequest or GenerateKeyRequest || ExpectedChange.Of(request, default) is not null;
+        request is CreateKeyRequest or DealKeyRequest or ISharedKeyBirth || ExpectedChange.Of(request, default) is not null;
 
     /// <summary>
     /// Confirms a request that the grid calls done. A new key is confirmed by one member, whose birth record names the request. A change
@@ -29,7 +29,11 @@ public sealed partial class GridVerifier
             throw new ArgumentException($"No enclave states the result of '{request.Request.Action}'.", nameof(request));
         if (status.Hash != request.Hash)
             return Unverified.Because($"the grid answered for another request than {request.Hash}");
-        IReadOnlyList<ClusterId> clusters = request.Request.Clusters?.All ?? [request.Request.Cluster];
+
+        // An import is also for the old key's clusters, which needn't hold the new one.
+        IReadOnlyList<ClusterId> clusters = (request.Request as ISharedKeyBirth)?.Holders.Clusters
+            ?? request.Request.Clusters?.All
+            ?? [request.Request.Cluster];
         if (ExpectedChange.Of(request.Request, status.Document ?? default) is not { } change)
             return await ConfirmBirthAsync(request.Hash, status.Key, clusters, cancellationToken).ConfigureAwait(false);
 

@@ -38,6 +38,7 @@ internal static class KeyChecks
             ("name", key.Birth.KeyId == report.KeyId),
             ("kind", key.Birth.Kind.Name() == report.Kind),
             ("policy", Hash256.Of("policy", report.PolicyDocument.Span) == key.Policy),
+            ("origin", (key.Birth.Imported is not null) == (report.Imported is true)),
             ("fingerprint", key.Birth.Fingerprint == report.Fingerprint),
             ("shares", report.Threshold is { } dealt ? IsDealtAs(key, dealt) : key.Birth.Kind.Custody() != KeyCustody.Dealt)
         );
@@ -49,6 +50,7 @@ internal static class KeyChecks
             key,
             ("name", key.Birth.KeyId == report.KeyId),
             ("kind", key.Birth.Kind.Name() == report.Kind),
+            ("origin", (key.Birth.Imported is not null) == (report.Imported is true)),
             ("state", isDeleted == (report.State != "in-use"))
         );
         if (differs is not null || isDeleted)

@@ -19,10 +19,10 @@ internal sealed partial class CeremonyCourier
 
         // A new key that the same request has made is the one, whichever plan it was made by: another may have been given up while members
         // finished it.
-        if (!said.Is(out var share, out _) || (plan.Kind != CeremonyKind.Generate && share.Certified.Version.Ceremony != plan.Hash()))
+        if (!said.Is(out var share, out _) || (!plan.IsBirth && share.Certified.Version.Ceremony != plan.Hash()))
             return null;
         var told = await desk.AskAsync(grains, member.Node, new DescribeKeyCall(key), cancellationToken);
-        if (!told.Is(out var evidence, out _) || (plan.Kind == CeremonyKind.Generate && !IsWitness(member, evidence)))
+        if (!told.Is(out var evidence, out _) || (plan.IsBirth && !IsWitness(member, evidence)))
             return null;
 
         // It has no use for messages any more.
@@ -32,7 +32,7 @@ internal sealed partial class CeremonyCourier
 
     private async Task<Hash256?> KeyAtAsync(CeremonyMember member, CancellationToken cancellationToken)
     {
-        if (plan.Kind != CeremonyKind.Generate)
+        if (!plan.IsBirth)
             return plan.Key;
         var name = CeremonyTurn.NewNameIn(opening.Request);
         return (await desk.AskAsync(grains, member.Node, new StatusCall(), cancellationToken)).Is(out var status, out _)

@@ -37,6 +37,7 @@ internal sealed partial class CeremonyCourier(
     private readonly List<SignedStatement> _directory = [];
     private readonly Dictionary<NodeId, SignedStatement> _keys = [];
     private readonly Dictionary<Task, CeremonyMember> _underWay = [];
+    private readonly HashSet<NodeId> _exporters = ExportersIn(opening);
     private CeremonyProposals? _proposals;
     private TrustedAuthorities? _trusted;
     private int _quiet;
@@ -104,6 +105,11 @@ internal sealed partial class CeremonyCourier(
     public Refusal? WhyNot()
     {
         var refused = Members.Where(member => member.Refusal is { } refusal && !IsPassing(refusal.Code)).ToList();
+        if (
+            refused.Find(member => _exporters.Contains(member.Node)) is { } exporter
+            && Receivers.All(each => each.Stage is not >= CeremonyStage.Acknowledging)
+        )
+            return exporter.Refusal;
         var dealers = plan.Dealers.Count(dealer => refused.TrueForAll(member => member.Place != dealer));
         var receivers = plan.Receivers.Count(receiver => refused.TrueForAll(member => member.Place != receiver));
         var enough = IsRepair
@@ -128,11 +134,26 @@ internal sealed partial class CeremonyCourier(
         );
         if (closed.Any(outcome => outcome.Refusal?.Code == RefusalCode.StateConflict))
             return false;
-        if (plan.Kind is CeremonyKind.Generate or CeremonyKind.Repair)
+        if (plan.IsBirth || IsRepair)
             return true;
         var free = plan.Dealers.Count(place => closed[place].Refusal is null || (_isNew && Members[place].Stage is null));
         return free >= DealerChoice.QuorumOf(plan.Dealers.Count, dealersFaulty);
     }
+
+    /// <summary>
+    /// Has the exporters of an import that are no holders wipe what they have of the old key: nothing else tells them of the end.
+    /// </summary>
+    public Task ReleaseExportersAsync() =>
+        Task.WhenAll(
+            _exporters
+                .Except(Receivers.Select(receiver => receiver.Node))
+                .Select(node => desk.AskAsync(grains, node, new CloseCeremonyCall(plan.Id), CancellationToken.None))
+        );
+
+    private static HashSet<NodeId> ExportersIn(OpenCeremonyCall call) =>
+        RequestDocument.Parse(call.Request.Span).Is(out var document, out _) && document.Request is ImportKeyRequest import
+            ? [.. import.Exporters.Select(exporter => exporter.Node)]
+            : [];
 
     private async Task<bool> CarryAsync(bool areKeysFresh, CancellationToken cancellationToken)
     {
@@ -189,9 +210,11 @@ internal sealed partial class CeremonyCourier(
     // Old holders deal as soon as they are opened, and in no other resharing from then on: so not before a quorum of new ones has agreed to
     // take part.
     private bool MayOpen(CeremonyMember member) =>
-        plan.Kind != CeremonyKind.Reshare
-        || !plan.Dealers.Contains(member.Place)
-        || Receivers.Count(receiver => receiver.IsOpen || plan.Dealers.Contains(receiver.Place)) >= Quorum;
+        !DealsAtOnce(member) || Receivers.Count(receiver => receiver.IsOpen || DealsAtOnce(receiver)) >= Quorum;
+
+    // The same goes for an old key, which is dealt once for a request.
+    private bool DealsAtOnce(CeremonyMember member) =>
+        plan.Kind == CeremonyKind.Reshare ? plan.Dealers.Contains(member.Place) : _exporters.Contains(member.Node);
 
     private void Begin(CeremonyMember member, CancellationToken cancellationToken)
     {
@@ -307,7 +330,7 @@ internal sealed partial class CeremonyCourier(
             voted is not null
             && answer.Evidence is { } evidence
             && Hash256.Of("birth-record", evidence.Birth.Document.Span) == certified.Version.Key
-            && (plan.Kind != CeremonyKind.Generate || IsWitness(member, evidence));
+            && (!plan.IsBirth || IsWitness(member, evidence));
         if (isTrue)
             (Certified, Evidence) = (voted, answer.Evidence);
         else

@@ -141,7 +141,9 @@ internal sealed partial class CeremonyGrain([Kept("ceremony")] Kept<CeremonyStat
             ),
             AskForKeysAsync(planned.Plan, cancellationToken)
         );
-        _areKeysFresh = order.Plan.IsEmpty;
+
+        // An import has the same plan each time, so members may have opened it before.
+        _areKeysFresh = order.Plan.IsEmpty && order.Kind != CeremonyKinds.Import;
         return null;
     }
 
@@ -296,16 +298,17 @@ internal sealed partial class CeremonyGrain([Kept("ceremony")] Kept<CeremonyStat
 
     // A resharing's old holders have an f of their own: it stands in the version that new holders are brought.
     private static int DealersFaulty(CeremonyPlan plan, ReadOnlyMemory<byte> document) =>
-        plan.Kind == CeremonyKind.Reshare && EnclaveDocuments.ForNewHolder(document.Span).Is(out var current, out _)
+        plan.Kind == CeremonyKind.Import ? 0
+        : plan.Kind == CeremonyKind.Reshare && EnclaveDocuments.ForNewHolder(document.Span).Is(out var current, out _)
             ? current.Version.Faulty
-            : plan.Faulty;
+        : plan.Faulty;
 
     private async Task DoneAsync(CeremonyCourier courier, CeremonyPlan plan, CeremonyOrder order)
     {
         var report = kept.State.Report! with
         {
             State = CeremonyReport.Done,
-            Key = plan.Kind == CeremonyKind.Generate ? courier.Certified!.Version.Key : plan.Key,
+            Key = plan.IsBirth ? courier.Certified!.Version.Key : plan.Key,
         };
         if (courier.Certified is { } certified)
         {
@@ -325,6 +328,7 @@ internal sealed partial class CeremonyGrain([Kept("ceremony")] Kept<CeremonyStat
                 _ = key.TendAsync(CancellationToken.None);
         }
 
+        await courier.ReleaseExportersAsync();
         await EndAsync(courier, report, kept.State.Avoid);
     }
 
@@ -346,8 +350,9 @@ internal sealed partial class CeremonyGrain([Kept("ceremony")] Kept<CeremonyStat
         // and by whoever asks for the key or name again.
         if (!isFree && !await IsOverAsync(courier, plan, before))
             return;
+        var advice = plan.Kind == CeremonyKind.Import ? ". A dealer deals once for a request, so make a new one" : "";
         var refusal = courier.WhyNot()
-            ?? new Refusal(RefusalCode.SessionAborted, "too few members did their part in time; who is missing is named");
+            ?? new Refusal(RefusalCode.SessionAborted, $"too few members did their part in time; who is missing is named{advice}");
         var avoid = plan.Kind == CeremonyKind.Repair ? Avoid(courier, plan) : kept.State.Avoid;
         await EndAsync(
             courier,

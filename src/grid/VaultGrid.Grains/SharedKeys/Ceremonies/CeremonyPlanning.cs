@@ -17,6 +17,8 @@ internal sealed class CeremonyPlanning(SharedKeyDesk desk, IGrainFactory grains)
         var request = Hash256.Sha256(order.Request.Span);
         if (order.Kind == CeremonyKinds.Generate)
             return await GenerateAsync(order, request, cancellationToken);
+        if (order.Kind == CeremonyKinds.Import)
+            return Import(order);
 
         var told = await grains.GetGrain<ISharedKeyGrain>(order.Key!.Value.ToString()).GetEvidenceAsync(cancellationToken);
         if (!told.ToOutcome().Is(out var known, out var refusal))
@@ -58,6 +60,15 @@ internal sealed class CeremonyPlanning(SharedKeyDesk desk, IGrainFactory grains)
             _ => new Refusal(RefusalCode.InputUnsupported, $"there is no ceremony '{order.Kind}'"),
         };
     }
+
+    private static Outcome<(CeremonyPlan, byte[])> Import(CeremonyOrder order) =>
+        RequestDocument
+            .Parse(order.Request.Span)
+            .Then<(CeremonyPlan, byte[])>(document =>
+                document.Request is ImportKeyRequest import
+                    ? (CeremonyPlan.OfImport(import, document.Hash), order.Document.ToArray())
+                    : new Refusal(RefusalCode.RequestAction, "this request asks for no import")
+            );
 
     private static Hash256 NewId() => new(RandomNumberGenerator.GetBytes(Hash256.Length));
 

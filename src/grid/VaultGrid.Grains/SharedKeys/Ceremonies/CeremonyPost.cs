@@ -141,7 +141,11 @@ internal sealed class CeremonyPost(CeremonyPlan plan)
     private static bool IsPublic(CeremonyMessage message) => message is { To: CeremonyMessage.All, Kind: not CeremonyMessageKind.Vote };
 
     private bool IsAddressed(CeremonyMessage message) =>
-        message.Kind is CeremonyMessageKind.Share or CeremonyMessageKind.RepairPart or CeremonyMessageKind.RepairSum
+        message.Kind
+            is CeremonyMessageKind.Share
+                or CeremonyMessageKind.RepairPart
+                or CeremonyMessageKind.RepairSum
+                or CeremonyMessageKind.Ciphertexts
             ? message.To < plan.Members.Count
             : message.To == CeremonyMessage.All;
 

@@ -88,9 +88,7 @@ internal static class CeremonyTurn
 
     /// <summary>The name that a request gives a new key; null for any other request.</summary>
     public static KeyId? NewNameIn(ReadOnlyMemory<byte> request) =>
-        RequestDocument.Parse(request.Span).Is(out var document, out _) && document.Request is GenerateKeyRequest generate
-            ? generate.KeyId
-            : null;
+        RequestDocument.Parse(request.Span).Is(out var document, out _) && document.Request is ISharedKeyBirth birth ? birth.KeyId : null;
 
     private static CeremonyOrder? OrderOf(OpenCeremonyCall opening, CeremonyPlan refused, KeyId? name)
     {
@@ -104,6 +102,7 @@ internal static class CeremonyTurn
         var kind = plan.Kind switch
         {
             CeremonyKind.Generate => CeremonyKinds.Generate,
+            CeremonyKind.Import => CeremonyKinds.Import,
             CeremonyKind.Refresh => CeremonyKinds.Refresh,
             CeremonyKind.Reshare => CeremonyKinds.Reshare,
             CeremonyKind.Repair => null,
@@ -115,14 +114,6 @@ internal static class CeremonyTurn
         ];
         return kind is null
             ? null
-            : new CeremonyOrder(
-                kind,
-                kind == CeremonyKinds.Generate ? null : plan.Key,
-                null,
-                opening.Request,
-                approvals,
-                opening.Document,
-                opening.Plan
-            );
+            : new CeremonyOrder(kind, plan.IsBirth ? null : plan.Key, null, opening.Request, approvals, opening.Document, opening.Plan);
     }
 }

@@ -6,12 +6,14 @@ namespace VaultGrid.Client;
 /// <param name="Kind">Its kind.</param>
 /// <param name="Policy">The policy in force.</param>
 /// <param name="Clusters">The clusters that hold it, ascending.</param>
+/// <param name="Imported">True for a shared key that existed before it was shared.</param>
 internal sealed record PolicyKeyState(
     KeyReference Reference,
     Hash256 Hash,
     KeyKind Kind,
     KeyPolicy Policy,
-    IReadOnlyList<ClusterId> Clusters
+    IReadOnlyList<ClusterId> Clusters,
+    bool Imported = false
 )
 {
     public KeyDescription Description { get; } =
@@ -34,6 +36,7 @@ internal sealed record PolicyKeyState(
                 : Kind.Custody() == KeyCustody.Copied ? KeyDerivation.Hardened
                 : KeyDerivation.NonHardened,
             Policy = Policy,
+            Imported = Imported,
             Birth = Hash,
             Clusters = Clusters,
         };
@@ -48,10 +51,13 @@ internal sealed record PolicyKeyState(
         Hash256 hash,
         string kind,
         ReadOnlyMemory<byte> policy,
-        IReadOnlyList<ClusterId> clusters
+        IReadOnlyList<ClusterId> clusters,
+        bool imported = false
     ) =>
         KeyKinds.TryParse(kind, out var known)
-            ? KeyPolicy.Parse(policy.Span).Then<PolicyKeyState>(parsed => new PolicyKeyState(reference, hash, known, parsed, clusters))
+            ? KeyPolicy
+                .Parse(policy.Span)
+                .Then<PolicyKeyState>(parsed => new PolicyKeyState(reference, hash, known, parsed, clusters, imported))
             : new Refusal(
                 RefusalCode.InputUnsupported,
                 $"the key '{reference}' is of kind '{kind}', which needs a newer version of the SDK"

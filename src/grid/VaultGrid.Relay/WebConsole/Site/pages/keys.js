@@ -22,7 +22,7 @@ async function list() {
       Key: key => link(`keys/${key.cluster}/${key.keyId}`, key.keyId), Cluster: key => key.cluster, ...common, Created: key => time(key.created),
     }, 'No keys yet. ‘vaultgrid key create’ asks for one.')),
     card('Shared keys', table('Shared keys', shared, {
-      Key: key => link(`keys/shared/${key.key}`, key.keyId), State: key => [badge(key.state), key.isRefreshDue && badge('refresh due', 'warn')], ...common, Version: key => key.version,
+      Key: key => link(`keys/shared/${key.key}`, key.keyId), State: key => [badge(key.state), key.imported && badge('imported', 'warn'), key.isRefreshDue && badge('refresh due', 'warn')], ...common, Version: key => key.version,
     }, 'No shared keys yet. ‘vaultgrid key create --custody shared’ asks for one.')),
   ];
 }
@@ -33,7 +33,7 @@ async function one(place, name) {
   const check = unverified(place === 'shared' ? `hsm getpk ${key.keyId}` : `key show ${place}/${key.keyId}`);
   return [
     heading(key.keyId, kindOf(key)),
-    card('Key', facts({ Hash: code(key.key), 'Public key': publicKey && [code(publicKey), check], Holders: holders(key), Created: time(key.created) })),
+    card('Key', facts({ Hash: code(key.key), 'Public key': publicKey && [code(publicKey), check], Origin: key.imported && [badge('imported', 'warn'), ' It was whole before it was shared.'], Holders: holders(key), Blamed: key.blamed?.map(blame => `${blame.node} (${blame.why})`).join(', '), Created: time(key.created) })),
     key.state !== 'deleted' && card('Policy in force', summary(await post('/console/api/policy', { document: key.policyDocument }))),
     key.history && card('Versions of its shares', table('Versions', key.history, {
       Version: version => version.number,
