@@ -5,7 +5,7 @@ using VaultGrid.Crypto.Ethereum;
 namespace VaultGrid.Agent.Tests.Ethereum;
 
 /// <summary>The envelope of JSON-RPC, and what goes on to the node.</summary>
-public sealed class ProtocolTests(AgentGrid grid)
+public sealed class JsonRpcTests(AgentGrid grid)
 {
     [Fact]
     public async Task Malformed_and_oversized_input_gets_the_standard_errors()
