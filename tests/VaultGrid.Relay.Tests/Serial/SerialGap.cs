@@ -75,7 +75,7 @@ internal sealed class SerialGap : IDisposable
     public async Task<(int Answered, int Refused)> CarryAsync(OuterSerialLink outer, InnerSerialLink inner)
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(Limit);
-        var listening = inner.ListenAsync(stop.Token);
+        var listening = ListenAsync(inner, stop.Token);
         var carrying = outer.CarryAsync(stop.Token);
         while (!carrying.IsCompleted)
         {
@@ -102,5 +102,12 @@ internal sealed class SerialGap : IDisposable
         _server.Dispose();
         _outerRelay.Dispose();
         _limit.Dispose();
+    }
+
+    // Also after a close: the outer end repeats it if the reply is lost.
+    private static async Task ListenAsync(InnerSerialLink inner, CancellationToken cancellationToken)
+    {
+        while (true)
+            await inner.ListenAsync(cancellationToken);
     }
 }

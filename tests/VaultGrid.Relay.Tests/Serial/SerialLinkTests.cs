@@ -35,7 +35,7 @@ public sealed class SerialLinkTests(ChannelFixture fixture) : IClassFixture<Chan
         Assert.Empty(_gap.Inside.Answers);
 
         Assert.Equal((0, 0), await CarryAsync(Patient));
-        Assert.Equal((1, false), (_cable.OuterOpenings, _cable.IsOuterOpen));
+        Assert.Equal(1, _cable.OuterOpenings);
     }
 
     [Fact]
@@ -112,7 +112,7 @@ public sealed class SerialLinkTests(ChannelFixture fixture) : IClassFixture<Chan
     {
         _gap.Queue(_gap.Request(1, to: "vaultgrid://relay/another"));
         Assert.Equal((0, 1), await CarryAsync(Patient));
-        Assert.Equal((0, false), (_gap.Executed, _cable.IsOuterOpen));
+        Assert.Equal(0, _gap.Executed);
     }
 
     [Fact]
@@ -247,6 +247,8 @@ public sealed class SerialLinkTests(ChannelFixture fixture) : IClassFixture<Chan
     {
         using var outer = new OuterSerialLink(_gap.Outside, options, _cable.OpenOuter, _gap.Reports.Enqueue, TimeProvider.System);
         using var inner = new InnerSerialLink(_gap.Inside, options, _cable.OpenInner, _gap.Reports.Enqueue, TimeProvider.System);
-        return await _gap.CarryAsync(outer, inner);
+        var carried = await _gap.CarryAsync(outer, inner);
+        Assert.False(_cable.IsOuterOpen, "the device is open although nothing is left to carry");
+        return carried;
     }
 }
