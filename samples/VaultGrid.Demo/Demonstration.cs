@@ -49,6 +49,10 @@ internal static class Demonstration
                 {
                     ["VaultGrid:Grains:SharedKeys:CeremonyPatience"] = "00:00:00.300",
                     ["VaultGrid:Grains:Sessions:Presign"] = "2",
+
+                    // A cheat whom other holders overtake on a busy machine would be called late, and not be asked again.
+                    ["VaultGrid:Grains:SharedKeys:HedgeAfter"] = "00:00:10",
+                    ["VaultGrid:Grains:SharedKeys:StepTimeout"] = "00:00:15",
                 },
             };
             await using var grid = LocalVaultGrid.Prepare(options, TimeProvider.System);
@@ -65,6 +69,7 @@ internal static class Demonstration
             await ThresholdAct.PlayAsync(stage);
             await TrustAct.PlayAsync(stage);
             await SharedKeyAct.PlayAsync(stage, door);
+            await SharedEcdsaAct.PlayAsync(stage, door);
             if (OperatingSystem.IsLinux())
                 await RemoteAct.PlayAsync(narrator, transaction);
             await PaymentAct.PlayAsync(stage);

@@ -36,13 +36,20 @@ internal sealed record Stage(
     public async Task<SignatureStatus> SignAsync(uint cluster, KeyId keyId, string kind, SigningSubject subject, string purpose)
     {
         var request = Requests.Sign(await KeyAsync(cluster, keyId), Account, subject, purpose);
+        var (signature, approvals) = await ExecuteAsync(request, purpose);
+        Record.Sign(signature, kind, (await AccountAsync(cluster, keyId, AccountParent)).ExtendedPublicKey, request, approvals);
+        return signature;
+    }
+
+    /// <summary>Has a request for an ECDSA signature approved and executed, and verifies the signature here.</summary>
+    public async Task<(SignatureStatus Signature, IReadOnlyList<Approval> Approvals)> ExecuteAsync(RequestDocument request, string purpose)
+    {
         var approvals = Requests.Approve(request, Quorum);
         var status = Must(await Requests.ExecuteAsync(request, null, approvals, Cancellation), purpose);
         var signature = status.Signature
             ?? throw new DemonstrationFailedException($"{purpose}: {status.Refusal?.Code ?? status.State} instead of a signature");
         Signatures.Verify(signature, request);
-        Record.Sign(signature, kind, await AccountAsync(cluster, keyId, AccountParent), request, approvals);
-        return signature;
+        return (signature, approvals);
     }
 
     /// <summary>A Domain once the grid has re-wrapped it for a Trust, which it does by itself.</summary>

@@ -22,14 +22,15 @@ public sealed class DemoReportTests(DemoRun demo)
     [InlineData("digest")]
     [InlineData("audit")]
     [InlineData("threshold-ecdsa")]
+    [InlineData("shared-ecdsa")]
     public void It_has_a_signature_of_each_kind_with_all_its_members(string kind)
     {
         var signature = demo.Root.GetProperty("signatures").EnumerateArray().First(entry => entry.GetProperty("kind").GetString() == kind);
         string[] members = ["cluster", "node", "path", "xpub", "digest", "r", "s", "v", "publicKey", "address"];
         Assert.All(members, member => Assert.True(signature.TryGetProperty(member, out _), $"{kind} lacks {member}"));
-        Assert.Equal(kind is "ethereum" or "threshold-ecdsa", signature.TryGetProperty("rawTransaction", out _));
+        Assert.Equal(kind is "ethereum" or "threshold-ecdsa" or "shared-ecdsa", signature.TryGetProperty("rawTransaction", out _));
         Assert.Equal(kind != "audit", signature.TryGetProperty("approvals", out _));
-        Assert.Equal(kind == "threshold-ecdsa", signature.TryGetProperty("session", out _));
+        Assert.Equal(kind is "threshold-ecdsa" or "shared-ecdsa", signature.TryGetProperty("session", out _));
     }
 
     [Fact]
@@ -52,6 +53,18 @@ public sealed class DemoReportTests(DemoRun demo)
                 string.Join(' ', entry.GetProperty("participants").EnumerateArray().Select(node => node.GetString()!.Split('/')[0]))
             );
         Assert.Equal(["1 3", "2 3", "1 2 3", "1 3 4"], together);
+    }
+
+    [Fact]
+    public void Shared_ECDSA_key_signed_without_a_dead_holder_and_named_a_cheat()
+    {
+        var signers = demo
+            .Root.GetProperty("signatures")
+            .EnumerateArray()
+            .Where(entry => entry.GetProperty("kind").GetString() == "shared-ecdsa")
+            .Select(entry => string.Join(' ', entry.GetProperty("participants").EnumerateArray()));
+        Assert.Equal(["1/2 2/1", "1/2 3/1"], signers.Distinct());
+        Assert.Matches(@"node 2/1 cheats .*\n.*node 2/1 was named: ", demo.Result.Output);
     }
 
     [Theory]

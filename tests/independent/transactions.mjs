@@ -11,7 +11,7 @@ for (const [i, s] of demo.signatures.filter((signature) => signature.rawTransact
   checks.that(transaction.from === s.address, `transaction ${i}: the sender is ${transaction.from}, not ${s.address}`);
   checks.that(transaction.unsignedHash === s.digest, `transaction ${i}: another digest was signed`);
   checks.that(transaction.unsignedSerialized === request.transaction, `transaction ${i}: it is not the one that was approved`);
-  if (s.kind !== "threshold-ecdsa") continue;
+  if (s.kind !== "threshold-ecdsa" && s.kind !== "shared-ecdsa") continue;
   const clusters = s.participants.map((node) => node.split("/")[0]);
   checks.that(new Set(clusters).size === clusters.length && clusters.length >= 2, `transaction ${i}: signed by ${s.participants}`);
   checks.that(clusters.every((cluster) => request.clusters.includes(cluster)), `transaction ${i}: clusters ${clusters} were not asked`);

@@ -46,7 +46,8 @@ internal static class SigningAct
         Signatures.Verify(signature, null);
         if (signature.Node != new NodeId(Stage.Cluster(cluster), node))
             throw new DemonstrationFailedException($"node {signature.Node} answered for node {cluster}/{node}");
-        stage.Record.Sign(signature, "audit", await stage.AccountAsync(cluster, Stage.Treasury, DerivationPath.Master), null, []);
+        var root = await stage.AccountAsync(cluster, Stage.Treasury, DerivationPath.Master);
+        stage.Record.Sign(signature, "audit", root.ExtendedPublicKey, null, []);
         return signature;
     }
 }

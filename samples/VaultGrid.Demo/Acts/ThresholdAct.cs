@@ -67,18 +67,14 @@ internal static class ThresholdAct
     private static async Task<SignatureStatus> SignAsync(Stage stage, KeyStatus key, SigningSubject subject, string purpose)
     {
         var request = stage.Requests.Sign(key, Account, subject, purpose);
-        var approvals = stage.Requests.Approve(request, Stage.Quorum);
-        var status = Stage.Must(await stage.Requests.ExecuteAsync(request, null, approvals, stage.Cancellation), purpose);
-        var signature = status.Signature
-            ?? throw new DemonstrationFailedException($"{purpose}: {status.Refusal?.Code ?? status.State} instead of a signature");
-        Signatures.Verify(signature, request);
+        var (signature, approvals) = await stage.ExecuteAsync(request, purpose);
 
         // Whoever asks any of its clusters is shown the same root.
         var root = Stage.Must(
             await stage.Grid.Client.GetAccountAsync(signature.Node.Cluster, key.KeyId, DerivationPath.Master, stage.Cancellation),
             "the key's xpub"
         );
-        stage.Record.Sign(signature, "threshold-ecdsa", root, request, approvals);
+        stage.Record.Sign(signature, "threshold-ecdsa", root.ExtendedPublicKey, request, approvals);
         return signature;
     }
 

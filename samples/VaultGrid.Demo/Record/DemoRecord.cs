@@ -29,13 +29,7 @@ internal sealed class DemoRecord
 
     public int Refusals => _refusals.Count;
 
-    public void Sign(
-        SignatureStatus signature,
-        string kind,
-        AccountStatus account,
-        RequestDocument? request,
-        IReadOnlyList<Approval> approvals
-    )
+    public void Sign(SignatureStatus signature, string kind, string xpub, RequestDocument? request, IReadOnlyList<Approval> approvals)
     {
         var entry = new JsonObject
         {
@@ -43,7 +37,7 @@ internal sealed class DemoRecord
             ["cluster"] = signature.Node.Cluster.ToString(),
             ["node"] = signature.Node.ToString(),
             ["path"] = signature.KeyPath,
-            ["xpub"] = account.ExtendedPublicKey,
+            ["xpub"] = xpub,
         };
         if (signature.Participants is { } participants)
         {

@@ -194,7 +194,7 @@ public sealed class LocalSharedKeys
     }
 
     /// <summary>The request for a signature under approvals.</summary>
-    public RequestDocument SignRequest(VerifiedKey key, SigningSubject.Message subject, DerivationPath path, string purpose)
+    public RequestDocument SignRequest(VerifiedKey key, SigningSubject subject, DerivationPath path, string purpose)
     {
         ArgumentNullException.ThrowIfNull(key);
         return RequestDocument.Of(

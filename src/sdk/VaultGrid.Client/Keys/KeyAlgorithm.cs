@@ -26,7 +26,7 @@ public sealed record KeyAlgorithm
     public SigningAlgorithm? InPolicies { get; }
 
     /// <summary>True if it signs a digest of 32 bytes that the caller computed.</summary>
-    public bool SignsDigest => InPolicies is SigningAlgorithm.EcdsaSecp256k1 or SigningAlgorithm.EcdsaP256 || this == RsaPss;
+    public bool SignsDigest => InPolicies?.SignsDigest() ?? this == RsaPss;
 
     /// <inheritdoc cref="Of"/>
     public static implicit operator KeyAlgorithm(SigningAlgorithm algorithm) => Of(algorithm);
