@@ -19,9 +19,13 @@ internal static class Glance
         ("orleans", "approved B signature on PostgreSQL over REST, idle caller, p50"),
         ("overload", "signatures at four times the limit"),
         ("threshold", "threshold ecdsa 2-of-3, prepared, idle caller, p50"),
+        ("threshold", ThresholdRows.Throughput),
         ("ecdsa", EcdsaCryptoRows.Whole),
         ("ecdsa", EcdsaCryptoRows.AfterRequest),
         ("hsm", "sign Schnorr (4,1)"),
+        ("hsm", EcdsaGridRows.Prepared),
+        ("hsm", EcdsaGridRows.Loaded),
+        ("hsm", EcdsaGridRows.Whole),
         ("hsm", "DKG Schnorr (4,1)"),
         ("domains", "rotation of 10,000 Domains over 3 HSMs, in the grid"),
     ];

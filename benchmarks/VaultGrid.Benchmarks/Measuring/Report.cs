@@ -20,8 +20,8 @@ internal sealed class Report
         Progress.Say($"  {name}: {Number(row.Value)} {unit}" + (row.Ratio is { } ratio ? $" ({Number(ratio)} of {peer})" : ""));
     }
 
-    /// <summary>Adds a row that another process has measured and said.</summary>
-    public void Add(Row row) => _rows.Add(row);
+    /// <summary>Adds a row that another process has measured and said. Its peer may be from an earlier process.</summary>
+    public void Add(Row row) => _rows.Add(row.Peer is { } peer ? row with { PeerValue = row.PeerValue ?? Value(peer) } : row);
 
     /// <summary>The rows so far.</summary>
     public IReadOnlyList<Row> Rows => _rows;

@@ -48,11 +48,18 @@ internal sealed class SharedKeyGrid : IAsyncDisposable
     }
 
     /// <summary>What measures its keys, through the silo that runs now.</summary>
-    public SharedKeyFigures Figures(HolderSet holders) =>
-        new(Keys, Caller, holders)
-        {
-            Settle = cancellationToken => Usage.SettleAsync(() => Rate.ProcessorTime() + EnclaveTime(), cancellationToken),
-        };
+    public SharedKeyFigures Figures(HolderSet holders) => new(Keys, Caller, holders) { Settle = SettleAsync };
+
+    /// <summary>Waits until this process and the enclaves have come to rest.</summary>
+    public Task SettleAsync(CancellationToken cancellationToken) =>
+        Usage.SettleAsync(() => Rate.ProcessorTime() + EnclaveTime(), cancellationToken);
+
+    /// <summary>The SDK's handle of a key, through the silo that runs now.</summary>
+    public async Task<IKey> OpenAsync(KeyId name, CancellationToken cancellationToken)
+    {
+        var keys = new KeyDirectory(Door, _grid.Identity, new KnownAuthorities(_grid.Ceremony.Trusted()), TimeProvider.System);
+        return (await keys.WithSharedKeys().OpenAsync($"1/{name}", cancellationToken)).Value;
+    }
 
     /// <summary>Has a request approved; answers what executes it at the grains.</summary>
     public Func<Task> Approve(RequestDocument request, byte[] document, CancellationToken cancellationToken)

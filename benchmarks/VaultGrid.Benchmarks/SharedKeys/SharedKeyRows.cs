@@ -45,12 +45,15 @@ internal sealed class SharedKeyRows(
         // After signatures: enclaves have compiled by then what both need.
         if (effort.Generations == 0)
             await rows.GenerateAsync();
+        if (!effort.IsGlance && faulty == 1)
+            await rows.WholeKeyAsync(whole!);
+        if (!effort.IsGlance)
+            await rows.ManyAsync(keys);
+        if (faulty == 1)
+            await new EcdsaGridRows(report, effort, grid, cancellationToken).MeasureAsync();
         if (effort.IsGlance)
             return;
 
-        if (faulty == 1)
-            await rows.WholeKeyAsync(whole!);
-        await rows.ManyAsync(keys);
         await rows.PooledAsync(keys.Schnorr);
         if (faulty == 1)
             SharedKeySoftHsmRows.Measure(report, effort.Shorter);

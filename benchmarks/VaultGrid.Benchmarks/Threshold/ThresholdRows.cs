@@ -5,6 +5,8 @@ namespace VaultGrid.Benchmarks;
 /// <summary>Approved signatures of several clusters, the whole way: request, approvals, session, journal, answer.</summary>
 internal static class ThresholdRows
 {
+    public const string Throughput = "threshold ecdsa throughput 2-of-3, 64 callers";
+
     private const string Plain = "raw libsecp256k1 signature, one";
     private const int Prepared = 128;
     private const int WarmedUp = 64;
@@ -30,8 +32,7 @@ internal static class ThresholdRows
             report.Add($"{Alone(name)}: processor time", "ms", Rate.OfOneCore(effort, ThresholdWork.Of(threshold)).Inverse(1000));
         }
 
-        if (!effort.IsGlance)
-            await UnpreparedAsync(report, effort, grid, keys, cancellationToken);
+        await UnpreparedAsync(report, effort, grid, keys, cancellationToken);
 
         await grid.StartSiloAsync(Prepared, cancellationToken);
         foreach (var (name, _, key) in keys)
@@ -57,6 +58,8 @@ internal static class ThresholdRows
         {
             Progress.Say($"an idle caller, {name}, nothing prepared");
             await WarmUpAsync(grid, key, 0, cancellationToken);
+            if (effort.IsGlance)
+                continue;
             var idle = await IdleAsync(effort, grid, key, effort.Count(40), 0, cancellationToken);
             report.Add($"threshold ecdsa {name}, unprepared, idle caller, p50", "ms", idle, Waited(name));
             report.Add($"threshold ecdsa {name}, unprepared, idle caller, p50, against libsecp256k1", "ms", idle, Plain);
@@ -117,7 +120,7 @@ internal static class ThresholdRows
     {
         var (name, threshold, key) = what;
         var bound = new[] { ThresholdWork.Of(threshold), ThresholdWork.Of(threshold) };
-        foreach (var (callers, requests) in Loads)
+        foreach (var (callers, requests) in effort.IsGlance ? Loads[..1] : Loads)
         {
             List<double> bounds = [],
                 rates = [],

@@ -1,0 +1,101 @@
+using System.Security.Cryptography;
+
+namespace VaultGrid.Benchmarks;
+
+/// <summary>
+/// ECDSA of shared keys the whole way: a client's own call through the SDK's key handle, the grains and enclave processes.
+/// </summary>
+internal sealed class EcdsaGridRows(Report report, Effort effort, SharedKeyGrid grid, CancellationToken cancellationToken)
+{
+    public const string Whole = "sign ECDSA (3,1)";
+    public const string Loaded = "sign ECDSA (4,1), 64 callers";
+    public const string Prepared = "sign ECDSA (4,1), prepared, idle caller, p50";
+
+    private const int WarmUps = 4;
+
+    // Long enough for the grid to replace the session that a signature took.
+    private static readonly TimeSpan Between = TimeSpan.FromMilliseconds(60);
+
+    /// <summary>Measures on a grid of four nodes whose silo prepares nothing, and leaves it with one that does.</summary>
+    public async Task MeasureAsync()
+    {
+        var (three, four) = (await NewKeyAsync(3), await NewKeyAsync(4));
+        await WholeAsync(await grid.OpenAsync(three, cancellationToken));
+        await LoadedAsync(await grid.OpenAsync(four, cancellationToken));
+        await grid.StartSiloAsync(pool: 64, cancellationToken);
+        await PreparedAsync(await grid.OpenAsync(four, cancellationToken));
+    }
+
+    /// <summary>One signature of a fresh digest, which the handle verifies.</summary>
+    public static async Task SignAsync(IKey key, CancellationToken cancellationToken)
+    {
+        var input = new SignInput(SigningAlgorithm.EcdsaSecp256k1, RandomNumberGenerator.GetBytes(Hash256.Length));
+        if ((await key.SignAsync(input, Authorisation.OwnCall, cancellationToken)).Refusal is { } refusal)
+            throw new BenchmarkException($"a signature was refused: {refusal}");
+    }
+
+    private async Task<KeyId> NewKeyAsync(int holders)
+    {
+        var policy = grid.Keys.Policy(KeyId.Parse($"ecdsa-{holders}"), KeyKind.Ecdsa);
+        var request = grid.Keys.GenerateRequest(policy, KeyKind.Ecdsa, grid.Keys.Holders(holders, 1));
+        await grid.Approve(request, policy.ToUtf8(), cancellationToken)();
+        return policy.KeyId;
+    }
+
+    private async Task WholeAsync(IKey key)
+    {
+        await WarmUpAsync(key, callers: 4);
+        var times = await RoundsAsync(async () => (await SignAsync(key, 1, effort.Count(200))).Milliseconds.Average());
+        var peer = await DklsPeer.MeasureAsync(effort, cancellationToken);
+        report.Add(Whole, "ms", times, peer is null ? null : DklsPeer.Name, peer);
+    }
+
+    private async Task LoadedAsync(IKey key)
+    {
+        var count = effort.Count(600);
+        _ = await SignAsync(key, 64, count);
+        var (own, theirs) = (Rate.ProcessorTime(), grid.EnclaveTime());
+        report.Add(Loaded, "1/s", await RoundsAsync(async () => (await SignAsync(key, 64, count)).PerSecond), ThresholdRows.Throughput);
+
+        var (ownUsed, theirsUsed, all) = (Rate.ProcessorTime() - own, grid.EnclaveTime() - theirs, count * effort.Rounds);
+        report.Add($"{Loaded}: processor time", "ms", new Sample((ownUsed + theirsUsed).TotalMilliseconds / all, 0));
+        report.Add($"{Loaded}: processor time in enclaves", "ms", new Sample(theirsUsed.TotalMilliseconds / all, 0));
+    }
+
+    private async Task PreparedAsync(IKey key)
+    {
+        // The first calls of each warm-up take prepared sessions, which the pauses refill.
+        for (var round = 0; round < 2; round++)
+            await WarmUpAsync(key, callers: 1);
+        var medians = await RoundsAsync(async () =>
+            Sample.Percentile((await SignAsync(key, 1, effort.Count(64), Between)).Milliseconds, 0.5)
+        );
+        report.Add(Prepared, "ms", medians, "sign Schnorr (4,1)");
+    }
+
+    // Runtimes compile what is hot in the pauses.
+    private async Task WarmUpAsync(IKey key, int callers)
+    {
+        for (var round = 0; round < WarmUps; round++)
+        {
+            _ = await SignAsync(key, callers, effort.Count(150));
+            await grid.SettleAsync(cancellationToken);
+        }
+    }
+
+    private async Task<Sample> RoundsAsync(Func<Task<double>> round)
+    {
+        var values = new List<double>();
+        while (values.Count < effort.Rounds)
+            values.Add(await round());
+        return Sample.Of(values);
+    }
+
+    private Task<CallersRun> SignAsync(IKey key, int callers, int count, TimeSpan? between = null) =>
+        Callers.RunAsync(
+            callers,
+            count,
+            _ => SignAsync(key, cancellationToken),
+            between is { } pause ? () => Task.Delay(pause, cancellationToken) : null
+        );
+}
