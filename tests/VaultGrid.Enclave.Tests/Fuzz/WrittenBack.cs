@@ -26,6 +26,7 @@ internal static class WrittenBack
         ["TransactionJson.Parse"] = "likewise",
         ["TypedData.Parse"] = "likewise",
         ["WrittenTypedData.Read"] = "likewise",
+        ["TeeCollateral.Parse"] = "PEM, DER and JSON that others write",
         ["Bech32.Decode"] = "BIP-173 has an upper and a lower case",
         ["ApprovedRequest.Parse"] = "it chooses among parsers that are compared themselves",
         ["SessionWish.Parse"] = "likewise",

@@ -28,9 +28,9 @@ public static class TpmQuoteCheck
     public static string? Fault(TpmQuote quote, Hash256 data)
     {
         ArgumentNullException.ThrowIfNull(quote);
-        if (ReadAttested(quote) is not { } attested)
+        if (ReadAttested(quote.Attested.Span) is not { ExtraData.Length: Hash256.Length } attested)
             return "it is no quote that a TPM made";
-        if (attested.ExtraData != data)
+        if (new Hash256(attested.ExtraData.Span) != data)
             return "it was made over other data";
         if (ReadKey(quote.Key.Span) is not { } point)
             return "its key is no restricted P-256 key that stays in its TPM";
@@ -55,12 +55,16 @@ public static class TpmQuoteCheck
     }
 
     /// <summary>The digest of the PCRs that it quotes, as 0x hex; empty where it can't be read.</summary>
-    public static string PcrDigest(TpmQuote quote) => ReadAttested(quote) is { } attested ? Hex.Encode(attested.Pcrs.Span) : "";
-
-    private static (Hash256 ExtraData, ReadOnlyMemory<byte> Pcrs)? ReadAttested(TpmQuote quote)
+    public static string PcrDigest(TpmQuote quote)
     {
         ArgumentNullException.ThrowIfNull(quote);
-        var reader = new WireReader(quote.Attested.Span);
+        return ReadAttested(quote.Attested.Span) is { } attested ? Hex.Encode(attested.Pcrs.Span) : "";
+    }
+
+    /// <summary>The extra data and the digest of the PCRs in a TPMS_ATTEST; null if it is no quote that a TPM made.</summary>
+    internal static (ReadOnlyMemory<byte> ExtraData, ReadOnlyMemory<byte> Pcrs)? ReadAttested(ReadOnlySpan<byte> attested)
+    {
+        var reader = new WireReader(attested);
         if (reader.U32() != Generated || U16(ref reader) != QuoteType)
             return null;
         Sized(ref reader);
@@ -77,7 +81,7 @@ public static class TpmQuoteCheck
         }
 
         var pcrs = Sized(ref reader).ToArray();
-        return reader.End("a quote", out _) && extra.Length == Hash256.Length ? (new Hash256(extra), pcrs) : null;
+        return reader.End("a quote", out _) ? (extra, pcrs) : null;
     }
 
     private static ECPoint? ReadKey(ReadOnlySpan<byte> bytes)
