@@ -7,9 +7,10 @@ internal static class VerifyCommands
     public static Command Group() =>
         new GroupCommand(
             "verify",
-            "Verify signatures, approvals and certificates, offline",
+            "Verify signatures, approvals, certificates and evidence of hardware, offline",
             new VerifySignatureCommand(),
             new VerifyApprovalsCommand(),
-            new VerifyCertificateCommand()
+            new VerifyCertificateCommand(),
+            new VerifyEvidenceCommand()
         );
 }
