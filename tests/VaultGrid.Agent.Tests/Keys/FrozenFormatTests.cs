@@ -13,7 +13,7 @@ public sealed class FrozenFormatTests(AgentGrid grid)
     {
         var frozen =
             $"01{Ones[..32]}0000000000000002000000006b000000{Text("taproot")}{Text("m/0/7")}{Text("none")}00000002aabb000000027b7d";
-        var input = new SignInput(SigningAlgorithm.Taproot, new byte[] { 0xaa, 0xbb })
+        var input = new SignInput(SigningAlgorithm.Taproot, Convert.FromHexString("aabb"))
         {
             Path = DerivationPath.Parse("m/0/7").Value,
             Tweak = TaprootTweak.None,
