@@ -71,7 +71,7 @@ public sealed class SocketTests(AgentGrid grid)
         return frame;
     }
 
-    private static async Task<ReturnValue> ReadAnswerAsync(Stream stream)
+    private static async Task<ReturnValue> ReadAnswerAsync(NetworkStream stream)
     {
         var bytes = new byte[AnswerHeader.Length];
         await stream.ReadExactlyAsync(bytes, Cancel);

@@ -8,14 +8,19 @@ public sealed class ToolTests(AgentGrid grid)
     [Fact]
     public async Task The_self_test_of_pkcs11_tool_passes()
     {
+        // It tries every RSA key of the token, so other tests' keys must not be there.
         var site = await TokenSite.OfAsync(grid);
+        var socket = Path.Combine(grid.NewFolder(), "agent.sock");
+        await using var agent = await grid.StartAgentAsync("--socket", socket, "--offer", $"signer={site.Rsa.Description.Reference}");
 
         var said = await site.RunAsync(
-            "pkcs11-tool --module $MODULE --login --pin unused --test --test-fork --hash-algorithm SHA256 --mgf MGF1-SHA256"
+            "pkcs11-tool --module $MODULE --login --pin unused --test --test-fork --hash-algorithm SHA256 --mgf MGF1-SHA256",
+            $"VAULTGRID_AGENT={socket}"
         );
 
         string[] lines =
         [
+            "testing key 0 (signer)",
             "all 4 digest functions",
             "all 4 signature functions",
             "    RSA-PKCS: OK",
