@@ -20,5 +20,6 @@ internal static class FrontEnds
             // In the order of '--help'.
             new Pkcs11Options(),
             new JsonRpcOptions(),
+            new KmsOptions(),
         ];
 }

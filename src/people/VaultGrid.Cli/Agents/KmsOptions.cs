@@ -1,0 +1,48 @@
+using System.CommandLine;
+using System.Net;
+using System.Security.Cryptography;
+using VaultGrid.Agent;
+using VaultGrid.Agent.Kms;
+using VaultGrid.Cli.Files;
+
+namespace VaultGrid.Cli.Agents;
+
+/// <summary>The agent's options for the API of AWS KMS.</summary>
+internal sealed class KmsOptions : IFrontEndOptions
+{
+    private readonly Option<IPEndPoint?> _address = ListenOption.Create("--kms", "Serve the API of AWS KMS at this address");
+    private readonly Option<string?> _accessKeys = new("--kms-access-keys")
+    {
+        Description = "Who may call it: lines of 'ID SECRET', or an AWS credentials file",
+        HelpName = "FILE",
+    };
+
+    public IEnumerable<Option> All => [_address, _accessKeys];
+
+    public void AddTo(AgentHost host, AgentCore core, Invocation run)
+    {
+        var (address, path) = (run.Get(_address), run.Get(_accessKeys));
+        if (address is null && path is null)
+            return;
+        if (address is null || path is null)
+            throw CommandEndedException.Usage("give both --kms and --kms-access-keys: the API takes no call without an access key");
+        var keys = LoadKeys(path);
+        host.Own(keys);
+        host.ServeHttp(KmsFrontEnd.Create(core, keys, address));
+    }
+
+    private static AccessKeys LoadKeys(string path)
+    {
+        using var stream = InputFile.Open(path);
+        var file = GC.AllocateArray<byte>(AccessKeys.FileLimit + 1, pinned: true);
+        try
+        {
+            var length = stream.ReadAtLeast(file, file.Length, throwOnEndOfStream: false);
+            return AccessKeys.FromFile(file.AsSpan(0, length)).OrEnd(path);
+        }
+        finally
+        {
+            CryptographicOperations.ZeroMemory(file);
+        }
+    }
+}
