@@ -23,14 +23,13 @@ internal static class SessionMail
     public static SessionPacket Pack(RoundMessage message, SessionCast cast, IDeviceKey device, PreparedBox? box = null)
     {
         var signature = device.Sign(Statement(message));
-        var letter = new WireWriter().Bytes(message.Bytes).Bytes(signature).ToArray();
-        if (message.Receiver != RoundMessage.Coordinator)
-        {
-            using var own = box is null ? Box(cast, message.Round, message.Receiver) : null;
-            letter = (box ?? own!).Seal(AdditionalData(cast, message.Round, message.Sender, message.Receiver), letter);
-        }
-
-        return new SessionPacket(message.Header.Session, message.Round, message.Sender, message.Receiver, letter);
+        var letter = new WireWriter().Bytes(message.Bytes).Bytes(signature);
+        var isPublic = message.Receiver == RoundMessage.Coordinator;
+        using var own = isPublic || box is not null ? null : Box(cast, message.Round, message.Receiver);
+        var body = isPublic
+            ? letter.ToArray()
+            : (box ?? own!).Seal(AdditionalData(cast, message.Round, message.Sender, message.Receiver), letter.Written);
+        return new SessionPacket(message.Header.Session, message.Round, message.Sender, message.Receiver, body);
     }
 
     /// <summary>Opens and verifies; whatever fails here nobody has signed for, so it ends nothing: <c>session.mismatch</c>.</summary>
