@@ -51,6 +51,14 @@ public sealed partial class BitcoinSpendTests(LiveGrid live, RegtestNode node) :
     }
 
     [Fact]
+    public async Task A_shared_ecdsa_key_spends_from_every_address_that_is_shown()
+    {
+        using var desk = new Desk(live.Grid);
+        _ = await desk.ShareAsync("ecdsa-spender", $"--algorithm bitcoin-transaction {Allowed("44/1/*", "49/1/*", "84/1/*")}");
+        await SpendsAsync(desk, "ecdsa-spender", "p2pkh", "p2sh-p2wpkh", "p2wpkh");
+    }
+
+    [Fact]
     public async Task A_key_that_signs_raw_hashes_spends_from_addresses_at_every_path()
     {
         node.Need();
@@ -102,16 +110,16 @@ public sealed partial class BitcoinSpendTests(LiveGrid live, RegtestNode node) :
         Assert.True(whole.Inputs.AsIndexedInputs().Last().VerifyScript(coins[^1].Paid.Outputs[0]));
     }
 
-    [Fact]
-    public async Task A_limit_counts_a_transaction_once_however_many_signatures_it_takes()
+    [Theory]
+    [InlineData(KeyCustody.Dealt), InlineData(KeyCustody.Shared)]
+    public async Task A_limit_counts_a_transaction_once_however_many_signatures_it_takes(KeyCustody custody)
     {
+        var (key, policy) = ($"ruled-{custody.Name()}-spender", $"--algorithm bitcoin-transaction {Allowed("84/0/*")}");
         using var desk = new Desk(live.Grid);
         var rules = desk.Place("rules.txt", "token bitcoin:mainnet/coin BTC 8\n\npermit transfer total 100 BTC in 1d\n"u8.ToArray());
-        _ = await desk.DealAsync("ruled-spender", $"--algorithm bitcoin-transaction {Allowed("84/0/*")}");
-        _ = await desk.DoAsync(
-            $"key policy ruled-spender --cluster 1 {Desk.Admins} --algorithm bitcoin-transaction {Allowed("84/0/*")} --rules {rules}"
-        );
-        var account = (await desk.AskAsync("key accounts ruled-spender --cluster 1 --wallets")).GetProperty("bitcoinAccounts")[0];
+        _ = await (custody == KeyCustody.Dealt ? desk.DealAsync(key, policy) : desk.ShareAsync(key, policy));
+        _ = await desk.DoAsync($"key policy {key} --cluster 1 {Desk.Admins} {policy} --rules {rules}");
+        var account = (await desk.AskAsync($"key accounts {key} --cluster 1 --wallets")).GetProperty("bitcoinAccounts")[0];
         var wallet = new WatchingWallet(account.GetProperty("receivingDescriptor").GetString()!);
 
         // Half of it is paid, the rest returns: 10 of 20 BTC, then 150 of 300.
@@ -122,7 +130,7 @@ public sealed partial class BitcoinSpendTests(LiveGrid live, RegtestNode node) :
                 .Select(index => (Branch: 0u, Index: (uint)index, Paid: Pays(wallet.ScriptAt(0, (uint)index), value)))
                 .ToList();
             var order =
-                $"request new sign-psbt --cluster 1 --key ruled-spender --path m/84/0/0 --psbt {desk.Place($"{value}.psbt", wallet.Spend(coins, Somebody).ToBytes())}";
+                $"request new sign-psbt --cluster 1 --key {key} --path m/84/0/0 --psbt {desk.Place($"{value}.psbt", wallet.Spend(coins, Somebody).ToBytes())}";
             if (isAllowed)
                 Assert.True((await desk.DoAsync(order, "sign")).TryGetProperty("transaction", out _));
             else

@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json;
 using VaultGrid.Cli.Tests.Scripts;
 using VaultGrid.Crypto;
@@ -32,6 +33,62 @@ public sealed class EthereumSpendTests(LiveGrid live)
         using var desk = new Desk(live.Grid);
         _ = await desk.DealAsync("joint-payer", "--algorithm ethereum-transaction --allow-path m/44/60/0/0/*");
         await MinesAsync(desk, "joint-payer", "m/44/60/0/0/5");
+    }
+
+    [Fact]
+    public async Task A_shared_key_signs_transactions_that_a_node_mines()
+    {
+        using var desk = new Desk(live.Grid);
+        _ = await desk.ShareAsync("shared-payer", "");
+        await MinesAsync(desk, "shared-payer", "m/44/60/0/0/5");
+    }
+
+    [Fact]
+    public async Task A_shared_key_follows_its_rules_for_own_calls_and_higher_fees()
+    {
+        using var desk = new Desk(live.Grid);
+        var rules =
+            $"token eip155:{Chain}/coin ETH 18\n\npermit transfer each 0.1 ETH fee 0.01 ETH by local\npermit transfer total 30 ETH in 1d\n";
+        var ruled = desk.Place("rules.txt", Encoding.UTF8.GetBytes(rules));
+        _ = await desk.ShareAsync("shared-ruled", $"--rules {ruled} --permit \"$VAULTGRID_CLIENT_CERT\"");
+
+        _ = await desk.RunAsync(
+            $"vaultgrid {Order("small", Pay(0, 50))} --purpose test --out own.json; vaultgrid sign own.json --own-call"
+        );
+        _ = await desk.RunAsync($"vaultgrid {Order("large", Pay(1, 9000))} --purpose test --out large.json");
+        await RefusedAsync(() => desk.RunAsync("vaultgrid sign large.json --own-call --json"));
+
+        // Each of the four holders may sign for a third of the total.
+        await RefusedAsync(() => desk.DoAsync(Order("huge", Pay(1, 11_000)), "sign"));
+        var faster = Pay(1, 9000, price: 20);
+        var replace = $"sign --replace {desk.Place("faster.json", TransactionJson.Write(faster))}";
+        var signed = await desk.DoAsync($"{Order("large", Pay(1, 9000))} --fee-ceiling 0.01", replace);
+        Assert.Equal(faster.SigningHash.ToString(), signed.GetProperty("digest").GetString());
+
+        var audit = await desk.AskAsync("key audit shared-ruled --cluster 2 --node 2 --message 0x01");
+        Assert.Contains("2/2", audit.GetProperty("participants").EnumerateArray().Select(node => node.GetString()));
+
+        static Eip1559Transaction Pay(ulong nonce, ulong milliether, ulong price = 10) =>
+            new()
+            {
+                ChainId = Chain,
+                Nonce = nonce,
+                GasLimit = 21_000,
+                To = Somebody,
+                Value = milliether * 1_000_000 * Gwei,
+                MaxFeePerGas = price * Gwei,
+                MaxPriorityFeePerGas = price,
+            };
+
+        static async Task RefusedAsync(Func<Task> act)
+        {
+            var said = (await Assert.ThrowsAnyAsync<Exception>(act)).Message;
+            Assert.True(said.Contains("policy.rules", StringComparison.Ordinal), said);
+        }
+
+        string Order(string name, EthereumTransaction transaction) =>
+            "request new sign-ethereum --cluster 1 --key shared-ruled --path m/44/60/0/0/0 --transaction "
+            + desk.Place($"{name}-payment.json", TransactionJson.Write(transaction));
     }
 
     private static async Task MinesAsync(Desk desk, string key, string path)

@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.Json.Nodes;
 using NBitcoin;
 using VaultGrid.Cli.Tests.Scripts;
+using VaultGrid.Model;
 
 namespace VaultGrid.Cli.Tests.Subjects;
 
@@ -47,19 +48,20 @@ public sealed class MessageTests(LiveGrid live)
             await SignsForBitcoinAsync(desk, "treasury", path, type);
     }
 
-    [Fact]
-    public async Task A_key_of_several_clusters_signs_messages()
+    [Theory]
+    [InlineData(KeyCustody.Dealt), InlineData(KeyCustody.Shared)]
+    public async Task A_key_of_several_clusters_signs_messages(KeyCustody custody)
     {
         using var desk = new Desk(live.Grid);
-        _ = await desk.DealAsync(
-            "joint-writer",
+        var key = $"{custody.Name()}-ecdsa-writer";
+        const string Policy =
             "--algorithm ethereum-transaction --algorithm ethereum-typed-data --algorithm ethereum-message --algorithm bitcoin-message --algorithm bitcoin-message-bip137"
-                + " --allow-path m/44/60/0/0/* --allow-path m/44/0/0/0/* --allow-path m/49/0/0/0/* --allow-path m/84/0/0/0/*"
-        );
-        await SignsForEthereumAsync(desk, "joint-writer", "m/44/60/0/0/4");
-        await SignsForBitcoinAsync(desk, "joint-writer", "m/44/0/0/0/3", ScriptPubKeyType.Legacy);
-        await SignsForBitcoinAsync(desk, "joint-writer", "m/49/0/0/0/3", ScriptPubKeyType.SegwitP2SH);
-        await SignsForBitcoinAsync(desk, "joint-writer", "m/84/0/0/0/3", ScriptPubKeyType.Segwit);
+            + " --allow-path m/44/60/0/0/* --allow-path m/44/0/0/0/* --allow-path m/49/0/0/0/* --allow-path m/84/0/0/0/*";
+        _ = await (custody == KeyCustody.Dealt ? desk.DealAsync(key, Policy) : desk.ShareAsync(key, Policy));
+        await SignsForEthereumAsync(desk, key, "m/44/60/0/0/4");
+        await SignsForBitcoinAsync(desk, key, "m/44/0/0/0/3", ScriptPubKeyType.Legacy);
+        await SignsForBitcoinAsync(desk, key, "m/49/0/0/0/3", ScriptPubKeyType.SegwitP2SH);
+        await SignsForBitcoinAsync(desk, key, "m/84/0/0/0/3", ScriptPubKeyType.Segwit);
     }
 
     [Fact]

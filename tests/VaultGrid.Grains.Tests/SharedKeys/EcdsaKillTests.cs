@@ -37,7 +37,11 @@ public sealed class EcdsaKillTests
             lock (gate)
             {
                 if (kind is EnclaveCallKind.OpenSession or EnclaveCallKind.StepSession && restart.IsCompletedSuccessfully && --calls < 0)
-                    (restart, calls, kills) = (Task.Run(() => RestartAsync(node)), random.Next(MostCallsBetweenKills), kills + 1);
+                    (restart, calls, kills) = (
+                        Task.Run(() => RestartAsync(node), VaultSite.Cancellation),
+                        random.Next(MostCallsBetweenKills),
+                        kills + 1
+                    );
             }
 
             return Task.CompletedTask;
@@ -48,7 +52,8 @@ public sealed class EcdsaKillTests
         {
             await Task.WhenAll(Enumerable.Range(0, Callers).Select(async _ => done.Add(await site.DoAsync(key.Request()))));
 
-            // Idle time, in which sessions are prepared.
+            // The number of kills doesn't depend on how fast an enclave starts. Then comes idle time, in which sessions are prepared.
+            await restart;
             await Task.Delay(30, VaultSite.Cancellation);
         }
 

@@ -1,8 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
-using VaultGrid.Crypto;
 using VaultGrid.Crypto.Ethereum;
-using Xunit;
 
 namespace VaultGrid.Testing;
 
