@@ -1,3 +1,5 @@
+using VaultGrid.Model.Certificates;
+
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>A dealt key of three clusters becomes a shared key.</summary>
@@ -123,6 +125,33 @@ public sealed class DealtImportTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Holder_that_is_revoked_after_the_opening_gets_no_share()
+    {
+        var import = await _site.Ceremony(await RequestAsync("3/1", "1/1")).OpenAsync();
+        await RevokeAsync("2/2", at: "1/1");
+        var sealedTo = new SortedSet<byte>();
+        import.Tamper = (message, _) =>
+        {
+            if (message.Kind == CeremonyMessageKind.Share)
+                sealedTo.Add(message.To);
+            return [message];
+        };
+        await import.CarryAsync(proposals: 0);
+
+        Assert.Equal<byte>([1, 2], sealedTo);
+    }
+
+    [Fact]
+    public async Task Dealer_that_is_revoked_after_the_opening_gets_no_more_ciphertexts()
+    {
+        var opening = await _site.Ceremony(await RequestAsync("3/1", "1/1")).OpeningAsync();
+        Assert.Equal(CeremonyMessageKind.Ciphertexts, Assert.Single((await _site["3/1"].AskAsync(opening)).Messages).Kind);
+        await RevokeAsync("1/1", at: "3/1");
+
+        Assert.Empty((await _site["3/1"].AskAsync(opening)).Messages);
+    }
+
+    [Fact]
     public async Task Share_that_was_just_destroyed_is_not_exported()
     {
         var import = await _site.Ceremony(await RequestAsync("3/1", "1/1")).OpenAsync();
@@ -160,6 +189,14 @@ public sealed class DealtImportTests : IAsyncLifetime
             TestGrid.Policy(KeyId.Parse(name), 2, quorum, null, "m/0/*")
         );
         return _site.Request(_deal.Statement.ExtendedPublicKey, DerivationPath.Master, _site.InGrid(_deal.Key, _deal.Policy, exporters));
+    }
+
+    private async Task RevokeAsync(string node, string at)
+    {
+        var (device, now) = (_site[node].Inside.State, _site.Shared.Enclaves.Time.GetUtcNow());
+        var serial = Convert.FromHexString(device.Certificate!.Serial.ToString());
+        var list = _site.Grid.Clusters[(int)device.Node.Cluster.Number - 1].List(2, now, (serial, now));
+        await _site[at].AskAsync(new AddAuthoritiesCall(new AuthorityBundle([], [list]).ToBytes()));
     }
 
     private static async Task AssertStopsAsync(TestCeremony import, RefusalCode code)

@@ -1,3 +1,5 @@
+using VaultGrid.Model.Certificates;
+
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>An import that is wrong in one thing exports nothing.</summary>
@@ -12,6 +14,21 @@ public sealed class ImportGuardTests(ImportSite site) : IClassFixture<ImportSite
 
         await site.RefusesAsync(RefusalCode.ApprovalQuorum, "'provisioning'", request, [admins[0], .. site.Owners]);
         await site.RefusesAsync(RefusalCode.ApprovalQuorum, "'key-", request, [.. admins, site.Owners[0]]);
+    }
+
+    [Theory, InlineData("1/1"), InlineData("2/1")]
+    public async Task Silo_cannot_have_an_approval_recorded_that_nobody_gave(string member)
+    {
+        var request = await site.OfCopiedAsync();
+        var opening = await site.Ceremony(request).OpeningAsync();
+        var bystander = site.Grid.Leaf(site.Grid.AdminCa, CertificateIdentity.Admin(7));
+        var genuine = site.Grid.Approve(RequestDocument.Of(request), bystander);
+        var ofAnother = TestGrid.ApproveBytes(HolderSite.Unknown, bystander);
+        OpenCeremonyCall With(Approval approval) => opening with { Approvals = [.. opening.Approvals, approval] };
+
+        await site[member].RefusesAsync(RefusalCode.ApprovalInvalid, With(ofAnother), "not over this request");
+        await site[member].RefusesAsync(RefusalCode.CertificateRole, With(genuine with { Certificate = site.Grid.AdminCa.Der }));
+        await site[member].AskAsync(With(genuine));
     }
 
     [Fact]
@@ -96,13 +113,35 @@ public sealed class ImportGuardTests(ImportSite site) : IClassFixture<ImportSite
         await site.RefusesAsync(RefusalCode.KeyUnknown, "", request with { Source = source with { Key = HolderSite.Unknown } });
         await site.RefusesAsync(RefusalCode.StateStale, "", request with { Source = source with { Policy = HolderSite.Unknown } });
 
-        var policy = Dealer.Inside.Key(source.Key).Policies.Current;
-        var next = policy with { Number = 2, Predecessor = policy.Hash() };
-        var change = RequestDocument.Of(site.Grid.ChangePolicy(source.Key, policy, next));
-        await Dealer.AskAsync(
-            new PerformCall(change.Utf8, [.. site.Owners.Select(owner => site.Grid.Approve(change, owner))], next.ToUtf8())
-        );
+        await ReplacePolicyAsync(source.Key);
         await site.RefusesAsync(RefusalCode.PolicySuperseded, "", request);
+    }
+
+    [Fact]
+    public async Task Dealer_gives_out_no_share_once_the_old_keys_policy_is_replaced()
+    {
+        var request = await site.OfCopiedAsync();
+        var ceremony = site.Ceremony(request);
+        var opening = await ceremony.OpeningAsync();
+        await Dealer.AskAsync(opening with { Directory = [] });
+        await ReplacePolicyAsync(request.Origin.Key!.Value);
+
+        var answer = await Dealer.AskAsync(new StepCeremonyCall(ceremony.Plan.Id, [], opening.Directory, CeremonyProposal.None));
+        Assert.DoesNotContain(answer.Messages, message => message.Kind == CeremonyMessageKind.Share);
+    }
+
+    [Fact]
+    public async Task Every_answer_with_shares_waits_until_the_export_is_in_the_audit_log()
+    {
+        var ceremony = site.Ceremony(await site.OfCopiedAsync());
+        await Dealer.AskAsync(await ceremony.OpeningAsync());
+        var logged = (await AuditFiles.ReadAsync(Dealer)).Last(entry => entry.Action == AuditActions.Export);
+
+        // A silo may ask this while the first answer still waits for the disk.
+        var context = new CallContext(EnclaveCallKind.CeremonyStatus, Dealer.Inside.Vault);
+        var again = Dealer.Inside.Ceremonies.Status(new CeremonyStatusCall(ceremony.Plan.Id), context).Value;
+        Assert.Contains(again.Messages, message => message.Kind == CeremonyMessageKind.Share);
+        Assert.Equal(logged.Number, context.Entries.Awaited);
     }
 
     [Theory]
@@ -186,6 +225,16 @@ public sealed class ImportGuardTests(ImportSite site) : IClassFixture<ImportSite
             {
                 Source = (ImportSource.Outside)request.Source with { Dealer = NodeId.Parse("2/1") },
             }
+        );
+    }
+
+    private async Task ReplacePolicyAsync(Hash256 key)
+    {
+        var policy = Dealer.Inside.Key(key).Policies.Current;
+        var next = policy with { Number = 2, Predecessor = policy.Hash() };
+        var change = RequestDocument.Of(site.Grid.ChangePolicy(key, policy, next));
+        await Dealer.AskAsync(
+            new PerformCall(change.Utf8, [.. site.Owners.Select(owner => site.Grid.Approve(change, owner))], next.ToUtf8())
         );
     }
 }

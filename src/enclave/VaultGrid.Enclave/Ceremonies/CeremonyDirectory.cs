@@ -14,6 +14,10 @@ internal sealed class CeremonyDirectory(KnownPeers peers, CeremonyPlan plan)
     /// <summary>A member, or null where no statement of it has come.</summary>
     public Member? Find(byte place) => _members.GetValueOrDefault(place);
 
+    /// <summary>The same, if its certificate and session key still count.</summary>
+    public Member? FindNow(byte place, VaultState state) =>
+        Find(place) is { } member && peers.Check(member.Statement, state).Refusal is null ? member : null;
+
     /// <summary>Takes statements; those that don't verify, or are of nobody in the plan, are passed over.</summary>
     /// <param name="statements">What came, or what the journal has.</param>
     /// <param name="state">Authorities.</param>

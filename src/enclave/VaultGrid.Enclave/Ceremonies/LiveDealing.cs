@@ -360,7 +360,7 @@ internal sealed partial class LiveDealing : LiveCeremony
         for (var i = 0; i < Plan.Receivers.Count; i++)
         {
             var place = Plan.Receivers[i];
-            if (place == _opening.Place || _directory.Find(place) is not { } receiver)
+            if (place == _opening.Place || RecipientAt(place, state) is not { } receiver)
                 continue;
             if (!repeat && _sharesSent.TryGetValue(place, out var sent) && sent == receiver.SessionKeyName)
                 continue;
@@ -371,6 +371,10 @@ internal sealed partial class LiveDealing : LiveCeremony
             _sharesSent[place] = receiver.SessionKeyName;
         }
     }
+
+    // An import's shares are those of the key itself, and its dealer may have been opened long before it deals.
+    private CeremonyDirectory.Member? RecipientAt(byte place, VaultState state) =>
+        _exporter is null ? _directory.Find(place) : _directory.FindNow(place, state);
 
     private CeremonyAnswer Answer(IReadOnlyList<CeremonyMessage> messages)
     {

@@ -22,4 +22,25 @@ internal sealed class ListedApprovals(CertificateGate certificates)
                 certificates.Now(certificate, CertificateRole.Admin, state.Authorities!)
             )
             .Then<Done>(_ => default(Done));
+
+    /// <summary>
+    /// Checks that the approvals which a policy doesn't list were given, by certified administrators. They count for nothing here, but the
+    /// audit log and the key's evidence name them.
+    /// </summary>
+    public Outcome<Done> CheckOthers(RequestDocument document, IReadOnlyList<Approval> approvals, KeyPolicy policy, VaultState state)
+    {
+        var statement = ApprovalStatement.For(document.Hash);
+        foreach (var approval in approvals.Where(approval => !IsListed(approval, policy)))
+        {
+            var certified = certificates
+                .Cache.Parse(approval.Certificate.Span)
+                .Then(certificate => certificates.Now(certificate, CertificateRole.Admin, state.Authorities!));
+            if (!certified.Is(out var admin, out var refusal))
+                return refusal;
+            if (!admin.Key.VerifiesStatement(statement, approval.Signature.Span))
+                return new Refusal(RefusalCode.ApprovalInvalid, $"the signature of {admin.Identity} is not over this request");
+        }
+
+        return default(Done);
+    }
 }

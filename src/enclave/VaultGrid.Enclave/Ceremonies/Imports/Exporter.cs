@@ -33,6 +33,7 @@ internal sealed class Exporter : IDisposable
     private SecretBytes? _ciphertexts;
     private Hash256? _sealedTo;
     private DateTimeOffset _since;
+    private ulong _auditEntry;
 
     private Exporter(
         CeremonyOpening opening,
@@ -51,6 +52,8 @@ internal sealed class Exporter : IDisposable
 
     private bool IsDealer => _turn == _places.Count - 1;
 
+    private bool HasSecrets => _member.HasDealt || _ciphertexts is not null;
+
     // A receiver that holds a share has no more use for the old key, whoever dealt it.
     private bool IsSpent => _member.HasEverDealt || _member.HasAcknowledged || _member.Result is not null;
 
@@ -66,22 +69,25 @@ internal sealed class Exporter : IDisposable
             ? new Exporter(opening, request, approvals, directory, parts, member)
             : null;
 
-    /// <summary>Deals or contributes, once that is possible.</summary>
+    /// <summary>Deals or contributes, once that is possible. It comes before every answer that may carry a part of the old key.</summary>
     /// <param name="messages">What has just come.</param>
     /// <param name="state">The state now.</param>
     /// <param name="context">The call.</param>
     public Outcome<Done> Advance(IReadOnlyList<CeremonyMessage> messages, VaultState state, CallContext context)
     {
-        if (IsSpent || _ciphertexts is not null)
+        if (HasSecrets)
+            Recheck(state, context);
+        if (HasSecrets || IsSpent)
             return default(Done);
         using var before = _turn == 0 ? null : messages.Select(Open).FirstOrDefault(opened => opened is not null);
         if (_turn > 0 && before is null)
             return default(Done);
-        if (!_parts.Imports.Check(_opening.Document!, _opening.Plan, _approvals, state).Is(out _, out var refusal))
+        if (!Check(state).Is(out _, out var refusal))
             return refusal;
 
         _since = _parts.Clock.Now;
         context.Note(Note());
+        _auditEntry = context.Entries.Awaited;
         return (_request.Origin.Key is { } old ? state.Keys.Find(old).Value.Material : null) switch
         {
             DealtShare dealt => Export(dealt, before),
@@ -93,7 +99,9 @@ internal sealed class Exporter : IDisposable
     /// <summary>The ciphertexts for the next exporter, once for each of its session keys; null if there is nothing to send.</summary>
     public CeremonyMessage? Mail(bool repeat, VaultState state)
     {
-        if (_ciphertexts is null || _directory.Find(_places[_turn + 1]) is not { } next || (!repeat && _sealedTo == next.SessionKeyName))
+        if (_ciphertexts is null || _directory.FindNow(_places[_turn + 1], state) is not { } next)
+            return null;
+        if (!repeat && _sealedTo == next.SessionKeyName)
             return null;
         _sealedTo = next.SessionKeyName;
         return CeremonyMail.Pack(
@@ -124,6 +132,17 @@ internal sealed class Exporter : IDisposable
 
     /// <summary>Always the same text.</summary>
     public override string ToString() => "Exporter(redacted)";
+
+    private Outcome<Done> Check(VaultState state) => _parts.Imports.Check(_opening.Document!, _opening.Plan, _approvals, state);
+
+    // A silo chooses when secrets are asked for again: after the request has lost its force, or before the first answer has left.
+    private void Recheck(VaultState state, CallContext context)
+    {
+        if (Check(state).Refusal is null)
+            context.Entries.Add(_auditEntry);
+        else
+            Dispose();
+    }
 
     private SecretBytes? Open(CeremonyMessage message) =>
         message.Kind == CeremonyMessageKind.Ciphertexts && message.From == _places[_turn - 1] && message.To == _opening.Place

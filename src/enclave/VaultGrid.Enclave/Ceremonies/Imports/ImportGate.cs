@@ -1,8 +1,8 @@
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// Decides whether this enclave takes part in an import (Enclave/SPEC.md, "Imports"). An exporter asks again each time that it is about
-/// to touch the old key: a ceremony may have been opened days ago.
+/// Decides whether this enclave takes part in an import (Enclave/SPEC.md, "Imports"). An exporter asks again before it touches the old
+/// key, and before any part of it leaves: a ceremony may have been opened days ago.
 /// </summary>
 internal sealed class ImportGate(RequestCheck requests, ListedApprovals listed)
 {
@@ -11,6 +11,8 @@ internal sealed class ImportGate(RequestCheck requests, ListedApprovals listed)
     {
         var request = (ImportKeyRequest)document.Request;
         if (!requests.Approved(document, listed.In(state.Admins!.Current, approvals), state.Admins, state).Is(out _, out var refusal))
+            return refusal;
+        if (!listed.CheckOthers(document, approvals, state.Admins.Current, state).Is(out _, out refusal))
             return refusal;
         if (!MovableAccounts.CheckSpendable(request.Path).Is(out _, out refusal))
             return refusal;
