@@ -42,7 +42,7 @@ internal sealed class KeyToImport
     public string? Warning(Invocation run, string done = "all clusters have imported their parts") =>
         run.Get(_mnemonic) is { } mnemonic
             ? $"{NameOf(mnemonic)} still holds the whole key, and the wallet's other accounts, which were NOT imported: "
-                + "move their funds before you destroy every copy of the words, once {done}"
+                + $"move their funds before you destroy every copy of the words, once {done}"
         : run.Get(_key) is { } file ? $"{file} still holds the whole key, and so does every copy of it: destroy them when {done}"
         : null;
 
@@ -67,9 +67,10 @@ internal sealed class KeyToImport
         return run.Get(_key) is { } path ? ReadKey(run, path) : null;
     }
 
+    public bool IsWallet(Invocation run) => run.Get(_mnemonic) is not null;
+
     /// <summary>The account's path in its wallet; <c>m</c> for a key from a file.</summary>
-    public DerivationPath PathInWallet(Invocation run) =>
-        run.Get(_mnemonic) is null ? DerivationPath.Master : run.Get(_account) ?? FirstEthereumAccount;
+    public DerivationPath PathInWallet(Invocation run) => IsWallet(run) ? run.Get(_account) ?? FirstEthereumAccount : DerivationPath.Master;
 
     private void CheckCombination(Invocation run)
     {

@@ -33,8 +33,8 @@ internal static class ImportSummary
             add($"device of {node}", device);
         add(
             "warning",
-            $"this hands over the private key: any {holders.Signers} of the holders can then spend from every address below that xpub, "
-                + "under the policy that follows. No earlier approvers, paths or limits apply"
+            $"this hands over the private key: any {holders.Signers} of the holders together have it, and every key below it, hardened "
+                + "ones too. Only the policy that follows guards it there: no earlier approvers, paths, limits or delays apply"
         );
         add("warning", "nothing is deleted: the old key still signs, and whoever stole it before still has it");
     }

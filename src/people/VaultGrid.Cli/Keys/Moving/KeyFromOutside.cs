@@ -28,6 +28,12 @@ internal sealed class KeyFromOutside
                 $"'vaultgrid threshold wrap-key {holders.Nodes[0]} --key {name} --out wrap.json' fetches it"
             );
         var path = _key.PathInWallet(run);
+
+        // The private key of a child that isn't hardened and its parent's xpub give the parent's private key.
+        if (_key.IsWallet(run) && path.Steps is not [.., >= DerivationPath.Hardened])
+            throw CommandEndedException.Usage(
+                $"--import-path must end in a hardened step, such as m/44'/60'/0': {path} would give the dealer more than one account"
+            );
         _ = MovableAccounts.CheckSpendable(path).OrEnd();
         var key = _key.Read(run, out var chainCode) ?? throw CommandEndedException.Usage("give --import-key or --import-mnemonic");
         return new Found(key, wrapKey)

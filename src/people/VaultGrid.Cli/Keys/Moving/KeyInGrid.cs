@@ -46,6 +46,7 @@ internal sealed class KeyInGrid
             Path = path,
             Exporters = await ExportersAsync(run, status, clusters, holders),
             Clusters = clusters,
+            InGrid = key,
             DefaultPaths = [.. key.Policy.Paths.Select(pattern => pattern.Below(path)?.ToString()).OfType<string>().Distinct()],
             Advice =
                 $"next: 'vaultgrid approve' by the administrators and by the quorum of '{named.Name}', then 'vaultgrid request execute'",

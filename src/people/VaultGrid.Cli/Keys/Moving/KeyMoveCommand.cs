@@ -81,6 +81,8 @@ internal sealed class KeyMoveCommand : LeafCommand
             Source = old.Source(devices),
         };
         var report = _request.Write(run, old.Complete(request), policy.ToUtf8());
+        foreach (var warning in LeftBehind.Of(old, policy))
+            run.Screen.Progress($"warning: {warning}");
         return report.Line(old.Advice);
     }
 }

@@ -14,6 +14,9 @@ internal abstract class OldKey : IDisposable
     /// <summary>The clusters that hold it now.</summary>
     public IReadOnlyList<ClusterId> Clusters { get; init; } = [];
 
+    /// <summary>Its kind and policy; null for a key from outside.</summary>
+    public AccountKey? InGrid { get; init; }
+
     /// <summary>Where the new key may sign unless the command says otherwise.</summary>
     public required string[] DefaultPaths { get; init; }
 
