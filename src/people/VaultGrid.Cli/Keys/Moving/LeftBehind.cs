@@ -35,6 +35,6 @@ internal static class LeftBehind
     {
         bool Spends(uint branch) => next.CheckUse(SigningAlgorithm.BitcoinTransaction, new DerivationPath([branch, 0])).Refusal is null;
         if (BitcoinAccount.TypeOf(account) is not null && !(Spends(0) && Spends(1)))
-            yield return "the new policy can't spend all of this Bitcoin account: give --algorithm bitcoin-transaction --allow-path 'm/*/*'";
+            yield return "the new policy can't spend all of this account: give --algorithm bitcoin-transaction --allow-path 'm/*/*'";
     }
 }
