@@ -131,6 +131,18 @@ public sealed class SharedEcdsaTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Another_device_of_a_holders_number_reaches_neither_its_link_nor_its_alarms()
+    {
+        await LinkAsync();
+        await _grid.Enclaves.ReplaceAsync(Pair[1]);
+        foreach (var protocol in (string[])[LinkProtocol.Name, DklsProtocol.Name])
+        {
+            var opening = new OpenSessionCall(await PlanAsync(protocol), default, []);
+            await Honest.RefusesAsync(RefusalCode.SessionMismatch, opening, "another device of node 2/2");
+        }
+    }
+
+    [Fact]
     public async Task Reflected_or_garbled_packet_harms_neither_session_nor_link()
     {
         await LinkAsync();

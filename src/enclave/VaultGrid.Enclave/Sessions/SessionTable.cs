@@ -216,7 +216,7 @@ internal sealed class SessionTable(
                 RefusalCode.SessionAlarmed,
                 $"what {string.Join(", ", cast.Others)} sent failed checks too often: administrators have to look into it"
             );
-        if (state.NamesDevices && key.Material is Share part && Shareholders.Impostor(part, cast.Peers, state.Node.Cluster) is { } impostor)
+        if (Shareholders.Impostor(key, cast.Peers, state) is { } impostor)
             return new Refusal(RefusalCode.SessionMismatch, $"another device of node {impostor.Node} holds the share of this key");
         if (state.NamesDevices && key.Material is DealtShare dealt)
         {

@@ -28,11 +28,20 @@ internal static class Shareholders
         return indices;
     }
 
-    /// <summary>A peer of another cluster that has a holder's number and not its device key. No record here names such peers.</summary>
-    public static SessionPeer? Impostor(Share part, IEnumerable<SessionPeer> peers, ClusterId own) =>
-        peers.FirstOrDefault(peer =>
-            peer.Node.Cluster != own && part.Holders.Any(holder => holder.Node == peer.Node && holder.Device != peer.Device.Hash)
-        );
+    /// <summary>A peer that has a holder's number and not its device key.</summary>
+    /// <remarks>
+    /// With ECDSA every peer is looked at: such a device could replace the holder's link, and raise alarms in its name. With other kinds,
+    /// a pinned cluster looks at the peers of other clusters, which none of its records names.
+    /// </remarks>
+    public static SessionPeer? Impostor(VaultKey key, IEnumerable<SessionPeer> peers, VaultState state)
+    {
+        if (key.Material is not Share part)
+            return null;
+        var hasLinks = key.Birth.Kind.Protocol() == DklsProtocol.Name;
+        return peers
+            .Where(peer => hasLinks ? peer.Node != state.Node : state.NamesDevices && peer.Node.Cluster != state.Node.Cluster)
+            .FirstOrDefault(peer => part.Holders.Any(holder => holder.Node == peer.Node && holder.Device != peer.Device.Hash));
+    }
 
     /// <summary>These holders with the device keys that the key's version names for them.</summary>
     public static DklsHolder[] WithDevices(VaultKey key, PartyIndex[] indices) =>
