@@ -46,6 +46,45 @@ public sealed class FaultySignerTests(EcdsaSite fixture) : IClassFixture<EcdsaSi
             Assert.Equal(fault == "down" ? f : 0, blamed.Count);
     }
 
+    [Theory]
+    [InlineData(3, 1, "seal", true), InlineData(7, 2, "seal", false)]
+    [InlineData(3, 1, "input", true), InlineData(7, 2, "input", true)]
+    [InlineData(7, 2, "view", false)]
+    [InlineData(7, 2, "session.mismatch", false)]
+    [InlineData(3, 1, "node.not-member", false), InlineData(7, 2, "node.not-member", false)]
+    [InlineData(3, 1, "revocations.overdue", false)]
+    public async Task Holder_that_makes_its_peers_fail_gets_none_of_them_blamed_or_left_out(int n, int f, string fault, bool isNamed)
+    {
+        var key = await Keys.GetOrAdd(n, _ => EcdsaKey.GenerateAsync(Site, n, f));
+        var (sessions, first) = (new ConcurrentDictionary<Hash256, SessionPlan>(), default(SessionPlan));
+        Way.SeesSession = plan => Interlocked.CompareExchange(ref first, sessions[plan.Session] = plan, null);
+        Way.Changes = (node, answer) =>
+            answer.Packets is [var sent, ..] && SignersOf(sessions[sent.Session]).Contains(Liar())
+                ? Beside(Liar(), node, answer, fault)
+                : answer;
+
+        var done = await Site.DoAsync(key.Request());
+
+        Assert.DoesNotContain(Liar(), done.Signature!.Participants!);
+        Assert.InRange(sessions.Values.Count(plan => plan.Protocol == "dkls"), 1, 5);
+        var blamed = (done.Blamed ?? []).Where(blame => blame.Why != "late");
+        Assert.Equal(isNamed ? [Liar()] : Array.Empty<NodeId>(), blamed.Select(blame => blame.Node));
+
+        NodeId Liar() => SignersOf(first!).First();
+    }
+
+    [Fact]
+    public async Task Signers_that_refuse_each_other_are_asked_only_twice()
+    {
+        var key = await Keys.GetOrAdd(3, _ => EcdsaKey.GenerateAsync(Site, 3, 1));
+        var sessions = new ConcurrentDictionary<Hash256, SessionPlan>();
+        Way.SeesSession = plan => sessions[plan.Session] = plan;
+        Way.Changes = (_, _) => new Refusal(RefusalCode.RevocationsOverdue, "a list is overdue");
+
+        Assert.Equal(RefusalCode.RevocationsOverdue, (await Site.ExecuteAsync(key.Request())).Refusal?.Code);
+        Assert.Equal([2, 2, 2], sessions.Values.CountBy(plan => string.Join(' ', SignersOf(plan))).Select(pair => pair.Value));
+    }
+
     [Fact]
     public async Task Signers_that_failed_a_check_are_not_asked_again_for_that_request()
     {
@@ -68,7 +107,7 @@ public sealed class FaultySignerTests(EcdsaSite fixture) : IClassFixture<EcdsaSi
         var once = 0;
         Way.Changes = (node, answer) =>
             node == accuser && HasPart(answer) && Interlocked.Increment(ref once) == 1
-                ? new SessionAnswer([], true, new SessionFailure(SessionFailureKind.Inconsistent, 0, [accused], "a check failed"))
+                ? new SessionAnswer([], true, new SessionFailure(SessionFailureKind.Inconsistent, 0, [accused, accuser], "a check failed"))
                 : answer;
 
         var done = await Site.DoAsync(key.Request());
@@ -146,6 +185,26 @@ public sealed class FaultySignerTests(EcdsaSite fixture) : IClassFixture<EcdsaSi
             ),
             _ => answer,
         };
+
+    // What a node answers in a session with a liar. Only the seal can be spoiled from outside: the other lies would need its device key.
+    private static Outcome<SessionAnswer> Beside(NodeId liar, NodeId node, SessionAnswer answer, string fault) =>
+        fault switch
+        {
+            "seal" when node == liar && answer.Packets[0].Round == 3 => answer with
+            {
+                Packets = [.. answer.Packets.Select(packet => packet with { Body = packet.Body[..^1] })],
+            },
+            _ when node == liar => answer,
+            "input" when HasPart(answer) => Failed(SessionFailureKind.Inconsistent, liar, node),
+            "view" when HasPart(answer) => Failed(SessionFailureKind.Refused),
+            _ => RefusalCodes.TryParse(fault, out var code) ? new Refusal(code, $"it does not take {liar} for a signer") : answer,
+        };
+
+    private static SessionAnswer Failed(SessionFailureKind kind, params NodeId[] culprits) =>
+        new([], true, new SessionFailure(kind, 0, culprits, "a check failed"));
+
+    private static IEnumerable<NodeId> SignersOf(SessionPlan plan) =>
+        plan.Participants.Select(said => SessionKeyStatement.Parse(said.Statement.Span, said.Signature).Value.Node);
 
     private static bool HasPart(SessionAnswer answer) => answer.Packets is [{ Receiver: SessionPacket.Coordinator }];
 

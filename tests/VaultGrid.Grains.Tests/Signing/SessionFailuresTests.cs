@@ -77,6 +77,28 @@ public sealed class SessionFailuresTests
             );
     }
 
+    [Theory]
+    [InlineData(KeyKind.ThresholdEcdsa, 2)]
+    [InlineData(KeyKind.Ecdsa, 5)]
+    public void Refused_certificate_is_not_final_while_f_signers_own_would_explain_it(KeyKind kind, int finalAfter)
+    {
+        var (key, limits) = (new ThresholdKey(kind, default, 1, 3, default), new SessionLimits(default, default, 1));
+        var failures = new SigningGroup(key, new ShareHolders(null!, []), limits, _penalties, TimeProvider.System)
+        {
+            Load = new SessionLoad(TimeProvider.System),
+        }.NewFailures();
+
+        // 1/1 or 1/4 is in each of the first four.
+        string[] tries = ["1/1 1/2 1/3", "1/4 1/5 1/6", "1/1 1/5 1/7", "1/2 1/4 1/7", "1/3 1/6 1/7"];
+        foreach (var signers in tries.Take(finalAfter).Select(NodesOf))
+        {
+            Assert.Null(failures.Agreed);
+            failures.Add(signers, [.. signers.Select(node => new SessionMishap(0, node, "certificate.revoked", "", []))]);
+        }
+
+        Assert.Equal(RefusalCode.CertificateRevoked, failures.Agreed?.Code);
+    }
+
     [Fact]
     public void Final_refusal_that_others_disprove_by_signing_is_penalised()
     {

@@ -45,8 +45,11 @@ internal sealed class SessionCoordination(
         // Whoever brings unsigned packets is to blame, not whoever noticed.
         foreach (var forger in forgers)
             failures.Convict(forger, "signature");
+
+        // A dispute excludes no node, so its signers together are asked only once more.
+        var isHopeless = drive.HasFailedCheck || (drive.IsDisputed && failures.HasFailed(drive.Signers));
         failures.Add(drive.Signers, forgers.Count == 0 ? reported : []);
-        if (drive.HasFailedCheck)
+        if (isHopeless)
             failures.Bar(drive.Signers);
 
         // The nodes did as they should where the caller was at fault, or a limit was reached.

@@ -61,6 +61,9 @@ internal sealed class SessionDrive(SessionCoordination coordination, SigningGrou
     public bool HasFailedCheck =>
         _flow.HasLinks && _failures.Except(_missedLinks).Any(failure => failure.KnownCode() == RefusalCode.SessionAborted);
 
+    /// <summary>True where a signer has refused what may be another signer's fault.</summary>
+    public bool IsDisputed => _failures.Exists(failure => IsAboutPeers(failure.KnownCode()));
+
     /// <summary>Runs the whole protocol.</summary>
     public async Task SignAsync(SigningJob job, CancellationToken deadline)
     {
@@ -166,8 +169,13 @@ internal sealed class SessionDrive(SessionCoordination coordination, SigningGrou
 
         await made;
 
-        // A node that is down fails each of its links, and counts once.
-        _failures.AddRange(_links.SelectMany(link => link.Drive.Failures).DistinctBy(failure => failure.Node));
+        // A node that is down fails each of its links, and counts once. What names nobody in a pair names nobody here.
+        _failures.AddRange(
+            _links
+                .SelectMany(link => link.Drive.Failures)
+                .DistinctBy(failure => failure.Node)
+                .Select(failure => failure.Culprits.Length > 1 ? failure with { Culprits = signers } : failure)
+        );
     }
 
     private Task AdvanceAsync()
@@ -211,14 +219,32 @@ internal sealed class SessionDrive(SessionCoordination coordination, SigningGrou
             _steps.Add(new SessionStepEntry(round, node, elapsed, isAnswered ? [.. answer!.Packets.Select(HashOf)] : []));
 
         if (!isAnswered)
-            Fail(round, node, refusal!, IsAboutMail(call, refusal!) ? signers.Remove(node) : []);
+            Fail(round, node, refusal!, IsAboutPeers(refusal!.Code) ? Suspects(node, IsAboutMail(call, refusal) ? signers : []) : []);
         else if (answer!.Failure is { Kind: SessionFailureKind.Unlinked } unlinked && IsPeer(unlinked.Detail, place))
             MissLink(round, node, signers[unlinked.Detail]);
         else if (answer.Failure is { } failure)
-            Fail(round, node, new Refusal(RefusalCode.SessionAborted, failure.Why), [.. failure.Culprits]);
+            Fail(round, node, new Refusal(RefusalCode.SessionAborted, failure.Why), Suspects(node, failure.Culprits));
         else if (!answer.Packets.All(packet => packet.Session == _id && _router.TryPost(place, packet)))
             Fail(round, node, new Refusal(RefusalCode.SessionMismatch, "it sent a packet that leads nowhere"), node);
     }
+
+    // Of a shared key's signers, one is named only where the report leaves no other. Else all are suspected alike, which names nobody:
+    // suspecting the reporter alone would put a liar before the honest holders that it makes fail.
+    private ImmutableArray<NodeId> Suspects(NodeId reporter, IEnumerable<NodeId> reported)
+    {
+        if (!group.Key.Kind.IsShared())
+            return [.. reported];
+        return signers.Remove(reporter).Intersect(reported).ToList() is [var only] ? [only] : signers;
+    }
+
+    // An honest holder also refuses like this for a peer's session key, device, revocation list or packet.
+    private bool IsAboutPeers(RefusalCode? code) =>
+        group.Key.Kind.IsShared()
+        && code
+            is RefusalCode.SessionMismatch
+                or RefusalCode.NodeNotMember
+                or RefusalCode.RevocationsMissing
+                or RefusalCode.RevocationsOverdue;
 
     // Only its receiver can open a sealed packet, so nobody knows which of them spoiled it.
     private bool IsAboutMail(EnclaveCall<SessionAnswer> call, Refusal refusal) =>

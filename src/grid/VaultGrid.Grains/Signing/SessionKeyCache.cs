@@ -20,12 +20,14 @@ internal sealed class SessionKeyCache(TimeProvider time)
         if (!(await port.AskAsync(new SessionKeyCall(), cancellationToken)).Is(out var said, out var refusal))
             return refusal;
 
-        // The other signers would refuse a malformed one as if the caller's input were at fault.
+        // The other signers would refuse a malformed one, or another node's, as if the caller's input were at fault.
         if (
             !SessionKeyStatement.Parse(said.Statement.Span, said.Signature).Is(out var statement, out refusal)
             || !P256PublicKey.Parse(statement.PublicKey.Span).Is(out _, out refusal)
         )
             return new Refusal(RefusalCode.EnclaveFault, $"node {node} told a session key that can't be read: {refusal.Detail}");
+        if (statement.Node != node)
+            return new Refusal(RefusalCode.EnclaveFault, $"node {node} told the session key of {statement.Node}");
         _known[node] = (said, statement.To - Margin);
         return said;
     }

@@ -43,7 +43,8 @@ internal sealed record SigningGroup(
     }
 
     /// <summary>An empty record for one signature.</summary>
-    public SessionFailures NewFailures() => new(Key.Threshold, Penalties, penalisesAbsence: !Candidates.TracksHealth);
+    public SessionFailures NewFailures() =>
+        new(Key.Threshold, Penalties, penalisesAbsence: !Candidates.TracksHealth) { Faulty = Key.Kind.IsShared() ? Key.Threshold - 1 : 1 };
 
     /// <summary>A node's enclave; one that doesn't answer a step in time is <c>enclave.detached</c>.</summary>
     public IEnclavePort Reach(NodeId node) => new TimedPort(Candidates.Enclave(node), node, Limits.StepTimeout, Time);

@@ -11,14 +11,21 @@ internal sealed class SessionFailures(int threshold, NodePenalties penalties, bo
     /// <summary>The blame of a node that a later try overtook.</summary>
     public const string Late = "late";
 
+    // The search for signers that explain refused certificates is exponential in their number.
+    private const int MostExplaining = 3;
+
     private readonly List<SessionMishap> _all = [];
     private readonly List<(ImmutableArray<NodeId> Signers, bool IsBlocked)> _failedSets = [];
     private readonly List<ImmutableArray<NodeId>> _barred = [];
     private readonly HashSet<(NodeId Node, NodeId Peer)> _relinked = [];
     private readonly Dictionary<NodeId, Standing> _nodes = [];
 
-    // The signers whose own certificate would explain all refusals of certificates so far; null before the first.
-    private ImmutableArray<NodeId>? _certificateSuspects;
+    // The signers of each try in which a certificate was refused, and whether a few signers' own would explain them all.
+    private readonly List<ImmutableArray<NodeId>> _certificateTries = [];
+    private bool _mayBeSignersCertificate = true;
+
+    /// <summary>How many signers' own certificates may be bad at once.</summary>
+    public int Faulty { get; init; } = 1;
 
     /// <summary>The nodes that failed their part.</summary>
     public Blames Blames { get; } = new();
@@ -29,7 +36,10 @@ internal sealed class SessionFailures(int threshold, NodePenalties penalties, bo
     /// <summary>A final refusal that so many nodes gave that one of them is honest; null while there is none.</summary>
     /// <remarks>Honest nodes also refuse the certificate of a revoked signer, which others can do without.</remarks>
     public Refusal? Agreed =>
-        RefusalChoice.Agreed(_certificateSuspects is [_, ..] ? _all.FindAll(failure => !failure.IsAboutCertificate()) : _all, threshold);
+        RefusalChoice.Agreed(
+            _mayBeSignersCertificate && _certificateTries.Count > 0 ? _all.FindAll(failure => !failure.IsAboutCertificate()) : _all,
+            threshold
+        );
 
     /// <summary>The refusal that tells most about why there is no signature.</summary>
     public Refusal BestRefusal(Refusal otherwise) => Agreed ?? RefusalChoice.Best(_all, otherwise);
@@ -70,7 +80,10 @@ internal sealed class SessionFailures(int threshold, NodePenalties penalties, bo
     {
         // A set is repeated only when all have failed: then nobody can be left out.
         if (failures.Any(SessionMishaps.IsAboutCertificate))
-            _certificateSuspects = HasFailed(signers) ? [] : [.. signers.Intersect(_certificateSuspects ?? signers)];
+        {
+            _certificateTries.Add(signers);
+            _mayBeSignersCertificate &= !HasFailed(signers) && AreMetBy(_certificateTries, Math.Min(Faulty, MostExplaining));
+        }
 
         var isBlocked = failures.Any(failure => failure.KnownCode() == RefusalCode.SessionAlarmed);
         _failedSets.Add((signers, isBlocked));
@@ -116,6 +129,10 @@ internal sealed class SessionFailures(int threshold, NodePenalties penalties, bo
         foreach (var standing in _nodes.Values)
             (standing.IsAbsent, standing.HasRefused) = (false, false);
     }
+
+    // True where so many nodes can be chosen that each set has one of them.
+    private static bool AreMetBy(List<ImmutableArray<NodeId>> sets, int nodes) =>
+        sets.Count == 0 || (nodes > 0 && sets[0].Any(node => AreMetBy(sets.FindAll(set => !set.Contains(node)), nodes - 1)));
 
     private void Judge(ImmutableArray<NodeId> signers, SessionMishap failure)
     {
