@@ -16,6 +16,7 @@ internal static class Suite
         ["domains"],
         ["threshold"],
         ["hsm"],
+        ["front-ends", "pkcs11"],
         ["remote"],
         ["transit"],
         ["wallet"],
@@ -93,6 +94,16 @@ internal static class Suite
                 await SharedKeyRows.GenerateOnlyAsync(report, effort, 4, 1, cancellationToken);
                 await SharedKeyRows.GenerateOnlyAsync(report, effort, 7, 2, cancellationToken);
             }
+        }
+
+        if (groups.Contains("front-ends") || groups.Contains("pkcs11"))
+        {
+            Progress.Say("bringing up one cluster of three nodes, and an agent");
+            await using var site = await AgentSite.BringUpAsync(cancellationToken);
+            if (groups.Contains("front-ends"))
+                await FrontEndRows.MeasureAsync(report, effort, site, cancellationToken);
+            if (groups.Contains("pkcs11"))
+                await Pkcs11Rows.MeasureAsync(report, effort, site, cancellationToken);
         }
 
         if (groups.Contains("transit"))

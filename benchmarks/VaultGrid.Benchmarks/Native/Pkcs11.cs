@@ -20,6 +20,9 @@ internal static class Pkcs11
             name == Library && Places.FirstOrDefault(File.Exists) is { } place ? NativeLibrary.Load(place) : 0
         );
 
+    /// <summary>SoftHSM2's module, for callers that load it themselves.</summary>
+    public static string Module => Places.FirstOrDefault(File.Exists) ?? Library;
+
     // int setenv(const char *name, const char *value, int overwrite); .NET's own setting is not seen by native code.
     [DllImport("libc", EntryPoint = "setenv", CharSet = CharSet.Ansi, BestFitMapping = false, ThrowOnUnmappableChar = true)]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]

@@ -9,7 +9,9 @@ namespace VaultGrid.Benchmarks;
 /// </summary>
 internal sealed class SoftHsm : IDisposable
 {
-    private const string Pin = "123456";
+    public const string Label = "bench";
+    public const string Pin = "123456";
+
     private const nuint User = 1;
     private const nuint SerialSession = 4 | 2;
     private const nuint GenerateEc = 0x1040;
@@ -19,14 +21,17 @@ internal sealed class SoftHsm : IDisposable
     private const int NonceLength = 12;
     private const int TagLength = 16;
 
-    // The object identifier of secp256k1 (SEC 2), 1.3.132.0.10; CK_TRUE; the length of an AES key as CK_ULONG.
-    private readonly Pinned _curve = new([0x06, 0x05, 0x2b, 0x81, 0x04, 0x00, 0x0a]);
+    // The curve; CK_TRUE; the length of an AES key as CK_ULONG.
+    private readonly Pinned _curve = new(Secp256k1);
     private readonly Pinned _yes = new([1]);
     private readonly Pinned _keyLength = new([32, 0, 0, 0, 0, 0, 0, 0]);
     private readonly List<Pinned> _pinned = [];
     private readonly nuint _slot;
 
     private SoftHsm(nuint slot) => _slot = slot;
+
+    /// <summary>The object identifier of secp256k1 (SEC 2), 1.3.132.0.10.</summary>
+    public static byte[] Secp256k1 => [0x06, 0x05, 0x2b, 0x81, 0x04, 0x00, 0x0a];
 
     /// <summary>Makes the token.</summary>
     /// <exception cref="DllNotFoundException">SoftHSM2 is not installed.</exception>
@@ -40,7 +45,7 @@ internal sealed class SoftHsm : IDisposable
         Pkcs11.Require(Pkcs11.Initialize([0, 0, 0, 0, 2, 0]), nameof(Pkcs11.Initialize));
         var pin = Encoding.ASCII.GetBytes(Pin);
         Pkcs11.Require(
-            Pkcs11.InitToken(FirstSlot(), pin, (nuint)pin.Length, Encoding.ASCII.GetBytes("bench".PadRight(32))),
+            Pkcs11.InitToken(FirstSlot(), pin, (nuint)pin.Length, Encoding.ASCII.GetBytes(Label.PadRight(32))),
             nameof(Pkcs11.InitToken)
         );
 

@@ -26,10 +26,14 @@ internal sealed class EcdsaGridRows(Report report, Effort effort, SharedKeyGrid 
         await PreparedAsync(await grid.OpenAsync(four, cancellationToken));
     }
 
-    /// <summary>One signature of a fresh digest, which the handle verifies.</summary>
-    public static async Task SignAsync(IKey key, CancellationToken cancellationToken)
+    /// <summary>One signature of 32 fresh bytes, which the handle verifies.</summary>
+    public static async Task SignAsync(
+        IKey key,
+        CancellationToken cancellationToken,
+        SigningAlgorithm algorithm = SigningAlgorithm.EcdsaSecp256k1
+    )
     {
-        var input = new SignInput(SigningAlgorithm.EcdsaSecp256k1, RandomNumberGenerator.GetBytes(Hash256.Length));
+        var input = new SignInput(algorithm, RandomNumberGenerator.GetBytes(Hash256.Length));
         if ((await key.SignAsync(input, Authorisation.OwnCall, cancellationToken)).Refusal is { } refusal)
             throw new BenchmarkException($"a signature was refused: {refusal}");
     }
