@@ -81,6 +81,13 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
                     $"nonce {wanted} is used, or another payment has it; the first free one is {FirstBeside(others, mined)}"
                 );
 
+            // No cancellation can be mined behind a gap, so a mistyped nonce would hold its amount for good.
+            if (wanted is not null && nonce - mined >= WalletLimits.UnderWay)
+                return new Refusal(
+                    RefusalCode.WalletConflict,
+                    $"nonce {wanted} is {WalletLimits.UnderWay} or more ahead of the chain, which takes {mined} next"
+                );
+
             // A cancellation needs no more gas than what it replaces.
             return new Draft(prepared.WithNonce(nonce).Transaction.EncodeUnsigned(), prepared.MostFee, amount ?? transaction.Value, nonce)
             {
