@@ -65,6 +65,7 @@ public sealed class NodeFaultTests(AgentGrid grid)
             StringComparison.Ordinal
         );
         await TestAccount.UntilAsync(async () => await account.NonceAsync() == 2);
+        agent.Node.Lie("eth_getBlockByNumber", WithoutTransactions);
         await agent.RestartAsync();
         await agent.RefusesAsync(RefusalCode.ChainUnknown, account.Payment(10));
 
@@ -169,5 +170,11 @@ public sealed class NodeFaultTests(AgentGrid grid)
         await agent.RestartAsync();
 
         Assert.Contains(file, await agent.RefusesAsync(RefusalCode.FileMalformed, account.Payment(1)), StringComparison.Ordinal);
+    }
+
+    internal static JsonNode? WithoutTransactions(JsonNode? block)
+    {
+        block?["transactions"]?.AsArray().Clear();
+        return block;
     }
 }

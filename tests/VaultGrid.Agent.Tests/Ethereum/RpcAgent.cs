@@ -16,12 +16,14 @@ internal sealed class RpcAgent : IAsyncDisposable
     public const string ApiKey = "f00dfeedc0ffee0123456789";
 
     private readonly TestAccount _account;
+    private readonly IVaultGrid? _through;
     private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false }) { Timeout = TimeSpan.FromMinutes(3) };
     private AgentCore? _core;
     private AgentHost? _host;
     private Uri? _url;
 
-    private RpcAgent(TestAccount account, NodeProxy node) => (_account, Node, State) = (account, node, account.Grid.NewFolder());
+    private RpcAgent(TestAccount account, NodeProxy node, IVaultGrid? through) =>
+        (_account, Node, _through, State) = (account, node, through, account.Grid.NewFolder());
 
     public NodeProxy Node { get; }
 
@@ -29,9 +31,13 @@ internal sealed class RpcAgent : IAsyncDisposable
 
     public ConcurrentQueue<string> Log { get; } = new();
 
-    public static async Task<RpcAgent> StartAsync(TestAccount account, Func<EthereumOptions, EthereumOptions>? change = null)
+    public static async Task<RpcAgent> StartAsync(
+        TestAccount account,
+        Func<EthereumOptions, EthereumOptions>? change = null,
+        IVaultGrid? through = null
+    )
     {
-        var agent = new RpcAgent(account, await NodeProxy.StartAsync(account.Chain.Url));
+        var agent = new RpcAgent(account, await NodeProxy.StartAsync(account.Chain.Url), through);
         await agent.RestartAsync(change);
         return agent;
     }
@@ -52,6 +58,7 @@ internal sealed class RpcAgent : IAsyncDisposable
         var grid = _account.Grid;
         _core = grid.NewCore(
             settings => settings with { StateDirectory = State, Offers = [new KeyOffer(_account.Key, null)] },
+            _through,
             log: Log.Enqueue
         );
         _host = new AgentHost(AccessToken.Of(Encoding.ASCII.GetBytes(grid.Token)).Value, null, TimeProvider.System, Log.Enqueue);

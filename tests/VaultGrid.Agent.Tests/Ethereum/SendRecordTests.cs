@@ -6,7 +6,7 @@ namespace VaultGrid.Agent.Tests.Ethereum;
 public sealed class SendRecordTests
 {
     // The transaction is the example of EIP-155.
-    private const string Version1 =
+    internal const string Version1 =
         """{"version":1,"id":"rpc-1","intent":"0x6727ae7010d52924bf20d057e724311be901a7a7fd93499127708bc7ff23b7ef","state":"Answered","transaction":"0xec098504a817c800825208943535353535353535353535353535353535353535880de0b6b3a764000080018080","expires":1800000000,"wallet":"treasury","request":"0x7b7d","offered":["0xf86c098504a817c800825208943535353535353535353535353535353535353535880de0b6b3a76400008025a028ef61340bd939bc2195fe537567866003e1a15d3c71ff63e1590620aa636276a067cbe9d8997f761aecb703304b3800ccf555c9f3dc64214b297fb1966a3b6d83"],"hash":"0x33469b22e9f636356c4160a87eb19df52b7412e8eac32a4a55ffe88ea8350788","rival":null}""";
 
     [Fact]

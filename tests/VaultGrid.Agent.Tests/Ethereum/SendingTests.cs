@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using VaultGrid.Agent.Ethereum;
 
 namespace VaultGrid.Agent.Tests.Ethereum;
 
@@ -98,6 +99,38 @@ public sealed class SendingTests(AgentGrid grid)
         foreach (var answer in answers.Where((_, index) => index % 3 != 0))
             await account.MinedAsync((string?)answer["result"] ?? throw new InvalidOperationException($"{answer}"));
         Assert.Equal((80UL, 8UL), (await account.PaidAsync(), await account.NonceAsync()));
+    }
+
+    [Fact]
+    public async Task Gap_can_be_closed_however_many_sends_wait_behind_it()
+    {
+        var account = await TestAccount.RuledAsync(grid);
+        await using var agent = await RpcAgent.StartAsync(account);
+        var journal = Directory.CreateDirectory(Path.Combine(agent.State, "ethereum", $"31337-{account.Address}")).FullName;
+        var answered = SendRecord.FromJson(SendRecordTests.Version1)! with { Wallet = null };
+        foreach (var number in Enumerable.Range(0, 1024))
+        {
+            var record = answered with { Id = $"rpc-{number}" };
+            var partial = Path.Combine(journal, record.Id);
+            await File.WriteAllTextAsync(partial, record.ToJson(), Cancel);
+
+            // The agent is running, and may open the journal at any time.
+            File.Move(partial, partial + ".json");
+        }
+
+        await agent.RestartAsync();
+
+        await agent.RefusesAsync(RefusalCode.WalletLimit, account.Payment(1, ("nonce", "0x1")));
+        await agent.PayAsync(account.Payment(1, ("nonce", "0x0")));
+    }
+
+    [Fact]
+    public async Task Wallet_refuses_a_nonce_that_its_payments_cannot_reach()
+    {
+        var account = await TestAccount.RuledAsync(grid, inWallet: true);
+        await using var agent = await RpcAgent.StartAsync(account);
+
+        await agent.RefusesAsync(RefusalCode.WalletConflict, account.Payment(1, ("nonce", "0x400")));
     }
 
     [Fact]

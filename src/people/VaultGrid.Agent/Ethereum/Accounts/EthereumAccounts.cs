@@ -1,5 +1,7 @@
 using System.Collections.Concurrent;
 using VaultGrid.Crypto.Ethereum;
+using VaultGrid.Model.Effects;
+using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Agent.Ethereum;
 
@@ -9,6 +11,13 @@ internal sealed record EthereumAccount(EthereumAddress Address, AgentKey Key, De
     /// <summary>True if an own call is worth trying. A Domain has no other way.</summary>
     public bool TakesOwnCalls => Key.OwnCalls.HasFlag(KeyOperations.Sign) || Key.Description.Policy is null;
 
+    /// <summary>False if the rules let nobody sign a transaction.</summary>
+    public bool MaySign(EthereumTransaction transaction) => IsPermitted(transaction, _ => true);
+
+    /// <summary>False if no permit lets this client sign it by an own call. Only enclaves know what is left of a total.</summary>
+    public bool MayTakeOwnCall(EthereumTransaction transaction, RuleClaim client) =>
+        TakesOwnCalls && IsPermitted(transaction, settlement => settlement.Decide(client, _ => true) is not RuleVerdict.Lacking);
+
     /// <summary>True if approvers might permit what an own call was refused.</summary>
     public bool MayBeApproved(Refusal ownCall) => Key.Description.Policy is not null && AttendedRequests.MayHelp(ownCall);
 
@@ -16,6 +25,16 @@ internal sealed record EthereumAccount(EthereumAddress Address, AgentKey Key, De
 
     public SignInput InputOf(EthereumTransaction transaction) =>
         InputOf(SigningAlgorithm.EthereumTransaction, transaction.EncodeUnsigned());
+
+    private bool IsPermitted(EthereumTransaction transaction, Func<RuleSettlement, bool> admits)
+    {
+        if (Key.Description.Policy is not { Rules: { } rules } policy)
+            return true;
+        var (unsigned, self) = (transaction.EncodeUnsigned(), Address.ToString());
+        return SigningReader.Read(new SigningSubject.EthereumTransaction(unsigned), Path, unsigned, rules.Book).Is(out var reading, out _)
+            && rules.Judge(reading.SeenBy(self), self, policy.Quorum) is Judgement.Permitted permitted
+            && admits(permitted.Settlement);
+    }
 }
 
 /// <summary>The accounts that the front end offers. Their addresses come from verified public keys. Thread-safe.</summary>

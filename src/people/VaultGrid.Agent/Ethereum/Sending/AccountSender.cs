@@ -56,10 +56,14 @@ internal sealed class AccountSender
                     return repeated;
             }
 
-            if (_journal.All.Count(record => record.HoldsNonce) >= RecordLimit)
+            // All of them may wait for the nonce that is due, so that one is always taken.
+            if (
+                _journal.All.Count(record => record.HoldsNonce) >= RecordLimit
+                && !await _ownLedger.IsDueAsync(call.Transaction.Nonce, since)
+            )
                 return new Refusal(
                     RefusalCode.WalletLimit,
-                    $"{_address} has {RecordLimit} sends under way: repeat this one when some are mined"
+                    $"{_address} has {RecordLimit} sends under way: repeat this when some are mined, or give the 'nonce' that is due"
                 );
             return (await FindLedgerAsync(since)).Is(out var ledger, out var refusal)
                 ? await new SendAttempt(_core, _journal, ledger, call, since).BeginAsync()

@@ -21,10 +21,11 @@ internal interface INonceLedger
     /// <summary>Gives the nonce of a send back, unless the ledger has its signed transaction.</summary>
     Task ReleaseAsync(string id);
 
-    /// <summary>
-    /// Where a send stands whose transactions the node doesn't show. It is refused while it may have paid or may still pay.
-    /// </summary>
+    /// <summary>Where a send stands whose nonce is in no block.</summary>
     Task<Outcome<Standing>> FindAsync(SendRecord record, bool isNonceGiven, long since);
+
+    /// <summary>The transaction that the ledger has for a nonce, if it knows one. Only the node can confirm it.</summary>
+    Task<Hash256?> GuessUserAsync(ulong nonce);
 
     /// <summary>Hands a signed transaction over. <c>chain.fee</c> and <c>chain.refused</c> mean that these bytes are of no use.</summary>
     Task<Outcome<Done>> OfferAsync(string id, SignedEthereumTransaction signed, BlobSidecar? blobs);
@@ -38,9 +39,15 @@ internal abstract record Standing
     /// <summary>Its nonce is still there for it.</summary>
     public sealed record Open : Standing;
 
-    /// <summary>It has not paid, and never will.</summary>
+    /// <summary>The ledger has given its nonce back, so it must reserve that again.</summary>
+    public sealed record Released : Standing;
+
+    /// <summary>Another transaction waits with its nonce. Either may be mined.</summary>
+    public sealed record Contested : Standing;
+
+    /// <summary>A block has another transaction with its nonce, so it has not paid and never will. No ledger's word shows that.</summary>
     public sealed record Void : Standing;
 
-    /// <summary>The ledger has it, and sends it.</summary>
+    /// <summary>The ledger or the chain has it.</summary>
     public sealed record Taken(Hash256 Hash) : Standing;
 }

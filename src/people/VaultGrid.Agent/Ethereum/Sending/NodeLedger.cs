@@ -59,23 +59,16 @@ internal sealed class NodeLedger : INonceLedger
     {
         if (!(await _counts.GetAsync(since)).Is(out var counts, out var refusal))
             return refusal;
-        if (isNonceGiven)
-            return record.Nonce < counts.Mined ? new Standing.Void() : new Standing.Open();
-
         var isHeld = _journal.All.Exists(other => other.Id != record.Id && other.HoldsNonce && other.Nonce == record.Nonce);
-        if (record.Nonce >= counts.Pending && !isHeld)
-            return new Standing.Open();
-        if (record.Offered is not [.., var last] || await IsMinedAsync(record.Rival))
-            return new Standing.Void();
-
-        var earlier = $"an earlier try of this call left as {last.Hash} with nonce {record.Nonce}";
-        return record.Nonce >= counts.Mined
-            ? new Refusal(RefusalCode.ChainUnavailable, $"{earlier}, which another transaction has now: repeat the call when that is mined")
-            : new Refusal(
-                RefusalCode.ChainUnknown,
-                $"{earlier}, which is used now, and the node doesn't show by what: check the chain, and give a 'nonce' to pay anyway"
-            );
+        return isNonceGiven || (record.Nonce >= counts.Pending && !isHeld) ? new Standing.Open() : new Standing.Contested();
     }
+
+    // Each record knows its rival.
+    public Task<Hash256?> GuessUserAsync(ulong nonce) => Task.FromResult<Hash256?>(null);
+
+    /// <summary>True if this is the nonce that the chain takes next.</summary>
+    public async Task<bool> IsDueAsync(ulong? nonce, long since) =>
+        (await _counts.GetAsync(since)).Is(out var counts, out _) && nonce == counts.Mined;
 
     public async Task<Outcome<Done>> OfferAsync(string id, SignedEthereumTransaction signed, BlobSidecar? blobs)
     {
@@ -128,9 +121,6 @@ internal sealed class NodeLedger : INonceLedger
         _journal.All.Exists(record => record.Nonce == nonce && record.State == SendState.Filed)
             ? "a send has that awaits approval, or its repetition"
             : "the next send takes";
-
-    private async Task<bool> IsMinedAsync(Hash256? transaction) =>
-        transaction is { } hash && (await _node.ReceiptAsync(hash)).Is(out var status, out _) && status.Receipt is not null;
 
     private async Task<Outcome<Counts>> CountAsync()
     {

@@ -1,13 +1,17 @@
 using System.Collections.Immutable;
 using VaultGrid.Chain.Evm;
 using VaultGrid.Crypto.Ethereum;
+using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Agent.Ethereum;
 
 /// <summary>
-/// One call of <c>eth_sendTransaction</c> in its account's turn. It runs to its end even if the caller leaves, and stores a signed
-/// transaction before anybody else sees it.
+/// One call of <c>eth_sendTransaction</c> in its account's turn. It runs to its end even if the caller leaves.
 /// </summary>
+/// <remarks>
+/// The relay sees a signature first, and can keep it whatever it answers. So a send is stored before the grid is asked, and gets another
+/// nonce only once the node shows that a different transaction has used the first.
+/// </remarks>
 internal sealed class SendAttempt(AgentCore core, SendJournal journal, INonceLedger ledger, AccountCall call, long since)
 {
     // How long the wallet keeps the nonce of an agent that dies between reserving and signing.
@@ -54,18 +58,25 @@ internal sealed class SendAttempt(AgentCore core, SendJournal journal, INonceLed
                 return await OfferAsync(record, signed);
         }
 
-        if (!(await ledger.FindAsync(record, call.Transaction.Nonce is not null, since)).Is(out var standing, out var refusal))
+        if (!(await FindAsync(record)).Is(out var standing, out var refusal))
             return refusal;
-        if (standing is Standing.Taken taken)
-            return Accept(record, taken.Hash);
-        if (standing is Standing.Void || (notSigned is not null && RequestOf(record).Policy != Key.Description.Policy?.Hash()))
+        switch (standing)
         {
-            await DropAsync(record);
-            return null;
+            case Standing.Taken taken:
+                return Accept(record, taken.Hash);
+            case Standing.Contested:
+                return Contested(record);
+            case Standing.Released:
+                return await SignAnewAsync(record);
+            case Standing.Void:
+                await ledger.ReleaseAsync(record.Id);
+                journal.Remove(record.Id);
+                NameInPurpose(record);
+                return null;
         }
 
         if (notSigned is not null)
-            return notSigned;
+            return RequestOf(record).Policy == Key.Description.Policy?.Hash() ? notSigned : await SignAnewAsync(record);
 
         // What people approved and what the wallet has reserved is frozen. Anything else may have failed for its gas or fees.
         var isFrozen = !record.Request.IsEmpty || record.Wallet is not null;
@@ -75,24 +86,59 @@ internal sealed class SendAttempt(AgentCore core, SendJournal journal, INonceLed
     private static SignedEthereumTransaction SignedOf(SignResult result) =>
         EthereumTransaction.DecodeSigned(((SignResult.Signed)result).Transaction!.Value.Span).Value;
 
+    private static Refusal Contested(SendRecord record) =>
+        new(
+            RefusalCode.ChainUnavailable,
+            $"an earlier try of this call has nonce {record.Nonce}, as has another transaction now: repeat the call when that is mined"
+        );
+
+    private async Task<Outcome<Standing>> FindAsync(SendRecord record)
+    {
+        var (address, isNonceGiven) = (call.Account.Address, call.Transaction.Nonce is not null);
+        if (!(await call.Chain.Node.Value.NonceAsync(address)).Is(out var mined, out var refusal))
+            return refusal;
+        if (record.Nonce >= mined)
+            return await ledger.FindAsync(record, isNonceGiven, since);
+
+        var history = new NonceHistory(call.Chain, address, record.Nonce);
+        var user = await history.ConfirmAsync(record.Rival)
+            ?? await history.ConfirmAsync(await ledger.GuessUserAsync(record.Nonce))
+            ?? await history.SearchAsync();
+        if (user is not null && user.Intent == record.Intent)
+            return new Standing.Taken(user.Hash);
+        if (user is not null || isNonceGiven)
+            return new Standing.Void();
+        return new Refusal(
+            RefusalCode.ChainUnknown,
+            $"an earlier try of this call may have paid: its nonce {record.Nonce} is used, and the node doesn't show by what; "
+                + "check the chain, and give a 'nonce' to pay anyway"
+        );
+    }
+
     // An earlier try keeps its nonce, so only one of the two can be mined.
     private async Task<RpcResult<Hash256>> SignAnewAsync(SendRecord? earlier)
     {
         if (!(await call.PriceAsync()).Is(out var priced, out var error))
             return error;
-        if (earlier is { Signed: { } same } && priced.WithNonce(earlier.Nonce).SigningHash == same.Transaction.SigningHash)
+        if (earlier is { Wallet: null, Signed: { } same } && priced.WithNonce(earlier.Nonce).SigningHash == same.Transaction.SigningHash)
             return await OfferAsync(earlier, same);
-        if (!call.Account.TakesOwnCalls)
+        NameInPurpose(earlier);
+
+        // A hopeless call would leave a send in doubt for nothing.
+        if (!call.Account.MayTakeOwnCall(priced, new RuleClaim { Caller = core.Client.Identity.Name, Now = Now }))
             return await FileAsync(priced, earlier);
 
         if (!(await ReserveAsync(priced, earlier, OwnCallLife)).Is(out var record, out var refusal))
             return refusal;
+        Store(record, earlier);
         var own = await Key.Handle.SignAsync(call.Account.InputOf(record.Transaction), Authorisation.OwnCall, CancellationToken.None);
         if (own.Is(out var result, out refusal))
             return await OfferAsync(record, SignedOf(result));
+        if (call.Account.MayBeApproved(refusal))
+            return await FileAsync(priced, record);
 
         await ledger.ReleaseAsync(record.Id);
-        return call.Account.MayBeApproved(refusal) ? await FileAsync(priced, earlier) : refusal;
+        return refusal;
     }
 
     private async Task<RpcResult<Hash256>> FileAsync(EthereumTransaction priced, SendRecord? earlier)
@@ -102,6 +148,9 @@ internal sealed class SendAttempt(AgentCore core, SendJournal journal, INonceLed
         if (!(await ReserveAsync(priced, earlier, life)).Is(out var record, out var refusal))
             return refusal;
 
+        // A filing that fails may reach the approvers all the same.
+        if (call.Account.MaySign(priced))
+            Store(record, earlier);
         var terms = new Authorisation.Approvals(call.Purpose, life);
         var filed = await Key.Handle.SignAsync(call.Account.InputOf(record.Transaction), terms, CancellationToken.None);
         if (!filed.Is(out var result, out refusal))
@@ -111,25 +160,37 @@ internal sealed class SendAttempt(AgentCore core, SendJournal journal, INonceLed
         }
 
         var request = (SignResult.AwaitingApproval)result;
-        journal.Store(record with { State = SendState.Filed, Request = request.Request, Expires = request.Expires });
+        Store(record with { State = SendState.Filed, Request = request.Request, Expires = request.Expires }, earlier);
         core.Log($"ethereum: request {request.Id} awaits approval, and holds nonce {record.Nonce} of {call.Account.Address}");
         return RpcError.Of(request);
     }
 
     private async Task<Outcome<SendRecord>> ReserveAsync(EthereumTransaction priced, SendRecord? earlier, TimeSpan life)
     {
-        var id = earlier?.Id ?? SendRecord.NewId();
+        // The wallet changes no payment, so another one takes its nonce.
+        if (earlier is not null)
+            await ledger.ReleaseAsync(earlier.Id);
+        var id = earlier is { Wallet: null } ? earlier.Id : SendRecord.NewId();
         var reserved = await ledger.ReserveAsync(id, priced, earlier?.Nonce ?? call.Transaction.Nonce, Now + life, since);
+        if (earlier is not null && call.Transaction.Nonce is null && reserved.Refusal?.Code == RefusalCode.WalletConflict)
+            return Contested(earlier);
         return reserved.Then<SendRecord>(nonce => new SendRecord
         {
             Id = id,
             Intent = call.Transaction.Intent,
             State = SendState.Unconfirmed,
             Transaction = priced.WithNonce(nonce),
-            Expires = Now + life,
+            Expires = Now + Day,
             Wallet = ledger.Wallet,
             Offered = earlier?.Offered ?? [],
         });
+    }
+
+    private void Store(SendRecord record, SendRecord? replaced)
+    {
+        journal.Store(record);
+        if (replaced is not null && replaced.Id != record.Id)
+            journal.Remove(replaced.Id);
     }
 
     private async Task<RpcResult<Hash256>> OfferAsync(SendRecord unsent, SignedEthereumTransaction signed)
@@ -149,17 +210,10 @@ internal sealed class SendAttempt(AgentCore core, SendJournal journal, INonceLed
     private RpcResult<Hash256> Accept(SendRecord record, Hash256 hash)
     {
         journal.Note(record with { State = SendState.Accepted, Hash = hash, Rival = null, Delivery = call.Rpc.Delivery });
-        foreach (var replaced in journal.All.Where(other => other.Nonce == record.Nonce && other.Id != record.Id && other.Wallet is null))
+        foreach (var replaced in journal.All.Where(other => other.Nonce == record.Nonce && other.Id != record.Id))
         {
             journal.Change(replaced.Id, other =>
-                other.State == SendState.Answered || other.Offered.IsEmpty
-                    ? null
-                    : other with
-                    {
-                        State = SendState.Unconfirmed,
-                        Hash = null,
-                        Rival = hash,
-                    }
+                other.State == SendState.Answered ? null : other with { State = SendState.Unconfirmed, Hash = null, Rival = hash }
             );
         }
 
@@ -199,12 +253,10 @@ internal sealed class SendAttempt(AgentCore core, SendJournal journal, INonceLed
             ?? await Key.Handle.ResumeAsync(record.Request, CancellationToken.None);
     }
 
-    private async Task DropAsync(SendRecord record)
+    private void NameInPurpose(SendRecord? replaced)
     {
-        await ledger.ReleaseAsync(record.Id);
-        journal.Remove(record.Id);
-        if (!record.Request.IsEmpty)
-            call.Purpose += $"; replaces request {RequestOf(record).Id} with nonce {record.Nonce}: check that it has not paid";
+        if (replaced is { Request.IsEmpty: false })
+            call.Purpose += $"; replaces request {RequestOf(replaced).Id} with nonce {replaced.Nonce}";
     }
 
     private static Request RequestOf(SendRecord record) => RequestDocument.Parse(record.Request.Span).Value.Request;

@@ -12,7 +12,7 @@ internal enum SendState
     /// <summary>Its request is filed. It holds its nonce.</summary>
     Filed,
 
-    /// <summary>It is signed, and nobody has confirmed taking it. It leaves its nonce to others, but may still be mined.</summary>
+    /// <summary>It may be signed, and nobody has confirmed taking it. It leaves its nonce to others, but may still be mined.</summary>
     Unconfirmed,
 
     /// <summary>The node or the wallet has it, and its caller doesn't know that yet.</summary>

@@ -61,20 +61,27 @@ internal sealed class WalletLedger(IWallet wallet, string account, EthereumAddre
     // If this fails, the wallet drops the payment when it expires.
     public Task ReleaseAsync(string id) => wallet.CancelAsync(account, id, new ReplacementOrder { FreeId = true }, CancellationToken.None);
 
+    // A hash that the agent hasn't signed may be a speed-up, a cancellation or a lie. The block will tell.
     public async Task<Outcome<Standing>> FindAsync(SendRecord record, bool isNonceGiven, long since) =>
         (await wallet.GetPaymentAsync(account, record.Id, CancellationToken.None)).Then<Standing>(payment =>
             payment.State switch
             {
                 PaymentStates.Unsigned => new Standing.Open(),
-                PaymentStates.Dropped or PaymentStates.Cancelled => new Standing.Void(),
-                PaymentStates.Unknown when record.Offered.IsEmpty => new Standing.Void(),
-                not PaymentStates.Unknown when Hash256.TryParse(payment.Hash, out var hash) => new Standing.Taken(hash),
-                _ => new Refusal(
-                    RefusalCode.ChainUnknown,
-                    $"an earlier try of this call is payment {record.Id} of '{account}', which is {payment.State}: {payment.Detail}"
-                ),
+                PaymentStates.Dropped => new Standing.Released(),
+                _ when Hash256.TryParse(payment.Hash, out var hash) && record.Offered.Any(signed => signed.Hash == hash) =>
+                    new Standing.Taken(hash),
+                _ => new Standing.Contested(),
             }
         );
+
+    public async Task<Hash256?> GuessUserAsync(ulong nonce)
+    {
+        var newest = await wallet.ListPaymentsAsync(account, new PageQuery { Limit = PageQuery.LimitMax }, CancellationToken.None);
+        var user = newest.Is(out var page, out _)
+            ? page.Items.FirstOrDefault(payment => payment.Nonce == (long)nonce && payment.Hash is not null)
+            : null;
+        return Hash256.TryParse(user?.Hash, out var hash) ? hash : null;
+    }
 
     public async Task<Outcome<Done>> OfferAsync(string id, SignedEthereumTransaction signed, BlobSidecar? blobs)
     {

@@ -1,5 +1,3 @@
-using System.Globalization;
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using VaultGrid.Chain.Evm;
 using VaultGrid.Crypto.Ethereum;
@@ -47,9 +45,8 @@ internal static class TransactionPricing
             )
         )
             return error;
-        var digits = result.ValueKind == JsonValueKind.String && result.GetString() is ['0', 'x', .. var hex] ? hex : "";
-        return long.TryParse(digits, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var units) && units > 0
-            ? new Gas((ulong)units).WithMargin()
+        return HexQuantity.ValueOf(result) is > 0 and { } units
+            ? new Gas(units).WithMargin()
             : new Refusal(RefusalCode.ChainUnavailable, "the node's estimate of gas is malformed");
     }
 
