@@ -13,6 +13,9 @@ public sealed class HostTests(AgentGrid grid)
     public Task Forty_children_sign_that_were_forked_while_threads_were_in_the_module() => RunHostAsync("fork");
 
     [Fact]
+    public Task A_child_outlives_thousands_of_threads_that_call_the_module() => RunHostAsync("threads");
+
+    [Fact]
     public Task A_thread_that_used_the_module_can_end_after_dlclose() => RunHostAsync("unload");
 
     // Pkcs11/README.md, "No managed heap". Nor may it have a static constructor, whose lock a child could inherit.

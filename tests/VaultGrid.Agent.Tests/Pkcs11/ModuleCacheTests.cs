@@ -79,6 +79,41 @@ public sealed class ModuleCacheTests(AgentGrid grid)
         Assert.Contains("(empty)", said, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Module_does_not_take_another_user_for_the_agent()
+    {
+        Assert.SkipUnless(Environment.IsPrivilegedProcess, "only root can be another user");
+        var folder = Directory.CreateTempSubdirectory("squatter");
+        try
+        {
+            File.Copy(TokenSite.Module, Path.Combine(folder.FullName, "module.so"));
+
+            // It answers one request with a list of no objects, and says how many bytes it was sent.
+            const string Script = """
+                exec 2>&1
+                chmod -R a+rwX .
+                mkfifo -m 666 ready
+                setpriv --reuid=65534 --regid=65534 --clear-groups perl -MIO::Socket::UNIX -e '
+                  alarm 120; umask 0; $SIG{PIPE} = "IGNORE";
+                  $s = IO::Socket::UNIX->new(Local => "agent.sock", Listen => 9) or die $!;
+                  open $r, ">", "ready"; close $r;
+                  $c = $s->accept; print "received ", $c->sysread($b, 99), " bytes\n"; $c->syswrite(pack "VVx32", 0, 32)' &
+                timeout 120 cat ready
+                VAULTGRID_AGENT=agent.sock setpriv --reuid=65533 --regid=65533 --clear-groups pkcs11-tool --module ./module.so --list-slots
+                wait
+                """;
+
+            var said = (await Command.RunAsync("bash", ["-c", Script], folder.FullName)).Output;
+
+            Assert.Contains("received 0 bytes", said, StringComparison.Ordinal);
+            Assert.Contains("another user listens at agent.sock", said, StringComparison.Ordinal);
+        }
+        finally
+        {
+            folder.Delete(recursive: true);
+        }
+    }
+
     [Theory]
     [InlineData("", "set VAULTGRID_AGENT")]
     [InlineData("missing.sock", "cannot connect to the agent at missing.sock")]

@@ -1,5 +1,5 @@
 /* A host for the PKCS#11 module, built with p11-kit's header, so that it shares no declaration with the module.
- * Usage: host MODULE conventions|fork|unload KEY. KEY is the label of a P-256 key in the first slot. */
+ * Usage: host MODULE conventions|fork|threads|unload KEY. KEY is the label of a P-256 key in the first slot. */
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <p11-kit/pkcs11.h>
@@ -230,6 +230,48 @@ static void check_fork(void) {
     }
 }
 
+enum { SHORT_THREADS = 3000 };
+
+/* Hashing keeps a thread in managed code, outside the module's lock. */
+static void *keep_hashing(void *unused) {
+    static CK_BYTE data[1024 * 1024];
+    CK_SESSION_HANDLE session = open_session(0);
+    OK(p11->C_DigestInit(session, &sha256));
+    pthread_barrier_wait(&started);
+    while (!is_done) OK(p11->C_DigestUpdate(session, data, sizeof data));
+    return unused;
+}
+
+static void *draw_once(void *session) {
+    CK_BYTE byte;
+    OK(p11->C_GenerateRandom(*(CK_SESSION_HANDLE *)session, &byte, 1));
+    return NULL;
+}
+
+/* If each thread took some of the managed heap, a child would come to collect it, and wait for its parent's threads for ever. */
+static void check_threads(void) {
+    pthread_t hashing, thread;
+    int status;
+    OK(p11->C_Initialize(NULL));
+    CK_SESSION_HANDLE session = open_session(0);
+    pthread_barrier_init(&started, NULL, 2);
+    OK(pthread_create(&hashing, NULL, keep_hashing, NULL));
+    pthread_barrier_wait(&started);
+    usleep(100 * 1000);
+    if (fork() == 0) {
+        alarm(120);
+        for (int i = 0; i < SHORT_THREADS; i++) {
+            OK(pthread_create(&thread, NULL, draw_once, &session));
+            OK(pthread_join(thread, NULL));
+        }
+        _exit(0);
+    }
+    is_done = 1;
+    OK(pthread_join(hashing, NULL));
+    TRUE_THAT(wait(&status) > 0);
+    EXPECT(0, status);
+}
+
 static void *sign_and_outlive(void *unused) {
     sign_once(NULL);
     pthread_barrier_wait(&started);
@@ -259,6 +301,8 @@ int main(int count, char **arguments) {
 
     if (strcmp(arguments[2], "fork") == 0) {
         check_fork();
+    } else if (strcmp(arguments[2], "threads") == 0) {
+        check_threads();
     } else if (strcmp(arguments[2], "unload") == 0) {
         check_unload(module);
     } else {

@@ -10,6 +10,7 @@ internal static unsafe partial class Libc
     public const int Unix = 1; // AF_UNIX
     public const int StreamClosedOnExec = 1 | 0x80000; // SOCK_STREAM | SOCK_CLOEXEC
     public const int SocketLevel = 1; // SOL_SOCKET
+    public const int PeerCredentials = 17; // SO_PEERCRED
     public const int ReceiveTimeout = 20; // SO_RCVTIMEO
     public const int SendTimeout = 21; // SO_SNDTIMEO
     public const int NoSignal = 0x4000; // MSG_NOSIGNAL
@@ -21,7 +22,8 @@ internal static unsafe partial class Libc
     private const int Interrupted = 4; // EINTR
 
     /// <summary>True if a signal ended the call that just failed.</summary>
-    public static bool WasInterrupted => Marshal.GetLastPInvokeError() == Interrupted;
+    /// <remarks>It reads errno itself. SetLastError keeps it in a thread-static field, for which each thread allocates an object.</remarks>
+    public static bool WasInterrupted => Marshal.GetLastSystemError() == Interrupted;
 
     [LibraryImport(Library, EntryPoint = "socket")]
     public static partial int Socket(int domain, int type, int protocol);
@@ -29,13 +31,19 @@ internal static unsafe partial class Libc
     [LibraryImport(Library, EntryPoint = "setsockopt")]
     public static partial int SetSocketOption(int socket, int level, int name, in Time value, int length);
 
-    [LibraryImport(Library, EntryPoint = "connect", SetLastError = true)]
+    [LibraryImport(Library, EntryPoint = "getsockopt")]
+    public static partial int GetSocketOption(int socket, int level, int name, out Credentials value, ref int length);
+
+    [LibraryImport(Library, EntryPoint = "geteuid")]
+    public static partial uint GetUser();
+
+    [LibraryImport(Library, EntryPoint = "connect")]
     public static partial int Connect(int socket, in UnixAddress address, int length);
 
-    [LibraryImport(Library, EntryPoint = "send", SetLastError = true)]
+    [LibraryImport(Library, EntryPoint = "send")]
     public static partial nint Send(int socket, ReadOnlySpan<byte> bytes, nint length, int flags);
 
-    [LibraryImport(Library, EntryPoint = "recv", SetLastError = true)]
+    [LibraryImport(Library, EntryPoint = "recv")]
     public static partial nint Receive(int socket, Span<byte> bytes, nint length, int flags);
 
     [LibraryImport(Library, EntryPoint = "write")]
@@ -44,7 +52,7 @@ internal static unsafe partial class Libc
     [LibraryImport(Library, EntryPoint = "close")]
     public static partial void Close(int file);
 
-    [LibraryImport(Library, EntryPoint = "getrandom", SetLastError = true)]
+    [LibraryImport(Library, EntryPoint = "getrandom")]
     public static partial nint GetRandom(byte* bytes, ulong length, uint flags);
 
     [LibraryImport(Library, EntryPoint = "clock_gettime")]
@@ -93,6 +101,15 @@ internal static unsafe partial class Libc
     {
         public long Seconds;
         public long Fraction;
+    }
+
+    /// <summary>struct ucred</summary>
+    [StructLayout(LayoutKind.Sequential)]
+    public struct Credentials
+    {
+        public int Process;
+        public uint User;
+        public uint Group;
     }
 
     /// <summary>struct sockaddr_un</summary>
