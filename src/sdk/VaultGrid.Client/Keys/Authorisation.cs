@@ -17,7 +17,14 @@ public abstract record Authorisation
     /// How long the request is valid, at most <see cref="Request.LongestLife"/>; null for a day more than the longest delay in the rules.
     /// </param>
     /// <remarks>Isolated keys ignore both: their proposals have no purpose, and last as the device's options say.</remarks>
-    public sealed record Approvals(string Purpose, TimeSpan? Lifetime = null) : Authorisation;
+    public sealed record Approvals(string Purpose, TimeSpan? Lifetime = null) : Authorisation
+    {
+        /// <summary>
+        /// Is given the request before a grid is. A caller that must not file twice stores it here: a filing that was refused, or whose
+        /// answer was lost, may have reached the approvers all the same.
+        /// </summary>
+        public Action<SignResult.AwaitingApproval>? BeforeFiling { get; init; }
+    }
 
     private sealed record ByOwnCall : Authorisation;
 }

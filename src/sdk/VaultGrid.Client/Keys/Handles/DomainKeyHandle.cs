@@ -70,6 +70,10 @@ internal sealed class DomainKeyHandle(DomainKeySource source, DomainClient domai
     {
         if (!(await source.ReadAsync(_domain.Keys.Id, cancellationToken).ConfigureAwait(false)).Is(out var domain, out var refusal))
             return refusal;
+
+        // Under an earlier revision, new data would go to a master key that was replaced, and may have been dropped.
+        if (domain.Keys.Revision < _domain.Keys.Revision)
+            return new Refusal(RefusalCode.StateStale, $"the grid shows an older revision of Domain {Description.Name} than before");
         if (Description.Type != KeyType.Symmetric && !domain.Keys.Masters.Any(_master.IsSameKey))
             return new Refusal(
                 RefusalCode.KeyUnknown,

@@ -34,7 +34,7 @@ internal abstract class PolicyKey(GridCaller caller, PolicyKeyState opened) : Ke
         if (!SigningRequests.InputOf(document, filed).Is(out var input, out refusal))
             return refusal;
         if (filed.State == "open" && LacksApprovals(sign, filed.Approvals))
-            return Awaiting(document, filed, null);
+            return Awaiting(document, filed.Approvals, null);
         if (!(await ExpectAsync(input, cancellationToken).ConfigureAwait(false)).Is(out var expected, out refusal))
             return refusal;
 
@@ -46,9 +46,9 @@ internal abstract class PolicyKey(GridCaller caller, PolicyKeyState opened) : Ke
                     .ConfigureAwait(false);
 
         // Rules don't say what they miss. They were judged before filing, so it is approvers, or room in a limit.
-        return executed.Refusal is { Code: RefusalCode.ApprovalQuorum or RefusalCode.PolicyWaiting or RefusalCode.PolicyRules } reason
-            ? Awaiting(document, filed, reason)
-            : executed.Then(status => Verify(expected, status));
+        if (executed.Refusal is { Code: RefusalCode.ApprovalQuorum or RefusalCode.PolicyWaiting or RefusalCode.PolicyRules } reason)
+            return Awaiting(document, filed.Approvals, reason);
+        return executed.Then(status => Verify(expected, status));
     }
 
     /// <summary>With pins, checks that the key which the grid found is the one that was meant. Null if it is, or without pins.</summary>
@@ -75,6 +75,8 @@ internal abstract class PolicyKey(GridCaller caller, PolicyKeyState opened) : Ke
             return refusal;
         if (state.Hash != State.Hash)
             return Deleted;
+        if (state.Reference != State.Reference)
+            return new Refusal(RefusalCode.GridUnverified, $"the grid answered with '{state.Reference}' for '{State.Reference}'");
 
         // Every request for approvals reloads, and must not cost an enclave's statement.
         var isSame = state.Kind == State.Kind && state.Policy.Hash() == State.Policy.Hash() && state.Clusters.SequenceEqual(State.Clusters);
@@ -122,16 +124,14 @@ internal abstract class PolicyKey(GridCaller caller, PolicyKeyState opened) : Ke
             return refusal;
         var hasDocument = request.Request is SignRequest { Subject: SigningSubject.Document };
         var submission = new RequestSubmission(request.Utf8, hasDocument ? expected.Input.Data : default(ReadOnlyMemory<byte>?));
-        return (await caller.Grid.SubmitAsync(submission, cancellationToken).ConfigureAwait(false)).Then(filed =>
-            Awaiting(request, filed, null)
+        approvals.BeforeFiling?.Invoke(Awaiting(request, 0, null));
+        return (await caller.Grid.SubmitAsync(submission, cancellationToken).ConfigureAwait(false)).Then<SignResult>(filed =>
+            Awaiting(request, filed.Approvals, null)
         );
     }
 
-    private static Outcome<SignResult> Awaiting(RequestDocument request, RequestStatus filed, Refusal? reason) =>
-        new SignResult.AwaitingApproval(request.Request.Id.ToString(), request.Utf8, request.Request.Expires, filed.Approvals)
-        {
-            Reason = reason,
-        };
+    private static SignResult.AwaitingApproval Awaiting(RequestDocument request, int approvals, Refusal? reason) =>
+        new(request.Request.Id.ToString(), request.Utf8, request.Request.Expires, approvals) { Reason = reason };
 
     private static Outcome<SignResult> Verify(ExpectedSignature expected, RequestStatus status) =>
         status switch
