@@ -106,12 +106,12 @@ public sealed class AttendedTests(AgentGrid grid)
 
         var store = new RequestStore(folder, 1, time, log.Add);
         Assert.NotNull(store.Find(call));
-        Assert.False(store.TryReserve());
+        Assert.False(store.TryReserve(Hash256.Sha256([3])));
         Assert.Contains("is left out", Assert.Single(log), StringComparison.Ordinal);
 
         time.Advance(TimeSpan.FromHours(2));
         Assert.Null(store.Find(call));
-        Assert.True(store.TryReserve());
+        Assert.True(store.TryReserve(Hash256.Sha256([3])));
         Assert.False(File.Exists(Path.Combine(folder, call.ToString())));
     }
 

@@ -76,8 +76,7 @@ public sealed class AttendedRequests
             return null;
         var outcome = await key.Handle.ResumeAsync(filed.Request, cancellationToken);
         if (outcome.Refusal?.Code == RefusalCode.RequestUnknown)
-            outcome = (await _grid.SubmitAsync(filed.Submission, cancellationToken)).Refusal
-                ?? await key.Handle.ResumeAsync(filed.Request, cancellationToken);
+            outcome = await FileAgainAsync(key, filed, cancellationToken);
 
         if (outcome.Is(out var result, out var refusal) && result is SignResult.Signed)
         {
@@ -93,6 +92,14 @@ public sealed class AttendedRequests
         return null;
     }
 
+    private async Task<Outcome<SignResult>> FileAgainAsync(AgentKey key, FiledRequest filed, CancellationToken cancellationToken)
+    {
+        if ((await _grid.SubmitAsync(filed.Submission, cancellationToken)).Refusal is { } refusal)
+            return refusal;
+        _log($"filed request {filed.Parsed?.Id} for {key.Name} again: the grid didn't have it");
+        return await key.Handle.ResumeAsync(filed.Request, cancellationToken);
+    }
+
     private async Task<Outcome<SignResult>> FileAsync(
         AgentKey key,
         Hash256 call,
@@ -101,7 +108,7 @@ public sealed class AttendedRequests
         CancellationToken cancellationToken
     )
     {
-        if (!_store.TryReserve())
+        if (!_store.TryReserve(call))
             return new Refusal(
                 RefusalCode.GridOverloaded,
                 $"{_store.Limit} requests of this agent wait for approval: no more are filed until some are signed or expire"
@@ -116,20 +123,25 @@ public sealed class AttendedRequests
                     $"the agent files at most {FiledRequest.ByteLimit} bytes for approval, not {input.Data.Length}"
                 );
 
-            // Front ends reuse their buffers. And a caller that hangs up must not leave a request that the agent doesn't know.
+            // Front ends reuse their buffers.
             input = input with { Data = input.Data.ToArray() };
-            var outcome = await key.Handle.SignAsync(input, new Authorisation.Approvals(Shorten(purpose)), CancellationToken.None);
-            if (outcome.Is(out var result, out _) && result is SignResult.AwaitingApproval pending)
-            {
-                _store.Add(call, new FiledRequest(key.Id, key.Description.Policy!.Number, pending.Expires, input, pending.Request));
-                _log($"filed request {pending.Id} for {key.Name}: repeat the call once it is approved");
-            }
 
+            // Stored first: a relay may file the request and report a failure, and the repeated call must not file a second.
+            var terms = new Authorisation.Approvals(Shorten(purpose))
+            {
+                BeforeFiling = written =>
+                    _store.Add(call, new FiledRequest(key.Id, key.Description.Policy!.Number, written.Expires, input, written.Request)),
+            };
+
+            // It goes on if the caller hangs up, so that the log names the request.
+            var outcome = await key.Handle.SignAsync(input, terms, CancellationToken.None);
+            if (outcome.Is(out var result, out _) && result is SignResult.AwaitingApproval pending)
+                _log($"filed request {pending.Id} for {key.Name}: repeat the call once it is approved");
             return outcome;
         }
         finally
         {
-            _store.Release();
+            _store.Release(call);
         }
     }
 

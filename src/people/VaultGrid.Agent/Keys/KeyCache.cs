@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+
 namespace VaultGrid.Agent;
 
 /// <summary>A listed key.</summary>
@@ -13,6 +15,8 @@ internal sealed class KeyCache(KeyDirectory directory, KeyNames names, TimeProvi
 
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(1);
 
+    // Outlives a key's absence from the list: else the grid could hide it once, and then show an older version.
+    private readonly ConcurrentDictionary<(KeyReference, Hash256? Birth), ulong> _newest = new();
     private Dictionary<KeyReference, CachedKey> _keys = [];
 
     public async Task<Outcome<IReadOnlyList<CachedKey>>> UpdateAsync(CancellationToken stopping)
@@ -34,6 +38,14 @@ internal sealed class KeyCache(KeyDirectory directory, KeyNames names, TimeProvi
 
     private async Task<CachedKey> UpdateAsync(KeyDescription listed, CancellationToken stopping)
     {
+        var cached = await OpenIfChangedAsync(listed, stopping);
+        if (cached.Opened is { } key)
+            _ = await AskAsync(cancel => names.ConfirmAsync(key.Description, cancel), stopping);
+        return cached;
+    }
+
+    private async Task<CachedKey> OpenIfChangedAsync(KeyDescription listed, CancellationToken stopping)
+    {
         var before = _keys.GetValueOrDefault(listed.Reference);
         if (before is { Failure: null } && IsUnchanged(before.Listed, listed))
             return before;
@@ -47,7 +59,8 @@ internal sealed class KeyCache(KeyDirectory directory, KeyNames names, TimeProvi
             )
         )
             return new CachedKey(listed, refusal.Code == RefusalCode.KeyUnknown ? null : held, refusal);
-        return held is not null && VersionOf(opened.Description) < VersionOf(held.Description)
+        var version = VersionOf(opened.Description);
+        return version < _newest.AddOrUpdate((listed.Reference, opened.Description.Birth), version, (_, seen) => Math.Max(seen, version))
             ? new CachedKey(listed, held, new Refusal(RefusalCode.StateStale, "the grid shows an older version of it than before"))
             : new CachedKey(listed, opened, null);
     }

@@ -49,6 +49,7 @@ public sealed class KeyCatalogue : IAsyncDisposable
     {
         var reference = KeyReference.Parse(nameOrReference).Is(out var parsed, out _) ? parsed : null;
         bool IsMeant(KeyDescription key) => reference is not null && _names.Means(reference, key);
+        bool Fits(KeyDescription listed) => reference is not null && _names.Fits(reference, listed);
         List<AgentKey> Search(KeyList list)
         {
             if (list.Named(nameOrReference) is { } key)
@@ -57,7 +58,7 @@ public sealed class KeyCatalogue : IAsyncDisposable
             return namesakes.Count > 1 ? namesakes : [.. list.All.Where(each => IsMeant(each.Description))];
         }
 
-        return FindAsync(reference?.ToString() ?? "of that name", Search, IsMeant, cancellationToken);
+        return FindAsync(reference?.ToString() ?? "of that name", Search, Fits, cancellationToken);
     }
 
     /// <summary>The same by <see cref="AgentKey.Id"/>.</summary>

@@ -3,8 +3,12 @@ namespace VaultGrid.Agent;
 /// <summary>Decides which keys a reference means, and which label a key gets.</summary>
 internal sealed class KeyNames(IReadOnlyList<KeyOffer> offers, GridVerifier? verifier)
 {
-    /// <summary>True if the reference fits the key, and the pins have no other key under that name.</summary>
+    /// <summary>True if the reference fits the key, and the cluster that it names has confirmed the key.</summary>
     public bool Means(KeyReference reference, KeyDescription key) =>
+        Fits(reference, key) && !(reference is KeyReference.Named { Cluster: { } cluster } && UnconfirmedBy(key).Contains(cluster));
+
+    /// <summary>True if the reference fits what is said of the key, and the pins have no other key under that name.</summary>
+    public bool Fits(KeyReference reference, KeyDescription key) =>
         reference is KeyReference.Named named
             ? key.Birth is { } birth
                 && key.Name == named.Name.ToString()
@@ -12,7 +16,19 @@ internal sealed class KeyNames(IReadOnlyList<KeyOffer> offers, GridVerifier? ver
                 && verifier?.CheckName(named, birth, null).Refusal is null
             : key.Reference == reference;
 
-    public bool IsWanted(KeyDescription key) => offers.Count == 0 || offers.Any(offer => Means(offer.Reference, key));
+    public bool IsWanted(KeyDescription key) => offers.Count == 0 || offers.Any(offer => Fits(offer.Reference, key));
+
+    /// <summary>
+    /// Has the other clusters of an opened key confirm it, which pins it there. One cluster stated it when it was opened, and its
+    /// administrators must not decide what a name means in another.
+    /// </summary>
+    public async Task<Outcome<Done>> ConfirmAsync(KeyDescription key, CancellationToken cancellationToken)
+    {
+        // Nothing is lost if one doesn't answer, but for its name of the key. The next listing asks again.
+        foreach (var cluster in UnconfirmedBy(key))
+            _ = await verifier!.VerifyPolicyAsync(key.Birth!.Value, [cluster, .. key.Clusters], key.Policy!, cancellationToken);
+        return default(Done);
+    }
 
     /// <summary>The labels of the keys to offer. A name that could mean two keys goes to neither.</summary>
     /// <param name="keys">The wanted keys, each once.</param>
@@ -25,7 +41,7 @@ internal sealed class KeyNames(IReadOnlyList<KeyOffer> offers, GridVerifier? ver
         {
             var meant = keys.Where(key => Means(offer.Reference, key)).ToList();
             if (meant is not [var only])
-                warn($"--offer {offer.Reference} means {meant.Count} keys that this client can see, and must mean one");
+                warn($"--offer {offer.Reference} means {meant.Count} keys that this client can see and its pins allow, and must mean one");
             else if (offer.Name is { } name)
                 labels[only.Reference] = name.ToString();
             else
@@ -45,5 +61,15 @@ internal sealed class KeyNames(IReadOnlyList<KeyOffer> offers, GridVerifier? ver
         }
 
         return labels;
+    }
+
+    private IEnumerable<ClusterId> UnconfirmedBy(KeyDescription key)
+    {
+        if (verifier is null || key.Clusters is not [var first, ..])
+            return [];
+        var openedIn = (key.Reference as KeyReference.Named)?.Cluster ?? first;
+        return key.Clusters.Where(cluster =>
+            cluster != openedIn && verifier.Pins.Current.For(cluster).Keys.All(pin => pin.Key != key.Birth)
+        );
     }
 }

@@ -9,10 +9,10 @@ internal sealed class RequestStore
 
     // Signed requests give way when the store is full.
     private readonly ConcurrentDictionary<Hash256, bool> _signed = new();
+    private readonly HashSet<Hash256> _reserved = [];
     private readonly Lock _room = new();
     private readonly string _directory;
     private readonly TimeProvider _time;
-    private int _reserved;
 
     public RequestStore(string directory, int limit, TimeProvider time, Action<string> log)
     {
@@ -37,25 +37,25 @@ internal sealed class RequestStore
 
     public FiledRequest? Find(Hash256 call) => _filed.TryGetValue(call, out var filed) && IsValid(filed) ? filed : null;
 
-    /// <summary>Makes room for one more request, until <see cref="Release"/>; false if there is none.</summary>
-    public bool TryReserve()
+    /// <summary>Makes room for the request of a call, until <see cref="Add"/> or <see cref="Release"/>; false if there is none.</summary>
+    public bool TryReserve(Hash256 call)
     {
         lock (_room)
         {
             RemoveExpired();
-            if (_filed.Count + _reserved >= Limit && !_signed.IsEmpty)
-                Remove(_signed.Keys.MinBy(call => _filed.GetValueOrDefault(call)?.Expires));
-            if (_filed.Count + _reserved >= Limit)
+            if (_filed.Count + _reserved.Count >= Limit && !_signed.IsEmpty)
+                Remove(_signed.Keys.MinBy(signed => _filed.GetValueOrDefault(signed)?.Expires));
+            if (_filed.Count + _reserved.Count >= Limit)
                 return false;
-            _reserved++;
+            _reserved.Add(call);
             return true;
         }
     }
 
-    public void Release()
+    public void Release(Hash256 call)
     {
         lock (_room)
-            _reserved--;
+            _reserved.Remove(call);
     }
 
     public void Add(Hash256 call, FiledRequest filed)
@@ -63,6 +63,7 @@ internal sealed class RequestStore
         lock (_room)
         {
             DurableFile.Write(PathOf(call), filed.ToBytes());
+            _reserved.Remove(call);
             _filed[call] = filed;
         }
     }
