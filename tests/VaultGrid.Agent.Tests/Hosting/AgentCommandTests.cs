@@ -90,6 +90,32 @@ public sealed class AgentCommandTests(AgentGrid grid)
             await Task.Delay(500, patience.Token);
     }
 
+    [Fact]
+    public async Task Running_agent_takes_a_new_Root_from_its_CA_bundle()
+    {
+        var (ceremony, folder) = (grid.Local.Ceremony, grid.NewFolder());
+        var bundle = Path.Combine(folder, "authorities.pem");
+        File.Copy(ceremony.AuthoritiesFile, bundle);
+        string[] serving = ["--socket", Path.Combine(folder, "agent.sock"), "--offer", "1/none"];
+        await using var agent = await grid.StartAgentAsync([.. serving, "--grid-authorities", bundle]);
+
+        // In a copy of the CA directory: the other tests keep their Root.
+        const string Script = """
+            cp -r "$1/ca" ca
+            "$0" ca rotate ca root --out all --passphrase-file "$2"
+            "$0" ca bundle ca --out both.pem
+            mv both.pem authorities.pem
+            """;
+        var rotated = await Command.RunAsync(
+            "bash",
+            ["-ec", Script, LocalProgram.Find(LocalProgram.Cli), ceremony.Directory, ceremony.PassphraseFile],
+            folder
+        );
+        Assert.True(rotated.ExitCode == 0, rotated.Error);
+
+        _ = await agent.WaitForLogAsync("trusting the new Root");
+    }
+
     private static string[] Serving(KeyReference key) =>
         ["--ethereum", "127.0.0.1:0", "--chain-id", "1", "--key", $"{key}", "--offer", $"{key}"];
 

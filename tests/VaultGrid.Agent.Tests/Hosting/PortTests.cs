@@ -164,8 +164,16 @@ public sealed class PortTests : IAsyncDisposable
         const string Request = $"POST / HTTP/1.1\r\nHost: agent.example\r\nAuthorization: Bearer {Token}\r\nContent-Length: 0\r\n\r\n";
         Assert.StartsWith("HTTP/1.1 200", await SendAsync(address, Request, first), StringComparison.Ordinal);
 
+        var other = await File.ReadAllTextAsync(certificateFile, Cancel);
         var second = Issue();
         Assert.Null(tls.Renew());
+
+        // A chain may be mended, or get a renewed CA, under the same certificate.
+        var before = tls.Context;
+        await File.AppendAllTextAsync(certificateFile, $"\n{other}", Cancel);
+        Assert.Null(tls.Renew());
+        Assert.NotSame(before, tls.Context);
+
         await File.WriteAllTextAsync(certificateFile, "half a file");
         Assert.NotNull(tls.Renew());
 

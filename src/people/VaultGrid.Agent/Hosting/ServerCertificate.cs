@@ -9,6 +9,7 @@ public sealed class ServerCertificate
 {
     private readonly string _certificateFile;
     private readonly string _keyFile;
+    private string[] _thumbprints = [];
     private volatile SslStreamCertificateContext _context;
 
     /// <exception cref="AgentStartException">The files hold no certificate with its key.</exception>
@@ -40,13 +41,13 @@ public sealed class ServerCertificate
         {
             var chain = new X509Certificate2Collection();
             chain.ImportFromPemFile(_certificateFile);
-            if (
-                _context is { } held
-                && chain is [var first, ..]
-                && first.RawDataMemory.Span.SequenceEqual(held.TargetCertificate.RawDataMemory.Span)
-            )
+            string[] thumbprints = [.. chain.Select(certificate => certificate.GetCertHashString(HashAlgorithmName.SHA256))];
+            if (_context is { } held && thumbprints.SequenceEqual(_thumbprints))
                 return held;
-            return SslStreamCertificateContext.Create(X509Certificate2.CreateFromPemFile(_certificateFile, _keyFile), chain, offline: true);
+            var leaf = X509Certificate2.CreateFromPemFile(_certificateFile, _keyFile);
+            var context = SslStreamCertificateContext.Create(leaf, chain, offline: true);
+            _thumbprints = thumbprints;
+            return context;
         }
         catch (Exception fault) when (fault is CryptographicException or ArgumentException or IOException or UnauthorizedAccessException)
         {

@@ -57,6 +57,19 @@ internal sealed class AgentOptions
             "agent"
         );
 
+    /// <summary>Opens a file that lets its reader call the agent, and warns if every user may.</summary>
+    public static Stream OpenCredentials(Invocation run, string path)
+    {
+        var file = InputFile.Open(path);
+        if (
+            file is FileStream { SafeFileHandle: var handle }
+            && !OperatingSystem.IsWindows()
+            && File.GetUnixFileMode(handle).HasFlag(UnixFileMode.OtherRead)
+        )
+            run.Screen.Progress($"warning: every user of this machine may read {path}: 'chmod 600' it");
+        return file;
+    }
+
     public AgentSettings Settings(Invocation run)
     {
         if (run.Get(_certificates) is { } folder && !Directory.Exists(folder))
@@ -81,13 +94,7 @@ internal sealed class AgentOptions
     {
         if (run.Get(_token) is not { } path)
             return null;
-        using var file = InputFile.Open(path);
-        if (
-            file is FileStream { SafeFileHandle: var handle }
-            && !OperatingSystem.IsWindows()
-            && File.GetUnixFileMode(handle).HasFlag(UnixFileMode.OtherRead)
-        )
-            run.Screen.Progress($"warning: every user of this machine may read {path}: 'chmod 600' it");
+        using var file = OpenCredentials(run, path);
         Span<byte> content = stackalloc byte[2 * AccessToken.LongestLength];
         var token = AccessToken.Of(content[..file.ReadAtLeast(content, content.Length, throwOnEndOfStream: false)]);
         CryptographicOperations.ZeroMemory(content);

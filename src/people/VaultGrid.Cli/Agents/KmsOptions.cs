@@ -3,7 +3,6 @@ using System.Net;
 using System.Security.Cryptography;
 using VaultGrid.Agent;
 using VaultGrid.Agent.Kms;
-using VaultGrid.Cli.Files;
 
 namespace VaultGrid.Cli.Agents;
 
@@ -26,14 +25,14 @@ internal sealed class KmsOptions : IFrontEndOptions
             return;
         if (address is null || path is null)
             throw CommandEndedException.Usage("give both --kms and --kms-access-keys: the API takes no call without an access key");
-        var keys = LoadKeys(path);
+        var keys = LoadKeys(run, path);
         host.Own(keys);
         host.ServeHttp(KmsFrontEnd.Create(core, keys, address));
     }
 
-    private static AccessKeys LoadKeys(string path)
+    private static AccessKeys LoadKeys(Invocation run, string path)
     {
-        using var stream = InputFile.Open(path);
+        using var stream = AgentOptions.OpenCredentials(run, path);
         var file = GC.AllocateArray<byte>(AccessKeys.FileLimit + 1, pinned: true);
         try
         {

@@ -10,9 +10,19 @@ internal sealed class GridDoor : IDisposable
 {
     private readonly VaultGridClient _client;
 
-    private GridDoor(VaultGridClient client, Uri address, TlsIdentity identity, KnownAuthorities authorities, TimeProvider time)
+    // As it was named at the start: 'grid use' may since have named another grid's.
+    private readonly string _bundleFile;
+
+    private GridDoor(
+        VaultGridClient client,
+        Uri address,
+        TlsIdentity identity,
+        KnownAuthorities authorities,
+        string bundleFile,
+        TimeProvider time
+    )
     {
-        (_client, Address, Identity, Authorities) = (client, address, identity, authorities);
+        (_client, Address, Identity, Authorities, _bundleFile) = (client, address, identity, authorities, bundleFile);
         SharedKeys = new SharedKeyCaller(client.SharedKeys, identity, authorities, time);
     }
 
@@ -35,10 +45,8 @@ internal sealed class GridDoor : IDisposable
         if (!Uri.TryCreate(address, UriKind.Absolute, out var uri) || uri.Scheme != Uri.UriSchemeHttps)
             throw CommandEndedException.Usage($"'{address}' is not the address of a grid: expected https://host:port");
 
-        var trusted = CertificateFile.ReadTrusted(
-            settings.Authorities ?? throw Missing("the CA bundle", "--grid-authorities or VAULTGRID_AUTHORITIES"),
-            run.Now
-        );
+        var bundleFile = settings.Authorities ?? throw Missing("the CA bundle", "--grid-authorities or VAULTGRID_AUTHORITIES");
+        var trusted = CertificateFile.ReadTrusted(bundleFile, run.Now);
         using var own = Own(run, settings);
         var identity = own.ForTls();
         var authorities = new KnownAuthorities(trusted);
@@ -48,24 +56,18 @@ internal sealed class GridDoor : IDisposable
             Retries = 1,
             ConnectTimeout = TimeSpan.FromSeconds(5),
         };
-        return new GridDoor(VaultGridClient.Create(options, identity, authorities, run.Time).OrEnd(), uri, identity, authorities, run.Time);
+        var client = VaultGridClient.Create(options, identity, authorities, run.Time).OrEnd();
+        return new GridDoor(client, uri, identity, authorities, bundleFile, run.Time);
     }
 
     /// <summary>
-    /// For commands that run for months: takes a renewed certificate from its files, and the grid's newest revocation lists. A certificate
-    /// whose passphrase was typed stays as it is.
+    /// For commands that run for months: takes a renewed certificate and a new Root from its files, and the grid's newest revocation
+    /// lists. A certificate whose passphrase was typed stays as it is.
     /// </summary>
     public async Task RefreshAsync(Invocation run)
     {
-        try
-        {
-            Renew(run);
-        }
-        catch (Exception unfit) when (unfit is CommandEndedException or IOException or UnauthorizedAccessException)
-        {
-            run.Screen.Progress($"the certificate in the files is not taken: {unfit.Message}");
-        }
-
+        TryTake(run, "the CA bundle in the file", TakeLaterRoots);
+        TryTake(run, "the certificate in the files", Renew);
         if (
             (await Grid.GetAuthoritiesAsync(run.Cancellation)).Is(out var file, out _)
             && AuthorityBundle.ParsePem(file.Pem).Is(out var bundle, out _)
@@ -77,6 +79,30 @@ internal sealed class GridDoor : IDisposable
     {
         _client.Dispose();
         Identity.Dispose();
+    }
+
+    private static void TryTake(Invocation run, string what, Action<Invocation> take)
+    {
+        try
+        {
+            take(run);
+        }
+        catch (Exception unfit) when (unfit is CommandEndedException or IOException or UnauthorizedAccessException)
+        {
+            run.Screen.Progress($"{what} is not taken: {unfit.Message}");
+        }
+    }
+
+    // The grid's bundle can't bring a Root, and a relay that is certified under it can't be reached without.
+    private void TakeLaterRoots(Invocation run)
+    {
+        var (bundle, known) = (CertificateFile.ReadBundle(_bundleFile), Authorities.Current.Roots.Length);
+        var roots = Authorities.PinLaterRoots(bundle).OrEnd(_bundleFile).Roots.Length;
+
+        // Its lists may be older than those that the grid gave.
+        _ = Authorities.Take(bundle, run.Now);
+        if (roots > known)
+            run.Screen.Progress($"trusting the new Root in {_bundleFile}");
     }
 
     private void Renew(Invocation run)
