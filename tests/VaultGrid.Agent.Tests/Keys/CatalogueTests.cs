@@ -52,6 +52,18 @@ public sealed class CatalogueTests(AgentGrid grid)
     }
 
     [Fact]
+    public async Task Label_of_a_key_that_does_not_open_gives_the_reason()
+    {
+        var reference = await grid.CopyAsync(grid.Attended("catalogue-shut", Digests, "m/0"));
+        var busy = new Refusal(RefusalCode.GridOverloaded, "for now");
+        var relay = Interposed.Answering<IVaultGrid, KeyStatus>(grid.Client, nameof(IVaultGrid.GetKeyAsync), _ => busy);
+        await using var core = grid.NewCore(settings => settings with { Offers = [new(reference, KeyId.Parse("web"))] }, relay);
+
+        Refused(busy.Code, await core.Keys.FindAsync("web", Cancel));
+        Refused(RefusalCode.KeyUnknown, await core.Keys.FindAsync("mail", Cancel));
+    }
+
+    [Fact]
     public async Task Domain_that_stops_listing_the_client_is_withdrawn()
     {
         var reference = (KeyReference.OfDomain)await grid.DomainAsync(MasterKeyKind.EcdsaP256);

@@ -49,7 +49,8 @@ public sealed class KeyCatalogue : IAsyncDisposable
     {
         var reference = KeyReference.Parse(nameOrReference).Is(out var parsed, out _) ? parsed : null;
         bool IsMeant(KeyDescription key) => reference is not null && _names.Means(reference, key);
-        bool Fits(KeyDescription listed) => reference is not null && _names.Fits(reference, listed);
+        bool Fits(KeyDescription listed) =>
+            _names.IsOfferedAs(nameOrReference, listed) || (reference is not null && _names.Fits(reference, listed));
         List<AgentKey> Search(KeyList list)
         {
             if (list.Named(nameOrReference) is { } key)

@@ -16,6 +16,10 @@ internal sealed class KeyNames(IReadOnlyList<KeyOffer> offers, GridVerifier? ver
                 && verifier?.CheckName(named, birth, null).Refusal is null
             : key.Reference == reference;
 
+    /// <summary>True if an offer would give the key this label.</summary>
+    public bool IsOfferedAs(string label, KeyDescription key) =>
+        offers.Any(offer => offer.Name?.ToString() == label && Fits(offer.Reference, key));
+
     public bool IsWanted(KeyDescription key) => offers.Count == 0 || offers.Any(offer => Fits(offer.Reference, key));
 
     /// <summary>
