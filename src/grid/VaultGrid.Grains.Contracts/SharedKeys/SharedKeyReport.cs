@@ -16,7 +16,7 @@ public sealed record SharedKeyReport
     [Id(2)]
     public required string Kind { get; init; }
 
-    /// <summary>The clusters that it was made for.</summary>
+    /// <summary>The clusters of its holders, ascending.</summary>
     [Id(3)]
     public required ImmutableArray<ClusterId> Clusters { get; init; }
 

@@ -39,7 +39,7 @@ internal sealed record KnownKey(
     }
 
     /// <summary>The clusters of its first holders.</summary>
-    public ImmutableArray<ClusterId> Clusters =>
+    public ImmutableArray<ClusterId> FirstClusters =>
         RequestDocument.Parse(Evidence.Birth.Request.Span).Is(out var document, out _) && document.Request is ISharedKeyBirth birth
             ? birth.Holders.Clusters
             : [.. Nodes.Select(node => node.Cluster).Distinct()];

@@ -12,7 +12,10 @@ internal sealed partial class SharedKeyGrain
             return 0;
 
         // A request is counted under the first cluster that it names, which the key may have left since.
-        var clusters = key.Nodes.Concat(kept.State.Former.Select(holder => holder.Node)).Select(node => node.Cluster).Union(key.Clusters);
+        var clusters = key
+            .Nodes.Concat(kept.State.Former.Select(holder => holder.Node))
+            .Select(node => node.Cluster)
+            .Union(key.FirstClusters);
         var requests = await Task.WhenAll(
             clusters.Select(cluster => history.CountSignaturesAsync(cluster, key.Version.Key, cancellationToken))
         );

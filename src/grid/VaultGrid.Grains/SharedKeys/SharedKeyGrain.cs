@@ -47,7 +47,7 @@ internal sealed partial class SharedKeyGrain(
             KeyId = key.Birth.KeyId,
             Key = key.Version.Key,
             Kind = key.Birth.Kind.Name(),
-            Clusters = key.Clusters,
+            Clusters = [.. key.Nodes.Select(node => node.Cluster).Distinct()],
             Policy = key.Policy.Hash(),
             PolicyDocument = key.PolicyDocument,
             Created = key.Evidence.Birth.Time,

@@ -22,7 +22,7 @@ public sealed record SharedKeyStatus
     /// </summary>
     public required ReadOnlyMemory<byte> PublicKey { get; init; }
 
-    /// <summary>The clusters that its birth was approved for.</summary>
+    /// <summary>The clusters of its holders, ascending.</summary>
     public required IReadOnlyList<ClusterId> Clusters { get; init; }
 
     /// <summary>f: any f + 1 holders use the key, f learn nothing.</summary>
