@@ -129,6 +129,66 @@ public sealed class HsmLossTests
         Directory.Delete(files, recursive: true);
     }
 
+    [Fact]
+    public async Task A_restored_share_of_a_moved_key_stays_imported_and_signs_for_the_old_address()
+    {
+        const string Admins = "--admin \"$C/admin-1.pem\" --admin \"$C/admin-2.pem\"";
+        const string Backup = "backups/vault-v1-share-3.backup";
+        var (treasury, cluster) = (KeyId.Parse("treasury"), new ClusterId(1));
+        await using var grid = await LocalVaultGrid.BringUpAsync(
+            new LocalGridOptions { Inside = new SiloInside(), Nodes = 3 },
+            treasury,
+            TimeProvider.System,
+            Cancel
+        );
+        var files = Directory.CreateTempSubdirectory("vg-loss-").FullName;
+        var old = (await grid.Client.GetAccountAsync(cluster, treasury, DerivationPath.Parse("m/44'/60'/0'/0/5").Value, Cancel)).Value;
+        await RunAsync(
+            grid,
+            files,
+            $"vaultgrid key move vault --from 1/treasury --account \"m/44'/60'/0'\" --holders 1/1,1/2,1/3 --algorithm ecdsa-secp256k1 --quorum 2 {Admins} --purpose shares --out move.json"
+        );
+        await ApproveAsync(grid, files, "move");
+        await RunAsync(grid, files, $"vaultgrid key backup vault {Admins} --out backups");
+        var hash = Hash256.Parse((await JsonAsync(grid, files, "vaultgrid hsm keys vault")).GetProperty("key").GetString()!);
+        var key = await grid.SharedKeys.VerifyAsync(hash, Cancel);
+
+        await LoseAsync(grid, 3);
+        await grid.Nodes[1].Process.KillAsync();
+        await RunAsync(grid, files, $"vaultgrid hsm replace vault --node 1/3 --backup {Backup} --purpose lost --out replace.json");
+        await ApproveAsync(grid, files, "replace", isDone: false);
+        Assert.Equal("missing", await StateAsync(grid, files, 3));
+        foreach (var admin in (int[])[1, 2])
+            await RunAsync(
+                grid,
+                files,
+                $"vaultgrid hsm open {Backup} --admin-cert \"$C/admin-{admin}.pem\" --admin-key \"$C/admin-{admin}.key\" --admin-passphrase-file \"$C/passphrase\" --out {admin}.piece"
+            );
+        await RunAsync(grid, files, $"vaultgrid hsm restore {Backup} --piece 1.piece --piece 2.piece --purpose lost --out restore.json");
+        await ApproveAsync(grid, files, "restore");
+
+        // The request names the key by the hash of its birth record, which covers the origin.
+        var digest = RandomNumberGenerator.GetBytes(32);
+        var request = new SignRequest
+        {
+            Id = LocalRequests.NewId(),
+            Cluster = cluster,
+            Policy = key.Policy.Hash(),
+            Revocations = grid.Requests.Revocations,
+            Expires = grid.Requests.Expires,
+            Purpose = "after the restore",
+            Key = hash,
+            Path = DerivationPath.Parse("m/0/5").Value,
+            Subject = new SigningSubject.Digest(new Hash256(digest)),
+        };
+        var signed = (await grid.Requests.DoAsync(RequestDocument.Of(request), null, 2, Cancel)).Signature!;
+        var signature = EcdsaSignature.FromCompact([.. signed.R.Span, .. signed.S.Span], signed.V).Value;
+        Assert.Equal(old.PublicKey.ToArray(), signature.Recover(digest).Value.Compressed.ToArray());
+        Assert.Equal(["1/1", "1/3"], signed.Participants!.Select(signer => signer.ToString()).Order());
+        Assert.True((await JsonAsync(grid, files, "vaultgrid key show vault")).GetProperty("imported").GetBoolean());
+        Directory.Delete(files, recursive: true);
+    }
+
     private static async Task LoseAsync(LocalVaultGrid grid, uint index)
     {
         var node = grid.Node(new NodeId(new ClusterId(1), index));
