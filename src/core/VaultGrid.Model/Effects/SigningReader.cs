@@ -103,7 +103,7 @@ public static class SigningReader
         if (key.Depth > path.Depth)
             return new Refusal(RefusalCode.InputMalformed, $"{path} does not lead to an address");
         if (
-            !BitcoinAccount.Of(new DerivationPath(path.Steps[..key.Depth]), key).Is(out var account, out var refusal)
+            !BitcoinAccount.OfMessage(path, key, format).Is(out var account, out var refusal)
             || !Text(document).Is(out var text, out refusal)
         )
             return refusal;

@@ -1,3 +1,6 @@
+using VaultGrid.Crypto.Bitcoin;
+using VaultGrid.Model.Effects;
+
 namespace VaultGrid.Model;
 
 /// <summary>The accounts that may become shared keys. Enclaves decide by it; tools ask it before anybody approves.</summary>
@@ -31,6 +34,24 @@ public static class MovableAccounts
             : new Refusal(
                 RefusalCode.PolicyPath,
                 $"the policy of '{policy.KeyId}' allows no path that is {path}, or lies below it without a hardened step"
+            );
+    }
+
+    /// <summary>
+    /// Checks what an account at <c>m</c> is to sign. There the PSBT itself tells the network, and a signature is valid on every one, so
+    /// real coins could pass as test coins.
+    /// </summary>
+    /// <returns>Done, or <c>request.malformed</c>.</returns>
+    public static Outcome<Done> CheckNetwork(BirthRecord birth, SigningReading reading)
+    {
+        ArgumentNullException.ThrowIfNull(birth);
+        ArgumentNullException.ThrowIfNull(reading);
+        var isOfTest = birth.Imported is { } origin && BitcoinAccount.NetworkOf(origin.Path) != BitcoinNetwork.Mainnet;
+        return isOfTest || reading.Chain != $"bitcoin:{BitcoinNetwork.Testnet.Name()}"
+            ? default(Done)
+            : new Refusal(
+                RefusalCode.RequestMalformed,
+                $"the PSBT names its keys by paths of a test network, and '{birth.KeyId}' was not imported from one"
             );
     }
 

@@ -35,7 +35,7 @@ internal sealed class CalledUse(Standing standing, CallGate calls, KeySigner sig
             return refusal;
         if (
             !SubjectReading
-                .Of(asked.Subject, asked.Path, call.Document, key.Policies.Current, path => signer.ExtendedPublic(key, path))
+                .Of(asked.Subject, asked.Path, call.Document, key, path => signer.ExtendedPublic(key, path))
                 .Is(out var reading, out refusal)
         )
             return refusal;

@@ -104,7 +104,7 @@ internal sealed class KeyUse(Standing standing, RequestCheck requests, KeySigner
         SigningReading? reading = null;
         if (approved.Subject is SigningSubject.Document)
         {
-            if (!approved.Read(call.Document, policy, path => signer.ExtendedPublic(key, path)).Is(out reading, out refusal))
+            if (!approved.Read(call.Document, key, path => signer.ExtendedPublic(key, path)).Is(out reading, out refusal))
                 return refusal;
         }
         else if (!policy.CheckUse(request).Is(out _, out refusal))

@@ -33,10 +33,10 @@ internal sealed class ApprovedRequest(RequestDocument document, ApprovedTransact
     /// <summary>Reads the document that is signed; see <see cref="SubjectReading"/>.</summary>
     public Outcome<SigningReading> Read(
         ReadOnlyMemory<byte> bytes,
-        KeyPolicy policy,
+        VaultKey key,
         Func<DerivationPath, Outcome<ExtendedPublicKey>> accountAt
     ) =>
         replaced is null
-            ? SubjectReading.Of((SigningSubject.Document)Subject, ((SignRequest)document.Request).Path, bytes, policy, accountAt)
-            : SubjectReading.OfReplacement(replaced, replacement, bytes, policy, accountAt);
+            ? SubjectReading.Of((SigningSubject.Document)Subject, ((SignRequest)document.Request).Path, bytes, key, accountAt)
+            : SubjectReading.OfReplacement(replaced, replacement, bytes, key, accountAt);
 }

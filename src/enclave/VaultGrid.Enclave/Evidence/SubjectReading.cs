@@ -13,16 +13,17 @@ internal static class SubjectReading
     /// <param name="asked">The document, by its hash.</param>
     /// <param name="at">The path that was asked for.</param>
     /// <param name="document">What came beside it.</param>
-    /// <param name="policy">The policy in force.</param>
+    /// <param name="key">The key that is to sign.</param>
     /// <param name="accountAt">The key's extended public key at a path.</param>
     public static Outcome<SigningReading> Of(
         SigningSubject.Document asked,
         DerivationPath at,
         ReadOnlyMemory<byte> document,
-        KeyPolicy policy,
+        VaultKey key,
         Func<DerivationPath, Outcome<ExtendedPublicKey>> accountAt
     )
     {
+        var policy = key.Policies.Current;
         if (!Documents.Check(Hash256.Sha256(document.Span), asked.Hash, "document").Is(out _, out var refusal))
             return refusal;
         if (!policy.Allows(asked.Algorithm))
@@ -41,6 +42,8 @@ internal static class SubjectReading
 
         if (!Memory.Read(asked, at, document.Span, policy.Rules?.Book ?? TokenBook.BuiltIn).Is(out var reading, out refusal))
             return refusal;
+        if (asked.Account is { Depth: 0 } && !MovableAccounts.CheckNetwork(key.Birth, reading).Is(out _, out refusal))
+            return refusal;
 
         // Coins that return to where the key may not sign would be stuck.
         foreach (var path in reading.Parts.Select(part => part.Path).Concat(reading.Returns))
@@ -56,20 +59,20 @@ internal static class SubjectReading
     /// <param name="approved">The transaction that was approved.</param>
     /// <param name="hash">What the replacement is named by.</param>
     /// <param name="document">The replacement.</param>
-    /// <param name="policy">The policy in force.</param>
+    /// <param name="key">The key that is to sign.</param>
     /// <param name="accountAt">The key's extended public key at a path.</param>
     public static Outcome<SigningReading> OfReplacement(
         ApprovedTransaction approved,
         Hash256 hash,
         ReadOnlyMemory<byte> document,
-        KeyPolicy policy,
+        VaultKey key,
         Func<DerivationPath, Outcome<ExtendedPublicKey>> accountAt
     )
     {
         var path = approved.Request.Path;
-        if (!Of(approved.Subject, path, approved.Bytes, policy, accountAt).Is(out var first, out var refusal))
+        if (!Of(approved.Subject, path, approved.Bytes, key, accountAt).Is(out var first, out var refusal))
             return refusal;
-        if (!Of(approved.Subject with { Hash = hash }, path, document, policy, accountAt).Is(out var next, out refusal))
+        if (!Of(approved.Subject with { Hash = hash }, path, document, key, accountAt).Is(out var next, out refusal))
             return refusal;
         return accountAt(path).Then(account => Replacement.Check(approved, first, document.Span, next, account.PublicKey));
     }

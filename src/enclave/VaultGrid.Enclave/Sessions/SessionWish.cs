@@ -49,9 +49,8 @@ internal sealed record SessionWish(SigningSubject Subject, SigningAlgorithm Algo
     {
         if (Subject is not SigningSubject.Document subject)
             return Whole(key).Then<SessionReading>(message => new SessionReading(message, null));
-        var policy = key.Policies.Current;
         Outcome<ExtendedPublicKey> AccountAt(DerivationPath path) => key.Material.PublicKeyAt(path);
-        return (Request?.Read(Document, policy, AccountAt) ?? SubjectReading.Of(subject, Path, Document, policy, AccountAt)).Then(reading =>
+        return (Request?.Read(Document, key, AccountAt) ?? SubjectReading.Of(subject, Path, Document, key, AccountAt)).Then(reading =>
             Part(reading, key).Then<SessionReading>(message => new SessionReading(message, reading))
         );
     }

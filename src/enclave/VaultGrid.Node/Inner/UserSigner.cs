@@ -21,10 +21,14 @@ internal sealed class UserSigner(NodeVault vault, AdmittedOrder order, UserKey k
         if (!subject.Explain(key.Rules?.Rules.Book).Is(out var reading, out var refusal))
             return refusal;
 
-        // Devices took change for change because of this account: it has to be the key's own.
+        // Devices took change for change because of this account: it has to be the key's own. Only imported keys have one at m.
         if (
             subject.Account is { } named
-            && !(key.ExtendedPublic(new DerivationPath(subject.Path.Steps[..named.Depth])).Is(out var own, out _) && named.Equals(own))
+            && !(
+                named.Depth > 0
+                && key.ExtendedPublic(new DerivationPath(subject.Path.Steps[..named.Depth])).Is(out var own, out _)
+                && named.Equals(own)
+            )
         )
             return new Refusal(RefusalCode.RequestMalformed, $"what is asked names an account that isn't the key's own at {subject.Path}");
         if (key.View.IsShared)

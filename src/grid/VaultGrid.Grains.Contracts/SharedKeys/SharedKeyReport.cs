@@ -61,6 +61,10 @@ public sealed record SharedKeyReport
     /// <summary>True if the key existed before it was shared; else null.</summary>
     [Id(13)]
     public bool? Imported { get; init; }
+
+    /// <summary>The path in the old key or wallet that is an imported key's <c>m</c>.</summary>
+    [Id(14)]
+    public string? ImportedPath { get; init; }
 }
 
 /// <summary>A holder of a share.</summary>

@@ -63,6 +63,10 @@ public sealed record WalletAccount
     /// <summary>The fingerprint of the master key above a user's own Bitcoin account; its signer finds its inputs by it.</summary>
     [Id(14)]
     public uint? MasterFingerprint { get; init; }
+
+    /// <summary>Where its key's <c>m</c> was before the key was imported. It tells a Bitcoin account's type and network.</summary>
+    [Id(15)]
+    public string? ImportedPath { get; init; }
 }
 
 /// <summary>A block of a chain, by height and hash.</summary>

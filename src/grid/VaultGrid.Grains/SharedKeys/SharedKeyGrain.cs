@@ -55,6 +55,7 @@ internal sealed partial class SharedKeyGrain(
             Holders = census.ToReports(key.Version),
             History = kept.State.History,
             Imported = key.Birth.Imported is null ? null : true,
+            ImportedPath = key.Birth.Imported?.Path.ToString(),
             IsDeleted = kept.State.IsDeleted,
             IsRefreshDue = census.IsRefreshDue(key.Version),
             Blamed = Signer.Accused,

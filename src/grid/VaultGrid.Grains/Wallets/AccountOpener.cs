@@ -100,9 +100,12 @@ internal sealed class AccountOpener(IGrainFactory grains, IWalletStore store, Wa
         CancellationToken cancellationToken
     )
     {
-        if (!(await WalletKey.FindAsync(grains, cluster, name, null, cancellationToken)).Is(out var key, out var refusal))
+        if (
+            !(await WalletKey.FindAsync(grains, cluster, name, hash: null, known: null, cancellationToken)).Is(out var key, out var refusal)
+        )
             return refusal;
-        if (!DerivationPath.Parse(command.Path ?? chain.FirstPath(key.Kind)).Is(out var path, out refusal))
+        var first = key.ImportedPath is null ? chain.FirstPath(key.Kind) : chain.FirstImportedPath;
+        if (!DerivationPath.Parse(command.Path ?? first).Is(out var path, out refusal))
             return refusal;
         return (await key.DeriveAsync(grains, cluster, path, cancellationToken))
             .Then(extended => chain.AddressOf(key, path, extended))
@@ -111,6 +114,7 @@ internal sealed class AccountOpener(IGrainFactory grains, IWalletStore store, Wa
                 {
                     KeyId = name,
                     Key = key.Key,
+                    ImportedPath = key.ImportedPath?.ToString(),
                     Clusters = [cluster, .. key.Clusters.Remove(cluster)],
                 }
             );

@@ -9,6 +9,9 @@ internal sealed record WalletKey(Hash256 Key, KeyKind Kind, Hash256 PolicyHash, 
     // Shared keys of one name: in other clusters, or deleted.
     private const int Namesakes = 500;
 
+    /// <summary>The account that is this key's <c>m</c>, by its old path; null unless an account was imported.</summary>
+    public DerivationPath? ImportedPath { get; private init; }
+
     // Of a shared key, whose accounts anybody can derive.
     private KeyVersion? Version { get; init; }
 
@@ -16,12 +19,14 @@ internal sealed record WalletKey(Hash256 Key, KeyKind Kind, Hash256 PolicyHash, 
     /// <param name="grains">Where to ask.</param>
     /// <param name="cluster">The cluster.</param>
     /// <param name="name">The name.</param>
+    /// <param name="hash">Finds a shared key even after a resharing has taken it out of the cluster.</param>
     /// <param name="known">What was found before, whose policy need not be read again.</param>
     /// <param name="cancellationToken">Gives up waiting.</param>
     public static async Task<Outcome<WalletKey>> FindAsync(
         IGrainFactory grains,
         ClusterId cluster,
         KeyId name,
+        Hash256? hash,
         WalletKey? known,
         CancellationToken cancellationToken
     )
@@ -37,7 +42,11 @@ internal sealed record WalletKey(Hash256 Key, KeyKind Kind, Hash256 PolicyHash, 
         if (!listed.ToOutcome().Is(out var page, out refusal))
             return refusal;
         if (
-            page.Keys.FirstOrDefault(key => !key.IsDeleted && key.Clusters.Contains(cluster)) is not { } shared
+            (
+                page.Keys.FirstOrDefault(key => !key.IsDeleted && key.Key == hash)
+                ?? page.Keys.FirstOrDefault(key => !key.IsDeleted && key.Clusters.Contains(cluster))
+            )
+                is not { } shared
             || !KeyKinds.TryParse(shared.Kind, out kind)
         )
             return new Refusal(RefusalCode.KeyUnknown, $"cluster {cluster} has no key '{name}'");
@@ -45,6 +54,7 @@ internal sealed record WalletKey(Hash256 Key, KeyKind Kind, Hash256 PolicyHash, 
             .Then<WalletKey>(policy => new WalletKey(shared.Key, kind, shared.Policy, policy, shared.Clusters)
             {
                 Version = VersionOf(shared),
+                ImportedPath = shared.ImportedPath is { } old and not "m" ? DerivationPath.Parse(old).Value : null,
             });
     }
 
@@ -60,7 +70,10 @@ internal sealed record WalletKey(Hash256 Key, KeyKind Kind, Hash256 PolicyHash, 
         foreach (var cluster in account.Clusters)
         {
             if (
-                (await FindAsync(grains, cluster, account.KeyId!.Value, known, cancellationToken)).Is(out var key, out var refusal)
+                (await FindAsync(grains, cluster, account.KeyId!.Value, account.Key, known, cancellationToken)).Is(
+                    out var key,
+                    out var refusal
+                )
                 && key.Key == account.Key
             )
                 return key;

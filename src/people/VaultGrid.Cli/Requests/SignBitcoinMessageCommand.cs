@@ -9,9 +9,9 @@ internal sealed class SignBitcoinMessageCommand : SignRequestCommand
     private const string Legacy = "bip137",
         Simple = "bip322";
 
-    // m / purpose' / coin' / account' / branch / index
-    private const int AccountDepth = 3,
-        AddressDepth = 5;
+    // m / purpose' / coin' / account' / branch / index, or m / branch / index of an imported account
+    private const int AddressDepth = 5,
+        BelowAccount = 2;
 
     private readonly TextInput _message;
     private readonly Option<string?> _format;
@@ -41,15 +41,16 @@ internal sealed class SignBitcoinMessageCommand : SignRequestCommand
 
     protected override async Task<SubjectInput> ReadAsync(Invocation run, ClusterId cluster, KeyId key, DerivationPath path)
     {
-        if (path.Depth != AddressDepth)
+        if (path.Depth is not (AddressDepth or BelowAccount))
             throw CommandEndedException.Usage($"--path leads to an address, such as m/84'/0'/0'/0/0; {path} doesn't");
         var message = _message.Read(run);
-        var at = new DerivationPath(path.Steps[..AccountDepth]);
+        var at = new DerivationPath(path.Steps[..^BelowAccount]);
         var account = await AccountKeyInput.OfAsync(run, run.Get(_account), cluster, key, at);
         var isSegwit =
-            BitcoinAccount.Of(at, account).OrEnd().Type
-            is Crypto.Bitcoin.BitcoinAccountType.P2wpkh
-                or Crypto.Bitcoin.BitcoinAccountType.P2tr;
+            at.Depth == 0
+            || BitcoinAccount.Of(at, account).OrEnd().Type
+                is Crypto.Bitcoin.BitcoinAccountType.P2wpkh
+                    or Crypto.Bitcoin.BitcoinAccountType.P2tr;
         var algorithm = (run.Get(_format) ?? (isSegwit ? Simple : Legacy)) switch
         {
             Simple => SigningAlgorithm.BitcoinMessage,

@@ -138,7 +138,7 @@ internal sealed class BookChangeCommand : LeafCommand
     {
         if (account.ExtendedPublicKey is null)
             return WrittenAddress.ReadEthereum(address).Is(out var ethereum, out _) ? ethereum.ToString() : null;
-        var network = Model.Effects.BitcoinAccount.NetworkOf(DerivationPath.Parse(account.Path).OrEnd());
+        var network = account.Chain == "bitcoin:mainnet" ? BitcoinNetwork.Mainnet : BitcoinNetwork.Testnet;
         return
             WrittenAddress.ReadBitcoin(address).Is(out var bitcoin, out _)
             && bitcoin.Network == BitcoinNetwork.Mainnet == (network == BitcoinNetwork.Mainnet)

@@ -54,6 +54,7 @@ internal static partial class Mapping
 
     [MapProperty(nameof(SharedKeyReport.Blamed), nameof(SharedKeyStatus.Blamed), Use = nameof(AccusedOrNull))]
     [MapperIgnoreSource(nameof(SharedKeyReport.Certified)), MapperIgnoreSource(nameof(SharedKeyReport.IsDeleted))]
+    [MapperIgnoreSource(nameof(SharedKeyReport.ImportedPath))]
     private static partial SharedKeyStatus ToStatus(
         SharedKeyReport report,
         string state,

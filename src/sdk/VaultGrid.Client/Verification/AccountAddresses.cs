@@ -14,12 +14,18 @@ public static class AccountAddresses
         ArgumentNullException.ThrowIfNull(key);
         if (account.Chain.StartsWith("eip155:", StringComparison.Ordinal))
             return account.ExtendedPublicKey is null && account.Address == EthereumAddress.Of(key.PublicKey).ToString();
+
+        // An imported account is at m, and can spend from the addresses of either type.
+        BitcoinAccountType[] types =
+            BitcoinAccount.TypeOf(path) is { } known ? [known]
+            : path.Depth == 0 && account.Key is not null ? [BitcoinAccountType.P2wpkh, BitcoinAccountType.P2shP2wpkh]
+            : [];
         return account.ExtendedPublicKey == key.ToString()
-            && BitcoinAccount.TypeOf(path) is { } type
             && key.Derive(0, 0).Is(out var first, out _)
             && Enum.GetValues<BitcoinNetwork>()
                 .Any(network =>
-                    account.Chain == $"bitcoin:{network.Name()}" && account.Address == type.AddressOf(first.PublicKey, network).ToString()
+                    account.Chain == $"bitcoin:{network.Name()}"
+                    && types.Any(type => account.Address == type.AddressOf(first.PublicKey, network).ToString())
                 );
     }
 }

@@ -121,7 +121,7 @@ internal sealed class AccountScripts
     {
         var fingerprint = new byte[sizeof(uint)];
         BinaryPrimitives.WriteUInt32BigEndian(fingerprint, account.MasterFingerprint ?? 0);
-        return new RootedKeyPath(new HDFingerprint(fingerprint), new KeyPath(account.Path.Steps.ToArray()));
+        return new RootedKeyPath(new HDFingerprint(fingerprint), new KeyPath((account.ImportedPath ?? account.Path).Steps.ToArray()));
     }
 
     private PubKey KeyAt(Place place) => _signers[0].KeyAt(place);

@@ -31,6 +31,9 @@ public sealed class BitcoinAccount
     /// <summary>Where it is, from the master key: <c>m/84'/0'/0'</c>, or <c>m/84/0/0</c> of a key without hardened children.</summary>
     public DerivationPath Path { get; }
 
+    /// <summary>Where an account at <c>m</c> was before it was imported. PSBTs name its keys by that path.</summary>
+    public DerivationPath? ImportedPath { get; private init; }
+
     /// <summary>Its extended public key.</summary>
     public ExtendedPublicKey Key { get; }
 
@@ -57,12 +60,30 @@ public sealed class BitcoinAccount
     public static Outcome<BitcoinAccount> Of(DerivationPath path, ExtendedPublicKey key)
     {
         ArgumentNullException.ThrowIfNull(path);
-        return path.Depth == 3 && TypeOf(path) is { } type
-            ? Of(path, key, type, NetworkOf(path))
-            : new Refusal(
-                RefusalCode.InputUnsupported,
-                $"{path} is no account of Bitcoin: those are m/44'/0'/N', m/49'/0'/N', m/84'/0'/N' and m/86'/0'/N', with 1' in the middle on test networks"
-            );
+        return TypeOfAccount(path).Then(type => Of(path, key, type, NetworkOf(path)));
+    }
+
+    /// <summary>The account at <c>m</c> of an imported key, with the type and network of its old path.</summary>
+    /// <param name="importedPath">The path of the key's <see cref="ImportOrigin"/>.</param>
+    /// <param name="key">The extended public key at <c>m</c>.</param>
+    /// <returns>The account, or <see cref="RefusalCode.InputUnsupported"/>: the old path is no account of Bitcoin.</returns>
+    public static Outcome<BitcoinAccount> Imported(DerivationPath importedPath, ExtendedPublicKey key)
+    {
+        ArgumentNullException.ThrowIfNull(importedPath);
+        return TypeOfAccount(importedPath)
+            .Then(type => Of(DerivationPath.Master, key, type, NetworkOf(importedPath)))
+            .Then<BitcoinAccount>(account => account.With(account.Network, null, importedPath));
+    }
+
+    /// <summary>The account that signs a message at a path, given the extended public key that the request names.</summary>
+    internal static Outcome<BitcoinAccount> OfMessage(DerivationPath path, ExtendedPublicKey key, BitcoinMessageFormat format)
+    {
+        if (key.Depth > 0 || path.Depth != 2)
+            return Of(new DerivationPath(path.Steps[..Math.Min(key.Depth, path.Depth)]), key);
+
+        // Below an account at m no path tells the type, so each format signs for the address that it was made for.
+        var type = format == BitcoinMessageFormat.Simple ? BitcoinAccountType.P2wpkh : BitcoinAccountType.P2pkh;
+        return Of(DerivationPath.Master, key, type, BitcoinNetwork.Mainnet);
     }
 
     /// <summary>An account at any path, whose type and network the caller knows.</summary>
@@ -124,12 +145,11 @@ public sealed class BitcoinAccount
     /// <exception cref="ArgumentException">One of the two is the main network.</exception>
     public BitcoinAccount On(BitcoinNetwork network) =>
         network == Network || (network != BitcoinNetwork.Mainnet && Network != BitcoinNetwork.Mainnet)
-            ? new(Path, Key, _branches, Type, network, Wallet) { MasterFingerprint = MasterFingerprint }
+            ? With(network, MasterFingerprint, ImportedPath)
             : throw new ArgumentException($"{Path} is an account on {Network.Name()}.", nameof(network));
 
     /// <summary>The same account with its master key's fingerprint, by which hardware signers find their inputs in a PSBT.</summary>
-    public BitcoinAccount WithMasterFingerprint(uint? fingerprint) =>
-        new(Path, Key, _branches, Type, Network, Wallet) { MasterFingerprint = fingerprint };
+    public BitcoinAccount WithMasterFingerprint(uint? fingerprint) => With(Network, fingerprint, ImportedPath);
 
     /// <summary>The key at a place, such as <c>0/7</c> or <c>1/0</c>.</summary>
     internal PublicKey? KeyAt(AccountPlace place) =>
@@ -177,6 +197,19 @@ public sealed class BitcoinAccount
 
     /// <summary>The whole path of a place.</summary>
     internal DerivationPath PathOf(AccountPlace place) => Path.Child(place.Branch).Child(place.Index);
+
+    private BitcoinAccount With(BitcoinNetwork network, uint? fingerprint, DerivationPath? importedPath) =>
+        new(Path, Key, _branches, Type, network, Wallet) { MasterFingerprint = fingerprint, ImportedPath = importedPath };
+
+    private static Outcome<BitcoinAccountType> TypeOfAccount(DerivationPath path)
+    {
+        if (path.Depth == 3 && TypeOf(path) is { } type)
+            return type;
+        return new Refusal(
+            RefusalCode.InputUnsupported,
+            $"{path} is no account of Bitcoin: those are m/44'/0'/N', m/49'/0'/N', m/84'/0'/N' and m/86'/0'/N', with 1' in the middle on test networks"
+        );
+    }
 
     private static uint Number(uint step) => step & ~DerivationPath.Hardened;
 }

@@ -87,9 +87,11 @@ internal sealed class PsbtInputs
         return true;
     }
 
-    /// <summary>True if a key of the account spends an input.</summary>
-    public static bool IsOwn(PsbtInput input, BitcoinAccount account) =>
-        input.Spent.Is(out var spent, out _) && OwnPlace(input, spent, account, []) is not null;
+    /// <summary>The path by which a PSBT names the account's key that spends an input; null for inputs of others.</summary>
+    public static DerivationPath? OwnPath(PsbtInput input, BitcoinAccount account) =>
+        input.Spent.Is(out var spent, out _) && OwnPlace(input, spent, account, []) is { } place
+            ? account.Below(input.Keys).First(key => key.Place == place).Said.Path
+            : null;
 
     /// <summary>The place below the account whose key spends an input; null for inputs of others.</summary>
     private static AccountPlace? OwnPlace(PsbtInput input, SpentOutput spent, BitcoinAccount account, HashSet<uint> fingerprints)

@@ -51,8 +51,9 @@ public static class PsbtReading
     }
 
     /// <summary>
-    /// Reads a PSBT for the account at a path. An imported account is at <c>m</c>, which tells neither type nor network: it counts as of
-    /// the main network, and has the type of the first input that it can spend with ECDSA.
+    /// Reads a PSBT for the account at a path. An imported account is at <c>m</c>, which tells neither type nor network: both are
+    /// those of the first input that it can spend with ECDSA, whose key the PSBT names by its old path. Whoever signs must also ask
+    /// <see cref="MovableAccounts.CheckNetwork"/>.
     /// </summary>
     /// <param name="psbt">The PSBT.</param>
     /// <param name="path">The account's path.</param>
@@ -67,7 +68,8 @@ public static class PsbtReading
 
     private static Outcome<BitcoinAccount> Imported(Psbt psbt, ExtendedPublicKey key)
     {
-        Outcome<BitcoinAccount> As(BitcoinAccountType type) => BitcoinAccount.Of(DerivationPath.Master, key, type, BitcoinNetwork.Mainnet);
+        Outcome<BitcoinAccount> As(BitcoinAccountType type, BitcoinNetwork network = BitcoinNetwork.Mainnet) =>
+            BitcoinAccount.Of(DerivationPath.Master, key, type, network);
         if (!As(BitcoinAccountType.P2wpkh).Is(out var usual, out var refusal))
             return refusal;
         BitcoinAccount[] accounts =
@@ -77,7 +79,16 @@ public static class PsbtReading
 
         // No more than a transaction can have: each takes derivations, and the reading refuses a longer one anyway.
         var inputs = psbt.Inputs.Take((int)(BitcoinTransaction.MostStandardWeight / BitcoinAccountType.P2wpkh.SigningWeight()));
-        return inputs.SelectMany(input => accounts.Where(account => PsbtInputs.IsOwn(input, account))).FirstOrDefault(usual);
+        foreach (var input in inputs)
+        {
+            foreach (var account in accounts)
+            {
+                if (PsbtInputs.OwnPath(input, account) is { } named)
+                    return As(account.Type, BitcoinAccount.NetworkOf(named));
+            }
+        }
+
+        return usual;
     }
 
     // Where nothing is paid (coins are gathered), the fee is measured against what is spent.

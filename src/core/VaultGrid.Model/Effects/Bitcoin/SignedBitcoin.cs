@@ -56,7 +56,7 @@ public sealed record SignedBitcoin(string? Psbt = null, ReadOnlyMemory<byte>? Tr
         var format = subject.Algorithm == SigningAlgorithm.BitcoinMessage ? BitcoinMessageFormat.Simple : BitcoinMessageFormat.Legacy;
         var text = Encoding.UTF8.GetString(document);
         return BitcoinAccount
-            .Of(new DerivationPath(path.Steps[..Math.Min(key.Depth, path.Depth)]), key)
+            .OfMessage(path, key, format)
             .Then(account => BitcoinMessageReading.Message(text, account, path))
             .Then(message => message.Finish(format, signature))
             .Then<SignedBitcoin>(proof => new SignedBitcoin(null, null, proof));

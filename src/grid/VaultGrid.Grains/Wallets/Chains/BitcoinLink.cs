@@ -12,6 +12,8 @@ internal sealed class BitcoinLink(string name, ChainSettings settings, TimeProvi
     private readonly BitcoinChain _client = new(settings, time);
     private readonly BitcoinNetwork _network = settings.Network!.Value;
 
+    public override string FirstImportedPath => "m";
+
     public override Outcome<string> Spell(string address) =>
         WrittenAddress
             .ReadBitcoin(address)
@@ -33,7 +35,7 @@ internal sealed class BitcoinLink(string name, ChainSettings settings, TimeProvi
 
     // Of what is received, and of change.
     public override Outcome<AccountAddress> AddressOf(WalletKey key, DerivationPath path, ExtendedPublicKey extended) =>
-        AccountAt(path, extended)
+        AccountAt(path, extended, key.ImportedPath)
             .Then(account =>
                 AddressUse
                     .Check(key.Kind, key.Policy, path.Child(0).Child(0), account.Type)
@@ -42,7 +44,7 @@ internal sealed class BitcoinLink(string name, ChainSettings settings, TimeProvi
             );
 
     public override Outcome<AccountAddress> AddressOf(string ownKey, DerivationPath path) =>
-        ExtendedPublicKey.Parse(ownKey).Then(extended => AccountAt(path, extended)).Then(AddressOf);
+        ExtendedPublicKey.Parse(ownKey).Then(extended => AccountAt(path, extended, importedPath: null)).Then(AddressOf);
 
     public override Task<Outcome<ulong>> HeightAsync() => _client.HeightAsync();
 
@@ -51,7 +53,8 @@ internal sealed class BitcoinLink(string name, ChainSettings settings, TimeProvi
     public override IChainAccount Open(AccountLedger ledger)
     {
         var (path, key) = (DerivationPath.Parse(ledger.Account.Path).Value, ExtendedPublicKey.Parse(ledger.Account.ExtendedKey!).Value);
-        return new UtxoAccount(_client, AccountAt(path, key).Value, ledger, Confirmations);
+        var importedPath = ledger.Account.ImportedPath is { } old ? DerivationPath.Parse(old).Value : null;
+        return new UtxoAccount(_client, AccountAt(path, key, importedPath).Value, ledger, Confirmations);
     }
 
     public override void Dispose() => _client.Dispose();
@@ -59,12 +62,18 @@ internal sealed class BitcoinLink(string name, ChainSettings settings, TimeProvi
     // Paths and signatures tell the main network from test networks, and no test network from another.
     private bool Fits(BitcoinNetwork network) => network == BitcoinNetwork.Mainnet == (_network == BitcoinNetwork.Mainnet);
 
-    private Outcome<BitcoinAccount> AccountAt(DerivationPath path, ExtendedPublicKey extended)
+    private Outcome<BitcoinAccount> AccountAt(DerivationPath path, ExtendedPublicKey extended, DerivationPath? importedPath)
     {
-        if (!BitcoinAccount.Of(path, extended).Is(out var account, out var refusal))
+        if (importedPath is not null && path.Depth > 0)
+            return new Refusal(RefusalCode.InputMalformed, $"the key is the imported account {importedPath}: its path is m, not {path}");
+        var found = importedPath is null ? BitcoinAccount.Of(path, extended) : BitcoinAccount.Imported(importedPath, extended);
+        if (!found.Is(out var account, out var refusal))
             return refusal;
         if (!Fits(account.Network))
-            return new Refusal(RefusalCode.InputMalformed, $"{path} is an account on {account.Network.Name()}, not on {_network.Name()}");
+            return new Refusal(
+                RefusalCode.InputMalformed,
+                $"{importedPath ?? path} is an account on {account.Network.Name()}, not on {_network.Name()}"
+            );
         return account.Type == BitcoinAccountType.P2pkh
             ? new Refusal(
                 RefusalCode.InputMalformed,

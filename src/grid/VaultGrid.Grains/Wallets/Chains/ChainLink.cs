@@ -28,6 +28,9 @@ internal abstract class ChainLink : IDisposable
 
     public Asset Coin => _assets[0];
 
+    /// <summary>The path of the first account of a key whose <c>m</c> is an imported account.</summary>
+    public abstract string FirstImportedPath { get; }
+
     /// <summary>After how many blocks, counting its own, a transaction is final where the chain finalises none itself.</summary>
     protected ulong Confirmations => (ulong)(_settings.Confirmations ?? UsualConfirmations);
 

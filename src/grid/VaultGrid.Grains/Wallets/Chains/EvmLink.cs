@@ -18,6 +18,8 @@ internal sealed class EvmLink : ChainLink
         _baseFee = new(() => _client.BaseFeeAsync(), PollInterval, time);
     }
 
+    public override string FirstImportedPath => "m/0/0";
+
     public override Outcome<string> Spell(string address) => WrittenAddress.ReadEthereum(address).Then<string>(parsed => parsed.ToString());
 
     public override string FirstPath(KeyKind kind) => kind.Custody() == KeyCustody.Copied ? "m/44'/60'/0'/0/0" : "m/44/60/0/0/0";
