@@ -1,4 +1,6 @@
+using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Grains.Tests.Sessions;
+using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Grains.Tests.SharedKeys;
 
@@ -43,6 +45,65 @@ public sealed class EcdsaLifeTests : IAsyncLifetime
                 Assert.Equal(pair, signed.Participants);
                 judge.Add(account, signed.Digest, EcdsaSignature.FromCompact([.. signed.R.Span, .. signed.S.Span], signed.V).Value);
             }
+        }
+    }
+
+    [Fact]
+    public async Task Total_outlives_a_refresh_and_a_restart_and_so_does_the_wait_after_a_resharing()
+    {
+        const ulong Milliether = 1_000_000_000_000_000;
+        PolicyRule[] rules = [PolicyRule.Understand("permit transfer total 4 ETH in 1d").Value];
+        var limited = PolicyRules.Create([.. rules], [PolicyToken.Understand("eip155:1/coin ETH 18").Value], [], []).Value;
+        var key = await EcdsaKey.GenerateAsync(Site, 3, 1, policy =>
+            policy with
+            {
+                Algorithms = [SigningAlgorithm.EthereumTransaction],
+                Rules = limited,
+            }
+        );
+        Assert.Null(await PayAsync(nonce: 0, 850));
+
+        // Each holder may sign for 2 ETH, and two of the three have counted the first payment.
+        await RefreshAndRestartAsync();
+        Assert.Null(await PayAsync(nonce: 1, 1));
+        Assert.Equal(RefusalCode.PolicyRules, await PayAsync(nonce: 2, 1500));
+
+        _ = await Site.DoAsync(Site.ReshareShared(await Site.VersionAsync(key.Hash), [.. Site.Enclaves.Select(one => one.Node)]));
+        await RefreshAndRestartAsync();
+        Assert.Equal(RefusalCode.PolicyRules, await PayAsync(nonce: 3, 1));
+
+        async Task RefreshAndRestartAsync()
+        {
+            _ = await Site.DoAsync(Site.RefreshShared(await Site.VersionAsync(key.Hash)));
+            await Task.WhenAll(
+                Site.Enclaves.Select(async enclave =>
+                {
+                    await enclave.KillAsync();
+                    await enclave.StartAsync();
+                })
+            );
+        }
+
+        async Task<RefusalCode?> PayAsync(ulong nonce, ulong milliether)
+        {
+            var transaction = new Eip1559Transaction
+            {
+                ChainId = 1,
+                Nonce = nonce,
+                To = EthereumAddress.Parse("0x52908400098527886E0F7030069857D2E4169EE7").Value,
+                Value = milliether * Milliether,
+                GasLimit = 21_000,
+                MaxFeePerGas = 100,
+                MaxPriorityFeePerGas = 1,
+            };
+            RefusalCode? code = null;
+            await VaultSite.UntilAsync("the holders answer", async () =>
+            {
+                var request = key.Request(new SigningSubject.EthereumTransaction(transaction.EncodeUnsigned()));
+                code = (await Site.ExecuteAsync(request)).Refusal?.Code;
+                return code is null or RefusalCode.PolicyRules;
+            });
+            return code;
         }
     }
 

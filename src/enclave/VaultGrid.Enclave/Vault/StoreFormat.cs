@@ -3,13 +3,14 @@ namespace VaultGrid.Enclave;
 /// <summary>
 /// The formats of the sealed store: 1, the first; 2 knows wrap keys, alarms and threshold keys; 3 keeps what is newer in
 /// <see cref="StoreSections"/>; 4 is the same, with <see cref="StoreSteps"/> beside it; 5 allows gaps in keys' policies
-/// (<see cref="PolicyHistory"/>); 6 has membership records that name devices; 7 has several Roots. A store is written in the oldest that
-/// can say what is in it: since the audit log is marked in it, format 3 from provisioning on.
+/// (<see cref="PolicyHistory"/>); 6 has membership records that name devices; 7 has several Roots; 8 has a
+/// <see cref="SteadySection"/>. A store is written in the oldest that can say what is in it: since the audit log is marked in it, format 3
+/// from provisioning on.
 /// </summary>
 internal static class StoreFormat
 {
     /// <summary>The newest that this program reads.</summary>
-    public const uint Newest = 7;
+    public const uint Newest = 8;
 
     /// <summary>From which on both parts have sections.</summary>
     public const uint Sections = 3;
@@ -28,9 +29,14 @@ internal static class StoreFormat
     /// <summary>From which on the authorities may have several Roots.</summary>
     public const uint Roots = 7;
 
+    /// <summary>From which on it is kept since when a shared key has had its holders.</summary>
+    public const uint Steady = 8;
+
     /// <summary>The oldest that can say what is in a state.</summary>
     public static uint For(VaultState state)
     {
+        if (state.Keys.All.Any(SteadySection.Has))
+            return Steady;
         if (state.Authorities is { Roots.Length: > 1 })
             return Roots;
         if (state.NamesDevices)

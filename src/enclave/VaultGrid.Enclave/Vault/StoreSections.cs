@@ -34,6 +34,9 @@ internal sealed class StoreSections
 
         /// <summary><see cref="RootChangesSection"/>.</summary>
         RootChanges = 7,
+
+        /// <summary><see cref="SteadySection"/>.</summary>
+        Steady = 8,
     }
 
     /// <summary>Numbers in the unversioned part.</summary>

@@ -144,6 +144,11 @@ internal static class VersionedPart
                     .Read(sections[StoreSections.Versioned.DroppedPolicies].Span, next.Keys)
                     .Then<VaultState>(ring => next with { Keys = ring })
             )
+            .Then(next =>
+                SteadySection
+                    .Read(sections[StoreSections.Versioned.Steady].Span, next.Keys)
+                    .Then<VaultState>(ring => next with { Keys = ring })
+            )
             .Then(next => RootChangesSection.Read(next, sections[StoreSections.Versioned.RootChanges].Span));
     }
 
@@ -190,7 +195,8 @@ internal static class VersionedPart
             .With(StoreSections.Versioned.Limits, state.Limits.ToBytes())
             .With(StoreSections.Versioned.Deleted, state.Deleted.ToBytes())
             .With(StoreSections.Versioned.DroppedPolicies, DroppedPolicies.Write(state.Keys))
-            .With(StoreSections.Versioned.RootChanges, RootChangesSection.Write(state.RootChanges));
+            .With(StoreSections.Versioned.RootChanges, RootChangesSection.Write(state.RootChanges))
+            .With(StoreSections.Versioned.Steady, SteadySection.Write(state.Keys));
     }
 
     private static StoreSections ReadSections(ref WireReader reader, uint format)

@@ -13,6 +13,9 @@ namespace VaultGrid.Enclave;
 [DebuggerDisplay("Share(redacted)")]
 internal sealed class Share : KeyMaterial
 {
+    // The earliest time that the store can say.
+    private static readonly DateTimeOffset Always = DateTimeOffset.UnixEpoch;
+
     private readonly KeyKind _kind;
 
     private Share(
@@ -68,6 +71,9 @@ internal sealed class Share : KeyMaterial
     /// </summary>
     public DateTimeOffset SteadySince { get; private init; }
 
+    /// <summary>True where the key's entry in the store doesn't tell <see cref="SteadySince"/>, so that it is kept beside it.</summary>
+    public bool HasOwnSteadySince => IsHeld && SteadySince != SteadySinceOf(Certified, Holders, Index, Since);
+
     /// <summary>What administrators had done to the key's shares here: devices replaced, shares restored, the deletion.</summary>
     public ImmutableArray<ApprovedRecord> Records { get; }
 
@@ -116,7 +122,7 @@ internal sealed class Share : KeyMaterial
         return new Share(certified, key, kind, holders, (byte)place, state, since, records, Open(share, kind))
         {
             SteadySince =
-                IsFounder(certified, place, self) ? DateTimeOffset.MinValue
+                IsFounder(certified, place, self) ? Always
                 : before is not null && AreSameHolders(before.Certified.Version, certified.Version) ? before.SteadySince
                 : since,
         };
@@ -136,9 +142,12 @@ internal sealed class Share : KeyMaterial
     ) =>
         new(certified, key, kind, holders, share, state, since, records, Open(secret, kind))
         {
-            // What was before this version isn't stored.
-            SteadySince = share > 0 && IsFounder(certified, share, holders[share - 1]) ? DateTimeOffset.MinValue : since,
+            SteadySince = SteadySinceOf(certified, holders, share, since),
         };
+
+    /// <summary>The part with the time that <see cref="SteadySection"/> has for it.</summary>
+    public Share WithSteadySince(DateTimeOffset time) =>
+        new(Certified, Key, _kind, Holders, Index, State, Since, Records, Secret) { SteadySince = time };
 
     /// <summary>The holder of a place took another device.</summary>
     public Share WithDevice(KeyHolder holder, NodeId self, ApprovedRecord record)
@@ -231,6 +240,14 @@ internal sealed class Share : KeyMaterial
 
     /// <inheritdoc/>
     public override void Destroy() => Secret?.Close();
+
+    // As far as one version tells: the one before it may have had other holders.
+    private static DateTimeOffset SteadySinceOf(
+        CertifiedVersion certified,
+        ImmutableArray<KeyHolder> holders,
+        byte share,
+        DateTimeOffset since
+    ) => share > 0 && IsFounder(certified, share, holders[share - 1]) ? Always : since;
 
     // Before a key's first version nobody signed with it.
     private static bool IsFounder(CertifiedVersion certified, int place, KeyHolder self) =>
