@@ -217,6 +217,29 @@ public sealed class PaymentTests(WalletSite site) : WalletTests(site)
         await PayAndSpeedUpAsync(policy.KeyId);
     }
 
+    [Fact]
+    public async Task Orders_ask_no_holder_of_a_shared_key_so_a_hung_one_delays_none()
+    {
+        const int Orders = 8;
+        var policy = Site.Policy("unasked", mark: "");
+        var request = Site.Site.GenerateShared("unasked", KeyKind.Ecdsa).Request;
+        await Site.Site.DoAsync(request with { FirstPolicy = policy.Hash(), Clusters = ClusterSet.Of(1, 2) }, policy.ToUtf8());
+        var account = await Site.OpenAsync(opening => opening with { KeyId = policy.KeyId, Path = null });
+        var asked = 0;
+        Site.Way.Holds = (node, kind) =>
+        {
+            if (node == Site.Site.Enclaves[0].Node && kind == EnclaveCallKind.DescribeShare)
+                Interlocked.Increment(ref asked);
+            return Task.CompletedTask;
+        };
+
+        for (var i = 0; i < Orders; i++)
+            await account.SendAsync($"order-{i}");
+
+        // The grid itself looks after each key about once a minute.
+        Assert.InRange(asked, 0, Orders - 1);
+    }
+
     private async Task PayAndSpeedUpAsync(KeyId key)
     {
         var account = await Site.OpenAsync(opening => opening with { Cluster = new ClusterId(2), KeyId = key, Path = null });

@@ -2,6 +2,7 @@ using Microsoft.Extensions.DependencyInjection;
 using VaultGrid.Chain;
 using VaultGrid.Crypto.Bitcoin;
 using VaultGrid.Crypto.Ethereum;
+using VaultGrid.Grains.Tests.SharedKeys;
 using VaultGrid.Grains.Wallets;
 using VaultGrid.LocalGrid;
 using VaultGrid.Model.Rules;
@@ -39,6 +40,8 @@ public sealed class WalletSite : IAsyncLifetime
 
     internal VaultSite Site { get; private set; } = null!;
 
+    internal LostMessages Way { get; } = new();
+
     internal FailingTables Tables => Site.Service<FailingTables>();
 
     public async ValueTask InitializeAsync()
@@ -74,11 +77,14 @@ public sealed class WalletSite : IAsyncLifetime
             2,
             2,
             services =>
+            {
+                Way.Attach(services);
                 services
                     .AddSingleton<FailingTables>()
                     .AddSingleton<IWalletStore>(provider =>
                         ActivatorUtilities.CreateInstance<WalletStore>(provider, provider.GetRequiredService<FailingTables>())
-                    ),
+                    );
+            },
             [
                 .. ChainConfiguration
                     .Of("local", evm)
@@ -92,6 +98,7 @@ public sealed class WalletSite : IAsyncLifetime
     /// <summary>Honest nodes, and a block for each transaction.</summary>
     public Task ResetAsync()
     {
+        Way.Holds = null;
         Node.Reset();
         BitcoinNode.Reset();
         Node.IsDown = BitcoinNode.IsDown = false;

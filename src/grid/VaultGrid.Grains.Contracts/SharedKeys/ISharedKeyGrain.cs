@@ -11,6 +11,10 @@ public interface ISharedKeyGrain : IGrainWithStringKey
     [Alias("get")]
     Task<Answer<SharedKeyReport>> GetAsync(CancellationToken cancellationToken);
 
+    /// <summary>The key without its holders' states, so that nobody waits for a silent one; <c>key.unknown</c>.</summary>
+    [Alias("known")]
+    Task<Answer<SharedKeyReport>> GetKnownAsync(CancellationToken cancellationToken);
+
     /// <summary>Its policy in force, without asking a holder; <c>key.unknown</c>.</summary>
     [Alias("policy")]
     Task<Answer<PolicyNews>> GetPolicyAsync(CancellationToken cancellationToken);

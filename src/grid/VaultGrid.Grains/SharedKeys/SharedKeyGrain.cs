@@ -42,25 +42,11 @@ internal sealed partial class SharedKeyGrain(
         var census = kept.State.IsOver
             ? ShareCensus.Destroyed(key)
             : await ShareCensus.AskAsync(desk, GrainFactory, key, cancellationToken);
-        return new SharedKeyReport
-        {
-            KeyId = key.Birth.KeyId,
-            Key = key.Version.Key,
-            Kind = key.Birth.Kind.Name(),
-            Clusters = [.. key.Nodes.Select(node => node.Cluster).Distinct()],
-            Policy = key.Policy.Hash(),
-            PolicyDocument = key.PolicyDocument,
-            Created = key.Evidence.Birth.Time,
-            Certified = kept.State.Certified,
-            Holders = census.ToReports(key.Version),
-            History = kept.State.History,
-            Imported = key.Birth.Imported is null ? null : true,
-            ImportedPath = key.Birth.Imported?.Path.ToString(),
-            IsDeleted = kept.State.IsDeleted,
-            IsRefreshDue = census.IsRefreshDue(key.Version),
-            Blamed = Signer.Accused,
-        };
+        return ReportOf(key) with { Holders = census.ToReports(key.Version), IsRefreshDue = census.IsRefreshDue(key.Version) };
     }
+
+    public Task<Answer<SharedKeyReport>> GetKnownAsync(CancellationToken cancellationToken) =>
+        Task.FromResult<Answer<SharedKeyReport>>(Known().Is(out var key, out var refusal) ? ReportOf(key) : refusal);
 
     public Task<Answer<PolicyNews>> GetPolicyAsync(CancellationToken cancellationToken) =>
         Task.FromResult<Answer<PolicyNews>>(Known().Is(out var key, out var refusal) ? new PolicyNews(key.PolicyDocument) : refusal);
@@ -188,6 +174,25 @@ internal sealed partial class SharedKeyGrain(
 
         bool IsSame(CeremonyOrder other) => PublicBytes.Equal(other.Request.Span, order.Request.Span);
     }
+
+    private SharedKeyReport ReportOf(KnownKey key) =>
+        new()
+        {
+            KeyId = key.Birth.KeyId,
+            Key = key.Version.Key,
+            Kind = key.Birth.Kind.Name(),
+            Clusters = [.. key.Nodes.Select(node => node.Cluster).Distinct()],
+            Policy = key.Policy.Hash(),
+            PolicyDocument = key.PolicyDocument,
+            Created = key.Evidence.Birth.Time,
+            Certified = kept.State.Certified,
+            Holders = [],
+            History = kept.State.History,
+            Imported = key.Birth.Imported is null ? null : true,
+            ImportedPath = key.Birth.Imported?.Path.ToString(),
+            IsDeleted = kept.State.IsDeleted,
+            Blamed = Signer.Accused,
+        };
 
     private Outcome<KnownKey> Known()
     {

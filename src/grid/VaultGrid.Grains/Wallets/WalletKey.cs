@@ -38,17 +38,9 @@ internal sealed record WalletKey(Hash256 Key, KeyKind Kind, Hash256 PolicyHash, 
         if (refusal is { Code: not RefusalCode.KeyUnknown })
             return refusal;
 
-        var listed = await grains.GetGrain<ISharedKeyBridgeGrain>(IGridGrain.Key).ListAsync(null, name, Namesakes, cancellationToken);
-        if (!listed.ToOutcome().Is(out var page, out refusal))
-            return refusal;
-        if (
-            (
-                page.Keys.FirstOrDefault(key => !key.IsDeleted && key.Key == hash)
-                ?? page.Keys.FirstOrDefault(key => !key.IsDeleted && key.Clusters.Contains(cluster))
-            )
-                is not { } shared
-            || !KeyKinds.TryParse(shared.Kind, out kind)
-        )
+        var namesakes = await FindSharedAsync(grains, name, cancellationToken);
+        var shared = namesakes.Find(key => key.Key == hash) ?? namesakes.Find(key => key.Clusters.Contains(cluster));
+        if (shared is null || !KeyKinds.TryParse(shared.Kind, out kind))
             return new Refusal(RefusalCode.KeyUnknown, $"cluster {cluster} has no key '{name}'");
         return PolicyOf(shared.Policy, shared.PolicyDocument, known)
             .Then<WalletKey>(policy => new WalletKey(shared.Key, kind, shared.Policy, policy, shared.Clusters)
@@ -97,6 +89,16 @@ internal sealed record WalletKey(Hash256 Key, KeyKind Kind, Hash256 PolicyHash, 
             .GetGrain<IClusterBridgeGrain>(cluster.ToString())
             .GetAccountAsync(Policy.KeyId, path.ToString(), cancellationToken);
         return derived.ToOutcome().Then(account => ExtendedPublicKey.FromBytes(account.ExtendedKey.Span));
+    }
+
+    // Every payment looks its key up, so no holder is asked: one that hangs would delay them all.
+    private static async Task<List<SharedKeyReport>> FindSharedAsync(IGrainFactory grains, KeyId name, CancellationToken cancellationToken)
+    {
+        var listed = await grains.GetGrain<ISharedKeyListGrain>(IGridGrain.Key).ListAsync(null, name, Namesakes, cancellationToken);
+        var known = await Task.WhenAll(
+            listed.Keys.Select(entry => grains.GetGrain<ISharedKeyGrain>(entry.Key.ToString()).GetKnownAsync(cancellationToken))
+        );
+        return [.. known.Select(answer => answer.Value).OfType<SharedKeyReport>().Where(key => !key.IsDeleted)];
     }
 
     private static Outcome<KeyPolicy> PolicyOf(Hash256 hash, ReadOnlyMemory<byte> document, WalletKey? known) =>
