@@ -9,8 +9,8 @@ internal sealed partial class SharedKeyGrain
     )]
     private static partial void LogVersion(ILogger logger, KeyId key, uint version, int parties, byte faulty);
 
-    [LoggerMessage(EventId = 4912, Level = LogLevel.Warning, Message = "Holder {Node} of key {Key} is blamed: {Why}, by {Accusers} others")]
-    private static partial void LogBlamed(ILogger logger, KeyId key, NodeId node, string why, int accusers);
+    [LoggerMessage(EventId = 4912, Message = "Holder {Node} of key {Key} is blamed: {Why}, by {Accusers} others")]
+    private static partial void LogBlamed(ILogger logger, LogLevel level, KeyId key, NodeId node, string why, int accusers);
 
     [LoggerMessage(EventId = 4913, Level = LogLevel.Information, Message = "Node {Node} was brought {Versions} versions of key {Key}")]
     private static partial void LogBrought(ILogger logger, NodeId node, int versions, KeyId key);

@@ -121,7 +121,10 @@ internal sealed partial class SharedKeyGrain
         foreach (var blame in result.Blamed)
         {
             desk.Instruments.OnBlamed(blame.Node, blame.Why);
-            LogBlamed(logger, key.Birth.KeyId, blame.Node, blame.Why, blame.By.Length);
+
+            // Honest holders are late whenever a machine is busy.
+            var level = blame.Why == SessionFailures.Late ? LogLevel.Debug : LogLevel.Warning;
+            LogBlamed(logger, level, key.Birth.KeyId, blame.Node, blame.Why, blame.By.Length);
         }
 
         return result;

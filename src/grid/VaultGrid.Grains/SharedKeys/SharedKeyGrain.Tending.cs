@@ -69,6 +69,8 @@ internal sealed partial class SharedKeyGrain
         var census = await ShareCensus.AskAsync(desk, GrainFactory, key, cancellationToken);
         await LearnFromAsync(census, key, cancellationToken);
         var holders = census.ToReports(key.Version);
+        foreach (var holder in holders.Where(holder => holder.State == ShareReport.Silent))
+            Signer.OnSilent(holder.Node);
         foreach (var holder in holders.Where(holder => holder.State is ShareReport.Behind or ShareReport.Missing))
         {
             // Who had sealed its share of the version has it in force once it hears of the certificate.

@@ -59,6 +59,9 @@ internal sealed class SharedKeySigner(SharedKeyDesk desk, IGrainFactory grains, 
             PrepareWhenIdle();
     }
 
+    /// <summary>Goes on asking a holder last that is still silent, so that no signature has to find that out again.</summary>
+    public void OnSilent(NodeId holder) => _penalties.Prolong(holder);
+
     /// <summary>Collects partial evaluations of a DiSE key.</summary>
     public Task<Outcome<EvaluationsReport>> EvaluateAsync(KnownKey key, EvaluateKey command, CancellationToken cancellationToken) =>
         new PartialEvaluations(GroupOf(key, _signatures++), _hedging).RunAsync(command, cancellationToken);

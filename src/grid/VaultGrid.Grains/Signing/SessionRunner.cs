@@ -19,6 +19,7 @@ internal sealed class SessionRunner(SessionCoordination coordination, SigningGro
     private readonly List<Try> _running = [];
     private readonly ImmutableArray<SessionTry>.Builder _ended = ImmutableArray.CreateBuilder<SessionTry>();
     private bool _hasRefreshed;
+    private bool _isHedging;
 
     // Tries that only found links missing. They don't count towards the limit: there is at most one for each pair of holders.
     private int _unlinked;
@@ -46,6 +47,8 @@ internal sealed class SessionRunner(SessionCoordination coordination, SigningGro
         }
         finally
         {
+            if (_isHedging)
+                group.Hedging!.Leave();
             foreach (var overtaken in _running)
                 overtaken.Drive.Abandon();
             if (_running.Count > 0)
@@ -116,10 +119,17 @@ internal sealed class SessionRunner(SessionCoordination coordination, SigningGro
     private async Task<Try?> FirstToEndAsync(bool mayHedge)
     {
         var first = _running is [var only] ? only.Run : Task.WhenAny(_running.Select(one => one.Run));
-        if (mayHedge && group.Hedging is { } hedging)
-            first = first.WaitAsync(hedging.Delay, Time);
-        await first.ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
-        return _running.Find(one => one.Run.IsCompleted);
+        var hedging = mayHedge ? group.Hedging : null;
+        while (true)
+        {
+            var waiting = hedging is null ? first : first.WaitAsync(hedging.Delay, Time);
+            await waiting.ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
+            if (_running.Find(one => one.Run.IsCompleted) is { } ended)
+                return ended;
+            _isHedging = _isHedging || hedging!.TryEnter();
+            if (_isHedging)
+                return null;
+        }
     }
 
     private async Task<SessionSignature?> JudgeAsync(Try ended, IExpectedSignature expected, CancellationToken deadline)

@@ -46,6 +46,16 @@ internal sealed class NodePenalties(TimeSpan duration, TimeProvider time)
             _nodes[node] = (Of(node) + 1, time.GetUtcNow());
     }
 
+    /// <summary>Begins the life of a node's penalties anew, if it has any.</summary>
+    public void Prolong(NodeId node)
+    {
+        lock (_gate)
+        {
+            if (Of(node) is > 0 and var count)
+                _nodes[node] = (count, time.GetUtcNow());
+        }
+    }
+
     public void Accuse(NodeId node, string why, NodeId? accuser)
     {
         lock (_gate)
