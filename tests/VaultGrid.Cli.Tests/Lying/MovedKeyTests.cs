@@ -31,6 +31,14 @@ public sealed class MovedKeyTests(LyingGrid grid) : LyingGridTest(grid)
     }
 
     [Fact]
+    public async Task Relay_cannot_change_the_origin_in_a_clusters_report_of_a_key()
+    {
+        Relay.Change("GET /clusters/1/keys/treasury", status => status["imported"] = true);
+
+        await User.FailAsync("vaultgrid key show 1/treasury", "disagree about the origin of 'treasury'");
+    }
+
+    [Fact]
     public async Task Moved_account_signs_Bitcoin_messages_for_its_old_addresses()
     {
         const string Account = "m/84'/0'/0'";
