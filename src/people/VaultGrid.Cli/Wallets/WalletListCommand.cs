@@ -32,8 +32,11 @@ internal sealed class WalletListCommand : LeafCommand
                 continue;
             }
 
-            run.Screen.Progress($"error: the account '{account.Name}' is left out: {refusal.Detail}");
-            exit = ExitCode.Refused;
+            // An account outlives its key, so a deletion is no fault.
+            var isRetired = refusal.Code == RefusalCode.KeyUnknown;
+            run.Screen.Progress($"{(isRetired ? "note" : "error")}: the account '{account.Name}' is left out: {refusal.Detail}");
+            if (!isRetired)
+                exit = ExitCode.Refused;
         }
 
         var json = new JsonObject
