@@ -53,6 +53,14 @@ public sealed class JsonRpcTests(AgentGrid grid)
     }
 
     [Fact]
+    public async Task Mistyped_key_is_logged()
+    {
+        await using var agent = await grid.StartAgentAsync("--ethereum", "127.0.0.1:0", "--key", "mistyped", "--chain-id", "31337");
+
+        Assert.Contains("mistyped", await agent.WaitForLogAsync("eth_accounts fails"), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Batch_answers_each_call_by_its_id_and_no_notification()
     {
         var account = await TestAccount.RuledAsync(grid);

@@ -134,6 +134,10 @@ public sealed class PortTests : IAsyncDisposable
         Assert.Contains($"can't listen on {other.LocalEndpoint}", fault.Message, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void Token_is_read_as_Windows_saves_it() =>
+        Assert.True(AccessToken.Of(Encoding.UTF8.GetBytes($"\uFEFF{Token}\r\n")).Value.Admits($"Bearer {Token}"));
+
     [Theory]
     [InlineData("")]
     [InlineData("too-short\n")]

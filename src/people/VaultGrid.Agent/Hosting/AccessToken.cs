@@ -13,10 +13,11 @@ public sealed class AccessToken
 
     private AccessToken(byte[] hash) => _hash = hash;
 
-    /// <summary>Takes the token from a file's content, without the white space around it.</summary>
+    /// <summary>Takes the token from a file's content, without a byte order mark or the white space around it.</summary>
     public static Outcome<AccessToken> Of(ReadOnlySpan<byte> content)
     {
-        var token = content.Trim(" \t\r\n"u8);
+        var mark = Encoding.UTF8.Preamble;
+        var token = content[(content.StartsWith(mark) ? mark.Length : 0)..].Trim(" \t\r\n"u8);
         return token.Length is < ShortestLength or > LongestLength || token.ContainsAnyExceptInRange((byte)'!', (byte)'~')
             ? new Refusal(RefusalCode.InputMalformed, $"a token is one word of {ShortestLength} to {LongestLength} ASCII characters")
             : new AccessToken(SHA256.HashData(token));

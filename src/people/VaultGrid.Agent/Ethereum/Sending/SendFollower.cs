@@ -27,41 +27,39 @@ internal sealed class SendFollower : IDisposable
     private async Task RunAsync(CancellationToken stopping)
     {
         using var timer = new PeriodicTimer(Interval, _core.Time);
-        string? logged = null;
+        HashSet<string> logged = [];
         do
         {
-            string? trouble;
+            HashSet<string> troubles = [];
             try
             {
-                trouble = (await FollowAsync(stopping))?.Detail;
+                await FollowAsync(troubles, stopping);
             }
             catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
             {
-                trouble = failure.Message;
+                troubles.Add(failure.Message);
             }
 
-            if (trouble is not null && trouble != logged)
+            foreach (var trouble in troubles.Except(logged))
                 _core.Log($"ethereum: {trouble}");
-            logged = trouble;
+            logged = troubles;
         } while (await timer.WaitForNextTickAsync(stopping));
     }
 
-    private async Task<Refusal?> FollowAsync(CancellationToken stopping)
+    private async Task FollowAsync(HashSet<string> troubles, CancellationToken stopping)
     {
-        if (!(await _pin.GetAsync(stopping)).Is(out var chain, out var trouble))
-            return trouble;
+        if (!(await _pin.GetAsync(stopping)).Is(out var chain, out var unpinned))
+            troubles.Add(unpinned.Detail);
         foreach (var opened in await _accounts.OpenAllAsync(stopping))
         {
             if (!opened.Is(out var account, out var refusal))
-                trouble ??= refusal;
-            else if (chain.Node.Refusal is not null)
+                troubles.Add($"eth_accounts fails until every --key opens: {refusal.Detail}");
+            else if (chain is null || chain.Node.Refusal is not null)
                 continue;
             else if (_senders.Of(chain, account.Address).Is(out var sender, out refusal))
                 await sender.FollowAsync(stopping);
             else
-                trouble ??= refusal;
+                troubles.Add(refusal.Detail);
         }
-
-        return trouble;
     }
 }
