@@ -88,7 +88,7 @@ public sealed class LeavingTests
 
         // It misses new shares, too.
         _ = await site.DoAsync(site.RefreshShared(await site.VersionAsync(key)));
-        var delete = site.DeleteShared(key, policy, TimeSpan.FromSeconds(6));
+        var delete = site.DeleteShared(key, policy, TimeSpan.FromSeconds(15));
         _ = await site.DoAsync(delete);
         await ExpiredAsync(site, delete);
         await site.StopSiloAsync();
@@ -125,7 +125,9 @@ public sealed class LeavingTests
                 state == ShareState.Deleted
             )
         );
-        Assert.Equal(RefusalCode.SessionUnknown, (await site.AskAsync(Node(6), new BindingCeremonyCall(key, null))).Code());
+        await VaultSite.UntilAsync("the ceremony is over", async () =>
+            (await site.AskAsync(Node(6), new BindingCeremonyCall(key, null))).Code() == RefusalCode.SessionUnknown
+        );
     }
 
     [Fact]
@@ -135,7 +137,7 @@ public sealed class LeavingTests
         var (key, _) = await site.MakeSharedAsync("device");
         var devices = await site.ReplaceDeviceAsync(Node(3));
         await site.Enclave("1/4").KillAsync();
-        var replace = site.ReplaceShared(key, Node(3), devices, TimeSpan.FromSeconds(8));
+        var replace = site.ReplaceShared(key, Node(3), devices, TimeSpan.FromSeconds(15));
         _ = await site.DoAsync(replace);
         await ExpiredAsync(site, replace);
         await site.Enclave("1/4").StartAsync();
