@@ -145,6 +145,24 @@ public sealed class DocumentSigningTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Coins_of_an_account_at_m_do_not_pass_as_test_coins()
+    {
+        _policy = _policy with { KeyId = KeyId.Parse("root"), Paths = [PathPattern.TryParse("m/0/*", out var below) ? below : null!] };
+        var created = Assert.IsType<Performed.KeyCreated>(await _node.AskAsync(_grid.Approved(_grid.CreateKey(_policy), _policy.ToUtf8())));
+        _key = BirthRecord.Parse(created.Evidence.Birth.Document.Span).Value.Hash();
+        var root = await AccountAsync(_key, "m");
+
+        Assert.IsType<Performed.PartsSigned>(await _node.AskAsync(Spending("m/84'/0'/0'")));
+        await _node.RefusesAsync(RefusalCode.RequestMalformed, Spending("m/84'/1'/0'"));
+
+        PerformCall Spending(string named)
+        {
+            var psbt = WatchedCoins.Spending(root, null, [3], named);
+            return _grid.Approved(Sign(SigningAlgorithm.BitcoinTransaction, psbt, "m", root), psbt);
+        }
+    }
+
+    [Fact]
     public async Task What_came_beside_the_request_is_what_it_names_and_the_account_is_the_keys_own()
     {
         var (ours, theirs) = (await AccountAsync(_key), Stranger());
@@ -245,8 +263,8 @@ public sealed class DocumentSigningTests : IAsyncLifetime
     private SignRequest Sign(SigningAlgorithm algorithm, byte[] document, string path, ExtendedPublicKey? account = null) =>
         _grid.Sign(_key, _policy, new SigningSubject.Document(algorithm, Hash256.Sha256(document), account), path);
 
-    private async Task<ExtendedPublicKey> AccountAsync(Hash256 key) =>
-        ExtendedPublicKey.FromBytes((await _node.AskAsync(new DeriveAccountCall(key, DerivationPath.Parse(Coins).Value))).Span).Value;
+    private async Task<ExtendedPublicKey> AccountAsync(Hash256 key, string path = Coins) =>
+        ExtendedPublicKey.FromBytes((await _node.AskAsync(new DeriveAccountCall(key, DerivationPath.Parse(path).Value))).Span).Value;
 
     private static ExtendedPublicKey Stranger()
     {

@@ -11,8 +11,10 @@ public static class WatchedCoins
     /// </summary>
     public static byte[] Spending(ExtendedPublicKey account, params uint[] indexes) => Spending(account, null, indexes);
 
-    /// <summary>The same with half a million satoshi that return to a place below the account.</summary>
-    public static byte[] Spending(ExtendedPublicKey account, (uint Branch, uint Index)? change, uint[] indexes)
+    /// <summary>
+    /// The same with half a million satoshi that return to a place below the account. Inputs may name the account's path.
+    /// </summary>
+    public static byte[] Spending(ExtendedPublicKey account, (uint Branch, uint Index)? change, uint[] indexes, string named = "m")
     {
         var (inputs, maps) = (new List<TransactionInput>(), new List<byte[]>());
         foreach (var index in indexes)
@@ -24,7 +26,8 @@ public static class WatchedCoins
                 Outputs = [new TransactionOutput(1_000_000, LockingScript.P2wpkh(key).Bytes)],
             };
             inputs.Add(new TransactionInput(new Outpoint(previous.Id, 0)));
-            byte[] origin = [.. BitConverter.GetBytes(0), .. BitConverter.GetBytes(0), .. BitConverter.GetBytes(index)];
+            var steps = DerivationPath.Parse($"{named}/0/{index}").Value.Steps;
+            byte[] origin = [.. BitConverter.GetBytes(0), .. steps.ToArray().SelectMany(BitConverter.GetBytes)];
             maps.Add([
                 1,
                 0,
