@@ -77,11 +77,11 @@ public sealed class AttendedTests(AgentGrid grid)
 
         await grid.ApproveAsync((await CallAsync().Pending()).Id);
         _ = await CallAsync().Signed();
-        Assert.Equal(Digest(1), Assert.Single(requests.InputsOf(key)).Data.ToArray());
+        Assert.Equal(1, prepared);
 
         requests.Forget(key, call);
         _ = await CallAsync().Pending();
-        Assert.Equal(Digest(2), Assert.Single(requests.InputsOf(key)).Data.ToArray());
+        Assert.Equal(2, prepared);
     }
 
     [Fact]

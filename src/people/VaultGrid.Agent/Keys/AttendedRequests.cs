@@ -61,10 +61,6 @@ public sealed class AttendedRequests
     /// <summary>Lets the same call file a new request. The old one stays at the grid until it expires.</summary>
     public void Forget(AgentKey key, ReadOnlySpan<byte> call) => _store.Remove(HashOf(key, call));
 
-    /// <summary>The frozen inputs of a key's requests that are remembered.</summary>
-    public IReadOnlyList<SignInput> InputsOf(AgentKey key) =>
-        [.. _store.All.Where(filed => filed.Key == key.Id).Select(filed => filed.Input)];
-
     /// <returns>Null if a new request is needed.</returns>
     /// <remarks>
     /// No refusal of the grid ends a request. Otherwise a hostile relay could keep a signed payment, and have it filed again under the

@@ -33,8 +33,6 @@ internal sealed class RequestStore
 
     public int Limit { get; }
 
-    public IEnumerable<FiledRequest> All => _filed.Values.Where(IsValid);
-
     public FiledRequest? Find(Hash256 call) => _filed.TryGetValue(call, out var filed) && IsValid(filed) ? filed : null;
 
     /// <summary>Makes room for the request of a call, until <see cref="Add"/> or <see cref="Release"/>; false if there is none.</summary>
