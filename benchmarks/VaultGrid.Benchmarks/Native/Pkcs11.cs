@@ -16,11 +16,9 @@ internal static class Pkcs11
     ];
 
     static Pkcs11() =>
-        NativeLibrary.SetDllImportResolver(typeof(Pkcs11).Assembly, (name, _, _) =>
-            name == Library && Places.FirstOrDefault(File.Exists) is { } place ? NativeLibrary.Load(place) : 0
-        );
+        NativeLibrary.SetDllImportResolver(typeof(Pkcs11).Assembly, (name, _, _) => name == Library ? NativeLibrary.Load(Module) : 0);
 
-    /// <summary>SoftHSM2's module, for callers that load it themselves.</summary>
+    /// <summary>SoftHSM2's module: its path, or else its name for the loader's search.</summary>
     public static string Module => Places.FirstOrDefault(File.Exists) ?? Library;
 
     // int setenv(const char *name, const char *value, int overwrite); .NET's own setting is not seen by native code.
