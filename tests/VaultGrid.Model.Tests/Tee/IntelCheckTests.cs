@@ -1,6 +1,7 @@
 using VaultGrid.Model.Tee;
+using VaultGrid.Testing.Tee;
 using static VaultGrid.Model.Tee.TeeFault;
-using static VaultGrid.Model.Tests.Tee.MadeTdx;
+using static VaultGrid.Testing.Tee.MadeQuote;
 
 namespace VaultGrid.Model.Tests.Tee;
 

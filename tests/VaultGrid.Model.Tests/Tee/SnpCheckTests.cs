@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using VaultGrid.Model.Tee;
+using VaultGrid.Testing.Tee;
 using static VaultGrid.Model.Tee.TeeFault;
 
 namespace VaultGrid.Model.Tests.Tee;

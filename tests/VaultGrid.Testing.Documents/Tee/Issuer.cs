@@ -2,14 +2,17 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using VaultGrid.Model.Tee;
 
-namespace VaultGrid.Model.Tests.Tee;
+namespace VaultGrid.Testing.Tee;
 
 /// <summary>A key with its name, which issues certificates and lists as AMD's RSA keys and Intel's P-256 keys do.</summary>
-internal sealed record Issuer(string Name, AsymmetricAlgorithm Key)
+public sealed record Issuer(string Name, AsymmetricAlgorithm Key)
 {
     public static readonly DateTimeOffset Now = new(2026, 6, 1, 0, 0, 0, TimeSpan.Zero);
 
     public static readonly byte[] Serial = [7];
+
+    /// <summary>The time around which what it issues is valid.</summary>
+    public DateTimeOffset At { get; init; } = Now;
 
     private X500DistinguishedName Subject => new($"CN={Name}");
 
@@ -40,7 +43,7 @@ internal sealed record Issuer(string Name, AsymmetricAlgorithm Key)
         );
         foreach (var extension in (more ?? []).Append(new X509BasicConstraintsExtension(isAuthority, false, 0, true)))
             request.CertificateExtensions.Add(extension);
-        using var certificate = request.Create(Subject, Generator, Now.AddDays(-9), Now.AddDays(isExpired ? -1 : 9), serial ?? Serial);
+        using var certificate = request.Create(Subject, Generator, At.AddDays(-9), At.AddDays(isExpired ? -1 : 9), serial ?? Serial);
         return certificate.RawData;
     }
 
@@ -48,9 +51,9 @@ internal sealed record Issuer(string Name, AsymmetricAlgorithm Key)
     {
         var list = new CertificateRevocationListBuilder();
         if (revoked is not null)
-            list.AddEntry(revoked, Now.AddDays(-5));
+            list.AddEntry(revoked, At.AddDays(-5));
         var authority = X509AuthorityKeyIdentifierExtension.CreateFromSubjectKeyIdentifier([1]);
-        return list.Build(Subject, Generator, 1, Now.AddDays(isExpired ? -1 : 9), Hash, authority, Now.AddDays(-5));
+        return list.Build(Subject, Generator, 1, At.AddDays(isExpired ? -1 : 9), Hash, authority, At.AddDays(-5));
     }
 
     public byte[] Sign(ReadOnlySpan<byte> data) => ((ECDsa)Key).SignData(data, Key.KeySize == 384 ? HashAlgorithmName.SHA384 : Hash);

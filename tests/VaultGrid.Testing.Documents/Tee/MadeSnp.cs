@@ -4,12 +4,12 @@ using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using VaultGrid.Model.Tee;
 
-namespace VaultGrid.Model.Tests.Tee;
+namespace VaultGrid.Testing.Tee;
 
 /// <summary>
 /// An SNP report under a test root. It is accepted as it stands; each test spoils one thing, and all is signed afterwards.
 /// </summary>
-internal sealed class MadeSnp
+public sealed class MadeSnp
 {
     public static readonly Issuer Ark = new("ARK-Test", RSA.Create(2048));
     public static readonly Issuer Ask = new("SEV-Test", RSA.Create(2048));
@@ -17,11 +17,19 @@ internal sealed class MadeSnp
 
     private static readonly Issuer Vcek = new("SEV-VCEK", ECDsa.Create(ECCurve.NamedCurves.nistP384));
 
-    public MadeSnp()
+    // Current, reported, committed, at launch.
+    private static readonly int[] TcbFields = [0x38, 0x180, 0x1E0, 0x1F0];
+
+    private readonly byte _microcode;
+    private readonly byte[] _chip;
+
+    public MadeSnp(byte microcode = 8, byte[]? chip = null)
     {
+        (_microcode, _chip) = (microcode, chip ?? [.. Enumerable.Repeat((byte)0xC1, 64)]);
         (Report[0], Report[0x34], Report[0x188]) = (3, 1, 0x19);
-        (Report[0x180], Report[0x181], Report[0x186], Report[0x187]) = (1, 2, 3, 8);
-        Report.AsSpan(0x1A0, 64).Fill(0xC1);
+        foreach (var at in TcbFields)
+            (Report[at], Report[at + 1], Report[at + 6], Report[at + 7]) = (1, 2, 3, microcode);
+        _chip.CopyTo(Report, 0x1A0);
     }
 
     public byte[] Report { get; } = new byte[1184];
@@ -48,12 +56,11 @@ internal sealed class MadeSnp
     }
 
     /// <summary>The report inside Azure's, over claims that name a key.</summary>
-    public byte[] AsAzure(RSA attestationKey)
+    public byte[] AsAzure(RSA attestationKey, byte[]? data = null)
     {
         var modulus = System.Buffers.Text.Base64Url.EncodeToString(attestationKey.ExportParameters(false).Modulus);
-        var claims = Encoding.UTF8.GetBytes(
-            $$"""{"keys":[{"kid":"HCLAkPub","e":"AQAB","n":"{{modulus}}"}],"user-data":"{{new string('A', 128)}}"}"""
-        );
+        var userData = data is null ? new string('A', 128) : Convert.ToHexString(data);
+        var claims = Encoding.UTF8.GetBytes($$"""{"keys":[{"kid":"HCLAkPub","e":"AQAB","n":"{{modulus}}"}],"user-data":"{{userData}}"}""");
         SHA256.HashData(claims).CopyTo(Report, 0x50);
         byte[] azure = [.. "HCLA"u8, .. new byte[28], .. Signed(), .. new byte[20], .. claims];
         (azure[0x4C8], azure[0x4CC]) = (2, 1);
@@ -61,21 +68,27 @@ internal sealed class MadeSnp
         return azure;
     }
 
-    public TeeVerdict Verify(byte[]? evidence = null)
+    /// <summary>The certificates of the VCEK and of the ASK.</summary>
+    public byte[][] Chain()
     {
         X509Extension[] extensions =
         [
-            Amd("2", [0x16, 1, (byte)'T']),
-            Amd("4", [.. Enumerable.Repeat((byte)0xC1, 64)]),
-            .. new byte[] { 1, 2, 3, 8 }.Select(arc => Amd($"3.{arc}", [2, 1, arc])),
+            Amd("2", [0x16, 8, .. "Milan-B0"u8]),
+            Amd("4", _chip),
+            .. new byte[] { 1, 2, 3 }.Select(arc => Amd($"3.{arc}", [2, 1, arc])),
+            Amd("3.8", _microcode < 0x80 ? [2, 1, _microcode] : [2, 2, 0, _microcode]),
         ];
-        var verifier = Issuer.Verifier(
-            new TeeRoots([Ark.Key.ExportSubjectPublicKeyInfo()], default),
+        return
+        [
             Intermediate.Certify(Vcek, isAuthority: false, IsVcekExpired, more: extensions),
             Root.Certify(Intermediate, IsAuthority, IsAskExpired),
-            Root.Certify(Root, isAuthority: true),
-            List
-        );
+        ];
+    }
+
+    public TeeVerdict Verify(byte[]? evidence = null)
+    {
+        var roots = new TeeRoots([Ark.Key.ExportSubjectPublicKeyInfo()], default);
+        var verifier = Issuer.Verifier(roots, [.. Chain(), Root.Certify(Root, isAuthority: true), List]);
         return verifier.Verify(TeeEvidence.Parse(evidence ?? Signed()).Value);
     }
 

@@ -4,12 +4,12 @@ using System.Text;
 using System.Text.Json.Nodes;
 using VaultGrid.Model.Tee;
 
-namespace VaultGrid.Model.Tests.Tee;
+namespace VaultGrid.Testing.Tee;
 
 /// <summary>
-/// A TDX 1.5 quote under a test root. It is accepted as it stands; each test spoils one thing, and all is signed afterwards.
+/// A quote of Intel's under a test root. It is accepted as it stands; each test spoils one thing, and all is signed afterwards.
 /// </summary>
-internal sealed class MadeTdx
+public abstract class MadeQuote
 {
     public static readonly Issuer IntelRoot = Issuer.P256("Root");
     public static readonly Issuer PckCa = Issuer.P256("PCK CA");
@@ -17,7 +17,6 @@ internal sealed class MadeTdx
     public static readonly byte[] SignersSerial = [9];
 
     private const string Sgx = "1.2.840.113741.1.13.1";
-    private const string Dates = "\"issueDate\":\"2026-05-20T00:00:00Z\",\"nextUpdate\":\"2026-06-19T00:00:00Z\"";
 
     private static readonly Issuer Pck = Issuer.P256("PCK");
     private static readonly Issuer Attestation = Issuer.P256("attestation");
@@ -28,43 +27,58 @@ internal sealed class MadeTdx
     private static readonly string Levels =
         "\"tcbLevels\":[{\"tcb\":{\"isvsvn\":5},\"tcbStatus\":\"UpToDate\"},{\"tcb\":{\"isvsvn\":4},\"tcbStatus\":\"OutOfDate\"}]";
 
-    public MadeTdx()
+    /// <param name="at">The time around which certificates, lists and documents are valid.</param>
+    /// <param name="tcbId">The id of its TCB info.</param>
+    /// <param name="qeId">The id of its QE's identity.</param>
+    protected MadeQuote(DateTimeOffset at, string tcbId, string qeId)
     {
-        Body.AsSpan(0, 16).Fill(5);
-        (Body[1], Body[0x7B]) = (1, 0x10);
         (Qe[0x30], Qe[0x100], Qe[0x102]) = (0x15, 2, 5);
         SHA256.HashData(AttestationKey).CopyTo(Qe, 0x140);
+
+        var root = IntelRoot with { At = at };
+        PckIssuer = PckCa with { At = at };
+        CaCertificate = root.Certify(PckCa, isAuthority: true);
+        SignersCertificate = SignerUnder(root);
+        (RootList, PckList) = (root.List(), PckIssuer.List());
+
+        var edition = $$"""
+            "issueDate":"{{at.AddDays(-12).UtcDateTime:s}}Z","nextUpdate":"{{at.AddDays(18).UtcDateTime:s}}Z","tcbEvaluationDataNumber":17
+            """;
+        Tcb = JsonNode.Parse(
+            $$"""
+            {"id":"{{tcbId}}","version":3,{{edition}},"fmspc":"010203040506","pceId":"0000","tcbType":0,"tdxModule":{ {{Module}} },
+             "tdxModuleIdentities":[{"id":"TDX_01",{{Module}},{{Levels}}}],
+             "tcbLevels":[{"tcb":{"sgxtcbcomponents":{{Fives}},"pcesvn":5,"tdxtcbcomponents":{{Fives}}},"tcbStatus":"UpToDate"}]}
+            """
+        )!;
+        Identity = JsonNode.Parse(
+            $$"""
+            {"id":"{{qeId}}","version":2,{{edition}},"miscselect":"00000000","miscselectMask":"FFFFFFFF",
+             "mrsigner":"{{new string('0', 64)}}","attributes":"11000000000000000000000000000000",
+             "attributesMask":"FBFFFFFFFFFFFFFF0000000000000000","isvprodid":2,{{Levels}}}
+            """
+        )!;
     }
 
-    public byte[] Body { get; } = new byte[648];
+    public abstract byte[] Body { get; }
+
+    /// <summary>Names the machine.</summary>
+    public byte[] Ppid { get; init; } = new byte[16];
 
     public byte[] Qe { get; } = new byte[384];
 
     /// <summary>The PCK's sixteen components, and its PCESVN.</summary>
     public int[] Svns { get; } = [.. Enumerable.Repeat(5, 17)];
 
-    public JsonNode Tcb { get; } =
-        JsonNode.Parse(
-            $$"""
-            {"id":"TDX","version":3,{{Dates}},"fmspc":"010203040506","pceId":"0000","tcbType":0,"tdxModule":{ {{Module}} },
-             "tdxModuleIdentities":[{"id":"TDX_01",{{Module}},{{Levels}}}],
-             "tcbLevels":[{"tcb":{"sgxtcbcomponents":{{Fives}},"pcesvn":5,"tdxtcbcomponents":{{Fives}}},"tcbStatus":"UpToDate"}]}
-            """
-        )!;
+    public JsonNode Tcb { get; }
 
-    public JsonNode Identity { get; } =
-        JsonNode.Parse(
-            $$"""
-            {"id":"TD_QE","version":2,{{Dates}},"miscselect":"00000000","miscselectMask":"FFFFFFFF","mrsigner":"{{new string('0', 64)}}",
-             "attributes":"11000000000000000000000000000000","attributesMask":"FBFFFFFFFFFFFFFF0000000000000000","isvprodid":2,{{Levels}}}
-            """
-        )!;
+    public JsonNode Identity { get; }
 
-    public byte[] CaCertificate { get; set; } = IntelRoot.Certify(PckCa, isAuthority: true);
+    public byte[] CaCertificate { get; set; }
 
-    public byte[]? SignersCertificate { get; set; } = IntelRoot.Certify(TcbSigning, isAuthority: false, serial: SignersSerial);
+    public byte[]? SignersCertificate { get; set; }
 
-    public Issuer PckIssuer { get; set; } = PckCa;
+    public Issuer PckIssuer { get; set; }
 
     public bool IsPckExpired { get; set; }
 
@@ -76,11 +90,13 @@ internal sealed class MadeTdx
 
     public Issuer IdentitySigner { get; set; } = TcbSigning;
 
-    public byte[]? RootList { get; set; } = IntelRoot.List();
+    public byte[]? RootList { get; set; }
 
-    public byte[]? PckList { get; set; } = PckCa.List();
+    public byte[]? PckList { get; set; }
 
     public string[] Accepted { get; set; } = [];
+
+    protected static byte[] Vendor => Convert.FromHexString("939a7233f79c4ca9940a0db3957f0607");
 
     private static byte[] AttestationKey => Attestation.Key.ExportSubjectPublicKeyInfo()[^64..];
 
@@ -98,30 +114,30 @@ internal sealed class MadeTdx
         var chain = Encoding.ASCII.GetBytes(
             $"{PemEncoding.WriteString("CERTIFICATE", pck)}\n{PemEncoding.WriteString("CERTIFICATE", CaCertificate)}\n\0"
         );
-        byte[] vendor = Convert.FromHexString("939a7233f79c4ca9940a0db3957f0607");
-        byte[] signed = [5, 0, 2, 0, 0x81, .. new byte[7], .. vendor, .. new byte[20], 3, 0, .. Sized(Body)];
+        var signed = HeaderAndBody();
         byte[] qe = [.. Qe, .. QeSigner.Sign(Qe), 0, 0, 5, 0, .. Sized(chain)];
-        return [.. signed, .. Sized([.. QuoteSigner.Sign(signed), .. AttestationKey, 6, 0, .. Sized(qe)])];
+        return [.. signed, .. Sized([.. QuoteSigner.Sign(signed), .. AttestationKey, .. Certification(qe)])];
     }
 
     /// <summary>The TCB info as Intel's service answers.</summary>
     public byte[] TcbAnswer() => Answer("tcbInfo", Tcb, TcbSigner);
 
+    /// <summary>The files that a verifier needs beside the quote.</summary>
+    public IEnumerable<byte[]> Collateral() =>
+        new[] { TcbAnswer(), Answer("enclaveIdentity", Identity, IdentitySigner), SignersCertificate, RootList, PckList }.OfType<byte[]>();
+
     public TeeVerdict Verify()
     {
-        var roots = new TeeRoots([], IntelRoot.Key.ExportSubjectPublicKeyInfo());
-        var verifier = Issuer.Verifier(
-            roots,
-            TcbAnswer(),
-            Answer("enclaveIdentity", Identity, IdentitySigner),
-            SignersCertificate,
-            RootList,
-            PckList
-        );
+        var verifier = Issuer.Verifier(new TeeRoots([], IntelRoot.Key.ExportSubjectPublicKeyInfo()), Collateral());
         return (verifier with { AcceptedAdvisories = Accepted }).Verify(TeeEvidence.Parse(Signed()).Value);
     }
 
-    private static byte[] Sized(byte[] content) => [.. BitConverter.GetBytes(content.Length), .. content];
+    protected static byte[] Sized(byte[] content) => [.. BitConverter.GetBytes(content.Length), .. content];
+
+    protected abstract byte[] HeaderAndBody();
+
+    /// <summary>The QE's report with its signature and chain, as this version frames them.</summary>
+    protected abstract byte[] Certification(byte[] qe);
 
     private static byte[] Answer(string name, JsonNode document, Issuer signer)
     {
@@ -136,7 +152,7 @@ internal sealed class MadeTdx
         var der = new AsnWriter(AsnEncodingRules.DER);
         using (der.PushSequence())
         {
-            Field("1", () => der.WriteOctetString(new byte[16]));
+            Field("1", () => der.WriteOctetString(Ppid));
             Field("2", Tcb);
             Field("3", () => der.WriteOctetString([0, 0]));
             Field("4", () => der.WriteOctetString([1, 2, 3, 4, 5, 6]));
