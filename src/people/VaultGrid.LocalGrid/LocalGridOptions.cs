@@ -56,6 +56,12 @@ public sealed record LocalGridOptions
     /// <value>Software.</value>
     public LocalAdapter Adapter { get; init; } = LocalAdapter.Software;
 
+    /// <summary>
+    /// A program that runs in each enclave's place with the same arguments, for tests. Its nodes are provisioned on any adapter.
+    /// </summary>
+    /// <value>Null: the enclave itself.</value>
+    public string? EnclaveProgram { get; init; }
+
     /// <summary>The port at which the silo's metrics can be fetched (<c>/metrics</c>); null for none.</summary>
     /// <value>None.</value>
     public int? MetricsPort { get; init; }

@@ -35,7 +35,7 @@ public sealed partial class LocalVaultGrid
             "p256",
             Ceremony.Trusted().RootsToBytes(),
             [Ceremony.AdminsPolicy.ToUtf8()],
-            _options.Adapter.ToString().ToLowerInvariant()
+            _options.EnclaveProgram is null ? _options.Adapter.ToString().ToLowerInvariant() : null
         );
         var request = Steps.Done(
             await Client.ProvisionNodeAsync(node, provisioning, cancellationToken).ConfigureAwait(false),

@@ -40,7 +40,7 @@ public sealed partial class LocalVaultGrid : IAsyncDisposable
                 id,
                 Path.Combine(Directory, $"node-{cluster}-{node}"),
                 Path.Combine(directory.Sockets, $"{cluster}-{node}.sock"),
-                options.Adapter
+                options
             )
             {
                 Between = options.Between,

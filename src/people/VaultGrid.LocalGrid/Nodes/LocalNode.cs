@@ -7,21 +7,21 @@ public sealed class LocalNode
 {
     private readonly IEnclaveHardware _hardware;
 
-    internal LocalNode(NodeId id, string directory, string socket, LocalAdapter adapter)
+    internal LocalNode(NodeId id, string directory, string socket, LocalGridOptions options)
     {
         (Id, Socket, Store) = (id, socket, Path.Combine(directory, "store"));
         DurableFile.CreateDirectory(directory);
         DurableFile.CreateDirectory(Store);
-        _hardware = adapter switch
+        _hardware = options.Adapter switch
         {
             LocalAdapter.Software => new KeyFileHardware(directory),
             LocalAdapter.Pkcs11 => new SoftToken(directory),
             LocalAdapter.Tpm => new SoftTpm(directory, Path.ChangeExtension(socket, "tpm")),
-            _ => throw new ArgumentOutOfRangeException(nameof(adapter), adapter, "Not an adapter."),
+            _ => throw new ArgumentOutOfRangeException(nameof(options), options.Adapter, "Not an adapter."),
         };
         Process = new LocalProcess(
             $"enclave {id}",
-            LocalProgram.Find(LocalProgram.Enclave),
+            options.EnclaveProgram ?? LocalProgram.Find(LocalProgram.Enclave),
             // Nodes of a rehearsal are stopped and started one by one, whoever else is up.
             ["run", "--store", Store, "--socket", socket, "--without-witnesses", .. _hardware.Switches],
             Path.Combine(directory, "enclave.log"),
