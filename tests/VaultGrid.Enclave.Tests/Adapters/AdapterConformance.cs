@@ -118,7 +118,7 @@ public abstract class AdapterConformance : IDisposable
 
     // A key in software is its own handle, whatever seals the store, and one of RSA takes a second to draw.
     private SecretBytes Handle(DeviceKeyAlgorithm algorithm, int number) =>
-        Adapter is SoftwareAdapter
+        Adapter is SoftwareAdapter or TeeAdapter
             ? SoftwareKeys.GetOrAdd((algorithm, number), _ => Adapter.CreateDeviceKey(algorithm)).Clone()
             : Adapter.CreateDeviceKey(algorithm);
 

@@ -51,6 +51,12 @@ public sealed class AdapterOptionsTests
     [InlineData(Token + " --sealing-key-file k", "--sealing-key-file needs --adapter software")]
     [InlineData(Token + " --unsafe-fast-passphrase", "--unsafe-fast-passphrase needs --adapter software")]
     [InlineData(Token + " --pkcs11-pin 1234", "--pkcs11-pin 1234")]
+    [InlineData(Chip + " --tpm-evidence aws", "--tpm-evidence aws")]
+    [InlineData(Chip + " --tee-ephemeral", "--tee-ephemeral needs --adapter tee")]
+    [InlineData(Chip + " --pkcs11-device /dev/tee0", "--pkcs11-device needs --adapter pkcs11")]
+    [InlineData("--adapter tee --tpm-evidence tsm", "--tpm-evidence needs --adapter tpm")]
+    [InlineData("--adapter tee --sealing-key-file spare", "--sealing-key-file needs --adapter software")]
+    [InlineData("--adapter tee --version-guard g", "--version-guard is not for --adapter tee")]
     public void What_does_not_fit_is_said(string switches, string says) =>
         Assert.Contains(says, Parse(switches).Refusal?.Detail, StringComparison.Ordinal);
 

@@ -49,6 +49,9 @@ internal sealed class EnclaveProcess : IAsyncDisposable
     /// </summary>
     public bool MayBeNative { get; set; }
 
+    /// <summary>The program, where it is one of the tests' own.</summary>
+    public string Program { get; init; } = Executable;
+
     public int Id => _process!.Id;
 
     /// <summary>The port; it stays the same when the process is started again.</summary>
@@ -137,7 +140,7 @@ internal sealed class EnclaveProcess : IAsyncDisposable
         var program =
             MayBeNative && !Soak.IsOn && Environment.GetEnvironmentVariable("VAULTGRID_BIN") is { Length: > 0 } native
                 ? Path.Combine(native, "vaultgrid-enclave")
-                : Executable;
+                : Program;
         var start = new ProcessStartInfo(program, arguments) { RedirectStandardOutput = true, RedirectStandardError = true };
         start.Environment.Remove("DOTNET_EnableDiagnostics");
         start.Environment.Remove("VAULTGRID_ENCLAVE_HARDENED");

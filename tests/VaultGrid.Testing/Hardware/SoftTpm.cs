@@ -47,6 +47,23 @@ public sealed class SoftTpm : IDisposable
     public void DefineOrdinary(uint index) =>
         Run("tpm2_nvdefine", string.Create(CultureInfo.InvariantCulture, $"0x{index:x8}"), "-s", "8", "-a", "authread|authwrite|no_da");
 
+    /// <summary>Makes an NV index of the owner's with a content.</summary>
+    public void Define(uint index, byte[] content)
+    {
+        var (name, file) = (string.Create(CultureInfo.InvariantCulture, $"0x{index:x8}"), Path.Combine(_folder, "content"));
+        File.WriteAllBytes(file, content);
+        Run("tpm2_nvdefine", name, "-s", content.Length.ToString(CultureInfo.InvariantCulture), "-a", "ownerread|ownerwrite");
+        Run("tpm2_nvwrite", name, "-C", "o", "-i", file);
+    }
+
+    /// <summary>The content of an NV index of the owner's.</summary>
+    public byte[] Content(uint index)
+    {
+        var file = Path.Combine(_folder, "content");
+        Run("tpm2_nvread", string.Create(CultureInfo.InvariantCulture, $"0x{index:x8}"), "-C", "o", "-o", file);
+        return File.ReadAllBytes(file);
+    }
+
     /// <summary>Begins a session and leaves it there, as a process does that is killed.</summary>
     public void LeaveSession() => Run("tpm2_startauthsession", "-S", Path.Combine(_folder, "session"));
 

@@ -33,7 +33,7 @@ public sealed record ProvisionCall(
 ) : EnclaveCall<ProvisionAnswer>
 {
     /// <summary>The kinds of adapters that there are.</summary>
-    public static IReadOnlyList<string> Adapters { get; } = ["software", "pkcs11", "tpm"];
+    public static IReadOnlyList<string> Adapters { get; } = ["software", "pkcs11", "tpm", "tee"];
 
     /// <inheritdoc/>
     public override EnclaveCallKind Kind => EnclaveCallKind.Provision;

@@ -10,6 +10,7 @@ internal static class AdapterComposition
             AdapterKind.Software => Software(options),
             AdapterKind.Pkcs11 => Token(options, directory),
             AdapterKind.Tpm => Tpm(options),
+            AdapterKind.Tee => Tee(options),
             _ => throw new ArgumentOutOfRangeException(nameof(options), options.Adapter, "Not an adapter."),
         };
 
@@ -29,9 +30,20 @@ internal static class AdapterComposition
     private static Outcome<IVaultAdapter> Tpm(EnclaveOptions options) =>
         TpmAdapter
             .Open(options.TpmTcti!, options.TpmPcrs!.Value, options.TpmNvIndex ?? TpmCounter.Usual)
+            .Then(opened =>
+                options.TpmEvidence switch
+                {
+                    TpmEvidence.Tsm => opened.WithEvidence(_ => TsmDevice.Open(options.TeePlaces)),
+                    TpmEvidence.Azure => opened.WithEvidence(tpm => new AzureDevice(tpm)),
+                    _ => opened,
+                }
+            )
             .Is(out var adapter, out var refusal)
             ? adapter
             : refusal;
+
+    private static Outcome<IVaultAdapter> Tee(EnclaveOptions options) =>
+        TeeAdapter.Open(options.TeePlaces, options.IsEphemeral).Is(out var adapter, out var refusal) ? adapter : refusal;
 
     private static Outcome<IVaultAdapter> Software(EnclaveOptions options)
     {

@@ -11,4 +11,7 @@ internal enum AdapterKind
 
     /// <summary>A TPM 2.0.</summary>
     Tpm,
+
+    /// <summary>A trusted execution environment: SEV-SNP, TDX or SGX.</summary>
+    Tee,
 }

@@ -12,6 +12,7 @@ internal static class AdapterOptions
             "software" => AdapterKind.Software,
             "pkcs11" => AdapterKind.Pkcs11,
             "tpm" => AdapterKind.Tpm,
+            "tee" => AdapterKind.Tee,
             _ => null,
         };
 
@@ -34,6 +35,9 @@ internal static class AdapterOptions
             AdapterKind.Tpm when options.VersionGuard is not null =>
                 "--version-guard is not for --adapter tpm, which guards the store with a counter of the TPM",
             AdapterKind.Tpm => options is { TpmTcti: not null, TpmPcrs: not null } ? null : "--adapter tpm needs --tpm-tcti and --tpm-pcrs",
+            AdapterKind.Tee => options.VersionGuard is null
+                ? null
+                : "--version-guard is not for --adapter tee: the host could put that file back too, and it would turn witnesses off",
             _ => throw new ArgumentOutOfRangeException(nameof(options), options.Adapter, "Not an adapter."),
         };
     }
@@ -55,10 +59,13 @@ internal static class AdapterOptions
             (AdapterKind.Software, "--unsafe-fast-passphrase", options.UnsafeFastPassphrase),
             (AdapterKind.Pkcs11, "--pkcs11-module", options.Pkcs11Module is not null),
             (AdapterKind.Pkcs11, "--pkcs11-token", options.Pkcs11Token is not null),
+            (AdapterKind.Pkcs11, "--pkcs11-device", !options.Pkcs11Devices.IsEmpty),
             (AdapterKind.Pkcs11, "--pkcs11-pin-file", options.Pkcs11PinFile is not null),
             (AdapterKind.Pkcs11, "--pkcs11-network", options.IsNetworked),
             (AdapterKind.Tpm, "--tpm-tcti", options.TpmTcti is not null),
             (AdapterKind.Tpm, "--tpm-pcrs", options.TpmPcrs is not null),
             (AdapterKind.Tpm, "--tpm-nv-index", options.TpmNvIndex is not null),
+            (AdapterKind.Tpm, "--tpm-evidence", options.TpmEvidence is not null),
+            (AdapterKind.Tee, "--tee-ephemeral", options.IsEphemeral),
         ];
 }

@@ -13,6 +13,7 @@ internal static class CommandLine
           vaultgrid-enclave run --store DIR --socket PATH (--sealing-key-file FILE | --passphrase-file FILE) [options]
           vaultgrid-enclave run --store DIR --socket PATH --adapter pkcs11 --pkcs11-module PATH --pkcs11-token LABEL --pkcs11-pin-file FILE [options]
           vaultgrid-enclave run --store DIR --socket PATH --adapter tpm --tpm-tcti NAME --tpm-pcrs LIST [options]
+          vaultgrid-enclave run --store DIR --socket PATH --adapter tee [--tee-ephemeral] [options]
           vaultgrid-enclave check-sandbox --store DIR --socket PATH … (the same options)
           vaultgrid-enclave preflight --store DIR --socket PATH … (the same options) [--json]
           vaultgrid-enclave probe --socket PATH [--timeout S]
@@ -21,7 +22,7 @@ internal static class CommandLine
         Options:
           --store DIR               where the sealed store lies; made if it isn't there; open to its owner alone
           --socket PATH             the Unix socket to listen on; at most 107 bytes
-          --adapter KIND            what seals the store and holds the D key: software (the default), pkcs11 or tpm; a store stays with its own
+          --adapter KIND            what seals the store and holds the D key: software (the default), pkcs11, tpm or tee; a store stays with its own
 
         Software:
           --sealing-key-file FILE   32 random bytes that seal the store; mode 0600 (head -c 32 /dev/urandom > FILE)
@@ -31,11 +32,16 @@ internal static class CommandLine
           --pkcs11-module PATH      the HSM's PKCS#11 library
           --pkcs11-token LABEL      the label of an initialised token
           --pkcs11-pin-file FILE    the token's user PIN; mode 0600
+          --pkcs11-device FILE      a device that the library writes to, such as OP-TEE's /dev/tee0; may be repeated
 
         TPM 2.0:
           --tpm-tcti NAME           the way to the TPM: device:/dev/tpmrm0
           --tpm-pcrs LIST           registers of the SHA-256 bank that the store is sealed to: 0,2,7
           --tpm-nv-index INDEX      the counter that guards the store, one for each enclave on this TPM (0x01805647)
+          --tpm-evidence KIND       in a confidential machine, gives the processor's evidence too: tsm (Linux's configfs-tsm) or azure
+
+        TEE (SEV-SNP, TDX, or SGX under Gramine):
+          --tee-ephemeral           the store's key ends with the process, so a node that restarts must be replaced; TDX has no other
 
         More options:
           --require-named-device    become a member only by a membership record that names this node's device key; a member stays one
@@ -92,6 +98,7 @@ internal static class CommandLine
         {
             "--unsafe-fast-passphrase" => options with { UnsafeFastPassphrase = true },
             "--require-named-device" => options with { RequiresNamedDevice = true },
+            "--tee-ephemeral" => options with { IsEphemeral = true },
             "--without-witnesses" => options with { Witnesses = false },
             "--unsafe-no-sandbox" => options with { UnsafeNoSandbox = true },
             "--pkcs11-network" => options with { IsNetworked = true },
@@ -107,6 +114,9 @@ internal static class CommandLine
             "--pkcs11-module" => options with { Pkcs11Module = value },
             "--pkcs11-token" => options with { Pkcs11Token = value },
             "--pkcs11-pin-file" => options with { Pkcs11PinFile = value },
+            "--pkcs11-device" => options with { Pkcs11Devices = options.Pkcs11Devices.Add(value) },
+            "--tpm-evidence" when value is "tsm" => options with { TpmEvidence = TpmEvidence.Tsm },
+            "--tpm-evidence" when value is "azure" => options with { TpmEvidence = TpmEvidence.Azure },
             "--tpm-tcti" => options with { TpmTcti = value },
             "--tpm-pcrs" => TpmPcrs.Parse(value) is { } pcrs ? options with { TpmPcrs = pcrs } : null,
             "--tpm-nv-index" => AdapterOptions.NvIndex(value) is { } index ? options with { TpmNvIndex = index } : null,

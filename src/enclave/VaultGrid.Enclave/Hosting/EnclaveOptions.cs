@@ -25,6 +25,9 @@ internal sealed record EnclaveOptions
     /// <summary>File with the token's user PIN.</summary>
     public string? Pkcs11PinFile { get; init; }
 
+    /// <summary>The devices that the PKCS#11 library writes to.</summary>
+    public ImmutableArray<string> Pkcs11Devices { get; init; } = [];
+
     /// <summary>The way to the TPM, as the TSS names it.</summary>
     public string? TpmTcti { get; init; }
 
@@ -33,6 +36,15 @@ internal sealed record EnclaveOptions
 
     /// <summary>The NV index of the counter that guards the store's version; null for the usual one.</summary>
     public uint? TpmNvIndex { get; init; }
+
+    /// <summary>Where the evidence of the machine around the TPM comes from; null for none.</summary>
+    public TpmEvidence? TpmEvidence { get; init; }
+
+    /// <summary>True where the store's key ends with the process.</summary>
+    public bool IsEphemeral { get; init; }
+
+    /// <inheritdoc cref="Enclave.TeePlaces"/>
+    public TeePlaces TeePlaces { get; init; } = TeePlaces.OfMachine;
 
     public string? VersionGuard { get; init; }
 

@@ -1,6 +1,7 @@
 using VaultGrid.Crypto.Pkcs11;
 using VaultGrid.Enclave.Native;
 using VaultGrid.Model.Preflight;
+using VaultGrid.Model.Tee;
 
 namespace VaultGrid.Enclave;
 
@@ -90,7 +91,11 @@ internal static class Preflight
         {
             if (!AdapterComposition.Open(options, directory).Is(out var adapter, out var refusal))
                 return PreflightCheck.Failed(Name, refusal.Detail);
-            adapter.Dispose();
+            using (adapter)
+            {
+                if (adapter is TeeAdapter tee)
+                    return Tee(tee.Self, options.IsEphemeral);
+            }
         }
         catch (Exception failed) when (failed is AdapterException or CryptokiException or TssException)
         {
@@ -101,6 +106,17 @@ internal static class Preflight
             Name,
             options.Adapter == AdapterKind.Software ? "the sealing secret is private and well formed" : "the device answers"
         );
+    }
+
+    private static PreflightCheck Tee(TeeEvidence self, bool isEphemeral)
+    {
+        const string Name = "adapter";
+        var found = $"{self.Kind.ToString().ToUpperInvariant()} measured {Hex.Encode(self.Measurement.Span)}; firmware: {self.Firmware}";
+        if (self.IsDebug)
+            return PreflightCheck.Warning(Name, $"the host can debug this machine, so no peer accepts its evidence. {found}");
+        return isEphemeral
+            ? PreflightCheck.Warning(Name, $"the store ends with the process: keep backups of all keys. {found}")
+            : PreflightCheck.Ok(Name, found);
     }
 
     // Without a network, the store's last write is the only other clock.

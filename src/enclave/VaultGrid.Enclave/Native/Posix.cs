@@ -56,6 +56,10 @@ internal static partial class Posix
     [LibraryImport(Library, EntryPoint = "fgetxattr", StringMarshalling = StringMarshalling.Utf8)]
     internal static partial nint GetAttribute(SafeFileHandle file, string name, Span<byte> value, nuint size);
 
+    // int ioctl(int fd, unsigned long request, ...); 0 = done
+    [LibraryImport(Library, EntryPoint = "ioctl", SetLastError = true)]
+    internal static partial int Control(int descriptor, nuint request, nint argument);
+
     // int close(int fd); 0 = done
     [LibraryImport(Library, EntryPoint = "close", SetLastError = true)]
     internal static partial int Close(int descriptor);

@@ -39,7 +39,7 @@ internal static class Landlock
 
     /// <summary>Restricts the calling thread and all that it starts or becomes.</summary>
     /// <param name="directories">Existing directories whose files may be made, written and removed.</param>
-    /// <param name="devices">Files that may be written to; those that aren't there are left out.</param>
+    /// <param name="devices">Files, or directories of them, that may be written to; those that aren't there are left out.</param>
     public static unsafe Outcome<Done> Restrict(IEnumerable<string> directories, IEnumerable<string> devices)
     {
         var version = Version();
@@ -60,7 +60,7 @@ internal static class Landlock
                     return refused;
             }
 
-            foreach (var device in devices.Where(File.Exists))
+            foreach (var device in devices.Where(Path.Exists))
             {
                 if (Add(ruleset, device, Using & handled).Refusal is { } refused)
                     return refused;

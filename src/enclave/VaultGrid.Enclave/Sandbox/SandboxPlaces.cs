@@ -17,9 +17,21 @@ internal static class SandboxPlaces
         return all;
     }
 
-    /// <summary>The files: nothing's and the TPM's.</summary>
-    public static IReadOnlyList<string> Devices(EnclaveOptions options) =>
-        options.TpmTcti?.Split(':', 2) is ["device", { } device] ? ["/dev/null", device] : ["/dev/null", "/dev/tpmrm0"];
+    /// <summary>The devices, and directories of them, that may be written to. The directory in configfs-tsm is made.</summary>
+    public static IReadOnlyList<string> Devices(EnclaveOptions options)
+    {
+        var tpm = options.TpmTcti?.Split(':', 2) is ["device", { } device] ? device : "/dev/tpmrm0";
+        List<string> all = ["/dev/null", tpm, .. options.Pkcs11Devices];
+        if (options.Adapter == AdapterKind.Tee || options.TpmEvidence == TpmEvidence.Tsm)
+        {
+            TsmDevice.Prepare(options.TeePlaces.Report);
+            all.Add(options.TeePlaces.Report);
+        }
+
+        if (options is { Adapter: AdapterKind.Tee, IsEphemeral: false })
+            all.Add(SevGuest.Device);
+        return all;
+    }
 
     private static string Parent(string path) => Path.GetDirectoryName(Path.GetFullPath(path)) ?? "/";
 }

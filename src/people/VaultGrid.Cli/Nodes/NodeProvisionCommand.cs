@@ -32,7 +32,7 @@ internal sealed class NodeProvisionCommand : LeafCommand
     private readonly Option<string?> _adapter = new Option<string?>("--adapter")
     {
         Description = "What the enclave must rest on; an enclave on something else refuses and makes nothing [default: any]",
-    }.Among("software", "pkcs11", "tpm");
+    }.Among("software", "pkcs11", "tpm", "tee");
 
     private readonly Option<string> _out = new("--out")
     {

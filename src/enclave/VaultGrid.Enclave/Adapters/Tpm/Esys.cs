@@ -235,6 +235,20 @@ internal static unsafe partial class Esys
         void** data
     );
 
+    // TSS2_RC Esys_NV_Write(ESYS_CONTEXT*, ESYS_TR authHandle, ESYS_TR nvIndex, ESYS_TR shandle1, shandle2, shandle3,
+    //   const TPM2B_MAX_NV_BUFFER *data, UINT16 offset)
+    [LibraryImport(Library, EntryPoint = "Esys_NV_Write")]
+    internal static partial uint Write(
+        EsysHandle context,
+        uint auth,
+        uint index,
+        uint session1,
+        uint session2,
+        uint session3,
+        void* data,
+        ushort offset
+    );
+
     // TSS2_RC Esys_PCR_Read(ESYS_CONTEXT*, ESYS_TR shandle1, shandle2, shandle3, const TPML_PCR_SELECTION *pcrSelectionIn, UINT32
     // *pcrUpdateCounter,
     //   TPML_PCR_SELECTION **pcrSelectionOut, TPML_DIGEST **pcrValues)

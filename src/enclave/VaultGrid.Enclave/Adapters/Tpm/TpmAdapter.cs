@@ -12,6 +12,7 @@ internal sealed class TpmAdapter : IVaultAdapter
     private readonly Tpm _tpm;
     private readonly TpmPcrs _pcrs;
     private ulong? _base;
+    private TeeDevice? _tee;
 
     private TpmAdapter(Tpm tpm, TpmPcrs pcrs, uint index) => (_tpm, _pcrs, Counter) = (tpm, pcrs, new TpmCounter(tpm, index));
 
@@ -30,6 +31,24 @@ internal sealed class TpmAdapter : IVaultAdapter
     /// <param name="index">The NV index of the counter.</param>
     public static Outcome<TpmAdapter> Open(string tcti, TpmPcrs pcrs, uint index) =>
         Tpm.Open(tcti).Is(out var tpm, out var refusal) ? new TpmAdapter(tpm, pcrs, index) : refusal;
+
+    /// <summary>Adds the evidence of the confidential machine whose TPM this is, and tries it once.</summary>
+    /// <param name="find">Finds its device.</param>
+    /// <returns>This adapter; <c>store.sealed</c> where there is no evidence, and then it is closed.</returns>
+    public Outcome<TpmAdapter> WithEvidence(Func<Tpm, TeeDevice> find)
+    {
+        try
+        {
+            _tee = find(_tpm);
+            _ = _tee.Probe();
+            return this;
+        }
+        catch (AdapterException failed)
+        {
+            Dispose();
+            return Sealed(failed.Message);
+        }
+    }
 
     /// <summary>The version guard for the store at a path.</summary>
     public TpmVersionGuard Guard(string storePath) => new(this, storePath);
@@ -111,6 +130,9 @@ internal sealed class TpmAdapter : IVaultAdapter
 
     /// <inheritdoc/>
     public TpmQuote? Quote(Hash256 data) => _tpm.Quote(data, _pcrs);
+
+    /// <inheritdoc/>
+    public HardwareEvidence? Evidence(Hash256 data) => _tee?.Evidence(data);
 
     /// <inheritdoc/>
     public SecretBytes? Random(int length) => _tpm.Random(length);

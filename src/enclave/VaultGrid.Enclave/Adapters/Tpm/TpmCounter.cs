@@ -6,7 +6,7 @@ namespace VaultGrid.Enclave;
 /// An NV counter: it only goes up, by one, for the life of the TPM's owner hierarchy. One that is deleted and made again starts above every
 /// counter that the TPM ever had (TPM 2.0 Library part 1, §37.2.4), so deleting it takes nothing back.
 /// </summary>
-internal sealed unsafe class TpmCounter(Tpm tpm, uint index)
+internal sealed class TpmCounter(Tpm tpm, uint index)
 {
     /// <summary>The first of the indexes that belong to the owner.</summary>
     public const uint First = 0x01800000;
@@ -33,7 +33,7 @@ internal sealed unsafe class TpmCounter(Tpm tpm, uint index)
         tpm.WithNv(esys =>
             Tss.Patiently(() =>
             {
-                var handle = Find(esys) ?? Define(esys);
+                var handle = TpmNv.Find(esys, index) ?? TpmNv.Define(esys, TpmTemplates.NvIndex(index, Attributes, sizeof(ulong)));
                 try
                 {
                     if (!IsWritten(esys, handle))
@@ -53,7 +53,8 @@ internal sealed unsafe class TpmCounter(Tpm tpm, uint index)
         tpm.WithNv(esys =>
         {
             // Step by step: begun anew as a whole it could count twice.
-            var handle = Tss.Patiently(() => Find(esys)) ?? throw new AdapterException($"the TPM's NV counter 0x{index:x8} is gone");
+            var handle = Tss.Patiently(() => TpmNv.Find(esys, index))
+                ?? throw new AdapterException($"the TPM's NV counter 0x{index:x8} is gone");
             try
             {
                 _ = Tss.Patiently(() => IsWritten(esys, handle));
@@ -76,45 +77,16 @@ internal sealed unsafe class TpmCounter(Tpm tpm, uint index)
 
     private static ulong Value(EsysHandle esys, uint handle)
     {
-        void* data;
-        Tss.Check(Esys.Read(esys, handle, handle, Esys.Password, Esys.None, Esys.None, sizeof(ulong), 0, &data), "TPM2_NV_Read");
-        var length = *(ushort*)data;
-        var value =
-            length == sizeof(ulong)
-                ? BinaryPrimitives.ReadUInt64BigEndian(new ReadOnlySpan<byte>((byte*)data + sizeof(ushort), length))
-                : 0;
-        Esys.Free(data);
-        return length == sizeof(ulong) ? value : throw new AdapterException($"the TPM's NV counter has {length} bytes");
-    }
-
-    private uint? Find(EsysHandle esys)
-    {
-        var returned = Esys.FromTpmPublic(esys, index, Esys.None, Esys.None, Esys.None, out var handle);
-        if (Tss.Code(returned) == Tss.Handle)
-            return null;
-        Tss.Check(returned, "TPM2_NV_ReadPublic");
-        return handle;
-    }
-
-    private uint Define(EsysHandle esys)
-    {
-        using var auth = new TpmStructure();
-        using var open = new TpmStructure(TpmTemplates.Counter(index), &Mu.ReadNvPublic);
-        Tss.Check(
-            Esys.DefineSpace(esys, Esys.Owner, Esys.Password, Esys.None, Esys.None, auth.At, open.At, out var handle),
-            "TPM2_NV_DefineSpace"
-        );
-        return handle;
+        var value = TpmNv.ReadBytes(esys, handle, handle, sizeof(ulong), 0);
+        return value.Length == sizeof(ulong)
+            ? BinaryPrimitives.ReadUInt64BigEndian(value)
+            : throw new AdapterException($"the TPM's NV counter has {value.Length} bytes");
     }
 
     // Also looks whether it is a counter and nothing else: any other index could be written back to what it was.
     private bool IsWritten(EsysHandle esys, uint handle)
     {
-        void* open,
-            name;
-        Tss.Check(Esys.ReadPublic(esys, handle, Esys.None, Esys.None, Esys.None, &open, &name), "TPM2_NV_ReadPublic");
-        Esys.Free(name);
-        var outer = new WireReader(TpmStructure.Take(open, &Mu.WriteNvPublic));
+        var outer = new WireReader(TpmNv.PublicArea(esys, handle));
         var reader = new WireReader(TpmWire.Sized(ref outer));
         var (found, hash, attributes) = (reader.U32(), TpmWire.U16(ref reader), reader.U32());
         var (policy, size) = (TpmWire.Sized(ref reader).Length, TpmWire.U16(ref reader));

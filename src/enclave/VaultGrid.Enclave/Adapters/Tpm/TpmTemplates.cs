@@ -57,10 +57,10 @@ internal static class TpmTemplates
             body.U16(Null).U16(Ecdsa).U16(Sha256).U16(NistP256).U16(Null).Sized([]).Sized([])
         );
 
-    /// <summary>A counter's public area.</summary>
-    public static byte[] Counter(uint index)
+    /// <summary>TPM2B_NV_PUBLIC of an index without a policy.</summary>
+    public static byte[] NvIndex(uint index, uint attributes, ushort size)
     {
-        var area = new WireWriter().U32(index).U16(Sha256).U32(TpmCounter.Attributes).Sized([]).U16(sizeof(ulong));
+        var area = new WireWriter().U32(index).U16(Sha256).U32(attributes).Sized([]).U16(size);
         return new WireWriter().Sized(area.Written).ToArray();
     }
 
