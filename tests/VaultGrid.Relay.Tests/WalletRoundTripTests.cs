@@ -27,8 +27,9 @@ public sealed class WalletRoundTripTests(RelayFixture fixture) : IClassFixture<R
     public async Task What_is_no_name_leads_to_no_other_resource()
     {
         var wallet = fixture.Relay.Connect(fixture.Authorities.Client("names")).Wallet;
-        foreach (var name in new[] { "", "..", "a/balances", "a?b", "Rent", "zwölf", new string('a', 65) })
+        foreach (var name in new[] { "", "..", "a/balances", "a?b", "_rent", "zwölf", new string('a', 65) })
             Assert.Equal(RefusalCode.InputMalformed, (await wallet.GetPaymentAsync("treasury", name, default)).Refusal?.Code);
+        Assert.Equal(RefusalCode.InputMalformed, (await wallet.GetPaymentAsync("Treasury", "rent", default)).Refusal?.Code);
     }
 
     private static object? Argument(ParameterInfo parameter) =>

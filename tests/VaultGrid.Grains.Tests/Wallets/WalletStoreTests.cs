@@ -44,6 +44,9 @@ public sealed class WalletStoreTests
         Assert.False(await store.CommitAsync(one with { Version = 1 }, [Paid("second", 2)]));
         Assert.Equal("first", Assert.Single(await store.ListPaymentsAsync("one", long.MaxValue, 10, Cancellation)).Id);
 
+        Assert.Null(await store.FindPaymentAsync("one", "FIRST", Cancellation));
+        Assert.Equal("first", (await store.FindPaymentInAnyCaseAsync("one", "FIRST", Cancellation))?.Id);
+
         Assert.True(await store.ClaimAsync(one, "0x1"));
         Assert.True(await store.ClaimAsync(one, "0x1"));
         Assert.False(await store.ClaimAsync(other, "0x1"));

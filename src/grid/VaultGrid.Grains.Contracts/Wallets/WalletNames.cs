@@ -1,23 +1,38 @@
 namespace VaultGrid.Grains;
 
-/// <summary>
-/// Names of accounts and ids of payments, which stand in paths and grains' keys as they are. Each has one spelling, so that no invoice is
-/// paid once in capitals and once without.
-/// </summary>
+/// <summary>Names of accounts, and the ids that callers give their orders. Both stand in paths and grains' keys as they are.</summary>
 public static class WalletNames
 {
     private const int Longest = 64;
 
-    /// <summary>Null where both are well-formed or left out.</summary>
-    public static Refusal? Check(string? account, string? payment = null) =>
-        Fault(account, "an account's name") ?? Fault(payment, "a payment's id");
+    /// <summary>
+    /// Compares ids as an account does when it takes a new one. It keeps only one spelling, so that no invoice is paid once in capitals
+    /// and once without.
+    /// </summary>
+    public static StringComparer Same => StringComparer.OrdinalIgnoreCase;
 
-    private static Refusal? Fault(string? text, string what) =>
-        text is null
-        || (text.Length is > 0 and <= Longest && text[0] != '-' && text.All(c => c is (>= 'a' and <= 'z') or (>= '0' and <= '9') or '-'))
+    /// <summary>Null where both are well-formed or left out.</summary>
+    public static Refusal? Check(string? account, string? payment = null) => CheckAccount(account) ?? CheckId(payment, "a payment's id");
+
+    /// <summary>Null where an id is well-formed or left out.</summary>
+    /// <param name="id">The caller's id, such as <c>WD-1001</c>.</param>
+    /// <param name="what">What the message calls it.</param>
+    public static Refusal? CheckId(string? id, string what) =>
+        id is null || IsWord(id, c => char.IsAsciiLetterOrDigit(c) || c is '-' or '_')
             ? null
-            : new Refusal(
-                RefusalCode.InputMalformed,
-                $"{what} is 1 to {Longest} lower-case letters, digits and hyphens, starting with a letter or digit"
-            );
+            : Malformed($"{what} is 1 to {Longest} letters, digits, hyphens and underscores, starting with a letter or digit");
+
+    /// <summary>The refusal of an id that differs from a stored one only in case.</summary>
+    public static Refusal Twin(string wanted, string stored) =>
+        new(RefusalCode.WalletConflict, $"'{wanted}' differs only in case from the id '{stored}': spell it so, or take a new id");
+
+    private static Refusal? CheckAccount(string? name) =>
+        name is null || IsWord(name, c => char.IsAsciiLetterLower(c) || char.IsAsciiDigit(c) || c == '-')
+            ? null
+            : Malformed($"an account's name is 1 to {Longest} lower-case letters, digits and hyphens, starting with a letter or digit");
+
+    private static bool IsWord(string text, Func<char, bool> isAllowed) =>
+        text.Length is > 0 and <= Longest && char.IsAsciiLetterOrDigit(text[0]) && text.All(isAllowed);
+
+    private static Refusal Malformed(string why) => new(RefusalCode.InputMalformed, why);
 }

@@ -53,7 +53,10 @@ internal sealed class AccountLedger(IWalletStore store, WalletAccount account, T
     public Task<Outcome<Payment>> AddAsync(string id, Func<Outcome<Payment>> make) =>
         DecideAsync<Outcome<Payment>>(async () =>
         {
-            if (await FindAsync(id) is { FreesId: false } known)
+            var known = await store.FindPaymentInAnyCaseAsync(Account.Name, id, CancellationToken.None);
+            if (known is not null && known.Id != id)
+                return (WalletNames.Twin(id, known.Id), []);
+            if (known is { FreesId: false })
                 return (known, []);
             return make().Is(out var payment, out var refusal) ? (payment, [payment]) : (refusal, []);
         });

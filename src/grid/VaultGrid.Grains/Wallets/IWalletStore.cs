@@ -34,6 +34,9 @@ public interface IWalletStore
     /// <summary>One payment.</summary>
     Task<Payment?> FindPaymentAsync(string account, string id, CancellationToken cancellationToken);
 
+    /// <summary>The payment that has this id, or one that differs from it only in case.</summary>
+    Task<Payment?> FindPaymentInAnyCaseAsync(string account, string id, CancellationToken cancellationToken);
+
     /// <summary>The payment that a request was written for.</summary>
     Task<Payment?> FindPaymentAsync(RequestId request, CancellationToken cancellationToken);
 

@@ -10,6 +10,9 @@ namespace VaultGrid.Relay;
 internal sealed class PathMiddleware(RequestDelegate next)
 {
     private static readonly SearchValues<char> Own = SearchValues.Create("abcdefghijklmnopqrstuvwxyz0123456789-./");
+    private static readonly SearchValues<char> OfIds = SearchValues.Create(
+        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_"
+    );
 
     public Task InvokeAsync(HttpContext http)
     {
@@ -22,18 +25,40 @@ internal sealed class PathMiddleware(RequestDelegate next)
             return new ProblemResult(unknown, status: StatusCodes.Status501NotImplemented).ExecuteAsync(http);
         }
 
-        return IsOwn(PathOf(target))
+        return IsOwn(PathOf(target), http.GetEndpoint())
             ? next(http)
             : new ProblemResult(
-                new Refusal(RefusalCode.InputMalformed, "a path is written in one way: a-z, 0-9, '-' and single '/', nothing encoded")
+                new Refusal(
+                    RefusalCode.InputMalformed,
+                    "a path is written in one way: a-z, 0-9, '-' and single '/', capitals only in ids, nothing encoded"
+                )
             ).ExecuteAsync(http);
     }
 
-    internal static bool IsOwn(ReadOnlySpan<char> path) =>
-        !path.ContainsAnyExcept(Own)
+    private static bool IsOwn(ReadOnlySpan<char> path, Endpoint? endpoint) =>
+        (!path.ContainsAnyExcept(Own) || HasCapitalsOnlyInIds(path, endpoint))
         && !path.Contains("//", StringComparison.Ordinal)
         && !path.Contains("/.", StringComparison.Ordinal)
         && (path.Length <= 1 || path[^1] != '/');
+
+    // Callers' own ids are spelt as they like. An operation reads each of its parameters exactly, so those have one spelling too.
+    private static bool HasCapitalsOnlyInIds(ReadOnlySpan<char> path, Endpoint? endpoint)
+    {
+        if (
+            endpoint is not RouteEndpoint { RoutePattern.PathSegments: var pattern }
+            || endpoint.Metadata.GetMetadata<QueryMembers>() is null
+        )
+            return false;
+        var place = -1;
+        foreach (var segment in path.Split('/'))
+        {
+            var isParameter = pattern.ElementAtOrDefault(place++) is { Parts: [{ IsParameter: true }] };
+            if (path[segment].ContainsAnyExcept(isParameter ? OfIds : Own))
+                return false;
+        }
+
+        return true;
+    }
 
     // Whoever asks as of a proxy sends the whole address.
     private static ReadOnlySpan<char> PathOf(ReadOnlySpan<char> target)

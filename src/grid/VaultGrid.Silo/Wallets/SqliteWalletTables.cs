@@ -40,5 +40,6 @@ internal sealed class SqliteWalletTables(string file) : SqliteTables(file, "wall
                 PRIMARY KEY (chain, hash)
             ) STRICT, WITHOUT ROWID;
             """,
+        "CREATE UNIQUE INDEX wallet_payment_any_case ON wallet_payment (account, lower(id));",
     ];
 }

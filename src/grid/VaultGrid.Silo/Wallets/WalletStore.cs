@@ -86,6 +86,16 @@ internal sealed class WalletStore(ISqlTables tables, IGrainStorageSerializer ser
             cancellationToken
         );
 
+    public Task<Payment?> FindPaymentInAnyCaseAsync(string account, string id, CancellationToken cancellationToken) =>
+        OneAsync<Payment>(
+            new(
+                "SELECT record FROM wallet_payment WHERE account = @account AND lower(id) = lower(@id)",
+                ("@account", account),
+                ("@id", id)
+            ),
+            cancellationToken
+        );
+
     public Task<Payment?> FindPaymentAsync(RequestId request, CancellationToken cancellationToken) =>
         OneAsync<Payment>(
             new(

@@ -19,6 +19,9 @@ public sealed record ChannelRequest
 
     private static readonly string[] Methods = ["GET", "POST"];
     private static readonly SearchValues<char> OfPaths = SearchValues.Create("abcdefghijklmnopqrstuvwxyz0123456789-/");
+    private static readonly SearchValues<char> OfPathsWithIds = SearchValues.Create(
+        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_/"
+    );
     private static readonly SearchValues<char> OfQueries = SearchValues.Create(
         "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-._~%!$&'()*+,;=:@/?"
     );
@@ -113,7 +116,7 @@ public sealed record ChannelRequest
         var end = route.IndexOf('?');
         var path = end < 0 ? route : route[..end];
         return path.StartsWith("v1/", StringComparison.Ordinal)
-            && !path.ContainsAnyExcept(OfPaths)
+            && !path.ContainsAnyExcept(path.StartsWith("v1/wallet/accounts/", StringComparison.Ordinal) ? OfPathsWithIds : OfPaths)
             && !path.Contains("//", StringComparison.Ordinal)
             && path[^1] != '/'
             && (end < 0 || !route[(end + 1)..].ContainsAnyExcept(OfQueries));

@@ -7,7 +7,8 @@ public sealed record PaymentOrder
     public const string All = "all";
 
     /// <summary>
-    /// Your name for it, such as <c>invoice-17</c>: up to 64 lower-case letters, digits and hyphens. An account pays each id once.
+    /// Your name for it, such as <c>WD-1001</c> or a ULID: up to 64 letters, digits, hyphens and underscores. An account pays each id once,
+    /// and refuses one that differs from an earlier id only in case.
     /// </summary>
     public required string Id { get; init; }
 

@@ -41,9 +41,13 @@ internal static class Ids
         DomainId.TryParse(text, out var id) ? id : Malformed("a Domain's id is a lower-case UUID")
     );
 
-    public static readonly Parameters<string> Account = WalletName("account");
+    public static readonly Parameters<string> Account = Own("account");
 
-    public static readonly Parameters<string> Payment = WalletName("payment");
+    public static readonly Parameters<string> Payment = Own("payment");
+
+    /// <summary>A name or id that a caller chose, which the relay or the wallet checks by the wallet's own rule.</summary>
+    /// <remarks>Other characters could lead to another resource, so "-" is sent and refused instead.</remarks>
+    public static Parameters<string> Own(string name) => Parameters.Text<string>(name, text => IsSegment(text) ? text : "-", text => text);
 
     public static Outcome<ClusterId> ParseCluster(string text) =>
         ClusterId.TryParse(text, out var id) ? id : Malformed("a cluster is a number from 1");
@@ -60,12 +64,7 @@ internal static class Ids
     private static Parameters<Hash256> Hash(string name, string subject) =>
         Id<Hash256>(name, text => Hash256.TryParse(text, out var hash) ? hash : Malformed($"{subject} is 0x and 64 lower-case hex digits"));
 
-    // The relay checks these by the wallet's own rule. Other characters could lead to another resource, so "-" is sent and refused instead.
-    private static Parameters<string> WalletName(string name) =>
-        Parameters.Text<string>(name, text => IsSegment(text) ? text : "-", text => text);
-
-    private static bool IsSegment(string text) =>
-        text.Length > 0 && text.All(c => char.IsAsciiLetterLower(c) || char.IsAsciiDigit(c) || c == '-');
+    private static bool IsSegment(string text) => text.Length > 0 && text.All(c => char.IsAsciiLetterOrDigit(c) || c is '-' or '_');
 
     private static Refusal Malformed(string why) => new(RefusalCode.InputMalformed, $"the path of this resource is wrong: {why}");
 }
