@@ -80,6 +80,7 @@ public sealed class InstalledTests(InstalledTests.Clone clone) : IClassFixture<I
 
         // The program that the SDK's page shows.
         var page = await File.ReadAllTextAsync(Repository.PathOf("src", "sdk", "VaultGrid.Client", "README.md"));
+        page = page[page.IndexOf("## Sign with a key", StringComparison.Ordinal)..];
         var start = page.IndexOf("```csharp\n", StringComparison.Ordinal) + "```csharp\n".Length;
         await File.WriteAllTextAsync(
             Path.Combine(_folder, "Program.cs"),

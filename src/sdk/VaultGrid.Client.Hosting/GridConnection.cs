@@ -1,0 +1,54 @@
+using VaultGrid.Client.Operations;
+
+namespace VaultGrid.Client.Hosting;
+
+/// <summary>A host's one client, with the identity, authorities and pins of its options.</summary>
+internal sealed class GridConnection : IDisposable
+{
+    private readonly VaultGridClient _client;
+
+    /// <exception cref="OptionsValidationException">A file can't be read, or the files don't fit each other.</exception>
+    public GridConnection(IOptions<VaultGridOptions> configured, TimeProvider time, ILogger<VaultGridClient> logger)
+    {
+        var options = configured.Value;
+        var pins = string.IsNullOrEmpty(options.PinsFile) ? null : Opened(GridPins.Open(options.PinsFile));
+        Authorities = Opened(ClientFiles.OpenAuthorities(options, time.GetUtcNow()));
+        Identity = Opened(ClientFiles.OpenIdentity(options));
+        _client = Opened(VaultGridClient.Create(options.ForClient(), Identity, Authorities, time));
+
+        IOperationTransport transport = new LoggingTransport(_client.Transport, time, logger);
+        Unverified = new VaultGridClient(transport);
+        Keys = pins is null
+            ? new KeyDirectory(Unverified, Identity, Authorities, time)
+            : new KeyDirectory(Unverified, Identity, Authorities, time, pins);
+        Grid = Keys.Verifier is { } verifier ? new VaultGridClient(new VerifyingTransport(transport, verifier, logger)) : Unverified;
+    }
+
+    public KnownAuthorities Authorities { get; }
+
+    public TlsIdentity Identity { get; }
+
+    public KeyDirectory Keys { get; }
+
+    /// <summary>The grid, with its addresses verified where there are pins.</summary>
+    public IVaultGrid Grid { get; }
+
+    /// <summary>The grid's word, for those who verify it themselves.</summary>
+    public IVaultGrid Unverified { get; }
+
+    public void Dispose()
+    {
+        _client.Dispose();
+        Identity.Dispose();
+    }
+
+    private static T Opened<T>(Outcome<T> outcome)
+        where T : notnull =>
+        outcome.Is(out var value, out var refusal)
+            ? value
+            : throw new OptionsValidationException(
+                Options.DefaultName,
+                typeof(VaultGridOptions),
+                [$"{VaultGridOptions.Section}: {refusal.Detail}"]
+            );
+}

@@ -1,0 +1,6 @@
+using System.Runtime.Versioning;
+using VaultGrid.Sdk.Tests;
+
+[assembly: AssemblyFixture(typeof(WalletGrid))]
+[assembly: CollectionBehavior(DisableTestParallelization = true)]
+[assembly: SupportedOSPlatform("linux")]

@@ -1,0 +1,46 @@
+using System.Security.Cryptography;
+using VaultGrid.Crypto.Ethereum;
+
+namespace VaultGrid.Sdk.Tests;
+
+internal static class Samples
+{
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(3);
+    private static int _count;
+
+    public static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    public static string NewName() => $"account-{Interlocked.Increment(ref _count)}";
+
+    public static string NewAddress() =>
+        EthereumAddress.Parse("0x" + RandomNumberGenerator.GetHexString(40, lowercase: true)).Value.ToString();
+
+    public static PaymentOrder Order(string id, string amount = "1", string? asset = null) =>
+        new()
+        {
+            Id = id,
+            To = NewAddress(),
+            Amount = amount,
+            Asset = asset,
+        };
+
+    public static async Task<T> Must<T>(this Task<Outcome<T>> asked)
+        where T : notnull => (await asked).Value;
+
+    public static async Task<RefusalCode?> Code<T>(this Task<Outcome<T>> asked)
+        where T : notnull => (await asked).Refusal?.Code;
+
+    /// <summary>Asks until there is an answer.</summary>
+    public static async Task<T> UntilAsync<T>(string what, Func<Task<T?>> ask)
+        where T : class
+    {
+        for (var started = TimeProvider.System.GetTimestamp(); TimeProvider.System.GetElapsedTime(started) < Limit; )
+        {
+            if (await ask() is { } answer)
+                return answer;
+            await Task.Delay(100, Cancel);
+        }
+
+        throw new TimeoutException($"Waited in vain for {what}.");
+    }
+}
