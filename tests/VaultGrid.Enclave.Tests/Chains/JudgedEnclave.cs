@@ -76,7 +76,10 @@ internal sealed class JudgedEnclave : IDisposable
     {
         var (algorithm, path, document) = (AlgorithmOf(asked.Algorithm), DerivationPath.Parse(asked.Path).Value, BytesOf(asked.Document));
         var account = SigningSubject.Document.HasAccount(algorithm) ? await AccountAsync(asked.Path) : null;
-        var subject = new SigningSubject.Document(algorithm, Hash256.Sha256(document), account);
+        var subject = new SigningSubject.Document(algorithm, Hash256.Sha256(document), account)
+        {
+            PayeePath = asked.PayeePath is { } payee ? DerivationPath.Parse(payee).Value : null,
+        };
         var call =
             asked.Asker == "client"
                 ? new PerformCall(_client.Sign(_key, subject, asked.Path).ToBytes(), [], document)
@@ -122,7 +125,15 @@ internal sealed class JudgedEnclave : IDisposable
 
     private sealed record NewKey(string[] Tokens, string[] Lists, string[] Rules, string[] Algorithms, string[] Paths, string[] Accounts);
 
-    private sealed record Asked(string Asker, string Algorithm, string Path, string Document, string? FeeCeiling, string? Replacement);
+    private sealed record Asked(
+        string Asker,
+        string Algorithm,
+        string Path,
+        string Document,
+        string? FeeCeiling,
+        string? Replacement,
+        string? PayeePath
+    );
 
     private sealed record Signature(string Digest, string Bytes);
 

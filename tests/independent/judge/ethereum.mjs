@@ -7,11 +7,15 @@ import { createKey, json, sign } from "./enclave.mjs";
 import { observe } from "./evm-changes.mjs";
 import { Safe, Token } from "./evm-contracts.mjs";
 import { assets, drawCalls, drawMessages, drawReplacements, drawTransaction, feeCeiling, safeTxHash } from "./evm-requests.mjs";
-import { World, blocked, chainId, clients, multiSend, multiSendCallOnly, nodeOptions } from "./evm-world.mjs";
+import { World, blocked, chainId, clients, multiSend, multiSendCallOnly, nodeOptions, stranger } from "./evm-world.mjs";
 import { Books, askers, drawRules, openRules, writeRules } from "./rules.mjs";
 import { chance, count, demand, note, pick, playRounds, several } from "./run.mjs";
 
 const path = "m/44'/60'/0'/0/0";
+
+// Rules name the key's addresses below the first branch, and never those below the second.
+const branches = ["m/44'/60'/0'/2", "m/44'/60'/0'/3"];
+const ownPayees = `${branches[0]}/*`;
 const unlimited = 2n ** 128n;
 const agreed = ["speed-up", "cancellation"];
 
@@ -21,7 +25,8 @@ const termsOf = (world) => ({
   kinds: [["transfer"], ["transfer"], ["transfer", "allowance", "revocation"], ["transfer", "ownership"], ["readable"], ["any"]],
   fees: [parseEther("0.005"), parseEther("0.1")],
   defaultFee: parseEther("0.1"),
-  lists: { clients, blocked: [blocked] },
+  lists: { clients, blocked: [blocked], [ownPayees]: [] },
+  ownPayees,
   contracts: [world.safe, world.usd, world.unlisted],
   batchers: [multiSend, multiSendCallOnly],
   forbids: [
@@ -62,12 +67,13 @@ class Round {
 
   async transaction(name, asker, draw) {
     const transaction = drawTransaction(draw(), await this.world.node.getTransactionCount(this.world.account));
-    const request = { asker, algorithm: "ethereum-transaction", path, document: Transaction.from(transaction).unsignedSerialized };
-    note("request", { name, asker, ...transaction });
+    const payeePath = this.#drawPayeePath(transaction.to);
+    const request = { asker, algorithm: "ethereum-transaction", path, payeePath, document: Transaction.from(transaction).unsignedSerialized };
+    note("request", { name, asker, payeePath, ...transaction });
     if (asker !== "client" && chance(25)) return this.#replace(request, transaction);
 
     const shown = await this.#sign(name, request);
-    if (shown) this.#judge(asker, shown, shown.fee, await this.#mine(transaction, shown));
+    if (shown) this.#judge(asker, shown, shown.fee, await this.#mine(transaction, shown), shown.fee);
   }
 
   async message(name, asker, draw) {
@@ -84,6 +90,14 @@ class Round {
     // The function that hands a signature in is not what the account signed.
     const changes = real.changes.map((change) => ({ ...change, way: change.way.map(({ contract }) => ({ contract })) }));
     this.#judge(asker, shown, 0n, { ...real, changes });
+  }
+
+  // The truth for most payees that are the key's own. Any payee may be passed off as one.
+  #drawPayeePath(to) {
+    const paths = [...this.world.ownPayees.keys()];
+    const own = paths.find((one) => this.world.ownPayees.get(one) === to);
+    if (own && chance(80)) return own;
+    return !this.isOpen && chance(own || to === stranger ? 50 : 3) ? pick(paths) : undefined;
   }
 
   async #replace(request, approved) {
@@ -118,14 +132,15 @@ class Round {
     return observe(this.world, () => this.world.node.send("eth_sendRawTransaction", [signed.serialized]));
   }
 
-  #judge(asker, shown, mostFee, real) {
+  #judge(asker, shown, mostFee, real, feeLimit = real.fee) {
     note("really", real);
     count(real.isWhole ? "mined" : "mined with a failed call");
     demand(real.fee <= mostFee, "the fee is at most what approvers were shown");
     const unread = shown.effects.map((effect) => effect.kind).filter((kind) => kind === "call" || kind === "delegation");
     if (unread.length === 0) this.#compare(shown.effects, real);
     const symbols = { coin: "ETH", [this.world.usd]: "USD" };
-    this.books.judge(asker, real.changes.map((change) => ({ ...change, asset: symbols[change.asset] ?? change.asset })), real.fee, unread);
+    const changes = real.changes.map((change) => ({ ...change, asset: symbols[change.asset] ?? change.asset }));
+    this.books.judge(asker, changes, real.fee, unread, feeLimit);
   }
 
   // Each change was shown as an effect of its own, and where no call failed, each effect happened.
@@ -164,11 +179,15 @@ async function play(world, number) {
     lists: Object.entries(terms.lists).flatMap(([name, addresses]) => addresses.map((address) => `${name} ${address}`)),
     rules: writeRules(rules, terms),
     algorithms: ["ethereum-transaction", "ethereum-typed-data"],
-    paths: [path],
-    accounts: [path],
+    paths: [path, ...branches.map((branch) => `${branch}/*`)],
+    accounts: [path, ...branches],
   });
   if (!accounts) return count("rules refused");
 
+  const addressAt = (branch, index) => HDNodeWallet.fromExtendedKey(accounts[1 + branch]).deriveChild(index).address;
+  const places = [[0, 7], [0, 2 ** 31 - 1], [1, 7]];
+  world.ownPayees = new Map(places.map(([branch, index]) => [`${branches[branch]}/${index}`, addressAt(branch, index)]));
+  terms.lists[ownPayees].push(...[...world.ownPayees.values()].slice(0, 2));
   await world.furnish(HDNodeWallet.fromExtendedKey(accounts[0]).address);
   const round = new Round(world, new Books(rules, terms), isOpen);
   const [calls, messages] = [drawCalls(world), drawMessages(world)];
@@ -178,15 +197,19 @@ async function play(world, number) {
     const asker = isOpen ? "quorum" : pick(askers);
 
     // Few requests would meet a permit that names functions by chance.
-    const { likely } = pick(rules.permits.filter((permit) => permit.asker === asker));
-    const name = likely && chance(90) ? pick(["Safe", "Safe", "signed Safe transaction", "signed Safe transaction", pick(likely)]) : drawn;
+    const { likely, to } = pick(rules.permits.filter((permit) => permit.asker === asker));
+    const plain = to === ownPayees && chance(75) ? "own payment" : drawn;
+    const name = likely && chance(90) ? pick(["Safe", "Safe", "signed Safe transaction", "signed Safe transaction", pick(likely)]) : plain;
     const draw = () => (calls[name] ?? messages[name])(likely);
     note("replacement", null);
     await (name in calls ? round.transaction(name, asker, draw) : round.message(name, asker, draw));
   }
 }
 
-const expected = ["mined", "refused", "Safe", "signed Safe transaction", "multicall", "permitted by its function", ...agreed];
+const expected = [
+  "mined", "refused", "Safe", "signed Safe transaction", "multicall", "permitted by its function", "permitted by its payee's path",
+  "counted by a total on fees", ...agreed,
+];
 await withNode(chainId, async (node) => {
   const world = await World.start(node);
   await playRounds((number) => play(world, number), expected);

@@ -71,8 +71,10 @@ export function drawCalls(world) {
   const bySender = concat([zeroPadValue(world.account, 32), zeroPadValue("0x", 32), "0x01"]);
   const throughSafe = (likely) =>
     call(world.safe, Safe.call("execTransaction", ...Object.values(safeTransaction(world, likely)), bySender));
+  const ownPayees = [...world.ownPayees.values()];
   return {
     ...plainCalls(world, world.account),
+    "own payment": () => call(pick([...ownPayees, ...ownPayees.slice(0, 2), ...ownPayees.slice(0, 2), stranger]), "0x", amountOf("ETH")),
     "token of the Safe": () => call(world.usd, Token.call("transferFrom", world.safe, somebody(), amountOf("USD"))),
     "batch": () => {
       const payments = several(1, 3, payment);

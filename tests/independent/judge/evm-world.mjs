@@ -21,6 +21,9 @@ export class World {
   #code = {};
   #nonce = 0;
 
+  // Other addresses of the account's key, by path.
+  ownPayees = new Map();
+
   constructor(node, outsider) {
     this.node = node;
     this.outsider = outsider;
@@ -72,7 +75,7 @@ export class World {
 
   // What everybody holds, by "holder asset".
   async balances() {
-    const holders = [this.account, this.safe, ...clients, stranger, blocked];
+    const holders = [this.account, this.safe, ...clients, stranger, blocked, ...this.ownPayees.values()];
     const tokens = [this.usd, this.unlisted, this.nft];
     const rows = await this.read(this.tools, Tools, "balances", holders, tokens);
     return new Map(holders.flatMap((holder, row) => ["coin", ...tokens].map((asset, column) => [`${holder} ${asset}`, rows[row][column]])));

@@ -15,6 +15,7 @@ export const openRules = { permits: [{ asker: "quorum", kinds: ["any"], each: {}
 // `chain` has the `assets` by symbol, each with `decimals` and a `unit` of which amounts are small multiples; the symbol of its `coin`;
 // the `kinds`, `fees`, `contracts` and `forbids` to draw from; its `lists`; the `batchers` that need no listing;
 // and the `defaultFee` of permits with a limit. With `drawCalling`, every permit has the clauses that it draws.
+// Where it has `ownPayees`, that is a path of the key, and the name of the list of the addresses there.
 export function drawRules(chain, drawCalling) {
   const symbols = Object.keys(chain.assets);
   const limits = (assets, units) => Object.fromEntries(assets.map((symbol) => [symbol, chain.assets[symbol].unit * pick(units)]));
@@ -25,11 +26,12 @@ export function drawRules(chain, drawCalling) {
       asker,
       kinds: pick(chain.kinds),
       of,
-      to: chance(40) ? "clients" : undefined,
+      to: chance(40) ? "clients" : chance(35) ? chain.ownPayees : undefined,
       at: chain.contracts.length > 0 && chance(15) ? several(1, 3, () => pick(chain.contracts)) : undefined,
       each: chance(65) ? limits(limited, [3n, 5n, 10n]) : {},
       total: chance(30) ? limits(limited, [6n, 12n]) : {},
       fee: chance(asker === "client" ? 85 : 25) ? pick(chain.fees) : undefined,
+      feeTotal: chance(20) ? 2n * pick(chain.fees) : undefined,
     };
   };
 
@@ -51,7 +53,8 @@ export function writeRules(rules, chain) {
   const scope = (rule) => rule.kinds.join(", ") + clause("of", rule.of) + clause("to", rule.to && [rule.to]) + clause("at", rule.at)
     + clause("calling", rule.calling) + clause("where", rule.where?.map(test));
   const limits = (permit) => clause("each", amounts(permit.each)) + clause("total", amounts(permit.total, " in 1d"))
-    + clause("fee", permit.fee && [amount(chain.coin, permit.fee)]);
+    + clause("fee", permit.fee && [amount(chain.coin, permit.fee)])
+    + clause("fee-total", permit.feeTotal && [`${amount(chain.coin, permit.feeTotal)} in 1d`]);
   return [...new Set([
     ...rules.permits.map((permit) => `permit ${scope(permit)}${limits(permit)}${named[permit.asker]}`),
     ...rules.forbids.map((forbid) => `forbid ${scope(forbid)}`),
@@ -74,7 +77,8 @@ export class Books {
   }
 
   // `unread` are the kinds of effects that approvers were told nobody can read. Behind those, only forbids promise anything.
-  judge(asker, changes, fee, unread = []) {
+  // `feeLimit` is the most that the chain could have taken.
+  judge(asker, changes, fee, unread = [], feeLimit = fee) {
     const permits = this.#rules.permits.filter((permit) => permit.asker === asker);
     const paying = permits.filter((permit) => fee <= this.#mostFee(permit));
     demand(paying.length > 0, "a permit allows the fee");
@@ -87,12 +91,21 @@ export class Books {
       .map((change) => ({ ...change, permits: paying.filter((permit) => this.#fits(permit, change)) }));
     for (const change of taken) demand(change.permits.length > 0, `a permit allows the ${change.kind} to ${change.to}, with its fee`);
     if (taken.some((change) => change.permits.every((permit) => permit.calling))) count("permitted by its function");
+    if (taken.some((change) => change.permits.every((permit) => permit.to?.startsWith("m/")))) count("permitted by its payee's path");
+    if (taken.some((change) => change.permits.every((permit) => permit.feeTotal))) this.#judgeFees(asker, permits, feeLimit);
     for (const symbol of Object.keys(this.#chain.assets)) this.#judgeLimits(asker, permits, taken, symbol, fee);
+  }
+
+  #judgeFees(asker, permits, fee) {
+    const account = `${asker} fees`;
+    this.#counted.set(account, (this.#counted.get(account) ?? 0n) + fee);
+    demand(this.#counted.get(account) <= sum(permits.map((permit) => permit.feeTotal ?? 0n)), "all fees together stay within 'fee-total'");
+    count("counted by a total on fees");
   }
 
   #mostFee(permit) {
     if (permit.fee !== undefined) return permit.fee;
-    if (permit.asker === "client") return 0n;
+    if (permit.asker === "client") return permit.feeTotal ?? 0n;
     return isLimited(permit) ? this.#chain.defaultFee : Infinity;
   }
 

@@ -4,30 +4,33 @@ namespace VaultGrid.Model;
 
 /// <summary>
 /// What stands beside a call that has a document signed which rules can judge (action <see cref="SignParameters.Action"/>): version 2 of
-/// <see cref="SignParameters"/>, whose messages nobody can read.
+/// <see cref="SignParameters"/>, whose messages nobody can read. Version 3 adds the payee's path.
 /// The document itself travels beside them.
 /// </summary>
 /// <param name="Subject">The document, by its hash.</param>
 /// <param name="Path">The account that signs; of a PSBT the account that its inputs belong to.</param>
 public sealed record SubjectParameters(SigningSubject.Document Subject, DerivationPath Path)
 {
-    private const byte Version = 2;
+    private const byte Version = 2,
+        VersionWithPayee = 3;
     private const int NameLimit = 32,
         PathLimit = 256,
         AccountLength = 78;
 
     /// <summary>True for parameters that say they are of this form.</summary>
-    public static bool Is(ReadOnlySpan<byte> bytes) => bytes is [Version, ..];
+    public static bool Is(ReadOnlySpan<byte> bytes) => bytes is [Version or VersionWithPayee, ..];
 
     /// <summary>The exact bytes that travel beside the call.</summary>
-    public byte[] ToBytes() =>
-        new WireWriter()
-            .U8(Version)
+    public byte[] ToBytes()
+    {
+        var writer = new WireWriter()
+            .U8(Subject.PayeePath is null ? Version : VersionWithPayee)
             .Text(Subject.Algorithm.Name())
             .Text(Path.ToString())
             .Hash(Subject.Hash)
-            .Bytes(Subject.Account?.ToBytes())
-            .ToArray();
+            .Bytes(Subject.Account?.ToBytes());
+        return (Subject.PayeePath is { } payee ? writer.Text(payee.ToString()) : writer).ToArray();
+    }
 
     /// <summary>
     /// Reads them; <c>call.malformed</c> for anything but their one encoding. An account stands there for Bitcoin, and only then.
@@ -35,8 +38,9 @@ public sealed record SubjectParameters(SigningSubject.Document Subject, Derivati
     public static Outcome<SubjectParameters> Parse(ReadOnlySpan<byte> bytes)
     {
         var reader = new WireReader(bytes);
-        if (reader.U8() != Version)
-            reader.Fail($"they are not of version {Version}");
+        var version = reader.U8();
+        if (version is not (Version or VersionWithPayee))
+            reader.Fail($"they are not of version {Version} or {VersionWithPayee}");
         var (name, path, hash) = (reader.Text(NameLimit), reader.Text(PathLimit), reader.Hash());
         var account = reader.Bytes(AccountLength);
         if (
@@ -49,8 +53,14 @@ public sealed record SubjectParameters(SigningSubject.Document Subject, Derivati
         ExtendedPublicKey? named = null;
         if (SigningSubject.Document.HasAccount(algorithm) ? !ExtendedPublicKey.FromBytes(account).Is(out named, out _) : account.Length > 0)
             reader.Fail("their account does not fit the algorithm");
+        DerivationPath? payee = null;
+        if (
+            version == VersionWithPayee
+            && !(SignRequest.HasFee(algorithm) && DerivationPath.Parse(reader.Text(PathLimit)).Is(out payee, out _))
+        )
+            reader.Fail("their payee is no path, or they sign no transaction");
         return reader.End("the call's parameters", out var refusal, RefusalCode.CallMalformed)
-            ? new SubjectParameters(new SigningSubject.Document(algorithm, hash, named), signer!)
+            ? new SubjectParameters(new SigningSubject.Document(algorithm, hash, named) { PayeePath = payee }, signer!)
             : refusal;
     }
 }

@@ -39,7 +39,8 @@ public static class SigningReader
                     : []
             ),
             SigningSubject.EthereumTransaction transaction => ReadTransaction(path, transaction.Unsigned.Span, tokens),
-            SigningSubject.Document subject => ReadDocument(path, subject, document, tokens),
+            SigningSubject.Document subject => ReadDocument(path, subject, document, tokens)
+                .Then<SigningReading>(reading => reading with { PayeePath = subject.PayeePath }),
             _ => throw new InvalidOperationException("An unlisted signing subject."),
         };
     }

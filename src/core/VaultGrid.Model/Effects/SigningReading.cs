@@ -36,6 +36,9 @@ public sealed record SigningReading
     /// <summary>Where coins return to: accounts of the key that signs. Who signs checks that the key may spend them there.</summary>
     public ImmutableArray<DerivationPath> Returns { get; init; } = [];
 
+    /// <summary>The path of the key's own address that is said to be paid. It counts only once somebody has derived that address.</summary>
+    public DerivationPath? PayeePath { get; init; }
+
     /// <summary>The parts of a Bitcoin transaction that its replacements must keep; null for anything else.</summary>
     internal PsbtLayout? Layout { get; init; }
 

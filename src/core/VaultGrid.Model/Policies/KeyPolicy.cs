@@ -33,6 +33,12 @@ public sealed record KeyPolicy
     /// </summary>
     public const uint VersionWithPasskeys = 4;
 
+    /// <summary>
+    /// The version for policies with a rule that has a path behind <c>to</c>, or <c>fee-total</c>: the members of version 3, and those of
+    /// version 4 where it takes passkeys.
+    /// </summary>
+    public const uint VersionWithSweeps = 5;
+
     /// <summary>The most clients that a policy may list.</summary>
     public const int PermissionLimit = 64;
 
@@ -93,7 +99,8 @@ public sealed record KeyPolicy
     public byte[] ToUtf8()
     {
         var version =
-            Passkeys is not null ? VersionWithPasskeys
+            Rules is { NeedsSweepVersion: true } ? VersionWithSweeps
+            : Passkeys is not null ? VersionWithPasskeys
             : Rules is not null ? VersionWithRules
             : NeedsPermissions ? VersionWithPermissions
             : Version;
@@ -131,7 +138,7 @@ public sealed record KeyPolicy
         if (!CanonicalObject.Parse(utf8, RefusalCode.PolicyMalformed, What).Is(out var document, out var refusal))
             return refusal;
 
-        var reader = new DocumentReader(document, RefusalCode.PolicyMalformed, What, Version, VersionWithPasskeys);
+        var reader = new DocumentReader(document, RefusalCode.PolicyMalformed, What, Version, VersionWithSweeps);
         var policy = new KeyPolicy
         {
             KeyId = reader.Parsed<KeyId>("keyId", KeyId.TryParse),
@@ -148,13 +155,20 @@ public sealed record KeyPolicy
                     ? TimeSpan.FromSeconds(Math.Min(reader.Number("refresh"), 1UL << 40))
                     : null,
             Rules =
-                reader.Version == VersionWithRules || (reader.Version == VersionWithPasskeys && reader.Has("rules"))
+                reader.Version is VersionWithRules or VersionWithSweeps || (reader.Version == VersionWithPasskeys && reader.Has("rules"))
                     ? PolicyRules.Take(reader)
                     : null,
-            Passkeys = reader.Version == VersionWithPasskeys ? PasskeyRules.Take(reader) : null,
+            Passkeys =
+                reader.Version == VersionWithPasskeys || (reader.Version == VersionWithSweeps && reader.Has("passkeys"))
+                    ? PasskeyRules.Take(reader)
+                    : null,
         };
         if (reader.Version == VersionWithPermissions && !policy.NeedsPermissions)
             reader.Fail("a policy without permissions and refresh is written in version 1");
+        if ((reader.Version == VersionWithSweeps) != policy.Rules is { NeedsSweepVersion: true })
+            reader.Fail(
+                $"version {VersionWithSweeps} is for the policies that have a path behind 'to' or a 'fee-total', and for no others"
+            );
         if (policy.Fault() is { } fault)
             reader.Fail(fault);
         return reader.End(out refusal) ? policy : refusal;

@@ -45,6 +45,8 @@ public sealed record SignRequest : Request
             ),
             _ => throw new InvalidOperationException("An unlisted signing algorithm."),
         };
+        if (Subject is SigningSubject.Document named && HasFee(algorithm) && reader.Has("payeePath"))
+            Subject = named with { PayeePath = reader.Path("payeePath") };
         if (!reader.Has("feeCeiling"))
             return;
         FeeCeiling = reader.Parsed<UInt256>("feeCeiling", UInt256.TryParse);
@@ -117,6 +119,8 @@ public sealed record SignRequest : Request
     private static CanonicalWriter WriteDocument(CanonicalWriter writer, SigningSubject.Document document)
     {
         writer.Add("document", document.Hash);
+        if (document.PayeePath is { } payee)
+            writer.Add("payeePath", payee);
         return document.Account is { } account ? writer.Add("account", account) : writer;
     }
 

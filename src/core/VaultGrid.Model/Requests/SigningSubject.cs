@@ -56,6 +56,12 @@ public abstract record SigningSubject
         public const int Limit = 2 * 1024 * 1024;
 
         /// <summary>
+        /// For a transaction that pays an address of the signing key: that address's path. Enclaves derive it for permits with a path
+        /// behind <c>to</c>; it proves nothing to anybody else.
+        /// </summary>
+        public DerivationPath? PayeePath { get; init; }
+
+        /// <summary>
         /// True for algorithms whose subjects always travel so; an Ethereum transaction does where a request has no room for it.
         /// </summary>
         public static bool IsFor(SigningAlgorithm algorithm) =>

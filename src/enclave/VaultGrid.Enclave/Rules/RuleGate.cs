@@ -25,14 +25,22 @@ internal sealed class RuleGate(LimitKeeper limits, KeySigner signer)
     {
         var ruled = new RuledVaultKey(key, limits, signer, context);
         var paths = key.Policies.Current.Paths;
-        return reading.Parts.All(part => paths.Any(path => path.Allows(part.Path))) ? Admit(ruled, reading, asker) : Refused(ruled);
+
+        // An own payee must be an address from which the key may pay again.
+        var used = reading.Parts.Select(part => part.Path).Append(reading.PayeePath).OfType<DerivationPath>();
+        return used.All(one => paths.Any(path => path.Allows(one))) ? Admit(ruled, reading, asker) : Refused(ruled);
     }
 
     /// <summary>The same for any key with rules, whose paths are not looked at.</summary>
     public static Outcome<Done> Admit(IRuledKey key, SigningReading reading, RuleAsker asker)
     {
+        // Whoever names a payee's path relies on it, also where another permit would allow the payment.
+        var ownPayee = OwnPayee(key, reading);
+        if (reading.PayeePath is not null && (ownPayee is null || reading.Effects.All(effect => effect.Beneficiary != ownPayee)))
+            return Refused(key);
+
         var self = key.Rules.NamesSelf ? Self(key, reading) : null;
-        if (key.Rules.Judge(reading, self, key.Quorum) is not Judgement.Permitted permitted)
+        if (key.Rules.Judge(reading, self, key.Quorum, ownPayee) is not Judgement.Permitted permitted)
             return Refused(key);
 
         var claim = new RuleClaim
@@ -69,6 +77,11 @@ internal sealed class RuleGate(LimitKeeper limits, KeySigner signer)
     // Each permit's delay runs from when on the request has the approvals that this one asks for.
     private static Hash256 NameOf(RuleAsker asker, PolicyRule permit) =>
         Hash256.Of("waiting", new WireWriter().Hash(asker.Document).Text(permit.ToString()).Written);
+
+    private static string? OwnPayee(IRuledKey key, SigningReading reading) =>
+        reading.PayeePath is { } path && key.PublicKeyAt(path).Is(out var payee, out _)
+            ? OwnPayees.AddressOf(reading.Chain, path, payee.PublicKey)
+            : null;
 
     // The account that signs, as others on its chain see it; null where it has several names.
     private static string? Self(IRuledKey key, SigningReading reading) =>

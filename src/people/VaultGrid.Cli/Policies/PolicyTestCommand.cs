@@ -29,6 +29,12 @@ internal sealed class PolicyTestCommand : LeafCommand
         Description = "The account's address, where rules say 'self'",
         HelpName = "0x…",
     };
+    private readonly Option<string?> _payeePath = new("--payee-path")
+    {
+        Description = "Take the first payee for the key's own address at this path; a request names its own",
+        HelpName = "PATH",
+    };
+
     private readonly Option<uint[]> _approvers = new("--approved-by")
     {
         Description = "Number of an administrator who approved; may be given again",
@@ -51,7 +57,7 @@ internal sealed class PolicyTestCommand : LeafCommand
     {
         Arguments.Add(_policy);
         Arguments.Add(_subject);
-        foreach (var option in new Option[] { _path, _account, _self, _approvers, _caller, _waited })
+        foreach (var option in new Option[] { _path, _account, _self, _payeePath, _approvers, _caller, _waited })
             Options.Add(option);
     }
 
@@ -61,13 +67,15 @@ internal sealed class PolicyTestCommand : LeafCommand
         var quorum = policy?.Quorum ?? 1;
         var self = run.Get(_self) is { } address ? WrittenAddress.ReadEthereum(address).OrEnd("--address").ToString() : null;
         var (algorithm, reading) = SubjectFile.Read(run.Get(_subject), run.Get(_path), run.Get(_account), rules.Book);
-        if (
-            policy is not null
-            && reading.Parts.FirstOrDefault(part => policy.CheckUse(algorithm, part.Path).Refusal is not null) is { } part
-        )
-            return Task.FromResult(Outside(policy, algorithm, part.Path));
+        if (run.Get(_payeePath) is { } written)
+            reading = reading with { PayeePath = DerivationPath.Parse(written).OrEnd("--payee-path") };
+        var paths = reading.Parts.Select(part => part.Path).Append(reading.PayeePath).OfType<DerivationPath>();
+        if (policy is not null && paths.FirstOrDefault(path => policy.CheckUse(algorithm, path).Refusal is not null) is { } outside)
+            return Task.FromResult(Outside(policy, algorithm, outside));
 
-        var judged = rules.Judge(reading, self, quorum);
+        // Only enclaves can derive the payee, so its path is taken at its word here.
+        var ownPayee = reading.Effects.Select(effect => effect.Beneficiary).FirstOrDefault(payee => payee is not (null or "self"));
+        var judged = rules.Judge(reading, self, quorum, ownPayee);
         if (judged is not Judgement.Permitted { Settlement: var settlement })
             return Task.FromResult(VerdictText.Refused(reading, judged));
         return Task.FromResult(

@@ -10,6 +10,7 @@ internal sealed class SignEthereumCommand : SignRequestCommand
     private readonly Option<string?> _transaction;
     private readonly Option<string?> _raw;
     private readonly Option<string?> _ceiling;
+    private readonly Option<string?> _payeePath;
 
     public SignEthereumCommand()
         : this(
@@ -19,18 +20,24 @@ internal sealed class SignEthereumCommand : SignRequestCommand
                 HelpName = "FILE",
             },
             new Option<string?>("--raw") { Description = "The unsigned transaction as 0x hex, instead of a file", HelpName = "0x…" },
-            FeeCeilingOption.Option()
+            FeeCeilingOption.Option(),
+            new Option<string?>("--payee-path")
+            {
+                Description = "Where it pays an address of the same key: that address's path, for a permit with a path behind 'to'",
+                HelpName = "PATH",
+            }
         ) { }
 
-    private SignEthereumCommand(Option<string?> transaction, Option<string?> raw, Option<string?> ceiling)
+    private SignEthereumCommand(Option<string?> transaction, Option<string?> raw, Option<string?> ceiling, Option<string?> payeePath)
         : base(
             "sign-ethereum",
             "Write a request to sign an Ethereum transaction",
             "vaultgrid request new sign-ethereum --cluster 1 --key treasury --path \"m/44'/60'/0'/0/0\" --transaction samples/ethereum-transfer.json --purpose 'invoice 17' --out request.json",
             transaction,
             raw,
-            ceiling
-        ) => (_transaction, _raw, _ceiling) = (transaction, raw, ceiling);
+            ceiling,
+            payeePath
+        ) => (_transaction, _raw, _ceiling, _payeePath) = (transaction, raw, ceiling, payeePath);
 
     protected override Task<SubjectInput> ReadAsync(Invocation run, ClusterId cluster, KeyId key, DerivationPath path)
     {
@@ -41,10 +48,12 @@ internal sealed class SignEthereumCommand : SignRequestCommand
             _ => throw CommandEndedException.Usage("give either --transaction or --raw"),
         };
         var unsigned = transaction.EncodeUnsigned();
+        var payee = run.Get(_payeePath) is { } written ? DerivationPath.Parse(written).OrEnd("--payee-path") : null;
+        var named = new SigningSubject.Document(SigningAlgorithm.EthereumTransaction, Hash256.Sha256(unsigned)) { PayeePath = payee };
         var input =
-            unsigned.Length <= LongestInline
+            unsigned.Length <= LongestInline && payee is null
                 ? new SubjectInput(new SigningSubject.EthereumTransaction(unsigned))
-                : SubjectInput.Of(SigningAlgorithm.EthereumTransaction, unsigned);
+                : new SubjectInput(named, unsigned);
         return Task.FromResult(
             input with
             {

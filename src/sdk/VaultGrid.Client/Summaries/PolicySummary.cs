@@ -34,6 +34,8 @@ public static class PolicySummary
             foreach (var rule in rules.Rules)
             {
                 lines.Add(new SummaryLine("rule", rule.ToString()));
+                if (rule.PayeePaths.Length > 0)
+                    lines.Add(new SummaryLine("own payees", $"this key's addresses at {string.Join(", ", rule.PayeePaths)}"));
                 if (rules.DefaultFeeCeilingsOf(rule) is { IsEmpty: false } ceilings)
                     lines.Add(new SummaryLine("fee ceiling", $"{string.Join(", ", ceilings)}, since the rule above names no fee"));
             }

@@ -42,6 +42,11 @@ public static class RequestSummary
                 Add("path", sign.Path);
                 Add("algorithm", sign.Algorithm.Name());
                 AddSubject(sign, document, names, Add);
+                if (sign.Subject is SigningSubject.Document { PayeePath: { } payee })
+                    Add(
+                        "payee's path",
+                        $"{payee}, says the requester; it counts only for a permit with a path behind 'to', and proves nothing here"
+                    );
                 if (sign.FeeCeiling is { } ceiling)
                     Add(
                         "fee ceiling",

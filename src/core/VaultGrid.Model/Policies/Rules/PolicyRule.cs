@@ -21,6 +21,7 @@ public sealed class PolicyRule : IEquatable<PolicyRule>
         Kinds = RuleKinds.Parse(text.Kinds);
         Assets = text.All<string>("of", Checked(RuleNames.IsSymbol), Same);
         Beneficiaries = text.All<string>("to", TryBeneficiary, Same);
+        PayeePaths = [.. Beneficiaries.Select(payee => TryPayeePath(payee, out var path) ? path : null).OfType<PathPattern>()];
         Chains = text.All<string>("on", Checked(RuleNames.IsChain), Same);
         Paths = text.All<PathPattern>("from", TryPath, path => path.ToString());
         Contracts = text.All<string>("at", TryAddress, Same);
@@ -29,13 +30,14 @@ public sealed class PolicyRule : IEquatable<PolicyRule>
         Each = text.All<RuleAmount>("each", RuleAmount.TryParse, amount => amount.ToString());
         Totals = text.All<RuleTotal>("total", RuleTotal.TryParse, total => total.ToString());
         Fees = text.All<RuleAmount>("fee", RuleAmount.TryParse, amount => amount.ToString());
+        FeeTotals = text.All<RuleTotal>("fee-total", RuleTotal.TryParse, total => total.ToString());
         Approvals = text.All<RuleQuorum>("with", RuleQuorum.TryParse, quorum => quorum.ToString());
         Callers = text.All<string>("by", Checked(IsClient), Same);
         var delays = text.All<TimeSpan>("after", RuleSpan.TryParse, RuleSpan.Name);
         var ends = text.All<DateTimeOffset>("until", UtcTime.TryParse, UtcTime.Format);
         (Delay, Ends) = (delays is [var delay] ? delay : null, ends is [var end] ? end : null);
         _text = text.ToString();
-        Scope = text.Without("each", "total", "fee", "after", "until");
+        Scope = text.Without("each", "total", "fee", "fee-total", "after", "until");
         Fault = text.Fault ?? Misfit(delays.Length, ends.Length);
     }
 
@@ -45,8 +47,11 @@ public sealed class PolicyRule : IEquatable<PolicyRule>
     /// <summary>The symbols behind <c>of</c>.</summary>
     public ImmutableArray<string> Assets { get; }
 
-    /// <summary>Lists and addresses behind <c>to</c>; <c>self</c> is the account that signs.</summary>
+    /// <summary>Lists, addresses and paths behind <c>to</c>; <c>self</c> is the account that signs.</summary>
     public ImmutableArray<string> Beneficiaries { get; }
+
+    /// <summary>The paths among the <see cref="Beneficiaries"/>: the key's own addresses there.</summary>
+    public ImmutableArray<PathPattern> PayeePaths { get; }
 
     /// <summary>The chains behind <c>on</c>.</summary>
     public ImmutableArray<string> Chains { get; }
@@ -72,6 +77,9 @@ public sealed class PolicyRule : IEquatable<PolicyRule>
     /// <summary>The most that the chain may take for one signature, behind <c>fee</c>.</summary>
     public ImmutableArray<RuleAmount> Fees { get; }
 
+    /// <summary>The most that the chain may take in a stretch of time, whatever is paid, behind <c>fee-total</c>.</summary>
+    public ImmutableArray<RuleTotal> FeeTotals { get; }
+
     /// <summary>Who has to approve, behind <c>with</c>; none for the policy's own quorum, or for callers.</summary>
     public ImmutableArray<RuleQuorum> Approvals { get; }
 
@@ -86,6 +94,9 @@ public sealed class PolicyRule : IEquatable<PolicyRule>
 
     /// <summary>True for a permit with <c>each</c> or <c>total</c>.</summary>
     internal bool HasAmounts => Each.Length > 0 || Totals.Length > 0;
+
+    /// <summary>True for a permit with <c>total</c> or <c>fee-total</c>.</summary>
+    internal bool IsCounted => Totals.Length > 0 || FeeTotals.Length > 0;
 
     /// <summary>True for a permit whose fee is limited by <see cref="DefaultFeeCeiling"/>.</summary>
     internal bool HasDefaultFeeCeiling => HasAmounts && Fees.IsEmpty && Callers.IsEmpty;
@@ -158,8 +169,20 @@ public sealed class PolicyRule : IEquatable<PolicyRule>
         return text == RuleNames.Self || RuleNames.IsName(text) || WrittenAddress.Normalize(text).Is(out item, out _);
     }
 
-    private static bool TryBeneficiary(string text, [NotNullWhen(true)] out string? item) =>
-        TryAddress(text, out item) || RuleNames.UnderstandAddress(text).Is(out item, out _);
+    private static bool TryBeneficiary(string text, [NotNullWhen(true)] out string? item)
+    {
+        if (!RuleNames.IsPath(text))
+            return TryAddress(text, out item) || RuleNames.UnderstandAddress(text).Is(out item, out _);
+        item = TryPayeePath(text, out var path) ? path.ToString() : null;
+        return item is not null;
+    }
+
+    // With more open steps, coins could be paid to an address of the key that no search finds again.
+    private static bool TryPayeePath(string text, [NotNullWhen(true)] out PathPattern? path)
+    {
+        path = null;
+        return RuleNames.IsPath(text) && !text[..^1].Contains('*', StringComparison.Ordinal) && TryPath(text, out path);
+    }
 
     // Wallets write h for a hardened step, and word processors curl the apostrophe.
     private static bool TryPath(string text, [NotNullWhen(true)] out PathPattern? path) =>
@@ -167,6 +190,9 @@ public sealed class PolicyRule : IEquatable<PolicyRule>
         || PathPattern.TryParse(text.Replace('h', '\'').Replace('H', '\'').Replace('\u2019', '\''), out path);
 
     private static bool IsClient(string text) => Certificates.CertificateIdentity.Client(text).Refusal is null;
+
+    private static bool HasTwins(ImmutableArray<RuleTotal> totals) =>
+        totals.DistinctBy(total => (total.Amount.Symbol, total.Window)).Count() != totals.Length;
 
     private string? Misfit(int delays, int ends)
     {
@@ -182,6 +208,7 @@ public sealed class PolicyRule : IEquatable<PolicyRule>
                 Each.Length > 0
                 || Totals.Length > 0
                 || Fees.Length > 0
+                || FeeTotals.Length > 0
                 || Approvals.Length > 0
                 || Callers.Length > 0
                 || Delay is not null
@@ -189,6 +216,8 @@ public sealed class PolicyRule : IEquatable<PolicyRule>
             )
         )
             return "a rule that forbids says only what: amounts, approvals, callers and times belong to permits";
+        if (Forbids && PayeePaths.Length > 0)
+            return "a path behind 'to' belongs to permits: nobody can tell that an address is none of the key's";
         if (Callers.Length > 0 && (Approvals.Length > 0 || Delay is not null))
             return "who calls without people waits for no approvals";
         if (
@@ -196,7 +225,7 @@ public sealed class PolicyRule : IEquatable<PolicyRule>
             || Fees.DistinctBy(amount => amount.Symbol).Count() != Fees.Length
         )
             return "an asset has one limit";
-        if (Totals.DistinctBy(total => (total.Amount.Symbol, total.Window)).Count() != Totals.Length)
+        if (HasTwins(Totals) || HasTwins(FeeTotals))
             return "an asset has one limit for each stretch of time";
         if (Approvals.DistinctBy(quorum => quorum.Group).Count() != Approvals.Length)
             return "a group is asked once";

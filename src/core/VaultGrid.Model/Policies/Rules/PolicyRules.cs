@@ -70,12 +70,15 @@ public sealed class PolicyRules
     public TokenBook Book { get; }
 
     /// <summary>
-    /// True where a rule asks whether something is the account that signs, so that <see cref="Judge"/> wants its address.
+    /// True where a rule asks whether something is the account that signs, so that a judgement needs its address.
     /// </summary>
     public bool NamesSelf { get; }
 
-    /// <summary>True where a permit has a <c>total</c>, so that the enclave that signs also counts.</summary>
-    public bool HasTotals => Rules.Any(rule => rule.Totals.Length > 0);
+    /// <summary>True where a permit has a <c>total</c> or <c>fee-total</c>, so that the enclave that signs also counts.</summary>
+    public bool HasTotals => Rules.Any(rule => rule.IsCounted);
+
+    /// <summary>True where a rule says what only <see cref="KeyPolicy.VersionWithSweeps"/> can hold.</summary>
+    internal bool NeedsSweepVersion => Rules.Any(rule => rule.PayeePaths.Length > 0 || rule.FeeTotals.Length > 0);
 
     internal RuleLookups Lookups { get; }
 
@@ -180,10 +183,17 @@ public sealed class PolicyRules
     /// <param name="reading">What it lets happen.</param>
     /// <param name="self">The address of the account that signs, where <see cref="NamesSelf"/>.</param>
     /// <param name="quorum">How many administrators permits ask for that name no group.</param>
-    public Judgement Judge(SigningReading reading, string? self, int quorum)
+    public Judgement Judge(SigningReading reading, string? self, int quorum) => Judge(reading, self, quorum, ownPayee: null);
+
+    /// <summary>The same where the reading has a <see cref="SigningReading.PayeePath"/>.</summary>
+    /// <param name="reading">What it lets happen.</param>
+    /// <param name="self">The address of the account that signs, where <see cref="NamesSelf"/>.</param>
+    /// <param name="quorum">How many administrators permits ask for that name no group.</param>
+    /// <param name="ownPayee">The key's address at that path, by <see cref="OwnPayees.AddressOf"/>.</param>
+    public Judgement Judge(SigningReading reading, string? self, int quorum, string? ownPayee)
     {
         ArgumentNullException.ThrowIfNull(reading);
-        var judged = new RuleCase(reading, self);
+        var judged = new RuleCase(reading, self, ownPayee);
 
         // What pays nobody still costs a fee, and moves an account's coins to itself.
         ImmutableArray<Effect> effects = reading.Effects.IsEmpty
@@ -234,7 +244,7 @@ public sealed class PolicyRules
             return $"a policy has at most {RuleLimit} rules, {NameLimit} tokens, {NameLimit} groups and {AddressLimit} addresses";
         if (rules.Distinct().Count() != rules.Length)
             return "a rule stands twice";
-        if (rules.Where(rule => rule.Totals.Length > 0).GroupBy(rule => rule.Scope).Any(same => same.Skip(1).Any()))
+        if (rules.Where(rule => rule.IsCounted).GroupBy(rule => rule.Scope).Any(same => same.Skip(1).Any()))
             return "two permits differ only in amounts and times, and would count together";
         if (addresses.DistinctBy(named => (named.List, RuleNames.KeyOf(named.Address))).Count() != addresses.Length)
             return "an address stands twice in a list";
@@ -253,7 +263,7 @@ public sealed class PolicyRules
 
     private static string? Fault(PolicyRule rule, RuleLookups lookups, ImmutableArray<ApproverGroup> groups)
     {
-        var amounts = rule.Each.Concat(rule.Fees).Concat(rule.Totals.Select(total => total.Amount)).ToList();
+        var amounts = rule.Each.Concat(rule.Fees).Concat(rule.Totals.Concat(rule.FeeTotals).Select(total => total.Amount)).ToList();
         var symbols = rule.Assets.Concat(amounts.Select(amount => amount.Symbol));
         if (symbols.FirstOrDefault(symbol => lookups.DecimalsOf(symbol) is null) is { } symbol)
         {

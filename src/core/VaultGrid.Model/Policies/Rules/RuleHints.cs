@@ -17,6 +17,7 @@ internal static class RuleHints
             "of" or "to" or "on" or "from" or "at" or "by" when item.Contains(',', StringComparison.Ordinal) =>
                 "put a space behind each comma",
             "of" => Symbol,
+            "to" when RuleNames.IsPath(item) => "the key's own addresses are a path with at most a last *, such as m/44'/60'/0'/2/*",
             "to" => Address(RuleNames.UnderstandAddress(item)),
             "at" => Address(WrittenAddress.Normalize(item)),
             "on" => Chain,
@@ -25,7 +26,7 @@ internal static class RuleHints
                 "a function is written without spaces and names, as in transfer(address,uint256), or as its selector in lower case",
             "where" => "a test is like 'arg1 <= 1000' (a whole number), 'arg2 = self', 'arg2 = 0x…' or 'arg3 in clients'",
             "each" or "fee" => Amount(item) ?? "an amount is like 0.5 ETH",
-            "total" => Amount(item) ?? "a total is like '5 ETH in 1d', with a period from 1h to 31d",
+            "total" or "fee-total" => Amount(item) ?? "a total is like '5 ETH in 1d', with a period from 1h to 31d",
             "with" => "approvals are like '2 of desk'",
             "by" => "a client is named as in its certificate, such as payouts for vaultgrid://client/payouts",
             "after" => "a delay is like 30m, 12h or 1d",

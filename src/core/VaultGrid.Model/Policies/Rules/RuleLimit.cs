@@ -10,7 +10,11 @@ namespace VaultGrid.Model.Rules;
 /// <param name="Symbol">The asset.</param>
 /// <param name="Window">In any stretch of this length …</param>
 /// <param name="Most">… no more than this leaves, in the asset's smallest unit.</param>
-public sealed record RuleLimit(string Name, string Symbol, TimeSpan Window, UInt256 Most);
+public sealed record RuleLimit(string Name, string Symbol, TimeSpan Window, UInt256 Most)
+{
+    /// <summary>True for a <c>fee-total</c>, which counts fees and nothing that is paid.</summary>
+    public bool IsOnFees { get; init; }
+}
 
 /// <summary>What a signature takes of a limit over time.</summary>
 /// <param name="Limit">The limit.</param>

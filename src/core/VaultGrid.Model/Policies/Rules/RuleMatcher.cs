@@ -19,13 +19,15 @@ internal sealed class RuleMatcher
     private readonly RuleLookups _lookups;
     private readonly Dictionary<string, UInt256> _each;
     private readonly Dictionary<string, UInt256> _fees;
+    private readonly ImmutableArray<RuleLimit> _totals;
 
     public RuleMatcher(PolicyRule rule, RuleLookups lookups)
     {
         (Rule, _lookups) = (rule, lookups);
         _each = rule.Each.ToDictionary(amount => amount.Symbol, lookups.Count, StringComparer.Ordinal);
         _fees = rule.Fees.ToDictionary(amount => amount.Symbol, lookups.Count, StringComparer.Ordinal);
-        Limits = [.. rule.Totals.Select(Limit)];
+        _totals = [.. rule.Totals.Select(total => Limit(total, isOnFees: false))];
+        Limits = [.. _totals, .. rule.FeeTotals.Select(total => Limit(total, isOnFees: true))];
         _clauses.Add(("kinds", (effect, _) => Is(rule.Covers(effect.Kind))));
         AddScope(rule);
         if (rule.Functions.Length > 0)
@@ -69,9 +71,9 @@ internal sealed class RuleMatcher
     /// True where <c>total</c> lets an asset pass. Totals in coins alone are a budget for fees, and leave a token to <c>each</c>.
     /// </summary>
     public bool TotalsAllow(string symbol, bool isCoin) =>
-        Limits.IsEmpty
-        || Limits.Any(limit => limit.Symbol == symbol)
-        || (!isCoin && _each.ContainsKey(symbol) && Limits.All(limit => _lookups.IsCoin(limit.Symbol)));
+        _totals.IsEmpty
+        || _totals.Any(limit => limit.Symbol == symbol)
+        || (!isCoin && _each.ContainsKey(symbol) && _totals.All(limit => _lookups.IsCoin(limit.Symbol)));
 
     /// <summary>
     /// True where a permit with amounts allows an effect without an asset. A call needs its function named, so that the permit's author
@@ -129,9 +131,15 @@ internal sealed class RuleMatcher
             ),
             { Kind: EffectKind.Revocation } => Fit.No,
             { Kind: EffectKind.Message } => Is(effect.Beneficiary is { } site && listed.HasSite(site, onAnyPort: Rule.Forbids)),
+            { Beneficiary: { } gains } when IsOwnPayee(gains, judged) => Fit.Yes,
             { Beneficiary: { } gains } => Said(effect, listed.Has(gains, judged)),
             _ => Fit.Unknown,
         };
+
+    private bool IsOwnPayee(string address, RuleCase judged) =>
+        judged is { OwnPayee: { } own, Reading.PayeePath: { } path }
+        && Rule.PayeePaths.Any(pattern => pattern.Allows(path))
+        && RuleNames.MatchKeyOf(own) == RuleNames.MatchKeyOf(address);
 
     // A forbid stops an effect for any contract on its way. Permit2 and a Safe's refund call a token that only the asset names.
     private Fit AtAny(Effect effect, RuleAddresses listed, RuleCase judged)
@@ -193,7 +201,7 @@ internal sealed class RuleMatcher
     {
         if (_each.Count > 0)
             _clauses.Add(("each", (effect, _) => Counted(effect, symbol => effect.Amount <= MostOf(symbol))));
-        if (Limits.Length > 0)
+        if (_totals.Length > 0)
         {
             _clauses.Add(
                 ("total", (effect, _) =>
@@ -203,9 +211,13 @@ internal sealed class RuleMatcher
         }
 
         // Every permit of a batch is asked about the whole fee, so the strictest one decides.
-        if (Rule.HasAmounts || _fees.Count > 0 || Rule.Callers.Length > 0)
+        if (Rule.HasDefaultFeeCeiling || _fees.Count > 0 || (Rule.Callers.Length > 0 && Rule.FeeTotals.IsEmpty))
             _clauses.Add(("fee", (_, judged) => Is(judged.Reading.Fee.IsZero || judged.Reading.Fee <= HighestFee(judged.Reading))));
+        if (Rule.FeeTotals.Length > 0)
+            _clauses.Add(("fee-total", (_, judged) => Is(judged.Reading.Fee.IsZero || CountsFee(judged.Reading))));
     }
+
+    private bool CountsFee(SigningReading reading) => Limits.Any(limit => limit.IsOnFees && limit.Symbol == CoinOf(reading));
 
     // Nobody looks at a fee that is taken without people, so a permit with 'by' allows none but what it says.
     private UInt256 HighestFee(SigningReading reading)
@@ -245,11 +257,11 @@ internal sealed class RuleMatcher
         return chains.Any(one => RuleNames.AreOfOneKind(one, chain)) ? Fit.Unknown : Fit.No;
     }
 
-    private RuleLimit Limit(RuleTotal total)
+    private RuleLimit Limit(RuleTotal total, bool isOnFees)
     {
         var symbol = total.Amount.Symbol;
         var decimals = _lookups.DecimalsOf(symbol)!.Value.ToString(CultureInfo.InvariantCulture);
-        var name = $"{Rule.Scope} | {symbol}/{decimals} in {RuleSpan.Name(total.Window)}";
-        return new RuleLimit(name, symbol, total.Window, _lookups.Count(total.Amount));
+        var name = $"{Rule.Scope} | {(isOnFees ? "fees " : "")}{symbol}/{decimals} in {RuleSpan.Name(total.Window)}";
+        return new RuleLimit(name, symbol, total.Window, _lookups.Count(total.Amount)) { IsOnFees = isOnFees };
     }
 }

@@ -28,6 +28,9 @@ internal static class RuleNames
         && text != Self
         && text.All(c => char.IsAsciiLetterLower(c) || char.IsAsciiDigit(c) || c == '-');
 
+    /// <summary>True where a payee is given as a path of the key itself.</summary>
+    public static bool IsPath(string text) => text.StartsWith("m/", StringComparison.Ordinal);
+
     /// <summary>True for an asset's symbol. It has a letter, so that nobody takes it for an amount.</summary>
     public static bool IsSymbol(string text) => Effects.Token.IsSymbol(text) && text.Any(char.IsAsciiLetter);
 

@@ -140,7 +140,7 @@ public sealed class RuleSettlement
                     ? _reading.Fee
                     : UInt256.Zero
                 : before.Limits[limit].Amount;
-            if (limit.Symbol == symbol && !use.TryAdd(effect.Amount!.Value, out use))
+            if (!limit.IsOnFees && limit.Symbol == symbol && !use.TryAdd(effect.Amount!.Value, out use))
                 return RuleLack.Total;
             after.Limits[limit] = new LimitUse(limit, use);
             if (!use.IsZero && !hasRoom(after.Limits[limit]))

@@ -29,6 +29,7 @@ internal sealed class RuleText
         ("each", 2),
         ("total", 4),
         ("fee", 2),
+        ("fee-total", 4),
         ("with", 3),
         ("by", 1),
         ("after", 1),
@@ -133,7 +134,7 @@ internal sealed class RuleText
 
     // After a number that stands for a time, the word is the rest of that time, as in 'in 1 month' or 'after 2 days'.
     private string NoClause(string word, string? before) =>
-        before is "total" or "after" or "until" && _clauses[before][^1] is [.., >= '0' and <= '9'] item
+        before is "total" or "fee-total" or "after" or "until" && _clauses[before][^1] is [.., >= '0' and <= '9'] item
             ? Misfit(before, $"{item} {word}")
             : $"{Quoted(word)} is no clause; there are {string.Join(", ", Clauses.Select(known => known.Name))}";
 

@@ -23,6 +23,8 @@ internal sealed class RuleReach(PolicyRule rule, PolicyRules rules)
             return $"can never match {call}";
         if (rule.Fees.FirstOrDefault(fee => !rules.Lookups.IsCoin(fee.Symbol)) is { } fee)
             return $"can never match a fee of {fee}: fees are paid in a chain's own coin; name that behind 'fee'";
+        if (rule.FeeTotals.FirstOrDefault(total => !rules.Lookups.IsCoin(total.Amount.Symbol)) is { } feeTotal)
+            return $"can never match fees of {feeTotal}: fees are paid in a chain's own coin; name that behind 'fee-total'";
         if (NamedAssets().Select(WhyUnlimited).FirstOrDefault(why => why is not null) is { } asset)
             return $"can never match {asset}";
 
@@ -36,6 +38,9 @@ internal sealed class RuleReach(PolicyRule rule, PolicyRules rules)
     {
         if (rule.Paths.Length > 0 && !rule.Paths.Any(path => policy.Paths.Any(path.Overlaps)))
             return $"can never match: nothing behind 'from' is among the key's paths ({string.Join(", ", policy.Paths)}); correct either";
+
+        if (rule.PayeePaths.FirstOrDefault(path => !policy.Paths.Any(path.Overlaps)) is { } payee)
+            return $"can never match a payee at {payee}, which is not among the key's paths ({string.Join(", ", policy.Paths)}); correct either";
 
         // A forbid of what the key doesn't sign yet is a precaution.
         var possible = Cases().Where(one => Obstacle(one.Kind, one.Chain) is null).ToList();
@@ -67,7 +72,7 @@ internal sealed class RuleReach(PolicyRule rule, PolicyRules rules)
 
     private static bool IsOn(string address, string chain)
     {
-        if (address == RuleNames.Self)
+        if (address == RuleNames.Self || RuleNames.IsPath(address))
             return true;
         if (RuleNames.IsEvm(chain))
             return RuleNames.IsEvmAddress(address);
@@ -190,10 +195,12 @@ internal sealed class RuleReach(PolicyRule rule, PolicyRules rules)
 
     private string? WhyNoFee(EffectKind kind, string chain)
     {
-        if (rule.Fees.IsEmpty || kind == EffectKind.Message)
+        if (kind == EffectKind.Message)
             return null;
         var coin = rules.Lookups.SymbolOf(chain, Effect.Coin);
-        return rule.Fees.Any(fee => fee.Symbol == coin)
+        if (rule.FeeTotals.Length > 0 && !rule.FeeTotals.Any(total => total.Amount.Symbol == coin))
+            return $"its 'fee-total' has no amount in the coin of {chain}; declare that coin in a 'token' line, and name it there";
+        return rule.Fees.IsEmpty || rule.Fees.Any(fee => fee.Symbol == coin)
             ? null
             : $"its 'fee' has no amount in the coin of {chain}; declare that coin in a 'token' line, and name it behind 'fee'";
     }

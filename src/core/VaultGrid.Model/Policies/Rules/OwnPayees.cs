@@ -1,0 +1,24 @@
+using VaultGrid.Crypto.Bitcoin;
+using VaultGrid.Crypto.Ethereum;
+using VaultGrid.Model.Effects;
+
+namespace VaultGrid.Model.Rules;
+
+/// <summary>
+/// Payees that a permit names by a path of the key itself. Whoever asks says which path is paid, so an enclave derives one address however
+/// many the permit covers.
+/// </summary>
+public static class OwnPayees
+{
+    /// <summary>The address of a key on a reading's chain; in Bitcoin null where the path tells no type of address.</summary>
+    /// <param name="chain">The chain, as <see cref="Effect.Chain"/> has it.</param>
+    /// <param name="path">Where the key is.</param>
+    /// <param name="key">The key at that path.</param>
+    public static string? AddressOf(string chain, DerivationPath path, PublicKey key)
+    {
+        ArgumentNullException.ThrowIfNull(chain);
+        if (RuleNames.IsEvm(chain))
+            return EthereumAddress.Of(key).ToString();
+        return BitcoinAccount.TypeOf(path)?.AddressOf(key, BitcoinAccount.NetworkOf(path)).ToString();
+    }
+}
