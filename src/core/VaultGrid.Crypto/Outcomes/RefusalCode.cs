@@ -389,4 +389,16 @@ public enum RefusalCode
 
     /// <summary>The client has pins, and no enclave that the administrators named has signed what the grid says.</summary>
     GridUnverified,
+
+    /// <summary>The feed never had the cursor's event: the database was restored from a backup, or this is another grid.</summary>
+    CursorUnknown,
+
+    /// <summary>The cursor's event is older than the feed keeps events.</summary>
+    CursorExpired,
+
+    /// <summary>The webhook's name is taken, there are too many webhooks, or the webhook was changed meanwhile.</summary>
+    WebhookConflict,
+
+    /// <summary>A delivery is not signed with the webhook's secret, or its timestamp is not recent.</summary>
+    WebhookSignature,
 }

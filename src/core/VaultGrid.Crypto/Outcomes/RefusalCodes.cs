@@ -141,6 +141,10 @@ public static class RefusalCodes
             RefusalCode.WalletSignature => "wallet.signature",
             RefusalCode.WalletLimit => "wallet.limit",
             RefusalCode.GridUnverified => "grid.unverified",
+            RefusalCode.CursorUnknown => "cursor.unknown",
+            RefusalCode.CursorExpired => "cursor.expired",
+            RefusalCode.WebhookConflict => "webhook.conflict",
+            RefusalCode.WebhookSignature => "webhook.signature",
             _ => throw new ArgumentOutOfRangeException(nameof(code), code, "Not a refusal code."),
         };
 

@@ -87,6 +87,9 @@ internal static class ProblemStatus
             RefusalCode.WalletConflict or RefusalCode.WalletLimit => StatusCodes.Status409Conflict,
             RefusalCode.WalletPayee or RefusalCode.WalletSignature => StatusCodes.Status422UnprocessableEntity,
 
+            RefusalCode.CursorUnknown or RefusalCode.CursorExpired or RefusalCode.WebhookConflict => StatusCodes.Status409Conflict,
+            RefusalCode.WebhookSignature => StatusCodes.Status422UnprocessableEntity,
+
             RefusalCode.InputTooLarge => StatusCodes.Status413PayloadTooLarge,
 
             RefusalCode.InputUnsupported => StatusCodes.Status415UnsupportedMediaType,
