@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text;
+using VaultGrid.Chain;
 
 namespace VaultGrid.Dpk.Tests;
 

@@ -1,10 +1,10 @@
 using System.Net;
 using System.Net.Sockets;
 
-namespace VaultGrid.Dpk;
+namespace VaultGrid.Chain;
 
-/// <summary>Tells the Internet's addresses from those with a special purpose, which may lead into the key manager's own network.</summary>
-internal static class PublicAddresses
+/// <summary>Tells the Internet's addresses from those with a special purpose, which may lead into a server's own network.</summary>
+public static class PublicAddresses
 {
     // Outside it lie loopback, link-local, unique local and multicast addresses, and mapped and translated IPv4.
     private static readonly IPNetwork GlobalUnicast = IPNetwork.Parse("2000::/3");
@@ -34,7 +34,11 @@ internal static class PublicAddresses
         IPNetwork.Parse
     );
 
-    public static bool Contains(IPAddress address) =>
-        (address.AddressFamily == AddressFamily.InterNetwork || (!address.IsIPv4MappedToIPv6 && GlobalUnicast.Contains(address)))
-        && !Special.Any(network => network.Contains(address));
+    /// <summary>True for an address of the Internet.</summary>
+    public static bool Contains(IPAddress address)
+    {
+        ArgumentNullException.ThrowIfNull(address);
+        return (address.AddressFamily == AddressFamily.InterNetwork || (!address.IsIPv4MappedToIPv6 && GlobalUnicast.Contains(address)))
+            && !Special.Any(network => network.Contains(address));
+    }
 }
