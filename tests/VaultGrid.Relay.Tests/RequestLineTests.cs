@@ -13,6 +13,7 @@ public sealed class RequestLineTests(RelayFixture fixture) : IClassFixture<Relay
         (typeof(IVaultGrid), grid => grid),
         (typeof(ITrustGrid), grid => grid.Trusts),
         (typeof(ISharedKeyGrid), grid => grid.SharedKeys),
+        (typeof(IEventFeed), grid => grid.Events),
         (typeof(IWallet), grid => grid.Wallet),
         (typeof(IClusterDoors), grid => grid.Doors),
     ];

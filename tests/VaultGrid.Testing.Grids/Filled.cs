@@ -39,6 +39,7 @@ public static class Filled
         : type == typeof(bool) ? true
         : type == typeof(int) ? 41
         : type == typeof(bool) ? true
+        : type == typeof(TimeSpan) ? TimeSpan.FromSeconds(7)
         : type == typeof(double) ? 12.5
         : type == typeof(long) ? 1L << 40
         : type == typeof(uint) ? 7u

@@ -73,6 +73,7 @@ internal static class CommandLine
             RequestCommands.Group(),
             RightsCommands.Group(),
             WalletCommands.Group(),
+            new Events.EventsCommand(),
             ThresholdCommands.Group(),
             AuditCommands.Group(),
             new ApproveCommand(),

@@ -22,6 +22,9 @@ public sealed class GrainVaultGrid : IVaultGrid
     public IWallet Wallet => new GrainWallet(_grains, _caller);
 
     /// <inheritdoc/>
+    public IEventFeed Events => new GrainEventFeed(_grains);
+
+    /// <inheritdoc/>
     public IClusterDoors Doors => new GrainDoors(_grains);
 
     private IGridBridgeGrain Grid => _grains.GetGrain<IGridBridgeGrain>(IGridGrain.Key);

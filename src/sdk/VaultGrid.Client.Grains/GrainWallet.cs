@@ -35,8 +35,18 @@ internal sealed class GrainWallet(IGrainFactory grains, string caller) : IWallet
     public Task<Outcome<PaymentStatus>> FindPaymentAsync(RequestId request, CancellationToken cancellationToken) =>
         GrainDoor.AskAsync(() => Door.FindPaymentAsync(request, cancellationToken), Mapping.ToStatus);
 
-    public Task<Outcome<Page<PaymentStatus>>> ListPaymentsAsync(string account, PageQuery page, CancellationToken cancellationToken) =>
-        PageAsync(page, () => Door.ListPaymentsAsync(account, page.After, page.Limit, cancellationToken), Mapping.ToStatus);
+    public Task<Outcome<Page<PaymentStatus>>> ListPaymentsAsync(string account, PageQuery page, CancellationToken cancellationToken)
+    {
+        if (page is not PaymentQuery { State: { } name })
+            return PageAsync(page, () => Door.ListPaymentsAsync(account, page.After, page.Limit, cancellationToken), Mapping.ToStatus);
+        return Mapping.ToPaymentState(name).Is(out var state, out var refusal)
+            ? PageAsync(
+                page,
+                () => Door.ListPaymentsInStateAsync(account, state, page.After, page.Limit, cancellationToken),
+                Mapping.ToStatus
+            )
+            : Task.FromResult<Outcome<Page<PaymentStatus>>>(refusal);
+    }
 
     public Task<Outcome<PaymentStatus>> SubmitSignedAsync(
         string account,

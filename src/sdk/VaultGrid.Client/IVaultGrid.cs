@@ -78,6 +78,9 @@ public interface IVaultGrid
     /// <exception cref="NotSupportedException">The door is somebody else's, written before there was a wallet.</exception>
     IWallet Wallet => throw new NotSupportedException("This door has no wallet.");
 
+    /// <summary>The feed of events.</summary>
+    IEventFeed Events => throw new NotSupportedException("This implementation of IVaultGrid has no events.");
+
     /// <summary>What coordinators of other grids ask of this one's clusters; for relays.</summary>
     IClusterDoors Doors { get; }
 

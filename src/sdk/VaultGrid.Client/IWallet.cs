@@ -44,7 +44,7 @@ public interface IWallet
     /// <summary>The payment that a request was filed for; <c>resource.unknown</c> where it is none of the wallet's.</summary>
     Task<Outcome<PaymentStatus>> FindPaymentAsync(RequestId request, CancellationToken cancellationToken);
 
-    /// <summary>An account's payments by page, newest first.</summary>
+    /// <summary>An account's payments by page, newest first. A <see cref="PaymentQuery"/> selects one state.</summary>
     Task<Outcome<Page<PaymentStatus>>> ListPaymentsAsync(string account, PageQuery page, CancellationToken cancellationToken);
 
     /// <summary>

@@ -17,7 +17,8 @@ internal static class ReleasedRequests
 
     /// <summary>The same, and all else that PostgreSQL has of them.</summary>
     public const string OlderPostgres =
-        $"{OlderTables} DROP FUNCTION find_requests, write_requests; "
+        $"{OlderTables} DROP FUNCTION find_requests, write_requests, write_requests_and_events, number_events; "
+        + "DROP TABLE event_outbox, event_feed; "
         + "DROP TABLE wallet_transaction, wallet_request, wallet_payment, wallet_account; DELETE FROM vaultgrid_migration WHERE number >= 9";
 
     /// <summary>Puts a request into grain state, and leaves of its row what is listed.</summary>

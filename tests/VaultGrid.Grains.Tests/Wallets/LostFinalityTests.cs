@@ -33,6 +33,17 @@ public sealed class LostFinalityTests(WalletSite site) : WalletTests(site)
         var later = (await account.StatementAsync(since: closing)).Where(line => line["id"] == "first").ToList();
         Assert.Equal([(Final, "1.5"), ("lost", "-1.5")], later.Select(line => (line["state"], line["paid"])));
         Assert.Equal($"-{first.Fee}", later[1]["fee"]);
+
+        string[] told =
+        [
+            EventTypes.PaymentFinal,
+            EventTypes.PaymentLost,
+            EventTypes.AlarmRaised,
+            EventTypes.PaymentFinal,
+            EventTypes.AlarmCleared,
+        ];
+        var events = (await account.EventsAsync()).Where(news => news.Data.Payment?.Id != "second");
+        Assert.Equal(told, events.Select(news => news.Type).Where(told.Contains));
     }
 
     [Fact]

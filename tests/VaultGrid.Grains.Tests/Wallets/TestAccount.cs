@@ -49,6 +49,9 @@ internal sealed class TestAccount(WalletSite site, WalletAccountStatus status)
 
     public async Task<IReadOnlyList<AssetBalance>> BalancesAsync() => (await site.Wallet.GetBalancesAsync(Name, Cancellation)).Value.Items;
 
+    public async Task<IReadOnlyList<GridEvent>> EventsAsync() =>
+        (await site.Site.Grid.Events.ListAsync(new EventQuery { Account = Name, Limit = PageQuery.LimitMax }, Cancellation)).Value.Items;
+
     public async Task<string?> AlarmAsync() => (await site.Wallet.GetAccountAsync(Name, Cancellation)).Value.Alarm;
 
     public async Task<WalletAccountStatus> RepairAsync() => (await site.Wallet.RepairAccountAsync(Name, Cancellation)).Value;

@@ -32,6 +32,16 @@ public interface IWalletBridgeGrain : IGrainWithStringKey
     [Alias("payments")]
     Task<Answer<WalletPage<Payment>>> ListPaymentsAsync(string account, string? after, int limit, CancellationToken cancellationToken);
 
+    /// <summary>An account's payments in one state, newest first.</summary>
+    [Alias("payments-in-state")]
+    Task<Answer<WalletPage<Payment>>> ListPaymentsInStateAsync(
+        string account,
+        PaymentState state,
+        string? after,
+        int limit,
+        CancellationToken cancellationToken
+    );
+
     /// <summary>One payment.</summary>
     [Alias("payment")]
     Task<Answer<Payment>> GetPaymentAsync(string account, string payment, CancellationToken cancellationToken);

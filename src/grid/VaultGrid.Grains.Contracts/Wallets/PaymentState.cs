@@ -31,3 +31,23 @@ public enum PaymentState
     /// <summary>It was given up.</summary>
     Dropped = 8,
 }
+
+/// <summary>The names of <see cref="PaymentState"/>.</summary>
+public static class PaymentStateNames
+{
+    /// <summary>The name in answers, queries and events.</summary>
+    public static string Name(this PaymentState state) =>
+        state switch
+        {
+            PaymentState.AwaitsSignature => "unsigned",
+            PaymentState.AwaitsNode => "signed",
+            PaymentState.Sent => "sent",
+            PaymentState.Included => "included",
+            PaymentState.Unknown => "unknown",
+            PaymentState.Final => "final",
+            PaymentState.Reverted => "reverted",
+            PaymentState.Cancelled => "cancelled",
+            PaymentState.Dropped => "dropped",
+            _ => throw new ArgumentOutOfRangeException(nameof(state), state, "Not a payment's state."),
+        };
+}

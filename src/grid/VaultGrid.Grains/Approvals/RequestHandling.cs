@@ -57,7 +57,7 @@ internal sealed partial class RequestHandling(RequestDesk desk, RequestId id, Re
         if (!(await GatherAsync([approval], cancellationToken)).Is(out var gathered, out var refusal))
             return refusal;
         if (gathered.Approvals != _record.Approvals)
-            await PersistAsync(report = With(report, gathered), gathered.Approvals);
+            await PersistApprovalsAsync(report = With(report, gathered), gathered, cancellationToken);
         return report;
     }
 
@@ -85,7 +85,7 @@ internal sealed partial class RequestHandling(RequestDesk desk, RequestId id, Re
             if (!(await GatherAsync(command.Approvals, cancellationToken)).Is(out var gathered, out refusal))
                 return refusal;
             if (Report is null || gathered.Approvals != _record.Approvals)
-                await PersistAsync(report = With(report, gathered), gathered.Approvals);
+                await PersistApprovalsAsync(report = With(report, gathered), gathered, cancellationToken);
 
             // What an enclave said of the same approvals holds; of fewer it would say something else.
             return await CarryOutAsync(report, gathered.Approvals.Length == command.Approvals.Length ? tried : null, cancellationToken);
@@ -222,11 +222,19 @@ internal sealed partial class RequestHandling(RequestDesk desk, RequestId id, Re
         return report;
     }
 
+    private async Task PersistApprovalsAsync(RequestReport report, Gathered gathered, CancellationToken cancellationToken)
+    {
+        var tally = new ApprovalTally(desk, Document.Request, report.Document);
+        var completes = await tally.CompletesAsync(desk.Screen.Recall(_record.Approvals).Admins, gathered.Admins, cancellationToken);
+        await PersistAsync(report, gathered.Approvals, completes);
+    }
+
     // A result is known to us alone: no caller's impatience ends a write.
-    private async Task PersistAsync(RequestReport report, ImmutableArray<GivenApproval>? approvals = null)
+    private async Task PersistAsync(RequestReport report, ImmutableArray<GivenApproval>? approvals = null, bool completes = false)
     {
         var isNew = Report is null;
-        _record = await desk.Records.SaveAsync(_record with { Report = report, Approvals = approvals ?? _record.Approvals });
+        var next = _record with { Report = report, Approvals = approvals ?? _record.Approvals };
+        _record = await desk.Records.SaveAsync(next with { Events = RequestEvents.Of(_record, next, completes) });
         if (isNew)
             desk.Instruments.OnFiled(report.Action);
     }

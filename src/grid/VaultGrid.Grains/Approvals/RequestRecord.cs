@@ -23,4 +23,7 @@ public sealed record RequestRecord
 
     /// <summary>Whether that row is one of 0.1.0, which has the report for listings only: the request itself is in grain state.</summary>
     public bool IsListingOnly { get; init; }
+
+    /// <summary>The types of the events to write with it. Empty once it is stored.</summary>
+    public ImmutableArray<string> Events { get; init; } = [];
 }

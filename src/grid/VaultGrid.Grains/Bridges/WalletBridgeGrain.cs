@@ -52,17 +52,26 @@ internal sealed class WalletBridgeGrain(BridgeAdmission admission, IWalletStore 
         int limit,
         CancellationToken cancellationToken
     ) =>
-        ReadAsync<WalletPage<Payment>>(
+        PaymentPageAsync(
             account,
-            async _ =>
-            {
-                var below = long.MaxValue;
-                if (after is not null && !long.TryParse(after, NumberStyles.None, CultureInfo.InvariantCulture, out below))
-                    return new Refusal(RefusalCode.PageInvalid, "the page's mark is none that a listing of payments gave");
-                var payments = await store.ListPaymentsAsync(account, below, limit + 1, cancellationToken);
-                List<Payment> listed = [.. payments.Select(payment => Told(payment.WithoutBytes()))];
-                return PageOf(listed, limit, payment => payment.Number.ToString(CultureInfo.InvariantCulture));
-            },
+            after,
+            limit,
+            below => store.ListPaymentsAsync(account, below, limit + 1, cancellationToken),
+            cancellationToken
+        );
+
+    public Task<Answer<WalletPage<Payment>>> ListPaymentsInStateAsync(
+        string account,
+        PaymentState state,
+        string? after,
+        int limit,
+        CancellationToken cancellationToken
+    ) =>
+        PaymentPageAsync(
+            account,
+            after,
+            limit,
+            below => store.ListPaymentsAsync(account, state, below, limit + 1, cancellationToken),
             cancellationToken
         );
 
@@ -110,6 +119,27 @@ internal sealed class WalletBridgeGrain(BridgeAdmission admission, IWalletStore 
             // The account's next look tries again, and logs what still fails.
         }
     }
+
+    private Task<Answer<WalletPage<Payment>>> PaymentPageAsync(
+        string account,
+        string? after,
+        int limit,
+        Func<long, Task<IReadOnlyList<Payment>>> listBelow,
+        CancellationToken cancellationToken
+    ) =>
+        ReadAsync<WalletPage<Payment>>(
+            account,
+            async _ =>
+            {
+                var below = long.MaxValue;
+                if (after is not null && !long.TryParse(after, NumberStyles.None, CultureInfo.InvariantCulture, out below))
+                    return new Refusal(RefusalCode.PageInvalid, "the page's mark is none that a listing of payments gave");
+                var payments = await listBelow(below);
+                List<Payment> listed = [.. payments.Select(payment => Told(payment.WithoutBytes()))];
+                return PageOf(listed, limit, payment => payment.Number.ToString(CultureInfo.InvariantCulture));
+            },
+            cancellationToken
+        );
 
     // One more than the limit was asked for.
     private static WalletPage<T> PageOf<T>(IReadOnlyList<T> items, int limit, Func<T, string> mark) =>

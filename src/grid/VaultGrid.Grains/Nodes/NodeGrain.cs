@@ -1,6 +1,7 @@
 using Microsoft.Extensions.Options;
 using VaultGrid.Enclave.Contracts;
 using VaultGrid.Grains.Enclaves;
+using VaultGrid.Grains.Events;
 using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Grains.Nodes;
@@ -13,6 +14,7 @@ internal sealed partial class NodeGrain(
     [Kept("node")] Kept<NodeState> kept,
     IOptions<GridGrainOptions> options,
     TimeProvider time,
+    IEventStore events,
     EnclaveInstruments instruments,
     ILogger<NodeGrain> logger
 ) : Grain, INodeGrain
@@ -130,6 +132,10 @@ internal sealed partial class NodeGrain(
         var now = time.GetUtcNow();
         var report = Reports.Of(_node, status, now);
         _last = report;
+
+        // The alarm's commit is the enclave's. Its event comes before the record: a crash between them repeats it, and loses none.
+        foreach (var alarm in NodeAlarms.Between(kept.State.Last, report, now))
+            await events.AppendAsync(alarm);
 
         // Being seen again is no news worth a write each time.
         if (kept.State.Last is not { } last || last.LastSeen is not { } seen || !now.IsWithin(SeenEvery, seen) || !last.SaysTheSame(report))

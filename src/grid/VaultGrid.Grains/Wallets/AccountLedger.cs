@@ -163,10 +163,11 @@ internal sealed class AccountLedger(IWalletStore store, WalletAccount account, T
 
     private async Task<bool> CommitAsync(WalletAccount next, Payment[] changed)
     {
+        var events = WalletEvents.Of(Account, next, _underWay, changed, time.GetUtcNow());
         var isStored = false;
         try
         {
-            isStored = await store.CommitAsync(next, changed);
+            isStored = await store.CommitAsync(next, changed, events);
         }
         finally
         {

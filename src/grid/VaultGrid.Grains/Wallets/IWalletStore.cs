@@ -1,3 +1,5 @@
+using VaultGrid.Grains.Events;
+
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>Accounts and their payments, in tables of their own: an account's grain holds only those that are under way.</summary>
@@ -9,10 +11,10 @@ public interface IWalletStore
     Task AddAsync(WalletAccount account, string place);
 
     /// <summary>
-    /// Stores an account's next version with the payments that it changes, all or nothing. False where the stored version is not the one
-    /// before.
+    /// Stores an account's next version with the payments that it changes and their events, all or nothing. False where the stored
+    /// version is not the one before.
     /// </summary>
-    Task<bool> CommitAsync(WalletAccount account, IReadOnlyList<Payment> payments);
+    Task<bool> CommitAsync(WalletAccount account, IReadOnlyList<Payment> payments, params IReadOnlyList<NewEvent> events);
 
     /// <summary>One account.</summary>
     Task<WalletAccount?> FindAccountAsync(string name, CancellationToken cancellationToken);
@@ -42,6 +44,15 @@ public interface IWalletStore
 
     /// <summary>An account's payments below a number, newest first.</summary>
     Task<IReadOnlyList<Payment>> ListPaymentsAsync(string account, long below, int limit, CancellationToken cancellationToken);
+
+    /// <summary>The same, of those in one state.</summary>
+    Task<IReadOnlyList<Payment>> ListPaymentsAsync(
+        string account,
+        PaymentState state,
+        long below,
+        int limit,
+        CancellationToken cancellationToken
+    );
 
     /// <summary>An account's payments that have not ended.</summary>
     Task<IReadOnlyList<Payment>> ListUnderWayAsync(string account, CancellationToken cancellationToken);

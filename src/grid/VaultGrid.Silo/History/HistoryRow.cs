@@ -1,6 +1,7 @@
 using Orleans.Storage;
 using VaultGrid.Grains;
 using VaultGrid.Grains.Approvals;
+using VaultGrid.Silo.Events;
 
 namespace VaultGrid.Silo.History;
 
@@ -19,13 +20,14 @@ internal sealed record HistoryRow(
     long Expires,
     Hash256? SignedWith,
     byte[] Report,
-    byte[] Papers
+    byte[] Papers,
+    HistoryEvent[] Events
 )
 {
     /// <summary>
     /// The row that follows the one a record was read from. <see cref="SignedWith"/> is the key that it is yet to be counted for.
     /// </summary>
-    public static HistoryRow After(RequestRecord record, IGrainStorageSerializer serializer)
+    public static HistoryRow After(RequestRecord record, IGrainStorageSerializer serializer, DateTimeOffset now)
     {
         var report = record.Report ?? throw new ArgumentException("Only what was filed is stored.", nameof(record));
 
@@ -43,7 +45,8 @@ internal sealed record HistoryRow(
             report.Expires.UtcTicks,
             HasSigned(report) && !record.IsCounted ? report.Key : null,
             serializer.Serialize(report with { Request = default, Document = default }).ToArray(),
-            serializer.Serialize(new RequestPapers(report.Request, report.Document, record.Approvals, record.Tried)).ToArray()
+            serializer.Serialize(new RequestPapers(report.Request, report.Document, record.Approvals, record.Tried)).ToArray(),
+            [.. record.Events.Select(type => new HistoryEvent(EventRows.NewId(), type, EventAudience.Of(report), now.UtcTicks))]
         );
     }
 
@@ -64,3 +67,6 @@ internal sealed record HistoryRow(
     public static bool HasSigned(RequestReport report) =>
         report is { Signature: not null } or { Message: not null } or { State: RequestState.Done, Signatures.IsDefaultOrEmpty: false };
 }
+
+/// <summary>An event that is written with a row. Its version and its record are the row's version and report.</summary>
+internal readonly record struct HistoryEvent(string Id, string Type, string Audience, long Occurred);

@@ -10,8 +10,8 @@ internal interface IHistoryTables : ISqlTables
     ValueTask<FoundRow?> FindRowAsync(Guid request, CancellationToken cancellationToken);
 
     /// <summary>
-    /// Writes rows of different requests in one commit, each unless its request has moved past the version before it, and counts their
-    /// signatures.
+    /// Writes rows of different requests in one commit, each unless its request has moved past the version before it, with their events,
+    /// and counts their signatures.
     /// </summary>
     /// <returns>The requests whose rows were written.</returns>
     Task<HashSet<Guid>> WriteRowsAsync(List<HistoryRow> rows);

@@ -17,7 +17,9 @@ internal sealed class PostgresHistoryTables : PostgresTables, IHistoryTables
 
     public async Task<HashSet<Guid>> WriteRowsAsync(List<HistoryRow> rows)
     {
-        await using var command = Source.CreateCommand("SELECT write_requests($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)");
+        await using var command = Source.CreateCommand(
+            "SELECT write_requests_and_events($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16)"
+        );
         Add(row => row.RequestId);
         Add(row => row.Cluster);
         Add(row => row.State);
@@ -29,6 +31,11 @@ internal sealed class PostgresHistoryTables : PostgresTables, IHistoryTables
         Add(row => row.SignedWith?.ToArray());
         Add(row => string.Join(',', row.Others));
         Add(row => string.Join(',', row.Customers));
+        AddArray(rows.SelectMany((row, index) => row.Events.Select(_ => index + 1)));
+        AddOfEvents(news => news.Id);
+        AddOfEvents(news => news.Type);
+        AddOfEvents(news => news.Audience);
+        AddOfEvents(news => news.Occurred);
         await using var reader = await command.ExecuteReaderAsync();
         await reader.ReadAsync();
         HashSet<Guid> written = [.. reader.GetFieldValue<Guid[]>(0)];
@@ -37,8 +44,11 @@ internal sealed class PostgresHistoryTables : PostgresTables, IHistoryTables
         await reader.NextResultAsync();
         return written;
 
-        void Add<T>(Func<HistoryRow, T> column) =>
-            command.Parameters.Add(new NpgsqlParameter<T[]> { TypedValue = [.. rows.Select(column)] });
+        void Add<T>(Func<HistoryRow, T> column) => AddArray(rows.Select(column));
+
+        void AddOfEvents<T>(Func<HistoryEvent, T> column) => AddArray(rows.SelectMany(row => row.Events).Select(column));
+
+        void AddArray<T>(IEnumerable<T> values) => command.Parameters.Add(new NpgsqlParameter<T[]> { TypedValue = [.. values] });
     }
 
     private async Task<FoundRow?[]> FindRowsAsync(IReadOnlyList<Guid> requests)

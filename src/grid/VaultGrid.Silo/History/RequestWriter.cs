@@ -17,13 +17,14 @@ internal sealed class RequestWriter(IHistoryTables tables, IGrainStorageSerializ
     /// <inheritdoc cref="IRequestHistory.SaveAsync"/>
     public async Task<RequestRecord?> SaveAsync(RequestRecord record)
     {
-        var row = HistoryRow.After(record, serializer);
+        var row = HistoryRow.After(record, serializer, TimeProvider.System.GetUtcNow());
         return await _rows.AskAsync(row, row.Report.Length + row.Papers.Length)
             ? record with
             {
                 Version = row.Version,
                 IsCounted = record.IsCounted || row.SignedWith is not null,
                 IsListingOnly = false,
+                Events = [],
             }
             : null;
     }

@@ -1,9 +1,10 @@
+using VaultGrid.Silo.Events;
 using VaultGrid.Silo.Storage.Sqlite;
 
 namespace VaultGrid.Silo.History;
 
 /// <summary>The history's tables in SQLite. Requests are found and written by prepared statements, straight at the library.</summary>
-internal sealed class SqliteHistoryTables(string file) : SqliteTables(file, "request_history", Steps), IHistoryTables
+internal sealed class SqliteHistoryTables(string file) : SqliteTablesWithFeed(file, "request_history", Steps), IHistoryTables
 {
     private static readonly string[] Steps =
     [
@@ -153,6 +154,16 @@ internal sealed class SqliteHistoryTables(string file) : SqliteTables(file, "req
                 "INSERT OR IGNORE INTO request_customer (customer, position) SELECT ?2, position FROM request_history WHERE request_id = ?1",
                 id,
                 customer
+            );
+        foreach (var news in row.Events)
+            session.Change(
+                "INSERT INTO event_feed (id, type, audience, version, occurred, record) VALUES (?1, ?2, ?3, ?4, ?5, ?6)",
+                news.Id,
+                news.Type,
+                news.Audience,
+                row.Version,
+                news.Occurred,
+                row.Report
             );
         return true;
     }

@@ -4,6 +4,7 @@ using VaultGrid.Grains.Enclaves;
 using VaultGrid.Relay;
 using VaultGrid.Silo.Attachment;
 using VaultGrid.Silo.Engine;
+using VaultGrid.Silo.Events;
 using VaultGrid.Silo.Health;
 using VaultGrid.Silo.History;
 using VaultGrid.Silo.Wallets;
@@ -152,6 +153,7 @@ internal static class SiloHost
         services.AddHostedService<AttachmentAnnouncer>();
         WalletComposition.Add(services, builder.Configuration);
         services.AddHostedService(provider => ActivatorUtilities.CreateInstance<JournalRetention>(provider, options.Storage.KeepJournals));
+        services.AddHostedService(provider => ActivatorUtilities.CreateInstance<FeedUpkeep>(provider, options.Storage.KeepEvents));
         if (options.Storage.KeepRequests is { } keep)
             services.AddHostedService(provider => ActivatorUtilities.CreateInstance<HistoryRetention>(provider, keep));
     }

@@ -54,6 +54,10 @@ public sealed class StorageOptions
     /// <summary>The time after which the journals of failed and cancelled sessions, and of audits, are removed.</summary>
     /// <value>30 days</value>
     public TimeSpan KeepJournals { get; set; } = TimeSpan.FromDays(30);
+
+    /// <summary>The time after which events are removed from the feed.</summary>
+    /// <value>30 days</value>
+    public TimeSpan KeepEvents { get; set; } = TimeSpan.FromDays(30);
 }
 
 /// <summary>An enclave at a socket of this machine.</summary>

@@ -25,6 +25,8 @@ internal static class SiloOptionsCheck
                 $"VaultGrid:Storage:KeepRequests is 1 to {MostDays} days, such as 365.00:00:00; leave it out to keep them for ever",
             _ when storage.KeepJournals < TimeSpan.FromDays(1) || storage.KeepJournals > TimeSpan.FromDays(MostDays) =>
                 $"VaultGrid:Storage:KeepJournals is 1 to {MostDays} days, such as 30.00:00:00",
+            _ when storage.KeepEvents < TimeSpan.FromDays(1) || storage.KeepEvents > TimeSpan.FromDays(MostDays) =>
+                $"VaultGrid:Storage:KeepEvents is 1 to {MostDays} days, such as 30.00:00:00",
             "sqlite" when storage.Connection is not null => "VaultGrid:Storage:Connection belongs to postgres, not to sqlite",
             "sqlite" when string.IsNullOrWhiteSpace(storage.Directory) =>
                 "VaultGrid:Storage:Directory must name the directory of the SQLite files",

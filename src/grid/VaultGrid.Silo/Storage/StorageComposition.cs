@@ -1,11 +1,13 @@
 using Npgsql;
 using VaultGrid.Grains.Approvals;
 using VaultGrid.Grains.Audit;
+using VaultGrid.Grains.Events;
 using VaultGrid.Grains.Trusts;
 using VaultGrid.Grains.Wallets;
 using VaultGrid.Relay;
 using VaultGrid.Silo.Audit;
 using VaultGrid.Silo.Catalogue;
+using VaultGrid.Silo.Events;
 using VaultGrid.Silo.History;
 using VaultGrid.Silo.Hosting;
 using VaultGrid.Silo.Storage.Postgres;
@@ -27,6 +29,7 @@ internal static class StorageComposition
         else
             AddSqlite(services, storage.Directory!);
         services.AddSingleton<IRequestHistory, RequestHistory>();
+        services.AddSingleton<IEventStore>(provider => provider.GetRequiredService<EventStore>());
         services.AddSingleton<WalletAlarms>().AddHostedService(provider => provider.GetRequiredService<WalletAlarms>());
     }
 
@@ -43,6 +46,7 @@ internal static class StorageComposition
         services.AddSingleton<IHistoryTables, PostgresHistoryTables>();
         services.AddSingleton<IStoredJournals, PostgresJournals>();
         services.AddStore<ITrustCatalogue, TrustCatalogue>(provider => new PostgresTables(Source(provider)));
+        services.AddStore<EventStore, EventStore>(provider => new PostgresTables(Source(provider)));
         services.AddStore<IAuditStore, AuditStore>(provider => new PostgresTables(Source(provider)));
         services.AddStore<IWalletStore, WalletStore>(provider => new PostgresTables(Source(provider), prepares: true));
 
@@ -56,6 +60,7 @@ internal static class StorageComposition
         // One file for all that changes with a request: its row and its session's journal then share a commit.
         var grains = Path.Combine(directory, "grains.db");
         services.AddTables(_ => new GrainTables(grains));
+        services.AddTables(_ => new SqliteFeedTables(grains));
         services.AddTables(_ => new SqliteHistoryTables(grains));
         services.AddTables(_ => new SqliteCatalogueTables(grains));
         services.AddTables(_ => new SqliteAuditTables(Path.Combine(directory, "audit.db")));
@@ -63,6 +68,7 @@ internal static class StorageComposition
         services.AddSingleton<IHistoryTables>(provider => provider.GetRequiredService<SqliteHistoryTables>());
         services.AddSingleton<IStoredJournals, SqliteJournals>();
         services.AddStore<ITrustCatalogue, TrustCatalogue>(provider => provider.GetRequiredService<SqliteCatalogueTables>());
+        services.AddStore<EventStore, EventStore>(provider => provider.GetRequiredService<SqliteFeedTables>());
         services.AddStore<IAuditStore, AuditStore>(provider => provider.GetRequiredService<SqliteAuditTables>());
         services.AddStore<IWalletStore, WalletStore>(provider => provider.GetRequiredService<SqliteWalletTables>());
     }

@@ -1,9 +1,9 @@
-using VaultGrid.Silo.Storage.Sqlite;
+using VaultGrid.Silo.Events;
 
 namespace VaultGrid.Silo.Wallets;
 
 /// <summary>The wallet's tables in SQLite.</summary>
-internal sealed class SqliteWalletTables(string file) : SqliteTables(file, "wallet", Steps)
+internal sealed class SqliteWalletTables(string file) : SqliteTablesWithFeed(file, "wallet", Steps)
 {
     private static readonly string[] Steps =
     [
@@ -41,5 +41,10 @@ internal sealed class SqliteWalletTables(string file) : SqliteTables(file, "wall
             ) STRICT, WITHOUT ROWID;
             """,
         "CREATE UNIQUE INDEX wallet_payment_any_case ON wallet_payment (account, lower(id));",
+        """
+            ALTER TABLE wallet_payment ADD COLUMN state INTEGER;
+            UPDATE wallet_payment SET state = json_extract(CAST(record AS TEXT), '$.state."4"');
+            CREATE INDEX wallet_payment_by_state ON wallet_payment (account, state, number);
+            """,
     ];
 }

@@ -1,6 +1,8 @@
 using Orleans.Storage;
 using VaultGrid.Grains;
+using VaultGrid.Grains.Events;
 using VaultGrid.Grains.Wallets;
+using VaultGrid.Silo.Events;
 using VaultGrid.Silo.Storage;
 
 namespace VaultGrid.Silo.Wallets;
@@ -20,7 +22,7 @@ internal sealed class WalletStore(ISqlTables tables, IGrainStorageSerializer ser
             CancellationToken.None
         );
 
-    public Task<bool> CommitAsync(WalletAccount account, IReadOnlyList<Payment> payments) =>
+    public Task<bool> CommitAsync(WalletAccount account, IReadOnlyList<Payment> payments, params IReadOnlyList<NewEvent> events) =>
         tables.TryWriteAsync(
             new(
                 """
@@ -32,7 +34,7 @@ internal sealed class WalletStore(ISqlTables tables, IGrainStorageSerializer ser
                 ("@watched", account is not { WatchedUntil: null, Alarm: null }),
                 Record(account)
             ),
-            [.. payments.SelectMany(Statements)],
+            [.. payments.SelectMany(Statements), .. events.Select(news => EventRows.Insert(news, serializer))],
             CancellationToken.None
         );
 
@@ -116,6 +118,27 @@ internal sealed class WalletStore(ISqlTables tables, IGrainStorageSerializer ser
             cancellationToken
         );
 
+    public Task<IReadOnlyList<Payment>> ListPaymentsAsync(
+        string account,
+        PaymentState state,
+        long below,
+        int limit,
+        CancellationToken cancellationToken
+    ) =>
+        AllAsync<Payment>(
+            new(
+                """
+                SELECT record FROM wallet_payment WHERE account = @account AND state = @state AND number < @below
+                ORDER BY number DESC LIMIT @limit
+                """,
+                ("@account", account),
+                ("@state", (int)state),
+                ("@below", below),
+                ("@limit", limit)
+            ),
+            cancellationToken
+        );
+
     public Task<IReadOnlyList<Payment>> ListUnderWayAsync(string account, CancellationToken cancellationToken) =>
         AllAsync<Payment>(
             new("SELECT record FROM wallet_payment WHERE account = @account AND under_way", ("@account", account)),
@@ -134,12 +157,15 @@ internal sealed class WalletStore(ISqlTables tables, IGrainStorageSerializer ser
     {
         yield return new(
             """
-            INSERT INTO wallet_payment (account, id, number, under_way, record) VALUES (@account, @id, @number, @under_way, @record)
-            ON CONFLICT (account, id) DO UPDATE SET number = excluded.number, under_way = excluded.under_way, record = excluded.record
+            INSERT INTO wallet_payment (account, id, number, state, under_way, record)
+            VALUES (@account, @id, @number, @state, @under_way, @record)
+            ON CONFLICT (account, id) DO UPDATE
+            SET number = excluded.number, state = excluded.state, under_way = excluded.under_way, record = excluded.record
             """,
             ("@account", payment.Account),
             ("@id", payment.Id),
             ("@number", payment.Number),
+            ("@state", (int)payment.State),
             ("@under_way", !payment.HasEnded()),
             Record(payment)
         );

@@ -51,6 +51,13 @@ internal sealed class Screen(TextWriter output, TextWriter error, bool json, boo
         }
     }
 
+    /// <summary>One item of an answer without end. Its JSON is one line, so that a pipe can take it at once.</summary>
+    public void ShowLine(JsonNode item, string text)
+    {
+        output.WriteLine(Json ? item.ToJsonString() : Shown.Plain(text));
+        output.Flush();
+    }
+
     public void Progress(string text) => error.WriteLine($"vaultgrid: {Shown.Plain(text)}");
 
     public void Error(CommandEndedException ended)

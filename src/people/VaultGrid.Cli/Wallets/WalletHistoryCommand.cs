@@ -9,18 +9,28 @@ internal sealed class WalletHistoryCommand : LeafCommand
 {
     private readonly Argument<string> _account = WalletCommands.Account();
     private readonly PageOptions _page = new();
+    private readonly Option<string?> _state = new("--state")
+    {
+        Description = "Only payments in this state, such as unsigned",
+        HelpName = "STATE",
+    };
 
     public WalletHistoryCommand()
         : base("history", "List an account's payments by page, newest first", "vaultgrid wallet history treasury --limit 20")
     {
         Arguments.Add(_account);
-        foreach (var option in _page.All)
+        foreach (var option in _page.All.Append(_state))
             Options.Add(option);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
-        var query = new PageQuery { Limit = _page.ReadLimit(run), After = run.Get(_page.After) };
+        var query = new PaymentQuery
+        {
+            State = run.Get(_state),
+            Limit = _page.ReadLimit(run),
+            After = run.Get(_page.After),
+        };
         var page = await run.Grid.Wallet.ListPaymentsAsync(run.Get(_account), query, run.Cancellation).OrEnd();
         var report = new Report(
             new JsonObject { ["payments"] = new JsonArray([.. page.Items.Select(WalletText.Json)]), ["next"] = page.Next }

@@ -8,6 +8,14 @@ internal static partial class Mapping
     public static ReplacePayment ToCommand(ReplacementOrder order, string payment, bool cancels, string caller) =>
         new(payment, cancels, caller, order.FeeCeiling, order.Replaces, cancels && order.GiveUp is true, cancels && order.FreeId is true);
 
+    public static Outcome<PaymentState> ToPaymentState(string name)
+    {
+        var states = Enum.GetValues<PaymentState>();
+        return Array.FindIndex(states, state => state.Name() == name) is >= 0 and var index
+            ? states[index]
+            : new Refusal(RefusalCode.PageInvalid, $"state is one of {string.Join(", ", states.Select(PaymentStateName))}");
+    }
+
     public static PaymentStatus ToStatus(Payment payment) =>
         ToStatus(
             payment,
@@ -91,18 +99,5 @@ internal static partial class Mapping
             MovesOf(lost.Moves)
         );
 
-    private static string PaymentStateName(PaymentState state) =>
-        state switch
-        {
-            PaymentState.AwaitsSignature => PaymentStates.Unsigned,
-            PaymentState.AwaitsNode => PaymentStates.Signed,
-            PaymentState.Sent => PaymentStates.Sent,
-            PaymentState.Included => PaymentStates.Included,
-            PaymentState.Unknown => PaymentStates.Unknown,
-            PaymentState.Final => PaymentStates.Final,
-            PaymentState.Reverted => PaymentStates.Reverted,
-            PaymentState.Cancelled => PaymentStates.Cancelled,
-            PaymentState.Dropped => PaymentStates.Dropped,
-            _ => throw new ArgumentOutOfRangeException(nameof(state), state, "Not a payment's state."),
-        };
+    private static string PaymentStateName(PaymentState state) => state.Name();
 }

@@ -17,6 +17,8 @@ internal sealed class Guard(
 {
     private readonly GrainVaultGrid _grid = GrainVaultGrid.For(grains, name);
 
+    public IGrainFactory Grains => grains;
+
     public async Task<Outcome<TAnswer>> SendAsync<TArguments, TAnswer>(
         Operation<TArguments, TAnswer> operation,
         TArguments arguments,
@@ -42,7 +44,7 @@ internal sealed class Guard(
         if (!(await AccessAsync(cancellationToken).ConfigureAwait(false)).Is(out var access, out var refusal))
             return refusal;
 
-        var call = new GuardedCall(caller, access, _grid, devices, cancellationToken);
+        var call = new GuardedCall(this, caller, access, _grid, devices, cancellationToken);
         if (await RequirementCheck.RefusalAsync(call, needs).ConfigureAwait(false) is { } denied)
         {
             return
@@ -70,7 +72,8 @@ internal sealed class Guard(
         return founded.Refusal;
     }
 
-    private Task<Outcome<Access>> AccessAsync(CancellationToken cancellationToken) =>
+    /// <summary>The caller's rights at this moment.</summary>
+    public Task<Outcome<Access>> AccessAsync(CancellationToken cancellationToken) =>
         GrainDoor.AskAsync<RightsInForce, Access>(
             async () => await view.GetAsync(cancellationToken).ConfigureAwait(false),
             inForce => new Access(inForce, RightsUnder(inForce), keys, name)

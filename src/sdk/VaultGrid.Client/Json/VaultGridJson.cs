@@ -108,6 +108,8 @@ namespace VaultGrid.Client.Json;
 [JsonSerializable(typeof(BackupTest))]
 [JsonSerializable(typeof(BackupHistory))]
 [JsonSerializable(typeof(CeremonyStatus))]
+[JsonSerializable(typeof(GridEvent))]
+[JsonSerializable(typeof(EventPage))]
 [JsonSerializable(typeof(ProblemDetails))]
 public sealed partial class VaultGridJson : JsonSerializerContext
 {

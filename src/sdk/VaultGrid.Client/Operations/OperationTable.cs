@@ -21,6 +21,7 @@ internal static class OperationTable
         AuditOperations.Group,
         StatementOperations.Group,
         SharedKeyOperations.Group,
+        EventOperations.Group,
         WalletOperations.Group,
     ];
 

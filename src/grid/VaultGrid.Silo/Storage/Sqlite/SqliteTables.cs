@@ -42,7 +42,7 @@ internal abstract class SqliteTables(string file, string component, IReadOnlyLis
             return true;
         });
 
-    public async Task StartAsync(CancellationToken cancellationToken)
+    public virtual async Task StartAsync(CancellationToken cancellationToken)
     {
         _database = SqliteDatabase.Open(file);
         await SqliteSchema.UpgradeAsync(_database, component, steps);

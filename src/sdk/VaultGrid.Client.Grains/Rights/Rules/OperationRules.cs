@@ -18,6 +18,8 @@ internal static class OperationRules
         Checked(SessionOperations.GetSession, (call, session) => call.Access.SeeAsync(session, call.Cancellation)),
         Checked(SharedKeyOperations.GetCeremony, (call, ceremony) => call.Access.SeeAsync(ceremony, call.Cancellation)),
         Checked(WalletOperations.FindPayment, (call, payment) => AccountCheck.RefusalAsync(call, Right.See, payment.Account)),
+        Checked(EventOperations.GetEvent, EventRules.RefusalAsync),
+        Rule(EventOperations.ListEvents, EventRules.ListAsync),
         Rule(RequestOperations.ListRequests, RequestRules.ListAsync),
         Rule(ClusterKeyOperations.ListKeys, (call, listing) => ListingRules.KeysAsync(call, listing.Cluster, listing.Page)),
         Rule(SharedKeyOperations.ListSharedKeys, ListingRules.SharedKeysAsync),

@@ -15,6 +15,9 @@ public sealed partial class VaultGridClient
     public IWallet Wallet => new WalletClient(Transport);
 
     /// <inheritdoc/>
+    public IEventFeed Events => new EventClient(Transport);
+
+    /// <inheritdoc/>
     public IClusterDoors Doors => new ClusterDoorClient(Transport);
 
     /// <inheritdoc/>

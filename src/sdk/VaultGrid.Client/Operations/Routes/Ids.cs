@@ -42,6 +42,8 @@ internal static class Ids
     );
 
     public static readonly Parameters<string> Account = Own("account");
+    public static readonly Parameters<string> Cursor = Own("cursor");
+
 
     public static readonly Parameters<string> Payment = Own("payment");
 

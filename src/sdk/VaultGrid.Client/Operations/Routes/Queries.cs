@@ -45,6 +45,38 @@ internal static class Queries
             (query, text) => CustomerId.TryParse(text, out _) ? query with { Customer = text } : Invalid("customer is a customer's name")
         );
 
+    // The grid checks states, types and names, for callers of its grains too.
+    public static readonly Parameters<PageQuery> Payments = Page.WithOptional(
+        "state",
+        query => (query as PaymentQuery)?.State,
+        (query, text) =>
+            new PaymentQuery
+            {
+                After = query.After,
+                Limit = query.Limit,
+                State = text,
+            }
+    );
+
+    public static readonly Parameters<EventQuery> Events = Paged(new EventQuery())
+        .WithOptional(
+            "wait",
+            query => query.Wait == TimeSpan.Zero ? null : Math.Ceiling(query.Wait.TotalSeconds).ToString(CultureInfo.InvariantCulture),
+            (query, text) =>
+                Number(text) is { } seconds && seconds <= EventQuery.WaitMax.TotalSeconds
+                    ? query with
+                    {
+                        Wait = TimeSpan.FromSeconds((long)seconds),
+                    }
+                    : Invalid($"wait is a number of seconds from 0 to {EventQuery.WaitMax.TotalSeconds}")
+        )
+        .WithOptional(
+            "type",
+            query => query.Types is [_, ..] types ? string.Join(',', types) : null,
+            (query, text) => query with { Types = text.Split(',') }
+        )
+        .WithOptional("account", query => query.Account, (query, text) => query with { Account = text });
+
     public static readonly Parameters<SharedKeyQuery> SharedKeys = Paged(new SharedKeyQuery())
         .WithOptional(
             "name",

@@ -88,7 +88,7 @@ internal static class WalletOperations
     public static readonly Operation<(string Account, PageQuery Page), Page<PaymentStatus>> ListPayments = new(Group)
     {
         Summary = "An account's payments by page, newest first.",
-        Route = Get("/wallet/accounts/{account}/payments", Ids.Account.And(Queries.Page)),
+        Route = Get("/wallet/accounts/{account}/payments", Ids.Account.And(Queries.Payments)),
         Needs = call => new OnAccount(Right.See, call.Account),
         Call = (grid, call, cancel) => grid.Wallet.ListPaymentsAsync(call.Account, call.Page, cancel),
     };

@@ -1,0 +1,51 @@
+using VaultGrid.Crypto.Ethereum;
+using VaultGrid.Grains.Wallets;
+using VaultGrid.Model.Effects;
+using VaultGrid.Model.Rules;
+
+namespace VaultGrid.Grains.Approvals;
+
+/// <summary>Tells when a request has the approvals that it needs, as far as the silo can know. Only an enclave decides.</summary>
+internal sealed class ApprovalTally(RequestDesk desk, Request request, ReadOnlyMemory<byte> document)
+{
+    /// <summary>True where the later approvers are enough, and the earlier ones were not.</summary>
+    public async Task<bool> CompletesAsync(
+        ImmutableArray<PolicyAdmin> before,
+        ImmutableArray<PolicyAdmin> after,
+        CancellationToken cancellationToken
+    )
+    {
+        if (after.IsEmpty || await desk.Policies.FindAsync(desk.Grains, request, cancellationToken) is not { } policy)
+            return false;
+        var isEnough = await MeasureAsync(policy, cancellationToken);
+        return isEnough(Counted(after, policy)) && (before.IsEmpty || !isEnough(Counted(before, policy)));
+    }
+
+    // An import also has the approvers of the old key.
+    private ImmutableArray<PolicyAdmin> Counted(ImmutableArray<PolicyAdmin> approvers, KeyPolicy policy) =>
+        request is ImportKeyRequest ? [.. approvers.Where(policy.Admins.Contains)] : ApprovalCheck.WhoCounts(approvers, policy);
+
+    private async Task<Predicate<ImmutableArray<PolicyAdmin>>> MeasureAsync(KeyPolicy policy, CancellationToken cancellationToken)
+    {
+        if (request is not SignRequest sign || policy.Rules is not { } rules)
+            return approvers => approvers.Length >= policy.Quorum;
+        if (!SigningReader.Read(sign.Subject, sign.Path, document.Span, rules.Book).Is(out var reading, out _))
+            return _ => false;
+
+        var self = rules.NamesSelf ? await AddressAsync(sign, policy.KeyId, cancellationToken) : null;
+        if (rules.Judge(self is null ? reading : reading.SeenBy(self), self, policy.Quorum) is not Judgement.Permitted permitted)
+            return _ => false;
+
+        var now = desk.Time.GetUtcNow();
+        return approvers =>
+            permitted.Settlement.Decide(new RuleClaim { Approvers = approvers, Now = now }, _ => true) is not RuleVerdict.Lacking;
+    }
+
+    private async Task<string?> AddressAsync(SignRequest sign, KeyId name, CancellationToken cancellationToken)
+    {
+        if (!(await WalletKey.FindAsync(desk.Grains, sign.Cluster, name, sign.Key, null, cancellationToken)).Is(out var key, out _))
+            return null;
+        var derived = await key.DeriveAsync(desk.Grains, sign.Cluster, sign.Path, cancellationToken);
+        return derived.Is(out var account, out _) ? EthereumAddress.Of(account.PublicKey).ToString() : null;
+    }
+}

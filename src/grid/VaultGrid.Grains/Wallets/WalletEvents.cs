@@ -1,0 +1,50 @@
+using VaultGrid.Grains.Events;
+
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>The events of one commit of an account. Pure.</summary>
+internal static class WalletEvents
+{
+    private const string LostBlock = "lost-block";
+
+    /// <param name="before">The account as it is stored.</param>
+    /// <param name="after">Its next version.</param>
+    /// <param name="underWay">Its stored payments that have not ended.</param>
+    /// <param name="changed">The payments that the commit writes.</param>
+    /// <param name="now">The time of the commit.</param>
+    public static List<NewEvent> Of(
+        WalletAccount before,
+        WalletAccount after,
+        IReadOnlyDictionary<string, Payment> underWay,
+        IEnumerable<Payment> changed,
+        DateTimeOffset now
+    )
+    {
+        List<NewEvent> events =
+        [
+            .. from payment in changed
+            from type in TypesOf(underWay.GetValueOrDefault(payment.Id), payment)
+            select new NewEvent(type, after.Name, after.Version, now, new EventBody { Payment = payment.WithoutBytes() }),
+        ];
+        if (after.Alarm is not null && after.Alarm != before.Alarm)
+            events.Add(NewEvent.AlarmRaised(after.Name, after.Version, now, AlarmOf(after)));
+        if (after.Alarm is null && before.Alarm is not null)
+            events.Add(NewEvent.AlarmCleared(after.Name, after.Version, now, AlarmOf(before)));
+        return events;
+    }
+
+    private static IEnumerable<string> TypesOf(Payment? before, Payment after)
+    {
+        // It was not under way, and it is not new: its end is taken back.
+        if (before is null && !after.LostEnds.IsEmpty)
+            yield return "payment.lost";
+        if (before is null || Progress(before) != Progress(after))
+            yield return $"payment.{after.State.Name()}";
+    }
+
+    // A change of what it waits for is no event.
+    private static (PaymentState, string?, string?) Progress(Payment payment) =>
+        (payment.State, payment.LastSigned()?.Hash, payment.Receipt?.BlockHash);
+
+    private static AlarmNotice AlarmOf(WalletAccount account) => new(LostBlock, account.Alarm!) { Chain = account.Chain };
+}

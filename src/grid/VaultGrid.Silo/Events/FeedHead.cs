@@ -1,0 +1,54 @@
+using VaultGrid.Silo.Storage;
+
+namespace VaultGrid.Silo.Events;
+
+/// <summary>The feed's newest position. All of a silo's readers share their queries for it, and nobody asks while nobody waits.</summary>
+internal sealed class FeedHead
+{
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
+
+    private readonly TimeProvider _time;
+    private readonly Grouped<Done, long> _newest;
+    private readonly Lock _gate = new();
+    private Task<long>? _poll;
+
+    public FeedHead(ISqlTables tables, TimeProvider time)
+    {
+        // Where writes commit in order, they are numbered as they come.
+        var query = new SqlStatement(tables.OrdersWrites ? "SELECT max(position) FROM event_feed" : "SELECT number_events()");
+        _time = time;
+        _newest = new(time, async askers =>
+        {
+            var position = (await tables.ListAsync(query, row => row.GetInt64(0), CancellationToken.None))[0];
+            return [.. askers.Select(_ => position)];
+        });
+    }
+
+    /// <summary>Numbers the events that were committed before this call.</summary>
+    public Task<long> CatchUpAsync(CancellationToken cancellationToken) => _newest.AskAsync(default).WaitAsync(cancellationToken);
+
+    /// <summary>Waits until the feed goes on behind a position. False if the time runs out first.</summary>
+    public async Task<bool> WaitBeyondAsync(long position, TimeSpan timeout, CancellationToken cancellationToken)
+    {
+        for (var started = _time.GetTimestamp(); _time.GetElapsedTime(started) < timeout; )
+        {
+            if (await NextPollAsync().WaitAsync(cancellationToken) != position)
+                return true;
+        }
+
+        return false;
+    }
+
+    // On the thread pool: the grain that began a poll may be gone before it ends.
+    private Task<long> NextPollAsync()
+    {
+        lock (_gate)
+            return _poll is { IsCompleted: false } ? _poll : _poll = Task.Run(PollAsync);
+    }
+
+    private async Task<long> PollAsync()
+    {
+        await Task.Delay(PollInterval, _time);
+        return await _newest.AskAsync(default);
+    }
+}

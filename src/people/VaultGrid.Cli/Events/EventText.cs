@@ -1,0 +1,26 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using VaultGrid.Client;
+using VaultGrid.Client.Json;
+using VaultGrid.Model.Json;
+
+namespace VaultGrid.Cli.Events;
+
+/// <summary>An event as a row, or as the JSON of REST.</summary>
+internal static class EventText
+{
+    public static IReadOnlyList<string> Headings { get; } = ["time", "type", "subject", "cursor"];
+
+    public static string[] Row(GridEvent news) => [UtcTime.Format(news.Timestamp), news.Type, SubjectOf(news), news.Cursor];
+
+    public static JsonNode Json(GridEvent news) => JsonSerializer.SerializeToNode(news, VaultGridJson.Answers.GridEvent)!;
+
+    private static string SubjectOf(GridEvent news) =>
+        news.Data switch
+        {
+            { Payment: { } payment } => $"{payment.Account} {payment.Id}: {payment.Amount} {payment.Asset}",
+            { Request: { } request } => $"{request.Action} {request.RequestId}",
+            { Alarm: { } alarm } => $"{news.Account ?? alarm.Chain ?? alarm.Kind}: {alarm.Detail}",
+            _ => news.Account ?? "-",
+        };
+}

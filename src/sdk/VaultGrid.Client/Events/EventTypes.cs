@@ -1,0 +1,94 @@
+namespace VaultGrid.Client;
+
+/// <summary>The values of <see cref="GridEvent.Type"/>.</summary>
+public static class EventTypes
+{
+    /// <summary>A deposit is in a block that the chain may still lose.</summary>
+    public const string DepositSeen = "deposit.seen";
+
+    /// <summary>A deposit is in a final block. Credit it on this event, and on no other.</summary>
+    public const string DepositFinal = "deposit.final";
+
+    /// <summary>The chain has lost a deposit's block.</summary>
+    public const string DepositLost = "deposit.lost";
+
+    /// <summary>A payment was ordered, and waits for its signature.</summary>
+    public const string PaymentUnsigned = "payment.unsigned";
+
+    /// <summary>A payment or its replacement was signed.</summary>
+    public const string PaymentSigned = "payment.signed";
+
+    /// <summary>A node has accepted a payment.</summary>
+    public const string PaymentSent = "payment.sent";
+
+    /// <summary>A payment is in a block that the chain may still lose.</summary>
+    public const string PaymentIncluded = "payment.included";
+
+    /// <summary>A payment's nonce or coins are spent, and the nodes show none of its transactions.</summary>
+    public const string PaymentUnknown = "payment.unknown";
+
+    /// <summary>A payment is paid for good.</summary>
+    public const string PaymentFinal = "payment.final";
+
+    /// <summary>A payment is in a final block, and did not pay what was ordered.</summary>
+    public const string PaymentReverted = "payment.reverted";
+
+    /// <summary>A payment's cancellation is final.</summary>
+    public const string PaymentCancelled = "payment.cancelled";
+
+    /// <summary>A payment was given up.</summary>
+    public const string PaymentDropped = "payment.dropped";
+
+    /// <summary>The chain has lost the final block in which a payment had ended. It is under way again.</summary>
+    public const string PaymentLost = "payment.lost";
+
+    /// <summary>A request waits for approvals.</summary>
+    public const string RequestFiled = "request.filed";
+
+    /// <summary>A request has got further approvals.</summary>
+    public const string RequestApproved = "request.approved";
+
+    /// <summary>A request has the approvals that it needs, by the silo's count.</summary>
+    public const string RequestComplete = "request.complete";
+
+    /// <summary>An enclave has carried a request out.</summary>
+    public const string RequestExecuted = "request.executed";
+
+    /// <summary>Nobody carried a request out in time.</summary>
+    public const string RequestExpired = "request.expired";
+
+    /// <summary>A request was refused for good, or withdrawn.</summary>
+    public const string RequestFailed = "request.failed";
+
+    /// <summary>People must look into something.</summary>
+    public const string AlarmRaised = "alarm.raised";
+
+    /// <summary>An alarm has ended.</summary>
+    public const string AlarmCleared = "alarm.cleared";
+
+    /// <summary>All types. A filter that names another is refused, since it would silently match nothing.</summary>
+    public static IReadOnlyList<string> All { get; } =
+    [
+        DepositSeen,
+        DepositFinal,
+        DepositLost,
+        PaymentUnsigned,
+        PaymentSigned,
+        PaymentSent,
+        PaymentIncluded,
+        PaymentUnknown,
+        PaymentFinal,
+        PaymentReverted,
+        PaymentCancelled,
+        PaymentDropped,
+        PaymentLost,
+        RequestFiled,
+        RequestApproved,
+        RequestComplete,
+        RequestExecuted,
+        RequestExpired,
+        RequestFailed,
+        AlarmRaised,
+        AlarmCleared,
+    ];
+}

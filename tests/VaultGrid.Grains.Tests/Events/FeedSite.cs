@@ -1,0 +1,38 @@
+namespace VaultGrid.Grains.Tests.Events;
+
+/// <summary>One silo on PostgreSQL with the keys 'treasury' and 'other'. Its tests take turns, since they change the rights.</summary>
+[CollectionDefinition]
+public sealed class FeedTurns : ICollectionFixture<FeedSite>;
+
+/// <inheritdoc cref="FeedTurns"/>
+public sealed class FeedSite : IAsyncLifetime
+{
+    internal VaultSite Site { get; private set; } = null!;
+
+    private KeyPolicy OtherPolicy => Site.Admins.KeyPolicy("other");
+
+    private Hash256 OtherKey { get; set; }
+
+    public async ValueTask InitializeAsync()
+    {
+        Site = await VaultSite.StartWithKeyAsync(1, VaultSite.OnPostgres);
+        OtherKey = (await Site.DoAsync(Site.Admins.CreateKey(OtherPolicy), OtherPolicy.ToUtf8())).Key!.Value;
+    }
+
+    /// <summary>Signs with the key 'other'.</summary>
+    internal Task<RequestStatus> SignOtherAsync() =>
+        Site.DoAsync(Site.Admins.Sign(OtherKey, OtherPolicy, new SigningSubject.Digest(Hash256.Sha256([1])), "m/44'/60'/0'/0/0"));
+
+    /// <summary>A query for all events from now on.</summary>
+    internal async Task<EventQuery> FromNowAsync() =>
+        new() { After = (await Site.Grid.Events.ListAsync(new EventQuery { After = EventQuery.Now }, VaultSite.Cancellation)).Value.Next };
+
+    /// <summary>Gives a client the right to use the key 'treasury', and nobody else any.</summary>
+    internal async Task<IVaultGrid> GrantTreasuryAsync(string client)
+    {
+        await Site.ChangeRightsAsync($"grant requester to client/{client} on key 1/treasury");
+        return Site.As($"client/{client}");
+    }
+
+    public ValueTask DisposeAsync() => Site.DisposeAsync();
+}
