@@ -32,6 +32,18 @@ public sealed class NodeFaultTests(AgentGrid grid)
     }
 
     [Fact]
+    public async Task Rollups_data_fee_counts_against_the_ceiling()
+    {
+        var account = await TestAccount.OfCustodyAsync(grid, KeyCustody.Domain);
+        await using var agent = await RpcAgent.StartAsync(account);
+
+        // The only call that a payment makes is to the rollup's oracle, which asks one ether.
+        agent.Node.On("eth_call", call => call.AnswerAsync("0x" + "de0b6b3a7640000".PadLeft(64, '0')));
+
+        Assert.Contains("1 for its data", await agent.RefusesAsync(RefusalCode.ChainFee, account.Payment(1)), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Node_cannot_change_the_chain_even_across_a_restart()
     {
         var account = await TestAccount.OfCustodyAsync(grid, KeyCustody.Domain);

@@ -25,13 +25,17 @@ internal static class TransactionPricing
             return refusal;
 
         // Clients get their own numbers from the same node, so those are checked too.
-        if (transaction.FeeLimit <= chain.MaxFee)
+        var dataFee = UInt256.Zero;
+        if (chain.Node.Is(out var node, out _) && !(await node.DataFeeAsync(transaction, cancellationToken)).Is(out dataFee, out refusal))
+            return refusal;
+        var (fee, coin) = ((transaction.FeeLimit ?? UInt256.MaxValue).Plus(dataFee), EthereumChain.CoinOf(chain.Id));
+        if (fee <= chain.MaxFee)
             return transaction;
-        var (fee, coin) = (transaction.FeeLimit ?? UInt256.MaxValue, EthereumChain.CoinOf(chain.Id));
         var price = new GasPrice(transaction.GasPriceLimit);
+        var forData = dataFee.IsZero ? "" : $", and {EtherAmount.ToEther(dataFee)} for its data";
         return new Refusal(
             RefusalCode.ChainFee,
-            $"the fee may reach {EtherAmount.ToEther(fee)} {coin} ({transaction.GasLimit} gas at {price}), "
+            $"the fee may reach {EtherAmount.ToEther(fee)} {coin} ({transaction.GasLimit} gas at {price}{forData}), "
                 + $"more than the agent's --max-fee of {EtherAmount.ToEther(chain.MaxFee)}"
         );
     }
