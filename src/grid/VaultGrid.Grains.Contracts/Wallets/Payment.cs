@@ -70,6 +70,14 @@ public sealed record Payment
     [Id(15)]
     public ulong? Nonce { get; init; }
 
+    /// <summary>How many nonces after its own it uses up too: one for each of the account's own authorisations (EIP-7702).</summary>
+    [Id(30)]
+    public int FurtherNonces { get; init; }
+
+    /// <summary>True where the wallet speeds it up by itself, below its ceiling.</summary>
+    [Id(31)]
+    public bool RaisesFees { get; init; }
+
     /// <summary>Its first transaction and those that replace it. Only the last may lack its signature.</summary>
     [Id(16)]
     public required ImmutableArray<PaymentVersion> Versions { get; init; }

@@ -36,6 +36,10 @@ public sealed record OrderPayment(
     /// <summary>The nonce that it must get; null for the first that is free.</summary>
     [Id(12)]
     public long? Nonce { get; init; }
+
+    /// <summary>True has the wallet speed it up by itself.</summary>
+    [Id(30)]
+    public bool RaiseFees { get; init; }
 }
 
 /// <summary>Speeds a payment up, or cancels it. The other members are those of the SDK's <c>ReplacementOrder</c>.</summary>

@@ -55,6 +55,7 @@ internal sealed partial class AccountDesk
             return trouble;
         if (_looking.HasLooked && _onChain.FirstUnsignedNonce() is { } barrier)
             await UnblockAsync(barrier, cancellationToken);
+        await RaiseFeesAsync(cancellationToken);
         if (_ledger.Account.WatchedUntil < _time.GetUtcNow())
             await _ledger.ChangeAccountAsync(account =>
                 account.WatchedUntil < _time.GetUtcNow() ? account with { WatchedUntil = null } : account

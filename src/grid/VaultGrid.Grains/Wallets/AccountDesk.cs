@@ -126,16 +126,7 @@ internal sealed partial class AccountDesk
             return refusal;
 
         var replaced = payment.LastSigned()!.Hash;
-        var waits = next.RequestId is null ? "its replacement waits for the caller's signature" : "its replacement waits for approvals";
-        payment = await _ledger.ChangeAsync(payment.Id, current =>
-            WhyNotReplaced(current) is null && current.Versions[^1].Hash == replaced
-                ? current with
-                {
-                    Versions = current.Versions.Add(next),
-                    Detail = waits,
-                }
-                : current
-        );
+        payment = await AddReplacementAsync(payment, next);
         if (!payment.Awaits(next))
             return new Refusal(RefusalCode.WalletConflict, WhyNotReplaced(payment) ?? "somebody else has just replaced it");
         payment = await GoOnAsync(payment, isNews: true, cancellationToken);
@@ -146,6 +137,22 @@ internal sealed partial class AccountDesk
         return next.ApprovedIn is null
             ? new Refusal(RefusalCode.WalletConflict, payment.Detail ?? "it is in a block already")
             : await OutbidAsync(payment, command, asksAnew: true, cancellationToken);
+    }
+
+    // Stores nothing where the payment has moved on since its replacement was made.
+    private Task<Payment> AddReplacementAsync(Payment payment, PaymentVersion next)
+    {
+        var replaced = payment.LastSigned()!.Hash;
+        var waits = next.RequestId is null ? "its replacement waits for the caller's signature" : "its replacement waits for approvals";
+        return _ledger.ChangeAsync(payment.Id, current =>
+            WhyNotReplaced(current) is null && current.Versions[^1].Hash == replaced
+                ? current with
+                {
+                    Versions = current.Versions.Add(next),
+                    Detail = waits,
+                }
+                : current
+        );
     }
 
     private static Refusal Taken(Payment payment) =>

@@ -249,6 +249,8 @@ internal sealed class PaymentWriter(
             Effects = [.. reading.Effects.Select(effect => effect.Text)],
             Warnings = [.. doubts, .. reading.Warnings, .. draft.Warnings],
             Nonce = draft.Nonce,
+            FurtherNonces = draft.FurtherNonces,
+            RaisesFees = order.RaiseFees,
             Versions = [callerSigns ? version : terms.WithRequest(version, subject, purpose, now)],
             Caller = order.Caller,
             Ordered = now,

@@ -44,6 +44,11 @@ internal sealed class WalletSendCommand : LeafCommand
         Description = "Most that the chain may take, speeding up included, in its coin [default: four times the fee]",
         HelpName = "AMOUNT",
     };
+    private readonly Option<bool> _raiseFees = new("--raise-fees")
+    {
+        Description = "Have the wallet speed it up by itself while it offers too little, below the fee ceiling",
+    };
+
     private readonly Option<TimeSpan?> _expires = Inputs.Span(
         "--expires",
         "When it is dropped unless it is signed, at most 7d [default: 24h, and as long as rules have a signature wait]"
@@ -62,7 +67,7 @@ internal sealed class WalletSendCommand : LeafCommand
         _sweeps = sweeps;
         Arguments.Add(_account);
         Option[] what = sweeps ? [_to, _asset] : [_to, _amount, _asset, _data];
-        foreach (var option in what.Concat([_id, _purpose, _ceiling, _expires, _unlisted, _dryRun]).Concat(_following.All))
+        foreach (var option in what.Concat([_id, _purpose, _ceiling, _raiseFees, _expires, _unlisted, _dryRun]).Concat(_following.All))
             Options.Add(option);
     }
 
@@ -118,6 +123,7 @@ internal sealed class WalletSendCommand : LeafCommand
             Asset = run.Get(_asset),
             Purpose = run.Get(_purpose),
             FeeCeiling = run.Get(_ceiling),
+            RaiseFees = run.Get(_raiseFees) ? true : null,
             Expires = run.Now + run.Get(_expires),
             Unlisted = run.Get(_unlisted),
         };

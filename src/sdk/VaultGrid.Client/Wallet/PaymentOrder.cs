@@ -33,6 +33,12 @@ public sealed record PaymentOrder
     /// </summary>
     public string? FeeCeiling { get; init; }
 
+    /// <summary>
+    /// True has the wallet speed it up by itself while it offers too little, below the ceiling and with room to cancel. Where the caller
+    /// signs, each replacement waits for its signature.
+    /// </summary>
+    public bool? RaiseFees { get; init; }
+
     /// <summary>When it is dropped unless it has been signed. Left out, that is a day after the longest delay of the key's rules.</summary>
     public DateTimeOffset? Expires { get; init; }
 

@@ -88,10 +88,19 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
                     $"nonce {wanted} is {WalletLimits.UnderWay} or more ahead of the chain, which takes {mined} next"
                 );
 
+            var authorised = OwnAuthorisations(transaction);
+            if (authorised.Where((one, place) => one != nonce + 1 + (ulong)place || FirstBeside(others, one) != one).Any())
+                return new Refusal(
+                    RefusalCode.WalletConflict,
+                    $"the transaction gets nonce {nonce}, so the account's own authorisations need the nonces right after it, "
+                        + $"and those must be free; they have {string.Join(", ", authorised)}"
+                );
+
             // A cancellation needs no more gas than what it replaces.
             return new Draft(prepared.WithNonce(nonce).Transaction.EncodeUnsigned(), prepared.MostFee, amount ?? transaction.Value, nonce)
             {
                 CancelFee = GasFees.Of(transaction).MaxFee.Raised().Times(new Gas(transaction.GasLimit)),
+                FurtherNonces = authorised.Count,
                 Created = transaction.To is null ? BuiltTransaction.ContractOf(_address, nonce).ToString() : null,
             };
         });
@@ -105,15 +114,14 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
     )
     {
         var before = EthereumTransaction.DecodeUnsigned(last.Transaction.Span).Value;
+        if (!(await chain.DataFeeAsync(before, cancellationToken)).Is(out var dataFee, out var refusal))
+            return refusal;
         var raised = await (
             cancels && !last.Cancels
                 ? chain.CancelAsync(_address, before, feeCeiling, cancellationToken)
-                : chain.SpeedUpAsync(before, feeCeiling, cancellationToken)
+                : chain.SpeedUpAsync(before, feeCeiling.Minus(dataFee), cancellationToken)
         );
-        if (
-            !raised.Is(out var next, out var refusal)
-            || !(await chain.DataFeeAsync(next, cancellationToken)).Is(out var dataFee, out refusal)
-        )
+        if (!raised.Is(out var next, out refusal) || !(await chain.DataFeeAsync(next, cancellationToken)).Is(out dataFee, out refusal))
             return refusal;
         if (!(await chain.BalanceAsync(_address, cancellationToken: cancellationToken)).Is(out var coins, out refusal))
             return refusal;
@@ -124,6 +132,17 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
                 $"with the higher fee it takes {Coin.Words(next.Value.Plus(fee))}, and the account has {Coin.Words(coins)}"
             )
             : new Draft(next.EncodeUnsigned(), fee);
+    }
+
+    public async Task<bool> IsUnderpricedAsync(PaymentVersion version, CancellationToken cancellationToken)
+    {
+        if (!(await chain.FeesAsync(cancellationToken: cancellationToken)).Is(out var asked, out _))
+            return false;
+        var offered = GasFees.Of(EthereumTransaction.DecodeUnsigned(version.Transaction.Span).Value);
+        if (asked.Tip is not { } tip)
+            return offered.MaxFee.Wei < asked.MaxFee.Wei;
+        return offered.Tip?.Wei < tip.Wei
+            || ((await link.BaseFeeAsync()).Is(out var baseFee, out _) && offered.MaxFee.Wei < baseFee.Wei.Plus(tip.Wei));
     }
 
     public SigningSubject SubjectOf(ReadOnlyMemory<byte> transaction) => new SigningSubject.EthereumTransaction(transaction);
@@ -183,10 +202,23 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
         return chain.PrepareAsync(call, nonce, cancellationToken: cancellationToken);
     }
 
+    // The nonces of the authorisations by which a transaction sets its own sender's code. The chain counts each as a transaction.
+    private List<ulong> OwnAuthorisations(EthereumTransaction transaction) =>
+        [
+            .. from authorization in (transaction as Eip7702Transaction)?.Authorizations ?? []
+            where authorization.ChainId == 0 || authorization.ChainId == transaction.ChainNumber
+            where authorization.RecoverAccount() is { Refusal: null } account && account.Value == _address
+            select authorization.Nonce,
+        ];
+
+    private static IEnumerable<ulong> NoncesOf(Payment payment) =>
+        Enumerable.Range(0, 1 + payment.FurtherNonces).Select(step => payment.Nonce!.Value + (ulong)step);
+
+    // A payment that is in a block holds none: where it was cancelled, its further nonces are free again.
     private ulong FirstBeside(IEnumerable<Payment> payments, ulong mined)
     {
         var nonce = Math.Max(mined, ledger.Account.FinalNonces);
-        var held = payments.Select(payment => payment.Nonce!.Value).Where(taken => taken >= mined).ToHashSet();
+        var held = payments.Where(payment => payment.Nonce >= _mined || payment.Nonce >= mined).SelectMany(NoncesOf).ToHashSet();
         while (held.Contains(nonce))
             nonce++;
         return nonce;

@@ -23,6 +23,9 @@ internal interface IChainAccount
     /// <summary>What takes a transaction's place for a higher fee.</summary>
     Task<Outcome<Draft>> ReplaceAsync(PaymentVersion last, bool cancels, UInt256 feeCeiling, CancellationToken cancellationToken);
 
+    /// <summary>True where a signed transaction offers less than the nodes ask for the next blocks.</summary>
+    Task<bool> IsUnderpricedAsync(PaymentVersion version, CancellationToken cancellationToken);
+
     /// <summary>How a request names a transaction.</summary>
     SigningSubject SubjectOf(ReadOnlyMemory<byte> transaction);
 
@@ -58,6 +61,9 @@ internal sealed record Draft(ReadOnlyMemory<byte> Transaction, UInt256 MaxFee, U
 {
     /// <summary>The least fee of a cancellation that nodes take in its place. A fee ceiling must cover it.</summary>
     public UInt256 CancelFee { get; init; }
+
+    /// <summary>As <see cref="Payment.FurtherNonces"/>.</summary>
+    public int FurtherNonces { get; init; }
 
     /// <summary>The contract that it creates, which depends on its nonce.</summary>
     public string? Created { get; init; }

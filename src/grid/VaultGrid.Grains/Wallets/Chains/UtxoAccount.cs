@@ -94,6 +94,10 @@ internal sealed class UtxoAccount(BitcoinChain chain, BitcoinAccount account, Ac
         return replacement.Then<Draft>(next => new Draft(next.Psbt.ToBytes(), next.Fee));
     }
 
+    public async Task<bool> IsUnderpricedAsync(PaymentVersion version, CancellationToken cancellationToken) =>
+        (await chain.FeeRateAsync(cancellationToken: cancellationToken)).Is(out var rate, out _)
+        && Satoshi(version.MaxFee) < rate.For(SignedOf(version).VirtualSize);
+
     public SigningSubject SubjectOf(ReadOnlyMemory<byte> transaction) =>
         new SigningSubject.Document(SigningAlgorithm.BitcoinTransaction, Hash256.Sha256(transaction.Span), Account.Key);
 
