@@ -1,9 +1,10 @@
 using System.Net.Sockets;
+using System.Security.Authentication;
 
 namespace VaultGrid.Enclave.Contracts;
 
 /// <summary>
-/// The socket client: many calls in flight over one Unix-socket connection, which is made when it is needed and made again when it broke.
+/// The socket client: many calls in flight over one connection, which is made when it is needed and made again when it broke.
 /// Safe for use from any thread.
 /// </summary>
 /// <remarks>
@@ -50,10 +51,10 @@ public sealed class EnclaveConnection : IEnclavePort, IAsyncDisposable
             if (inFlight > _options.CallsInFlight)
                 return new Refusal(RefusalCode.EnclaveBusy, $"{_options.CallsInFlight} calls to the enclave are in flight; try again");
 
-            var link = _link is { IsAlive: true } alive ? alive : await ConnectAsync(cancellationToken).ConfigureAwait(false);
-            return link is null
-                ? Detached(_options.SocketPath)
-                : await link.CallAsync(kind, body, inFlight > Crowd, cancellationToken).ConfigureAwait(false);
+            var linked = _link is { IsAlive: true } alive ? alive : await ConnectAsync(cancellationToken).ConfigureAwait(false);
+            return linked.Is(out var link, out var refusal)
+                ? await link.CallAsync(kind, body, inFlight > Crowd, cancellationToken).ConfigureAwait(false)
+                : refusal;
         }
         finally
         {
@@ -73,19 +74,20 @@ public sealed class EnclaveConnection : IEnclavePort, IAsyncDisposable
 
     internal static Refusal Detached(string path) => new(RefusalCode.EnclaveDetached, $"the enclave at {path} can't be reached");
 
-    private async Task<EnclaveLink?> ConnectAsync(CancellationToken cancellationToken)
+    private async Task<Outcome<EnclaveLink>> ConnectAsync(CancellationToken cancellationToken)
     {
         await _connecting.WaitAsync(cancellationToken).ConfigureAwait(false);
         try
         {
             if (_disposed)
-                return null;
+                return Detached(_options.SocketPath);
             if (_link is { IsAlive: true } made)
                 return made;
 
             _link?.Close();
             _link = null;
-            return _link = await OpenAsync(cancellationToken).ConfigureAwait(false);
+            var opened = await OpenAsync(cancellationToken).ConfigureAwait(false);
+            return opened.Is(out var stream, out var refusal) ? _link = new EnclaveLink(stream, _options) : refusal;
         }
         finally
         {
@@ -93,28 +95,35 @@ public sealed class EnclaveConnection : IEnclavePort, IAsyncDisposable
         }
     }
 
-    private async Task<EnclaveLink?> OpenAsync(CancellationToken cancellationToken)
+    private async Task<Outcome<Stream>> OpenAsync(CancellationToken cancellationToken)
     {
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         patience.CancelAfter(_options.Patience);
-        var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
+        var socket = _options.Tcp is null
+            ? new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified)
+            : new Socket(SocketType.Stream, ProtocolType.Tcp);
         try
         {
-            await socket.ConnectAsync(new UnixDomainSocketEndPoint(_options.SocketPath), patience.Token).ConfigureAwait(false);
-            return new EnclaveLink(socket, _options);
+            var address = _options.Tcp?.Address ?? new UnixDomainSocketEndPoint(_options.SocketPath);
+            await socket.ConnectAsync(address, patience.Token).ConfigureAwait(false);
+            Stream stream = _options.Tcp is { Key: var key }
+                ? await key.ConnectAsync(socket, patience.Token).ConfigureAwait(false)
+                : new NetworkStream(socket, ownsSocket: true);
+            return stream;
         }
-        catch (Exception failed)
-            when (failed is SocketException or ArgumentException
-                || (failed is OperationCanceledException && !cancellationToken.IsCancellationRequested)
-            )
+        catch (Exception failed) when (failed is SocketException or IOException or ArgumentException or OperationCanceledException)
         {
             socket.Dispose();
-            return null;
+            cancellationToken.ThrowIfCancellationRequested();
+            return Detached(_options.SocketPath);
         }
-        catch (OperationCanceledException)
+        catch (AuthenticationException)
         {
             socket.Dispose();
-            throw;
+            return new Refusal(
+                RefusalCode.EnclaveDetached,
+                $"the TLS handshake with {_options.SocketPath} failed: no enclave runs there, or it has another link key"
+            );
         }
     }
 }

@@ -1,6 +1,5 @@
 using System.Buffers;
 using System.Collections.Concurrent;
-using System.Net.Sockets;
 using VaultGrid.Enclave.Contracts.Framing;
 
 namespace VaultGrid.Enclave.Contracts;
@@ -8,7 +7,7 @@ namespace VaultGrid.Enclave.Contracts;
 /// <summary>One connection of an <see cref="EnclaveConnection"/>, from its making to its end.</summary>
 internal sealed class EnclaveLink
 {
-    private readonly Socket _socket;
+    private readonly Stream _stream;
     private readonly EnclaveConnectionOptions _options;
     private readonly FrameSender _calls;
     private readonly ConcurrentDictionary<ulong, Waiting> _waiting = new();
@@ -16,10 +15,10 @@ internal sealed class EnclaveLink
     private volatile bool _ended;
     private volatile bool _knowsNoTraces;
 
-    public EnclaveLink(Socket socket, EnclaveConnectionOptions options)
+    public EnclaveLink(Stream stream, EnclaveConnectionOptions options)
     {
-        (_socket, _options) = (socket, options);
-        _calls = new FrameSender(socket, backlog: 64 * 1024 * 1024, options.Patience);
+        (_stream, _options) = (stream, options);
+        _calls = new FrameSender(stream, backlog: 64 * 1024 * 1024, options.Patience);
         _ = _calls.Failed.ContinueWith(
             _ => Close(),
             CancellationToken.None,
@@ -83,7 +82,7 @@ internal sealed class EnclaveLink
     public void Close()
     {
         _ended = true;
-        _socket.Dispose();
+        _stream.Dispose();
         foreach (var (correlation, _) in _waiting)
         {
             if (_waiting.TryRemove(correlation, out var answer))
@@ -101,9 +100,9 @@ internal sealed class EnclaveLink
     {
         try
         {
-            await new FrameReader(_socket, _options.Patience).ReadAsync(Take, CancellationToken.None).ConfigureAwait(false);
+            await new FrameReader(_stream, _options.Patience).ReadAsync(Take, CancellationToken.None).ConfigureAwait(false);
         }
-        catch (Exception gone) when (gone is SocketException or IOException or OperationCanceledException or ObjectDisposedException)
+        catch (Exception gone) when (gone is IOException or OperationCanceledException or ObjectDisposedException)
         {
             // The enclave went, or stalled: calls that wait are told so.
         }

@@ -1,3 +1,4 @@
+using VaultGrid;
 using VaultGrid.Enclave;
 
 if (args is ["--help" or "-h" or "help"] or ["run" or "preflight" or "probe", "--help"])
@@ -9,6 +10,12 @@ if (args is ["--help" or "-h" or "help"] or ["run" or "preflight" or "probe", "-
 if (args is ["--version"])
 {
     Console.Out.WriteLine(EnclaveCore.Software);
+    return ExitCodes.Done;
+}
+
+if (args is ["measure"])
+{
+    Console.Out.WriteLine(ProgramMeasurement.Value);
     return ExitCodes.Done;
 }
 
@@ -32,7 +39,14 @@ if (!CommandLine.Parse(asJson ? [.. rest.Where(word => word != "--json")] : rest
 }
 
 // First of all, before a secret is read.
-var exposed = Hardening.WithoutDiagnostics(options).Then(_ => Hardening.Apply()).Then(_ => Hardening.CloseDoors(options)).Refusal;
+var hardened = Hardening.WithoutDiagnostics(options).Then(_ => Hardening.Apply());
+
+// The sandbox allows no new socket of the internet.
+TcpEntrance? port = null;
+if (hardened.Refusal is null && args[0] == "run" && options.Listen is { } address)
+    hardened = TcpEntrance.Open(address, options.LinkKeyFile!).Is(out port, out var unopened) ? default(Done) : unopened;
+
+var exposed = hardened.Then(_ => Hardening.CloseDoors(options)).Refusal;
 if (exposed is not null && !isPreflight)
 {
     Notices.Say($"error: {exposed}");
@@ -45,7 +59,7 @@ try
         return Preflight.Run(options, exposed, asJson);
     if (args[0] == "check-sandbox")
         return SandboxCheck.Run(options, Console.Out) ? ExitCodes.Done : ExitCodes.Refused;
-    return await EnclaveHost.RunAsync(options);
+    return await EnclaveHost.RunAsync(options, port: port);
 }
 catch (Exception fault) when (fault is not OutOfMemoryException)
 {

@@ -63,9 +63,8 @@ public sealed class ServerGuardTests : IDisposable
 
     private Outcome<EnclaveServer> Start(string path) =>
         EnclaveServer.Start(
-            path,
+            new UnixEntrance(path, new HashSet<uint> { Native.Posix.EffectiveUser() }),
             _store.Core!,
-            new HashSet<uint> { Native.Posix.EffectiveUser() },
             new ServerLimits { CallsUnderWay = 1, FrameTime = TimeSpan.FromMinutes(3) }
         );
 }

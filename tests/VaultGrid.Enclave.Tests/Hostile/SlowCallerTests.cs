@@ -14,7 +14,7 @@ public sealed class SlowCallerTests : IAsyncLifetime
     {
         var core = _store.TryStart().Value;
         var limits = new ServerLimits { FrameTime = TimeSpan.FromMilliseconds(200), Connections = 3 };
-        _server = EnclaveServer.Start(Path, core, new HashSet<uint> { Native.Posix.EffectiveUser() }, limits).Value;
+        _server = EnclaveServer.Start(new UnixEntrance(Path, new HashSet<uint> { Native.Posix.EffectiveUser() }), core, limits).Value;
         return ValueTask.CompletedTask;
     }
 

@@ -24,6 +24,15 @@ internal sealed class EnclaveProcess : IAsyncDisposable
         File.SetUnixFileMode(KeyFile, UnixFileMode.UserRead | UnixFileMode.UserWrite);
     }
 
+    /// <summary>The program as it is installed, which eng/precompile makes; a test that needs it is skipped without it.</summary>
+    public static string Native =>
+        Repository.PathOf(".build", "enclave", "vaultgrid-enclave") is var native && File.Exists(native)
+            ? native
+            : throw Xunit.Sdk.SkipException.ForSkip("eng/precompile has not compiled the enclave");
+
+    /// <summary>True where a test is about <see cref="Native"/>.</summary>
+    public bool IsNative { get; init; }
+
     public string Root { get; }
 
     public string KeyFile => Path.Combine(Root, "key");
@@ -138,9 +147,10 @@ internal sealed class EnclaveProcess : IAsyncDisposable
     private Process Start(IEnumerable<string> arguments)
     {
         var program =
-            MayBeNative && !Soak.IsOn && Environment.GetEnvironmentVariable("VAULTGRID_BIN") is { Length: > 0 } native
+            IsNative ? Native
+            : MayBeNative && !Soak.IsOn && Environment.GetEnvironmentVariable("VAULTGRID_BIN") is { Length: > 0 } native
                 ? Path.Combine(native, "vaultgrid-enclave")
-                : Program;
+            : Program;
         var start = new ProcessStartInfo(program, arguments) { RedirectStandardOutput = true, RedirectStandardError = true };
         start.Environment.Remove("DOTNET_EnableDiagnostics");
         start.Environment.Remove("VAULTGRID_ENCLAVE_HARDENED");

@@ -10,7 +10,12 @@ internal static class FilterMachine
 
     public static uint Errno(uint number) => 0x0005_0000 | number;
 
-    public static uint Run(IReadOnlyList<SeccompProgram.Instruction> program, Architecture architecture, uint number, uint argument)
+    public static uint Run(
+        IReadOnlyList<SeccompProgram.Instruction> program,
+        Architecture architecture,
+        uint number,
+        params uint[] arguments
+    )
     {
         uint accumulator = 0;
         for (var at = 0; ; at++)
@@ -23,7 +28,7 @@ internal static class FilterMachine
                     {
                         0 => number,
                         4 => architecture == Architecture.X64 ? 0xC000_003E : 0xC000_00B7,
-                        16 => argument,
+                        >= 16 and < 64 when operand % 8 == 0 => arguments.ElementAtOrDefault(((int)operand - 16) / 8),
                         _ => throw new InvalidOperationException($"loads at {operand}"),
                     };
                     break;

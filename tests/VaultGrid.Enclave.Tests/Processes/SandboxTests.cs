@@ -55,7 +55,7 @@ public sealed class SandboxTests : IAsyncDisposable
         int Number(SystemCall call) => architecture == Architecture.X64 ? call.X64 : call.Arm64;
 
         Assert.True(program.Length < 4096);
-        var allowed = AllowedCalls.Always.Select(Number).Where(number => number >= 0).ToHashSet();
+        var allowed = AllowedCalls.Always.Append(AllowedCalls.Narrow).Select(Number).Where(number => number >= 0).ToHashSet();
         HashSet<int> judged = [.. AllowedCalls.Sockets.Select(Number), Number(AllowedCalls.Clone), Number(AllowedCalls.CloneThree)];
         for (var number = 0; number < 600; number++)
         {

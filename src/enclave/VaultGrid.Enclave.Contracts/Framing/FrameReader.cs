@@ -1,6 +1,5 @@
 using System.Buffers;
 using System.IO.Pipelines;
-using System.Net.Sockets;
 
 namespace VaultGrid.Enclave.Contracts.Framing;
 
@@ -8,9 +7,9 @@ namespace VaultGrid.Enclave.Contracts.Framing;
 /// Reads the frames of one connection, strictly: what is no frame ends it, and so does a frame that takes too long from its first byte to
 /// its last.
 /// </summary>
-/// <param name="socket">The connection; stays the caller's.</param>
+/// <param name="stream">The connection; stays the caller's.</param>
 /// <param name="frameTime">How long one frame may take.</param>
-internal sealed class FrameReader(Socket socket, TimeSpan frameTime)
+internal sealed class FrameReader(Stream stream, TimeSpan frameTime)
 {
     private const int BufferSize = 32 * 1024;
 
@@ -22,29 +21,18 @@ internal sealed class FrameReader(Socket socket, TimeSpan frameTime)
 
     /// <summary>Reads until the peer closes, a frame is malformed, or the token says so.</summary>
     /// <returns>Why the connection has to end, or null where the peer closed between two frames.</returns>
-    /// <exception cref="SocketException">The connection broke.</exception>
+    /// <exception cref="IOException">The connection broke.</exception>
     /// <exception cref="OperationCanceledException">A frame took too long, or the token said so.</exception>
     public async Task<Refusal?> ReadAsync(FrameHandler take, CancellationToken cancellationToken)
     {
-        var stream = new NetworkStream(socket, ownsSocket: false);
-        await using (stream.ConfigureAwait(false))
+        var reader = PipeReader.Create(stream, new StreamPipeReaderOptions(bufferSize: BufferSize, minimumReadSize: 4096, leaveOpen: true));
+        try
         {
-            var reader = PipeReader.Create(
-                stream,
-                new StreamPipeReaderOptions(bufferSize: BufferSize, minimumReadSize: 4096, leaveOpen: true)
-            );
-            try
-            {
-                return await ReadAsync(reader, take, cancellationToken).ConfigureAwait(false);
-            }
-            catch (IOException broken) when (broken.InnerException is SocketException inner)
-            {
-                throw new SocketException((int)inner.SocketErrorCode, broken.Message);
-            }
-            finally
-            {
-                await reader.CompleteAsync().ConfigureAwait(false);
-            }
+            return await ReadAsync(reader, take, cancellationToken).ConfigureAwait(false);
+        }
+        finally
+        {
+            await reader.CompleteAsync().ConfigureAwait(false);
         }
     }
 

@@ -1,5 +1,4 @@
 using System.Buffers;
-using System.Net.Sockets;
 
 namespace VaultGrid.Enclave.Contracts.Framing;
 
@@ -7,10 +6,10 @@ namespace VaultGrid.Enclave.Contracts.Framing;
 /// Frames of one connection on their way out: whoever has one appends it; who finds nobody sending sends all that gathers meanwhile, many
 /// frames in one write.
 /// </summary>
-/// <param name="socket">The connection; stays the caller's.</param>
+/// <param name="stream">The connection; stays the caller's.</param>
 /// <param name="backlog">The most bytes that may wait: a peer that doesn't read is given up before it costs more.</param>
 /// <param name="stall">The longest that one write may take.</param>
-internal sealed class FrameSender(Socket socket, int backlog, TimeSpan stall) : IThreadPoolWorkItem
+internal sealed class FrameSender(Stream stream, int backlog, TimeSpan stall) : IThreadPoolWorkItem
 {
     private const int KeptCapacity = 1024 * 1024;
 
@@ -98,16 +97,12 @@ internal sealed class FrameSender(Socket socket, int backlog, TimeSpan stall) : 
             using var patience = new CancellationTokenSource();
             while (TrySwap())
             {
-                for (var rest = _leaving.WrittenMemory; rest.Length > 0; )
-                {
-                    patience.CancelAfter(stall);
-                    rest = rest[await socket.SendAsync(rest, SocketFlags.None, patience.Token).ConfigureAwait(false)..];
-                }
-
+                patience.CancelAfter(stall);
+                await stream.WriteAsync(_leaving.WrittenMemory, patience.Token).ConfigureAwait(false);
                 patience.CancelAfter(Timeout.InfiniteTimeSpan);
             }
         }
-        catch (Exception gone) when (gone is SocketException or OperationCanceledException or ObjectDisposedException)
+        catch (Exception gone) when (gone is IOException or OperationCanceledException or ObjectDisposedException)
         {
             lock (_gate)
                 Die();

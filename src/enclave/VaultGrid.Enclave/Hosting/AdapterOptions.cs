@@ -62,6 +62,7 @@ internal static class AdapterOptions
             (AdapterKind.Pkcs11, "--pkcs11-device", !options.Pkcs11Devices.IsEmpty),
             (AdapterKind.Pkcs11, "--pkcs11-pin-file", options.Pkcs11PinFile is not null),
             (AdapterKind.Pkcs11, "--pkcs11-network", options.IsNetworked),
+            (AdapterKind.Pkcs11, "--pkcs11-makes-code", options.Pkcs11MakesCode),
             (AdapterKind.Tpm, "--tpm-tcti", options.TpmTcti is not null),
             (AdapterKind.Tpm, "--tpm-pcrs", options.TpmPcrs is not null),
             (AdapterKind.Tpm, "--tpm-nv-index", options.TpmNvIndex is not null),

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Net;
 
 namespace VaultGrid.Enclave;
 
@@ -7,7 +8,7 @@ internal static class CommandLine
 {
     /// <summary>The help.</summary>
     public const string Help = """
-        vaultgrid-enclave: one vault node's enclave. It holds the node's keys and answers calls on a Unix socket.
+        vaultgrid-enclave: one vault node's enclave. It holds the node's keys and answers calls on a Unix socket, or over TLS.
 
         Usage:
           vaultgrid-enclave run --store DIR --socket PATH (--sealing-key-file FILE | --passphrase-file FILE) [options]
@@ -17,11 +18,14 @@ internal static class CommandLine
           vaultgrid-enclave check-sandbox --store DIR --socket PATH … (the same options)
           vaultgrid-enclave preflight --store DIR --socket PATH … (the same options) [--json]
           vaultgrid-enclave probe --socket PATH [--timeout S]
+          vaultgrid-enclave measure
           vaultgrid-enclave --help | --version
 
         Options:
           --store DIR               where the sealed store lies; made if it isn't there; open to its owner alone
           --socket PATH             the Unix socket to listen on; at most 107 bytes
+          --listen ADDRESS:PORT     a TCP port in place of the socket, for an enclave in a machine of its own: 0.0.0.0:7443
+          --link-key-file FILE      32 random bytes that the silo has too: the key of their TLS on that port
           --adapter KIND            what seals the store and holds the D key: software (the default), pkcs11, tpm or tee; a store stays with its own
 
         Software:
@@ -54,10 +58,12 @@ internal static class CommandLine
                                     else they all stay until somebody moves them away
           --writable DIR            the process may write there beside store, socket and guard: for a token's library; may be repeated
           --pkcs11-network          the token's library reaches its HSM over the network; else no socket but Unix ones can be made
+          --pkcs11-makes-code       the token's library writes code and runs it; else no memory can be both writable and executable
 
         check-sandbox tries what a running enclave must not be able to do, and says how it went; it opens no store.
         preflight checks sandbox, locked memory, libraries, directory, adapter and clock, and exits with 1 if a check fails; it opens no store.
         probe exits with 0 if the enclave tells its status within --timeout seconds (10), and else with 1.
+        measure prints the measurement of this program's files, as its attestation will have it.
 
         For tests and rehearsals only, never with real keys:
           --unsafe-clock-offset S   moves the enclave's clock by S seconds
@@ -88,8 +94,10 @@ internal static class CommandLine
             options = next;
         }
 
-        if (options.Store.Length == 0 || options.Socket.Length == 0)
-            return Usage("--store and --socket are needed");
+        if (options.Store.Length == 0 || (options.Socket.Length == 0) == (options.Listen is null))
+            return Usage("--store and --socket are needed, or --listen in place of --socket");
+        if ((options.Listen is null) != (options.LinkKeyFile is null))
+            return Usage("--listen and --link-key-file go together");
         return AdapterOptions.Check(options) is { } wrong ? Usage(wrong) : options;
     }
 
@@ -102,6 +110,7 @@ internal static class CommandLine
             "--without-witnesses" => options with { Witnesses = false },
             "--unsafe-no-sandbox" => options with { UnsafeNoSandbox = true },
             "--pkcs11-network" => options with { IsNetworked = true },
+            "--pkcs11-makes-code" => options with { Pkcs11MakesCode = true },
             _ => null,
         };
 
@@ -110,6 +119,8 @@ internal static class CommandLine
         {
             "--store" => options with { Store = value },
             "--socket" => options with { Socket = value },
+            "--listen" => IPEndPoint.TryParse(value, out var address) && address.Port != 0 ? options with { Listen = address } : null,
+            "--link-key-file" => options with { LinkKeyFile = value },
             "--adapter" => AdapterOptions.Kind(value) is { } kind ? options with { Adapter = kind } : null,
             "--pkcs11-module" => options with { Pkcs11Module = value },
             "--pkcs11-token" => options with { Pkcs11Token = value },

@@ -13,15 +13,16 @@ internal static class EnclaveHost
     /// <summary>Runs; the exit code.</summary>
     /// <param name="options">What it was told.</param>
     /// <param name="witness">Told of every nonce that is spent; null in service.</param>
-    public static async Task<int> RunAsync(EnclaveOptions options, INonceWitness? witness = null)
+    /// <param name="port">The TCP port, where the options name one.</param>
+    public static async Task<int> RunAsync(EnclaveOptions options, INonceWitness? witness = null, IEntrance? port = null)
     {
         if (!Libraries.Check().Then(_ => Compose(options, witness)).Is(out var core, out var refusal))
             return Refuse(refusal);
         using (core)
         {
             var limits = new ServerLimits { Connections = options.Connections };
-            var users = options.Users.Add(Posix.EffectiveUser());
-            if (!EnclaveServer.Start(options.Socket, core, users, limits).Is(out var server, out refusal))
+            var entrance = port ?? new UnixEntrance(options.Socket, options.Users.Add(Posix.EffectiveUser()));
+            if (!Hardening.CloseCode(options).Then(_ => EnclaveServer.Start(entrance, core, limits)).Is(out var server, out refusal))
                 return Refuse(refusal);
             await using (server)
             {
@@ -72,7 +73,10 @@ internal static class EnclaveHost
         using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
         using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);
         using var stopping = new CancellationTokenSource();
-        var reporting = Systemd.ReportAsync(options.Socket, stopping.Token);
+        var reporting = Systemd.ReportAsync(
+            timeout => options.Listen is null ? Probe.FailureAsync(options.Socket, timeout) : Probe.FailureAsync(core, timeout),
+            stopping.Token
+        );
         using var watch = new PeriodicTimer(Watch);
         while (!stop.Task.IsCompleted && !core.IsBroken)
         {

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Net;
 
 namespace VaultGrid.Enclave;
 
@@ -7,7 +8,14 @@ internal sealed record EnclaveOptions
 {
     public required string Store { get; init; }
 
+    /// <summary>The Unix socket; empty with <see cref="Listen"/>.</summary>
     public required string Socket { get; init; }
+
+    /// <summary>The TCP port that takes the socket's place.</summary>
+    public IPEndPoint? Listen { get; init; }
+
+    /// <summary>The file of the <see cref="LinkKey"/> for that port.</summary>
+    public string? LinkKeyFile { get; init; }
 
     /// <summary>What the enclave rests on.</summary>
     public AdapterKind Adapter { get; init; } = AdapterKind.Software;
@@ -69,6 +77,9 @@ internal sealed record EnclaveOptions
 
     /// <summary>True where the adapter's library reaches its device over the network.</summary>
     public bool IsNetworked { get; init; }
+
+    /// <summary>True where the token's library needs memory that it can write and then run.</summary>
+    public bool Pkcs11MakesCode { get; init; }
 
     /// <summary>For tests and rehearsals only: no system-call filter, and files writable as for any process.</summary>
     public bool UnsafeNoSandbox { get; init; }

@@ -1,6 +1,7 @@
 using System.Collections;
 using System.ComponentModel;
 using System.Globalization;
+using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using VaultGrid.Enclave.Native;
 
@@ -80,8 +81,20 @@ internal static class Hardening
             return default(Done);
         }
 
-        return Seccomp.Install(options.IsNetworked);
+        return Seccomp.LimitCalls(options.IsNetworked).Then(done => MakesCode(options) ? done : Seccomp.LimitCode(loadsLibraries: true));
     }
+
+    /// <summary>
+    /// From here on no code is added to the process, not from a file either. Libraries of tokens and TPMs load others as they go, so with
+    /// them that stays possible.
+    /// </summary>
+    public static Outcome<Done> CloseCode(EnclaveOptions options) =>
+        MakesCode(options) || options is not { UnsafeNoSandbox: false, Pkcs11Module: null, TpmTcti: null }
+            ? default(Done)
+            : Seccomp.LimitCode(loadsLibraries: false);
+
+    /// <summary>True if the process writes code and runs it: the JIT does, and some tokens' libraries.</summary>
+    public static bool MakesCode(EnclaveOptions options) => RuntimeFeature.IsDynamicCodeCompiled || options.Pkcs11MakesCode;
 
     private static Outcome<Done> Confine(Func<Outcome<Done>> restrict)
     {
@@ -116,6 +129,8 @@ internal static class Hardening
     internal static void RemoveDiagnosticsPorts()
     {
         var folder = Path.GetTempPath();
+        if (!Directory.Exists(folder))
+            return;
         foreach (var pattern in new[] { "dotnet-diagnostic-{0}-*-socket", "clr-debug-pipe-{0}-*-in", "clr-debug-pipe-{0}-*-out" })
         {
             var own = string.Format(CultureInfo.InvariantCulture, pattern, Environment.ProcessId);

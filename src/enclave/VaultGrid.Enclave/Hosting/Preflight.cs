@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using VaultGrid.Crypto.Pkcs11;
 using VaultGrid.Enclave.Native;
 using VaultGrid.Model.Preflight;
@@ -41,6 +42,8 @@ internal static class Preflight
         }
 
         yield return PreflightCheck.Ok("libraries", "all native libraries load and compute");
+        if (options.LinkKeyFile is { } linkKey)
+            yield return Link(linkKey);
         if (!StoreDirectory.Take(options.Store).Is(out var directory, out var refusal))
         {
             yield return PreflightCheck.Failed("store", refusal.Detail);
@@ -59,11 +62,25 @@ internal static class Preflight
     {
         var failed = SandboxCheck.Try(options).Where(rule => !rule.Holds).ToList();
         if (failed.Count == 0)
-            return PreflightCheck.Ok("sandbox", "every rule of check-sandbox holds");
+            return PreflightCheck.Ok(
+                "sandbox",
+                RuntimeFeature.IsDynamicCodeCompiled
+                    ? "every rule of check-sandbox holds; this build runs on the JIT, which makes code in memory (docs/sandbox.md)"
+                    : "every rule of check-sandbox holds"
+            );
 
         // An enclave runs on a kernel without Landlock too.
         var status = failed.All(rule => rule.NeedsLandlock) ? PreflightStatus.Warning : PreflightStatus.Failed;
         return new("sandbox", status, $"these rules don't hold: {string.Join("; ", failed.Select(rule => rule.Text))}");
+    }
+
+    private static PreflightCheck Link(string file)
+    {
+        const string Name = "link-key";
+        if (!LinkKey.Load(file).Is(out var key, out var refusal))
+            return PreflightCheck.Failed(Name, refusal.Detail);
+        key.Dispose();
+        return PreflightCheck.Ok(Name, $"{file} is private and well formed");
     }
 
     private static PreflightCheck LockedMemory()

@@ -39,6 +39,19 @@ internal static class Probe
         }
     }
 
+    /// <summary>The same from inside, for an enclave that can't connect to its own port.</summary>
+    public static async Task<string?> FailureAsync(EnclaveCore core, TimeSpan timeout)
+    {
+        try
+        {
+            return (await Task.Run(() => core.Handle(EnclaveCallKind.Status, [])).WaitAsync(timeout)).Refusal?.Detail;
+        }
+        catch (TimeoutException)
+        {
+            return $"the enclave did not answer within {timeout.TotalSeconds} s";
+        }
+    }
+
     private static (string Socket, int Seconds)? Parse(string[] arguments) =>
         arguments switch
         {

@@ -9,8 +9,8 @@ internal static class Systemd
     // Several probes fit into the watchdog's time, so that one late answer doesn't end the enclave.
     private const int ProbesPerTimeout = 4;
 
-    /// <summary>Reports readiness, and feeds the watchdog for each probe of the enclave's own socket that is answered.</summary>
-    public static async Task ReportAsync(string socket, CancellationToken stopping)
+    /// <summary>Reports readiness, and feeds the watchdog for each probe that finds no failure in the time that it is given.</summary>
+    public static async Task ReportAsync(Func<TimeSpan, Task<string?>> probe, CancellationToken stopping)
     {
         if (Environment.GetEnvironmentVariable("NOTIFY_SOCKET") is not { Length: > 0 } manager)
             return;
@@ -21,7 +21,7 @@ internal static class Systemd
         var period = TimeSpan.FromMicroseconds(microseconds) / ProbesPerTimeout;
         while (!stopping.IsCancellationRequested)
         {
-            if (await Probe.FailureAsync(socket, period) is { } failure)
+            if (await probe(period) is { } failure)
                 Notices.Say($"warning: the watchdog was not fed: {failure}");
             else
                 Notify(manager, "WATCHDOG=1"u8);

@@ -13,7 +13,7 @@ internal static partial class Posix
     public const int ResourceLockedMemory = 8;
     public const int CloseOnExec = 0x80000;
 
-    private const string Library = "libc";
+    public const string Library = "libc";
 
     // int prctl(int option, unsigned long arg2, unsigned long arg3, unsigned long arg4, unsigned long arg5); 0 = done
     [LibraryImport(Library, EntryPoint = "prctl", SetLastError = true)]

@@ -163,6 +163,9 @@ internal static class AllowedCalls
     /// <summary>Allowed for Unix sockets alone; for network HSMs for the internet's as well.</summary>
     public static IReadOnlyList<SystemCall> Sockets { get; } = [new("socket", 41, 198), new("socketpair", 53, 199)];
 
+    /// <summary>Allowed, since another filter can only forbid more (<see cref="CodeFilter"/>).</summary>
+    public static SystemCall Narrow { get; } = new("seccomp", 317, 277);
+
     /// <summary>Allowed where it makes a thread, not a process.</summary>
     public static SystemCall Clone { get; } = new("clone", 56, 220);
 

@@ -27,6 +27,12 @@ internal static class SandboxCheck
     public static IReadOnlyList<SandboxRule> Try(EnclaveOptions options)
     {
         var starts = Starts();
+        SandboxRule[] ofCode = Hardening.MakesCode(options)
+            ? []
+            : [new("no memory is both writable and executable", MemoryCheck.KeepsCodeAndDataApart())];
+        SandboxRule[] ofSocket = options.Listen is null
+            ? [new("the socket's directory is writable", Writes(Path.GetDirectoryName(Path.GetFullPath(options.Socket))!))]
+            : [];
         return
         [
             new("a socket of the internet is refused", !Opens(AddressFamily.InterNetwork) || options.IsNetworked),
@@ -55,7 +61,8 @@ internal static class SandboxCheck
                 NeedsLandlock: true
             ),
             new("the store is writable", Writes(options.Store)),
-            new("the socket's directory is writable", Writes(Path.GetDirectoryName(Path.GetFullPath(options.Socket))!)),
+            .. ofSocket,
+            .. ofCode,
         ];
     }
 

@@ -10,7 +10,9 @@ internal static class SandboxPlaces
     {
         if (!Directory.Exists(options.Store))
             Directory.CreateDirectory(options.Store, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
-        List<string> all = [options.Store, Parent(options.Socket)];
+        List<string> all = [options.Store];
+        if (options.Listen is null)
+            all.Add(Parent(options.Socket));
         if (options.VersionGuard is { } guard)
             all.Add(Parent(guard));
         all.AddRange(options.Writable);

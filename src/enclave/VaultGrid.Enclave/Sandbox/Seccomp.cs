@@ -4,24 +4,30 @@ using VaultGrid.Enclave.Native;
 
 namespace VaultGrid.Enclave;
 
-/// <summary>Puts the filter of <see cref="SeccompProgram"/> onto every thread of this process, for good.</summary>
+/// <summary>Puts filters onto every thread of this process, for good.</summary>
 internal static class Seccomp
 {
     private const nint SetFilter = 1;
     private const nint AllThreads = 1;
 
-    /// <summary>Installs it. New privileges must have been given up before.</summary>
-    public static unsafe Outcome<Done> Install(bool isNetworked)
-    {
-        var architecture = RuntimeInformation.ProcessArchitecture;
-        if (SeccompProgram.For(architecture, isNetworked) is not { } program)
-            return new Refusal(RefusalCode.EnclaveFault, $"this program has no system-call filter for {architecture}");
+    private static Architecture Machine => RuntimeInformation.ProcessArchitecture;
 
+    /// <summary>Installs <see cref="SeccompProgram"/>. New privileges must have been given up before.</summary>
+    public static Outcome<Done> LimitCalls(bool isNetworked) =>
+        SeccompProgram.For(Machine, isNetworked) is { } program
+            ? Install(program)
+            : new Refusal(RefusalCode.EnclaveFault, $"this program has no system-call filter for {Machine}");
+
+    /// <summary>Installs <see cref="CodeFilter"/>, after <see cref="LimitCalls"/>.</summary>
+    public static Outcome<Done> LimitCode(bool loadsLibraries) => Install(CodeFilter.For(Machine, loadsLibraries));
+
+    private static unsafe Outcome<Done> Install(SeccompProgram.Instruction[] program)
+    {
         fixed (SeccompProgram.Instruction* first = program)
         {
             // struct sock_fprog { unsigned short len; struct sock_filter *filter; }
             var filter = new Filter((ushort)program.Length, (nint)first);
-            var number = architecture == Architecture.X64 ? 317 : 277;
+            var number = Machine == Architecture.X64 ? AllowedCalls.Narrow.X64 : AllowedCalls.Narrow.Arm64;
             return Posix.SystemCall(number, SetFilter, AllThreads, (nint)(&filter), 0) == 0
                 ? default(Done)
                 : new Refusal(

@@ -8,20 +8,20 @@ namespace VaultGrid.Enclave;
 /// </summary>
 internal static class SeccompProgram
 {
-    private const ushort Load = 0x20,
+    internal const ushort Load = 0x20,
         JumpIfEqual = 0x15,
         JumpIfSet = 0x45,
         JumpIfAtLeast = 0x35,
         Return = 0x06;
 
     // struct seccomp_data { int nr; __u32 arch; __u64 instruction_pointer; __u64 args[6]; }, of an argument the lower half.
-    private const uint NumberAt = 0,
+    internal const uint NumberAt = 0,
         ArchitectureAt = 4,
         FirstArgumentAt = 16;
-    private const uint Allow = 0x7fff_0000,
+    internal const uint Allow = 0x7fff_0000,
         KillProcess = 0x8000_0000,
         Fail = 0x0005_0000;
-    private const uint NotPermitted = 1,
+    internal const uint NotPermitted = 1,
         NoSuchCall = 38,
         NoSuchFamily = 97;
     private const uint CloneThread = 0x0001_0000;
@@ -63,7 +63,7 @@ internal static class SeccompProgram
             new(JumpIfAtLeast, 0, 1, X32),
             new(Return, 0, 0, KillProcess),
         ];
-        foreach (var call in AllowedCalls.Always.Where(call => number(call) >= 0))
+        foreach (var call in AllowedCalls.Always.Append(AllowedCalls.Narrow).Where(call => number(call) >= 0))
         {
             program.Add(new(JumpIfEqual, 0, 1, (uint)number(call)));
             program.Add(new(Return, 0, 0, Allow));

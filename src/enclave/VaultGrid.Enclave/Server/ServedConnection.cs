@@ -1,6 +1,5 @@
 using System.Buffers;
 using System.Diagnostics;
-using System.Net.Sockets;
 using VaultGrid.Enclave.Contracts.Framing;
 
 namespace VaultGrid.Enclave;
@@ -9,11 +8,11 @@ namespace VaultGrid.Enclave;
 /// One caller's connection: hands each call to the thread pool and answers as they are done. A frame that can't be read gets a refusal and
 /// ends the connection, since where the next one starts is not known.
 /// </summary>
-internal sealed class ServedConnection(Socket socket, EnclaveServer server, ServerLimits limits)
+internal sealed class ServedConnection(Stream stream, EnclaveServer server, ServerLimits limits)
 {
     // Two of the largest answers.
-    private readonly FrameSender _answers = new(socket, 2 * EnclaveLimits.Frame, limits.FrameTime);
-    private readonly FrameReader _reader = new(socket, limits.FrameTime);
+    private readonly FrameSender _answers = new(stream, 2 * EnclaveLimits.Frame, limits.FrameTime);
+    private readonly FrameReader _reader = new(stream, limits.FrameTime);
     private readonly TaskCompletionSource _idle = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     // An urgent call that comes alone after so long goes on where it was read: to wake another thread takes a tenth of a millisecond where
@@ -43,7 +42,7 @@ internal sealed class ServedConnection(Socket socket, EnclaveServer server, Serv
             if (await _reader.ReadAsync(Take, ending.Token) is { } malformed)
                 Answer(0, malformed);
         }
-        catch (Exception gone) when (gone is SocketException or OperationCanceledException or ObjectDisposedException)
+        catch (Exception gone) when (gone is IOException or OperationCanceledException or ObjectDisposedException)
         {
             // The caller went, or stalled, or the enclave stops.
         }

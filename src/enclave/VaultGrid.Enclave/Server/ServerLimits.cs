@@ -3,6 +3,9 @@ namespace VaultGrid.Enclave;
 /// <summary>What one socket's callers may ask of the enclave.</summary>
 internal sealed record ServerLimits
 {
+    /// <summary>The most connections that wait to be accepted.</summary>
+    public const int Waiting = 128;
+
     /// <summary>The most connections at a time.</summary>
     public int Connections { get; init; } = 64;
 

@@ -1,4 +1,5 @@
 using System.Collections.Frozen;
+using System.Net;
 using VaultGrid.Enclave.Contracts;
 using VaultGrid.Grains.Enclaves;
 using VaultGrid.Silo.Hosting;
@@ -6,17 +7,29 @@ using VaultGrid.Silo.Hosting;
 namespace VaultGrid.Silo.Attachment;
 
 /// <summary>
-/// The enclaves at the sockets that the configuration names. Each connection is made at its first call, and again when it broke.
+/// The enclaves at the sockets and ports that the configuration names. Each connection is made at its first call, and again when it broke.
 /// </summary>
 internal sealed class SocketAttachments : IEnclaveAttachments, IAsyncDisposable
 {
     private readonly FrozenDictionary<NodeId, EnclaveConnection> _connections;
+    private readonly List<LinkKey> _keys = [];
 
     public SocketAttachments(SiloOptions options) =>
-        _connections = options.Enclaves.ToFrozenDictionary(
-            enclave => NodeId.Parse(enclave.Node),
-            enclave => new EnclaveConnection(enclave.Socket)
-        );
+        _connections = options.Enclaves.ToFrozenDictionary(enclave => NodeId.Parse(enclave.Node), Connect);
+
+    /// <summary>The meaning of <c>host:port</c>; null for any other text.</summary>
+    public static EndPoint? EndPointOf(string address)
+    {
+        if (IPEndPoint.TryParse(address, out var numeric))
+            return numeric.Port == 0 ? null : numeric;
+        return
+            address.Split(':') is [var host, var digits]
+            && Uri.CheckHostName(host) == UriHostNameType.Dns
+            && ushort.TryParse(digits, out var port)
+            && port != 0
+            ? new DnsEndPoint(host, port)
+            : null;
+    }
 
     public IEnclavePort? Find(NodeId node) => _connections.GetValueOrDefault(node);
 
@@ -24,5 +37,14 @@ internal sealed class SocketAttachments : IEnclaveAttachments, IAsyncDisposable
     {
         foreach (var connection in _connections.Values)
             await connection.DisposeAsync();
+        _keys.ForEach(key => key.Dispose());
+    }
+
+    private EnclaveConnection Connect(EnclaveAttachment enclave)
+    {
+        if (enclave.Address is null)
+            return new EnclaveConnection(enclave.Socket);
+        _keys.Add(LinkKey.Load(enclave.LinkKeyFile!).Value);
+        return new EnclaveConnection(EnclaveConnectionOptions.OverTcp(EndPointOf(enclave.Address)!, _keys[^1]));
     }
 }

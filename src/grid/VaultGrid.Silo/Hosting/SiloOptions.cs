@@ -60,7 +60,7 @@ public sealed class StorageOptions
     public TimeSpan KeepEvents { get; set; } = TimeSpan.FromDays(30);
 }
 
-/// <summary>An enclave at a socket of this machine.</summary>
+/// <summary>An enclave at a socket of this machine, or at a TCP port.</summary>
 public sealed class EnclaveAttachment
 {
     /// <summary>The node: <c>cluster/node</c>.</summary>
@@ -68,6 +68,14 @@ public sealed class EnclaveAttachment
 
     /// <summary>The enclave's Unix socket.</summary>
     public string Socket { get; set; } = "";
+
+    /// <summary>In place of the socket: where an enclave in a machine of its own listens, as <c>host:port</c>.</summary>
+    /// <value>None.</value>
+    public string? Address { get; set; }
+
+    /// <summary>The file of 32 random bytes that the enclave at that address has too.</summary>
+    /// <value>None.</value>
+    public string? LinkKeyFile { get; set; }
 }
 
 /// <summary>A plain listener for <c>/health/live</c> and <c>/health/ready</c>, for a silo without the relay's endpoints.</summary>

@@ -1,9 +1,11 @@
 using System.Net;
+using VaultGrid.Enclave.Contracts;
 using VaultGrid.Relay;
+using VaultGrid.Silo.Attachment;
 
 namespace VaultGrid.Silo.Hosting;
 
-/// <summary>Finds the first thing wrong with a silo's options, as one sentence that names the setting; pure.</summary>
+/// <summary>Finds the first thing wrong with a silo's options, as one sentence that names the setting.</summary>
 internal static class SiloOptionsCheck
 {
     // sockaddr_un.sun_path holds 108 bytes, the last of them zero.
@@ -45,19 +47,40 @@ internal static class SiloOptionsCheck
         var sockets = new HashSet<string>(StringComparer.Ordinal);
         for (var i = 0; i < enclaves.Count; i++)
         {
-            var (node, socket) = (enclaves[i].Node, enclaves[i].Socket);
+            var (node, socket) = (enclaves[i].Node, enclaves[i].Address ?? enclaves[i].Socket);
             if (!NodeId.TryParse(node, out _))
                 return $"VaultGrid:Enclaves:{i}:Node is {SettingsText.Quoted(node) ?? "wrong"}: cluster/node is expected, such as 1/2";
             if (!nodes.Add(node))
                 return $"VaultGrid:Enclaves names node {node} twice";
-            if (!Path.IsPathFullyQualified(socket))
-                return $"VaultGrid:Enclaves:{i}:Socket must be the full path of the enclave's socket";
-            if (System.Text.Encoding.UTF8.GetByteCount(socket) > SocketPathMax)
-                return $"VaultGrid:Enclaves:{i}:Socket is longer than the {SocketPathMax} bytes that a socket's path may have";
+            if ((enclaves[i].Address is null ? Socket(enclaves[i]) : Port(enclaves[i])) is { } fault)
+                return $"VaultGrid:Enclaves:{i}:{fault}";
             if (!sockets.Add(socket))
                 return $"VaultGrid:Enclaves names the socket {socket} twice";
         }
 
+        return null;
+    }
+
+    private static string? Socket(EnclaveAttachment enclave)
+    {
+        if (!Path.IsPathFullyQualified(enclave.Socket))
+            return "Socket must be the full path of the enclave's socket";
+        if (System.Text.Encoding.UTF8.GetByteCount(enclave.Socket) > SocketPathMax)
+            return $"Socket is longer than the {SocketPathMax} bytes that a socket's path may have";
+        return enclave.LinkKeyFile is null ? null : "LinkKeyFile belongs to Address, not to Socket";
+    }
+
+    private static string? Port(EnclaveAttachment enclave)
+    {
+        if (enclave.Socket.Length > 0)
+            return "Address takes the place of Socket: give one of them";
+        if (SocketAttachments.EndPointOf(enclave.Address!) is null)
+            return $"Address is {SettingsText.Quoted(enclave.Address!) ?? "wrong"}: host:port is expected, such as 10.0.0.5:7443";
+        if (enclave.LinkKeyFile is null)
+            return "LinkKeyFile must name the key that the enclave at this address has too";
+        if (!LinkKey.Load(enclave.LinkKeyFile).Is(out var key, out var refusal))
+            return $"LinkKeyFile: {refusal.Detail}";
+        key.Dispose();
         return null;
     }
 
