@@ -7,9 +7,10 @@ ARG PROGRAMS=compiled
 
 FROM ${SDK} AS compiled
 ENV DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 RunAnalyzers=false
+RUN command -v gcc || { apt-get update -qq && apt-get install -y -qq --no-install-recommends gcc libc6-dev; }
 WORKDIR /source
 COPY . .
-RUN dotnet publish src/enclave/VaultGrid.Enclave -c Release -o /programs/enclave \
+RUN eng/enclave /programs/enclave \
  && dotnet publish src/grid/VaultGrid.Silo -c Release -o /programs/silo \
  && dotnet publish src/grid/VaultGrid.Relay -c Release -o /programs/relay \
  && dotnet publish src/people/VaultGrid.Cli -c Release -o /programs/cli \
@@ -37,7 +38,6 @@ FROM common AS enclave
 ARG ENCLAVE_PACKAGES=
 RUN /usr/local/sbin/add-packages libtss2-esys-3.0.2-0 libtss2-tctildr0 libtss2-tcti-device0 p11-kit-modules ${ENCLAVE_PACKAGES}
 COPY --from=programs /programs/enclave /usr/lib/vaultgrid
-ENV DOTNET_TieredPGO=0
 USER 10001:10000
 ENTRYPOINT ["/usr/lib/vaultgrid/vaultgrid-enclave"]
 

@@ -61,6 +61,10 @@ public sealed class InstalledTests(InstalledTests.Clone clone) : IClassFixture<I
             StringComparison.Ordinal
         );
         Assert.Contains("0x02f8", await RunAsync(Path.Combine(prefix, "bin"), FirstSignature), StringComparison.Ordinal);
+
+        // Machine code, and the very bytes that were compiled for these tests in another folder.
+        var measurement = await Command.RunAsync(Repository.PathOf(".build", "enclave", "vaultgrid-enclave"), ["measure"]);
+        Assert.Equal(measurement.Output, await RunAsync(Path.Combine(prefix, "bin"), "vaultgrid-enclave measure"));
     }
 
     [Fact]
