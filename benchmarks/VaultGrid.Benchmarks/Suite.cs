@@ -18,6 +18,7 @@ internal static class Suite
         ["hsm"],
         ["front-ends", "pkcs11"],
         ["remote"],
+        ["native"],
         ["transit"],
         ["wallet"],
         ["dpk"],
@@ -106,6 +107,8 @@ internal static class Suite
                 await Pkcs11Rows.MeasureAsync(report, effort, site, cancellationToken);
         }
 
+        if (groups.Contains("native"))
+            await NativeEnclaveRows.MeasureAsync(report, effort, cancellationToken);
         if (groups.Contains("transit"))
             await TransitRows.MeasureAsync(report, effort, cancellationToken);
         if (groups.Contains("wallet"))
