@@ -9,7 +9,7 @@ export CONFIGURATION
 # Analyzers take as long as the compiler. ANALYZE=1 runs them, as .ci/run does; so do editors and a plain `dotnet build`.
 export RunAnalyzers := $(if $(filter 1,$(ANALYZE)),true,false)
 
-.PHONY: help format build programs demo device docs test-build test test-slow check chaos silos manifests kubernetes systemd fuzz mutate bench up install packages clean setup
+.PHONY: help format build programs demo device enclave image test-image docs test-build test test-slow check chaos silos manifests kubernetes systemd fuzz mutate bench up install packages clean setup
 .DEFAULT_GOAL := help
 
 help: ## say what there is
@@ -35,6 +35,17 @@ device: ## 'vaultgrid device' as one file that needs no .NET: artifacts/vaultgri
 	@eng/setup run
 	@dotnet publish src/people/VaultGrid.Device -c Release -o .build/device -v q --nologo
 	@install -D .build/device/vaultgrid-device artifacts/vaultgrid-device && echo artifacts/vaultgrid-device
+
+enclave: setup ## the enclave as machine code that needs no .NET, in artifacts/enclave; any folder gives the same bytes
+	@eng/enclave artifacts/enclave && sha256sum artifacts/enclave/*
+
+image: ## a kernel and an initrd with the enclave alone, for confidential virtual machines, in artifacts/image
+	@eng/setup image
+	@eng/image artifacts/image
+
+test-image: test-build image ## boot that image under QEMU, and sign with it
+	@eng/setup qemu
+	@VAULTGRID_IMAGE=$(CURDIR)/artifacts/image eng/only VaultGrid.System.Tests -class '*.ImageTests'
 
 test-build:
 	@eng/setup run

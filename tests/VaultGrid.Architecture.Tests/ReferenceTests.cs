@@ -11,6 +11,7 @@ public sealed class ReferenceTests
         ["VaultGrid.Chain"] = ["VaultGrid.Model"],
         ["VaultGrid.Enclave.Contracts"] = ["VaultGrid.Model"],
         ["VaultGrid.Enclave"] = ["VaultGrid.Enclave.Contracts", "VaultGrid.Protocols"],
+        ["VaultGrid.Boot"] = [],
         ["VaultGrid.Protocols"] = ["VaultGrid.Crypto"],
         ["VaultGrid.Tunnels"] = ["VaultGrid.Model"], // apart from Protocols, since platforms end the outer tunnel and must reach no share
         ["VaultGrid.Node"] = ["VaultGrid.Enclave", "VaultGrid.Tunnels"],

@@ -62,6 +62,10 @@ public sealed record LocalGridOptions
     /// <value>Null: the enclave itself.</value>
     public string? EnclaveProgram { get; init; }
 
+    /// <summary>The directory that <c>make image</c> has filled: the last node of the first cluster boots from it, under QEMU.</summary>
+    /// <value>None.</value>
+    public string? Image { get; init; }
+
     /// <summary>The port at which the silo's metrics can be fetched (<c>/metrics</c>); null for none.</summary>
     /// <value>None.</value>
     public int? MetricsPort { get; init; }

@@ -34,6 +34,12 @@ internal sealed class GridUpCommand : LeafCommand
         DefaultValueFactory = _ => "software",
     }.Among("software", "pkcs11", "tpm");
 
+    private readonly Option<string?> _image = new("--image")
+    {
+        Description = "Boot the last node of cluster 1 under QEMU, from what 'make image' has made",
+        HelpName = "DIR",
+    };
+
     private readonly Option<int?> _metricsPort = new("--metrics-port")
     {
         Description = "Port at which the silo's metrics can be fetched by Prometheus",
@@ -87,6 +93,7 @@ internal sealed class GridUpCommand : LeafCommand
                 _chain,
                 _chainPort,
                 _adapter,
+                _image,
                 _metricsPort,
                 _collector,
             }
@@ -155,6 +162,7 @@ internal sealed class GridUpCommand : LeafCommand
             Clusters = run.IsGiven(_clusters) ? run.Get(_clusters) : grid.Clusters,
             Nodes = run.IsGiven(_nodes) ? run.Get(_nodes) : grid.Nodes,
             Adapter = run.IsGiven(_adapter) ? Enum.Parse<LocalAdapter>(run.Get(_adapter), ignoreCase: true) : grid.Adapter,
+            Image = run.Get(_image) ?? grid.Image,
             Port = run.IsGiven(_port) ? run.Get(_port) : grid.Port,
             ConsolePort = run.Get(_consolePort),
             MetricsPort = run.Get(_metricsPort),

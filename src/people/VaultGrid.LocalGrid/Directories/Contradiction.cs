@@ -20,6 +20,7 @@ internal static class Contradiction
             $"--clusters {grid.Clusters}",
             $"--nodes {grid.Nodes}",
             $"--adapter {grid.Adapter.ToString().ToLowerInvariant()}",
+            grid.Image is null ? "no image" : "--image",
             $"{grid.SmallClusters} clusters of one node",
             $"{grid.Admins} administrators",
             $"a quorum of {grid.Quorum}",

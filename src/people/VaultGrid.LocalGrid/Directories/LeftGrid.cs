@@ -47,6 +47,7 @@ public static class LeftGrid
             SmallClusters = clusters.Count - large,
             Admins = LocalCeremony.AdminsIn(ceremony),
             Quorum = LocalCeremony.ReadPolicy(ceremony).Quorum,
+            Image = VirtualMachine.ImageOf(Path.Combine(directory, $"node-1-{clusters[0]}")),
             Adapter =
                 Directory.Exists(Path.Combine(node, "token")) ? LocalAdapter.Pkcs11
                 : Directory.Exists(Path.Combine(node, "tpm")) ? LocalAdapter.Tpm

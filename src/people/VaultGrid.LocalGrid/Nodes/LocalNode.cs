@@ -19,12 +19,23 @@ public sealed class LocalNode
             LocalAdapter.Tpm => new SoftTpm(directory, Path.ChangeExtension(socket, "tpm")),
             _ => throw new ArgumentOutOfRangeException(nameof(options), options.Adapter, "Not an adapter."),
         };
+        var (name, log) = ($"enclave {id}", Path.Combine(directory, "enclave.log"));
+        if (options.Image is { } image && id == new NodeId(new ClusterId(1), (uint)options.Nodes))
+        {
+            Machine =
+                options.Adapter == LocalAdapter.Software
+                    ? new VirtualMachine(name, directory, image, log)
+                    : throw new LocalGridException("the image has no token and no TPM: leave out --adapter");
+            (Process, Socket) = (Machine.Process, Machine.Address.ToString());
+            return;
+        }
+
         Process = new LocalProcess(
-            $"enclave {id}",
+            name,
             options.EnclaveProgram ?? LocalProgram.Find(LocalProgram.Enclave),
             // Nodes of a rehearsal are stopped and started one by one, whoever else is up.
             ["run", "--store", Store, "--socket", socket, "--without-witnesses", .. _hardware.Switches],
-            Path.Combine(directory, "enclave.log"),
+            log,
             new Dictionary<string, string>(_hardware.Variables) { ["DOTNET_TieredPGO"] = "0" }
         );
     }
@@ -32,11 +43,14 @@ public sealed class LocalNode
     /// <summary>The node.</summary>
     public NodeId Id { get; }
 
-    /// <summary>Its enclave's socket.</summary>
+    /// <summary>Its enclave's socket; of a virtual machine, the TCP address.</summary>
     public string Socket { get; }
 
     /// <summary>The socket at which the silo finds it: the enclave's own, or somebody's in between.</summary>
     public string Door => Between?.Invoke(Id, Socket) ?? Socket;
+
+    /// <summary>The virtual machine that it runs in, if it does.</summary>
+    internal VirtualMachine? Machine { get; }
 
     internal Func<NodeId, string, string>? Between { get; init; }
 
@@ -62,6 +76,12 @@ public sealed class LocalNode
 
     internal async Task StartAsync(TimeSpan timeout, CancellationToken cancellationToken)
     {
+        if (Machine is not null)
+        {
+            await Machine.StartAsync(timeout, cancellationToken).ConfigureAwait(false);
+            return;
+        }
+
         await _hardware.StartAsync(timeout, cancellationToken).ConfigureAwait(false);
         await Process.StartAsync().ConfigureAwait(false);
         await Process.WaitAsync(AcceptsAsync, timeout, cancellationToken).ConfigureAwait(false);

@@ -78,8 +78,17 @@ internal static class SiloConfiguration
         return vaultGrid;
     }
 
-    private static JsonArray Enclaves(IEnumerable<LocalNode> nodes) =>
-        [.. nodes.Select(node => (JsonNode)new JsonObject { ["Node"] = node.Id.ToString(), ["Socket"] = node.Door })];
+    private static JsonArray Enclaves(IEnumerable<LocalNode> nodes) => [.. nodes.Select(Attachment)];
+
+    private static JsonObject Attachment(LocalNode node) =>
+        node.Machine is { } machine
+            ? new()
+            {
+                ["Node"] = node.Id.ToString(),
+                ["Address"] = machine.Address.ToString(),
+                ["LinkKeyFile"] = machine.LinkKeyFile,
+            }
+            : new() { ["Node"] = node.Id.ToString(), ["Socket"] = node.Door };
 
     private static JsonObject RelaySection(LocalCeremony ceremony, int port, LocalGridOptions options)
     {
