@@ -96,19 +96,9 @@ public sealed class ProxiedCall(HttpContext http, JsonNode request, HttpClient n
     /// <summary>Changes to them go to the node.</summary>
     public JsonArray Parameters => request["params"]!.AsArray();
 
-    public async Task<JsonNode> AskNodeAsync()
-    {
-        using var message = new HttpRequestMessage(HttpMethod.Post, $".{http.Request.Path}")
-        {
-            Content = new StringContent(request.ToJsonString(), null, "application/json"),
-        };
-        if (http.Request.Headers.Authorization is [{ } login])
-            message.Headers.Add("Authorization", login);
-        using var answer = await node.SendAsync(message);
-        return JsonNode.Parse(await answer.Content.ReadAsStringAsync())!;
-    }
+    public async Task<JsonNode> AskNodeAsync() => JsonNode.Parse(await TextOfNodeAsync())!;
 
-    public async Task PassAsync() => await http.Response.WriteAsync((await AskNodeAsync()).ToJsonString());
+    public async Task PassAsync() => await http.Response.WriteAsync(await TextOfNodeAsync());
 
     public Task AnswerAsync(JsonNode? result) => WriteAsync("result", result);
 
@@ -122,6 +112,18 @@ public sealed class ProxiedCall(HttpContext http, JsonNode request, HttpClient n
                 ["data"] = data,
             }
         );
+
+    private async Task<string> TextOfNodeAsync()
+    {
+        using var message = new HttpRequestMessage(HttpMethod.Post, $".{http.Request.Path}")
+        {
+            Content = new StringContent(request.ToJsonString(), null, "application/json"),
+        };
+        if (http.Request.Headers.Authorization is [{ } login])
+            message.Headers.Add("Authorization", login);
+        using var answer = await node.SendAsync(message);
+        return await answer.Content.ReadAsStringAsync();
+    }
 
     private Task WriteAsync(string member, JsonNode? value) =>
         http.Response.WriteAsync(

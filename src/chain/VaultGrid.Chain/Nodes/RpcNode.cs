@@ -7,6 +7,9 @@ namespace VaultGrid.Chain;
 /// </summary>
 internal sealed class RpcNode(string name, NodeSettings node, ChainSettings chain, HttpClient http, TimeProvider time)
 {
+    // A trace has two levels for each of up to 1,024 nested calls, and anybody can send such a transaction.
+    private const int DeepestAnswer = (2 * 1024) + 64;
+
     private static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan LongestSearch = TimeSpan.FromHours(24);
 
@@ -173,7 +176,10 @@ internal sealed class RpcNode(string name, NodeSettings node, ChainSettings chai
     {
         try
         {
-            return JsonElement.Parse(body) is { ValueKind: JsonValueKind.Object } answer ? answer : null;
+            return
+                JsonElement.Parse(body, new JsonDocumentOptions { MaxDepth = DeepestAnswer }) is { ValueKind: JsonValueKind.Object } answer
+                ? answer
+                : null;
         }
         catch (JsonException)
         {

@@ -53,6 +53,9 @@ public sealed class ChainSettings
     /// <summary>EVM: the most blocks in a page of logs.</summary>
     public int LogRange { get; set; } = 2000;
 
+    /// <summary>EVM: whether blocks are traced, which finds the coin that contracts pay.</summary>
+    public bool Traces { get; set; } = true;
+
     /// <summary>EVM: the contract whose <c>getL1Fee(bytes)</c> tells what a rollup charges for a transaction's data.</summary>
     /// <value>The OP Stack's, where the chain has it.</value>
     public string? DataFeeOracle

@@ -1,0 +1,86 @@
+namespace VaultGrid.Chain.Evm;
+
+// What a block moves. Receipts are read rather than logs: they have no range limits, and a node that lacks them can't pass for one that
+// found nothing.
+public sealed partial class EvmChain
+{
+    private const int ReceiptsAtOnce = 8;
+
+    /// <summary>
+    /// The transfers of a block, as a quorum tells them. Coin that contracts paid needs <c>debug_traceBlockByHash</c>: where the nodes
+    /// forbid it, the answer has <see cref="BlockActivity.LacksTraces"/>.
+    /// </summary>
+    /// <param name="number">The block's height.</param>
+    /// <param name="mayLackTraces">
+    /// Also does without traces where the nodes fail to give them, as they do for an old or heavy block.
+    /// </param>
+    /// <param name="cancellationToken">Gives up waiting.</param>
+    public async Task<Outcome<BlockActivity>> ActivityAsync(ulong number, bool mayLackTraces, CancellationToken cancellationToken = default)
+    {
+        var agreed = await _nodes.AgreeAsync(node => TransfersOfAsync(node, number), block => block, cancellationToken);
+        if (!agreed.Is(out var read, out var refusal))
+            return refusal;
+        var (activity, calls) = read;
+        if (calls.Count == 0)
+            return activity;
+        if (!Settings.Traces)
+            return activity with { LacksTraces = true };
+
+        var isForbidden = false;
+        if ((await _nodes.AgreeAsync(TraceAsync, inner => inner, cancellationToken)).Is(out var traced, out refusal))
+            return activity with { Transfers = [.. activity.Transfers, .. traced] };
+        return (isForbidden && refusal.Code == RefusalCode.ChainRefused) || mayLackTraces
+            ? activity with
+            {
+                LacksTraces = true,
+            }
+            : refusal with
+            {
+                Detail = $"block {number} can't be traced ({refusal.Detail})",
+            };
+
+        async Task<ValueList<ValueTransfer>> TraceAsync(RpcNode node)
+        {
+            try
+            {
+                var traces = await node.CallAsync("debug_traceBlockByHash", activity.Hash, new JsonObject { ["tracer"] = "callTracer" });
+                return new(CallTraces.InnerTransfers(traces, calls));
+            }
+            catch (NodeException failure) when (failure.IsForbidden)
+            {
+                isForbidden = true;
+                throw;
+            }
+        }
+    }
+
+    private static async Task<(BlockActivity Activity, ValueList<TracedCall> Calls)> TransfersOfAsync(RpcNode node, ulong number)
+    {
+        var answer = (await node.CallAsync("eth_getBlockByNumber", EvmJson.Quantity(number), true)).OrNull();
+        if (answer is not { } block || block.Count("number") != number)
+            throw new NodeException(RefusalCode.ChainUnavailable, $"it doesn't have block {number} yet");
+        var read = new BlockTransfers(block, await ReceiptsOfAsync(node, block));
+        return (read.Activity(), new(read.Calls()));
+    }
+
+    private static async Task<List<JsonElement>> ReceiptsOfAsync(RpcNode node, JsonElement block)
+    {
+        var transactions = block.GetProperty("transactions");
+        if (transactions.GetArrayLength() == 0)
+            return [];
+        try
+        {
+            if ((await node.CallAsync("eth_getBlockReceipts", block.Text("hash"))).OrNull() is { } all)
+                return [.. all.EnumerateArray()];
+        }
+        catch (NodeException failure) when (failure.Code == RefusalCode.ChainRefused)
+        {
+            // Older nodes lack the method, and gateways limit the size of its answer.
+        }
+
+        var receipts = new List<JsonElement>();
+        foreach (var some in transactions.EnumerateArray().Chunk(ReceiptsAtOnce))
+            receipts.AddRange(await Task.WhenAll(some.Select(one => node.CallAsync("eth_getTransactionReceipt", one.Text("hash")))));
+        return [.. receipts.Where(receipt => receipt.OrNull() is not null)];
+    }
+}
