@@ -46,6 +46,18 @@ groups:
         expr: max(vaultgrid_wallet_alarms) > 0
         labels: { severity: critical }
         annotations: { summary: "A reorganisation undid final payments of {{ $value }} accounts" }
+      - alert: VaultGridDepositsStopped
+        expr: max by (chain) (vaultgrid_deposits_alarms) > 0
+        labels: { severity: critical }
+        annotations: { summary: "A final block of {{ $labels.chain }} was lost, and no deposit is credited" }
+      - alert: VaultGridDepositsLag
+        expr: min by (chain) (vaultgrid_deposits_lag_seconds) > 600
+        labels: { severity: warning }
+        annotations: { summary: "The watcher of {{ $labels.chain }} has been behind for 10 minutes" }
+      - alert: VaultGridDepositsUntraced
+        expr: max by (chain) (vaultgrid_deposits_untraced) > 0
+        labels: { severity: warning }
+        annotations: { summary: "Coin that contracts paid on {{ $labels.chain }} may be missing" }
       - alert: VaultGridSlow
         expr: histogram_quantile(0.99, sum by (le) (rate(vaultgrid_requests_execution_duration_seconds_bucket{action="sign"}[5m]))) > 2
         for: 15m

@@ -1,7 +1,7 @@
 namespace VaultGrid.Client.Grains;
 
 /// <summary>The wallet over the grains, for one caller.</summary>
-internal sealed class GrainWallet(IGrainFactory grains, string caller) : IWallet
+internal sealed partial class GrainWallet(IGrainFactory grains, string caller) : IWallet
 {
     private IWalletBridgeGrain Door => grains.GetGrain<IWalletBridgeGrain>(IGridGrain.Key);
 

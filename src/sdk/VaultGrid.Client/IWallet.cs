@@ -7,7 +7,7 @@ namespace VaultGrid.Client;
 /// <remarks>
 /// Every call may be repeated. After a time-out, repeat the order under the same <see cref="PaymentOrder.Id"/>: it is never paid twice.
 /// </remarks>
-public interface IWallet
+public partial interface IWallet
 {
     /// <summary>The chains that the grid has nodes of.</summary>
     Task<Outcome<Page<WalletChain>>> ListChainsAsync(CancellationToken cancellationToken);

@@ -229,6 +229,33 @@ internal sealed class MemoryGrid(string authorities) : IVaultGridProvider
 
     private sealed class SeenWallet(MemoryGrid grid, Caller caller) : IWallet
     {
+        public Task<Outcome<Page<DepositAddress>>> IssueAddressesAsync(
+            string account,
+            AddressOrder order,
+            CancellationToken cancellationToken
+        ) => grid.ReplyAsync<Page<DepositAddress>>(caller, [account, order], cancellationToken);
+
+        public Task<Outcome<Page<DepositAddress>>> ListAddressesAsync(
+            string account,
+            AddressQuery query,
+            CancellationToken cancellationToken
+        ) => grid.ReplyAsync<Page<DepositAddress>>(caller, [account, query], cancellationToken);
+
+        public Task<Outcome<Page<DepositStatus>>> ListDepositsAsync(
+            string account,
+            DepositQuery query,
+            CancellationToken cancellationToken
+        ) => grid.ReplyAsync<Page<DepositStatus>>(caller, [account, query], cancellationToken);
+
+        public Task<Outcome<WatchStatus>> GetWatchAsync(string account, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<WatchStatus>(caller, [account], cancellationToken);
+
+        public Task<Outcome<WatchStatus>> WatchAsync(string account, WatchOrder order, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<WatchStatus>(caller, [account, order], cancellationToken);
+
+        public Task<Outcome<WatchStatus>> ResumeWatchAsync(string account, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<WatchStatus>(caller, [account], cancellationToken);
+
         public Task<Outcome<Page<WalletChain>>> ListChainsAsync(CancellationToken cancellationToken) =>
             grid.ReplyAsync<Page<WalletChain>>(caller, [], cancellationToken);
 

@@ -84,6 +84,19 @@ public sealed class GrpcRoundTripTests(RelayFixture fixture) : IClassFixture<Rel
         ("ProveAudit", "{'cluster':3,'position':0,'size':9}", "clusters/3/audit/proof?position=0&size=9", null),
         ("ProveAudit", "{'cluster':3,'first':4}", "clusters/3/audit/proof?first=4", null),
         ("GetAuditHead", $"{{'cluster':3,'node':2,'nonce':'{Hash64}'}}", $"clusters/3/nodes/2/audit-head?nonce={Hash}", null),
+        (
+            "IssueDepositAddresses",
+            "{'account':'hot','order':{'references':['a','B']}}",
+            "wallet/accounts/hot/addresses",
+            "{'references':['a','B']}"
+        ),
+        (
+            "ListDepositAddresses",
+            "{'account':'hot','reference':'a','address':'b'}",
+            "wallet/accounts/hot/addresses?reference=a&address=b",
+            null
+        ),
+        ("ListDeposits", "{'account':'hot','limit':2,'state':'final'}", "wallet/accounts/hot/deposits?limit=2&state=final", null),
     ];
 
     public static TheoryData<string> Methods => [.. GrpcMethod.All.Select(method => method.Descriptor.Name)];

@@ -15,6 +15,10 @@ public sealed record EventBody
     /// <summary>An alarm.</summary>
     [Id(2)]
     public AlarmNotice? Alarm { get; init; }
+
+    /// <summary>A deposit.</summary>
+    [Id(3)]
+    public Movement? Deposit { get; init; }
 }
 
 /// <summary>Something that people must look into.</summary>

@@ -47,6 +47,9 @@ internal sealed class GrpcMethod
         new(AuditOperations.ListAudit),
         new(AuditOperations.ProveAudit),
         new(AuditOperations.GetAuditHead),
+        new(DepositOperations.IssueDepositAddresses),
+        new(DepositOperations.ListDepositAddresses),
+        new(DepositOperations.ListDeposits),
     ];
 
     public IOperation Operation { get; }

@@ -31,6 +31,7 @@ internal static class StorageComposition
         services.AddSingleton<IRequestHistory, RequestHistory>();
         services.AddSingleton<IEventStore>(provider => provider.GetRequiredService<EventStore>());
         services.AddSingleton<WalletAlarms>().AddHostedService(provider => provider.GetRequiredService<WalletAlarms>());
+        services.AddSingleton<WatcherMetrics>().AddHostedService(provider => provider.GetRequiredService<WatcherMetrics>());
     }
 
     private static void AddPostgres(IServiceCollection services, StorageOptions storage)
@@ -49,6 +50,7 @@ internal static class StorageComposition
         services.AddStore<EventStore, EventStore>(provider => new PostgresTables(Source(provider)));
         services.AddStore<IAuditStore, AuditStore>(provider => new PostgresTables(Source(provider)));
         services.AddStore<IWalletStore, WalletStore>(provider => new PostgresTables(Source(provider), prepares: true));
+        services.AddStore<IDepositStore, DepositStore>(provider => new PostgresTables(Source(provider), prepares: true));
 
         static NpgsqlDataSource Source(IServiceProvider provider) => provider.GetRequiredService<NpgsqlDataSource>();
     }
@@ -71,6 +73,7 @@ internal static class StorageComposition
         services.AddStore<EventStore, EventStore>(provider => provider.GetRequiredService<SqliteFeedTables>());
         services.AddStore<IAuditStore, AuditStore>(provider => provider.GetRequiredService<SqliteAuditTables>());
         services.AddStore<IWalletStore, WalletStore>(provider => provider.GetRequiredService<SqliteWalletTables>());
+        services.AddStore<IDepositStore, DepositStore>(provider => provider.GetRequiredService<SqliteWalletTables>());
     }
 
     private static void AddStore<TService, TStore>(this IServiceCollection services, Func<IServiceProvider, ISqlTables> tables)

@@ -46,5 +46,60 @@ internal sealed class SqliteWalletTables(string file) : SqliteTablesWithFeed(fil
             UPDATE wallet_payment SET state = json_extract(CAST(record AS TEXT), '$.state."4"');
             CREATE INDEX wallet_payment_by_state ON wallet_payment (account, state, number);
             """,
+        """
+            ALTER TABLE wallet_transaction ADD COLUMN internal INTEGER NOT NULL DEFAULT 0;
+            CREATE TABLE wallet_watch (
+                chain TEXT PRIMARY KEY,
+                version INTEGER NOT NULL,
+                record BLOB NOT NULL
+            ) STRICT;
+            CREATE TABLE wallet_block (
+                chain TEXT NOT NULL,
+                number INTEGER NOT NULL,
+                hash TEXT NOT NULL,
+                PRIMARY KEY (chain, number)
+            ) STRICT;
+            CREATE TABLE wallet_address (
+                address TEXT NOT NULL,
+                chain TEXT NOT NULL,
+                account TEXT NOT NULL,
+                reference TEXT,
+                record BLOB NOT NULL,
+                PRIMARY KEY (address, chain, account),
+                UNIQUE (account, reference)
+            ) STRICT;
+            CREATE UNIQUE INDEX wallet_address_issued ON wallet_address (address, chain) WHERE reference IS NOT NULL;
+            CREATE TABLE wallet_movement (
+                id TEXT PRIMARY KEY,
+                chain TEXT NOT NULL,
+                account TEXT NOT NULL,
+                number INTEGER NOT NULL,
+                sequence INTEGER NOT NULL,
+                kind TEXT NOT NULL,
+                state TEXT NOT NULL,
+                address TEXT NOT NULL,
+                reference TEXT,
+                asset TEXT NOT NULL,
+                block INTEGER NOT NULL,
+                due INTEGER,
+                coin TEXT,
+                spent_in INTEGER,
+                record BLOB NOT NULL
+            ) STRICT;
+            CREATE INDEX wallet_movement_of_block ON wallet_movement (chain, block);
+            CREATE INDEX wallet_movement_due ON wallet_movement (chain, due, number) WHERE due IS NOT NULL;
+            CREATE INDEX wallet_movement_coin ON wallet_movement (coin) WHERE coin IS NOT NULL;
+            CREATE INDEX wallet_movement_by_block ON wallet_movement (account, block);
+            CREATE INDEX wallet_movement_by_change ON wallet_movement (account, sequence);
+            CREATE INDEX wallet_deposit ON wallet_movement (account, number) WHERE kind = 'deposit';
+            CREATE INDEX wallet_deposit_by_state ON wallet_movement (account, state, number) WHERE kind = 'deposit';
+            CREATE INDEX wallet_deposit_by_reference ON wallet_movement (account, reference, number) WHERE kind = 'deposit';
+            CREATE TABLE wallet_coin_source (
+                chain TEXT NOT NULL,
+                hash TEXT NOT NULL,
+                bytes BLOB NOT NULL,
+                PRIMARY KEY (chain, hash)
+            ) STRICT;
+            """,
     ];
 }

@@ -16,7 +16,7 @@ internal static class WalletComposition
         var chains = ChainsOf(configuration);
         services.AddSingleton(provider => new WalletChains(chains, provider.GetRequiredService<TimeProvider>()));
         if (chains.Count > 0)
-            services.AddHostedService<AccountWaker>();
+            services.AddHostedService<AccountWaker>().AddHostedService<WatcherWaker>();
     }
 
     internal static Dictionary<string, ChainSettings> ChainsOf(IConfiguration configuration)

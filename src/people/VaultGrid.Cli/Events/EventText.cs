@@ -19,6 +19,7 @@ internal static class EventText
         news.Data switch
         {
             { Payment: { } payment } => $"{payment.Account} {payment.Id}: {payment.Amount} {payment.Asset}",
+            { Deposit: { } deposit } => $"{deposit.Account} {deposit.Reference ?? deposit.Address}: {deposit.Amount} {deposit.Asset}",
             { Request: { } request } => $"{request.Action} {request.RequestId}",
             { Alarm: { } alarm } => $"{news.Account ?? alarm.Chain ?? alarm.Kind}: {alarm.Detail}",
             _ => news.Account ?? "-",

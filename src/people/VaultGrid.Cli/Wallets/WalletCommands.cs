@@ -11,6 +11,10 @@ internal static class WalletCommands
             new WalletOpenCommand(),
             new WalletListCommand(),
             new WalletShowCommand(),
+            new WalletAddressCommand(),
+            new WalletAddressesCommand(),
+            new WalletDepositsCommand(),
+            new WalletWatchCommand(),
             new WalletSendCommand(
                 "send",
                 "Pay: builds the transaction, files its request, waits for approvals and until it is final",

@@ -44,6 +44,7 @@ internal static partial class Mapping
             Payment = body.Payment is { } payment ? ToStatus(payment) : null,
             Request = body.Request is { } request ? ToStatus(request with { Signature = null, Message = null, Signatures = [] }) : null,
             Alarm = body.Alarm is { } alarm ? ToStatus(alarm) : null,
+            Deposit = body.Deposit is { } deposit ? DepositMapping.ToStatus(deposit) : null,
         };
 
     private static partial AlarmStatus ToStatus(AlarmNotice alarm);

@@ -36,6 +36,9 @@ public sealed record EventData
 
     /// <summary>An alarm.</summary>
     public AlarmStatus? Alarm { get; init; }
+
+    /// <summary>A deposit.</summary>
+    public DepositStatus? Deposit { get; init; }
 }
 
 /// <summary>Something that people must look into.</summary>

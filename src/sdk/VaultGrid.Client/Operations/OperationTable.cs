@@ -23,6 +23,7 @@ internal static class OperationTable
         SharedKeyOperations.Group,
         EventOperations.Group,
         WalletOperations.Group,
+        DepositOperations.Group,
     ];
 
     public static IEnumerable<IOperation> All => Groups.SelectMany(group => group.Operations);

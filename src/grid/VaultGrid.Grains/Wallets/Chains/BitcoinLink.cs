@@ -50,17 +50,43 @@ internal sealed class BitcoinLink(string name, ChainSettings settings, TimeProvi
 
     public override Task<Outcome<string>> BlockHashAsync(ulong height) => _client.BlockHashAsync(height);
 
-    public override IChainAccount Open(AccountLedger ledger)
+    public override Task<Outcome<BlockActivity>> ActivityAsync(ulong height, bool mayLackTraces, CancellationToken cancellationToken) =>
+        _client.ActivityAsync(height, cancellationToken);
+
+    public override IEnumerable<(string Address, string Path)> OwnAddresses(WalletAccount account)
     {
-        var (path, key) = (DerivationPath.Parse(ledger.Account.Path).Value, ExtendedPublicKey.Parse(ledger.Account.ExtendedKey!).Value);
-        var importedPath = ledger.Account.ImportedPath is { } old ? DerivationPath.Parse(old).Value : null;
-        return new UtxoAccount(_client, AccountAt(path, key, importedPath).Value, ledger, Confirmations);
+        var opened = AccountOf(account);
+        foreach (var branch in (uint[])[0, 1])
+        {
+            var parent = opened.Key.Derive(branch).Value;
+            for (var index = 0u; index < _client.Settings.Addresses; index++)
+            {
+                var address = opened.Type.AddressOf(parent.Derive(index).Value.PublicKey, _network);
+                yield return (address.ToString(), opened.Path.Child(branch).Child(index).ToString());
+            }
+        }
     }
+
+    public override Func<DerivationPath, ExtendedPublicKey, Outcome<string>> DepositAddresses(WalletAccount account, WalletKey key)
+    {
+        var type = AccountOf(account).Type;
+        return (path, extended) =>
+            AddressUse.Check(key.Kind, key.Policy, path, type).Then<string>(_ => type.AddressOf(extended.PublicKey, _network).ToString());
+    }
+
+    public override IChainAccount Open(AccountLedger ledger) => new UtxoAccount(_client, AccountOf(ledger.Account), ledger, Confirmations);
 
     public override void Dispose() => _client.Dispose();
 
     // Paths and signatures tell the main network from test networks, and no test network from another.
     private bool Fits(BitcoinNetwork network) => network == BitcoinNetwork.Mainnet == (_network == BitcoinNetwork.Mainnet);
+
+    private BitcoinAccount AccountOf(WalletAccount account)
+    {
+        var (path, key) = (DerivationPath.Parse(account.Path).Value, ExtendedPublicKey.Parse(account.ExtendedKey!).Value);
+        var importedPath = account.ImportedPath is { } old ? DerivationPath.Parse(old).Value : null;
+        return AccountAt(path, key, importedPath).Value;
+    }
 
     private Outcome<BitcoinAccount> AccountAt(DerivationPath path, ExtendedPublicKey extended, DerivationPath? importedPath)
     {

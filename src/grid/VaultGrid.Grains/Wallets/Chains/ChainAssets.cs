@@ -58,14 +58,12 @@ internal sealed class ChainAssets
             }
             : asset.Unit();
 
+    /// <summary>The same by contract, or the coin for null. Null for a token that isn't known.</summary>
+    public AssetUnit? UnitOf(string? contract) =>
+        All.FirstOrDefault(asset => asset.Contract?.ToString() == contract) is { } known ? UnitOf(known) : null;
+
     /// <summary>A move with the symbol and the decimals of its asset, where they are known.</summary>
-    public AssetMove Named(AssetMove move) =>
-        All.FirstOrDefault(asset => asset.Contract?.ToString() == move.Asset.Contract) is { } known
-            ? move with
-            {
-                Asset = UnitOf(known),
-            }
-            : move;
+    public AssetMove Named(AssetMove move) => move with { Asset = UnitOf(move.Asset.Contract) ?? move.Asset };
 
     private static Refusal Clash(List<Asset> meant)
     {

@@ -28,6 +28,8 @@ internal abstract class ChainLink : IDisposable
 
     public Asset Coin => _assets[0];
 
+    public bool WantsTraces => _settings.Traces;
+
     /// <summary>The path of the first account of a key whose <c>m</c> is an imported account.</summary>
     public abstract string FirstImportedPath { get; }
 
@@ -67,6 +69,15 @@ internal abstract class ChainLink : IDisposable
 
     /// <summary>The hash of the block at a height, spelled as in receipts; <c>chain.unknown</c> where the chain is shorter.</summary>
     public abstract Task<Outcome<string>> BlockHashAsync(ulong height);
+
+    /// <summary>All that a block moves. Where it may lack traces, a failure to get them is put up with.</summary>
+    public abstract Task<Outcome<BlockActivity>> ActivityAsync(ulong height, bool mayLackTraces, CancellationToken cancellationToken);
+
+    /// <summary>The addresses that make up an account's own balance.</summary>
+    public abstract IEnumerable<(string Address, string Path)> OwnAddresses(WalletAccount account);
+
+    /// <summary>Spells an account's deposit addresses, and refuses those from which its key could not spend.</summary>
+    public abstract Func<DerivationPath, ExtendedPublicKey, Outcome<string>> DepositAddresses(WalletAccount account, WalletKey key);
 
     public abstract IChainAccount Open(AccountLedger ledger);
 

@@ -43,6 +43,14 @@ internal sealed class EvmLink : ChainLink
     /// <summary>The next block's base fee, asked once in a poll interval for all accounts.</summary>
     public Task<Outcome<GasPrice>> BaseFeeAsync() => _baseFee.GetAsync();
 
+    public override Task<Outcome<BlockActivity>> ActivityAsync(ulong height, bool mayLackTraces, CancellationToken cancellationToken) =>
+        _client.ActivityAsync(height, mayLackTraces, cancellationToken);
+
+    public override IEnumerable<(string Address, string Path)> OwnAddresses(WalletAccount account) => [(account.Address, account.Path)];
+
+    public override Func<DerivationPath, ExtendedPublicKey, Outcome<string>> DepositAddresses(WalletAccount account, WalletKey key) =>
+        (path, extended) => AddressOf(key, path, extended).Then<string>(found => found.Address);
+
     public override IChainAccount Open(AccountLedger ledger) => new EvmAccount(_client, this, ledger);
 
     public override void Dispose() => _client.Dispose();

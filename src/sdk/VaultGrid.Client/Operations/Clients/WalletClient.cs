@@ -1,7 +1,7 @@
 namespace VaultGrid.Client.Operations;
 
 /// <summary>Sends each method of <see cref="IWallet"/> as its operation.</summary>
-internal sealed class WalletClient(IOperationTransport transport) : IWallet
+internal sealed partial class WalletClient(IOperationTransport transport) : IWallet
 {
     public Task<Outcome<Page<WalletChain>>> ListChainsAsync(CancellationToken cancellationToken) =>
         transport.SendAsync(WalletOperations.ListWalletChains, default, cancellationToken);

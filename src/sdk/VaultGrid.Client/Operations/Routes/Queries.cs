@@ -151,7 +151,7 @@ internal static class Queries
             (query, text) => DerivationPath.Parse(text).Then<StateQuery>(path => query with { Path = path })
         );
 
-    private static Parameters<T> Paged<T>(T firstPage)
+    public static Parameters<T> Paged<T>(T firstPage)
         where T : PageQuery =>
         Parameters
             .Constant(firstPage)

@@ -1,0 +1,18 @@
+namespace VaultGrid.Grains;
+
+/// <summary>Follows one chain (key: its id) for all accounts that are watched. Every command may be repeated.</summary>
+[Alias("vg.deposits.watcher.v1")]
+public interface IChainWatcherGrain : IGrainWithStringKey
+{
+    /// <summary>Goes on following the chain, if any account is watched, and tells how far it has come.</summary>
+    [Alias("wake")]
+    Task<Answer<WatchReport>> WakeAsync(CancellationToken cancellationToken);
+
+    /// <summary>Watches an account's own addresses from now on, and reads the blocks from a height on again if one is given.</summary>
+    [Alias("watch")]
+    Task<Answer<WatchReport>> WatchAsync(WalletAccount account, ulong? rescanFrom, CancellationToken cancellationToken);
+
+    /// <summary>Accepts the chain that the nodes have now, and ends the alarm.</summary>
+    [Alias("resume")]
+    Task<Answer<WatchReport>> ResumeAsync(CancellationToken cancellationToken);
+}

@@ -1,0 +1,144 @@
+using VaultGrid.Crypto.Ethereum;
+
+namespace VaultGrid.Grains;
+
+/// <summary>
+/// A change of a watched address's balance. Its account, transaction, position, address, asset and amount make up its id, so they never
+/// change.
+/// </summary>
+[GenerateSerializer, Immutable, Alias("vg.deposits.movement.v1")]
+public sealed record Movement
+{
+    /// <summary>32 hex digits, unique in the grid.</summary>
+    [Id(0)]
+    public required string Id { get; init; }
+
+    /// <summary>The account that has the address.</summary>
+    [Id(1)]
+    public required string Account { get; init; }
+
+    /// <summary>Its chain.</summary>
+    [Id(2)]
+    public required string Chain { get; init; }
+
+    /// <summary>The <see cref="Sequence"/> with which it was first recorded.</summary>
+    [Id(3)]
+    public long Number { get; init; }
+
+    /// <summary>The place of its last change among all changes of its chain's movements, in the order of their commits.</summary>
+    [Id(4)]
+    public long Sequence { get; init; }
+
+    /// <summary>What it means for the books.</summary>
+    [Id(5)]
+    public required MovementKind Kind { get; init; }
+
+    /// <summary>Where it stands.</summary>
+    [Id(6)]
+    public MovementState State { get; init; }
+
+    /// <summary>The watched address.</summary>
+    [Id(7)]
+    public required string Address { get; init; }
+
+    /// <summary>The customer who was given that address; null for one of the account's own.</summary>
+    [Id(8)]
+    public string? Reference { get; init; }
+
+    /// <summary>The path of the address.</summary>
+    [Id(9)]
+    public required string Path { get; init; }
+
+    /// <summary>The coin or token.</summary>
+    [Id(10)]
+    public required AssetUnit Asset { get; init; }
+
+    /// <summary>In smallest units.</summary>
+    [Id(11)]
+    public required UInt256 Amount { get; init; }
+
+    /// <summary>The sender of what came in, or the payee of what left, where the chain names one.</summary>
+    [Id(12)]
+    public string? Party { get; init; }
+
+    /// <summary>Its transaction's hash; null for what a block itself pays.</summary>
+    [Id(13)]
+    public string? Transaction { get; init; }
+
+    /// <summary>Its place in the transaction, such as <c>log 0</c>.</summary>
+    [Id(14)]
+    public required string Position { get; init; }
+
+    /// <summary>Bitcoin: the index of the output that came in.</summary>
+    [Id(15)]
+    public uint? Output { get; init; }
+
+    /// <summary>Bitcoin: the outpoint that came in or was spent, as <c>ID:INDEX</c>.</summary>
+    [Id(16)]
+    public string? Coin { get; init; }
+
+    /// <summary>Bitcoin: the height of the block that spends the coin which came in.</summary>
+    [Id(17)]
+    public ulong? SpentIn { get; init; }
+
+    /// <summary>Its block; of a lost movement, the last that had it.</summary>
+    [Id(18)]
+    public required ChainBlock Block { get; init; }
+
+    /// <summary>The time in that block's header.</summary>
+    [Id(19)]
+    public required DateTimeOffset BlockTime { get; init; }
+
+    /// <summary>
+    /// The height whose finality decides it. A seen movement then becomes final. A final one has this only while its block is lost, and is
+    /// then lost too.
+    /// </summary>
+    [Id(20)]
+    public ulong? Due { get; init; }
+
+    /// <summary>When it was first recorded.</summary>
+    [Id(21)]
+    public DateTimeOffset Seen { get; init; }
+
+    /// <summary>When its state last changed.</summary>
+    [Id(22)]
+    public DateTimeOffset Changed { get; init; }
+
+    /// <summary>When it became final. A lost movement that has this stays lost.</summary>
+    [Id(23)]
+    public DateTimeOffset? Finalised { get; init; }
+
+    /// <summary>True where it adds to the balance.</summary>
+    public bool IsIncoming() => Kind is MovementKind.Deposit or MovementKind.Internal;
+}
+
+/// <summary>What a movement means for an account's books.</summary>
+[GenerateSerializer, Alias("vg.deposits.kind.v1")]
+public enum MovementKind
+{
+    /// <summary>It came in, and is to be credited.</summary>
+    Deposit = 0,
+
+    /// <summary>It came in as change, as a sweep or as gas for one.</summary>
+    Internal = 1,
+
+    /// <summary>It left; in Bitcoin as a whole coin.</summary>
+    Outgoing = 2,
+
+    /// <summary>It left as the fee of an EVM transaction.</summary>
+    Fee = 3,
+}
+
+/// <summary>Where a movement stands.</summary>
+[GenerateSerializer, Alias("vg.deposits.state.v1")]
+public enum MovementState
+{
+    /// <summary>It is in a block that may still be lost.</summary>
+    Seen = 0,
+
+    /// <summary>It is in a final block.</summary>
+    Final = 1,
+
+    /// <summary>The chain has lost its block.</summary>
+    Lost = 2,
+}

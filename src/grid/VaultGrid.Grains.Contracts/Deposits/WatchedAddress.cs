@@ -1,0 +1,31 @@
+namespace VaultGrid.Grains;
+
+/// <summary>An address whose movements are recorded for an account.</summary>
+/// <param name="Account">The account.</param>
+/// <param name="Chain">Its chain.</param>
+/// <param name="Address">The address, in the chain's one spelling.</param>
+/// <param name="Reference">The customer who was given it; null for one of the account's own.</param>
+/// <param name="Path">Its path.</param>
+/// <param name="FirstBlock">The block from which it is watched.</param>
+[GenerateSerializer, Immutable, Alias("vg.deposits.address.v1")]
+public sealed record WatchedAddress(
+    [property: Id(0)] string Account,
+    [property: Id(1)] string Chain,
+    [property: Id(2)] string Address,
+    [property: Id(3)] string? Reference,
+    [property: Id(4)] string Path,
+    [property: Id(5)] ulong FirstBlock
+);
+
+/// <summary>A page of an account's deposit addresses or deposits. The members are those of the SDK's queries; null fits all.</summary>
+[GenerateSerializer, Immutable, Alias("vg.deposits.filter.v1")]
+public sealed record DepositFilter([property: Id(0)] string? After, [property: Id(1)] int Limit, [property: Id(2)] string? Reference)
+{
+    /// <summary>Only this address.</summary>
+    [Id(3)]
+    public string? Address { get; init; }
+
+    /// <summary>Only deposits in this state.</summary>
+    [Id(4)]
+    public MovementState? State { get; init; }
+}

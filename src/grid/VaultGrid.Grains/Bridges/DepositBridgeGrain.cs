@@ -1,0 +1,131 @@
+using System.Globalization;
+using Orleans.Concurrency;
+using VaultGrid.Grains.Wallets;
+
+namespace VaultGrid.Grains.Bridges;
+
+/// <summary>Lets calls about deposits in, as many as the grid can take. Listings come from the store, and ask no node.</summary>
+[StatelessWorker, Reentrant]
+internal sealed class DepositBridgeGrain(BridgeAdmission admission, IDepositStore store, IWalletStore accounts, WalletChains chains)
+    : Grain,
+        IDepositBridgeGrain
+{
+    private const string Door = "wallet";
+
+    public Task<Answer<WalletPage<WatchedAddress>>> IssueAddressesAsync(
+        string account,
+        ImmutableArray<string> references,
+        CancellationToken cancellationToken
+    ) =>
+        EnterAsync<WalletPage<WatchedAddress>>(
+            account,
+            async found =>
+                chains.Find(found.Chain).Is(out var chain, out var refusal)
+                    ? await new AddressIssuer(GrainFactory, store, chain, found).IssueAsync(references, cancellationToken)
+                    : refusal,
+            cancellationToken
+        );
+
+    public Task<Answer<WalletPage<WatchedAddress>>> ListAddressesAsync(
+        string account,
+        DepositFilter filter,
+        CancellationToken cancellationToken
+    ) =>
+        EnterAsync<WalletPage<WatchedAddress>>(
+            account,
+            async found =>
+            {
+                if (filter.Address is { } written)
+                    return await LookUpAsync(found, written, filter.Reference, cancellationToken);
+                var listed = filter.Reference is { } reference
+                    ? await store.FindIssuedAsync(account, [reference], cancellationToken)
+                    : await store.ListAddressesAsync(account, filter.After ?? "", filter.Limit + 1, cancellationToken);
+                return PageOf(listed, filter.Limit, address => address.Reference!);
+            },
+            cancellationToken
+        );
+
+    public Task<Answer<WalletPage<Movement>>> ListDepositsAsync(
+        string account,
+        DepositFilter filter,
+        CancellationToken cancellationToken
+    ) =>
+        EnterAsync<WalletPage<Movement>>(
+            account,
+            async _ =>
+            {
+                var below = long.MaxValue;
+                if (filter.After is not null && !long.TryParse(filter.After, NumberStyles.None, CultureInfo.InvariantCulture, out below))
+                    return new Refusal(RefusalCode.PageInvalid, "invalid 'after': use the mark from the previous page of deposits");
+                var listed = await store.ListDepositsAsync(
+                    account,
+                    filter.State,
+                    filter.Reference,
+                    below,
+                    filter.Limit + 1,
+                    cancellationToken
+                );
+                return PageOf(listed, filter.Limit, deposit => deposit.Number.ToString(CultureInfo.InvariantCulture));
+            },
+            cancellationToken
+        );
+
+    public Task<Answer<WatchReport>> GetWatchAsync(string account, CancellationToken cancellationToken) =>
+        AskWatcherAsync(account, (watcher, _) => watcher.WakeAsync(cancellationToken), cancellationToken);
+
+    public Task<Answer<WatchReport>> WatchAsync(string account, ulong? rescanFrom, CancellationToken cancellationToken) =>
+        AskWatcherAsync(account, (watcher, found) => watcher.WatchAsync(found, rescanFrom, cancellationToken), cancellationToken);
+
+    public Task<Answer<WatchReport>> ResumeAsync(string account, CancellationToken cancellationToken) =>
+        AskWatcherAsync(account, (watcher, _) => watcher.ResumeAsync(cancellationToken), cancellationToken);
+
+    // One more than the limit was asked for.
+    private static WalletPage<T> PageOf<T>(IReadOnlyList<T> items, int limit, Func<T, string> mark) =>
+        new([.. items.Take(limit)], items.Count > limit ? mark(items[limit - 1]) : null);
+
+    private async Task<Outcome<WalletPage<WatchedAddress>>> LookUpAsync(
+        WalletAccount account,
+        string written,
+        string? reference,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!chains.Find(account.Chain).Then(chain => chain.Spell(written)).Is(out var address, out var refusal))
+            return refusal;
+        var watched = await store.FindAddressAsync(account.Chain, address, account.Name, cancellationToken);
+        return new WalletPage<WatchedAddress>(watched is { Reference: { } its } && its == (reference ?? its) ? [watched] : []);
+    }
+
+    private Task<Answer<WatchReport>> AskWatcherAsync(
+        string account,
+        Func<IChainWatcherGrain, WalletAccount, Task<Answer<WatchReport>>> ask,
+        CancellationToken cancellationToken
+    ) =>
+        EnterAsync<WatchReport>(
+            account,
+            async found =>
+            {
+                var answer = await ask(GrainFactory.GetGrain<IChainWatcherGrain>(found.Chain), found);
+                var own = await store.FindAddressAsync(found.Chain, found.Address, account, cancellationToken);
+                return answer.ToOutcome().Then<WatchReport>(report => report with { FirstBlock = own?.FirstBlock });
+            },
+            cancellationToken
+        );
+
+    private async Task<Answer<T>> EnterAsync<T>(
+        string account,
+        Func<WalletAccount, Task<Outcome<T>>> call,
+        CancellationToken cancellationToken
+    )
+        where T : class
+    {
+        if (WalletNames.Check(account) is { } misnamed)
+            return misnamed;
+        return await admission.RunAsync<T>(Door, async () =>
+        {
+            if (await accounts.FindAccountAsync(account, cancellationToken) is not { } found)
+                return AccountDesk.NoAccount(account);
+            return await call(found);
+        });
+    }
+}

@@ -1,0 +1,72 @@
+namespace VaultGrid.Grains.Wallets;
+
+// What callers ask of a watcher.
+internal sealed partial class ChainWatcher
+{
+    /// <summary>Watches an account, unless it is watched, and begins a rescan if a height is given.</summary>
+    public async Task<Refusal?> WatchAsync(WalletAccount account, ulong? rescanFrom, CancellationToken cancellationToken)
+    {
+        if (!await LoadAsync(cancellationToken) && await StartAsync() is { } unstarted)
+            return unstarted;
+        if (rescanFrom > _state.Tip.Number && (await chain.HeightAsync()).Is(out var height, out _) && rescanFrom > height)
+            return new Refusal(RefusalCode.InputMalformed, $"a rescan can't begin at block {rescanFrom}: the chain ends at {height}");
+
+        var watchers = await store.FindAddressesAsync([account.Address], cancellationToken);
+        var own = watchers.FirstOrDefault(address => address.Account == account.Name);
+        if (own is null && account.Key is not null && watchers.Any(other => other.Chain == chain.Id && other.Reference is not null))
+            return new Refusal(RefusalCode.WalletConflict, $"{account.Address} is a deposit address of another account, which watches it");
+
+        var firstBlock = own?.FirstBlock ?? _state.Tip.Number + 1;
+        if (own is null && await AddAsync(account, firstBlock) is { } unadded)
+            return unadded;
+        return rescanFrom is { } from ? await BeginRescanAsync(new Rescan(account.Name, firstBlock, from)) : null;
+    }
+
+    /// <summary>Undoes the blocks that the nodes no longer have, final ones too, and ends the alarm.</summary>
+    public async Task<Refusal?> ResumeAsync(CancellationToken cancellationToken)
+    {
+        if (!await LoadAsync(cancellationToken) || _state.Alarm is not { } alarm)
+            return null;
+        if (!(await chain.HeightAsync()).Is(out var head, out var refusal))
+            return refusal;
+        var top = Math.Min(head, _state.Tip.Number);
+        if (!(await FindForkAsync(top, cancellationToken)).Is(out var fork, out refusal))
+            return refusal;
+
+        // Where the nodes are back on the blocks that were read, nothing is undone.
+        var change = fork.Number == top ? Begin(_state) : await UndoAsync(fork, head, cancellationToken);
+        change.State = change.State with { Alarm = null };
+        change.Clear(DeepReorganisation, alarm);
+        return await CommitAsync(change);
+    }
+
+    // At a final block, so that no ordinary reorganisation reaches below the first that is kept. Stored with the first account.
+    private async Task<Refusal?> StartAsync()
+    {
+        if (!(await chain.FinalHeightAsync()).Is(out var final, out var refusal))
+            return refusal;
+        if (!(await chain.BlockHashAsync(final)).Is(out var hash, out refusal))
+            return refusal;
+        _state = new ChainWatchState
+        {
+            Chain = chain.Id,
+            Tip = new(final, hash),
+            Final = final,
+        };
+        return null;
+    }
+
+    private Task<Refusal?> AddAsync(WalletAccount account, ulong firstBlock)
+    {
+        var addresses = chain
+            .OwnAddresses(account)
+            .Select(own => new WatchedAddress(account.Name, chain.Id, own.Address, null, own.Path, firstBlock));
+        return CommitAsync(new WatchChange(_state, time.GetUtcNow()) { Addresses = [.. addresses] });
+    }
+
+    // An account's new rescan takes the place of its last, so one that began too early can be cut short.
+    private async Task<Refusal?> BeginRescanAsync(Rescan rescan) =>
+        _state.Rescan is { } running && running.Account != rescan.Account
+            ? new Refusal(RefusalCode.WalletConflict, $"another account's rescan is at block {running.Next}; try again when it ends")
+            : await CommitAsync(Begin(_state with { Rescan = rescan }));
+}

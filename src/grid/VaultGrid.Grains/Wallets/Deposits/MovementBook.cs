@@ -1,0 +1,80 @@
+using VaultGrid.Chain;
+
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>The life of a chain's movements: what a new block, a lost block and a final block do to those that are stored.</summary>
+internal sealed class MovementBook(string chain, IDepositStore store)
+{
+    private const int SettledAtOnce = 500;
+
+    /// <summary>Enters what a block has. Entering the same block again changes nothing.</summary>
+    public async Task EnterAsync(WatchChange change, BlockActivity block, List<Movement> found, CancellationToken cancellationToken)
+    {
+        var entered = new List<Movement>();
+        foreach (var (movement, stored) in await PairAsync(found, cancellationToken))
+        {
+            if (stored is null or { State: MovementState.Lost })
+                entered.Add(
+                    change.Move(movement with { Number = stored?.Number ?? 0, Seen = stored?.Seen ?? default }, MovementState.Seen)
+                );
+            else if (stored is { State: MovementState.Final, Due: not null })
+                entered.Add(change.Amend(stored with { Block = movement.Block, BlockTime = movement.BlockTime, Due = null }));
+        }
+
+        foreach (var coin in entered.Where(movement => movement is { Output: not null, Reference: not null }))
+            change.KeepSource(coin.Transaction!, block.Transactions[coin.Transaction!]);
+        await MarkSpentAsync(change, entered, block.Number, cancellationToken);
+    }
+
+    /// <summary>
+    /// Undoes every block above a height. What was final there stays so until <paramref name="deadline"/> is final, because the new
+    /// blocks mostly have the same transactions, and a deposit must not be credited twice.
+    /// </summary>
+    public async Task UndoAsync(WatchChange change, ulong height, ulong deadline, CancellationToken cancellationToken)
+    {
+        var undone = new List<Movement>();
+        foreach (var movement in await store.ListAboveAsync(chain, height, cancellationToken))
+        {
+            var isFinal = movement.State == MovementState.Final;
+            undone.Add(isFinal ? change.Amend(movement with { Due = deadline }) : change.Move(movement, MovementState.Lost));
+        }
+
+        await MarkSpentAsync(change, undone, spentIn: null, cancellationToken);
+    }
+
+    /// <summary>Decides movements that are due at the final height. True where more may be waiting.</summary>
+    public async Task<bool> SettleAsync(WatchChange change, CancellationToken cancellationToken)
+    {
+        var due = await store.ListDueAsync(chain, change.State.Final, SettledAtOnce, cancellationToken);
+        foreach (var movement in due)
+            change.Move(movement, movement.State == MovementState.Seen ? MovementState.Final : MovementState.Lost);
+        return due.Count == SettledAtOnce;
+    }
+
+    // A movement that was final and is lost has been credited and taken back, so its return is a new one.
+    private async Task<List<(Movement Found, Movement? Stored)>> PairAsync(List<Movement> found, CancellationToken cancellationToken)
+    {
+        var stored = (await store.FindMovementsAsync(found.Select(one => one.Id), cancellationToken)).ToDictionary(one => one.Id);
+        if (!stored.Values.Any(IsTakenBack))
+            return [.. found.Select(one => (one, stored.GetValueOrDefault(one.Id)))];
+        var renamed = found.Select(one =>
+            IsTakenBack(stored.GetValueOrDefault(one.Id)) ? one with { Id = MovementFinder.IdAfter(one.Id) } : one
+        );
+        return await PairAsync([.. renamed], cancellationToken);
+
+        static bool IsTakenBack(Movement? movement) => movement is { State: MovementState.Lost, Finalised: not null };
+    }
+
+    // The coins that the outgoing ones among the changed movements spend. Those that were changed too aren't stored yet.
+    private async Task MarkSpentAsync(WatchChange change, List<Movement> changed, ulong? spentIn, CancellationToken cancellationToken)
+    {
+        var spent = changed
+            .Where(one => one is { Kind: MovementKind.Outgoing, Coin: not null })
+            .Select(one => (one.Account, one.Coin))
+            .ToHashSet();
+        var stored = await store.FindCoinsAsync(chain, spent.Select(one => one.Coin!), cancellationToken);
+        var coins = changed.Where(one => one.IsIncoming()).Concat(stored).DistinctBy(coin => coin.Id);
+        foreach (var coin in coins.Where(coin => coin.SpentIn != spentIn && spent.Contains((coin.Account, coin.Coin))))
+            change.Amend(coin with { SpentIn = spentIn });
+    }
+}

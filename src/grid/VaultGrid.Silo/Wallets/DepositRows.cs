@@ -1,0 +1,122 @@
+using Orleans.Storage;
+using VaultGrid.Grains;
+using VaultGrid.Grains.Wallets;
+using VaultGrid.Silo.Events;
+using VaultGrid.Silo.Storage;
+
+namespace VaultGrid.Silo.Wallets;
+
+/// <summary>The statements that write a watcher's step.</summary>
+internal sealed class DepositRows(IGrainStorageSerializer serializer)
+{
+    // Hashes below the final block tell how deep a reorganisation went.
+    private const long KeptBelowFinal = 10_000;
+
+    public static string NameOf(MovementState state) =>
+        state switch
+        {
+            MovementState.Seen => "seen",
+            MovementState.Final => "final",
+            _ => "lost",
+        };
+
+    /// <summary>Changes a row only for who has read the version before.</summary>
+    public SqlStatement Guard(ChainWatchState state) =>
+        new(
+            state.Version == 1
+                ? "INSERT INTO wallet_watch (chain, version, record) VALUES (@chain, @version, @record) ON CONFLICT DO NOTHING"
+                : "UPDATE wallet_watch SET version = @version, record = @record WHERE chain = @chain AND version = @version - 1",
+            ("@chain", state.Chain),
+            ("@version", state.Version),
+            Record(state)
+        );
+
+    public IEnumerable<SqlStatement> Of(WatchChange change) =>
+        [
+            .. BlocksOf(change.State),
+            .. change.Addresses.Select(Of),
+            .. change.Movements.Select(Of),
+            .. change.Sources.Select(source => SourceOf(change.State.Chain, source.Key, source.Value)),
+            .. change.Events.Select(news => EventRows.Insert(news, serializer)),
+        ];
+
+    public SqlStatement Of(WatchedAddress address) =>
+        new(
+            """
+            INSERT INTO wallet_address (address, chain, account, reference, record)
+            VALUES (@address, @chain, @account, NULLIF(@reference, ''), @record) ON CONFLICT DO NOTHING
+            """,
+            ("@address", address.Address),
+            ("@chain", address.Chain),
+            ("@account", address.Account),
+            ("@reference", address.Reference ?? ""),
+            Record(address)
+        );
+
+    private static IEnumerable<SqlStatement> BlocksOf(ChainWatchState state)
+    {
+        (string, object?) chain = ("@chain", state.Chain),
+            tip = ("@tip", (long)state.Tip.Number);
+        yield return new("DELETE FROM wallet_block WHERE chain = @chain AND number >= @tip", chain, tip);
+        yield return new(
+            "INSERT INTO wallet_block (chain, number, hash) VALUES (@chain, @tip, @hash)",
+            chain,
+            tip,
+            ("@hash", state.Tip.Hash)
+        );
+        yield return new(
+            "DELETE FROM wallet_block WHERE chain = @chain AND number < @oldest",
+            chain,
+            ("@oldest", (long)state.Final - KeptBelowFinal)
+        );
+    }
+
+    private static SqlStatement SourceOf(string chain, string hash, byte[] bytes) =>
+        new(
+            "INSERT INTO wallet_coin_source (chain, hash, bytes) VALUES (@chain, @hash, @bytes) ON CONFLICT DO NOTHING",
+            ("@chain", chain),
+            ("@hash", hash),
+            ("@bytes", bytes)
+        );
+
+    private static string NameOf(MovementKind kind) =>
+        kind switch
+        {
+            MovementKind.Deposit => "deposit",
+            MovementKind.Internal => "internal",
+            MovementKind.Outgoing => "outgoing",
+            _ => "fee",
+        };
+
+    // A null parameter has no type, which PostgreSQL needs to prepare a statement: NULLIF makes the nulls.
+    private SqlStatement Of(Movement movement) =>
+        new(
+            """
+            INSERT INTO wallet_movement
+                (id, chain, account, number, sequence, kind, state, address, reference, asset, block, due, coin, spent_in, record)
+            VALUES
+                (@id, @chain, @account, @number, @sequence, @kind, @state, @address, NULLIF(@reference, ''), @asset, @block,
+                NULLIF(@due, -1), NULLIF(@coin, ''), NULLIF(@spent_in, -1), @record)
+            ON CONFLICT (id) DO UPDATE SET
+                sequence = excluded.sequence, kind = excluded.kind, state = excluded.state, block = excluded.block, due = excluded.due,
+                spent_in = excluded.spent_in, record = excluded.record
+            """,
+            ("@id", movement.Id),
+            ("@chain", movement.Chain),
+            ("@account", movement.Account),
+            ("@number", movement.Number),
+            ("@sequence", movement.Sequence),
+            ("@kind", NameOf(movement.Kind)),
+            ("@state", NameOf(movement.State)),
+            ("@address", movement.Address),
+            ("@reference", movement.Reference ?? ""),
+            ("@asset", movement.Asset.Contract ?? ""),
+            ("@block", (long)movement.Block.Number),
+            ("@due", (long?)movement.Due ?? -1),
+            ("@coin", movement.Output is null ? "" : movement.Coin),
+            ("@spent_in", (long?)movement.SpentIn ?? -1),
+            Record(movement)
+        );
+
+    private (string, object?) Record<T>(T record) => ("@record", serializer.Serialize(record).ToArray());
+}

@@ -1,0 +1,235 @@
+using System.Data.Common;
+using Orleans.Storage;
+using VaultGrid.Grains;
+using VaultGrid.Grains.Wallets;
+using VaultGrid.Silo.Storage;
+
+namespace VaultGrid.Silo.Wallets;
+
+/// <summary>Watchers, addresses and movements as rows: each is its record, beside the columns that it is found by.</summary>
+internal sealed class DepositStore(ISqlTables tables, IGrainStorageSerializer serializer) : IDepositStore
+{
+    // Lists of keys always have this length, so that each query is one prepared statement.
+    private const int KeysAtOnce = 64;
+
+    private static readonly string[] KeyNames = [.. Enumerable.Range(0, KeysAtOnce).Select(at => $"@k{at}")];
+    private static readonly string Keys = $"({string.Join(", ", KeyNames)})";
+
+    private readonly DepositRows _rows = new(serializer);
+
+    public Task<bool> CommitAsync(WatchChange change) =>
+        tables.TryWriteAsync(_rows.Guard(change.State), [.. _rows.Of(change)], CancellationToken.None);
+
+    // In one order, so that two silos which add the same addresses don't wait for each other's rows.
+    public Task AddAddressesAsync(IReadOnlyList<WatchedAddress> addresses) =>
+        addresses.Count == 0
+            ? Task.CompletedTask
+            : tables.WriteAsync(
+                [.. addresses.OrderBy(one => one.Address, StringComparer.Ordinal).Select(_rows.Of)],
+                CancellationToken.None
+            );
+
+    public async Task<ChainWatchState?> FindWatchAsync(string chain, CancellationToken cancellationToken) =>
+        (
+            await AllAsync<ChainWatchState>(
+                new("SELECT record FROM wallet_watch WHERE chain = @chain", ("@chain", chain)),
+                cancellationToken
+            )
+        ).SingleOrDefault();
+
+    public Task<IReadOnlyList<ChainWatchState>> ListWatchesAsync(CancellationToken cancellationToken) =>
+        AllAsync<ChainWatchState>(new("SELECT record FROM wallet_watch"), cancellationToken);
+
+    public async Task<string?> FindBlockAsync(string chain, ulong number, CancellationToken cancellationToken)
+    {
+        var query = new SqlStatement(
+            "SELECT hash FROM wallet_block WHERE chain = @chain AND number = @number",
+            ("@chain", chain),
+            ("@number", (long)number)
+        );
+        return (await tables.ListAsync(query, row => row.GetString(0), cancellationToken)).SingleOrDefault();
+    }
+
+    public async Task<WatchedAddress?> FindAddressAsync(string chain, string address, string account, CancellationToken cancellationToken)
+    {
+        var query = new SqlStatement(
+            "SELECT record FROM wallet_address WHERE address = @address AND chain = @chain AND account = @account",
+            ("@address", address),
+            ("@chain", chain),
+            ("@account", account)
+        );
+        return (await AllAsync<WatchedAddress>(query, cancellationToken)).SingleOrDefault();
+    }
+
+    public Task<IReadOnlyList<WatchedAddress>> FindAddressesAsync(IEnumerable<string> addresses, CancellationToken cancellationToken) =>
+        ByKeysAsync(new("SELECT record FROM wallet_address WHERE address IN"), addresses, RecordOf<WatchedAddress>, cancellationToken);
+
+    public Task<IReadOnlyList<WatchedAddress>> FindIssuedAsync(
+        string account,
+        IEnumerable<string> references,
+        CancellationToken cancellationToken
+    ) =>
+        ByKeysAsync(
+            new("SELECT record FROM wallet_address WHERE account = @account AND reference IN", ("@account", account)),
+            references,
+            RecordOf<WatchedAddress>,
+            cancellationToken
+        );
+
+    public Task<IReadOnlyList<WatchedAddress>> ListAddressesAsync(
+        string account,
+        string afterReference,
+        int limit,
+        CancellationToken cancellationToken
+    ) =>
+        AllAsync<WatchedAddress>(
+            new(
+                "SELECT record FROM wallet_address WHERE account = @account AND reference > @after ORDER BY reference LIMIT @limit",
+                ("@account", account),
+                ("@after", afterReference),
+                ("@limit", limit)
+            ),
+            cancellationToken
+        );
+
+    public Task<IReadOnlyList<Movement>> FindMovementsAsync(IEnumerable<string> ids, CancellationToken cancellationToken) =>
+        ByKeysAsync(new("SELECT record FROM wallet_movement WHERE id IN"), ids, RecordOf<Movement>, cancellationToken);
+
+    // The chain is compared here: in the query it would let a planner without statistics walk all of the chain's movements.
+    public async Task<IReadOnlyList<Movement>> FindCoinsAsync(string chain, IEnumerable<string> coins, CancellationToken cancellationToken)
+    {
+        var found = await ByKeysAsync(
+            new("SELECT record FROM wallet_movement WHERE coin IN"),
+            coins,
+            RecordOf<Movement>,
+            cancellationToken
+        );
+        return [.. found.Where(coin => coin.Chain == chain && coin.State != MovementState.Lost)];
+    }
+
+    public Task<IReadOnlyList<Movement>> ListAboveAsync(string chain, ulong height, CancellationToken cancellationToken) =>
+        AllAsync<Movement>(
+            new(
+                "SELECT record FROM wallet_movement WHERE chain = @chain AND block > @height AND state <> 'lost' ORDER BY block, number",
+                ("@chain", chain),
+                ("@height", (long)height)
+            ),
+            cancellationToken
+        );
+
+    public Task<IReadOnlyList<Movement>> ListDueAsync(string chain, ulong height, int limit, CancellationToken cancellationToken) =>
+        AllAsync<Movement>(
+            new(
+                "SELECT record FROM wallet_movement WHERE chain = @chain AND due <= @height ORDER BY due, number LIMIT @limit",
+                ("@chain", chain),
+                ("@height", (long)height),
+                ("@limit", limit)
+            ),
+            cancellationToken
+        );
+
+    public Task<IReadOnlyList<Movement>> ListDepositsAsync(
+        string account,
+        MovementState? state,
+        string? reference,
+        long below,
+        int limit,
+        CancellationToken cancellationToken
+    )
+    {
+        var filter = "account = @account AND kind = 'deposit' AND number < @below";
+        List<(string, object?)> values = [("@account", account), ("@below", below), ("@limit", limit)];
+        if (state is { } wanted)
+        {
+            filter += " AND state = @state";
+            values.Add(("@state", DepositRows.NameOf(wanted)));
+        }
+
+        if (reference is not null)
+        {
+            filter += " AND reference = @reference";
+            values.Add(("@reference", reference));
+        }
+
+        var query = new SqlStatement($"SELECT record FROM wallet_movement WHERE {filter} ORDER BY number DESC LIMIT @limit", [.. values]);
+        return AllAsync<Movement>(query, cancellationToken);
+    }
+
+    public Task<IReadOnlyList<Movement>> ListChangesAsync(
+        string account,
+        long afterSequence,
+        int limit,
+        CancellationToken cancellationToken
+    ) =>
+        AllAsync<Movement>(
+            new(
+                "SELECT record FROM wallet_movement WHERE account = @account AND sequence > @after ORDER BY sequence LIMIT @limit",
+                ("@account", account),
+                ("@after", afterSequence),
+                ("@limit", limit)
+            ),
+            cancellationToken
+        );
+
+    public Task<IReadOnlyList<Movement>> ListMovementsAsync(
+        string account,
+        ulong fromBlock,
+        ulong throughBlock,
+        CancellationToken cancellationToken
+    ) =>
+        AllAsync<Movement>(
+            new(
+                "SELECT record FROM wallet_movement WHERE account = @account AND block BETWEEN @from AND @through ORDER BY block, number",
+                ("@account", account),
+                ("@from", (long)Math.Min(fromBlock, long.MaxValue)),
+                ("@through", (long)Math.Min(throughBlock, long.MaxValue))
+            ),
+            cancellationToken
+        );
+
+    public Task<IReadOnlyList<SentTransaction>> FindSentAsync(
+        string chain,
+        IEnumerable<string> hashes,
+        CancellationToken cancellationToken
+    ) =>
+        ByKeysAsync(
+            new("SELECT hash, account, internal FROM wallet_transaction WHERE chain = @chain AND hash IN", ("@chain", chain)),
+            hashes,
+            row => new SentTransaction(row.GetString(0), row.GetString(1), row.GetBoolean(2)),
+            cancellationToken
+        );
+
+    public async Task<byte[]?> FindTransactionAsync(string chain, string hash, CancellationToken cancellationToken)
+    {
+        var query = new SqlStatement(
+            "SELECT bytes FROM wallet_coin_source WHERE chain = @chain AND hash = @hash",
+            ("@chain", chain),
+            ("@hash", hash)
+        );
+        return (await tables.ListAsync(query, row => row.GetBlob(0), cancellationToken)).SingleOrDefault();
+    }
+
+    private T RecordOf<T>(DbDataReader row) =>
+        serializer.Deserialize<T>(new BinaryData(row.GetBlob(0))) ?? throw new InvalidOperationException("A row of the wallet is empty.");
+
+    private async Task<IReadOnlyList<T>> AllAsync<T>(SqlStatement query, CancellationToken cancellationToken) =>
+        await tables.ListAsync(query, RecordOf<T>, cancellationToken);
+
+    // The query ends in IN. A short list is filled up with its first key.
+    private async Task<IReadOnlyList<T>> ByKeysAsync<T>(
+        SqlStatement query,
+        IEnumerable<string> keys,
+        Func<DbDataReader, T> read,
+        CancellationToken cancellationToken
+    )
+    {
+        var (rows, sql) = (new List<T>(), $"{query.Sql} {Keys}");
+        foreach (var some in keys.Distinct().Chunk(KeysAtOnce).ToList())
+        {
+            var values = KeyNames.Select((name, at) => (name, (object?)some[at < some.Length ? at : 0]));
+            rows.AddRange(await tables.ListAsync(new SqlStatement(sql, [.. query.Parameters, .. values]), read, cancellationToken));
+        }
+
+        return rows;
+    }
+}

@@ -1,0 +1,67 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using VaultGrid.Client;
+using VaultGrid.Client.Json;
+
+namespace VaultGrid.Cli.Wallets;
+
+/// <summary>Deposit addresses and watchers for people. Senders are left out, so that nobody copies a look-alike.</summary>
+internal static class DepositText
+{
+    public static JsonNode Json(DepositStatus deposit) => JsonSerializer.SerializeToNode(deposit, VaultGridJson.Answers.DepositStatus)!;
+
+    public static Report Report(DepositAddress address) =>
+        new Report(Json(address))
+            .Field("account", address.Account)
+            .Field("for", address.Reference)
+            .Field("address", address.Address)
+            .Field("path", address.Path);
+
+    public static Report Report(IReadOnlyList<DepositAddress> addresses, string? next) =>
+        new Report(new JsonObject { ["addresses"] = new JsonArray([.. addresses.Select(Json)]), ["next"] = next }).Table(
+            ["for", "address", "path"],
+            addresses.Select(address => new[] { address.Reference, address.Address, address.Path })
+        );
+
+    public static Report Report(WatchStatus watch)
+    {
+        var json = JsonSerializer.SerializeToNode(watch, VaultGridJson.Answers.WatchStatus)!;
+        var report = new Report(json) { Exit = watch.Alarm is null ? ExitCode.Done : ExitCode.Refused }
+            .Field("account", watch.Account)
+            .Field("chain", watch.Chain)
+            .Field("watched", $"from block {watch.FirstBlock}")
+            .Field("read", $"through block {watch.Block}" + (watch.Head > watch.Block ? $" of {watch.Head}" : ""))
+            .Field("final", $"through block {watch.FinalBlock}");
+        foreach (var (label, text) in Caveats(watch))
+            report.Field(label, text);
+        return report;
+    }
+
+    /// <summary>The reasons why an account's deposits may be incomplete.</summary>
+    public static IEnumerable<(string Label, string Text)> Caveats(WatchStatus watch)
+    {
+        var command = $"vaultgrid wallet watch {watch.Account}";
+        if (!watch.IsWatched)
+        {
+            yield return ("note", $"the account is not watched, so no deposit is recorded: '{command}' starts that");
+            yield break;
+        }
+
+        if (watch.Alarm is { } alarm)
+            yield return ("alarm", $"{alarm}; nothing is credited until '{command} --resume'");
+        if (watch.Problem is { } problem)
+            yield return ("waits", problem);
+        if (watch.RescanAt is { } next)
+            yield return ("rescan", $"at block {next}");
+        if (watch.UntracedFrom is { } from)
+        {
+            yield return (
+                "warning",
+                $"blocks {from} to {watch.UntracedThrough} were read without traces, so coin that contracts paid there is missing; "
+                    + $"with nodes that trace them, run '{command} --rescan-from {from}'"
+            );
+        }
+    }
+
+    private static JsonNode Json(DepositAddress address) => JsonSerializer.SerializeToNode(address, VaultGridJson.Answers.DepositAddress)!;
+}

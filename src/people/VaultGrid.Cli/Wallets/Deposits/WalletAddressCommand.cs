@@ -1,0 +1,50 @@
+using System.CommandLine;
+using VaultGrid.Cli.Files;
+using VaultGrid.Client;
+
+namespace VaultGrid.Cli.Wallets;
+
+internal sealed class WalletAddressCommand : LeafCommand
+{
+    // A million references of the longest kind.
+    private const int LongestFile = 66 << 20;
+
+    private readonly Argument<string> _account = WalletCommands.Account();
+    private readonly Option<string?> _for = new("--for") { Description = "Your name for the customer", HelpName = "REFERENCE" };
+    private readonly Option<string?> _file = new("--for-each") { Description = "A file with one reference to a line", HelpName = "FILE" };
+
+    public WalletAddressCommand()
+        : base(
+            "address",
+            "Give a customer a deposit address: the same one each time, verified and watched",
+            "vaultgrid wallet address treasury --for customer-17"
+        )
+    {
+        Arguments.Add(_account);
+        Options.Add(_for);
+        Options.Add(_file);
+    }
+
+    protected override async Task<Report> RunAsync(Invocation run)
+    {
+        List<string> references = (run.Get(_for), run.Get(_file)) switch
+        {
+            ({ } one, null) => [one],
+            (null, { } path) => [.. ReferencesIn(path)],
+            _ => throw CommandEndedException.Usage("give either --for REFERENCE or --for-each FILE"),
+        };
+        var addresses = await run
+            .Grid.Wallet.GetAddressesAsync(run.Get(_account), references, run.VerifierOrWarn(), run.Cancellation)
+            .OrEnd();
+        return run.Get(_for) is null ? DepositText.Report(addresses, next: null) : DepositText.Report(addresses[0]);
+    }
+
+    private static IEnumerable<string> ReferencesIn(string path) =>
+        CommentedLines
+            .Of(InputFile.Text(path, LongestFile), path, RefusalCode.InputMalformed)
+            .Select(line =>
+                DepositPaths.CheckReference(line.Text) is { } fault
+                    ? throw CommandEndedException.Refused(fault with { Detail = $"{line.Where}: {fault.Detail}" })
+                    : line.Text
+            );
+}

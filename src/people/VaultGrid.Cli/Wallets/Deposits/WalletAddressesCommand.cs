@@ -1,0 +1,45 @@
+using System.CommandLine;
+using VaultGrid.Client;
+
+namespace VaultGrid.Cli.Wallets;
+
+internal sealed class WalletAddressesCommand : LeafCommand
+{
+    private readonly Argument<string> _account = WalletCommands.Account();
+    private readonly Option<string?> _for = new("--for") { Description = "Only that of this customer", HelpName = "REFERENCE" };
+    private readonly Option<string?> _address = new("--address") { Description = "Only this address", HelpName = "ADDRESS" };
+    private readonly PageOptions _page = new();
+
+    public WalletAddressesCommand()
+        : base("addresses", "List or look up the deposit addresses that an account has given out", "vaultgrid wallet addresses treasury")
+    {
+        Arguments.Add(_account);
+        foreach (var option in _page.All.Prepend(_address).Prepend(_for))
+            Options.Add(option);
+    }
+
+    protected override async Task<Report> RunAsync(Invocation run)
+    {
+        var query = new AddressQuery
+        {
+            Limit = _page.ReadLimit(run),
+            After = run.Get(_page.After),
+            Reference = run.Get(_for),
+            Address = run.Get(_address),
+        };
+        var page = await run.Grid.Wallet.ListAddressesAsync(run.Get(_account), query, run.Cancellation).OrEnd();
+        if (!page.Items.All(address => Fits(address, query)))
+            throw CommandEndedException.Unverified("the grid answered with another address than was asked for");
+        if (run.VerifierOrWarn() is { } verifier)
+        {
+            var account = await run.Grid.Wallet.GetAccountAsync(run.Get(_account), run.Cancellation).OrEnd();
+            _ = await verifier.VerifyAddressesAsync(run.Get(_account), account, page.Items, run.Cancellation).OrEnd();
+        }
+
+        return _page.More(DepositText.Report(page.Items, page.Next), page.Next);
+    }
+
+    private static bool Fits(DepositAddress address, AddressQuery query) =>
+        (query.Reference is null || query.Reference == address.Reference)
+        && query.Address?.Contains(address.Address, StringComparison.OrdinalIgnoreCase) != false;
+}

@@ -1,0 +1,59 @@
+using System.CommandLine;
+using System.Text.Json.Nodes;
+using VaultGrid.Client;
+using VaultGrid.Model.Json;
+
+namespace VaultGrid.Cli.Wallets;
+
+internal sealed class WalletDepositsCommand : LeafCommand
+{
+    private readonly Argument<string> _account = WalletCommands.Account();
+    private readonly Option<string?> _state = new("--state")
+    {
+        Description = "Only those that are seen, final or lost",
+        HelpName = "STATE",
+    };
+    private readonly Option<string?> _for = new("--for") { Description = "Only those of this customer", HelpName = "REFERENCE" };
+    private readonly PageOptions _page = new();
+
+    public WalletDepositsCommand()
+        : base("deposits", "List an account's deposits by page, newest first", "vaultgrid wallet deposits treasury --state final")
+    {
+        Arguments.Add(_account);
+        foreach (var option in _page.All.Prepend(_for).Prepend(_state))
+            Options.Add(option);
+    }
+
+    protected override async Task<Report> RunAsync(Invocation run)
+    {
+        var query = new DepositQuery
+        {
+            Limit = _page.ReadLimit(run),
+            After = run.Get(_page.After),
+            State = run.Get(_state),
+            Reference = run.Get(_for),
+        };
+        var page = await run.Grid.Wallet.ListDepositsAsync(run.Get(_account), query, run.Cancellation).OrEnd();
+
+        // A list that lacks deposits must not look complete.
+        var watch = await run.Grid.Wallet.GetWatchAsync(run.Get(_account), run.Cancellation);
+        foreach (var (label, text) in watch.Is(out var status, out var refusal) ? DepositText.Caveats(status) : [("note", refusal.Detail)])
+            run.Screen.Progress($"{label}: {text}");
+
+        var json = new JsonObject { ["deposits"] = new JsonArray([.. page.Items.Select(DepositText.Json)]), ["next"] = page.Next };
+        var report = new Report(json).Table(
+            ["seen", "for", "state", "amount", "hash"],
+            page.Items.Select(deposit =>
+                new[]
+                {
+                    UtcTime.Format(deposit.Seen),
+                    deposit.Reference ?? "-",
+                    deposit.State,
+                    $"{deposit.Amount} {deposit.Asset}",
+                    deposit.Hash ?? deposit.Position,
+                }
+            )
+        );
+        return _page.More(report, page.Next);
+    }
+}

@@ -1,0 +1,43 @@
+using System.CommandLine;
+using VaultGrid.Client;
+
+namespace VaultGrid.Cli.Wallets;
+
+internal sealed class WalletWatchCommand : LeafCommand
+{
+    private readonly Argument<string> _account = WalletCommands.Account();
+    private readonly Option<long?> _rescanFrom = new("--rescan-from")
+    {
+        Description = "Read the blocks from this height on again; no deposit is counted twice",
+        HelpName = "BLOCK",
+    };
+    private readonly Option<bool> _resume = new("--resume")
+    {
+        Description = "After a final block was lost: accept the chain that the nodes have now, for all its accounts",
+    };
+
+    public WalletWatchCommand()
+        : base(
+            "watch",
+            "Record an account's deposits from now on, and show how far its chain's watcher has come",
+            "vaultgrid wallet watch treasury"
+        )
+    {
+        Arguments.Add(_account);
+        Options.Add(_rescanFrom);
+        Options.Add(_resume);
+    }
+
+    protected override async Task<Report> RunAsync(Invocation run)
+    {
+        var (wallet, account, order) = (run.Grid.Wallet, run.Get(_account), new WatchOrder { RescanFrom = run.Get(_rescanFrom) });
+
+        // Looking at an account that is watched takes no more than the right to see it.
+        var status = await (
+            run.Get(_resume) ? wallet.ResumeWatchAsync(account, run.Cancellation) : wallet.GetWatchAsync(account, run.Cancellation)
+        ).OrEnd();
+        if (!status.IsWatched || order.RescanFrom is not null)
+            status = await wallet.WatchAsync(account, order, run.Cancellation).OrEnd();
+        return DepositText.Report(status);
+    }
+}

@@ -1,0 +1,67 @@
+using VaultGrid.Crypto.Ethereum;
+
+namespace VaultGrid.Client.Grains;
+
+/// <summary>Deposit addresses, deposits and watchers as the SDK shows them.</summary>
+internal static class DepositMapping
+{
+    public static MovementState? StateOf(string? name) =>
+        name switch
+        {
+            DepositStates.Seen => MovementState.Seen,
+            DepositStates.Final => MovementState.Final,
+            DepositStates.Lost => MovementState.Lost,
+            _ => null,
+        };
+
+    public static DepositAddress ToStatus(WatchedAddress address) =>
+        new()
+        {
+            Account = address.Account,
+            Reference = address.Reference!,
+            Address = address.Address,
+            Path = address.Path,
+            FirstBlock = (long)address.FirstBlock,
+        };
+
+    public static DepositStatus ToStatus(Movement deposit) =>
+        new()
+        {
+            Id = deposit.Id,
+            Account = deposit.Account,
+            Chain = deposit.Chain,
+            State = DepositStates.All.Single(name => StateOf(name) == deposit.State),
+            Reference = deposit.Reference,
+            Address = deposit.Address,
+            Asset = deposit.Asset.Symbol,
+            Contract = deposit.Asset.Contract,
+            Amount = EtherAmount.Scale(deposit.Amount, deposit.Asset.Decimals),
+            Sender = deposit.Party,
+            Hash = deposit.Transaction,
+            Position = deposit.Position,
+            Block = (long)deposit.Block.Number,
+            BlockHash = deposit.Block.Hash,
+            BlockTime = deposit.BlockTime,
+            Seen = deposit.Seen,
+            Changed = deposit.Changed,
+            Finalised = deposit.Finalised,
+            WasFinal = deposit is { State: MovementState.Lost, Finalised: not null } ? true : null,
+        };
+
+    public static WatchStatus ToStatus(string account, WatchReport report) =>
+        new()
+        {
+            Account = account,
+            Chain = report.Chain,
+            IsWatched = report.FirstBlock is not null,
+            FirstBlock = (long?)report.FirstBlock,
+            Block = (long?)report.State?.Tip.Number,
+            FinalBlock = (long?)report.State?.Final,
+            Head = (long?)report.Head,
+            RescanAt = (long?)report.State?.Rescan?.Next,
+            UntracedFrom = (long?)report.State?.Untraced?.From,
+            UntracedThrough = (long?)report.State?.Untraced?.Through,
+            Problem = report.Problem,
+            Alarm = report.State?.Alarm,
+        };
+}

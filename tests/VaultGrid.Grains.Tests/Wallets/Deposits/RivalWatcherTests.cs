@@ -1,0 +1,64 @@
+using VaultGrid.Chain.Evm;
+using VaultGrid.Grains.Wallets;
+using VaultGrid.Silo.Engine.State;
+using VaultGrid.Silo.Hosting;
+using VaultGrid.Silo.Storage;
+using VaultGrid.Silo.Storage.Postgres;
+using VaultGrid.Silo.Wallets;
+
+namespace VaultGrid.Grains.Tests.Wallets;
+
+/// <summary>Several activations of one chain's watcher, on one database in PostgreSQL.</summary>
+public sealed class RivalWatcherTests(WalletSite site) : DepositTests(site)
+{
+    [Fact]
+    public async Task Rivals_record_each_deposit_and_each_event_once()
+    {
+        await using var source = await SharedPostgres.OpenDatabaseAsync();
+        var tables = new PostgresTables(source, prepares: true);
+        var store = new DepositStore(tables, new GridStateSerializer(GrainAssemblies.All));
+        var chain = Site.Site.Service<WalletChains>().Find("local").Value;
+        var tokens = new AccountTokens(chain, Site.Site.Service<IWalletStore>(), Site.Site.Grains);
+        List<ChainWatcher> rivals = [.. Enumerable.Range(0, 3).Select(_ => new ChainWatcher(chain, store, tokens, TimeProvider.System))];
+        var opened = await Site.OpenAsync();
+        var account = (await Site.Site.Service<IWalletStore>().FindAccountAsync(opened.Name, Cancellation))!;
+        Assert.Null(await rivals[0].WatchAsync(account, rescanFrom: null, Cancellation));
+        var stale = new WatchChange((await store.FindWatchAsync(chain.Id, Cancellation))!, DateTimeOffset.UnixEpoch);
+
+        var hashes = new List<string>();
+        for (var wei = 1ul; wei <= 4; wei++)
+            hashes.Add((await Site.Chain.TransactAsync(new EvmCall(opened.Address) { Value = wei }, Cancellation)).Transaction.ToString());
+        await Site.Chain.MineAsync(2, Cancellation);
+        var gas = new SqlStatement(
+            "INSERT INTO wallet_transaction (chain, hash, account, internal) VALUES (@chain, @hash, 'gas', true)",
+            ("@chain", chain.Id),
+            ("@hash", hashes[3])
+        );
+        await tables.WriteAsync([gas], Cancellation);
+        await VaultSite.UntilAsync("all four are final", async () =>
+        {
+            await Task.WhenAll(rivals.Select(rival => rival.StepAsync(Cancellation)));
+            return (await store.ListChangesAsync(account.Name, 0, 10, Cancellation)).Count(one => one.State == MovementState.Final) == 4;
+        });
+
+        var deposits = await store.ListDepositsAsync(account.Name, MovementState.Final, null, long.MaxValue, 10, Cancellation);
+        Assert.Equal(hashes.Take(3).Reverse(), deposits.Select(deposit => deposit.Transaction));
+        Assert.Equal([6], await tables.ListAsync(new("SELECT count(*) FROM event_outbox"), row => row.GetInt64(0), Cancellation));
+        Assert.False(await store.CommitAsync(stale));
+    }
+
+    [Fact]
+    public async Task An_address_has_one_customer_and_a_customer_one_address()
+    {
+        await using var source = await SharedPostgres.OpenDatabaseAsync();
+        var store = new DepositStore(new PostgresTables(source, prepares: true), new GridStateSerializer(GrainAssemblies.All));
+        var first = new WatchedAddress("one", "chain", "0xa", "alice", "m/1", 7);
+
+        await store.AddAddressesAsync([first]);
+        await store.AddAddressesAsync([first with { Address = "0xb" }, first with { Account = "other", Reference = "bob" }]);
+
+        Assert.Equal([first], await store.FindAddressesAsync(["0xa", "0xb"], Cancellation));
+        Assert.Equal([first], await store.FindIssuedAsync("one", ["alice", "bob"], Cancellation));
+        Assert.Equal([first], await store.ListAddressesAsync("one", "", 10, Cancellation));
+    }
+}
