@@ -48,6 +48,22 @@ public sealed class RealEvidenceTests
     }
 
     [Theory]
+    [InlineData("snp/milan-report.bin", "snp:firmware=milan:")]
+    [InlineData("snp/turin-report.bin", "snp:firmware=turin:")]
+    [InlineData("snp/vlek-report.bin", "snp:firmware=milan:")]
+    [InlineData("tdx/quote-v4.bin", "tdx:firmware=1")]
+    public void Real_evidence_is_described_by_clauses_that_a_demand_takes(string file, string firmware)
+    {
+        var files = OfAmd.GetValueOrDefault(file) ?? [(string)SampleOf(file)["collateral"]!];
+        var proof = new TeeProof(Bytes(file), [], null, [.. files.Select(name => (ReadOnlyMemory<byte>)Bytes(name))]);
+        var said = new Attestation(NodeId.Parse("1/1"), "tee", "", default, default, DateTimeOffset.UnixEpoch, default) { Tee = proof };
+        var clauses = TeeDemand.None.Judge(said, VerifierOf(SampleOf(file)).At).Clauses;
+
+        Assert.Null(TeeDemand.Of(clauses).Refusal);
+        Assert.Contains(clauses, clause => clause.StartsWith(firmware, StringComparison.Ordinal));
+    }
+
+    [Theory]
     [InlineData("snp/turin-report.bin", 1184)]
     [InlineData("tdx/quote-v4.bin", 1220)] // up to the QE's data; its chain is text
     public void No_changed_or_cut_evidence_counts(string file, int length)

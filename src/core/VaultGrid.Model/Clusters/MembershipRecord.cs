@@ -1,7 +1,9 @@
 using System.Collections.Immutable;
+using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using VaultGrid.Model.Certificates;
 using VaultGrid.Model.Json;
+using VaultGrid.Model.Tee;
 
 namespace VaultGrid.Model;
 
@@ -16,6 +18,9 @@ public sealed record MembershipRecord
 
     /// <summary>The version of a record that names each node's device key.</summary>
     public const uint VersionWithDevices = 2;
+
+    /// <summary>The version of a record that also says what may hold keys.</summary>
+    public const uint VersionWithTee = 3;
 
     /// <summary>The most nodes that a cluster may have.</summary>
     public const int NodeLimit = 64;
@@ -51,6 +56,9 @@ public sealed record MembershipRecord
     /// <summary>Which programs a node may run before a key is copied to it, by measurement, ascending; none where it may be any.</summary>
     public ImmutableArray<Hash256> Measurements { get; init; } = [];
 
+    /// <summary>What evidence a node must show before it is given a key or a share; null before version 3.</summary>
+    public TeeDemand? Tee { get; init; }
+
     /// <summary>True where a joiner has to say what it is.</summary>
     public bool HasDemands => Adapters.Length > 0 || Measurements.Length > 0;
 
@@ -67,7 +75,7 @@ public sealed record MembershipRecord
     }
 
     /// <summary>
-    /// Checks that this record is the next after another; <c>state.conflict</c> if not. Version 2 never has a successor of version 1.
+    /// Checks that this record is the next after another; <c>state.conflict</c> if not. No record has a successor of an earlier version.
     /// </summary>
     /// <param name="previous">The record in force; null before the first.</param>
     public Outcome<MembershipRecord> CheckFollows(MembershipRecord? previous)
@@ -80,25 +88,32 @@ public sealed record MembershipRecord
                 RefusalCode.StateConflict,
                 $"membership record {Number} must name device keys, as number {number} does: write it with version 0.3.0 or newer"
             );
+
+        // A demand is dropped in so many words, so that approvers see it.
+        if (Tee is null && previous?.Tee is not null)
+            return new Refusal(
+                RefusalCode.StateConflict,
+                $"membership record {Number} must say what may hold keys, as number {number} does: write it with a newer program"
+            );
         return this;
     }
 
     /// <summary>Writes it down; the hash of these bytes names it.</summary>
     public byte[] ToUtf8()
     {
-        var writer = new CanonicalWriter(Devices is null ? Version : VersionWithDevices)
-            .Add("cluster", Cluster)
-            .Add("number", Number)
-            .Add("predecessor", Predecessor)
-            .AddAll("nodes", Nodes.Select(node => node.ToString(CultureInfo.InvariantCulture)))
-            .Add("w", (ulong)WriteWitnesses)
-            .Add("r", (ulong)ReadWitnesses);
+        var writer = new CanonicalWriter(
+            Tee is not null ? VersionWithTee
+            : Devices is not null ? VersionWithDevices
+            : Version
+        ).Add("cluster", Cluster).Add("number", Number).Add("predecessor", Predecessor).AddAll("nodes", Nodes.Select(node => node.ToString(CultureInfo.InvariantCulture))).Add("w", (ulong)WriteWitnesses).Add("r", (ulong)ReadWitnesses);
 
         // Members that a record without demands hasn't got, so that it is written as it always was.
         if (Adapters.Length > 0)
             writer.AddAll("adapters", Adapters);
         if (Measurements.Length > 0)
             writer.AddAll("measurements", Measurements);
+        if (Tee is not null)
+            writer.AddAll("tee", Tee.Clauses);
         return NamedDevices.Write(writer, Devices).ToUtf8();
     }
 
@@ -114,7 +129,7 @@ public sealed record MembershipRecord
         if (!CanonicalObject.Parse(utf8, RefusalCode.InputMalformed, What).Is(out var document, out var refusal))
             return refusal;
 
-        var reader = new DocumentReader(document, RefusalCode.InputMalformed, What, Version, VersionWithDevices);
+        var reader = new DocumentReader(document, RefusalCode.InputMalformed, What, Version, VersionWithTee);
         var record = new MembershipRecord
         {
             Cluster = reader.Parsed<ClusterId>("cluster", ClusterId.TryParse),
@@ -126,8 +141,10 @@ public sealed record MembershipRecord
             Adapters = reader.Has("adapters") ? reader.All<string>("adapters", TryParseAdapter, DemandLimit) : [],
             Measurements = reader.Has("measurements") ? reader.All<Hash256>("measurements", Hash256.TryParse, DemandLimit) : [],
         };
-        if (reader.Version == VersionWithDevices)
+        if (reader.Version >= VersionWithDevices)
             record = record with { Devices = NamedDevices.Read(reader, record.Nodes.Length) };
+        if (reader.Version == VersionWithTee)
+            record = record with { Tee = ReadDemand(reader) };
         if (record.Fault() is { } fault)
             reader.Fail(fault);
         if ((reader.Has("adapters") && record.Adapters.IsEmpty) || (reader.Has("measurements") && record.Measurements.IsEmpty))
@@ -141,6 +158,20 @@ public sealed record MembershipRecord
     /// <inheritdoc/>
     public override int GetHashCode() => HashCode.Combine(Cluster, Number, Predecessor);
 
+    private static TeeDemand? ReadDemand(DocumentReader reader)
+    {
+        var clauses = reader.All<string>(
+            "tee",
+            (string text, [NotNullWhen(true)] out string? clause) => (clause = text) is not null,
+            TeeDemand.Limit
+        );
+        if (!TeeDemand.Of(clauses).Is(out var demand, out var refusal))
+            reader.Fail(refusal.Detail);
+        else if (!Ascend(clauses))
+            reader.Fail("the clauses of 'tee' stand in ascending order, each once");
+        return demand;
+    }
+
     private static bool TryParseNode(string text, out uint node)
     {
         var ok = Decimals.TryParse(text, out var number) && number is > 0 and <= uint.MaxValue;
@@ -148,7 +179,7 @@ public sealed record MembershipRecord
         return ok;
     }
 
-    private static bool TryParseAdapter(string text, [System.Diagnostics.CodeAnalysis.NotNullWhen(true)] out string? adapter)
+    private static bool TryParseAdapter(string text, [NotNullWhen(true)] out string? adapter)
     {
         adapter = AuditActions.IsName(text) ? text : null;
         return adapter is not null;

@@ -78,4 +78,9 @@ public abstract class TeeEvidence
 
     /// <summary>Verifies it as its maker prescribes.</summary>
     internal abstract TeeVerdict Verify(TeeVerifier verifier);
+
+    /// <summary>The clauses that describe it: always its measurement and its firmware.</summary>
+    /// <param name="verdict">What verifying it found.</param>
+    /// <param name="sealedTcb">See <see cref="TeeProof.SealedTcb"/>.</param>
+    internal abstract IEnumerable<TeeClause> Traits(TeeVerdict verdict, ulong? sealedTcb);
 }

@@ -24,8 +24,11 @@ public enum TeeFault
     /// <summary>The guest was launched with a setting that lets its host or another guest in.</summary>
     Unsafe,
 
-    /// <summary>The maker doesn't call the firmware current.</summary>
+    /// <summary>The maker doesn't call the firmware current, or it is below the lowest that is demanded.</summary>
     Firmware,
+
+    /// <summary>A <see cref="TeeDemand"/> doesn't list the environment, the code or the machine.</summary>
+    Unlisted,
 }
 
 /// <summary>What <see cref="TeeVerifier"/> found.</summary>
@@ -38,4 +41,13 @@ public sealed record TeeVerdict(TeeFault? Fault, string Detail)
 
     /// <summary>Intel's advisories that apply to the firmware, such as INTEL-SA-00615.</summary>
     public IReadOnlyList<string> Advisories { get; init; } = [];
+
+    /// <summary>The clauses that describe the evidence, where a <see cref="TeeDemand"/> judged it.</summary>
+    public IReadOnlyList<string> Clauses { get; init; } = [];
+
+    /// <summary>The generation of AMD's processor by its certificate, such as <c>milan</c>.</summary>
+    internal string? Product { get; init; }
+
+    /// <summary>The number of Intel's evaluation by which the firmware was judged. It rises when a flaw is published.</summary>
+    internal int Evaluation { get; init; }
 }

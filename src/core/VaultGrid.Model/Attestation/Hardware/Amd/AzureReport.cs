@@ -90,5 +90,7 @@ public sealed class AzureReport : TeeEvidence
         return _report.Vmpl == 0 ? verdict : new(TeeFault.Unsafe, "the report wasn't asked for by the paravisor, which runs at VMPL 0");
     }
 
+    internal override IEnumerable<TeeClause> Traits(TeeVerdict verdict, ulong? sealedTcb) => _report.Traits(verdict, sealedTcb);
+
     private uint Number(int at) => BinaryPrimitives.ReadUInt32LittleEndian(Bytes.Span[at..]);
 }

@@ -22,6 +22,9 @@ internal sealed class SnpReport : TeeEvidence
     private const string TcbPart = "1.3.6.1.4.1.3704.1.3.";
     private const string HardwareId = "1.3.6.1.4.1.3704.1.4";
 
+    // The current, reported, committed and launch TCB.
+    private static readonly int[] TcbFields = [0x38, 0x180, 0x1E0, 0x1F0];
+
     // Each part of a TCB version: its name, its byte, and the last arc of its extension.
     private static readonly (string Name, int At, int Arc)[] MilanTcb =
     [
@@ -104,8 +107,37 @@ internal sealed class SnpReport : TeeEvidence
         return CheckChain(verifier, key)
             ?? CheckMachine(key)
             ?? CheckGuest()
-            ?? new(null, $"AMD's {KeyName} signed it. AMD doesn't say which firmware is current: compare the level yourself");
+            ?? new(null, $"AMD's {KeyName} signed it. AMD doesn't say which firmware is current: compare the level yourself")
+            {
+                Product = ProductOf(key),
+            };
     }
+
+    internal override IEnumerable<TeeClause> Traits(TeeVerdict verdict, ulong? sealedTcb)
+    {
+        yield return new(Kind, TeeClause.Measurement, Hex.Encode(Measurement.Span));
+        if (Bytes.Span.Slice(0xE0, 48).ContainsAnyExcept((byte)0))
+            yield return new(Kind, TeeClause.Signer, $"{Hex.Encode(Bytes.Span.Slice(0xE0, 48))}:{Number(4)}");
+
+        // The lowest counts: the host can go back to the committed level, and the store opens under the one that it was sealed for.
+        ulong[] levels =
+        [
+            .. TcbFields.Select(at => BinaryPrimitives.ReadUInt64LittleEndian(Bytes.Span[at..])),
+            sealedTcb ?? ulong.MaxValue,
+        ];
+        var lowest = TcbParts.Select(part => levels.Min(level => (byte)(level >> (8 * part.At))));
+        yield return new(Kind, TeeClause.Firmware, $"{verdict.Product}:{string.Join('.', lowest)}");
+        if (Vmpl > 0)
+            yield return new(Kind, TeeClause.Vmpl, $"{Vmpl}");
+
+        // Only a VCEK's certificate proves the chip.
+        if (!IsByVlek && ChipId.ContainsAnyExcept((byte)0))
+            yield return new(Kind, TeeClause.Machine, Hex.Encode(ChipId));
+    }
+
+    // An IA5String such as "Milan-B0".
+    private static string ProductOf(MakerCertificate key) =>
+        string.Concat(key.Extension(ProductName)!.Skip(2).Select(letter => (char)letter).TakeWhile(char.IsAsciiLetter)).ToLowerInvariant();
 
     private uint Number(int at) => BinaryPrimitives.ReadUInt32LittleEndian(Bytes.Span[at..]);
 

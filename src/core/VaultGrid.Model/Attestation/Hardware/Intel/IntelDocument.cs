@@ -21,11 +21,14 @@ internal abstract class IntelDocument
             $"a document of Intel hasn't version {version}, as version 4 of its service sends"
         );
         Id = Json.Text("id");
+        Evaluation = Json.TryGetProperty("tcbEvaluationDataNumber", out var evaluation) ? evaluation.GetInt32() : 0;
         Issued = Json.GetProperty("issueDate").GetDateTimeOffset();
         _nextUpdate = Json.GetProperty("nextUpdate").GetDateTimeOffset();
     }
 
     public string Id { get; }
+
+    public int Evaluation { get; }
 
     public DateTimeOffset Issued { get; }
 

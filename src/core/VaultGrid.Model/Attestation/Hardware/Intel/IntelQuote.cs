@@ -18,6 +18,9 @@ internal abstract class IntelQuote(IntelQuote.Parts parts) : TeeEvidence(parts.A
 
     protected abstract IEnumerable<(string Name, string Value)> BodyFields { get; }
 
+    /// <summary>The clauses that name its code.</summary>
+    protected abstract IEnumerable<TeeClause> Code { get; }
+
     /// <summary>The ids of the TCB info and of the QE identity for this kind.</summary>
     protected abstract (string Tcb, string Qe) Ids { get; }
 
@@ -56,6 +59,9 @@ internal abstract class IntelQuote(IntelQuote.Parts parts) : TeeEvidence(parts.A
             ?? JudgeFirmware(verifier, root);
     }
 
+    internal override IEnumerable<TeeClause> Traits(TeeVerdict verdict, ulong? sealedTcb) =>
+        [.. Code, new(Kind, TeeClause.Firmware, $"{verdict.Evaluation}"), new(Kind, TeeClause.Machine, Hex.Encode(Pck.Ppid))];
+
     /// <summary>The fault of a setting other than debugging; else null.</summary>
     protected virtual TeeVerdict? CheckSettings() => null;
 
@@ -79,7 +85,10 @@ internal abstract class IntelQuote(IntelQuote.Parts parts) : TeeEvidence(parts.A
                     ? null
                     : new TeeVerdict(TeeFault.Forged, "the quote wasn't made by Intel's quoting enclave")
             )
-            ?? TcbLevel.Judge([.. LevelsIn(tcb), qe.LevelOf(parts.Signature.Qe)], verifier.AcceptedAdvisories);
+            ?? TcbLevel.Judge([.. LevelsIn(tcb), qe.LevelOf(parts.Signature.Qe)], verifier.AcceptedAdvisories) with
+            {
+                Evaluation = Math.Min(tcb.Evaluation, qe.Evaluation),
+            };
     }
 
     internal sealed record Parts(

@@ -14,6 +14,12 @@ internal sealed class SgxQuote(IntelQuote.Parts parts) : IntelQuote(parts)
     protected override IEnumerable<(string Name, string Value)> BodyFields =>
         [("mrsigner", Hex.Encode(Report.Signer.Span)), ("product", $"{Report.Product}"), ("svn", $"{Report.Svn}")];
 
+    protected override IEnumerable<TeeClause> Code =>
+        [
+            new(Kind, TeeClause.Measurement, Hex.Encode(Measurement.Span)),
+            new(Kind, TeeClause.Signer, $"{Hex.Encode(Report.Signer.Span)}:{Report.Product}:{Report.Svn}"),
+        ];
+
     protected override (string Tcb, string Qe) Ids => ("SGX", "QE");
 
     private SgxReport Report => new(Body);

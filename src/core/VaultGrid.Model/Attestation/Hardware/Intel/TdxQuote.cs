@@ -27,12 +27,16 @@ internal sealed class TdxQuote(IntelQuote.Parts parts) : IntelQuote(parts)
 
     protected override IEnumerable<(string Name, string Value)> BodyFields =>
         [
-            .. Enumerable.Range(0, 4).Select(index => ($"rtmr{index}", RegisterAt(0x148 + (index * Register)))),
+            .. Enumerable.Range(0, 4).Select(index => ($"rtmr{index}", Rtmr(index))),
             ("mrconfigid", RegisterAt(0xB8)),
             ("mrowner", RegisterAt(0xE8)),
             ("mrseam", RegisterAt(0x10)),
             ("attributes", $"0x{Attributes:x}"),
         ];
+
+    // MRTD covers the firmware alone. Kernel, initrd and command line are in the first three registers.
+    protected override IEnumerable<TeeClause> Code =>
+        [new(Kind, TeeClause.Measurement, string.Join(':', [Hex.Encode(Measurement.Span), Rtmr(0), Rtmr(1), Rtmr(2)]))];
 
     protected override (string Tcb, string Qe) Ids => ("TDX", "TD_QE");
 
@@ -51,6 +55,8 @@ internal sealed class TdxQuote(IntelQuote.Parts parts) : IntelQuote(parts)
 
     protected override IEnumerable<TcbLevel> LevelsIn(TcbInfo info) =>
         [info.LevelOf(Pck, Components), info.LevelOfModule(Components, Body.Slice(0x40, Register), Body.Slice(0x70, 8))];
+
+    private string Rtmr(int index) => RegisterAt(0x148 + (index * Register));
 
     private string RegisterAt(int at) => Hex.Encode(Body.Span.Slice(at, Register));
 }
