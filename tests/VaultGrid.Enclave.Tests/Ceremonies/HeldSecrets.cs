@@ -16,6 +16,7 @@ internal static class HeldSecrets
     [
         typeof(CeremonyParts),
         typeof(KnownPeers),
+        typeof(RecipientGate),
         typeof(VaultKey),
         typeof(RoleCertificate),
         typeof(IDeviceKey),

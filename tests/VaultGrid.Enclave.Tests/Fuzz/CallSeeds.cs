@@ -241,7 +241,14 @@ internal sealed class CallSeeds
         var pieces = await BackupSteps.OpenAsync(dealt, first, ClusterKeyBackup.Parse(backedUp.Statement.Span).Value, 0, 1);
         var proof = await first.AskAsync(new VerifyBackupCall(new RestoreDocument(backedUp, [.. pieces]).ToBytes()));
         seeds.Add(new DescribeThresholdCall(deal.Key), proof.Statement.ToArray());
-        _ = await first.AskAsync(new AttestCall(new byte[32]));
+        var attestation = await first.AskAsync(new AttestCall(new byte[32]));
+        _ = await first.AskAsync(new AttestCall(new byte[32]) { Collateral = [new byte[] { 1 }] });
+        _ = await first.AskAsync(new PeerEvidenceCall(first.Id, attestation));
+        var evidenced = Model.Attestation.Parse(attestation.Statement.Span).Value with
+        {
+            Tee = new(new byte[] { 1 }, [default], 2, [new byte[] { 3 }]),
+        };
+        seeds.Add(new DescribeThresholdCall(deal.Key), evidenced.ToBytes());
         _ = await first.AskAsync(new AuditHeadCall(new byte[32]));
         _ = await first.AskAsync(new AuditEntriesCall(1));
         using var cluster = new WitnessCluster(2);

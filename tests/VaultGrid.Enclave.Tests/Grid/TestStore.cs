@@ -30,7 +30,7 @@ internal sealed class TestStore : IDisposable
     public Action<SaveStep>? Probe { get; set; }
 
     /// <summary>Opens what the store rests on; null for the software adapter over <see cref="KeyFile"/>.</summary>
-    public Func<IVaultAdapter>? Adapter { get; init; }
+    public Func<IVaultAdapter>? Adapter { get; set; }
 
     /// <summary>How much room the audit log takes.</summary>
     public AuditSpace Audit { get; set; } = AuditSpace.Unlimited;

@@ -210,7 +210,7 @@ public sealed class DealtImportTests : IAsyncLifetime
     private async Task<CeremonyMessage> ForgeAsync(TestCeremony import, string from, bool areCiphertexts)
     {
         var sender = _site[from].Inside;
-        var directory = new CeremonyDirectory(sender.Services.Peers, import.Plan);
+        var directory = new CeremonyDirectory(sender.Services.Peers, sender.Services.Recipients, import.Plan);
         directory.Take(await _site.Shared.DirectoryAsync(import.Plan.Members), sender.State);
         using var body = new SecretBytes(Exporter.CiphertextsLength);
         using var random = System.Security.Cryptography.RandomNumberGenerator.Create();

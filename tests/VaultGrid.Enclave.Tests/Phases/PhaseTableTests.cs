@@ -16,7 +16,7 @@ public sealed class PhaseTableTests
             },
             {
                 EnclavePhase.Member,
-                "Status Ping Certify AddAuthorities Perform Records RecordsFrom Learn State AuditSign DescribeKey DeriveAccount Join Release Accept WrapKey SessionKey OpenSession AnnounceRequest StepSession CloseSession ChainKey SealTrust LearnTrusts Chains RetireChain CreateDomain UseDomain RotateDomain RewrapDomains VerifyDomain DescribeThreshold CheckKey AuditHead AuditEntries Attest ClusterHistory Witness Witnesses AuditCheckpoint AuditMerged OpenCeremony StepCeremony CeremonyStatus CloseCeremony BindingCeremony WithdrawCeremony DescribeShare LearnVersion Vouch BackupShare VerifyBackup Aggregate Evaluate"
+                "Status Ping Certify AddAuthorities Perform Records RecordsFrom Learn State PeerEvidence AuditSign DescribeKey DeriveAccount Join Release Accept WrapKey SessionKey OpenSession AnnounceRequest StepSession CloseSession ChainKey SealTrust LearnTrusts Chains RetireChain CreateDomain UseDomain RotateDomain RewrapDomains VerifyDomain DescribeThreshold CheckKey AuditHead AuditEntries Attest ClusterHistory Witness Witnesses AuditCheckpoint AuditMerged OpenCeremony StepCeremony CeremonyStatus CloseCeremony BindingCeremony WithdrawCeremony DescribeShare LearnVersion Vouch BackupShare VerifyBackup Aggregate Evaluate"
             },
             {
                 EnclavePhase.Held,

@@ -1,3 +1,4 @@
+using VaultGrid.Model.Tee;
 using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Enclave.Contracts;
@@ -6,6 +7,9 @@ namespace VaultGrid.Enclave.Contracts;
 /// <param name="Nonce">16 to 64 fresh random bytes.</param>
 public sealed record AttestCall(ReadOnlyMemory<byte> Nonce) : EnclaveCall<SignedStatement>
 {
+    /// <summary>Files that an enclave in a TEE passes on with its evidence. Without any, nothing is written.</summary>
+    public IReadOnlyList<ReadOnlyMemory<byte>> Collateral { get; init; } = [];
+
     /// <inheritdoc/>
     public override EnclaveCallKind Kind => EnclaveCallKind.Attest;
 
@@ -14,11 +18,22 @@ public sealed record AttestCall(ReadOnlyMemory<byte> Nonce) : EnclaveCall<Signed
     {
         ArgumentNullException.ThrowIfNull(writer);
         writer.Bytes(Nonce.Span);
+        if (Collateral.Count > 0)
+            TeeProof.WriteFiles(writer, Collateral);
     }
 
     /// <inheritdoc/>
     public override SignedStatement ReadAnswer(ref WireReader reader) => SignedStatement.Read(ref reader);
 
     /// <summary>Reads the call's body.</summary>
-    public static AttestCall Read(ref WireReader reader) => new(AuditHeadCall.Read(ref reader).Nonce);
+    public static AttestCall Read(ref WireReader reader)
+    {
+        var call = new AttestCall(AuditHeadCall.Read(ref reader).Nonce);
+        if (reader.AtEnd || reader.Failed)
+            return call;
+        call = call with { Collateral = TeeProof.ReadFiles(ref reader) };
+        if (call.Collateral.Count == 0)
+            reader.Fail("an empty list of collateral is written out");
+        return call;
+    }
 }

@@ -90,6 +90,9 @@ public enum EnclaveCallKind : byte
     /// <summary><see cref="AuditMergedCall"/>.</summary>
     AuditMerged = 33,
 
+    /// <summary><see cref="PeerEvidenceCall"/>.</summary>
+    PeerEvidence = 36,
+
     /// <summary><see cref="AttestCall"/>.</summary>
     Attest = 37,
 

@@ -1,7 +1,9 @@
+using VaultGrid.Model.Tee;
+
 namespace VaultGrid.Enclave;
 
-/// <summary>Says what this enclave is, and judges what another one says where the membership record demands it.</summary>
-internal sealed class Attesting(IVaultAdapter adapter, EnclaveClock clock)
+/// <summary>Says what this enclave is, and judges a joiner's own word where the membership record demands that.</summary>
+internal sealed class Attesting(IVaultAdapter adapter, EnclaveClock clock, SessionKeys sessions)
 {
     // The clocks of two hosts, and the way between them.
     private static readonly TimeSpan Skew = TimeSpan.FromMinutes(5);
@@ -9,7 +11,7 @@ internal sealed class Attesting(IVaultAdapter adapter, EnclaveClock clock)
     /// <summary>The answer to a call: signed by the D key.</summary>
     public Outcome<SignedStatement> Say(AttestCall call, VaultState state)
     {
-        var statement = Of(call.Nonce, state).ToBytes();
+        var statement = WithEvidence(Of(call.Nonce, state), call.Collateral, state).ToBytes();
         return new SignedStatement(statement, state.Certificate?.Der ?? default, state.Identity!.Key!.Sign(statement));
     }
 
@@ -55,6 +57,22 @@ internal sealed class Attesting(IVaultAdapter adapter, EnclaveClock clock)
             nonce
         );
         return said with { Quote = adapter.Quote(said.Quoted()) };
+    }
+
+    private Model.Attestation WithEvidence(Model.Attestation said, IReadOnlyList<ReadOnlyMemory<byte>> collateral, VaultState state)
+    {
+        // No caller can add to these keys, so evidence that names one shows where its private half is.
+        Hash256[] keys =
+        [
+            .. sessions.Names,
+            .. state.WrapKeys.Select(wrap => Hash256.Sha256(wrap.Statement.PublicKey.Span)),
+            .. state.Chains.All.Where(chain => !chain.IsRetired).Select(chain => chain.WrapKey.Hash),
+        ];
+        var claims = new TeeProof(default, keys, adapter.SealedTcb, []);
+        if (adapter.Evidence((said with { Tee = claims }).Evidenced()) is not { } made)
+            return said;
+        var files = TeeProof.Fitting([.. made.Certificates, .. collateral]);
+        return said with { Tee = claims with { Evidence = made.Evidence.ToBytes(), Collateral = files } };
     }
 
     private static Refusal Unattested(string why) => new(RefusalCode.NodeUnattested, why);

@@ -35,6 +35,7 @@ internal sealed class ActionModule : IEnclaveModule
             services.Requests,
             services.Maker,
             services.Memberships,
+            services.Recipients,
             keys.Imports,
             keys.Backups,
             keys.Restoring,

@@ -6,6 +6,7 @@ internal sealed class ApprovedActions(
     RequestCheck requests,
     RecordMaker records,
     Memberships memberships,
+    RecipientGate recipients,
     DealImport imports,
     KeyBackups backups,
     KeyRestoring restoring,
@@ -55,6 +56,8 @@ internal sealed class ApprovedActions(
             return new Step<Performed>(state, before);
         if (!PhaseTable.Carries(state.Phase, request.Action))
             return PhaseTable.Refused(state.Phase, $"'{request.Action}'");
+        if (BringsKey(request) && recipients.AdmitSelf(state).Refusal is { } unfit)
+            return unfit;
 
         return request switch
         {
@@ -80,6 +83,9 @@ internal sealed class ApprovedActions(
             _ => throw new InvalidOperationException($"The action '{request.Action}' is in no list."),
         };
     }
+
+    private static bool BringsKey(Request request) =>
+        request is CreateKeyRequest or DealKeyRequest or RestoreKeyRequest or RestoreShareRequest;
 
     // What other holders of a key show that they did to it concerns all: a resharing may have brought it to clusters that the request
     // doesn't name.

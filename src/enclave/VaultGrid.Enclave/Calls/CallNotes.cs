@@ -61,7 +61,8 @@ internal static class CallNotes
         new(AuditActions.Alarm) { Key = key, Subject = string.Join(' ', nodes.Take(16)) };
 
     /// <summary>True for refusals that tell of an attempt; not for an enclave that was busy or broken.</summary>
-    public static bool IsNoted(Refusal refusal) => !refusal.Code.IsRetriable() && refusal.Code is not RefusalCode.EnclaveFault;
+    public static bool IsNoted(Refusal refusal) =>
+        !refusal.Code.IsRetriable() && refusal.Code is not (RefusalCode.EnclaveFault or RefusalCode.NodeUnattested);
 
     // What was signed for an approved request with a fee ceiling; the request names another transaction.
     private static Hash256? InsteadOf(ReadOnlyMemory<byte> asked)

@@ -22,8 +22,9 @@ internal sealed class EnclaveServices
         Maker = new RecordMaker(Clock);
         Calls = new CallGate(Clock, Certificates);
         Audits = new TokenBucket(time, AuditBurst, AuditsPerSecond);
-        Attesting = new Attesting(adapter, Clock);
         SessionKeys = new SessionKeys(Clock);
+        Attesting = new Attesting(adapter, Clock, SessionKeys);
+        Recipients = new RecipientGate(Clock, Certificates, SessionKeys);
         Peers = new KnownPeers(Clock, Certificates);
         Limits = new LimitKeeper(Clock);
     }
@@ -59,6 +60,9 @@ internal sealed class EnclaveServices
     public TokenBucket Audits { get; }
 
     public Attesting Attesting { get; }
+
+    /// <summary>Says to which enclaves keys and shares may be sealed.</summary>
+    public RecipientGate Recipients { get; }
 
     /// <summary>The enclave's own keys of this hour and the last.</summary>
     public SessionKeys SessionKeys { get; }

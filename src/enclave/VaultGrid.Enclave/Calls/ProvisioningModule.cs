@@ -48,6 +48,12 @@ internal sealed class ProvisioningModule(EnclaveServices services, Func<int> ses
             (call, context) => services.Attesting.Say(call, context.State),
             SignedStatement.Write
         );
+        calls.Add(
+            EnclaveCallKind.PeerEvidence,
+            PeerEvidenceCall.Read,
+            (call, context) => (Outcome<EvidenceNeed>)services.Recipients.Take(call, context.State),
+            EvidenceNeed.Write
+        );
     }
 
     private static Func<T, AuditNote> Says<T>(string action) => _ => new AuditNote(action);

@@ -6,7 +6,7 @@ namespace VaultGrid.Enclave;
 /// Who the members of a ceremony are, as this enclave has verified them: D keys, certificates and the newest session keys. Entries come
 /// when they come.
 /// </summary>
-internal sealed class CeremonyDirectory(KnownPeers peers, CeremonyPlan plan)
+internal sealed class CeremonyDirectory(KnownPeers peers, RecipientGate recipients, CeremonyPlan plan)
 {
     private readonly Dictionary<byte, Member> _members = [];
     private readonly HashSet<Hash256> _verified = [];
@@ -14,9 +14,33 @@ internal sealed class CeremonyDirectory(KnownPeers peers, CeremonyPlan plan)
     /// <summary>A member, or null where no statement of it has come.</summary>
     public Member? Find(byte place) => _members.GetValueOrDefault(place);
 
-    /// <summary>The same, if its certificate and session key still count.</summary>
-    public Member? FindNow(byte place, VaultState state) =>
-        Find(place) is { } member && peers.Check(member.Statement, state).Refusal is null ? member : null;
+    /// <summary>
+    /// The same, if a secret may be sealed to it now: its certificate and session key still count, and it meets the membership record's
+    /// demand.
+    /// </summary>
+    public Member? RecipientAt(byte place, VaultState state) =>
+        Find(place) is { } member
+        && peers.Check(member.Statement, state).Refusal is null
+        && recipients.Admit(state, RecipientsAt([place])).Refusal is null
+            ? member
+            : null;
+
+    /// <summary>Refuses while evidence of a member is awaited: without it, the member would be passed over in silence.</summary>
+    public Outcome<Done> AwaitEvidence(VaultState state) =>
+        recipients.Judged(state, RecipientsAt(_members.Keys)).Then<Done>(_ => default(Done));
+
+    /// <summary>
+    /// Refuses to begin if too many receivers don't meet the demand. For a new key or a repair that is one. Otherwise such a holder is like
+    /// one that is away: it must not be able to keep the others from leaving it behind.
+    /// </summary>
+    public Outcome<Done> CheckReceivers(VaultState state)
+    {
+        if (!AwaitEvidence(state).Then(_ => recipients.Judged(state, RecipientsAt(plan.Receivers))).Is(out var unmet, out var refusal))
+            return refusal;
+        var count = plan.Receivers.Count;
+        var spare = plan.Kind is CeremonyKind.Refresh or CeremonyKind.Reshare ? count - DealerChoice.QuorumOf(count, plan.Faulty) : 0;
+        return unmet.Length > spare ? unmet[0] : default(Done);
+    }
 
     /// <summary>Takes statements; those that don't verify, or are of nobody in the plan, are passed over.</summary>
     /// <param name="statements">What came, or what the journal has.</param>
@@ -77,6 +101,9 @@ internal sealed class CeremonyDirectory(KnownPeers peers, CeremonyPlan plan)
     /// <summary>Remembers a statement that this enclave signed itself: it needs no verification.</summary>
     public void Note(byte place, ReadOnlySpan<byte> statement, ReadOnlySpan<byte> signature) =>
         _verified.Add(NameOf(place, statement, signature));
+
+    private IEnumerable<Recipient> RecipientsAt(IEnumerable<byte> places) =>
+        places.Where(_members.ContainsKey).Select(place => new Recipient(plan.Members[place], _members[place].SessionKeyName));
 
     private byte? PlaceOf(NodeId node)
     {

@@ -17,7 +17,7 @@ internal sealed class CeremonyModule : IEnclaveModule
             services.Peers,
             services.Standing,
             Gate,
-            new CeremonyParts(services.Clock, services.SessionKeys, Keeper, services.Vault, imports)
+            new CeremonyParts(services.Clock, services.SessionKeys, Keeper, services.Vault, imports, services.Recipients)
         );
     }
 

@@ -6,10 +6,12 @@ namespace VaultGrid.Enclave;
 /// <param name="Keeper">Takes the share when the ceremony is over.</param>
 /// <param name="Vault">Keeps the name of a new key for it.</param>
 /// <param name="Imports">Says whether an old key may be touched.</param>
+/// <param name="Recipients">Says who may be sent a share.</param>
 internal sealed record CeremonyParts(
     EnclaveClock Clock,
     SessionKeys SessionKeys,
     ShareKeeper Keeper,
     SealedVault Vault,
-    ImportGate Imports
+    ImportGate Imports,
+    RecipientGate Recipients
 );

@@ -75,7 +75,7 @@ internal sealed partial class CeremonyTable
                 return refusal;
             if (snapshot.Public.IsEmpty)
                 return new LeftCeremony(opening.Plan, opening.Subject, clock, journal) { KeptUntil = opening.KeptUntil };
-            var directory = new CeremonyDirectory(peers, opening.Plan);
+            var directory = new CeremonyDirectory(peers, parts.Recipients, opening.Plan);
             directory.Take(snapshot.Call.Directory, state, fromJournal: true);
             return LiveDealing.Resume(opening, snapshot, saved, directory, journal, parts, state).Then<LiveCeremony>(live => live);
         }

@@ -291,8 +291,10 @@ internal sealed partial class CeremonyTable(
                 RefusalCode.WitnessPending,
                 "what ends this ceremony is stored, and takes effect once other members have recorded it"
             );
-        var directory = new CeremonyDirectory(peers, opening.Plan);
+        var directory = new CeremonyDirectory(peers, parts.Recipients, opening.Plan);
         directory.Take(call.Directory, state);
+        if (!directory.CheckReceivers(state).Is(out _, out refusal))
+            return refusal;
         if (opening.Plan.Kind == CeremonyKind.Repair)
         {
             if (
@@ -337,7 +339,7 @@ internal sealed partial class CeremonyTable(
             return refusal;
         if (!RepairSubject.Fits(plan, subject.Key, subject.Holders).Is(out _, out refusal))
             return refusal;
-        var directory = new CeremonyDirectory(peers, plan);
+        var directory = new CeremonyDirectory(peers, parts.Recipients, plan);
         directory.Take(call.Directory, state);
         if (!LiveRepair.Open(plan, place, subject, directory, parts, state).Is(out var repair, out refusal))
             return refusal;

@@ -156,6 +156,8 @@ internal sealed partial class LiveDealing : LiveCeremony
         if (_hasWithdrawn)
             return CeremonyTable.Withdrawn();
         _directory.Take(call.Directory, state);
+        if (_directory.AwaitEvidence(state).Refusal is { } awaited)
+            return awaited;
         foreach (var message in call.Messages)
             Receive(message);
         return Advance(call.Messages, call.Proposal, state, repeat: false, context);
@@ -164,7 +166,7 @@ internal sealed partial class LiveDealing : LiveCeremony
     protected override Outcome<CeremonyAnswer> Repeat(VaultState state, CallContext context) =>
         IsDone ? Answer(_words)
         : _hasWithdrawn ? CeremonyTable.Withdrawn()
-        : Advance([], CeremonyProposal.None, state, repeat: true, context);
+        : _directory.AwaitEvidence(state).Then(_ => Advance([], CeremonyProposal.None, state, repeat: true, context));
 
     protected override void Wipe(bool isForGood)
     {
@@ -335,7 +337,9 @@ internal sealed partial class LiveDealing : LiveCeremony
     {
         if (Plan.Kind != CeremonyKind.Reshare || _opening.Dealer is null || _member.HasDealt || _member.Result is not null)
             return;
-        if (!AreThere(Plan.Receivers, Plan.Faulty) || !AreThere(Plan.Dealers, _opening.Current!.Parameters.Faulty))
+        if (!AreThere(Plan.Receivers, Plan.Faulty, place => _directory.RecipientAt(place, state)))
+            return;
+        if (!AreThere(Plan.Dealers, _opening.Current!.Parameters.Faulty, _directory.Find))
             return;
         if (
             !state.Keys.Find(Plan.Key).Is(out var key, out _)
@@ -349,8 +353,8 @@ internal sealed partial class LiveDealing : LiveCeremony
             _member.DealShare(lease.Value.Share);
     }
 
-    private bool AreThere(IReadOnlyList<byte> places, int faulty) =>
-        places.Count(place => place == _opening.Place || _directory.Find(place) is not null) >= DealerChoice.QuorumOf(places.Count, faulty);
+    private bool AreThere(IReadOnlyList<byte> places, int faulty, Func<byte, CeremonyDirectory.Member?> find) =>
+        places.Count(place => place == _opening.Place || find(place) is not null) >= DealerChoice.QuorumOf(places.Count, faulty);
 
     // Each receiver's share, once for each of its session keys.
     private void AddShares(List<CeremonyMessage> messages, bool repeat, VaultState state)
@@ -360,9 +364,9 @@ internal sealed partial class LiveDealing : LiveCeremony
         for (var i = 0; i < Plan.Receivers.Count; i++)
         {
             var place = Plan.Receivers[i];
-            if (place == _opening.Place || RecipientAt(place, state) is not { } receiver)
+            if (!repeat && _sharesSent.TryGetValue(place, out var sent) && sent == _directory.Find(place)!.SessionKeyName)
                 continue;
-            if (!repeat && _sharesSent.TryGetValue(place, out var sent) && sent == receiver.SessionKeyName)
+            if (place == _opening.Place || _directory.RecipientAt(place, state) is not { } receiver)
                 continue;
             using var share = _member.ShareFor(new PartyIndex(i + 1));
             messages.Add(
@@ -371,10 +375,6 @@ internal sealed partial class LiveDealing : LiveCeremony
             _sharesSent[place] = receiver.SessionKeyName;
         }
     }
-
-    // An import's shares are those of the key itself, and its dealer may have been opened long before it deals.
-    private CeremonyDirectory.Member? RecipientAt(byte place, VaultState state) =>
-        _exporter is null ? _directory.Find(place) : _directory.FindNow(place, state);
 
     private CeremonyAnswer Answer(IReadOnlyList<CeremonyMessage> messages)
     {

@@ -84,14 +84,16 @@ internal sealed class LiveRepair : LiveCeremony
         if (IsDone)
             return Answer([]);
         _directory.Take(call.Directory, state);
+        if (!_directory.CheckReceivers(state).Is(out _, out var refusal))
+            return refusal;
         foreach (var message in call.Messages)
             Receive(message);
         var before = _said.Count;
-        return Advance(state, context).Is(out _, out var refusal) ? Answer(_said[before..]) : refusal;
+        return Advance(state, context).Is(out _, out refusal) ? Answer(_said[before..]) : refusal;
     }
 
     protected override Outcome<CeremonyAnswer> Repeat(VaultState state, CallContext context) =>
-        IsDone || Advance(state, context).Is(out _, out var refusal) ? Answer(_said) : refusal;
+        IsDone || _directory.CheckReceivers(state).Then(_ => Advance(state, context)).Is(out _, out var refusal) ? Answer(_said) : refusal;
 
     protected override void Wipe(bool isForGood)
     {
@@ -145,7 +147,7 @@ internal sealed class LiveRepair : LiveCeremony
     {
         for (byte place = 1; place < Plan.Members.Count; place++)
         {
-            if (place == _place || _directory.Find(place) is not { } other || !_sealedFor.Add(place))
+            if (place == _place || _directory.RecipientAt(place, state) is not { } other || !_sealedFor.Add(place))
                 continue;
             using var part = helper.PartFor(IndexOf(place));
             _said.Add(CeremonyMail.Pack(_header, CeremonyMessageKind.RepairPart, _place, place, other, part, state.Identity!.Key!));
@@ -162,7 +164,7 @@ internal sealed class LiveRepair : LiveCeremony
                 _faults.TryAdd(place, cheated.Check.ToString().ToLowerInvariant());
         }
 
-        if (_directory.Find(0) is not { } lost || !helper.Sum().Is(out var sum, out _))
+        if (_directory.RecipientAt(0, state) is not { } lost || !helper.Sum().Is(out var sum, out _))
             return default(Done);
         using (sum)
             _said.Add(CeremonyMail.Pack(_header, CeremonyMessageKind.RepairSum, _place, 0, lost, sum, state.Identity!.Key!));

@@ -18,6 +18,7 @@ internal sealed class DomainModule : IEnclaveModule
             services.Clock,
             services.Standing,
             services.Calls,
+            services.Recipients,
             finding,
             new MasterKeyUse(services.SessionKeys),
             trusts.Masters

@@ -9,6 +9,7 @@ internal sealed class DomainUse(
     EnclaveClock clock,
     Standing standing,
     CallGate calls,
+    RecipientGate recipients,
     DomainFinding finding,
     MasterKeyUse use,
     MasterKeyCache masters
@@ -33,6 +34,8 @@ internal sealed class DomainUse(
         if (state.Chains.FindByFirst(create.First) is not { } held)
             return new Refusal(RefusalCode.TrustUnknown, $"no chain that begins with {create.First} is known here: bring it");
         if (!Newest(create.Trust, held).Is(out var newest, out refusal))
+            return refusal;
+        if (!AdmitHsms(newest, state).Is(out _, out refusal))
             return refusal;
 
         var trust = newest.Body;
@@ -93,6 +96,8 @@ internal sealed class DomainUse(
             return refusal;
         if (!Newest(rotate.Trust, place.Held).Is(out _, out refusal))
             return refusal;
+        if (!AdmitHsms(place.Chain.Newest, place.State).Is(out _, out refusal))
+            return refusal;
         if (!Admit(call.Call, call.Parameters, rotate, place).Is(out var admitted, out refusal))
             return refusal;
         var next = Rewrap(place, rotate.NewMaster, rotate.Oldest, rotate.Users);
@@ -116,6 +121,8 @@ internal sealed class DomainUse(
                 RefusalCode.TrustSuperseded,
                 "the newest Trust of this chain doesn't name this enclave any more: ask an HSM that it names"
             );
+        if (!AdmitHsms(newest, state).Is(out _, out refusal))
+            return refusal;
 
         var results = new List<RewrappedDomain>(call.Domains.Count);
         var until = clock.Now + BatchTime;
@@ -150,6 +157,10 @@ internal sealed class DomainUse(
 
         return results;
     }
+
+    // Every HSM of the Trust gets a token.
+    private Outcome<Done> AdmitHsms(Trust trust, VaultState state) =>
+        recipients.Admit(state, trust.Body.Hsms.Select(hsm => new Recipient(CertificateGate.DeviceOf(hsm.Certificate), hsm.WrapKey.Hash)));
 
     private Outcome<ReadOnlyMemory<byte>> RewrapOne(SealedKeys keys, Trust newest, HeldChain held, VaultState state)
     {

@@ -63,7 +63,7 @@ internal static class PhaseTable
             (Retired, Perform) => true,
             (Provisioned or Certified or Member or Held, EnclaveCallKind.AuditHead or AuditEntries or Attest) => true,
             (Provisioned or Certified or Member or Held, EnclaveCallKind.ClusterHistory) => true,
-            (Member, State) => true,
+            (Member, State or PeerEvidence) => true,
             (Retired, AuditEntries) => true,
             (Member, AuditCheckpoint or AuditMerged) => true,
             (Certified or Member or Held, Witness or Witnesses) => true,

@@ -12,7 +12,8 @@ internal sealed class Duplication(
     Standing standing,
     EvidenceCheck evidence,
     SessionKeys sessions,
-    Attesting attesting
+    Attesting attesting,
+    RecipientGate recipients
 )
 {
     private readonly PendingJoins _pending = new(clock);
@@ -60,6 +61,9 @@ internal sealed class Duplication(
             return new Refusal(RefusalCode.KeyUnknown, $"this enclave holds no key '{join.KeyId}'");
         if (key.Material is not ClusterSecret material)
             return new Refusal(RefusalCode.InputUnsupported, $"the shares of '{join.KeyId}' are never copied: a lost one is repaired");
+        var sealedTo = new Recipient(CertificateGate.DeviceOf(joiner), Hash256.Sha256(join.Session.PublicKey.Span));
+        if (!recipients.Admit(state, sealedTo).Is(out _, out refusal))
+            return refusal;
         if (!material.Secret.TryTake(out var seed))
             return new Refusal(RefusalCode.KeyUnknown, $"the key '{join.KeyId}' was destroyed");
         using (seed)

@@ -9,7 +9,8 @@ internal sealed class DuplicationModule(EnclaveServices services) : IEnclaveModu
         services.Standing,
         services.Evidence,
         services.SessionKeys,
-        services.Attesting
+        services.Attesting,
+        services.Recipients
     );
 
     /// <inheritdoc/>

@@ -16,6 +16,16 @@ internal sealed class SessionKeys(EnclaveClock clock) : IDisposable
     private SessionKey? _current;
     private SessionKey? _last;
 
+    /// <summary>The names of the last two.</summary>
+    public Hash256[] Names
+    {
+        get
+        {
+            lock (_gate)
+                return [.. new[] { _current, _last }.OfType<SessionKey>().Select(key => key.Name)];
+        }
+    }
+
     /// <summary>The key of this hour, made if need be.</summary>
     public SessionKey Current(DeviceIdentity identity)
     {

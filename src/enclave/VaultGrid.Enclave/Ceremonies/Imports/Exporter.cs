@@ -99,7 +99,7 @@ internal sealed class Exporter : IDisposable
     /// <summary>The ciphertexts for the next exporter, once for each of its session keys; null if there is nothing to send.</summary>
     public CeremonyMessage? Mail(bool repeat, VaultState state)
     {
-        if (_ciphertexts is null || _directory.FindNow(_places[_turn + 1], state) is not { } next)
+        if (_ciphertexts is null || _directory.RecipientAt(_places[_turn + 1], state) is not { } next)
             return null;
         if (!repeat && _sealedTo == next.SessionKeyName)
             return null;
