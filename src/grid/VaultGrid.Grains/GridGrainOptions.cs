@@ -44,6 +44,10 @@ public sealed class GridGrainOptions
     [Range(typeof(TimeSpan), "00:00:00.001", "00:00:25")]
     public TimeSpan SigningPatience { get; set; } = TimeSpan.FromSeconds(15);
 
+    /// <summary>A folder with the makers' certificates, lists and documents for the machines of this silo's enclaves.</summary>
+    /// <value>None: only what the machine's host supplies.</value>
+    public string? CollateralDirectory { get; set; }
+
     /// <summary>Who has rights where administrators have not said it, or can't any more.</summary>
     [ValidateObjectMembers]
     public RightsOptions Rights { get; set; } = new();

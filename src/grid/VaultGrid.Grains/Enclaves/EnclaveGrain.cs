@@ -15,6 +15,7 @@ internal sealed partial class EnclaveGrain(
 ) : Grain, IEnclaveGrain
 {
     private const int WitnessAttempts = 3;
+    private const int EvidenceAttempts = 3;
 
     // A hung enclave costs each status call this long, and not the whole timeout: they wait in line at the node's and the cluster's grain.
     private static readonly TimeSpan SilentTimeout = TimeSpan.FromMilliseconds(250);
@@ -42,9 +43,12 @@ internal sealed partial class EnclaveGrain(
         var started = time.GetTimestamp();
         try
         {
+            message = await CollateralFolder.AddToAsync(message, options.Value.CollateralDirectory, logger, cancellationToken);
             var outcome = (EnclaveCallKind)message.Kind is EnclaveCallKind.Status or EnclaveCallKind.Ping
                 ? await AskStatusAsync(port, node, message, cancellationToken)
                 : await AskAsync(port, node, message, options.Value.EnclaveTimeout, cancellationToken);
+            if (outcome.Refusal is { Code: RefusalCode.NodeUnattested })
+                outcome = await AttestedAsync(port, id, message, cancellationToken);
             if (outcome.Refusal is { Code: RefusalCode.WitnessPending })
                 outcome = await WitnessedAsync(port, id, message, outcome, cancellationToken);
             instruments.OnCall(node, message.Kind, outcome.Refusal?.Code, time.GetElapsedTime(started));
@@ -54,6 +58,23 @@ internal sealed partial class EnclaveGrain(
         {
             _underWay--;
             instruments.OnEnded(node);
+        }
+    }
+
+    // The call is made again even if no evidence was awaited: another call's courier may just have brought it.
+    private async Task<Outcome<EnclaveReply>> AttestedAsync(
+        IEnclavePort port,
+        NodeId node,
+        EnclaveMessage message,
+        CancellationToken cancellationToken
+    )
+    {
+        for (var attempt = 1; ; attempt++)
+        {
+            var wasAwaited = await new EvidenceCourier(GrainFactory).RunAsync(node, cancellationToken);
+            var outcome = await AskAsync(port, node.ToString(), message, options.Value.EnclaveTimeout, cancellationToken);
+            if (!wasAwaited || attempt == EvidenceAttempts || outcome.Refusal is not { Code: RefusalCode.NodeUnattested })
+                return outcome;
         }
     }
 
