@@ -71,6 +71,7 @@ internal sealed class ChangeMembershipCommand : LeafCommand
             throw CommandEndedException.Usage($"--device: cluster {cluster} names no device keys yet", "run 'vaultgrid cluster pin' first");
         }
 
+        record = await _membership.WithDemandAsync(run, record, inForce?.Tee);
         var report = await WriteAsync(run, _request, _admins, record, given);
         if (record.Devices is null)
             MembershipInForce.WarnUnpinned(run, cluster, "run 'vaultgrid cluster pin'");

@@ -34,6 +34,7 @@ internal sealed class ClusterCreateCommand : LeafCommand
             {
                 Devices = DeviceOption.ForAll(record.Members(), node => given.TryGetValue(node, out var key) ? key : null),
             };
+        record = await _membership.WithDemandAsync(run, record, inForce: null);
         var report = await ChangeMembershipCommand.WriteAsync(run, _request, _admins, record, given);
         if (record.Devices is null)
             MembershipInForce.WarnUnpinned(run, cluster, "give --device for each node");

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 using System.Text.Json.Nodes;
+using VaultGrid.Cli.Nodes;
 
 namespace VaultGrid.Cli.Clusters;
 
@@ -47,6 +48,9 @@ internal sealed class ClusterMembershipCommand : LeafCommand
         }
 
         report.Json["devices"] = devices;
-        return report;
+        if (record.Tee is not { } demand)
+            return report;
+        report.Json["tee"] = new JsonArray([.. demand.Clauses.Select(clause => JsonValue.Create(clause))]);
+        return TeeOption.Show(report, "may hold keys", demand);
     }
 }

@@ -13,10 +13,8 @@ internal static class MembershipInForce
         (await run.Grid.GetClusterRecordsAsync(cluster, run.Cancellation)).Is(out var history, out _) ? Newest(history) : null;
 
     /// <summary>True if the record is of version 1, or the enclaves are too old for any other. False if the grid doesn't say.</summary>
-    public static async Task<bool> IsUnpinnedAsync(Invocation run, ClusterId cluster) =>
-        (await run.Grid.GetClusterRecordsAsync(cluster, run.Cancellation)).Is(out var history, out var refusal)
-            ? Newest(history) is { Devices: null }
-            : refusal.Code == RefusalCode.InputUnsupported;
+    public static bool IsUnpinned(Outcome<ClusterRecords> answer) =>
+        answer.Is(out var history, out var refusal) ? Newest(history) is { Devices: null } : refusal.Code == RefusalCode.InputUnsupported;
 
     /// <summary>The nodes that a record lists.</summary>
     public static NodeId[] Members(this MembershipRecord record) => [.. record.Nodes.Select(index => new NodeId(record.Cluster, index))];
@@ -27,7 +25,7 @@ internal static class MembershipInForce
             $"warning: cluster {cluster} names no device keys, so any key that a CA certifies as one of its nodes gets its keys: {remedy}"
         );
 
-    private static MembershipRecord? Newest(ClusterRecords history) =>
+    public static MembershipRecord? Newest(ClusterRecords history) =>
         history
             .Records.Select(record => MembershipRecord.Parse(record.Document.Span).Is(out var membership, out _) ? membership : null)
             .OfType<MembershipRecord>()

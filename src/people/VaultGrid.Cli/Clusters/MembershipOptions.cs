@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 using VaultGrid.Cli.Nodes;
+using VaultGrid.Model.Tee;
 
 namespace VaultGrid.Cli.Clusters;
 
@@ -35,9 +36,42 @@ internal sealed class MembershipOptions
         HelpName = "LIST",
     };
 
+    private readonly TeeOption _tee = new("Only nodes whose evidence meets these clauses get keys and shares [default: as in force]");
+    private readonly Option<bool> _noTee = new("--no-tee") { Description = "Drop the demand that is in force" };
+    private readonly Option<bool> _despiteEvidence = new("--despite-evidence")
+    {
+        Description = "Write the request although no member meets its demand",
+    };
+
     private readonly DeviceOption _devices = new("A new member's device key, as its own host shows it; given once for each");
 
-    public IEnumerable<Option> All => [_nodes, _devices.Option, _write, _read, _adapters, _measurements];
+    public IEnumerable<Option> All =>
+        [_nodes, _devices.Option, _write, _read, _adapters, _measurements, _tee.Option, _noTee, _despiteEvidence];
+
+    /// <summary>The record, with its device keys, and with the demand that was given or else the one in force.</summary>
+    public async Task<MembershipRecord> WithDemandAsync(Invocation run, MembershipRecord record, TeeDemand? inForce)
+    {
+        if (run.Get(_noTee) && run.IsGiven(_tee.Option))
+            throw CommandEndedException.Usage("give one of --tee and --no-tee");
+        if ((_tee.Read(run) ?? inForce) is not { } demand)
+            return record;
+        if (record.Devices is null)
+            throw CommandEndedException.Usage(
+                "--tee needs a record that names device keys",
+                "give --device, or run 'vaultgrid cluster pin'"
+            );
+        record = MembershipRecord.Parse((record with { Tee = run.Get(_noTee) ? TeeDemand.None : demand }).ToUtf8()).OrEnd();
+        if (!run.HasGrid)
+            run.Screen.Progress("warning: without a grid, nothing shows that the members meet the record's demand");
+        else if (!await MemberEvidence.WarnAsync(run, record) && !run.Get(_despiteEvidence))
+            throw new CommandEndedException(
+                ExitCode.Refused,
+                RefusalCode.NodeUnattested.Name(),
+                "no member meets this demand, so no key could be copied, repaired or refreshed under it",
+                "compare it with 'vaultgrid node attest', or give --despite-evidence"
+            );
+        return record;
+    }
 
     /// <summary>The device keys that were given for members of a record.</summary>
     public Dictionary<NodeId, Hash256> Devices(Invocation run, MembershipRecord record) => _devices.Read(run, record.Members());

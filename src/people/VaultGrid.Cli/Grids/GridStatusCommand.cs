@@ -14,7 +14,7 @@ internal sealed class GridStatusCommand : LeafCommand
     protected override async Task<Report> RunAsync(Invocation run)
     {
         var status = await run.Grid.GetGridAsync(run.Cancellation).OrEnd();
-        await WarnOfUnpinnedAsync(run, [.. status.Clusters.Where(cluster => cluster.Serving > 0).Select(cluster => cluster.Cluster)]);
+        await WarnAsync(run, [.. status.Clusters.Where(cluster => cluster.Serving > 0).Select(cluster => cluster.Cluster)]);
         return new Report(JsonSerializer.SerializeToNode(status, VaultGridJson.Answers.GridStatus)!)
             .Field("engine", status.Engine)
             .Field("version", status.Version)
@@ -32,10 +32,15 @@ internal sealed class GridStatusCommand : LeafCommand
             );
     }
 
-    private static async Task WarnOfUnpinnedAsync(Invocation run, ClusterId[] clusters)
+    private static async Task WarnAsync(Invocation run, ClusterId[] clusters)
     {
-        var unpinned = await Task.WhenAll(clusters.Select(cluster => MembershipInForce.IsUnpinnedAsync(run, cluster)));
-        foreach (var cluster in clusters.Where((_, place) => unpinned[place]))
-            MembershipInForce.WarnUnpinned(run, cluster, "run 'vaultgrid cluster pin'");
+        var histories = await Task.WhenAll(clusters.Select(cluster => run.Grid.GetClusterRecordsAsync(cluster, run.Cancellation)));
+        foreach (var (cluster, history) in clusters.Zip(histories))
+        {
+            if (MembershipInForce.IsUnpinned(history))
+                MembershipInForce.WarnUnpinned(run, cluster, "run 'vaultgrid cluster pin'");
+            else if (history.Is(out var records, out _) && MembershipInForce.Newest(records) is { } record)
+                await MemberEvidence.WarnAsync(run, record);
+        }
     }
 }

@@ -101,6 +101,15 @@ internal sealed class PieceOpening
         var said = await run.Trusts.GetSessionKeyAsync(node, run.Cancellation).OrEnd();
         await NodeSignature.CheckAsync(run, new DeviceStatement(said.Statement, said.Certificate, said.Signature), node, "the session key");
         var statement = SessionKeyStatement.Parse(said.Statement.Span, said.Signature).OrEnd("the node's session key");
-        return statement.Node == node ? statement : throw NodeSignature.NotOf(node, "the session key");
+        if (statement.Node != node)
+            throw NodeSignature.NotOf(node, "the session key");
+        if (run.Pins?.Current is { } pins && pins.DemandsOn(node.Cluster).Count > 0)
+        {
+            var device = RoleCertificate.Parse(said.Certificate.Span).Value.Key.Hash;
+            var attestation = await NodeAttestation.AskAsync(run.Grid, node, device, run.Cancellation).OrEnd();
+            _ = pins.CheckRecipient(attestation, Hash256.Sha256(statement.PublicKey.Span), run.Now).OrEnd();
+        }
+
+        return statement;
     }
 }

@@ -1,10 +1,12 @@
 using System.CommandLine;
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
+using VaultGrid.Cli.Clusters;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Pins;
 using VaultGrid.Model.Certificates;
 using VaultGrid.Model.Json;
+using VaultGrid.Model.Tee;
 
 namespace VaultGrid.Cli.Nodes;
 
@@ -26,16 +28,19 @@ internal sealed class NodeAttestCommand : LeafCommand
         Description = "End with 1 where the enclave rests on something else",
         HelpName = "KIND",
     };
+    private readonly TeeOption _tee = new(
+        "End with 1 unless its evidence meets these clauses [default: the cluster's and the pins' demands]"
+    );
 
     public NodeAttestCommand()
         : base(
             "attest",
-            "Ask an enclave what it is: adapter, program, D key; signed with a fresh nonce, quoted by its TPM where it has one",
+            "Ask an enclave what it is: adapter, program, D key; signed with a fresh nonce, with the evidence of its TPM or TEE",
             "vaultgrid node attest 1/2 --adapter tpm"
         )
     {
         Arguments.Add(_node);
-        foreach (var option in new Option[] { _authorities, _measurement, _adapter, _deviceKey })
+        foreach (var option in new Option[] { _authorities, _measurement, _adapter, _deviceKey, _tee.Option })
             Options.Add(option);
     }
 
@@ -66,10 +71,22 @@ internal sealed class NodeAttestCommand : LeafCommand
             await NamedDevice.CheckAsync(run, node, certificate);
         else if (deviceKey != said.DeviceKey)
             throw Wrong($"it has the device key {said.DeviceKey}");
-        return Told(said);
+        return EvidenceText.Add(Told(said), said, await DemandsAsync(run, node.Cluster), run.Now);
     }
 
-    private static Report Told(Attestation said) => new Report(
+    private async Task<IReadOnlyList<(TeeDemand Demand, string Source)>> DemandsAsync(Invocation run, ClusterId cluster)
+    {
+        if (_tee.Read(run) is { } given)
+            return [(given, "--tee")];
+        if (run.Pins is { } pins)
+            return pins.Current.DemandsOn(cluster);
+        return await MembershipInForce.FindAsync(run, cluster) is { Tee: { IsEmpty: false } shown }
+            ? [(shown, "the membership record that the grid shows")]
+            : [];
+    }
+
+    private static Report Told(Attestation said) =>
+        new Report(
             new JsonObject
             {
                 ["node"] = said.Node.ToString(),
@@ -82,7 +99,18 @@ internal sealed class NodeAttestCommand : LeafCommand
                     ? new JsonObject { ["key"] = Hash256.Sha256(quote.Key.Span).ToString(), ["pcrs"] = TpmQuoteCheck.PcrDigest(quote) }
                     : null,
             }
-        ).Line($"node {said.Node} says, and signed, that it").Field("rests on", said.Adapter).Field("runs", $"{said.Software}, measurement {said.Measurement}").Field("has the D key", said.DeviceKey).Field("TPM quote by", said.Quote is { } signed ? Hash256.Sha256(signed.Key.Span) : "none: it is the enclave's own word").Field("PCR digest", said.Quote is { } quoted ? TpmQuoteCheck.PcrDigest(quoted) : "-");
+        )
+            .Line($"node {said.Node} says, and signed, that it")
+            .Field("rests on", said.Adapter)
+            .Field("runs", $"{said.Software}, measurement {said.Measurement}")
+            .Field("has the D key", said.DeviceKey)
+            .Field(
+                "TPM quote by",
+                said.Quote is { } signed ? Hash256.Sha256(signed.Key.Span)
+                    : said.Tee is null ? "none: it is the enclave's own word"
+                    : "none"
+            )
+            .Field("PCR digest", said.Quote is { } quoted ? TpmQuoteCheck.PcrDigest(quoted) : "-");
 
     private static CommandEndedException Wrong(string why) =>
         CommandEndedException.Refused(new Refusal(RefusalCode.NodeUnattested, $"what the node says of itself does not hold: {why}"));

@@ -1,27 +1,38 @@
 using System.CommandLine;
+using VaultGrid.Cli.Nodes;
 using VaultGrid.Cli.Trusts;
 
 namespace VaultGrid.Cli.Pins;
 
-/// <summary>Chains and Domains descend from no administrator's approval, so the user brings them.</summary>
+/// <summary>Chains, Domains and a demand of one's own descend from no administrator's approval, so the user brings them.</summary>
 internal sealed class PinsAddCommand : LeafCommand
 {
     private readonly Option<string?> _trust = new("--trust") { Description = "The first Trust of a chain", HelpName = "FILE" };
     private readonly Option<string?> _domain = new("--domain") { Description = "A Domain, with its chain", HelpName = "FILE" };
+    private readonly TeeOption _tee = new("Believe only members whose evidence meets these clauses; replaces earlier ones");
 
     public PinsAddCommand()
-        : base("add", "Pin a chain of Trusts or a Domain, by a file from somebody you trust", "vaultgrid pins add --domain salaries.json")
+        : base(
+            "add",
+            "Pin a chain of Trusts or a Domain, by a file from somebody you trust; or demand a TEE",
+            "vaultgrid pins add --domain salaries.json"
+        )
     {
         Options.Add(_trust);
         Options.Add(_domain);
+        Options.Add(_tee.Option);
     }
 
     protected override Task<Report> RunAsync(Invocation run)
     {
-        if (run.IsGiven(_trust) == run.IsGiven(_domain))
-            throw CommandEndedException.Usage("give one of --trust and --domain");
+        if (new Option[] { _trust, _domain, _tee.Option }.Count(run.IsGiven) != 1)
+            throw CommandEndedException.Usage("give one of --trust, --domain and --tee");
         var pins = PinsCommands.Need(run);
-        if (run.Get(_trust) is { } file)
+        if (_tee.Read(run) is { } demand)
+        {
+            pins.Update(current => current with { Tee = demand.Clauses });
+        }
+        else if (run.Get(_trust) is { } file)
         {
             var first = TrustFile.Read(file).Body;
             if (first.Number != 1)

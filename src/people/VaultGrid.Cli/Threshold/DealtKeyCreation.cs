@@ -18,7 +18,7 @@ internal sealed class DealtKeyCreation
     private readonly WrapKeyInputs _wrapKeys = new();
     private readonly KeyToImport _existing = new();
 
-    public IEnumerable<Option> Options => [.. _deal.All, _wrapKeys.Files, .. _existing.All];
+    public IEnumerable<Option> Options => [.. _deal.All, _wrapKeys.Files, _wrapKeys.Challenge, .. _existing.All];
 
     public async Task<Report> RunAsync(Invocation run, KeyId name, NewKeyOptions options)
     {

@@ -42,7 +42,7 @@ internal sealed class VerifyManifestCommand : LeafCommand
         IReadOnlyList<VerifiedWrapKey> shown =
             run.Get(_wrapKeys.Files).Length == 0
                 ? []
-                : _wrapKeys.Read(
+                : _wrapKeys.ReadUsed(
                     run,
                     request.KeyId,
                     CertificateFile.ReadTrusted(run.Need(_authorities, "wrap keys are verified by it"), run.Now)

@@ -28,6 +28,12 @@ internal sealed class WrapKeyCommand : LeafCommand
         Required = true,
     };
 
+    private readonly Option<string?> _challenge = new("--challenge")
+    {
+        Description = "A text that the dealer chose just now: a TEE's evidence is made over it",
+        HelpName = "TEXT",
+    };
+
     public WrapKeyCommand()
         : base(
             "wrap-key",
@@ -36,7 +42,7 @@ internal sealed class WrapKeyCommand : LeafCommand
         )
     {
         Arguments.Add(_node);
-        foreach (var option in new Option[] { _key, _out })
+        foreach (var option in new Option[] { _key, _out, _challenge })
             Options.Add(option);
     }
 
@@ -57,7 +63,7 @@ internal sealed class WrapKeyCommand : LeafCommand
 
         // This also brings the pins up to date, which go to the dealer with the wrap key.
         await NamedDevice.CheckAsync(run, node, RoleCertificate.Parse(said.Certificate.Span).OrEnd("the node's certificate"));
-        new OutputFiles().Add(path, WrapKeyFile.ToText(said)).Write();
+        new OutputFiles().Add(path, WrapKeyFile.ToText(said, await AttestationAsync(run, node))).Write();
 
         return new Report(
             new JsonObject
@@ -69,6 +75,15 @@ internal sealed class WrapKeyCommand : LeafCommand
                 ["file"] = path,
             }
         ).Line($"wrote {path}").Field("node", node).Field("for key", key).Field("wrap key hash", statement.Hash()).Field("made", UtcTime.Format(statement.Made)).Line("next: carry it to the dealer's machine, 'vaultgrid key create --custody dealt'");
+    }
+
+    // Only where the pins demand evidence, so that other files stay as older dealers read them.
+    private async Task<SignedStatement?> AttestationAsync(Invocation run, NodeId node)
+    {
+        if (!run.IsGiven(_challenge) && run.Pins?.Current.DemandsOn(node.Cluster) is null or [])
+            return null;
+        var answer = await run.Grid.AttestNodeAsync(node, WrapKeyEvidence.Nonce(run.Get(_challenge) ?? ""), run.Cancellation).OrEnd();
+        return new SignedStatement(answer.Statement, answer.Certificate, answer.Signature);
     }
 
     private static KeyId Wrong(System.CommandLine.Parsing.ArgumentResult result)

@@ -2,6 +2,7 @@ using System.CommandLine;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Pins;
 using VaultGrid.Dealing;
+using VaultGrid.Enclave.Contracts;
 using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Cli.Threshold;
@@ -17,16 +18,54 @@ internal sealed class WrapKeyInputs
             DefaultValueFactory = _ => [],
         };
 
-    public IReadOnlyList<VerifiedWrapKey> Read(Invocation run, KeyId key, TrustedAuthorities authorities) =>
-        [.. run.Get(Files).Select(file => ReadOne(run, file, key, authorities)).OrderBy(wrapKey => wrapKey.Statement.Node.Cluster.Number)];
+    public Option<string?> Challenge { get; } =
+        new("--challenge") { Description = "The text that you chose for 'threshold wrap-key --challenge'", HelpName = "TEXT" };
 
-    private static VerifiedWrapKey ReadOne(Invocation run, string file, KeyId key, TrustedAuthorities authorities)
+    /// <summary>Wrap keys that a secret will be sealed to: their nodes must also meet what the pins demand.</summary>
+    public IReadOnlyList<VerifiedWrapKey> Read(Invocation run, KeyId key, TrustedAuthorities authorities)
     {
-        var wrapKey = WrapKeyFile
-            .Parse(InputFile.Json(file, "a wrap key", RefusalCode.InputMalformed, WrapKeyFile.Limit))
-            .Then(said => VerifiedWrapKey.Verify(said, key, authorities, run.Now))
+        var files = ReadFiles(run, key, authorities);
+        foreach (var (wrapKey, attestation) in files)
+        {
+            var demands = run.Pins?.Current.DemandsOn(wrapKey.Statement.Node.Cluster) ?? [];
+            if (demands.Count == 0)
+                continue;
+            var said = WrapKeyEvidence.Verify(attestation, wrapKey, run.Get(Challenge) ?? "", run.Now).OrEnd();
+            _ = run.Pins!.Current.CheckRecipient(said, Hash256.Sha256(wrapKey.Statement.PublicKey.Span), run.Now).OrEnd();
+            foreach (var warning in demands.SelectMany(one => one.Demand.Warnings).Distinct())
+                run.Screen.Progress($"warning: node {said.Node}: {warning}");
+        }
+
+        return [.. files.Select(file => file.WrapKey)];
+    }
+
+    /// <summary>Wrap keys of a deal that is made, perhaps days ago.</summary>
+    public IReadOnlyList<VerifiedWrapKey> ReadUsed(Invocation run, KeyId key, TrustedAuthorities authorities) =>
+        [.. ReadFiles(run, key, authorities).Select(file => file.WrapKey)];
+
+    private List<(VerifiedWrapKey WrapKey, SignedStatement? Attestation)> ReadFiles(
+        Invocation run,
+        KeyId key,
+        TrustedAuthorities authorities
+    ) =>
+        [
+            .. run.Get(Files)
+                .Select(file => ReadOne(run, file, key, authorities))
+                .OrderBy(file => file.WrapKey.Statement.Node.Cluster.Number),
+        ];
+
+    private static (VerifiedWrapKey WrapKey, SignedStatement? Attestation) ReadOne(
+        Invocation run,
+        string file,
+        KeyId key,
+        TrustedAuthorities authorities
+    )
+    {
+        var parts = WrapKeyFile
+            .Parts(InputFile.Json(file, "a wrap key", RefusalCode.InputMalformed, WrapKeyFile.AttestedLimit))
             .OrEnd(file);
+        var wrapKey = VerifiedWrapKey.Verify(parts.WrapKey, key, authorities, run.Now).OrEnd(file);
         NamedDevice.CheckOffline(run, wrapKey.Statement.Node, wrapKey.Device);
-        return wrapKey;
+        return (wrapKey, parts.Attestation);
     }
 }

@@ -79,6 +79,9 @@ public sealed record ClusterPins(
         (one, other) => one.AsSpan().SequenceCompareTo(other.AsSpan())
     );
 
+    /// <summary>The clauses of that record's demand, for checks without a grid; null if it demands nothing.</summary>
+    public IReadOnlyList<string>? Tee { get; init; }
+
     internal KeyPin? Find(Hash256 key) => Keys.FirstOrDefault(pin => pin.Key == key);
 
     internal ClusterPins Advance(VerifiedCluster seen)
@@ -95,6 +98,7 @@ public sealed record ClusterPins(
         return next with
         {
             Membership = new(inForce.Number, inForce.Hash()),
+            Tee = inForce.Tee is { IsEmpty: false } demand ? demand.Clauses : null,
             Devices = [.. ever.Select(device => new DevicePin(device.Node, device.Key, inForce.DeviceOf(device.Node) == device.Key))],
         };
     }

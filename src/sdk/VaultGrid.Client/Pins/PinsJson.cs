@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using VaultGrid.Client.Json;
+using VaultGrid.Model.Tee;
 
 namespace VaultGrid.Client;
 
@@ -39,7 +40,7 @@ internal sealed partial class PinsJson : JsonSerializerContext
                     RefusalCode.InputUnsupported,
                     $"pins of version {version} need a newer program"
                 ),
-                _ => new Refusal(RefusalCode.InputMalformed, "not a pins file: it has a null, or lists a cluster twice"),
+                _ => new Refusal(RefusalCode.InputMalformed, "not a pins file: it has a null or a wrong clause, or lists a cluster twice"),
             };
         }
         catch (JsonException fault)
@@ -53,8 +54,12 @@ internal sealed partial class PinsJson : JsonSerializerContext
         && HasNoNull(pins.Chains)
         && HasNoNull(pins.Domains)
         && HasNoNull(pins.Clusters)
-        && pins.Clusters.All(cluster => HasNoNull(cluster.Devices) && HasNoNull(cluster.Keys))
+        && pins.Clusters.All(cluster => HasNoNull(cluster.Devices) && HasNoNull(cluster.Keys) && IsDemand(cluster.Tee))
+        && IsDemand(pins.Tee)
         && pins.Clusters.DistinctBy(cluster => cluster.Cluster).Count() == pins.Clusters.Count;
+
+    private static bool IsDemand(IReadOnlyList<string>? clauses) =>
+        clauses is null || (HasNoNull(clauses) && TeeDemand.Of(clauses).Refusal is null);
 
     private static bool HasNoNull(IEnumerable<object?> items) => items.All(item => item is not null);
 }

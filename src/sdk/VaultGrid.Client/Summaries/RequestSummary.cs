@@ -213,6 +213,10 @@ public static class RequestSummary
         add("members", string.Join(", ", record.Nodes.Select(node => $"{record.Cluster}/{node}")));
         add("witnesses", $"w = {record.WriteWitnesses}, r = {record.ReadWitnesses}");
         AddDevices(record.Nodes.Select(node => new NodeId(record.Cluster, node)), record.Devices, add);
+        foreach (var words in record.Tee?.Words ?? [])
+            add("may hold keys", words);
+        foreach (var warning in record.Tee?.Warnings ?? [])
+            add("warning", warning);
     }
 
     private static void AddDevices(IEnumerable<NodeId> nodes, NamedDevices? devices, Action<string, object?> add)

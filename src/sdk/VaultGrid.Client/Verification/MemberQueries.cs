@@ -11,6 +11,7 @@ internal sealed class MemberQueries(IVaultGrid grid, GridPins pins, KnownAuthori
 
     private readonly ConcurrentDictionary<ClusterId, RecordChains> _chains = new();
     private readonly ConcurrentDictionary<ClusterId, NodeId> _lastAnswered = new();
+    private readonly AttestedMembers _attested = new(grid, time);
 
     /// <summary>True for a refusal that another member, or another cluster, would repeat.</summary>
     public static bool IsFinal(Refusal refusal) => refusal.Code is RefusalCode.PolicyPath or RefusalCode.CallerRate;
@@ -62,6 +63,11 @@ internal sealed class MemberQueries(IVaultGrid grid, GridPins pins, KnownAuthori
             && await CheckCertificateAsync(statement.Device, cancellationToken).ConfigureAwait(false) is { } revoked
         )
             return Unverified.Because(revoked.Detail);
+        if (
+            await _attested.CheckAsync(node, statement.Device.Key.Hash, question.Pins, cancellationToken).ConfigureAwait(false) is
+            { } unattested
+        )
+            return unattested;
         pins.Update(current => current.With(current.For(node.Cluster).Advance(statement.Cluster)));
         return statement with { Roots = roots };
     }

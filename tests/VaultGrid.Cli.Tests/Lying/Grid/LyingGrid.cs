@@ -34,10 +34,11 @@ public sealed class LyingGrid : IAsyncLifetime
     }
 
     /// <summary>The same with certified nodes that form no cluster yet.</summary>
-    internal static async Task<LyingGrid> StartUnformedAsync(LocalGridOptions options)
+    internal static async Task<LyingGrid> StartUnformedAsync(LocalGridOptions options, Action<LocalVaultGrid>? prepare = null)
     {
         var grid = new LyingGrid(options);
         grid.Real = LocalVaultGrid.Prepare(grid.Intercepted, TimeProvider.System);
+        prepare?.Invoke(grid.Real);
         await grid.Real.StartAsync(CancellationToken.None);
         await grid.Real.CertifyAsync(CancellationToken.None);
         grid.Relay = new LyingRelay(grid.Real);

@@ -16,7 +16,7 @@ internal sealed class KeyFromOutside
     public KeyFromOutside() =>
         _wrapKeys.Files.Description = "Wrap key of the holder that deals a key from outside, from 'threshold wrap-key'";
 
-    public IEnumerable<Option> All => [.. _key.All, _wrapKeys.Files];
+    public IEnumerable<Option> All => [.. _key.All, _wrapKeys.Files, _wrapKeys.Challenge];
 
     public OldKey Read(Invocation run, KeyId name, HolderSet holders, Option<string?> authorities)
     {
