@@ -49,7 +49,7 @@ internal sealed class CallerMiddleware(
         http.Features.Set(caller);
         if (Activity.Current is { IsAllDataRequested: true } trace)
             Describe(trace, http, caller);
-        await WithinTimeAsync(http);
+        await (IsStream(http) ? next(http) : WithinTimeAsync(http));
     }
 
     private static bool IsOpen(PathString path) =>
@@ -57,6 +57,9 @@ internal sealed class CallerMiddleware(
 
     private static bool IsWork(HttpContext http) =>
         !HttpMethods.IsGet(http.Request.Method) && !Has<OnlyReads>(http) && !Has<BringsLists>(http);
+
+    // A stream has no end. It checks its caller again for each message.
+    private static bool IsStream(HttpContext http) => http.GetEndpoint()?.Metadata.GetMetadata<GrpcMethod>() == GrpcMethod.FollowEvents;
 
     private static OverdueLists Overdue(HttpContext http) => Has<BringsLists>(http) ? OverdueLists.Tolerated : OverdueLists.Refused;
 

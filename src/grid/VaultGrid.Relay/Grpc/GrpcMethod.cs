@@ -12,10 +12,10 @@ internal sealed class GrpcMethod
 
     private readonly string _name;
 
-    private GrpcMethod(IOperation operation)
+    private GrpcMethod(IOperation operation, string? name = null)
     {
         Operation = operation;
-        _name = char.ToUpperInvariant(operation.Id[0]) + operation.Id[1..];
+        _name = name ?? char.ToUpperInvariant(operation.Id[0]) + operation.Id[1..];
         Path = $"/{Service}/{_name}";
     }
 
@@ -51,6 +51,9 @@ internal sealed class GrpcMethod
         new(DepositOperations.ListDepositAddresses),
         new(DepositOperations.ListDeposits),
     ];
+
+    /// <summary>The one method that is a server stream, and so is not among <see cref="All"/>.</summary>
+    public static GrpcMethod FollowEvents { get; } = new(EventOperations.ListEvents, nameof(FollowEvents));
 
     public IOperation Operation { get; }
 

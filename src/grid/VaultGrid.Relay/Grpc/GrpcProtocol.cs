@@ -3,12 +3,13 @@ using System.Buffers.Binary;
 using System.Globalization;
 using System.Text;
 using Google.Protobuf;
+using Microsoft.AspNetCore.Http.Features;
 
 namespace VaultGrid.Relay;
 
 /// <summary>
-/// Unary calls by the specification "gRPC over HTTP2". It is written here so that a call passes the relay's own checks of size and
-/// time, and every refusal carries its code.
+/// Unary calls and server streams by the specification "gRPC over HTTP2". It is written here so that a call passes the relay's own checks
+/// of size and time, and every refusal carries its code.
 /// </summary>
 internal static class GrpcProtocol
 {
@@ -51,27 +52,38 @@ internal static class GrpcProtocol
     public static Task<Outcome<byte[]>> ReadMessageAsync(HttpContext http, int limit) =>
         BodyReader.ReadWholeAsync(http, received => CheckSize(received, limit), Unframe);
 
-    public static async Task WriteMessageAsync(HttpContext http, IMessage message)
+    /// <summary>Answers a unary call.</summary>
+    public static Task WriteMessageAsync(HttpContext http, IMessage message)
+    {
+        http.Response.AppendTrailer(StatusTrailer, Text(GrpcStatus.Ok));
+        return WriteStreamedAsync(http, message);
+    }
+
+    /// <summary>Sends one message at once, and leaves the call open.</summary>
+    public static async Task WriteStreamedAsync(HttpContext http, IMessage message)
     {
         var frame = new byte[PrefixLength + message.CalculateSize()];
         BinaryPrimitives.WriteInt32BigEndian(frame.AsSpan(1), frame.Length - PrefixLength);
         message.WriteTo(frame.AsSpan(PrefixLength));
-        http.Response.ContentType = MediaType;
-        http.Response.AppendTrailer(StatusTrailer, Text(GrpcStatus.Ok));
+        if (!http.Response.HasStarted)
+            http.Response.ContentType = MediaType;
         await http.Response.Body.WriteAsync(frame, http.RequestAborted);
     }
 
-    /// <summary>Answers with trailers only, which travel as the headers.</summary>
+    /// <summary>Ends a call with trailers. Where no message was sent, they travel as the headers.</summary>
     public static void WriteRefusal(HttpResponse response, Refusal refusal, GrpcStatus status, TimeSpan? retryAfter)
     {
-        response.StatusCode = StatusCodes.Status200OK;
-        response.ContentType = MediaType;
-        response.Headers[StatusTrailer] = Text(status);
-        response.Headers["grpc-message"] = PercentEncode(refusal.Detail);
-        response.Headers["grpc-accept-encoding"] = "identity";
-        response.Headers[CodeTrailer] = refusal.Code.Name();
+        var trailers = response.HasStarted
+            ? response.HttpContext.Features.GetRequiredFeature<IHttpResponseTrailersFeature>().Trailers
+            : response.Headers;
+        if (!response.HasStarted)
+            (response.StatusCode, response.ContentType) = (StatusCodes.Status200OK, MediaType);
+        trailers[StatusTrailer] = Text(status);
+        trailers["grpc-message"] = PercentEncode(refusal.Detail);
+        trailers["grpc-accept-encoding"] = "identity";
+        trailers[CodeTrailer] = refusal.Code.Name();
         if (retryAfter is { } pause)
-            response.Headers["grpc-retry-pushback-ms"] = ((long)pause.TotalMilliseconds).ToString(CultureInfo.InvariantCulture);
+            trailers["grpc-retry-pushback-ms"] = ((long)pause.TotalMilliseconds).ToString(CultureInfo.InvariantCulture);
     }
 
     // The prefix announces the size, so nobody has to wait for a message that is too large.

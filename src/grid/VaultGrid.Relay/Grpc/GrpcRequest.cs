@@ -35,6 +35,8 @@ internal sealed class GrpcRequest(HttpContext http, GrpcMethod method, JsonObjec
         return Task.FromResult(BodyReader.Parse(new ReadOnlySequence<byte>(json.WrittenMemory), type));
     }
 
+    protected override Task<IResult> AnswerEventsAsync(EventQuery query) => Task.FromResult<IResult>(new EventStream(query));
+
     protected override string? PathValue(string name) => Text(name);
 
     // A message has no fields but its method's.

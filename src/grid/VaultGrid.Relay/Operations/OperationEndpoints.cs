@@ -21,7 +21,7 @@ internal static class OperationEndpoints
 
     public static void MapGrpc(IEndpointRouteBuilder endpoints)
     {
-        foreach (var method in GrpcMethod.All)
+        foreach (var method in GrpcMethod.All.Append(GrpcMethod.FollowEvents))
         {
             RequestDelegate serve = http => GrpcRequest.ServeAsync(http, method);
             MarkForCallerChecks(endpoints.MapPost(method.Path, serve).WithMetadata(method), method.Operation);

@@ -25,6 +25,8 @@ internal abstract class OperationRequest(HttpContext http) : IOperationVisitor<I
             return new ProblemResult(refusal);
         if (operation.Route.BodyType is null && CheckNoBody() is { } unexpected)
             return new ProblemResult(unexpected);
+        if (arguments is EventQuery events)
+            return await AnswerEventsAsync(events);
         if (!(await operation.Call(http.Grid(), arguments, http.RequestAborted)).Is(out var answer, out refusal))
             return new ProblemResult(refusal);
 
@@ -38,6 +40,11 @@ internal abstract class OperationRequest(HttpContext http) : IOperationVisitor<I
 
     public abstract Task<Outcome<T>> BodyAsync<T>(JsonTypeInfo<T> type)
         where T : notnull;
+
+    protected virtual async Task<IResult> AnswerEventsAsync(EventQuery query) =>
+        (await EventPolling.ListAsync(http, query)).Is(out var page, out var refusal)
+            ? Answer(page, OperationJson.Answer<EventPage>())
+            : new ProblemResult(refusal);
 
     protected abstract string? PathValue(string name);
 
