@@ -28,6 +28,7 @@ internal static class Glance
         ("hsm", EcdsaGridRows.Whole),
         ("hsm", "DKG Schnorr (4,1)"),
         ("domains", "rotation of 10,000 Domains over 3 HSMs, in the grid"),
+        ("events", FeedRows.AfterMany),
     ];
 
     /// <summary>The rows' names, in the order of the table.</summary>

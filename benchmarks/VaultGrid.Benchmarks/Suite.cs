@@ -22,6 +22,7 @@ internal static class Suite
         ["transit"],
         ["wallet"],
         ["dpk"],
+        ["events"],
         ["orleans"],
         ["overload", "soak"],
         ["log", "signing", "accounts"],
@@ -67,6 +68,8 @@ internal static class Suite
             await FileRows.MeasureAsync(report, effort, cancellationToken);
         }
 
+        if (groups.Contains("events"))
+            await FeedRows.MeasureAsync(report, effort, cancellationToken);
         if (groups.Contains("dpk"))
             await DpkRows.MeasureAsync(report, effort, cancellationToken);
         if (groups.Contains("domains"))
