@@ -31,6 +31,7 @@ public sealed class OpenApiTests(RelayFixture fixture) : IClassFixture<RelayFixt
             typeof(IVaultGrid).GetMethods().Count(method => !method.IsSpecialName)
                 + typeof(ITrustGrid).GetMethods().Length
                 + typeof(IEventFeed).GetMethods().Length
+                + typeof(IWebhooks).GetMethods().Length
                 + typeof(IWallet).GetMethods().Length
                 + typeof(ISharedKeyGrid).GetMethods().Length
                 + typeof(IClusterDoors).GetMethods().Length

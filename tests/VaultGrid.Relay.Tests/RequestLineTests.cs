@@ -14,6 +14,7 @@ public sealed class RequestLineTests(RelayFixture fixture) : IClassFixture<Relay
         (typeof(ITrustGrid), grid => grid.Trusts),
         (typeof(ISharedKeyGrid), grid => grid.SharedKeys),
         (typeof(IEventFeed), grid => grid.Events),
+        (typeof(IWebhooks), grid => grid.Webhooks),
         (typeof(IWallet), grid => grid.Wallet),
         (typeof(IClusterDoors), grid => grid.Doors),
     ];

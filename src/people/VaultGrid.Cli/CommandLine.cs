@@ -74,6 +74,7 @@ internal static class CommandLine
             RightsCommands.Group(),
             WalletCommands.Group(),
             new Events.EventsCommand(),
+            Webhooks.WebhookCommands.Group(),
             ThresholdCommands.Group(),
             AuditCommands.Group(),
             new ApproveCommand(),

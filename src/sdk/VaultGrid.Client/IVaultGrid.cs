@@ -81,6 +81,9 @@ public interface IVaultGrid
     /// <summary>The feed of events.</summary>
     IEventFeed Events => throw new NotSupportedException("This implementation of IVaultGrid has no events.");
 
+    /// <summary>The caller's webhooks. They take a verified caller, whose rights decide what they get.</summary>
+    IWebhooks Webhooks => throw new NotSupportedException("This implementation of IVaultGrid has no webhooks.");
+
     /// <summary>What coordinators of other grids ask of this one's clusters; for relays.</summary>
     IClusterDoors Doors { get; }
 

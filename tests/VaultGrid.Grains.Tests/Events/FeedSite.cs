@@ -9,13 +9,23 @@ public sealed class FeedSite : IAsyncLifetime
 {
     internal VaultSite Site { get; private set; } = null!;
 
+    internal Receiver Receiver { get; } = new();
+
     private KeyPolicy OtherPolicy => Site.Admins.KeyPolicy("other");
 
     private Hash256 OtherKey { get; set; }
 
     public async ValueTask InitializeAsync()
     {
-        Site = await VaultSite.StartWithKeyAsync(1, VaultSite.OnPostgres);
+        await Receiver.StartAsync();
+        Site = await VaultSite.StartWithKeyAsync(
+            1,
+            VaultSite.OnPostgres,
+            ("VaultGrid:Webhooks:PrivateNetworks:0", "127.0.0.1/32"),
+            ("VaultGrid:Webhooks:Authorities", Receiver.CertificateFile),
+            ("VaultGrid:Webhooks:RetryDelays:0", "00:00:00.05"),
+            ("VaultGrid:Webhooks:RetryDelays:1", "00:00:00.05")
+        );
         OtherKey = (await Site.DoAsync(Site.Admins.CreateKey(OtherPolicy), OtherPolicy.ToUtf8())).Key!.Value;
     }
 
@@ -34,5 +44,9 @@ public sealed class FeedSite : IAsyncLifetime
         return Site.As($"client/{client}");
     }
 
-    public ValueTask DisposeAsync() => Site.DisposeAsync();
+    public async ValueTask DisposeAsync()
+    {
+        await Site.DisposeAsync();
+        await Receiver.DisposeAsync();
+    }
 }

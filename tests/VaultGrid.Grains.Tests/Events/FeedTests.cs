@@ -1,3 +1,4 @@
+using VaultGrid.Grains.Approvals;
 using VaultGrid.Grains.Events;
 using static VaultGrid.Client.EventTypes;
 
@@ -59,6 +60,20 @@ public sealed class FeedTests(FeedSite feed)
         Assert.Equal(RefusalCode.PolicyPath, (await Site.ExecuteAsync(Site.SignRequest(path: "m/1'"))).Code());
         var last = (await ListAsync(Site.Grid, query))[^1];
         Assert.Equal((RequestFailed, "refused"), (last.Type, last.Data.Request!.State));
+    }
+
+    [Fact]
+    public async Task Request_that_nobody_carries_out_expires()
+    {
+        var request = (await FileAsync(Site.SignRequest())).Request.Id;
+        var history = Site.Service<IRequestHistory>();
+        var record = await history.FindAsync(request, Cancellation);
+        await history.SaveAsync(record with { Report = record.Report! with { Expires = DateTimeOffset.UtcNow.AddMinutes(-1) } });
+
+        var query = await feed.FromNowAsync();
+        for (var settled = 0; settled < 2; settled++)
+            await Site.Grains.GetGrain<IApprovalRequestGrain>(request.ToString()).SettleAsync(Cancellation);
+        Assert.Equal(RequestExpired, Assert.Single(await ListAsync(Site.Grid, query)).Type);
     }
 
     [Fact]

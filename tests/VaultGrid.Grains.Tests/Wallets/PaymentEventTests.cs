@@ -1,3 +1,4 @@
+using VaultGrid.Model.Rules;
 using static VaultGrid.Client.EventTypes;
 
 namespace VaultGrid.Grains.Tests.Wallets;
@@ -32,6 +33,29 @@ public sealed class PaymentEventTests(WalletSite site) : WalletTests(site)
             ("rent", "1.5", PaymentStates.Final),
             (events[^1].Data.Payment!.Id, events[^1].Data.Payment!.Amount, events[^1].Data.Payment!.State)
         );
+    }
+
+    [Fact]
+    public async Task Request_is_complete_with_the_approvals_that_its_permit_asks_for()
+    {
+        Assert.True(ApproverGroup.TryParse("desk 1 2", out var desk));
+        string[] lines = ["permit transfer to self with 1 of desk", "permit transfer"];
+        var rules = PolicyRules.Create([.. lines.Select(line => PolicyRule.Understand(line).Value)], [], [], [desk]).Value;
+        await Site.MakeKeyAsync(Site.Policy("tallied", rules: rules));
+        var account = await Site.OpenAsync(opening => opening with { KeyId = KeyId.Parse("tallied") });
+        var events = Site.Site.Grid.Events;
+        foreach (var (to, needed) in ((string, int)[])[(account.Status.Address, 1), (account.Payee, 2)])
+        {
+            var start = (await events.ListAsync(new EventQuery { After = EventQuery.Now }, Cancellation)).Value.Next;
+            var payment = (await account.TryAsync(account.Order($"needs-{needed}") with { To = to })).Value;
+            await account.ApproveAsync(payment);
+
+            var complete = (await events.ListAsync(new EventQuery { After = start, Types = [RequestComplete] }, Cancellation)).Value.Items;
+            Assert.Equal(
+                (payment.RequestId, needed),
+                Assert.Single(complete.Select(news => ((RequestId?)news.Data.Request!.RequestId, news.Data.Request.Approvals)))
+            );
+        }
     }
 
     [Fact]

@@ -50,9 +50,46 @@ internal sealed class MemoryGrid(string authorities) : IVaultGridProvider
             grid.ReplyAsync<T>(caller, arguments, cancellationToken, method);
     }
 
+    private sealed class SeenEvents(MemoryGrid grid, Caller caller) : IEventFeed, IWebhooks
+    {
+        Task<Outcome<GridEvent>> IEventFeed.GetAsync(string cursor, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<GridEvent>(caller, [cursor], cancellationToken);
+
+        public Task<Outcome<EventPage>> ListAsync(EventQuery query, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<EventPage>(caller, [query], cancellationToken);
+
+        public Task<Outcome<WebhookStatus>> AddAsync(NewWebhook webhook, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<WebhookStatus>(caller, [webhook], cancellationToken);
+
+        public Task<Outcome<Page<WebhookStatus>>> ListAsync(CancellationToken cancellationToken) =>
+            grid.ReplyAsync<Page<WebhookStatus>>(caller, [], cancellationToken);
+
+        public Task<Outcome<WebhookStatus>> GetAsync(string name, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<WebhookStatus>(caller, [name], cancellationToken);
+
+        public Task<Outcome<WebhookStatus>> RemoveAsync(string name, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<WebhookStatus>(caller, [name], cancellationToken);
+
+        public Task<Outcome<WebhookStatus>> EnableAsync(string name, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<WebhookStatus>(caller, [name], cancellationToken);
+
+        public Task<Outcome<WebhookStatus>> RotateAsync(string name, SecretRotation rotation, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<WebhookStatus>(caller, [name, rotation], cancellationToken);
+
+        public Task<Outcome<Page<WebhookTry>>> ListTriesAsync(string name, PageQuery page, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<Page<WebhookTry>>(caller, [name, page], cancellationToken);
+
+        public Task<Outcome<WebhookStatus>> ResendAsync(string name, WebhookResend resend, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<WebhookStatus>(caller, [name, resend], cancellationToken);
+    }
+
     private sealed class Seen(MemoryGrid grid, Caller caller) : IVaultGrid
     {
         public ITrustGrid Trusts => new SeenTrusts(grid, caller);
+
+        public IEventFeed Events => new SeenEvents(grid, caller);
+
+        public IWebhooks Webhooks => new SeenEvents(grid, caller);
 
         public Task<Outcome<GridStatus>> GetGridAsync(CancellationToken cancellationToken) =>
             grid.ReplyAsync<GridStatus>(caller, [], cancellationToken);

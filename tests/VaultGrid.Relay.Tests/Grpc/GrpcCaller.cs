@@ -24,6 +24,19 @@ internal sealed class GrpcCaller(TestRelay relay, IssuedFiles issued) : IDisposa
         return await call;
     }
 
+    public AsyncServerStreamingCall<Rpc.V1.EventPage> FollowEvents(Rpc.V1.FollowEventsRequest request)
+    {
+        var pages = Marshallers.Create<Rpc.V1.EventPage>(page => page.ToByteArray(), bytes => Rpc.V1.EventPage.Parser.ParseFrom(bytes));
+        var described = new Method<byte[], Rpc.V1.EventPage>(
+            MethodType.ServerStreaming,
+            "vaultgrid.v1.Bridge",
+            "FollowEvents",
+            Bytes,
+            pages
+        );
+        return _channel.CreateCallInvoker().AsyncServerStreamingCall(described, host: null, default, request.ToByteArray());
+    }
+
     public static async Task<RpcException> AssertRefusedAsync(Task call, StatusCode status, RefusalCode code)
     {
         var refused = await Assert.ThrowsAsync<RpcException>(() => call);

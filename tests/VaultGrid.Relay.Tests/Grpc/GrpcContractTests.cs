@@ -28,7 +28,10 @@ public sealed class GrpcContractTests(RelayFixture fixture) : IClassFixture<Rela
 
     [Fact]
     public void Every_declared_method_is_served() =>
-        Assert.Equal(Service.Methods.Select(method => $"/{Service.FullName}/{method.Name}"), GrpcMethod.All.Select(method => method.Path));
+        Assert.Equal(
+            Service.Methods.Select(method => $"/{Service.FullName}/{method.Name}").Order(),
+            GrpcMethod.All.Append(GrpcMethod.FollowEvents).Select(method => method.Path).Order()
+        );
 
     // A member that is added to an answer gets the next free number in bridge.proto, and its line in the frozen file.
     [Fact]

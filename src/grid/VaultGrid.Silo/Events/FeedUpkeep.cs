@@ -1,7 +1,15 @@
+using VaultGrid.Silo.Webhooks;
+
 namespace VaultGrid.Silo.Events;
 
-/// <summary>Keeps the outbox short while nobody reads, and removes old events.</summary>
-internal sealed partial class FeedUpkeep(EventStore store, TimeSpan keep, TimeProvider time, ILogger<FeedUpkeep> logger) : BackgroundService
+/// <summary>Keeps the outbox short while nobody reads, and removes old events and the records of their deliveries.</summary>
+internal sealed partial class FeedUpkeep(
+    EventStore store,
+    DeliveryQueue deliveries,
+    TimeSpan keep,
+    TimeProvider time,
+    ILogger<FeedUpkeep> logger
+) : BackgroundService
 {
     private static readonly TimeSpan NumberEvery = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan RemoveEvery = TimeSpan.FromMinutes(10);
@@ -9,7 +17,8 @@ internal sealed partial class FeedUpkeep(EventStore store, TimeSpan keep, TimePr
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
         Task.WhenAll(
             RepeatAsync(NumberEvery, () => store.Head.CatchUpAsync(stoppingToken), stoppingToken),
-            RepeatAsync(RemoveEvery, () => store.RemoveAsync(time.GetUtcNow() - keep, stoppingToken), stoppingToken)
+            RepeatAsync(RemoveEvery, () => store.RemoveAsync(time.GetUtcNow() - keep, stoppingToken), stoppingToken),
+            RepeatAsync(RemoveEvery, () => deliveries.RemoveAsync(time.GetUtcNow() - keep, stoppingToken), stoppingToken)
         );
 
     private async Task RepeatAsync(TimeSpan pause, Func<Task> step, CancellationToken stoppingToken)

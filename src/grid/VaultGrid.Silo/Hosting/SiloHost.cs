@@ -8,6 +8,7 @@ using VaultGrid.Silo.Events;
 using VaultGrid.Silo.Health;
 using VaultGrid.Silo.History;
 using VaultGrid.Silo.Wallets;
+using VaultGrid.Silo.Webhooks;
 using VaultGrid.Telemetry;
 
 namespace VaultGrid.Silo.Hosting;
@@ -28,6 +29,7 @@ internal static class SiloHost
         "Grains",
         "Telemetry",
         "Chains",
+        "Webhooks",
     };
 
     /// <param name="config">A JSON file; null for none.</param>
@@ -77,6 +79,7 @@ internal static class SiloHost
         }
 
         _ = Bind<GridGrainOptions>(configuration.GetSection(GrainSection));
+        _ = WebhookComposition.OptionsOf(configuration);
         var options = Bind<SiloOptions>(section, refusesUnknown: false);
         return (SiloOptionsCheck.Fault(options) ?? ServerProgram.CommonFault(configuration)) is { } fault
             ? throw new SiloStartException(fault)
@@ -153,6 +156,7 @@ internal static class SiloHost
         services.AddHostedService<AttachmentAnnouncer>();
         WalletComposition.Add(services, builder.Configuration);
         services.AddHostedService(provider => ActivatorUtilities.CreateInstance<JournalRetention>(provider, options.Storage.KeepJournals));
+        WebhookComposition.Add(services, builder.Configuration);
         services.AddHostedService(provider => ActivatorUtilities.CreateInstance<FeedUpkeep>(provider, options.Storage.KeepEvents));
         if (options.Storage.KeepRequests is { } keep)
             services.AddHostedService(provider => ActivatorUtilities.CreateInstance<HistoryRetention>(provider, keep));

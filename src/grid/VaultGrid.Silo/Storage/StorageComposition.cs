@@ -13,6 +13,7 @@ using VaultGrid.Silo.Hosting;
 using VaultGrid.Silo.Storage.Postgres;
 using VaultGrid.Silo.Storage.Sqlite;
 using VaultGrid.Silo.Wallets;
+using VaultGrid.Silo.Webhooks;
 
 namespace VaultGrid.Silo.Storage;
 
@@ -48,6 +49,8 @@ internal static class StorageComposition
         services.AddSingleton<IStoredJournals, PostgresJournals>();
         services.AddStore<ITrustCatalogue, TrustCatalogue>(provider => new PostgresTables(Source(provider)));
         services.AddStore<EventStore, EventStore>(provider => new PostgresTables(Source(provider)));
+        services.AddStore<WebhookStore, WebhookStore>(provider => new PostgresTables(Source(provider)));
+        services.AddStore<DeliveryQueue, DeliveryQueue>(provider => new PostgresTables(Source(provider)));
         services.AddStore<IAuditStore, AuditStore>(provider => new PostgresTables(Source(provider)));
         services.AddStore<IWalletStore, WalletStore>(provider => new PostgresTables(Source(provider), prepares: true));
         services.AddStore<IDepositStore, DepositStore>(provider => new PostgresTables(Source(provider), prepares: true));
@@ -63,6 +66,7 @@ internal static class StorageComposition
         var grains = Path.Combine(directory, "grains.db");
         services.AddTables(_ => new GrainTables(grains));
         services.AddTables(_ => new SqliteFeedTables(grains));
+        services.AddTables(_ => new SqliteWebhookTables(grains));
         services.AddTables(_ => new SqliteHistoryTables(grains));
         services.AddTables(_ => new SqliteCatalogueTables(grains));
         services.AddTables(_ => new SqliteAuditTables(Path.Combine(directory, "audit.db")));
@@ -71,6 +75,8 @@ internal static class StorageComposition
         services.AddSingleton<IStoredJournals, SqliteJournals>();
         services.AddStore<ITrustCatalogue, TrustCatalogue>(provider => provider.GetRequiredService<SqliteCatalogueTables>());
         services.AddStore<EventStore, EventStore>(provider => provider.GetRequiredService<SqliteFeedTables>());
+        services.AddStore<WebhookStore, WebhookStore>(provider => provider.GetRequiredService<SqliteWebhookTables>());
+        services.AddStore<DeliveryQueue, DeliveryQueue>(provider => provider.GetRequiredService<SqliteWebhookTables>());
         services.AddStore<IAuditStore, AuditStore>(provider => provider.GetRequiredService<SqliteAuditTables>());
         services.AddStore<IWalletStore, WalletStore>(provider => provider.GetRequiredService<SqliteWalletTables>());
         services.AddStore<IDepositStore, DepositStore>(provider => provider.GetRequiredService<SqliteWalletTables>());

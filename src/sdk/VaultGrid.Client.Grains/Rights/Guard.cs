@@ -19,6 +19,8 @@ internal sealed class Guard(
 
     public IGrainFactory Grains => grains;
 
+    public WebhookOwner AsOwner => new(caller.Uri, relay?.Uri, hops);
+
     public async Task<Outcome<TAnswer>> SendAsync<TArguments, TAnswer>(
         Operation<TArguments, TAnswer> operation,
         TArguments arguments,

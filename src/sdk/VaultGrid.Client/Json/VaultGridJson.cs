@@ -115,6 +115,12 @@ namespace VaultGrid.Client.Json;
 [JsonSerializable(typeof(CeremonyStatus))]
 [JsonSerializable(typeof(GridEvent))]
 [JsonSerializable(typeof(EventPage))]
+[JsonSerializable(typeof(NewWebhook))]
+[JsonSerializable(typeof(SecretRotation))]
+[JsonSerializable(typeof(WebhookResend))]
+[JsonSerializable(typeof(WebhookStatus))]
+[JsonSerializable(typeof(Page<WebhookStatus>), TypeInfoPropertyName = "WebhookPage")]
+[JsonSerializable(typeof(Page<WebhookTry>), TypeInfoPropertyName = "WebhookTryPage")]
 [JsonSerializable(typeof(ProblemDetails))]
 public sealed partial class VaultGridJson : JsonSerializerContext
 {

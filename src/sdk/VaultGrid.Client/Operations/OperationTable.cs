@@ -22,6 +22,7 @@ internal static class OperationTable
         StatementOperations.Group,
         SharedKeyOperations.Group,
         EventOperations.Group,
+        WebhookOperations.Group,
         WalletOperations.Group,
         DepositOperations.Group,
     ];

@@ -18,6 +18,9 @@ public sealed partial class VaultGridClient
     public IEventFeed Events => new EventClient(Transport);
 
     /// <inheritdoc/>
+    public IWebhooks Webhooks => new WebhookClient(Transport);
+
+    /// <inheritdoc/>
     public IClusterDoors Doors => new ClusterDoorClient(Transport);
 
     /// <inheritdoc/>

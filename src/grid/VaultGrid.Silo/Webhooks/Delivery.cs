@@ -1,0 +1,27 @@
+using VaultGrid.Grains;
+
+namespace VaultGrid.Silo.Webhooks;
+
+/// <summary>An event on its way to one webhook.</summary>
+/// <param name="Webhook">The webhook's id.</param>
+/// <param name="Position">The event's position in the feed.</param>
+/// <param name="Cursor">The event's cursor, by which it is read anew for each try.</param>
+/// <param name="Event">The event's id.</param>
+/// <param name="Type">The event's type.</param>
+/// <param name="Tries">How many tries have ended.</param>
+/// <param name="Due">From when any silo may take it.</param>
+internal sealed record Delivery(string Webhook, long Position, string Cursor, string Event, string Type, int Tries, DateTimeOffset Due);
+
+/// <summary>Stored by number.</summary>
+internal enum DeliveryState
+{
+    Pending = 0,
+    Arrived = 1,
+    Failed = 2,
+}
+
+/// <summary>A webhook with what there is to do for it.</summary>
+/// <param name="Webhook">The webhook.</param>
+/// <param name="Reached">Its cursor: all its events up to there have a delivery.</param>
+/// <param name="IsDue">True where a delivery waits for a try now.</param>
+internal sealed record WebhookWork(Webhook Webhook, string Reached, bool IsDue);

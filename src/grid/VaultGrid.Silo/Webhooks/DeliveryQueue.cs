@@ -1,0 +1,119 @@
+using Orleans.Storage;
+using VaultGrid.Client;
+using VaultGrid.Grains;
+using VaultGrid.Silo.Events;
+using VaultGrid.Silo.Storage;
+
+namespace VaultGrid.Silo.Webhooks;
+
+/// <summary>
+/// The deliveries that all silos work on. Each write names what it has read, so of two silos one loses. A silo takes a delivery by moving
+/// its due time ahead: if the silo dies, the delivery becomes due again.
+/// </summary>
+internal sealed class DeliveryQueue(ISqlTables tables, IGrainStorageSerializer serializer)
+{
+    /// <summary>
+    /// Moves a webhook's cursor, and adds the deliveries of the events that it passes. False where it has moved meanwhile.
+    /// </summary>
+    public Task<bool> AddAsync(Webhook webhook, string from, string to, IEnumerable<GridEvent> events, DateTimeOffset now) =>
+        tables.TryWriteAsync(
+            new("UPDATE webhook SET reached = @to WHERE id = @id AND reached = @from", ("@id", webhook.Id), ("@from", from), ("@to", to)),
+            [
+                .. events.Select(news => new SqlStatement(
+                    """
+                    INSERT INTO webhook_delivery (webhook, position, place, event, type, state, tries, due)
+                    VALUES (@webhook, @position, @place, @event, @type, @pending, 0, @due)
+                    """,
+                    ("@webhook", webhook.Id),
+                    ("@position", FeedCursor.From(news.Cursor).Value.Position),
+                    ("@place", news.Cursor),
+                    ("@event", news.Id),
+                    ("@type", news.Type),
+                    ("@pending", (int)DeliveryState.Pending),
+                    ("@due", now.UtcTicks)
+                )),
+            ],
+            CancellationToken.None
+        );
+
+    public Task<List<Delivery>> ListDueAsync(string webhook, DateTimeOffset now, int limit, CancellationToken cancellationToken) =>
+        tables.ListAsync(
+            new(
+                """
+                SELECT position, place, event, type, tries, due FROM webhook_delivery
+                WHERE webhook = @webhook AND state = @pending AND due <= @now ORDER BY due, position LIMIT @limit
+                """,
+                ("@webhook", webhook),
+                ("@pending", (int)DeliveryState.Pending),
+                ("@now", now.UtcTicks),
+                ("@limit", limit)
+            ),
+            row => new Delivery(
+                webhook,
+                row.GetInt64(0),
+                row.GetString(1),
+                row.GetString(2),
+                row.GetString(3),
+                row.GetInt32(4),
+                new DateTimeOffset(row.GetInt64(5), TimeSpan.Zero)
+            ),
+            cancellationToken
+        );
+
+    /// <summary>Keeps other silos off a delivery until a moment. Null where another was first.</summary>
+    public async Task<Delivery?> TakeAsync(Delivery delivery, DateTimeOffset until) =>
+        await tables.TryWriteAsync(Change(delivery, DeliveryState.Pending, delivery.Tries, until), [], CancellationToken.None)
+            ? delivery with
+            {
+                Due = until,
+            }
+            : null;
+
+    /// <summary>Records a try. A delivery that was resent or taken by another silo meanwhile stays as that left it.</summary>
+    public async Task FinishAsync(Delivery taken, WebhookTryReport tried)
+    {
+        var state = tried switch
+        {
+            { Problem: null } => DeliveryState.Arrived,
+            { Next: null } => DeliveryState.Failed,
+            _ => DeliveryState.Pending,
+        };
+        var record = new SqlStatement(
+            "INSERT INTO webhook_try (webhook, started, record) VALUES (@webhook, @started, @record)",
+            ("@webhook", taken.Webhook),
+            ("@started", tried.Started.UtcTicks),
+            ("@record", serializer.Serialize(tried).ToArray())
+        );
+        await tables.WriteAsync([Change(taken, state, tried.Number, tried.Next ?? tried.Started), record], CancellationToken.None);
+    }
+
+    /// <summary>Removes the tries before a moment, and the deliveries that had ended by then.</summary>
+    public Task RemoveAsync(DateTimeOffset before, CancellationToken cancellationToken) =>
+        tables.WriteAsync(
+            [
+                new(
+                    "DELETE FROM webhook_delivery WHERE webhook IN (SELECT id FROM webhook) AND state IN (@arrived, @failed) AND due < @before",
+                    ("@arrived", (int)DeliveryState.Arrived),
+                    ("@failed", (int)DeliveryState.Failed),
+                    ("@before", before.UtcTicks)
+                ),
+                new("DELETE FROM webhook_try WHERE started < @before", ("@before", before.UtcTicks)),
+            ],
+            cancellationToken
+        );
+
+    private static SqlStatement Change(Delivery delivery, DeliveryState state, int tries, DateTimeOffset due) =>
+        new(
+            """
+            UPDATE webhook_delivery SET state = @state, tries = @tries, due = @due
+            WHERE webhook = @webhook AND position = @position AND state = @pending AND due = @read
+            """,
+            ("@state", (int)state),
+            ("@tries", tries),
+            ("@due", due.UtcTicks),
+            ("@webhook", delivery.Webhook),
+            ("@position", delivery.Position),
+            ("@pending", (int)DeliveryState.Pending),
+            ("@read", delivery.Due.UtcTicks)
+        );
+}

@@ -1,0 +1,111 @@
+using VaultGrid.Silo.Events;
+
+namespace VaultGrid.Silo.Webhooks;
+
+/// <summary>
+/// Finds the webhooks that have something to do, on every silo. All progress is in the database, so no webhook depends on one silo, and
+/// none waits for another webhook.
+/// </summary>
+internal sealed partial class WebhookDispatcher(
+    EventStore feed,
+    WebhookStore store,
+    DeliveryQueue queue,
+    WebhookDesk desk,
+    TimeProvider time,
+    ILogger<WebhookDispatcher> logger
+) : BackgroundService
+{
+    private static readonly TimeSpan BusyPause = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan IdlePause = TimeSpan.FromSeconds(2);
+
+    private readonly Dictionary<string, Worker> _workers = [];
+
+    // Set by a worker that has added deliveries, so that they don't wait for the next round.
+    private volatile TaskCompletionSource _news = new();
+    private bool _isFailing;
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        while (!stoppingToken.IsCancellationRequested)
+        {
+            _news = new(TaskCreationOptions.RunContinuationsAsynchronously);
+            var isBusy = await RoundAsync(stoppingToken);
+            await Task.WhenAny(_news.Task, Task.Delay(isBusy ? BusyPause : IdlePause, time, stoppingToken));
+        }
+
+        await Task.WhenAll(_workers.Values.SelectMany(worker => (Task[])[worker.Collecting, worker.Delivering]));
+    }
+
+    // False where no webhook is enabled, or the database can't be read.
+    private async Task<bool> RoundAsync(CancellationToken stoppingToken)
+    {
+        try
+        {
+            var enabled = (await store.ListWorkAsync(time.GetUtcNow(), stoppingToken)).FindAll(work => work.Webhook.Disabled is null);
+            var head = enabled.Count > 0 ? await feed.Head.CatchUpAsync(stoppingToken) : 0;
+            foreach (var (id, worker) in _workers.Where(known => !enabled.Exists(work => work.Webhook.Id == known.Key)).ToList())
+            {
+                if (worker.Collecting.IsCompleted && worker.Delivering.IsCompleted)
+                    _workers.Remove(id);
+            }
+
+            foreach (var work in enabled)
+                Start(work, head, stoppingToken);
+            _isFailing = false;
+            return enabled.Count > 0;
+        }
+        catch (Exception fault)
+        {
+            if (!_isFailing && !stoppingToken.IsCancellationRequested)
+                LogUnlisted(logger, fault.Message);
+            _isFailing = true;
+            return false;
+        }
+    }
+
+    private void Start(WebhookWork work, long head, CancellationToken stoppingToken)
+    {
+        if (!_workers.TryGetValue(work.Webhook.Id, out var worker))
+            _workers[work.Webhook.Id] = worker = new Worker(new WebhookCourier(store, queue, desk, time));
+        if (worker.Collecting.IsCompleted && FeedCursor.From(work.Reached).Value.Position != head)
+            worker.Collecting = RunAsync(work, CollectAsync, stoppingToken);
+        if (worker.Delivering.IsCompleted && work.IsDue)
+            worker.Delivering = RunAsync(work, () => worker.Courier.RunAsync(work.Webhook, stoppingToken), stoppingToken);
+
+        async Task CollectAsync()
+        {
+            if (await desk.CollectAsync(work, stoppingToken))
+                _news.TrySetResult();
+        }
+    }
+
+    // A fault of one webhook stops neither the others nor the silo.
+    private async Task RunAsync(WebhookWork work, Func<Task> step, CancellationToken stoppingToken)
+    {
+        try
+        {
+            await step();
+        }
+        catch (Exception fault)
+        {
+            if (!stoppingToken.IsCancellationRequested)
+                LogInterrupted(logger, work.Webhook.Name, fault.Message);
+            await Task.Delay(IdlePause, time, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    [LoggerMessage(EventId = 7312, Level = LogLevel.Warning, Message = "Webhooks could not be read; it is tried again ({Why})")]
+    private static partial void LogUnlisted(ILogger logger, string why);
+
+    [LoggerMessage(EventId = 7313, Level = LogLevel.Warning, Message = "Webhook {Webhook} could not go on; it is tried again ({Why})")]
+    private static partial void LogInterrupted(ILogger logger, string webhook, string why);
+
+    private sealed class Worker(WebhookCourier courier)
+    {
+        public WebhookCourier Courier => courier;
+
+        public Task Collecting { get; set; } = Task.CompletedTask;
+
+        public Task Delivering { get; set; } = Task.CompletedTask;
+    }
+}

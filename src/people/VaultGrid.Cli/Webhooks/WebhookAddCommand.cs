@@ -1,0 +1,47 @@
+using System.CommandLine;
+using VaultGrid.Cli.Events;
+using VaultGrid.Client;
+
+namespace VaultGrid.Cli.Webhooks;
+
+internal sealed class WebhookAddCommand : LeafCommand
+{
+    private readonly Argument<string> _name = WebhookCommands.Name();
+    private readonly Option<string> _url = new("--url")
+    {
+        Description = "The receiver's HTTPS URL",
+        HelpName = "URL",
+        Required = true,
+    };
+    private readonly EventFilterOptions _filter = new();
+    private readonly Option<string?> _after = new("--after")
+    {
+        Description = "Start behind this cursor instead of now",
+        HelpName = "CURSOR",
+    };
+
+    public WebhookAddCommand()
+        : base(
+            "add",
+            "Add a webhook for the events that you may see, and show its secret",
+            "vaultgrid webhook add ledger --url https://backend.example/events --type deposit.final,payment"
+        )
+    {
+        Arguments.Add(_name);
+        foreach (var option in _filter.All.Prepend(_url).Append(_after))
+            Options.Add(option);
+    }
+
+    protected override async Task<Report> RunAsync(Invocation run)
+    {
+        var webhook = new NewWebhook
+        {
+            Name = run.Get(_name),
+            Url = run.Get(_url),
+            Types = _filter.Types(run),
+            Account = run.Get(_filter.Account),
+            After = run.Get(_after),
+        };
+        return WebhookText.Report(await run.Grid.Webhooks.AddAsync(webhook, run.Cancellation).OrEnd());
+    }
+}

@@ -1,0 +1,26 @@
+using System.CommandLine;
+using VaultGrid.Client;
+
+namespace VaultGrid.Cli.Webhooks;
+
+internal sealed class WebhookResendCommand : LeafCommand
+{
+    private readonly Argument<string> _name = WebhookCommands.Name();
+    private readonly Option<string?> _event = new("--event")
+    {
+        Description = "Only this event, whether it arrived or not",
+        HelpName = "ID",
+    };
+
+    public WebhookResendCommand()
+        : base("resend", "Deliver the events that were given up again, or one event", "vaultgrid webhook resend ledger")
+    {
+        Arguments.Add(_name);
+        Options.Add(_event);
+    }
+
+    protected override async Task<Report> RunAsync(Invocation run) =>
+        WebhookText.Report(
+            await run.Grid.Webhooks.ResendAsync(run.Get(_name), new WebhookResend { Event = run.Get(_event) }, run.Cancellation).OrEnd()
+        );
+}

@@ -1,0 +1,309 @@
+using System.Text.Json;
+using Microsoft.Extensions.DependencyInjection;
+using VaultGrid.Grains.Events;
+using VaultGrid.Grains.Tests.History;
+using VaultGrid.Silo.Events;
+using VaultGrid.Silo.Webhooks;
+
+namespace VaultGrid.Grains.Tests.Events;
+
+/// <summary>From a signature through the feed to a real receiver.</summary>
+[Collection(typeof(FeedTurns))]
+public sealed class WebhookTests(FeedSite feed) : IAsyncLifetime
+{
+    private const string Name = "ledger";
+
+    private readonly Receiver.Inbox _inbox = feed.Receiver.Open($"inbox-{Guid.NewGuid():N}");
+
+    private static CancellationToken Cancellation => VaultSite.Cancellation;
+
+    private VaultSite Site => feed.Site;
+
+    private IWebhooks Ops => Site.As("client/ops").Webhooks;
+
+    private NewWebhook Ledger =>
+        new()
+        {
+            Name = Name,
+            Url = _inbox.Url,
+            Types = [EventTypes.RequestExecuted],
+        };
+
+    public ValueTask InitializeAsync() => default;
+
+    public async ValueTask DisposeAsync() => await Ops.RemoveAsync(Name, Cancellation);
+
+    [Fact]
+    public async Task Reference_library_verifies_deliveries_before_during_and_after_a_rotation()
+    {
+        var first = (await Ops.AddAsync(Ledger, Cancellation)).Value.Secret;
+        var signed = await SignAsync();
+        await _inbox.UntilAsync(1);
+        var second = (await Ops.RotateAsync(Name, new(), Cancellation)).Value.Secret;
+        await SignAsync();
+        await _inbox.UntilAsync(2);
+        var third = (await Ops.RotateAsync(Name, new() { OverlapSeconds = 0 }, Cancellation)).Value.Secret;
+        await SignAsync();
+        var posted = await _inbox.UntilAsync(3);
+
+        var cases = posted.SelectMany(_ => new[] { first, second, third }, (delivery, secret) => (delivery, secret)).ToList();
+        bool[] verifies = [true, false, false, true, true, false, false, false, true];
+        Assert.Equal(verifies, cases.Select(each => each.delivery.VerifiedBy(each.secret).Refusal is null));
+
+        var input = cases.Select(each => new
+        {
+            each.secret,
+            each.delivery.Id,
+            each.delivery.Timestamp,
+            each.delivery.Signature,
+            each.delivery.Body,
+        });
+        var run = await Command.RunAsync(
+            "node",
+            ["webhooks.mjs"],
+            Repository.PathOf("tests", "independent"),
+            JsonSerializer.SerializeToUtf8Bytes(input, JsonSerializerOptions.Web)
+        );
+        Assert.True(run.ExitCode == 0, run.Error);
+        Assert.Equal(verifies.Select(isGood => isGood ? EventTypes.RequestExecuted : "refused"), run.Output.Trim().Split('\n'));
+
+        var news = posted[0].VerifiedBy(first).Value;
+        Assert.Equal((posted[0].Id, signed), (news.Id, news.Data.Request!.RequestId));
+        Assert.Null((await StatusAsync()).Secret);
+    }
+
+    [Fact]
+    public async Task Failing_event_is_tried_by_the_schedule_then_given_up_until_it_is_resent()
+    {
+        _inbox.Answers(500);
+        await Ops.AddAsync(Ledger, Cancellation);
+        await SignAsync();
+        await UntilAsync(webhook => webhook is { Failed: 1, Pending: 0 });
+        var tries = await TriesAsync();
+        Assert.Equal(
+            [(3, 500, false), (2, 500, true), (1, 500, true)],
+            tries.Select(tried => (tried.Number, tried.Status ?? 0, tried.Next is not null))
+        );
+
+        _inbox.Answers(200);
+        await Ops.ResendAsync(Name, new(), Cancellation);
+        await UntilAsync(webhook => webhook is { Failed: 0, Pending: 0 });
+        await Ops.ResendAsync(Name, new() { Event = tries[0].Event }, Cancellation);
+        Assert.All(await _inbox.UntilAsync(5), delivery => Assert.Equal(tries[0].Event, delivery.Id));
+        Assert.Equal(RefusalCode.ResourceUnknown, (await Ops.ResendAsync(Name, new() { Event = EventRows.NewId() }, Cancellation)).Code());
+    }
+
+    [Fact]
+    public async Task Hanging_event_holds_back_no_other_and_survives_its_silo()
+    {
+        _inbox.Answer = async (_, http) =>
+        {
+            await Task.Delay(Timeout.Infinite, http.RequestAborted).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            return 500;
+        };
+        await Ops.AddAsync(Ledger, Cancellation);
+        await SignAsync();
+        var hanging = (await _inbox.UntilAsync(1))[0].Id;
+
+        var hang = _inbox.Answer;
+        _inbox.Answer = (posted, http) => posted.Id == hanging ? hang(posted, http) : Task.FromResult(200);
+        await SignAsync();
+        await VaultSite.UntilAsync("the other has arrived", async () => (await TriesAsync()).Any(tried => tried.Problem is null));
+        Assert.Equal(1, (await StatusAsync()).Pending);
+
+        await Site.StopSiloAsync();
+        var before = _inbox.All.Count;
+        _inbox.Answers(200);
+        await Site.StartSiloAsync();
+        Assert.Equal(hanging, (await _inbox.UntilAsync(before + 1))[^1].Id);
+    }
+
+    [Fact]
+    public async Task Two_silos_deliver_each_event_once()
+    {
+        const int Count = 60;
+        using var other = ActivatorUtilities.CreateInstance<WebhookDispatcher>(Site.Service<IServiceProvider>());
+        await Ops.AddAsync(Ledger with { Types = ["alarm"] }, Cancellation);
+        await other.StartAsync(Cancellation);
+        for (var n = 0; n < Count; n++)
+            await Site.Service<IEventStore>().AppendAsync(NewEvent.AlarmRaised(null, n, DateTimeOffset.UtcNow, new("test", "a test")));
+
+        await _inbox.UntilAsync(Count);
+        await UntilAsync(webhook => webhook.Pending == 0);
+        await other.StopAsync(Cancellation);
+        Assert.Equal((Count, Count), (_inbox.All.Count, _inbox.All.DistinctBy(delivery => delivery.Id).Count()));
+    }
+
+    [Fact]
+    public async Task Redirect_is_not_followed()
+    {
+        var elsewhere = feed.Receiver.Open("elsewhere");
+        _inbox.Answer = (_, http) =>
+        {
+            http.Response.Headers.Location = elsewhere.Url;
+            return Task.FromResult(307);
+        };
+        await Ops.AddAsync(Ledger, Cancellation);
+        await SignAsync();
+        await VaultSite.UntilAsync("a try has ended", async () => (await TriesAsync()).Count > 0);
+        Assert.Equal((307, 0), ((await TriesAsync())[^1].Status, elsewhere.All.Count));
+    }
+
+    [Fact]
+    public async Task Retry_waits_as_long_as_the_receiver_asks()
+    {
+        _inbox.Answer = (_, http) =>
+        {
+            http.Response.Headers.RetryAfter = "3600";
+            return Task.FromResult(429);
+        };
+        await Ops.AddAsync(Ledger, Cancellation);
+        await SignAsync();
+        await VaultSite.UntilAsync("a try has ended", async () => (await TriesAsync()).Count > 0);
+        var tried = Assert.Single(await TriesAsync());
+        Assert.InRange((tried.Next!.Value - tried.Started).TotalMinutes, 60, 62);
+    }
+
+    [Fact]
+    public async Task Gone_disables_with_an_alarm_and_nothing_is_lost_until_it_is_enabled()
+    {
+        var alarms = await feed.FromNowAsync() with { Types = ["alarm"] };
+        _inbox.Answers(410);
+        await Ops.AddAsync(Ledger, Cancellation);
+        await SignAsync();
+        await UntilAsync(webhook => webhook.State == WebhookStates.Disabled);
+        Assert.Equal("webhook", Assert.Single((await Site.Grid.Events.ListAsync(alarms, Cancellation)).Value.Items).Data.Alarm!.Kind);
+
+        await SignAsync();
+        _inbox.Answers(200);
+        await Ops.EnableAsync(Name, Cancellation);
+        Assert.Equal(2, (await _inbox.UntilAsync(3)).Skip(1).DistinctBy(delivery => delivery.Id).Count());
+    }
+
+    [Fact]
+    public async Task Webhook_whose_events_were_removed_is_disabled_and_then_goes_on()
+    {
+        await Ops.AddAsync(Ledger, Cancellation);
+        await Site.SqlAsync("UPDATE webhook SET version = 0, reached = '0-0000000000000'");
+        await UntilAsync(webhook => webhook.State == WebhookStates.Disabled);
+        await VaultSite.UntilAsync("it has a new cursor", async () =>
+            await Site.SqlAsync("SELECT reached FROM webhook") is not "0-0000000000000"
+        );
+
+        var secret = (await Ops.RotateAsync(Name, new(), Cancellation)).Value.Secret;
+        await Ops.EnableAsync(Name, Cancellation);
+        var signed = await SignAsync();
+        await VaultSite.UntilAsync("a new event arrives", () =>
+            Task.FromResult(_inbox.All.Any(posted => posted.VerifiedBy(secret).Value.Data.Request!.RequestId == signed))
+        );
+    }
+
+    [Fact]
+    public async Task Webhook_gets_what_its_owner_may_see_at_each_delivery()
+    {
+        var payouts = (await feed.GrantTreasuryAsync("payouts")).Webhooks;
+        var secret = (await payouts.AddAsync(Ledger, Cancellation)).Value.Secret;
+        await feed.SignOtherAsync();
+        var own = await SignAsync();
+        var posted = (await _inbox.UntilAsync(1))[0];
+        await UntilAsync(webhook => webhook.Pending == 0);
+        Assert.Equal(own, posted.VerifiedBy(secret).Value.Data.Request!.RequestId);
+
+        await feed.GrantTreasuryAsync("another");
+        await SignAsync();
+        await Ops.ResendAsync(Name, new() { Event = posted.Id }, Cancellation);
+        await UntilAsync(webhook => webhook is { State: WebhookStates.Paused, Pending: 0 });
+        Assert.StartsWith("not sent", (await TriesAsync())[0].Problem, StringComparison.Ordinal);
+        Assert.Single(_inbox.All);
+
+        await feed.GrantTreasuryAsync("payouts");
+        await _inbox.UntilAsync(2);
+        await UntilAsync(webhook => webhook.State == WebhookStates.Active);
+    }
+
+    [Fact]
+    public async Task Webhook_is_managed_by_its_owner_and_by_operators_who_get_no_secret()
+    {
+        await Site.ChangeRightsAsync(
+            "grant requester to client/payouts on key 1/treasury",
+            "grant desk to client/rival on cluster 1",
+            "grant see to client/viewer on grid"
+        );
+        var (owner, rival) = (Site.As("client/payouts").Webhooks, Site.As("client/rival").Webhooks);
+        Assert.Equal(RefusalCode.CallerRefused, (await Site.As("client/viewer").Webhooks.AddAsync(Ledger, Cancellation)).Code());
+        Assert.Equal(RefusalCode.CallerRefused, (await owner.AddAsync(Ledger with { Account = "theirs" }, Cancellation)).Code());
+        Assert.Null((await owner.AddAsync(Ledger, Cancellation)).Refusal);
+        Assert.Equal(RefusalCode.WebhookConflict, (await rival.AddAsync(Ledger, Cancellation)).Code());
+
+        Assert.Empty((await rival.ListAsync(Cancellation)).Value.Items);
+        RefusalCode[] refused =
+        [
+            (await rival.GetAsync(Name, Cancellation)).Code(),
+            (await rival.ListTriesAsync(Name, new(), Cancellation)).Code(),
+            (await rival.ResendAsync(Name, new(), Cancellation)).Code(),
+            (await rival.EnableAsync(Name, Cancellation)).Code(),
+            (await rival.RemoveAsync(Name, Cancellation)).Code(),
+            (await rival.RotateAsync(Name, new(), Cancellation)).Code(),
+            (await Ops.RotateAsync(Name, new(), Cancellation)).Code(),
+        ];
+        Assert.All(refused, code => Assert.Equal(RefusalCode.ResourceUnknown, code));
+
+        Assert.Null(Assert.Single((await Ops.ListAsync(Cancellation)).Value.Items).Secret);
+        Assert.Null((await Ops.RemoveAsync(Name, Cancellation)).Refusal);
+        Assert.Empty((await owner.ListAsync(Cancellation)).Value.Items);
+    }
+
+    [Fact]
+    public async Task Malformed_webhook_is_refused()
+    {
+        NewWebhook[] malformed =
+        [
+            Ledger with
+            {
+                Url = _inbox.Url.Replace("https:", "http:", StringComparison.Ordinal),
+            },
+            Ledger with
+            {
+                Url = _inbox.Url.Replace("//", "//user:password@", StringComparison.Ordinal),
+            },
+            Ledger with
+            {
+                Url = "/events",
+            },
+            Ledger with
+            {
+                Name = "My hook",
+            },
+            Ledger with
+            {
+                Types = ["deposits"],
+            },
+        ];
+        foreach (var webhook in malformed)
+            Assert.Equal(RefusalCode.InputMalformed, (await Ops.AddAsync(webhook, Cancellation)).Code());
+        Assert.Equal(RefusalCode.CursorUnknown, (await Ops.AddAsync(Ledger with { After = "999999-0000000000000" }, Cancellation)).Code());
+    }
+
+    [Fact]
+    public async Task Old_tries_and_ended_deliveries_are_removed()
+    {
+        await Ops.AddAsync(Ledger, Cancellation);
+        await SignAsync();
+        await VaultSite.UntilAsync("a try has ended", async () => (await TriesAsync()).Count > 0);
+        await Site.Service<DeliveryQueue>().RemoveAsync(DateTimeOffset.UtcNow.AddHours(-1), Cancellation);
+        Assert.Single(await TriesAsync());
+
+        await Site.Service<DeliveryQueue>().RemoveAsync(DateTimeOffset.UtcNow.AddHours(1), Cancellation);
+        Assert.Empty(await TriesAsync());
+        Assert.Equal(0L, await Site.SqlAsync("SELECT count(*) FROM webhook_delivery"));
+    }
+
+    private async Task<RequestId> SignAsync() => (await Site.DoAsync(Site.SignRequest())).RequestId;
+
+    private async Task<WebhookStatus> StatusAsync() => (await Ops.GetAsync(Name, Cancellation)).Value;
+
+    private async Task<IReadOnlyList<WebhookTry>> TriesAsync() => (await Ops.ListTriesAsync(Name, new(), Cancellation)).Value.Items;
+
+    private Task UntilAsync(Func<WebhookStatus, bool> isSo) =>
+        VaultSite.UntilAsync("the webhook's status", async () => isSo(await StatusAsync()));
+}
