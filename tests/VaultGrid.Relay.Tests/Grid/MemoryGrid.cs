@@ -308,6 +308,12 @@ internal sealed class MemoryGrid(string authorities) : IVaultGridProvider
         public Task<Outcome<Page<AssetBalance>>> GetBalancesAsync(string account, CancellationToken cancellationToken) =>
             grid.ReplyAsync<Page<AssetBalance>>(caller, [account], cancellationToken);
 
+        public Task<Outcome<Page<SweepStatus>>> SweepAsync(string account, SweepOrder order, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<Page<SweepStatus>>(caller, [account, order], cancellationToken);
+
+        public Task<Outcome<Page<SweepStatus>>> ListSweepsAsync(string account, PageQuery page, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<Page<SweepStatus>>(caller, [account, page], cancellationToken);
+
         public Task<Outcome<Page<BookEntry>>> GetAddressBookAsync(string account, CancellationToken cancellationToken) =>
             grid.ReplyAsync<Page<BookEntry>>(caller, [account], cancellationToken);
 

@@ -78,6 +78,14 @@ public sealed record Payment
     [Id(31)]
     public bool RaisesFees { get; init; }
 
+    /// <summary>The sweep whose top-up or transfer it is. Such a payment is nobody's deposit.</summary>
+    [Id(32)]
+    public string? Sweep { get; init; }
+
+    /// <summary>The payee's path, where a sweep pays an address of the same key.</summary>
+    [Id(33)]
+    public string? PayeePath { get; init; }
+
     /// <summary>Its first transaction and those that replace it. Only the last may lack its signature.</summary>
     [Id(16)]
     public required ImmutableArray<PaymentVersion> Versions { get; init; }

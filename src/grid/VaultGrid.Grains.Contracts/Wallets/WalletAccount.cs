@@ -36,6 +36,10 @@ public sealed record WalletAccount
     [Id(7)]
     public string? ExtendedKey { get; init; }
 
+    /// <summary>For the hidden account that sweeps one deposit address: the account that gave the address out.</summary>
+    [Id(30)]
+    public string? Parent { get; init; }
+
     /// <summary>How many payments it has had.</summary>
     [Id(8)]
     public long Payments { get; init; }

@@ -40,6 +40,10 @@ public sealed record OrderPayment(
     /// <summary>True has the wallet speed it up by itself.</summary>
     [Id(30)]
     public bool RaiseFees { get; init; }
+
+    /// <summary>Set where the wallet orders it for a sweep.</summary>
+    [Id(31)]
+    public SweepStep? Sweep { get; init; }
 }
 
 /// <summary>Speeds a payment up, or cancels it. The other members are those of the SDK's <c>ReplacementOrder</c>.</summary>

@@ -12,7 +12,11 @@ public static class WalletNames
     public static StringComparer Same => StringComparer.OrdinalIgnoreCase;
 
     /// <summary>Null where both are well-formed or left out.</summary>
-    public static Refusal? Check(string? account, string? payment = null) => CheckAccount(account) ?? CheckId(payment, "a payment's id");
+    public static Refusal? Check(string? account, string? payment = null) =>
+        CheckNew(ParentOf(account)) ?? CheckId(payment, "a payment's id");
+
+    /// <summary>The name of the hidden account of a deposit address. Nobody can open an account of such a name.</summary>
+    public static string OfDepositAddress(string account, uint index) => FormattableString.Invariant($"{account}_{index}");
 
     /// <summary>Null where an id is well-formed or left out.</summary>
     /// <param name="id">The caller's id, such as <c>WD-1001</c>.</param>
@@ -26,10 +30,14 @@ public static class WalletNames
     public static Refusal Twin(string wanted, string stored) =>
         new(RefusalCode.WalletConflict, $"'{wanted}' differs only in case from the id '{stored}': spell it so, or take a new id");
 
-    private static Refusal? CheckAccount(string? name) =>
+    /// <summary>Null where an account may be opened under a name.</summary>
+    public static Refusal? CheckNew(string? name) =>
         name is null || IsWord(name, c => char.IsAsciiLetterLower(c) || char.IsAsciiDigit(c) || c == '-')
             ? null
             : Malformed($"an account's name is 1 to {Longest} lower-case letters, digits and hyphens, starting with a letter or digit");
+
+    private static string? ParentOf(string? name) =>
+        name?.Split('_') is [var parent, { Length: > 0 and <= 10 } index] && index.All(char.IsAsciiDigit) ? parent : name;
 
     private static bool IsWord(string text, Func<char, bool> isAllowed) =>
         text.Length is > 0 and <= Longest && char.IsAsciiLetterOrDigit(text[0]) && text.All(isAllowed);

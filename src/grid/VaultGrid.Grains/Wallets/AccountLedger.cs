@@ -143,7 +143,9 @@ internal sealed class AccountLedger(IWalletStore store, WalletAccount account, T
         {
             FinalNonces = Math.Max(account.FinalNonces, changed.Nonce + 1 ?? 0),
             FinalBlock = account.FinalBlock?.Number > receipt.BlockNumber ? account.FinalBlock : receipt.Block(),
-            WatchedUntil = time.GetUtcNow() + WatchTime,
+
+            // Deposit addresses are too many to poll for each, and their chain's watcher notices a lost final block.
+            WatchedUntil = account.Parent is null ? time.GetUtcNow() + WatchTime : null,
         };
     }
 

@@ -19,7 +19,7 @@ public interface IWalletStore
     /// <summary>One account.</summary>
     Task<WalletAccount?> FindAccountAsync(string name, CancellationToken cancellationToken);
 
-    /// <summary>Accounts in order of name.</summary>
+    /// <summary>Accounts in order of name, without the hidden ones of deposit addresses.</summary>
     Task<IReadOnlyList<WalletAccount>> ListAccountsAsync(string after, int limit, CancellationToken cancellationToken);
 
     /// <summary>The other accounts of the same address on the same chain.</summary>

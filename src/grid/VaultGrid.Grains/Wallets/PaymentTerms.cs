@@ -29,15 +29,23 @@ internal sealed record PaymentTerms(WalletAccount Account, WalletKey? Key, Addre
     }
 
     /// <summary>What a transaction does, as enclaves will read it.</summary>
-    public Outcome<SigningReading> Explain(SigningSubject subject, ReadOnlyMemory<byte> transaction) =>
-        SigningReader.Read(subject, Path, transaction.Span, Tokens).Then<SigningReading>(reading => reading.SeenBy(Account.Address));
+    public Outcome<SigningReading> Explain(SigningSubject subject, ReadOnlyMemory<byte> transaction, string? payeePath = null) =>
+        SigningReader
+            .Read(subject, Path, transaction.Span, Tokens)
+            .Then<SigningReading>(reading =>
+                reading.SeenBy(Account.Address) with
+                {
+                    PayeePath = payeePath is null ? null : DerivationPath.Parse(payeePath).Value,
+                }
+            );
 
     /// <summary>
     /// Refuses what no approval could have signed. Enclaves decide; this keeps such a payment from holding a nonce until it expires.
     /// </summary>
     public Refusal? Screen(SigningReading reading, DateTimeOffset now)
     {
-        var judgement = Rules?.Judge(reading, Account.Address, Key!.Policy.Quorum);
+        var ownPayee = reading.PayeePath is null ? null : reading.Effects[0].Beneficiary;
+        var judgement = Rules?.Judge(reading, Account.Address, Key!.Policy.Quorum, ownPayee);
         if (judgement is Judgement.Permitted permitted && permitted.Settlement.HasEnded(now))
             return new Refusal(RefusalCode.PolicyRules, $"the permit of '{Account.KeyId}' for this transaction has ended");
         if (judgement is null or Judgement.Permitted)

@@ -98,7 +98,12 @@ internal sealed class PaymentWriter(
             return refusal;
         if (!BuiltTransaction.AddTo(transfer, order, ledger.Account).Is(out transfer, out refusal))
             return refusal;
-        if (!(await onChain.DraftAsync(transfer with { Caller = order.Caller }, cancellationToken)).Is(out var place, out refusal))
+        if (
+            !(await onChain.DraftAsync(transfer with { Caller = order.Caller, Coins = order.Sweep?.Coins ?? [] }, cancellationToken)).Is(
+                out var place,
+                out refusal
+            )
+        )
             return refusal;
         return new Func<Outcome<Payment>>(() => place().Then(draft => Write(order, terms, transfer, payee.Name, draft)));
     }
@@ -139,7 +144,7 @@ internal sealed class PaymentWriter(
             return covered;
 
         var subject = onChain.SubjectOf(draft.Transaction);
-        if (!terms.Explain(subject, draft.Transaction).Is(out var reading, out refusal))
+        if (!terms.Explain(subject, draft.Transaction, cancels ? null : payment.PayeePath).Is(out var reading, out refusal))
             return refusal;
         if (terms.Screen(reading, now) is { } unpermitted)
             return unpermitted;
@@ -206,7 +211,7 @@ internal sealed class PaymentWriter(
         var (account, subject, now) = (ledger.Account, onChain.SubjectOf(draft.Transaction), time.GetUtcNow());
         if (!CeilingOf(order, draft).Is(out var ceiling, out var refusal))
             return refusal;
-        if (!terms.Explain(subject, draft.Transaction).Is(out var reading, out refusal))
+        if (!terms.Explain(subject, draft.Transaction, order.Sweep?.PayeePath).Is(out var reading, out refusal))
             return refusal;
 
         // Whoever gains by call data counts, not only the contract that is called.
@@ -216,7 +221,7 @@ internal sealed class PaymentWriter(
             .Prepend(transfer.To)
             .FirstOrDefault(address => address != account.Address && terms.Book.Lacks(address));
         string[] doubts =
-            stranger is null || !terms.Book.Exists
+            stranger is null || !terms.Book.Exists || order.Sweep is not null
                 ? []
                 : [$"{stranger} is not in the address book", .. Lookalikes.Of(reading, terms.Rules!.Addresses)];
         if (doubts.Length > 0 && !order.Unlisted)
@@ -240,8 +245,8 @@ internal sealed class PaymentWriter(
             Order = HashOf(order),
             Detail = callerSigns ? PaymentDecisions.WaitsForCaller : "waits for approvals",
             Chain = account.Chain,
-            To = draft.Created ?? transfer.To,
-            Payee = draft.Created is null ? payee : null,
+            To = draft.To ?? transfer.To,
+            Payee = draft.To is null ? payee : null,
             Amount = draft.Amount,
             Asset = chain.Assets(terms.Tokens).UnitOf(transfer.Asset),
             Coin = chain.Coin.Unit(),
@@ -251,6 +256,8 @@ internal sealed class PaymentWriter(
             Nonce = draft.Nonce,
             FurtherNonces = draft.FurtherNonces,
             RaisesFees = order.RaiseFees,
+            Sweep = order.Sweep?.Sweep,
+            PayeePath = order.Sweep?.PayeePath,
             Versions = [callerSigns ? version : terms.WithRequest(version, subject, purpose, now)],
             Caller = order.Caller,
             Ordered = now,

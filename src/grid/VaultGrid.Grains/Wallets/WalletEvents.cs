@@ -24,7 +24,7 @@ internal static class WalletEvents
         [
             .. from payment in changed
             from type in TypesOf(underWay.GetValueOrDefault(payment.Id), payment)
-            select new NewEvent(type, after.Name, after.Version, now, new EventBody { Payment = payment.WithoutBytes() }),
+            select new NewEvent(type, after.Parent ?? after.Name, after.Version, now, new EventBody { Payment = payment.WithoutBytes() }),
         ];
         if (after.Alarm is not null && after.Alarm != before.Alarm)
             events.Add(NewEvent.AlarmRaised(after.Name, after.Version, now, AlarmOf(after)));

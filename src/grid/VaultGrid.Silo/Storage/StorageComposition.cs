@@ -52,6 +52,7 @@ internal static class StorageComposition
         services.AddStore<WebhookStore, WebhookStore>(provider => new PostgresTables(Source(provider)));
         services.AddStore<DeliveryQueue, DeliveryQueue>(provider => new PostgresTables(Source(provider)));
         services.AddStore<IAuditStore, AuditStore>(provider => new PostgresTables(Source(provider)));
+        services.AddStore<ISweepStore, SweepStore>(provider => new PostgresTables(Source(provider), prepares: true));
         services.AddStore<IWalletStore, WalletStore>(provider => new PostgresTables(Source(provider), prepares: true));
         services.AddStore<IDepositStore, DepositStore>(provider => new PostgresTables(Source(provider), prepares: true));
 
@@ -78,6 +79,7 @@ internal static class StorageComposition
         services.AddStore<WebhookStore, WebhookStore>(provider => provider.GetRequiredService<SqliteWebhookTables>());
         services.AddStore<DeliveryQueue, DeliveryQueue>(provider => provider.GetRequiredService<SqliteWebhookTables>());
         services.AddStore<IAuditStore, AuditStore>(provider => provider.GetRequiredService<SqliteAuditTables>());
+        services.AddStore<ISweepStore, SweepStore>(provider => provider.GetRequiredService<SqliteWalletTables>());
         services.AddStore<IWalletStore, WalletStore>(provider => provider.GetRequiredService<SqliteWalletTables>());
         services.AddStore<IDepositStore, DepositStore>(provider => provider.GetRequiredService<SqliteWalletTables>());
     }

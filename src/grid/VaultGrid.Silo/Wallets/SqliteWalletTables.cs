@@ -101,5 +101,23 @@ internal sealed class SqliteWalletTables(string file) : SqliteTablesWithFeed(fil
                 PRIMARY KEY (chain, hash)
             ) STRICT;
             """,
+        """
+            ALTER TABLE wallet_account ADD COLUMN hidden INTEGER NOT NULL DEFAULT 0;
+            CREATE INDEX wallet_account_listed ON wallet_account (name) WHERE NOT hidden;
+            CREATE TABLE wallet_sweep (
+                account TEXT NOT NULL,
+                number INTEGER NOT NULL,
+                place TEXT NOT NULL,
+                under_way INTEGER NOT NULL,
+                record BLOB NOT NULL,
+                PRIMARY KEY (account, number)
+            ) STRICT;
+            CREATE INDEX wallet_sweep_under_way ON wallet_sweep (account, number) WHERE under_way;
+            CREATE INDEX wallet_sweep_by_place ON wallet_sweep (account, place, number);
+            ALTER TABLE wallet_movement ADD COLUMN sweep INTEGER;
+            CREATE INDEX wallet_deposit_swept ON wallet_movement (account, sweep) WHERE sweep IS NOT NULL;
+            CREATE INDEX wallet_deposit_queued ON wallet_movement (account, address, number)
+                WHERE sweep IS NULL AND kind = 'deposit' AND state = 'final' AND reference IS NOT NULL AND spent_in IS NULL;
+            """,
     ];
 }

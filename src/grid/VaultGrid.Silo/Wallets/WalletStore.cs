@@ -13,9 +13,13 @@ internal sealed class WalletStore(ISqlTables tables, IGrainStorageSerializer ser
     public Task AddAsync(WalletAccount account, string place) =>
         tables.TryWriteAsync(
             new(
-                "INSERT INTO wallet_account (name, place, version, record) VALUES (@name, @place, 0, @record) ON CONFLICT DO NOTHING",
+                """
+                INSERT INTO wallet_account (name, place, hidden, version, record) VALUES (@name, @place, @hidden, 0, @record)
+                ON CONFLICT DO NOTHING
+                """,
                 ("@name", account.Name),
                 ("@place", place),
+                ("@hidden", account.Parent is not null),
                 Record(account)
             ),
             [],
@@ -67,7 +71,11 @@ internal sealed class WalletStore(ISqlTables tables, IGrainStorageSerializer ser
 
     public Task<IReadOnlyList<WalletAccount>> ListAccountsAsync(string after, int limit, CancellationToken cancellationToken) =>
         AllAsync<WalletAccount>(
-            new("SELECT record FROM wallet_account WHERE name > @after ORDER BY name LIMIT @limit", ("@after", after), ("@limit", limit)),
+            new(
+                "SELECT record FROM wallet_account WHERE name > @after AND NOT hidden ORDER BY name LIMIT @limit",
+                ("@after", after),
+                ("@limit", limit)
+            ),
             cancellationToken
         );
 
@@ -171,6 +179,12 @@ internal sealed class WalletStore(ISqlTables tables, IGrainStorageSerializer ser
         );
         if (payment.State == PaymentState.AwaitsNode)
             yield return Claim(payment.Chain, payment.LastSigned()!.Hash!, payment.Account);
+        if (payment is { State: PaymentState.AwaitsNode, Sweep: not null })
+            yield return new(
+                "UPDATE wallet_transaction SET internal = true WHERE chain = @chain AND hash = @hash",
+                ("@chain", payment.Chain),
+                ("@hash", payment.LastSigned()!.Hash!)
+            );
         if (payment.Pending()?.RequestId is not { } request)
             yield break;
         yield return new(

@@ -27,6 +27,8 @@ internal static class WalletCommands
                 "vaultgrid wallet sweep treasury --to cold --asset USDC",
                 sweeps: true
             ),
+            new WalletCollectCommand(),
+            new WalletSweepsCommand(),
             new WalletStatusCommand(),
             new WalletSubmitCommand(),
             new WalletReplaceCommand(

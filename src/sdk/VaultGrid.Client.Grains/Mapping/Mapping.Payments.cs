@@ -3,6 +3,7 @@ namespace VaultGrid.Client.Grains;
 internal static partial class Mapping
 {
     [MapProperty(nameof(PaymentOrder.Amount), nameof(OrderPayment.Amount), Use = nameof(NullIfAll))]
+    [MapperIgnoreTarget(nameof(OrderPayment.Sweep))]
     public static partial OrderPayment ToCommand(PaymentOrder order, string caller);
 
     public static ReplacePayment ToCommand(ReplacementOrder order, string payment, bool cancels, string caller) =>

@@ -25,6 +25,7 @@ internal static class OperationTable
         WebhookOperations.Group,
         WalletOperations.Group,
         DepositOperations.Group,
+        SweepOperations.Group,
     ];
 
     public static IEnumerable<IOperation> All => Groups.SelectMany(group => group.Operations);

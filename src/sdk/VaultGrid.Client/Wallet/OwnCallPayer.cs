@@ -22,6 +22,8 @@ public sealed class OwnCallPayer
     private OwnCallPayer(IVaultGrid grid, TlsIdentity identity, WalletAccountStatus account, KeyPolicy policy) =>
         (_grid, _identity, _account, _policy) = (grid, identity, account, policy);
 
+    internal WalletAccountStatus Account => _account;
+
     private TokenBook Tokens => _policy.Rules?.Book ?? TokenBook.BuiltIn;
 
     /// <summary>Looks an account and its key up.</summary>
@@ -129,15 +131,7 @@ public sealed class OwnCallPayer
         if (!ordered.Is(out var payment, out _) || payment.State != PaymentStates.Unsigned)
             return ordered;
 
-        var signed = await SignAsync(payment, order, cancellationToken).ConfigureAwait(false);
-        if (
-            signed.Refusal?.Code is RefusalCode.PolicyRules or RefusalCode.CallDenied or RefusalCode.WalletSignature
-            && payment.RequestId is null
-        )
-            _ = await _grid
-                .Wallet.CancelAsync(_account.Name, payment.Id, new ReplacementOrder { FreeId = true }, cancellationToken)
-                .ConfigureAwait(false);
-        return signed;
+        return await SignOrFreeAsync(_account, payment, order, payeePath: null, cancellationToken).ConfigureAwait(false);
     }
 
     /// <summary>
@@ -147,15 +141,43 @@ public sealed class OwnCallPayer
     public Task<Outcome<PaymentStatus>> SignAsync(PaymentStatus payment, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(payment);
-        return SignAsync(payment, null, cancellationToken);
+        return SignAsync(_account, payment, order: null, payeePath: null, cancellationToken);
     }
 
-    private async Task<Outcome<PaymentStatus>> SignAsync(PaymentStatus payment, PaymentOrder? order, CancellationToken cancellationToken)
+    /// <summary>Signs; a payment whose first transaction is refused gives its nonce and its id back.</summary>
+    internal async Task<Outcome<PaymentStatus>> SignOrFreeAsync(
+        WalletAccountStatus from,
+        PaymentStatus payment,
+        PaymentOrder order,
+        DerivationPath? payeePath,
+        CancellationToken cancellationToken
+    )
+    {
+        var signed = await SignAsync(from, payment, order, payeePath, cancellationToken).ConfigureAwait(false);
+        if (
+            signed.Refusal?.Code is RefusalCode.PolicyRules or RefusalCode.CallDenied or RefusalCode.WalletSignature
+            && payment is { RequestId: null, State: PaymentStates.Unsigned }
+        )
+            _ = await _grid
+                .Wallet.CancelAsync(from.Name, payment.Id, new ReplacementOrder { FreeId = true }, cancellationToken)
+                .ConfigureAwait(false);
+        return signed;
+    }
+
+    /// <summary>Signs for any account of the same key.</summary>
+    internal async Task<Outcome<PaymentStatus>> SignAsync(
+        WalletAccountStatus from,
+        PaymentStatus payment,
+        PaymentOrder? order,
+        DerivationPath? payeePath,
+        CancellationToken cancellationToken
+    )
     {
         if (payment.Unsigned is not { } transaction)
             return payment;
-        if (!PaymentCheck.Check(_account, payment, order, Tokens).Is(out var asked, out var refusal))
+        if (!PaymentCheck.Check(from, payment, order, Tokens).Is(out var asked, out var refusal))
             return refusal;
+        asked = asked with { Subject = asked.Subject with { PayeePath = payeePath } };
         var executed = await CallAgain
             .AskAsync(
                 _time,
@@ -171,7 +193,7 @@ public sealed class OwnCallPayer
         if (!executed.Is(out var status, out refusal))
             return refusal;
         var signed = new SignedPayment(status.SignedBitcoin?.Transaction ?? status.Signature?.RawTransaction ?? default);
-        return await _grid.Wallet.SubmitSignedAsync(_account.Name, payment.Id, signed, cancellationToken).ConfigureAwait(false);
+        return await _grid.Wallet.SubmitSignedAsync(from.Name, payment.Id, signed, cancellationToken).ConfigureAwait(false);
     }
 }
 

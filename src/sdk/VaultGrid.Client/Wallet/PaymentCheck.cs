@@ -50,6 +50,14 @@ internal static class PaymentCheck
             );
         }
 
+        // The wallet builds none, and a rollup would charge for its bytes beside the fee that rules count.
+        if (
+            order is { Transaction: null }
+            && extended is null
+            && EthereumTransaction.DecodeUnsigned(bytes).Value is Eip1559Transaction { AccessList.Count: > 0 }
+        )
+            return new Refusal(RefusalCode.WalletSignature, "the wallet built another transaction than was ordered: it has an access list");
+
         var wanted =
             order is null && payment.Transactions is [.., { Cancels: true }]
                 ? new Wanted(account.Address, "0", null, ReadOnlyMemory<byte>.Empty)

@@ -48,6 +48,9 @@ public sealed record PaymentStatus
     /// <summary>What it is for, in the caller's words.</summary>
     public required string Purpose { get; init; }
 
+    /// <summary>The id of the sweep whose top-up or transfer it is. In Bitcoin only its fee leaves the account.</summary>
+    public string? Sweep { get; init; }
+
     /// <summary>What its transaction does, in plain words.</summary>
     public required IReadOnlyList<string> Effects { get; init; }
 

@@ -14,6 +14,17 @@ internal sealed class PreviousTransactions(NodeSet nodes, WatchedAccount watched
     private readonly Dictionary<TransactionId, Transaction> _kept = [];
     private long _bytesKept;
 
+    /// <summary>Keeps a transaction that no node's wallet has, and answers its coin; null where it has none such.</summary>
+    public Coin? Add(ReceivedOutput output)
+    {
+        if (Decode(output.Transaction.ToArray()) is not { } previous || output.Output >= previous.Outputs.Count)
+            return null;
+        var id = new TransactionId(new Hash256(previous.GetHash().ToBytes()));
+        _kept[id] = previous;
+        var amount = (ulong)previous.Outputs[output.Output].Value.Satoshi;
+        return new Coin(new Outpoint(id, output.Output), amount, Place.Receiving, output.Index, Confirmations: 1);
+    }
+
     /// <summary>The coin with its transaction; <c>chain.proof</c> where the nodes have misreported the coin.</summary>
     public async Task<Outcome<ProvenCoin>> ProveAsync(Coin coin)
     {

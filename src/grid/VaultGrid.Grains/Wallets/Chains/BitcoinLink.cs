@@ -12,6 +12,8 @@ internal sealed class BitcoinLink(string name, ChainSettings settings, TimeProvi
     private readonly BitcoinChain _client = new(settings, time);
     private readonly BitcoinNetwork _network = settings.Network!.Value;
 
+    public BitcoinChain Client => _client;
+
     public override string FirstImportedPath => "m";
 
     public override Outcome<string> Spell(string address) =>

@@ -101,7 +101,7 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
             {
                 CancelFee = GasFees.Of(transaction).MaxFee.Raised().Times(new Gas(transaction.GasLimit)),
                 FurtherNonces = authorised.Count,
-                Created = transaction.To is null ? BuiltTransaction.ContractOf(_address, nonce).ToString() : null,
+                To = transaction.To is null ? BuiltTransaction.ContractOf(_address, nonce).ToString() : null,
             };
         });
     }

@@ -18,6 +18,8 @@ internal sealed class EvmLink : ChainLink
         _baseFee = new(() => _client.BaseFeeAsync(), PollInterval, time);
     }
 
+    public EvmChain Client => _client;
+
     public override string FirstImportedPath => "m/0/0";
 
     public override Outcome<string> Spell(string address) => WrittenAddress.ReadEthereum(address).Then<string>(parsed => parsed.ToString());

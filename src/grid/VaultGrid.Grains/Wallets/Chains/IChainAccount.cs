@@ -52,6 +52,9 @@ internal sealed record Transfer(string To, Asset Asset, UInt256? Amount, ReadOnl
     /// <summary>Who orders it, for <see cref="AccountLedger.Holding"/>.</summary>
     public string? Caller { get; init; }
 
+    /// <summary>The deposits that a Bitcoin sweep gathers.</summary>
+    public ImmutableArray<DepositCoin> Coins { get; init; } = [];
+
     /// <summary>The transaction, where the caller built it.</summary>
     public BuiltTransaction? Built { get; init; }
 }
@@ -65,8 +68,8 @@ internal sealed record Draft(ReadOnlyMemory<byte> Transaction, UInt256 MaxFee, U
     /// <summary>As <see cref="Payment.FurtherNonces"/>.</summary>
     public int FurtherNonces { get; init; }
 
-    /// <summary>The contract that it creates, which depends on its nonce.</summary>
-    public string? Created { get; init; }
+    /// <summary>The payee, where only the draft tells it: the contract that it creates, or the change address of a sweep.</summary>
+    public string? To { get; init; }
 
     /// <summary>What whoever orders it should know, such as the coins that a sweep leaves.</summary>
     public ImmutableArray<string> Warnings { get; init; } = [];

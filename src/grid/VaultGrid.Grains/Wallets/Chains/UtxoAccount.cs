@@ -58,9 +58,9 @@ internal sealed class UtxoAccount(BitcoinChain chain, BitcoinAccount account, Ac
             MaxPsbtLength = ReplacementDocument.ApprovedLimit,
         };
         var built = await (
-            transfer.Amount is { } amount
-                ? chain.PrepareAsync(Account, [new Payee(to, Satoshi(amount))], terms, cancellationToken)
-                : chain.PrepareSweepAsync(Account, to, terms, cancellationToken)
+            transfer.Coins.Length > 0 ? chain.PrepareGatheringAsync(Account, [.. transfer.Coins.Select(OutputOf)], terms, cancellationToken)
+            : transfer.Amount is { } amount ? chain.PrepareAsync(Account, [new Payee(to, Satoshi(amount))], terms, cancellationToken)
+            : chain.PrepareSweepAsync(Account, to, terms, cancellationToken)
         );
         if (!built.Is(out var prepared, out refusal))
             return refusal;
@@ -71,6 +71,9 @@ internal sealed class UtxoAccount(BitcoinChain chain, BitcoinAccount account, Ac
         var draft = new Draft(prepared.Psbt.ToBytes(), prepared.Fee, transfer.Amount ?? transaction.Outputs[0].Amount)
         {
             CancelFee = cancelFee,
+            To = transfer.Coins.IsEmpty
+                ? null
+                : BitcoinAddress.Of(LockingScript.Of(transaction.Outputs[0].Script), Account.Network)!.ToString(),
             Warnings = prepared.Left.Count > 0 ? [LeftBehind(prepared.Left)] : [],
         };
         return new Func<Outcome<Draft>>(() =>
@@ -235,6 +238,8 @@ internal sealed class UtxoAccount(BitcoinChain chain, BitcoinAccount account, Ac
     // An id is written backwards.
     private static TransactionId IdOf(PaymentVersion version) =>
         new(new Hash256([.. Enumerable.Reverse(Convert.FromHexString(version.Hash!))]));
+
+    private static ReceivedOutput OutputOf(DepositCoin coin) => new(coin.Transaction, coin.Output, coin.Index);
 
     private static Psbt PsbtOf(PaymentVersion version) => Psbt.Parse(version.Transaction.Span).Value;
 

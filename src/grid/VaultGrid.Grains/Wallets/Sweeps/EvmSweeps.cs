@@ -1,0 +1,150 @@
+using VaultGrid.Chain;
+using VaultGrid.Chain.Evm;
+using VaultGrid.Crypto.Ethereum;
+
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>
+/// Sweeps one asset of one address at a time: gas, wait, transfer. The address gets a hidden account, which keeps its nonces and follows
+/// its transfers as any account does.
+/// </summary>
+internal sealed class EvmSweeps(
+    EvmChain chain,
+    Asset coin,
+    SweepTerms terms,
+    SweepPayments payments,
+    IWalletStore wallet,
+    ISweepStore store,
+    TimeProvider time
+) : ISweepChain
+{
+    private const ulong TransferGas = 21_000;
+
+    private EthereumAddress Payee => AddressOf(terms.To);
+
+    // Tokens come first, since the coin at their address can pay their fee.
+    public async Task<Outcome<IReadOnlyList<SweepCandidate>>> GroupAsync(
+        IReadOnlyList<Movement> queued,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!(await chain.FeesAsync(cancellationToken: cancellationToken)).Is(out var fees, out var refusal))
+            return refusal;
+        var leastFee = fees.MaxFee.Times(new Gas(TransferGas));
+        List<SweepCandidate> candidates =
+        [
+            .. from atAddress in queued.GroupBy(deposit => deposit.Address)
+            from same in atAddress.GroupBy(deposit => deposit.Asset.Contract).OrderBy(same => same.Key is null)
+            let asset = terms.AssetOf(same.First().Asset)
+            let sum = same.Select(deposit => deposit.Amount).Total()
+            where asset is not null && sum >= terms.Thresholds[asset] && (same.Key is not null || terms.IsWorth(sum, leastFee))
+            select new SweepCandidate($"{atAddress.Key} {same.Key}", [.. same]),
+        ];
+        return candidates;
+    }
+
+    public async Task<Sweep?> OpenAsync(Sweep sweep, Movement first, CancellationToken cancellationToken)
+    {
+        var (from, asset) = (AddressOf(first.Address), terms.AssetOf(sweep.Asset)!);
+        if (!(await chain.BalanceAsync(from, asset, cancellationToken: cancellationToken)).Is(out var held, out _))
+            return null;
+        var amount = Least(sweep.Amount, held);
+        if (amount.IsZero || amount < terms.Thresholds[asset] || from == Payee)
+            return null;
+        if (asset.Contract is null)
+        {
+            // A payee that takes no coins is found out by the sweep, which says so.
+            var fee = await FeeAsync(from, asset, amount, cancellationToken);
+            if (fee.Refusal is null && !terms.IsWorth(amount, fee.Value))
+                return null;
+        }
+
+        var account = terms.Account;
+        var payer = new WalletAccount
+        {
+            Name = WalletNames.OfDepositAddress(account.Name, DerivationPath.Parse(first.Path).Value.Steps[^1]),
+            Parent = account.Name,
+            Chain = account.Chain,
+            Address = first.Address,
+            Path = first.Path,
+            Clusters = account.Clusters,
+            KeyId = account.KeyId,
+            Key = account.Key,
+            ImportedPath = account.ImportedPath,
+        };
+        await wallet.AddAsync(payer, $"{payer.Chain} {payer.Address} deposits of {account.Name}");
+        return sweep with { Payer = payer.Name, From = payer.Address, Path = payer.Path };
+    }
+
+    public async Task<Sweep> OrderAsync(Sweep sweep, Payment? topUp, CancellationToken cancellationToken)
+    {
+        var from = AddressOf(sweep.From!);
+        var asset = sweep.Asset.Contract is { } token ? new Asset(sweep.Asset.Symbol, sweep.Asset.Decimals, AddressOf(token)) : coin;
+        if (!(await chain.BalanceAsync(from, cancellationToken: cancellationToken)).Is(out var coins, out var refusal))
+            return sweep.Refused(refusal, topUp);
+        if (!(await chain.BalanceAsync(from, asset, cancellationToken: cancellationToken)).Is(out var held, out refusal))
+            return sweep.Refused(refusal, topUp);
+
+        // Never more than its deposits: what else the address has may not be final.
+        var amount = Least(sweep.Amount, held);
+        if (!(await FeeAsync(from, asset, amount, cancellationToken)).Is(out var fee, out refusal))
+            return sweep.Refused(refusal, topUp);
+        var ceiling = SweepTerms.CeilingOf(fee);
+        if (asset.Contract is null)
+            amount = Least(amount, coins.Minus(ceiling));
+        if (amount.IsZero)
+            return sweep.Failed($"{from} has too little {asset.Symbol} left for a transfer", topUp);
+        if (coins < fee)
+            return await TopUpAsync(sweep with { State = SweepState.Gas }, topUp, ceiling.Minus(coins), cancellationToken);
+
+        var account = terms.Account;
+        var transfer = new OrderPayment(sweep.Id, terms.To, asset.Format(amount), terms.Order.Caller, sweep.Asset.Contract)
+        {
+            Purpose = $"sweeps deposits of {account.Name}",
+            FeeCeiling = coin.Format(ceiling),
+        }.Within(new SweepStep(sweep.Id, terms.To == account.Address ? account.Path : null, []), time.GetUtcNow());
+        sweep = sweep with { State = SweepState.Moving, Detail = null };
+        return await payments.OrderAsync(sweep.Payer, transfer, cancellationToken) is { } refused ? sweep.Refused(refused, topUp) : sweep;
+    }
+
+    private static EthereumAddress AddressOf(string address) => EthereumAddress.Parse(address).Value;
+
+    private static UInt256 Least(UInt256 one, UInt256 other) => one < other ? one : other;
+
+    private Task<Outcome<UInt256>> FeeAsync(EthereumAddress from, Asset asset, UInt256 amount, CancellationToken cancellationToken) =>
+        chain.MostFeeOfTransferAsync(from, Payee, asset, amount, cancellationToken);
+
+    private async Task<Sweep> TopUpAsync(Sweep sweep, Payment? topUp, UInt256 lacking, CancellationToken cancellationToken)
+    {
+        var (order, lack) = (terms.Order, $"{sweep.From} lacks the {coin.Symbol} for the fee");
+        if (topUp is not null || sweep.IsOutOfTopUps)
+        {
+            return order.Retry
+                ? sweep with
+                {
+                    State = SweepState.Failed,
+                    Detail = $"{lack}; {order.Caller} asked for a retry",
+                    IsOutOfTopUps = false,
+                }
+                : sweep with
+                {
+                    Detail = $"{lack}, and has had its top-up: wait for lower fees, or order a retry",
+                };
+        }
+
+        // The account is stored before it is asked, so that its top-up is found after a crash, whatever later orders name.
+        if (sweep.GasAccount is null)
+        {
+            if (order.GasAccount is null)
+                return sweep with { Detail = $"{lack}: name a gas account" };
+            await store.ChangeAsync(sweep = sweep with { GasAccount = order.GasAccount });
+        }
+
+        var gas = new OrderPayment(sweep.TopUpId(), sweep.From!, coin.Format(lacking), order.Caller)
+        {
+            Purpose = $"gas for {sweep.Id} of {sweep.Account}",
+        }.Within(new SweepStep(sweep.Id, sweep.Path, []), time.GetUtcNow());
+        var refusal = await payments.OrderAsync(sweep.GasAccount!, gas, cancellationToken);
+        return sweep with { Detail = refusal is null ? null : $"its top-up can't be ordered ({refusal.Detail})" };
+    }
+}

@@ -1,0 +1,19 @@
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>All that differs between sweeping balances and sweeping coins, for one step of a pass.</summary>
+internal interface ISweepChain
+{
+    /// <summary>Groups queued deposits into those that one sweep each would take, in the queue's order. Asks for no balances.</summary>
+    Task<Outcome<IReadOnlyList<SweepCandidate>>> GroupAsync(IReadOnlyList<Movement> queued, CancellationToken cancellationToken);
+
+    /// <summary>Completes a sweep that is about to begin; null where the chain shows that it isn't worth it.</summary>
+    Task<Sweep?> OpenAsync(Sweep sweep, Movement first, CancellationToken cancellationToken);
+
+    /// <summary>Orders what a sweep without a transfer needs next, and answers how it stands then.</summary>
+    Task<Sweep> OrderAsync(Sweep sweep, Payment? topUp, CancellationToken cancellationToken);
+}
+
+/// <summary>Deposits for one sweep.</summary>
+/// <param name="Place">As <see cref="Sweep.Place"/>.</param>
+/// <param name="Deposits">At least one, all of one asset.</param>
+internal sealed record SweepCandidate(string Place, IReadOnlyList<Movement> Deposits);

@@ -1,0 +1,109 @@
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>
+/// One step of a pass over an account's deposits. A sweep is stored before its payments are ordered, and their ids follow from its own, so
+/// a step that is cut short anywhere is simply taken again.
+/// </summary>
+internal sealed class SweepPass(SweepTerms terms, ISweepChain chain, SweepPayments payments, ISweepStore store, TimeProvider time)
+{
+    private const int MostUnderWay = 256,
+        MostBegun = 32,
+        PageLength = 256;
+
+    private string Account => terms.Account.Name;
+
+    /// <summary>Takes each sweep under way as far as it can go.</summary>
+    public async Task<List<SweepReport>> AdvanceAsync(CancellationToken cancellationToken) =>
+        await AdvanceAsync(await store.ListUnderWayAsync(Account, cancellationToken), cancellationToken);
+
+    /// <summary>Begins the sweeps that a page of the queue is worth, and tells where the next page begins.</summary>
+    public async Task<Outcome<WalletPage<SweepReport>>> BeginAsync(CancellationToken cancellationToken)
+    {
+        // The number before the queue: where another activation takes deposits meanwhile, it has taken the next number too.
+        var number = await store.ListAsync(Account, long.MaxValue, 1, cancellationToken) is [var newest] ? newest.Number : 0;
+        var underWay = (await store.ListUnderWayAsync(Account, cancellationToken)).ToList();
+        var (queued, next) = await PageAsync(cancellationToken);
+        if (queued.Count == 0 || underWay.Count >= MostUnderWay)
+            return new WalletPage<SweepReport>([]);
+        if (!(await chain.GroupAsync(queued, cancellationToken)).Is(out var candidates, out var refusal))
+            return refusal;
+
+        var begun = new List<Sweep>();
+        foreach (var candidate in candidates)
+        {
+            if (begun.Count == MostBegun || underWay.Count == MostUnderWay)
+            {
+                next = begun[^1].From;
+                break;
+            }
+
+            if (underWay.Exists(other => other.From == candidate.Deposits[0].Address))
+                continue;
+            if (await OpenAsync(candidate, number + 1, cancellationToken) is not { } sweep)
+                continue;
+            if (!await store.AddAsync(sweep))
+                return new Refusal(RefusalCode.GridUnavailable, $"another silo has just swept '{Account}'; the order may be repeated");
+            number++;
+            begun.Add(sweep);
+            underWay.Add(sweep);
+        }
+
+        return new WalletPage<SweepReport>([.. await AdvanceAsync(begun, cancellationToken)], next);
+    }
+
+    // A page ends with a whole address, unless one address fills it.
+    private async Task<(IReadOnlyList<Movement> Queued, string? Next)> PageAsync(CancellationToken cancellationToken)
+    {
+        var queued = await store.ListQueuedAsync(Account, terms.Order.After ?? "", PageLength, cancellationToken);
+        if (queued.Count < PageLength)
+            return (queued, null);
+        var whole = queued.TakeWhile(deposit => deposit.Address != queued[^1].Address).ToList();
+        return whole.Count == 0 ? (queued, queued[^1].Address) : (whole, whole[^1].Address);
+    }
+
+    private async Task<Sweep?> OpenAsync(SweepCandidate candidate, long number, CancellationToken cancellationToken)
+    {
+        var last = await store.FindLastAsync(Account, candidate.Place, cancellationToken);
+        var failed = last is { State: SweepState.Failed } && !terms.Order.Retry ? last : null;
+        if (failed is { IsHeld: true })
+            return null;
+
+        ImmutableArray<string> deposits = [.. candidate.Deposits.Select(deposit => deposit.Id)];
+        var sweep = new Sweep
+        {
+            Account = Account,
+            Id = SweepDecisions.IdOf(deposits, last),
+            Number = number,
+            Place = candidate.Place,
+            Asset = terms.AssetOf(candidate.Deposits[0].Asset)!.Unit(),
+            Amount = candidate.Deposits.Select(deposit => deposit.Amount).Total(),
+            Deposits = deposits,
+            Payer = Account,
+            IsOutOfTopUps = failed is { IsOutOfTopUps: true },
+            Begun = time.GetUtcNow(),
+        };
+        return await chain.OpenAsync(sweep, candidate.Deposits[0], cancellationToken);
+    }
+
+    private async Task<List<SweepReport>> AdvanceAsync(IReadOnlyList<Sweep> sweeps, CancellationToken cancellationToken)
+    {
+        var reports = new List<SweepReport>();
+        foreach (var some in sweeps.Chunk(WalletLimits.Questions))
+            reports.AddRange(await Task.WhenAll(some.Select(sweep => AdvanceAsync(sweep, cancellationToken))));
+        return reports;
+    }
+
+    private async Task<SweepReport> AdvanceAsync(Sweep sweep, CancellationToken cancellationToken)
+    {
+        var report = await payments.ReportAsync(sweep, cancellationToken);
+        report = sweep.After(report.TopUp, report.Transfer) is { } followed
+            ? report with
+            {
+                Sweep = followed,
+            }
+            : await payments.ReportAsync(await chain.OrderAsync(sweep, report.TopUp, cancellationToken), cancellationToken);
+        if (report.Sweep != sweep)
+            await store.ChangeAsync(report.Sweep);
+        return report;
+    }
+}

@@ -1,0 +1,122 @@
+using Orleans.Storage;
+using VaultGrid.Grains;
+using VaultGrid.Grains.Wallets;
+using VaultGrid.Silo.Storage;
+
+namespace VaultGrid.Silo.Wallets;
+
+/// <summary>Sweeps as rows. A deposit's row names its sweep by number, so the queue is an index of those that name none.</summary>
+internal sealed class SweepStore(ISqlTables tables, IGrainStorageSerializer serializer) : ISweepStore
+{
+    public Task<bool> AddAsync(Sweep sweep) =>
+        tables.TryWriteAsync(
+            new(
+                """
+                INSERT INTO wallet_sweep (account, number, place, under_way, record) VALUES (@account, @number, @place, true, @record)
+                ON CONFLICT DO NOTHING
+                """,
+                ("@account", sweep.Account),
+                ("@number", sweep.Number),
+                ("@place", sweep.Place),
+                Record(sweep)
+            ),
+            [
+                .. sweep.Deposits.Select(id => new SqlStatement(
+                    "UPDATE wallet_movement SET sweep = @number WHERE id = @id",
+                    ("@number", sweep.Number),
+                    ("@id", id)
+                )),
+            ],
+            CancellationToken.None
+        );
+
+    public Task ChangeAsync(Sweep sweep) =>
+        tables.TryWriteAsync(
+            new(
+                "UPDATE wallet_sweep SET under_way = @under_way, record = @record WHERE account = @account AND number = @number AND under_way",
+                ("@under_way", !sweep.HasEnded()),
+                Record(sweep),
+                ("@account", sweep.Account),
+                ("@number", sweep.Number)
+            ),
+            sweep.State == SweepState.Failed
+                ?
+                [
+                    new(
+                        "UPDATE wallet_movement SET sweep = NULL WHERE account = @account AND sweep = @number",
+                        ("@account", sweep.Account),
+                        ("@number", sweep.Number)
+                    ),
+                ]
+                : [],
+            CancellationToken.None
+        );
+
+    public Task<IReadOnlyList<Movement>> ListQueuedAsync(
+        string account,
+        string afterAddress,
+        int limit,
+        CancellationToken cancellationToken
+    ) =>
+        AllAsync<Movement>(
+            new(
+                """
+                SELECT record FROM wallet_movement
+                WHERE account = @account AND address > @after
+                    AND sweep IS NULL AND kind = 'deposit' AND state = 'final' AND reference IS NOT NULL AND spent_in IS NULL
+                ORDER BY address, number LIMIT @limit
+                """,
+                ("@account", account),
+                ("@after", afterAddress),
+                ("@limit", limit)
+            ),
+            cancellationToken
+        );
+
+    public Task<IReadOnlyList<Movement>> ListDepositsAsync(Sweep sweep, CancellationToken cancellationToken) =>
+        AllAsync<Movement>(
+            new(
+                "SELECT record FROM wallet_movement WHERE account = @account AND sweep = @number ORDER BY number",
+                ("@account", sweep.Account),
+                ("@number", sweep.Number)
+            ),
+            cancellationToken
+        );
+
+    public Task<IReadOnlyList<Sweep>> ListAsync(string account, long below, int limit, CancellationToken cancellationToken) =>
+        AllAsync<Sweep>(
+            new(
+                "SELECT record FROM wallet_sweep WHERE account = @account AND number < @below ORDER BY number DESC LIMIT @limit",
+                ("@account", account),
+                ("@below", below),
+                ("@limit", limit)
+            ),
+            cancellationToken
+        );
+
+    public Task<IReadOnlyList<Sweep>> ListUnderWayAsync(string account, CancellationToken cancellationToken) =>
+        AllAsync<Sweep>(
+            new("SELECT record FROM wallet_sweep WHERE account = @account AND under_way ORDER BY number", ("@account", account)),
+            cancellationToken
+        );
+
+    public async Task<Sweep?> FindLastAsync(string account, string place, CancellationToken cancellationToken)
+    {
+        var query = new SqlStatement(
+            "SELECT record FROM wallet_sweep WHERE account = @account AND place = @place ORDER BY number DESC LIMIT 1",
+            ("@account", account),
+            ("@place", place)
+        );
+        return (await AllAsync<Sweep>(query, cancellationToken)).SingleOrDefault();
+    }
+
+    private (string, object?) Record(Sweep sweep) => ("@record", serializer.Serialize(sweep).ToArray());
+
+    private async Task<IReadOnlyList<T>> AllAsync<T>(SqlStatement query, CancellationToken cancellationToken) =>
+        await tables.ListAsync(
+            query,
+            row =>
+                serializer.Deserialize<T>(new BinaryData(row.GetBlob(0))) ?? throw new InvalidOperationException("A sweep's row is empty."),
+            cancellationToken
+        );
+}
