@@ -94,6 +94,8 @@ public sealed partial class GridVerifier
         if (CheckName(new KeyReference.Named(name, cluster), hash, null).Refusal is { } other)
             return other;
         var stated = await ExtendedKeyAsync(hash, path, account.Clusters, Check, cancellationToken).ConfigureAwait(false);
+        if (stated.Refusal is not null && await MovedToAsync(hash, account.Clusters, cancellationToken).ConfigureAwait(false) is { } moved)
+            stated = await ExtendedKeyAsync(hash, path, moved, Check, cancellationToken).ConfigureAwait(false);
         if (!stated.Is(out var extended, out var refusal))
             return refusal;
         return account.HasAddressOf(path, extended)
@@ -102,4 +104,16 @@ public sealed partial class GridVerifier
 
         Refusal? Check(StatedKey key) => KeyChecks.NotDeleted(key) ?? KeyChecks.Differs(key, ("name", key.Birth.KeyId == name));
     }
+
+    // An account names the clusters that held its key when it was opened, and a resharing may have taken the key out of them. Both lists
+    // are the grid's word: the statement and the account's pin decide.
+    private async Task<IReadOnlyList<ClusterId>?> MovedToAsync(
+        Hash256 key,
+        IReadOnlyList<ClusterId> first,
+        CancellationToken cancellationToken
+    ) =>
+        (await _grid.SharedKeys.GetAsync(key, cancellationToken).ConfigureAwait(false)).Is(out var shared, out _)
+        && !shared.Clusters.Contains(first[0])
+            ? shared.Clusters
+            : null;
 }

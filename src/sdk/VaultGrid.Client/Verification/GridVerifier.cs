@@ -10,6 +10,7 @@ namespace VaultGrid.Client;
 /// </remarks>
 public sealed partial class GridVerifier
 {
+    private readonly IVaultGrid _grid;
     private readonly MemberQueries _members;
     private readonly TrustChains _chains;
 
@@ -25,6 +26,7 @@ public sealed partial class GridVerifier
         ArgumentNullException.ThrowIfNull(authorities);
         (Pins, _members) = (pins, new MemberQueries(grid, pins, authorities, time));
         _chains = new TrustChains(grid, this, authorities);
+        _grid = grid;
     }
 
     /// <summary>The client's pins.</summary>
