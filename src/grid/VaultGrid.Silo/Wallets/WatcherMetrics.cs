@@ -46,6 +46,9 @@ internal sealed class WatcherMetrics(IMeterFactory meters, TimeProvider time) : 
 
     public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
+    // The metrics are there on a silo without watchers too.
     private IEnumerable<Measurement<long>> Each(Func<WatchReport, long> measure) =>
-        _reports.Values.Select(report => new Measurement<long>(measure(report), new KeyValuePair<string, object?>("chain", report.Chain)));
+        _reports
+            .Values.Select(report => new Measurement<long>(measure(report), new KeyValuePair<string, object?>("chain", report.Chain)))
+            .DefaultIfEmpty(new Measurement<long>(0));
 }
