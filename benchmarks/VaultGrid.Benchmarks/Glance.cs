@@ -29,6 +29,7 @@ internal static class Glance
         ("hsm", "DKG Schnorr (4,1)"),
         ("domains", "rotation of 10,000 Domains over 3 HSMs, in the grid"),
         ("events", FeedRows.AfterMany),
+        ("deposits", WatcherRows.Many),
     ];
 
     /// <summary>The rows' names, in the order of the table.</summary>

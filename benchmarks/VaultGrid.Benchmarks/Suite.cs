@@ -21,6 +21,7 @@ internal static class Suite
         ["native"],
         ["transit"],
         ["wallet"],
+        ["deposits"],
         ["dpk"],
         ["events"],
         ["orleans"],
@@ -116,6 +117,8 @@ internal static class Suite
             await TransitRows.MeasureAsync(report, effort, cancellationToken);
         if (groups.Contains("wallet"))
             await PaymentRows.MeasureAsync(report, effort, cancellationToken);
+        if (groups.Contains("deposits"))
+            await WatcherRows.MeasureAsync(report, effort, cancellationToken);
         if (groups.Contains("orleans"))
             await PostgresRows.MeasureAsync(report, effort, cancellationToken);
         if (groups.Contains("overload") || groups.Contains("soak"))
