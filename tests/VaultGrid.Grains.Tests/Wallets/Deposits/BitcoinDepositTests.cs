@@ -30,6 +30,22 @@ public sealed class BitcoinDepositTests(WalletSite site) : DepositTests(site)
     }
 
     [Fact]
+    public async Task A_shared_key_gives_out_addresses_below_its_account()
+    {
+        Site.Bitcoin.Need();
+        var policy = Site.Policy("frost", mark: "") with { Algorithms = [SigningAlgorithm.BitcoinTransaction] };
+        var request = Site.Site.GenerateShared("frost", KeyKind.Taproot).Request;
+        await Site.Site.DoAsync(request with { FirstPolicy = policy.Hash(), Clusters = ClusterSet.Of(1, 2) }, policy.ToUtf8());
+        var account = await Site.OpenAsync(opening => opening with { Chain = "bitcoin:regtest", KeyId = policy.KeyId, Path = null });
+
+        var alice = await AddressAsync(account, "alice");
+
+        var index = DepositPaths.IndexOf(account.Status.Address, "alice", attempt: 0);
+        var key = ExtendedPublicKey.Parse(account.Status.ExtendedPublicKey).Value.Derive(0, index).Value.PublicKey;
+        Assert.Equal(($"m/86/1/0/0/{index}", LockingScript.P2tr(key)), (alice.Path, ScriptOf(alice.Address)));
+    }
+
+    [Fact]
     public async Task Change_is_no_deposit_even_of_coins_from_before_the_watch()
     {
         var account = await OpenAsync("m/84'/1'/2'");
