@@ -1,4 +1,5 @@
 using System.Runtime.Versioning;
+using VaultGrid.StandInEnclave;
 using VaultGrid.Testing.Tee;
 
 [assembly: SupportedOSPlatform("linux")]
@@ -22,7 +23,10 @@ if (Directory.Exists(machine) && options.Adapter == AdapterKind.Software)
     options = options with { Adapter = AdapterKind.Tee, SealingKeyFile = null, IsEphemeral = isTdx };
 }
 
-var exposed = Hardening.WithoutDiagnostics(options).Then(_ => Hardening.Apply()).Then(_ => Hardening.CloseDoors(options)).Refusal;
+if (GramineDevice.IsAt(options.TeePlaces.Attestation) || Environment.GetEnvironmentVariable("VAULTGRID_STAND_IN_CALLS") == "gramine")
+    GramineCalls.Imitate();
+
+var exposed = Hardening.Begin(options).Then(_ => Hardening.CloseDoors(options)).Refusal;
 if (args[0] == "preflight")
     return Preflight.Run(options, exposed, asJson: false);
 if (exposed is null)

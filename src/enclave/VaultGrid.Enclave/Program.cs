@@ -39,7 +39,7 @@ if (!CommandLine.Parse(asJson ? [.. rest.Where(word => word != "--json")] : rest
 }
 
 // First of all, before a secret is read.
-var hardened = Hardening.WithoutDiagnostics(options).Then(_ => Hardening.Apply());
+var hardened = Hardening.Begin(options);
 
 // The sandbox allows no new socket of the internet.
 TcpEntrance? port = null;

@@ -9,6 +9,9 @@ namespace VaultGrid.Crypto;
 /// </summary>
 internal sealed class LockedPages
 {
+    private const int NoSuchCall = 38;
+    private const int NormalAdvice = 0;
+
     private readonly nint _mapping;
     private readonly nuint _mapped;
 
@@ -62,13 +65,19 @@ internal sealed class LockedPages
             throw Refused("mprotect", length);
 
         // Flags before the lock, and the lock before the first secret: there is no moment at which one could be dumped or swapped.
-        if (Libc.Advise(Address, length, Libc.MadvDontDump) != 0)
+        if (!Advise(Libc.MadvDontDump))
             throw Refused("madvise(MADV_DONTDUMP)", length);
-        if (Libc.Advise(Address, length, Libc.MadvWipeOnFork) != 0)
+        if (!Advise(Libc.MadvWipeOnFork))
             throw Refused("madvise(MADV_WIPEONFORK)", length);
         if (Libc.Lock(Address, length) != 0)
             throw Refused("mlock", length);
     }
+
+    // Gramine knows madvise, but answers these flags with ENOSYS; SGX keeps its memory from dumps. No Linux answers so: it says EINVAL
+    // to advice that it doesn't know, or ENOSYS to all.
+    private bool Advise(int advice) =>
+        Libc.Advise(Address, (nuint)Length, advice) == 0
+        || (Marshal.GetLastPInvokeError() == NoSuchCall && Libc.Advise(Address, (nuint)Length, NormalAdvice) == 0);
 
     private static LockedMemoryException Refused(string call, nuint bytes)
     {

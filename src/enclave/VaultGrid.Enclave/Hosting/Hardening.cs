@@ -20,8 +20,19 @@ internal static class Hardening
     // stands before each call.
     private const string InlineCompletions = "DOTNET_SYSTEM_NET_SOCKETS_INLINE_COMPLETIONS";
     private const string Itself = "/proc/self/exe";
+    private const uint OwnerOnly = 0b000_111_111;
     private const nuint LockMemory = 14;
     private const nuint Capabilities = 64;
+
+    /// <summary>All that comes before <see cref="CloseDoors"/>.</summary>
+    public static Outcome<Done> Begin(EnclaveOptions options)
+    {
+        if (!Gramine.Hosts(options))
+            return WithoutDiagnostics(options).Then(_ => Apply());
+        _ = Posix.SetFileMask(OwnerOnly);
+        Notices.Say("Gramine has no sandbox of Linux: only its manifest confines this enclave");
+        return default(Done);
+    }
 
     /// <summary>
     /// The runtime opens its diagnostics port before any code of ours runs, and whoever has our uid could inject code through it: so the
@@ -59,7 +70,7 @@ internal static class Hardening
     /// <summary>No core dumps, no tracer, no new privileges, new files for the owner alone.</summary>
     public static Outcome<Done> Apply()
     {
-        _ = Posix.SetFileMask(0b000_111_111);
+        _ = Posix.SetFileMask(OwnerOnly);
         if (Posix.SetLimit(Posix.ResourceCore, new Posix.ResourceLimit(0, 0)) != 0)
             return Refused("turn core dumps off");
 
@@ -75,6 +86,8 @@ internal static class Hardening
     /// <summary>From here on the kernel answers only what an enclave needs (<see cref="AllowedCalls"/>).</summary>
     public static Outcome<Done> CloseDoors(EnclaveOptions options)
     {
+        if (Gramine.Hosts(options))
+            return default(Done);
         if (options.UnsafeNoSandbox)
         {
             Notices.Say("warning: there is no sandbox: never with real keys");
@@ -89,7 +102,7 @@ internal static class Hardening
     /// them that stays possible.
     /// </summary>
     public static Outcome<Done> CloseCode(EnclaveOptions options) =>
-        MakesCode(options) || options is not { UnsafeNoSandbox: false, Pkcs11Module: null, TpmTcti: null }
+        MakesCode(options) || Gramine.Hosts(options) || options is not { UnsafeNoSandbox: false, Pkcs11Module: null, TpmTcti: null }
             ? default(Done)
             : Seccomp.LimitCode(loadsLibraries: false);
 
