@@ -43,6 +43,17 @@ public sealed class UnitTests : IDisposable
         Assert.True(code == 0, output);
     }
 
+    [Fact]
+    public async Task Drop_in_for_a_TEE_is_understood_and_keeps_the_unit_safe()
+    {
+        const string Unit = "vaultgrid-enclave@1-2.service";
+        var dropIn = await File.ReadAllTextAsync(Repository.PathOf("silo-config", "systemd", "tee.conf"));
+
+        // In the unit's own file, since complaints are found by its name.
+        await File.AppendAllTextAsync(Path.Combine(_folder, Unit), dropIn);
+        await Systemd_understands_each_setting_and_calls_it_safe(Unit, MostExposed);
+    }
+
     // `make systemd` starts the units; this keeps an ordinary run from undoing what that found.
     [Theory]
     [InlineData("vaultgrid-silo.service")]
