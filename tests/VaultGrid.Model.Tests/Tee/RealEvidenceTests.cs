@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Security.Cryptography;
+using System.Text;
 using System.Text.Json.Nodes;
 using VaultGrid.Crypto;
 using VaultGrid.Model.Tee;
@@ -92,6 +93,26 @@ public sealed class RealEvidenceTests
         var report = TeeEvidence.Parse(Bytes("snp/milan-report.bin")).Value;
         Assert.Equal(TeeFault.Missing, verifier.Verify(report).Fault);
         Assert.Equal(TeeFault.Forged, VerifierOf(SampleOf("azure/hcl-report.bin")).Verify(report).Fault);
+    }
+
+    [Theory, InlineData("", ""), InlineData("", "\0"), InlineData("\uFEFF", "\r\n")]
+    public void Certificates_are_read_however_they_were_joined(string start, string between)
+    {
+        const string Report = "snp/milan-report.bin";
+        var chain = start + string.Join(between, OfAmd[Report].Select(file => Encoding.ASCII.GetString(Bytes(file)).Trim()));
+        var verifier = VerifierOf(SampleOf(Report)) with { Collateral = TeeCollateral.Parse(Encoding.UTF8.GetBytes(chain)).Value };
+
+        Assert.Null(verifier.Verify(TeeEvidence.Parse(Bytes(Report)).Value).Fault);
+    }
+
+    [Theory, InlineData("snp/turin-report.bin"), InlineData("snp/milan-report.bin"), InlineData("snp/vlek-report.bin")]
+    public void Report_of_version_2_has_the_levels_of_its_processor(string file)
+    {
+        var report = Bytes(file);
+        var firmware = TeeEvidence.Parse(report).Value.Firmware;
+        (report[0], report[0x188]) = (2, 0);
+
+        Assert.Equal(firmware, TeeEvidence.Parse(report).Value.Firmware);
     }
 
     [Fact]

@@ -45,6 +45,19 @@ public sealed class SnpCheckTests
         Assert.Contains(words, verdict.Detail, StringComparison.Ordinal);
     }
 
+    // The host's own certificates come first, and it may never renew them.
+    [Fact]
+    public void Expired_certificates_do_not_hide_their_renewals()
+    {
+        var (snp, old) = (new MadeSnp(), new MadeSnp { IsAskExpired = true, IsVcekExpired = true });
+        var verifier = Issuer.Verifier(
+            new TeeRoots([MadeSnp.Ark.Key.ExportSubjectPublicKeyInfo()], default),
+            [.. old.Chain(), .. snp.Chain()]
+        );
+
+        Assert.Null(verifier.Verify(TeeEvidence.Parse(snp.Signed()).Value).Fault);
+    }
+
     [Fact]
     public void Azure_claims_count_only_if_the_paravisor_had_them_signed()
     {

@@ -23,7 +23,7 @@ public sealed class TeeDemandTests
         new byte[] { 4 }
     )
     {
-        Tee = new TeeProof(new byte[] { 5 }, [default], 6, [new byte[] { 7 }]),
+        Tee = new TeeProof(new byte[] { 5 }, [default], 6, [new byte[] { 7 }]) { Root = new Hash256([8, .. new byte[31]]), Membership = 9 },
     };
 
     private readonly MadeSnp _snp = new();
@@ -36,7 +36,19 @@ public sealed class TeeDemandTests
         Assert.Contains(TeeDemand.Of(Code, Root).Value.Warnings, warning =>
             warning.Contains("isn't the maker's", StringComparison.Ordinal)
         );
-        Assert.Empty(TeeDemand.Of(Code, StandInDemand.Firmware).Value.Warnings);
+        Assert.Empty(TeeDemand.Of(Code, StandInDemand.Firmware, "snp:platform=alias-checked").Value.Warnings);
+        Assert.Contains("BadRAM", Assert.Single(TeeDemand.Of(Code, StandInDemand.Firmware).Value.Warnings), StringComparison.Ordinal);
+    }
+
+    [Theory, InlineData("alias-checked", 0x20), InlineData("ciphertext-hidden", 0x10), InlineData("smt-off", 1)]
+    public void Platform_must_have_what_is_named(string name, byte bit)
+    {
+        _snp.Report[0x40] = 0x30;
+        Assert.Null(Judge(Code, Root, $"snp:platform={name}").Fault);
+
+        _snp.Report[0x40] ^= bit;
+        Assert.Equal(TeeFault.Unsafe, Judge(Code, Root, $"snp:platform={name}").Fault);
+        Assert.Null(Judge(Code, Root).Fault);
     }
 
     [Theory, InlineData(0x38), InlineData(0x1E0), InlineData(0x1F0)]
@@ -119,7 +131,7 @@ public sealed class TeeDemandTests
     }
 
     [Fact]
-    public void Evidence_covers_the_device_key_the_keys_and_the_sealed_level()
+    public void Evidence_covers_the_device_key_the_keys_the_Root_and_the_sealed_level()
     {
         var (said, other) = (Attested(), Hash256.Sha256([1]));
         Attestation[] changed =
@@ -135,6 +147,10 @@ public sealed class TeeDemandTests
             said with
             {
                 Tee = said.Tee! with { Keys = [other] },
+            },
+            said with
+            {
+                Tee = said.Tee! with { Root = other },
             },
             said with
             {
@@ -184,7 +200,7 @@ public sealed class TeeDemandTests
     {
         var hash = new string('0', 64);
         var body = $"00000001 00000002 00000003746565 0000000131 {hash} {hash} 0000000000000003 0000000104";
-        var claims = $"00000001{hash} 010000000000000006";
+        var claims = $"08{hash[2..]} 0000000000000009 00000001{hash} 010000000000000006";
         static byte[] Bytes(string tag, string hex) =>
             [.. Encoding.ASCII.GetBytes(tag), 0, .. Convert.FromHexString(hex.Replace(" ", "", StringComparison.Ordinal))];
         var frozen = Bytes("VaultGrid/v2/attestation", $"{body} 00000000 {claims} 0000000105 00000001 0000000107");

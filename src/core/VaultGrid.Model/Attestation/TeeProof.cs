@@ -24,6 +24,14 @@ public sealed record TeeProof(
 
     private const int MostKeys = 512;
 
+    /// <summary>The hash of the newest Root that the enclave has pinned. Whoever provisioned it chose that, and so whom it obeys.</summary>
+    public Hash256 Root { get; init; }
+
+    /// <summary>
+    /// The number of the membership record whose demand the enclave applies when it passes secrets on; 0 before the first.
+    /// </summary>
+    public ulong Membership { get; init; }
+
     /// <summary>The files that fit within the limits, in their order.</summary>
     public static IReadOnlyList<ReadOnlyMemory<byte>> Fitting(IEnumerable<ReadOnlyMemory<byte>> files)
     {
@@ -58,14 +66,19 @@ public sealed record TeeProof(
 
     internal static TeeProof ReadFrom(ref WireReader reader)
     {
+        var (root, membership) = (reader.Hash(), reader.U64());
         var keys = reader.List(MostKeys, (ref from) => from.Hash());
         ulong? sealedTcb = reader.Flag() ? reader.U64() : null;
-        return new(reader.Bytes(TeeEvidence.Limit).ToArray(), keys, sealedTcb, ReadFiles(ref reader));
+        return new(reader.Bytes(TeeEvidence.Limit).ToArray(), keys, sealedTcb, ReadFiles(ref reader))
+        {
+            Root = root,
+            Membership = membership,
+        };
     }
 
     internal void WriteClaims(WireWriter writer)
     {
-        writer.List(Keys, (to, key) => to.Hash(key)).Flag(SealedTcb is not null);
+        writer.Hash(Root).U64(Membership).List(Keys, (to, key) => to.Hash(key)).Flag(SealedTcb is not null);
         if (SealedTcb is { } tcb)
             writer.U64(tcb);
     }

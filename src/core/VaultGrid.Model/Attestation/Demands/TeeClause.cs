@@ -11,9 +11,13 @@ internal sealed partial record TeeClause(TeeKind Kind, string Name, string Value
     public const string Firmware = "firmware";
     public const string Advisory = "advisory";
     public const string Machine = "machine";
+    public const string Platform = "platform";
     public const string Vmpl = "vmpl";
     public const string Adapter = "adapter";
     public const string Root = "root";
+
+    /// <summary>The platform has made sure that no two addresses reach the same memory.</summary>
+    public const string AliasChecked = "alias-checked";
 
     private const string Bytes32 = "0x[0-9a-f]{64}";
     private const string Bytes48 = "0x[0-9a-f]{96}";
@@ -36,6 +40,7 @@ internal sealed partial record TeeClause(TeeKind Kind, string Name, string Value
             (Firmware, _) => $"{KindName} needs firmware that is current by Intel's evaluation {Level} or a later one",
             (Advisory, _) => $"{KindName} counts in spite of {Value}",
             (Machine, _) => $"the {KindName} machine {Value}, and no machine that isn't listed",
+            (Platform, _) => $"SNP's platform must report '{Value}'",
             (Vmpl, _) => $"SNP's report may be asked for at VMPL {Value}",
             (Adapter, _) => $"{KindName} counts with a store under the adapter '{Value}'",
             _ => $"{KindName} under the root key with the SHA-256 {Hash256.Sha256(Hex.Decode(Value))}",
@@ -76,6 +81,7 @@ internal sealed partial record TeeClause(TeeKind Kind, string Name, string Value
             | (tdx|sgx):advisory=INTEL-[A-Z]{2,8}-[0-9]{1,8}
             | snp:machine=0x([0-9a-f]{16}|[0-9a-f]{128})
             | (tdx|sgx):machine=0x[0-9a-f]{32}
+            | snp:platform=(alias-checked|ciphertext-hidden|smt-off)
             | snp:vmpl=[0-3]
             | (snp|tdx|sgx):adapter=[a-z0-9]{1,16}
             | (snp|tdx|sgx):root=0x([0-9a-f]{2}){64,1024}

@@ -39,6 +39,8 @@ public sealed class TeeDemand : IEquatable<TeeDemand>
                 yield return $"a store under '{clause.Value}' counts: whoever runs that can read the keys, TEE or not";
             if (Allows(TeeKind.Snp) && Named(TeeKind.Snp, TeeClause.Firmware).Count == 0)
                 yield return "no lowest firmware is named for SNP, so firmware with known flaws counts";
+            if (Allows(TeeKind.Snp) && !_clauses.Contains(new(TeeKind.Snp, TeeClause.Platform, TeeClause.AliasChecked)))
+                yield return $"snp:platform={TeeClause.AliasChecked} isn't named, so a machine with doctored memory (BadRAM) counts";
         }
     }
 
@@ -165,6 +167,8 @@ public sealed class TeeDemand : IEquatable<TeeDemand>
             return new(TeeFault.Unsafe, $"its report was asked for at VMPL {vmpl.Value}, not 0");
         if (Array.Find(traits, trait => trait.Name == TeeClause.Adapter) is { } adapter && !_clauses.Contains(adapter))
             return new(TeeFault.Unsafe, $"its store is sealed by '{adapter.Value}', not by the TEE");
+        if (Named(evidence.Kind, TeeClause.Platform).Except(traits).FirstOrDefault() is { } lacking)
+            return new(TeeFault.Unsafe, $"its platform doesn't report '{lacking.Value}'");
         if (Named(evidence.Kind, TeeClause.Firmware) is { Count: > 0 } floors && !IsReached(floors, traits))
         {
             var level = Array.Find(traits, trait => trait.Name == TeeClause.Firmware);

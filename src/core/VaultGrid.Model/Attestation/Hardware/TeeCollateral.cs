@@ -76,8 +76,10 @@ public sealed class TeeCollateral
             AddPem(text);
     }
 
-    private void AddPem(ReadOnlySpan<char> text)
+    // Chains come joined without a line break, or as the strings of C. The library would pass over such blocks.
+    private void AddPem(string joined)
     {
+        var text = joined.Replace("-----BEGIN ", "\n-----BEGIN ", StringComparison.Ordinal).Replace('\0', '\n').AsSpan();
         for (; PemEncoding.TryFind(text, out var block); text = text[block.Location.End..])
         {
             if (text[block.Label] is "CERTIFICATE" or "X509 CRL")

@@ -16,6 +16,10 @@ public sealed record TeeVerifier(TeeCollateral Collateral, DateTimeOffset At)
     /// <summary>Intel's advisories that are accepted where firmware is current but needs configuration or hardened software.</summary>
     public IReadOnlyCollection<string> AcceptedAdvisories { get; init; } = [];
 
+    /// <summary>The collateral's certificates, the valid ones first: an expired one must not hide its renewal.</summary>
+    internal IEnumerable<MakerCertificate> CertificatesValidFirst =>
+        Collateral.Certificates.OrderBy(certificate => At < certificate.NotBefore || certificate.NotAfter < At);
+
     /// <summary>Verifies evidence.</summary>
     public TeeVerdict Verify(TeeEvidence evidence)
     {

@@ -25,6 +25,14 @@ internal sealed class SnpReport : TeeEvidence
     // The current, reported, committed and launch TCB.
     private static readonly int[] TcbFields = [0x38, 0x180, 0x1E0, 0x1F0];
 
+    // What a demand can ask of the platform: its name, its bit in PLATFORM_INFO, and that bit's value.
+    private static readonly (string Name, int Bit, ulong Value)[] PlatformTraits =
+    [
+        (TeeClause.AliasChecked, 5, 1),
+        ("ciphertext-hidden", 4, 1),
+        ("smt-off", 0, 0),
+    ];
+
     // Each part of a TCB version: its name, its byte, and the last arc of its extension.
     private static readonly (string Name, int At, int Arc)[] MilanTcb =
     [
@@ -67,6 +75,7 @@ internal sealed class SnpReport : TeeEvidence
             ("signer", KeyName.ToLowerInvariant()),
             ("vmpl", $"{Vmpl}"),
             ("guestPolicy", $"0x{Policy:x}"),
+            ("platformInfo", $"0x{PlatformInfo:x}"),
             ("guestSvn", $"{Number(4)}"),
             ("reportedTcb", Hex.Encode(ReportedTcb.Span)),
             ("committedTcb", Hex.Encode(Bytes.Span.Slice(0x1E0, 8))),
@@ -83,6 +92,8 @@ internal sealed class SnpReport : TeeEvidence
 
     private ulong Policy => BinaryPrimitives.ReadUInt64LittleEndian(Bytes.Span[8..]);
 
+    private ulong PlatformInfo => BinaryPrimitives.ReadUInt64LittleEndian(Bytes.Span[0x40..]);
+
     private uint Signer => (Number(0x48) >> 2) & 7;
 
     private bool IsByVlek => Signer == 1;
@@ -93,13 +104,15 @@ internal sealed class SnpReport : TeeEvidence
 
     private ReadOnlySpan<byte> ChipId => Bytes.Span.Slice(0x1A0, IsTurin ? 8 : 64);
 
-    private bool IsTurin => Version >= 3 && Bytes.Span[0x188] == TurinFamily;
+    // Version 2 names no family, but only Turin's chips have ids of eight bytes.
+    private bool IsTurin =>
+        Version >= 3 ? Bytes.Span[0x188] == TurinFamily : Bytes.Span.Slice(0x1A0, 64).LastIndexOfAnyExcept((byte)0) is >= 0 and < 8;
 
     private (string Name, int At, int Arc)[] TcbParts => IsTurin ? TurinTcb : MilanTcb;
 
     internal override TeeVerdict Verify(TeeVerifier verifier)
     {
-        var keys = verifier.Collateral.Certificates.Where(certificate => certificate.Extension(ProductName) is not null).ToList();
+        var keys = verifier.CertificatesValidFirst.Where(certificate => certificate.Extension(ProductName) is not null).ToList();
         if (keys.Count == 0)
             return new(TeeFault.Missing, $"the collateral has no certificate of the machine's {KeyName}");
         if (keys.Find(IsSignedBy) is not { } key)
@@ -127,6 +140,8 @@ internal sealed class SnpReport : TeeEvidence
         ];
         var lowest = TcbParts.Select(part => levels.Min(level => (byte)(level >> (8 * part.At))));
         yield return new(Kind, TeeClause.Firmware, $"{verdict.Product}:{string.Join('.', lowest)}");
+        foreach (var trait in PlatformTraits.Where(trait => ((PlatformInfo >> trait.Bit) & 1) == trait.Value))
+            yield return new(Kind, TeeClause.Platform, trait.Name);
         if (Vmpl > 0)
             yield return new(Kind, TeeClause.Vmpl, $"{Vmpl}");
 
@@ -155,7 +170,7 @@ internal sealed class SnpReport : TeeEvidence
     private TeeVerdict? CheckChain(TeeVerifier verifier, MakerCertificate key)
     {
         var name = IsByVlek ? "AMD's ASVK" : "AMD's ASK";
-        if (verifier.Collateral.Certificates.FirstOrDefault(certificate => certificate.Issued(key)) is not { } issuer)
+        if (verifier.CertificatesValidFirst.FirstOrDefault(certificate => certificate.Issued(key)) is not { } issuer)
             return new(TeeFault.Missing, $"the collateral has no certificate of {name} that issued the {KeyName}");
         if (verifier.Roots.Amd.Select(info => new MakerKey(info)).FirstOrDefault(key => key.Signed(issuer.Frame)) is not { } root)
             return new(TeeFault.Untrusted, $"the {KeyName}'s chain ends at none of AMD's roots");

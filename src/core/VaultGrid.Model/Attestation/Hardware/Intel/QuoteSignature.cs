@@ -21,7 +21,7 @@ internal sealed class QuoteSignature
         var qe = version == 3 ? fields : fields.Certification(QeReportData);
         (Qe, _qeSignature, _qeData) = (new(qe.Take(SgxReport.Length)), qe.Take(64), qe.Take(qe.U16()));
         if (
-            !TeeCollateral.Parse(qe.Certification(PckChain).Rest.Span.TrimEnd((byte)0)).Is(out var chain, out _)
+            !TeeCollateral.Parse(qe.Certification(PckChain).Rest.Span).Is(out var chain, out _)
             || chain.Certificates.ToList() is not [var pck, var issuer, ..]
         )
             throw new InvalidDataException("the quote has no chain of its PCK");
