@@ -27,6 +27,30 @@ public sealed class DemandedCopyTests : IAsyncDisposable
 
         var released = await _tee.AskAsync(Holder, await ReleaseAsync());
 
+        Assert.Equal(KeyId.Parse("treasury"), (await _tee.AskAsync(Joiner, new AcceptCall(released.Value))).Value.KeyId);
+    }
+
+    // Its host may have chosen that key, and dated its birth at any time while the request was valid.
+    [Fact]
+    public async Task New_key_is_not_taken_from_a_node_that_does_not_meet_the_demand()
+    {
+        await StartAsync();
+        _grid.Time.Advance(TimeSpan.FromHours(2));
+        await _tee.DemandAsync(StandInDemand.For(_tee[Joiner].Machine));
+        _tee[Holder].Machine.IsDebug = true;
+        var released = await _tee.AskAsync(Holder, await ReleaseAsync());
+
+        Refused.With(RefusalCode.NodeUnattested, await _tee.AskAsync(Joiner, new AcceptCall(released.Value)), "node 1/1 doesn't meet");
+        Assert.Empty(_grid[Joiner].Inside.State.Keys.All);
+    }
+
+    [Fact]
+    public async Task Key_from_before_the_demand_is_taken_from_any_member()
+    {
+        await StartAsync(pause: TimeSpan.FromHours(2));
+        _tee[Holder].Evidence = _ => null;
+        var released = await _tee.AskAsync(Holder, await ReleaseAsync());
+
         Assert.Equal(KeyId.Parse("treasury"), (await _grid[Joiner].AskAsync(new AcceptCall(released.Value))).KeyId);
     }
 
@@ -125,6 +149,24 @@ public sealed class DemandedCopyTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task True_code_under_another_Root_gets_no_key()
+    {
+        await StartAsync();
+
+        var released = await _tee.AskAsync(Holder, await ReleaseAsync(), async (call, node) =>
+        {
+            var honest = await node.AskAsync(call);
+            var said = Model.Attestation.Parse(honest.Statement.Span).Value;
+            said = said with { Tee = said.Tee! with { Root = Hash256.Sha256([1]) } };
+            var evidence = _tee[Joiner].Machine.Evidence([.. said.Evidenced().AsSpan(), .. new byte[32]]);
+            var statement = (said with { Tee = said.Tee with { Evidence = evidence } }).ToBytes();
+            return honest with { Statement = statement, Signature = node.Inside.State.Identity!.Key!.Sign(statement) };
+        });
+
+        Refused.With(RefusalCode.NodeUnattested, released, "has pinned the Root");
+    }
+
+    [Fact]
     public async Task Evidence_counts_only_as_long_as_its_challenge()
     {
         await StartAsync();
@@ -188,10 +230,11 @@ public sealed class DemandedCopyTests : IAsyncDisposable
             _grid.Grid.Approved(_grid.Grid.CreateKey(_grid.Grid.KeyPolicy(name), node), _grid.Grid.KeyPolicy(name).ToUtf8());
     }
 
-    private async Task StartAsync(TeeKind kind = TeeKind.Snp)
+    private async Task StartAsync(TeeKind kind = TeeKind.Snp, TimeSpan pause = default)
     {
         await _grid.StartAsync();
         await _grid[Holder].CreateKeyAsync();
+        _grid.Time.Advance(pause);
         foreach (var id in new[] { Holder, Joiner })
         {
             _tee.Put(id, _grid.Store(id), kind);

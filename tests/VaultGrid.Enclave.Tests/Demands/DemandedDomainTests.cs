@@ -47,10 +47,22 @@ public sealed class DemandedDomainTests : IDisposable
         Assert.Equal(fileKey, await _grid.DecryptAsync(1, domain, header));
     }
 
+    // It would wrap the key for a later Trust without any demand.
+    [Fact]
+    public async Task HSM_that_is_kept_from_the_demand_gets_no_token()
+    {
+        await _grid.StartAsync();
+        var trust = await _grid.FirstAsync(1, 2, 3);
+        await DemandAsync(keptFrom: "1/3");
+        await _grid.LearnAsync(1, trust);
+
+        Refused.With(RefusalCode.NodeUnattested, await _tee.AskAsync("1/1", Create(trust)), "it is still under record");
+    }
+
     private CreateDomainCall Create(Trust newest, Trust? first = null) =>
         _grid.Call(new DomainParameters.Create(MasterKeyKind.Aes256, "", (first ?? newest).Hash, newest.Hash), _grid.Other).Create();
 
-    private async Task DemandAsync()
+    private async Task DemandAsync(string? keptFrom = null)
     {
         for (var node = 1; node <= 3; node++)
         {
@@ -58,6 +70,6 @@ public sealed class DemandedDomainTests : IDisposable
             _grid.Restart(node);
         }
 
-        await _tee.DemandAsync(StandInDemand.For(_tee["1/1"].Machine));
+        await _tee.DemandAsync(StandInDemand.For(_tee["1/1"].Machine), keptFrom);
     }
 }

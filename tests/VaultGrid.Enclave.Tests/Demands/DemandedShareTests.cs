@@ -61,6 +61,44 @@ public sealed class DemandedShareTests : IAsyncLifetime
         Assert.Equal<byte>([0, 1, 2], await SealedToAsync(ceremony));
     }
 
+    // They could be the only dealers that count, and so choose the key.
+    [Theory, InlineData(CeremonyKind.Generate), InlineData(CeremonyKind.Refresh)]
+    public async Task Ceremony_stops_if_the_silo_shows_more_such_holders_than_it_tolerates(CeremonyKind kind)
+    {
+        var ceremony = await CeremonyAsync(kind);
+        await DemandAsync("1/3", Last);
+        var all = await _grid.DirectoryAsync(ceremony.Plan.Members);
+        Assert.Null((await _tee.AskAsync("1/1", await ceremony.OpeningAsync() with { Directory = [.. all.Take(2)] })).Refusal);
+
+        var showing = new StepCeremonyCall(ceremony.Plan.Id, [], all, CeremonyProposal.None);
+
+        Refused.With(RefusalCode.NodeUnattested, await _tee.AskAsync("1/1", showing), "debug");
+        Refused.With(RefusalCode.NodeUnattested, await _grid["1/1"].TryAsync(new CeremonyStatusCall(ceremony.Plan.Id)), "debug");
+    }
+
+    // Whoever has a device key can complain: the host of a node that fails the demand, or a thief beside a node that meets it.
+    [Theory]
+    [InlineData(CeremonyKind.Refresh, true), InlineData(CeremonyKind.Reshare, true), InlineData(CeremonyKind.Generate, false)]
+    public async Task Complaint_opens_no_share_under_a_demand(CeremonyKind kind, bool isDebug)
+    {
+        var ceremony = await CeremonyAsync(kind);
+        await DemandAsync(isDebug ? [Last] : []);
+        await IntroduceAsync(ceremony);
+
+        Assert.False(await OpensAsync(ceremony, await ComplaintAsync(ceremony)));
+    }
+
+    [Theory, InlineData(false), InlineData(true)]
+    public async Task Complaint_opens_a_share_unless_its_holder_is_revoked(bool isRevoked)
+    {
+        var ceremony = await CeremonyAsync(CeremonyKind.Refresh);
+        var complaint = await ComplaintAsync(ceremony);
+        if (isRevoked)
+            await RevokeLastAsync();
+
+        Assert.Equal(!isRevoked, await OpensAsync(ceremony, complaint));
+    }
+
     [Theory, InlineData(CeremonyKind.Refresh), InlineData(CeremonyKind.Reshare)]
     public async Task One_holder_that_does_not_meet_the_demand_is_left_behind(CeremonyKind kind)
     {
@@ -143,6 +181,44 @@ public sealed class DemandedShareTests : IAsyncLifetime
         };
         await ceremony.CarryAsync();
         return places;
+    }
+
+    // The last holder's complaint about the first dealer, for which it is brought a wrong share. No share arrives, so all stay at that
+    // step.
+    private async Task<CeremonyMessage> ComplaintAsync(TestCeremony ceremony)
+    {
+        var said = await _grid[Last].AskAsync(new SessionKeyCall());
+        var point = SessionKeyStatement.Parse(said.Statement.Span, said.Signature).Value.PublicKey;
+        var last = new CeremonyDirectory.Member(
+            null!,
+            default,
+            P256PublicKey.Parse(point.Span).Value,
+            Hash256.Sha256(point.Span),
+            default,
+            said
+        );
+        using var share = SecretBytes.Take([.. new byte[16], 1, .. new byte[15]]);
+        var dealer = _grid["1/1"].Inside.State.Identity!.Key!;
+        var wrong = CeremonyMail.Pack(ceremony.Plan.Hash(), CeremonyMessageKind.Share, 0, 3, last, share, dealer);
+        CeremonyMessage? complaint = null;
+        ceremony.Tamper = (message, receiver) =>
+        {
+            complaint = message.Kind == CeremonyMessageKind.Complaint ? message : complaint;
+            return message switch
+            {
+                { Kind: CeremonyMessageKind.Share or CeremonyMessageKind.Complaint } => [],
+                { Kind: CeremonyMessageKind.Dealing, From: 0 } when receiver == ceremony.Plan.Members[3] => [message, wrong],
+                _ => [message],
+            };
+        };
+        await (await ceremony.OpenAsync()).CarryAsync(proposals: 0);
+        return Assert.IsType<CeremonyMessage>(complaint);
+    }
+
+    private async Task<bool> OpensAsync(TestCeremony ceremony, CeremonyMessage complaint)
+    {
+        var answer = await _grid["1/1"].AskAsync(new StepCeremonyCall(ceremony.Plan.Id, [complaint], [], CeremonyProposal.None));
+        return answer.Messages.Any(message => message.Kind == CeremonyMessageKind.Opening);
     }
 
     private async Task<TestCeremony> CeremonyAsync(CeremonyKind kind)

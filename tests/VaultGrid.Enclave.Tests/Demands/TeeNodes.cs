@@ -19,7 +19,10 @@ internal sealed class TeeNodes(Func<string, TestNode> nodes, TimeProvider time) 
     }
 
     /// <summary>Enacts the next membership record, which names the devices and has this demand.</summary>
-    public async Task DemandAsync(params string[] clauses)
+    public Task DemandAsync(params string[] clauses) => DemandAsync(clauses, keptFrom: null);
+
+    /// <summary>The same, but one member isn't told.</summary>
+    public async Task DemandAsync(string[] clauses, string? keptFrom)
     {
         var (grid, inForce) = (nodes("1/1").Grid, nodes("1/1").Inside.State.Membership!);
         TestNode[] members = [.. inForce.Nodes.Select(index => nodes($"1/{index}"))];
@@ -28,8 +31,9 @@ internal sealed class TeeNodes(Func<string, TestNode> nodes, TimeProvider time) 
             Devices = NamedDevices.Of(members.Select(member => member.Inside.State.Self.Device)),
             Tee = TeeDemand.Of([.. clauses, $"{clauses[0][..3]}:adapter=software"]).Value,
         };
-        var change = grid.Approved(grid.ChangeMembership(next, inForce.Hash()), next.ToUtf8());
-        foreach (var member in members)
+        var request = grid.ChangeMembership(next, inForce.Hash()) with { Expires = time.GetUtcNow().AddHours(1) };
+        var change = grid.Approved(request, next.ToUtf8());
+        foreach (var member in members.Where(member => member.Inside.State.Node.ToString() != keptFrom))
             await member.AskAsync(change);
     }
 

@@ -68,7 +68,11 @@ internal sealed class Attesting(IVaultAdapter adapter, EnclaveClock clock, Sessi
             .. state.WrapKeys.Select(wrap => Hash256.Sha256(wrap.Statement.PublicKey.Span)),
             .. state.Chains.All.Where(chain => !chain.IsRetired).Select(chain => chain.WrapKey.Hash),
         ];
-        var claims = new TeeProof(default, keys, adapter.SealedTcb, []);
+        var claims = new TeeProof(default, keys, adapter.SealedTcb, [])
+        {
+            Root = new Hash256(state.Authorities!.Root.Thumbprint.Span),
+            Membership = state.Membership?.Number ?? 0,
+        };
         if (adapter.Evidence((said with { Tee = claims }).Evidenced()) is not { } made)
             return said;
         var files = TeeProof.Fitting([.. made.Certificates, .. collateral]);

@@ -4,8 +4,8 @@ namespace VaultGrid.Enclave;
 
 /// <summary>A key of an enclave to which a secret is about to be sealed.</summary>
 /// <param name="Device">The enclave.</param>
-/// <param name="Key">The hash of its session key or wrap key.</param>
-internal sealed record Recipient(KeyHolder Device, Hash256 Key);
+/// <param name="Key">The hash of its session key or wrap key; null if the enclave is the sender, and nothing is sealed to it.</param>
+internal sealed record Recipient(KeyHolder Device, Hash256? Key);
 
 /// <summary>
 /// The one check of the membership record's demand, before a key or a share is sealed to any enclave (Enclave/SPEC.md, "What may hold
@@ -22,6 +22,13 @@ internal sealed class RecipientGate(EnclaveClock clock, CertificateGate certific
 
     /// <summary>True if the record in force demands evidence.</summary>
     public static bool Demands(VaultState state) => state.Membership?.Tee is { IsEmpty: false };
+
+    /// <summary>True if a time is after the record since which there has been a demand without a break.</summary>
+    public static bool DemandedBefore(DateTimeOffset time, VaultState state) =>
+        Enumerable
+            .Reverse(state.Memberships)
+            .TakeWhile(record => MembershipRecord.Parse(record.Document.Span).Value.Tee is { IsEmpty: false })
+            .Any(record => record.Time < time);
 
     /// <summary>Admits recipients that all meet the demand; <c>node.unattested</c>.</summary>
     public Outcome<Done> Admit(VaultState state, params IEnumerable<Recipient> recipients)
@@ -99,8 +106,19 @@ internal sealed class RecipientGate(EnclaveClock clock, CertificateGate certific
         var (until, now) = (challenge?.Statement.To + SessionKeys.Skew ?? DateTimeOffset.MinValue, clock.Now);
         if (until < now)
             return Unmet(recipient, state, "the attestation answers an old challenge, or another enclave's");
+
+        // A host's own Root can certify our CAs beside CAs of its own. The true code would then serve that host's clients.
+        if (said.Tee is { } proof && !IsRootInForce(proof.Root, state.Authorities!))
+            return Unmet(recipient, state, $"it has pinned the Root {proof.Root}, which isn't in force here");
+
+        // It would pass the secret on under an older demand, or none.
+        if (said.Node.Cluster == state.Node.Cluster && said.Tee?.Membership < state.Membership!.Number)
+            return Unmet(recipient, state, $"it is still under record {said.Tee.Membership}: synchronise the cluster");
         return state.Membership!.Tee!.Check(said, recipient.Key, now, Source(state)).Then<DateTimeOffset>(_ => until);
     }
+
+    private static bool IsRootInForce(Hash256 hash, TrustedAuthorities authorities) =>
+        authorities.Roots.Any(root => new Hash256(root.Thumbprint.Span) == hash && authorities.EndedSince(root) is null);
 
     private sealed record Verdict(Hash256 Record, DateTimeOffset Until, Refusal? Refusal)
     {

@@ -33,14 +33,12 @@ internal sealed class CeremonyDirectory(KnownPeers peers, RecipientGate recipien
     /// Refuses to begin if too many receivers don't meet the demand. For a new key or a repair that is one. Otherwise such a holder is like
     /// one that is away: it must not be able to keep the others from leaving it behind.
     /// </summary>
-    public Outcome<Done> CheckReceivers(VaultState state)
-    {
-        if (!AwaitEvidence(state).Then(_ => recipients.Judged(state, RecipientsAt(plan.Receivers))).Is(out var unmet, out var refusal))
-            return refusal;
-        var count = plan.Receivers.Count;
-        var spare = plan.Kind is CeremonyKind.Refresh or CeremonyKind.Reshare ? count - DealerChoice.QuorumOf(count, plan.Faulty) : 0;
-        return unmet.Length > spare ? unmet[0] : default(Done);
-    }
+    public Outcome<Done> CheckReceivers(VaultState state) =>
+        plan.Kind is CeremonyKind.Refresh or CeremonyKind.Reshare ? CheckQuorum(state) : CheckUnmet(spare: 0, state);
+
+    /// <summary>Refuses if so many receivers don't meet the demand that the others are no quorum.</summary>
+    public Outcome<Done> CheckQuorum(VaultState state) =>
+        CheckUnmet(plan.Receivers.Count - DealerChoice.QuorumOf(plan.Receivers.Count, plan.Faulty), state);
 
     /// <summary>Takes statements; those that don't verify, or are of nobody in the plan, are passed over.</summary>
     /// <param name="statements">What came, or what the journal has.</param>
@@ -101,6 +99,11 @@ internal sealed class CeremonyDirectory(KnownPeers peers, RecipientGate recipien
     /// <summary>Remembers a statement that this enclave signed itself: it needs no verification.</summary>
     public void Note(byte place, ReadOnlySpan<byte> statement, ReadOnlySpan<byte> signature) =>
         _verified.Add(NameOf(place, statement, signature));
+
+    private Outcome<Done> CheckUnmet(int spare, VaultState state) =>
+        AwaitEvidence(state)
+            .Then(_ => recipients.Judged(state, RecipientsAt(plan.Receivers)))
+            .Then<Done>(unmet => unmet.Length > spare ? unmet[0] : default(Done));
 
     private IEnumerable<Recipient> RecipientsAt(IEnumerable<byte> places) =>
         places.Where(_members.ContainsKey).Select(place => new Recipient(plan.Members[place], _members[place].SessionKeyName));

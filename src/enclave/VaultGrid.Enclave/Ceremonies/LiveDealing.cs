@@ -156,17 +156,17 @@ internal sealed partial class LiveDealing : LiveCeremony
         if (_hasWithdrawn)
             return CeremonyTable.Withdrawn();
         _directory.Take(call.Directory, state);
-        if (_directory.AwaitEvidence(state).Refusal is { } awaited)
-            return awaited;
+        if (CheckMembers(state).Refusal is { } unattested)
+            return unattested;
         foreach (var message in call.Messages)
-            Receive(message);
+            Receive(message, state);
         return Advance(call.Messages, call.Proposal, state, repeat: false, context);
     }
 
     protected override Outcome<CeremonyAnswer> Repeat(VaultState state, CallContext context) =>
         IsDone ? Answer(_words)
         : _hasWithdrawn ? CeremonyTable.Withdrawn()
-        : _directory.AwaitEvidence(state).Then(_ => Advance([], CeremonyProposal.None, state, repeat: true, context));
+        : CheckMembers(state).Then(_ => Advance([], CeremonyProposal.None, state, repeat: true, context));
 
     protected override void Wipe(bool isForGood)
     {
@@ -244,7 +244,15 @@ internal sealed partial class LiveDealing : LiveCeremony
         _isVoteKept = _isVoting;
     }
 
-    private void Receive(CeremonyMessage message)
+    // Members may be shown after the opening. If more than f of them fail the demand, they could be the only dealers that count.
+    private Outcome<Done> CheckMembers(VaultState state) =>
+        IsReceiver && !IsBound ? _directory.CheckQuorum(state) : _directory.AwaitEvidence(state);
+
+    // The answer to a complaint is the share in the clear. Under a demand there is none, since a device key is all it takes to complain.
+    private bool MayOpenShareOf(byte place, VaultState state) =>
+        !RecipientGate.Demands(state) && _directory.RecipientAt(place, state) is not null;
+
+    private void Receive(CeremonyMessage message, VaultState state)
     {
         if (
             message.From >= Plan.Members.Count
@@ -282,6 +290,8 @@ internal sealed partial class LiveDealing : LiveCeremony
                 if (votes.Count == Variants)
                     votes.RemoveAt(0);
                 votes.Add(vote);
+                break;
+            case CeremonyMessageKind.Complaint when !MayOpenShareOf(message.From, state):
                 break;
             default:
                 if (

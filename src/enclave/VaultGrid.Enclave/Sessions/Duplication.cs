@@ -84,6 +84,10 @@ internal sealed class Duplication(
         if (!ReleaseStatement.Parse(call.Holder.Statement.Span).Is(out var release, out var refusal))
             return refusal;
 
+        // Before the nonce is spent, since the call is made again once the holder's evidence has come.
+        if (!AdmitHolder(call, release, state).Is(out _, out refusal))
+            return refusal;
+
         // The nonce goes first: whatever is refused below, this answer's nonce is spent.
         if (!_pending.Take(release.Header.JoinerNonce).Is(out var pending, out refusal))
             return refusal;
@@ -109,7 +113,8 @@ internal sealed class Duplication(
     /// </summary>
     public Outcome<Step<HeldKey>> Take(AcceptCall call, CheckedRelease release, VaultState state)
     {
-        if (!Holder(call, release.Statement, release.Pending, state).Is(out _, out var refusal))
+        var holder = Holder(call, release.Statement, release.Pending, state).Then(_ => AdmitHolder(call, release.Statement, state));
+        if (!holder.Is(out _, out var refusal))
             return refusal;
         if (!Verified(release.Statement, state).Is(out var verified, out refusal))
             return refusal;
@@ -142,6 +147,16 @@ internal sealed class Duplication(
             return refusal;
         return Fits(release, pending, holder, state);
     }
+
+    // A holder that fails the demand may have chosen the key itself. It also dates the birth, so only the request's expiry shows that a key
+    // is older than the demand. Administrators have approved the fingerprint of a dealt key.
+    private Outcome<Done> AdmitHolder(AcceptCall call, ReleaseStatement release, VaultState state) =>
+        state.Keys.Find(release.Header.KeyId) is null
+        && RecordCheck.Read(release.Evidence.Birth, state).Is(out var birth, out _)
+        && birth.Request is CreateKeyRequest create
+        && RecipientGate.DemandedBefore(create.Expires, state)
+            ? Speaker(call.Holder, state).Then(holder => recipients.Admit(state, new Recipient(CertificateGate.DeviceOf(holder), null)))
+            : default(Done);
 
     private Outcome<(BirthRecord Birth, PolicyChain Policies)> Verified(ReleaseStatement release, VaultState state)
     {
