@@ -42,7 +42,7 @@ internal static partial class CollateralFolder
         {
             foreach (var file in new DirectoryInfo(folder).EnumerateFiles().OrderByDescending(file => file.LastWriteTimeUtc))
             {
-                var content = file.Length <= TeeCollateral.Limit ? await File.ReadAllBytesAsync(file.FullName, cancellationToken) : [];
+                var content = await ContentAsync(file, cancellationToken);
                 if (TeeCollateral.Parse(content).Refusal is null && content.AsSpan().IndexOf("PRIVATE KEY"u8) < 0)
                     files.Add(content);
                 else
@@ -57,10 +57,23 @@ internal static partial class CollateralFolder
         return files;
     }
 
+    // Empty if it can't be read, so that one such file doesn't hide the older ones.
+    private static async Task<byte[]> ContentAsync(FileInfo file, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return file.Length is > 0 and <= TeeCollateral.Limit ? await File.ReadAllBytesAsync(file.FullName, cancellationToken) : [];
+        }
+        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+        {
+            return [];
+        }
+    }
+
     [LoggerMessage(
         EventId = 4002,
         Level = LogLevel.Warning,
-        Message = "{File} is left out: expected the makers' certificates or lists, or Intel's documents"
+        Message = "{File} is left out: expected a readable file with the makers' certificates or lists, or Intel's documents"
     )]
     private static partial void LogNoCollateral(ILogger logger, string file);
 
