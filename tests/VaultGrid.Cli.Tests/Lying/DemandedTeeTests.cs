@@ -126,6 +126,7 @@ public sealed class DemandedTeeTests
         tee.Machine(3).Now -= TimeSpan.FromDays(5);
         foreach (var (place, file) in tee.Machine(3).Collateral().Index())
             await File.WriteAllBytesAsync(Path.Combine(tee.Collateral, $"{place}.der"), file, Cancel);
+        File.CreateSymbolicLink(Path.Combine(tee.Collateral, "unreadable.der"), "gone");
         await tee.SaysAsync("vaultgrid grid status", "the collateral of node 1/3 expires within 7 days");
         await tee.SaysAsync($"{Sync}; vaultgrid key show treasury --cluster 1", "1/1, 1/2, 1/3");
         Assert.Equal<string>(["1/1", "1/2", "1/3"], await HoldersAsync(tee));
@@ -145,12 +146,16 @@ public sealed class DemandedTeeTests
         var user = tee.User;
         const string Move =
             $"vaultgrid key move legacy --import-key old.hex --authorities \"$C/authorities.pem\" {GridUser.Admins} --holders 1/1,1/2,1/3";
+        const string Deal =
+            $"vaultgrid key create legacy --custody dealt --clusters 1,2 --threshold 2 {GridUser.Admins} --admins \"$C/admins.json\" --authorities \"$C/authorities.pem\"";
         const string Unsent = "--purpose test --out unsent.json";
         Task FetchAsync(int node, string file) =>
             user.RunAsync($"vaultgrid threshold wrap-key 1/{node} --key legacy --challenge monday --out {file}");
         await user.RunAsync(
             "umask 077; openssl rand -hex 32 > old.hex; vaultgrid threshold wrap-key 1/1 --key other --challenge monday --out other.json"
         );
+        await FetchAsync(1, "behind.json");
+        await user.EnactAsync($"{Change} --nodes 1,2,3,4");
         await FetchAsync(4, "plain.json");
         await FetchAsync(1, "good.json");
         tee.Machine(1).IsDebug = true;
@@ -164,6 +169,7 @@ public sealed class DemandedTeeTests
         [
             ("plain.json", NoTee),
             ("debug.json", "debug it"),
+            ("behind.json", "was attested under record"),
             ("bare.json", "has no attestation"),
             ("others.json", "the signature of the D key"),
             ("earlier.json", "doesn't name the key"),
@@ -171,6 +177,8 @@ public sealed class DemandedTeeTests
         foreach (var (file, why) in refused)
             await user.FailAsync($"{Move} --wrap-key {file} --challenge monday {Unsent}", why);
         await user.FailAsync($"{Move} --wrap-key good.json --challenge tuesday {Unsent}", "another challenge");
+        await user.FailAsync($"unset VAULTGRID_PINS; {Move} --wrap-key debug.json --challenge monday {Unsent}", "needs pins that demand");
+        await user.FailAsync($"{Deal} --wrap-key debug.json --challenge monday {Unsent}", "debug it");
         await user.EnactAsync($"{Move} --wrap-key good.json --challenge monday");
 
         JsonObject Read(string file) => JsonNode.Parse(File.ReadAllText(user.PathOf(file)))!.AsObject();

@@ -25,17 +25,31 @@ internal sealed class WrapKeyInputs
     public IReadOnlyList<VerifiedWrapKey> Read(Invocation run, KeyId key, TrustedAuthorities authorities)
     {
         var files = ReadFiles(run, key, authorities);
+        var isChecked = false;
         foreach (var (wrapKey, attestation) in files)
         {
-            var demands = run.Pins?.Current.DemandsOn(wrapKey.Statement.Node.Cluster) ?? [];
+            var node = wrapKey.Statement.Node;
+            var demands = run.Pins?.Current.DemandsOn(node.Cluster) ?? [];
             if (demands.Count == 0)
+            {
+                if (attestation is not null || run.IsGiven(Challenge))
+                    run.Screen.Progress($"warning: the pins demand no TEE of node {node}, so its evidence isn't checked");
                 continue;
+            }
+
+            isChecked = true;
             var said = WrapKeyEvidence.Verify(attestation, wrapKey, run.Get(Challenge) ?? "", run.Now).OrEnd();
             _ = run.Pins!.Current.CheckRecipient(said, Hash256.Sha256(wrapKey.Statement.PublicKey.Span), run.Now).OrEnd();
             foreach (var warning in demands.SelectMany(one => one.Demand.Warnings).Distinct())
-                run.Screen.Progress($"warning: node {said.Node}: {warning}");
+                run.Screen.Progress($"warning: node {node}: {warning}");
         }
 
+        // A dealer who chose a challenge counts on a check.
+        if (run.IsGiven(Challenge) && !isChecked)
+            throw CommandEndedException.Usage(
+                "--challenge needs pins that demand a TEE",
+                "bring pins that 'vaultgrid pins update' has renewed, or run 'vaultgrid pins add --tee'"
+            );
         return [.. files.Select(file => file.WrapKey)];
     }
 

@@ -35,7 +35,10 @@ public sealed partial record PinSet
                 return unmet;
         }
 
-        return default(Done);
+        // A node that is kept from that record would pass the secret on under an older demand, or none.
+        return For(said.Node.Cluster) is { Tee: not null, Membership: { } pinned } && said.Tee?.Membership < pinned.Number
+            ? TeeDemand.Unmet(said.Node, $"membership record {pinned.Number}", $"it was attested under record {said.Tee.Membership}")
+            : default(Done);
     }
 
     internal static TeeDemand DemandOf(IReadOnlyList<string>? clauses) => clauses is null ? TeeDemand.None : TeeDemand.Of(clauses).Value;
