@@ -4,6 +4,7 @@ using VaultGrid.Cli.Tests.Scripts;
 using VaultGrid.Crypto;
 using VaultGrid.LocalGrid;
 using VaultGrid.Model;
+using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Cli.Tests.Commands;
 
@@ -34,7 +35,10 @@ public sealed class HsmLossTests
         var born = await JsonAsync(grid, files, "vaultgrid hsm getpk vault");
         var publicKey = born.GetProperty("publicKey").GetString()!;
 
-        // The third node's disk is lost; its fresh device is approved by its certificate, and the other two repair its share.
+        // The third node's disk is stolen, and its device revoked at once. Its fresh device is approved, and the other two repair its
+        // share.
+        await RevokeAsync(grid, 3);
+        Assert.Equal(publicKey, (await JsonAsync(grid, files, "vaultgrid hsm getpk vault")).GetProperty("publicKey").GetString());
         await LoseAsync(grid, 3);
         await RunAsync(grid, files, "vaultgrid hsm replace vault --node 1/3 --purpose 'the disk of 1/3 was lost' --out replace.json");
         await ApproveAsync(grid, files, "replace");
@@ -56,6 +60,7 @@ public sealed class HsmLossTests
             "vaultgrid hsm backup vault --admin \"$C/admin-1.pem\" --admin \"$C/admin-2.pem\" --admin \"$C/admin-3.pem\" --out backups"
         );
         Assert.Equal(3, backup.GetProperty("backups").GetArrayLength());
+        await RevokeAsync(grid, 3);
         await LoseAsync(grid, 3);
         await grid.Nodes[1].Process.KillAsync();
         Assert.Equal(
@@ -187,6 +192,12 @@ public sealed class HsmLossTests
         Assert.Equal(["1/1", "1/3"], signed.Participants!.Select(signer => signer.ToString()).Order());
         Assert.True((await JsonAsync(grid, files, "vaultgrid key show vault")).GetProperty("imported").GetBoolean());
         Directory.Delete(files, recursive: true);
+    }
+
+    private static async Task RevokeAsync(LocalVaultGrid grid, uint index)
+    {
+        _ = grid.Ceremony.Revoke(CertificateIdentity.Device(new NodeId(new ClusterId(1), index))).Value;
+        _ = (await grid.Client.PublishAuthoritiesAsync(grid.Ceremony.Bundle(), Cancel)).Value;
     }
 
     private static async Task LoseAsync(LocalVaultGrid grid, uint index)

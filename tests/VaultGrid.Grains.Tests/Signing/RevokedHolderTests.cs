@@ -1,5 +1,7 @@
 using System.Security.Cryptography.X509Certificates;
+using VaultGrid.Grains.SharedKeys;
 using VaultGrid.Grains.Tests.SharedKeys;
+using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Grains.Tests.Signing;
 
@@ -27,5 +29,29 @@ public sealed class RevokedHolderTests
         // Holders take turns at being asked first.
         foreach (var _ in site.Enclaves)
             Assert.DoesNotContain(revoked, (await site.ExecuteAsync(site.SignShared(key, policy))).EnsureDone().Message!.Signers);
+    }
+
+    [Fact]
+    public async Task Silo_keeps_the_votes_of_up_to_f_revoked_holders()
+    {
+        await using var site = await VaultSite.StartClustersAsync(1, 3);
+        var (key, _) = await site.MakeSharedAsync("voted");
+        var said = (await site.AskAsync(site.Enclaves[0].Node, new DescribeShareCall(key))).Value;
+        var told = ShareStatement.Parse(said.Statement.Span).Value.Certified;
+
+        Assert.Equal(told.Votes, Believed(revoked: 1)?.Votes);
+        Assert.Null(Believed(revoked: 2));
+
+        CertifiedVersion? Believed(int revoked)
+        {
+            var now = DateTimeOffset.UtcNow;
+            var since = now.AddMinutes(-5);
+            var serials = told.Votes.Take(revoked).Select(vote => RoleCertificate.Parse(vote.Certificate.Span).Value.Serial.ToString());
+            var list = site.Admins.Clusters[0].List(2, since, [.. serials.Select(serial => (Convert.FromHexString(serial), since))]);
+            var others = site.Admins.Authorities.Except(site.Admins.Clusters).Select(ca => ca.List(1, since));
+            var bundle = AuthorityBundle.Parse(site.Admins.Bundle([list, .. others])).Value;
+            var trusted = TrustedAuthorities.Pin(site.Admins.Root.Der).Value.TryAdd(bundle, now).Value;
+            return VotedVersion.Of(told, told.Version.Holders, quorum: 3, trusted, new CertificateCache(), now);
+        }
     }
 }

@@ -81,39 +81,21 @@ internal sealed class SharedEvidenceCheck(CertificateGate certificates, RecordCh
             });
 
     /// <summary>A version: its public side belongs to the key, and a quorum of its holders voted for it.</summary>
+    /// <remarks>
+    /// A lost holder can't vote again, so up to f votes may be of devices that are revoked or have expired since: whoever has their keys
+    /// can do what a faulty holder can. A quorum is at least 2f + 1, so more than f voters still have certificates that count.
+    /// </remarks>
     /// <returns>The public side; <c>session.mismatch</c>.</returns>
     public Outcome<SharedKey> Verify(CertifiedVersion certified, BirthRecord birth, VaultState state)
     {
         if (!Public(certified.Version, birth).Is(out var key, out var refusal))
             return refusal;
-        return Voters(certified, state).Count >= key.Parameters.CertificateQuorum ? key : NoQuorum();
+        var (standing, lapsed) = Tally(certified, state);
+        return standing.Count + Math.Min(lapsed, key.Parameters.Faulty) >= key.Parameters.CertificateQuorum ? key : NoQuorum();
     }
 
-    /// <summary>The holders whose votes for a version count.</summary>
-    public IReadOnlyList<KeyHolder> Voters(CertifiedVersion certified, VaultState state)
-    {
-        var statement = VersionVote.Statement(certified.Version);
-        var shares = new HashSet<byte>();
-
-        // A vote that does not count spoils none that does: whoever brings them can add what it likes.
-        foreach (
-            var vote in certified.Votes.Where(vote =>
-                vote.Share > 0 && vote.Share <= certified.Version.Holders.Count && !shares.Contains(vote.Share)
-            )
-        )
-        {
-            var holder = certified.Version.Holders[vote.Share - 1];
-            if (
-                certificates.AnyDeviceNow(vote.Certificate.Span, state).Is(out var device, out _)
-                && device.Identity.Node == holder.Node
-                && new Hash256(device.Key.SpkiHash.Span) == holder.Device
-                && device.Key.VerifiesStatement(statement, vote.Signature.Span)
-            )
-                shares.Add(vote.Share);
-        }
-
-        return [.. shares.Select(share => certified.Version.Holders[share - 1])];
-    }
+    /// <summary>The holders who voted for a version, and whose certificates count now.</summary>
+    public IReadOnlyList<KeyHolder> Voters(CertifiedVersion certified, VaultState state) => Tally(certified, state).Standing;
 
     /// <summary>
     /// Where receivers of a refresh or resharing stand, by their places: the version that each has sealed its share of, or zeros where it
@@ -157,6 +139,34 @@ internal sealed class SharedEvidenceCheck(CertificateGate certificates, RecordCh
             && HolderSet.Of(version.Holders.Select(holder => holder.Node), version.Faulty).Refusal is null
             ? key
             : Mismatch("the version is not one of this key");
+    }
+
+    // A vote that does not count spoils none that does: whoever brings them can add what it likes.
+    private (IReadOnlyList<KeyHolder> Standing, int Lapsed) Tally(CertifiedVersion certified, VaultState state)
+    {
+        var (statement, holders) = (VersionVote.Statement(certified.Version), certified.Version.Holders);
+        HashSet<KeyHolder> standing = [];
+        HashSet<KeyHolder> lapsed = [];
+        foreach (var vote in certified.Votes.Where(vote => vote.Share > 0 && vote.Share <= holders.Count))
+        {
+            var holder = holders[vote.Share - 1];
+            if (standing.Contains(holder) || !certificates.Cache.Parse(vote.Certificate.Span).Is(out var device, out _))
+                continue;
+            var voters = certificates.Now(device, CertificateRole.Device, state.Authorities!).Refusal?.Code switch
+            {
+                null => standing,
+                RefusalCode.CertificateRevoked or RefusalCode.CertificateExpired => lapsed,
+                _ => null,
+            };
+            if (
+                voters is not null
+                && CertificateGate.DeviceOf(device) == holder
+                && device.Key.VerifiesStatement(statement, vote.Signature.Span)
+            )
+                voters.Add(holder);
+        }
+
+        return ([.. standing], lapsed.Except(standing).Count());
     }
 
     // An imported key says so, and is the key that was approved. The fingerprint is SharedKey's.

@@ -30,31 +30,30 @@ internal static class VotedVersion
             return null;
         var statement = VersionVote.Statement(told.Version);
         var latest = trusted is not null && now < trusted.HighestSignedTime ? trusted.HighestSignedTime : now;
-        VersionVote[] votes =
-        [
-            .. told
-                .Votes.Where(vote => IsOf(vote, holders, statement, trusted, certificates, latest))
-                .DistinctBy(vote => vote.Share)
-                .OrderBy(vote => vote.Share),
-        ];
-        return votes.Length >= quorum ? told with { Votes = votes } : null;
+        var signed = told.Votes.Where(vote => IsOf(vote, holders, statement, certificates)).ToLookup(Verdict);
+        VersionVote[] standing = [.. signed[null].DistinctBy(vote => vote.Share)];
+
+        // Enclaves and users need the votes of lost holders too, and count up to f of them.
+        var lapsed = signed[RefusalCode.CertificateRevoked].Concat(signed[RefusalCode.CertificateExpired]);
+        VersionVote[] votes = [.. standing.Concat(lapsed).DistinctBy(vote => vote.Share).OrderBy(vote => vote.Share)];
+        var faulty = told.Version.Faulty;
+        return standing.Length > faulty && Math.Min(votes.Length, standing.Length + faulty) >= quorum ? told with { Votes = votes } : null;
+
+        RefusalCode? Verdict(VersionVote vote) =>
+            trusted is null
+                ? null
+                : ChainVerifier
+                    .Verify(certificates.Parse(vote.Certificate.Span).Value, CertificateRole.Device, trusted, latest)
+                    .Refusal?.Code;
     }
 
-    private static bool IsOf(
-        VersionVote vote,
-        IReadOnlyList<KeyHolder> holders,
-        byte[] statement,
-        TrustedAuthorities? trusted,
-        CertificateCache certificates,
-        DateTimeOffset now
-    )
+    private static bool IsOf(VersionVote vote, IReadOnlyList<KeyHolder> holders, byte[] statement, CertificateCache certificates)
     {
         if (vote.Share < 1 || vote.Share > holders.Count || !certificates.Parse(vote.Certificate.Span).Is(out var voter, out _))
             return false;
         var holder = holders[vote.Share - 1];
         return voter.Identity.Node == holder.Node
             && new Hash256(voter.Key.SpkiHash.Span) == holder.Device
-            && (trusted is null || ChainVerifier.Verify(voter, CertificateRole.Device, trusted, now).Refusal is null)
             && voter.Key.VerifiesStatement(statement, vote.Signature.Span);
     }
 }

@@ -21,11 +21,7 @@ internal static class VersionCheck
 
         var devices = Stated(version, statements, authorities, now);
         var quorum = n >= (3 * f) + 1 ? n - f : n;
-        var voters = certified
-            .Votes.Where(vote => Holds(vote, version, devices, authorities, now))
-            .Select(vote => vote.Share)
-            .Distinct()
-            .Count();
+        var voters = Voters(certified, devices, authorities, now);
         if (voters < quorum)
             return Proves($"{voters} holders voted for it, and {quorum} must have");
         if (devices.Count > f)
@@ -67,23 +63,31 @@ internal static class VersionCheck
     }
 
     // A vote outlives its voter's certificate: it counts by the D key, which the same device states now, or which a certificate that still
-    // counts has.
-    private static bool Holds(
-        VersionVote vote,
-        KeyVersion version,
-        HashSet<Hash256> stated,
-        TrustedAuthorities authorities,
-        DateTimeOffset now
-    )
+    // counts has. Up to f more may be of lost devices, revoked or expired since, which stand for the faulty holders.
+    private static int Voters(CertifiedVersion certified, HashSet<Hash256> stated, TrustedAuthorities authorities, DateTimeOffset now)
+    {
+        HashSet<byte> standing = [];
+        HashSet<byte> lapsed = [];
+        foreach (var vote in certified.Votes.Where(vote => IsSigned(vote, certified.Version)))
+        {
+            var refusal = Device(vote.Certificate.Span, authorities, now).Refusal;
+            if (refusal is null || stated.Contains(certified.Version.Holders[vote.Share - 1].Device))
+                standing.Add(vote.Share);
+            else if (refusal.Code is RefusalCode.CertificateRevoked or RefusalCode.CertificateExpired)
+                lapsed.Add(vote.Share);
+        }
+
+        return standing.Count + Math.Min(lapsed.Except(standing).Count(), certified.Version.Faulty);
+    }
+
+    private static bool IsSigned(VersionVote vote, KeyVersion version)
     {
         if (vote.Share < 1 || vote.Share > version.Holders.Count || !RoleCertificate.Parse(vote.Certificate.Span).Is(out var voter, out _))
             return false;
-        var (holder, key) = (version.Holders[vote.Share - 1], new Hash256(voter.Key.SpkiHash.Span));
-        if (holder.Device != key || voter.Identity.Node != holder.Node)
-            return false;
-        if (!stated.Contains(key) && Device(vote.Certificate.Span, authorities, now).Refusal is not null)
-            return false;
-        return voter.Key.VerifiesStatement(VersionVote.Statement(version), vote.Signature.Span);
+        var holder = version.Holders[vote.Share - 1];
+        return holder.Device == voter.Key.Hash
+            && voter.Identity.Node == holder.Node
+            && voter.Key.VerifiesStatement(VersionVote.Statement(version), vote.Signature.Span);
     }
 
     private static Outcome<RoleCertificate> Device(ReadOnlySpan<byte> der, TrustedAuthorities authorities, DateTimeOffset now) =>
