@@ -194,6 +194,35 @@ public sealed class WitnessTests
     }
 
     [Fact]
+    public async Task A_node_rolled_back_to_before_it_joined_is_not_seen_by_a_witness_that_was_never_asked()
+    {
+        using var cluster = new WitnessCluster(3);
+        foreach (var each in cluster.Nodes)
+            await each.CertifyAsync();
+        cluster.Stop(0);
+        var old = cluster.Copy(0);
+        Assert.Null(cluster.Start(0));
+        var (node, record) = (cluster.Nodes[0], TestGrid.Membership([1, 2, 3]));
+        var join = cluster.Grid.Approved(cluster.Grid.ChangeMembership(record), record.ToUtf8());
+        cluster.Port(0).Carries = false;
+        await node.RefusesAsync(RefusalCode.WitnessPending, join);
+        await cluster.CarryAsync(0, only: 1);
+        await node.RefusesAsync(RefusalCode.WitnessPending, new WrapKeyCall(KeyId.Parse("later")));
+        await cluster.CarryAsync(0, only: 1);
+        var newest = await node.StatusAsync();
+
+        cluster.Stop(0);
+        cluster.PutBack(0, old);
+        Assert.Null(cluster.Start(0));
+        await node.RefusesAsync(RefusalCode.WitnessPending, join);
+        await cluster.CarryAsync(0, only: 2);
+
+        var status = await node.StatusAsync();
+        Assert.Equal(EnclavePhase.Member, status.Phase);
+        Assert.True(status.StoreVersion < newest.StoreVersion);
+    }
+
+    [Fact]
     public async Task Words_for_another_nonce_another_node_or_of_a_stranger_count_for_nothing()
     {
         using var cluster = new WitnessCluster(3);
