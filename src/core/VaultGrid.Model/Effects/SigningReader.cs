@@ -41,6 +41,7 @@ public static class SigningReader
             SigningSubject.EthereumTransaction transaction => ReadTransaction(path, transaction.Unsigned.Span, tokens),
             SigningSubject.Document subject => ReadDocument(path, subject, document, tokens)
                 .Then<SigningReading>(reading => reading with { PayeePath = subject.PayeePath }),
+            SigningSubject.Batch => new Refusal(RefusalCode.RequestAction, "a batch is read and judged item by item"),
             _ => throw new InvalidOperationException("An unlisted signing subject."),
         };
     }

@@ -7,7 +7,7 @@ namespace VaultGrid.Model;
 /// transaction signed, which pays the same for a higher fee, or nothing (<see cref="Effects.Replacement"/>). That transaction travels
 /// beside it.
 /// </summary>
-/// <param name="Request">The request's exact bytes.</param>
+/// <param name="Request">The exact bytes of the request, or of a batch's item.</param>
 /// <param name="Approved">The document that the request names; empty where it holds its transaction itself.</param>
 /// <param name="Hash">SHA-256 of what takes the approved transaction's place.</param>
 public sealed record ReplacementDocument(ReadOnlyMemory<byte> Request, ReadOnlyMemory<byte> Approved, Hash256 Hash)
@@ -40,7 +40,7 @@ public sealed record ReplacementDocument(ReadOnlyMemory<byte> Request, ReadOnlyM
     /// <summary>The approved request, which has to have a fee ceiling, and the document that it names.</summary>
     public Outcome<ApprovedTransaction> Read()
     {
-        if (!RequestDocument.Parse(Request.Span).Is(out var document, out var refusal))
+        if (!RequestDocument.ParseApproved(Request.Span).Is(out var document, out var refusal))
             return refusal;
         if (document.Request is not SignRequest { FeeCeiling: not null } request)
             return new Refusal(RefusalCode.RequestAction, "the request lets nothing take its transaction's place: it has no fee ceiling");

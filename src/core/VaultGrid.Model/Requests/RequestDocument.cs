@@ -60,14 +60,27 @@ public sealed class RequestDocument
     }
 
     /// <summary>
-    /// Reads what stands in a request's place: a request, a client's own call to sign a document (<see cref="CallDocument"/>), or an
+    /// Reads a request, or an item of a batch whose proof holds (<see cref="BatchItemDocument"/>). An item is read as a request for it
+    /// alone, with an id of its own, and with the batch's hash: that is what its approvals sign.
+    /// </summary>
+    public static Outcome<RequestDocument> ParseApproved(ReadOnlySpan<byte> bytes)
+    {
+        if (!BatchItemDocument.Is(bytes))
+            return Parse(bytes);
+        if (!BatchItemDocument.Parse(bytes).Is(out var item, out var refusal) || !Parse(item.Request.Span).Is(out var batch, out refusal))
+            return refusal;
+        return item.Narrow(batch).Is(out var alone, out refusal) ? new RequestDocument(bytes.ToArray(), alone, batch.Hash) : refusal;
+    }
+
+    /// <summary>
+    /// Reads what stands in a request's place: a request or an item of one, a client's own call (<see cref="CallDocument"/>), or an
     /// approved request with what replaces its transaction (<see cref="ReplacementDocument"/>). For who files and shows them alike; whether
     /// they may be answered is the enclaves' to say.
     /// </summary>
     public static Outcome<RequestDocument> ParseAsked(ReadOnlySpan<byte> bytes)
     {
         if (!CallDocument.Is(bytes) && !ReplacementDocument.Is(bytes))
-            return Parse(bytes);
+            return ParseApproved(bytes);
         var utf8 = bytes.ToArray();
         if (CallDocument.Is(bytes))
             return CallDocument

@@ -5,7 +5,8 @@ using VaultGrid.Model.Json;
 namespace VaultGrid.Model;
 
 /// <summary>
-/// Asks for one signature. It authorises its bytes on any node of the cluster until it expires; repeated, the same statement is signed.
+/// Asks for one signature, or a batch of them. It authorises its bytes on any node of the cluster until it expires; repeated, the same
+/// statement is signed.
 /// </summary>
 public sealed record SignRequest : Request
 {
@@ -23,6 +24,7 @@ public sealed record SignRequest : Request
         var algorithm = reader.Parsed<SigningAlgorithm>("algorithm", SigningAlgorithms.TryParse);
         Subject = algorithm switch
         {
+            SigningAlgorithm.EcdsaSecp256k1 or SigningAlgorithm.EthereumTransaction when reader.Has("batch") => Batch(reader, algorithm),
             SigningAlgorithm.Taproot => new SigningSubject.Message(
                 algorithm,
                 Message(reader),
@@ -47,7 +49,7 @@ public sealed record SignRequest : Request
         };
         if (Subject is SigningSubject.Document named && HasFee(algorithm) && reader.Has("payeePath"))
             Subject = named with { PayeePath = reader.Path("payeePath") };
-        if (!reader.Has("feeCeiling"))
+        if (Subject is SigningSubject.Batch || !reader.Has("feeCeiling"))
             return;
         FeeCeiling = reader.Parsed<UInt256>("feeCeiling", UInt256.TryParse);
         if (!HasFee(algorithm))
@@ -84,6 +86,7 @@ public sealed record SignRequest : Request
             SigningSubject.EthereumTransaction => SigningAlgorithm.EthereumTransaction,
             SigningSubject.Message message => message.Algorithm,
             SigningSubject.Document document => document.Algorithm,
+            SigningSubject.Batch batch => batch.Algorithm,
             _ => throw new InvalidOperationException("An unlisted signing subject."),
         };
 
@@ -96,10 +99,19 @@ public sealed record SignRequest : Request
             SigningSubject.EthereumTransaction transaction => writer.Add("transaction", Hex.Encode(transaction.Unsigned.Span)),
             SigningSubject.Message message => WriteMessage(writer, message),
             SigningSubject.Document document => WriteDocument(writer, document),
+            SigningSubject.Batch batch => writer.Add("batch", batch.Root).Add("items", (ulong)batch.Count),
             _ => throw new InvalidOperationException("An unlisted signing subject."),
         };
         if (FeeCeiling is { } ceiling)
             writer.Add("feeCeiling", ceiling);
+    }
+
+    private static SigningSubject.Batch Batch(DocumentReader reader, SigningAlgorithm algorithm)
+    {
+        var count = reader.Number("items");
+        if (count is 0 or > BatchDocument.Limit)
+            reader.Fail($"member 'items' is from 1 to {BatchDocument.Limit}");
+        return new SigningSubject.Batch(algorithm, reader.Hash("batch"), (int)Math.Min(count, BatchDocument.Limit));
     }
 
     private static byte[] Message(DocumentReader reader)

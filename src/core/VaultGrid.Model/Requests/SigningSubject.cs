@@ -71,4 +71,10 @@ public abstract record SigningSubject
         public static bool HasAccount(SigningAlgorithm algorithm) =>
             algorithm is SigningAlgorithm.BitcoinTransaction or SigningAlgorithm.BitcoinMessage or SigningAlgorithm.BitcoinMessageLegacy;
     }
+
+    /// <summary>Many subjects under one approval. Their list travels beside the request (<see cref="BatchDocument"/>).</summary>
+    /// <param name="Algorithm"><c>ecdsa-secp256k1</c> for digests, or <c>ethereum-transaction</c>.</param>
+    /// <param name="Root">The Merkle root of the items.</param>
+    /// <param name="Count">How many there are.</param>
+    public sealed record Batch(SigningAlgorithm Algorithm, Hash256 Root, int Count) : SigningSubject;
 }

@@ -17,8 +17,8 @@ public abstract record Performed
     /// <param name="Signature">64 bytes.</param>
     public sealed record MessageSigned(ReadOnlyMemory<byte> PublicKey, ReadOnlyMemory<byte> Signature) : Performed;
 
-    /// <summary>A document was signed (<c>sign</c>, <c>bitcoin-…</c>).</summary>
-    /// <param name="Signatures">One for each part of its reading, in order.</param>
+    /// <summary>A document was signed (<c>sign</c>, <c>bitcoin-…</c>), or a batch of digests.</summary>
+    /// <param name="Signatures">One for each part of its reading, or for each item, in order.</param>
     public sealed record PartsSigned(IReadOnlyList<KeySignature> Signatures) : Performed;
 
     /// <summary>A key was made (<c>create-key</c>), or came back (<c>restore-key</c>).</summary>

@@ -29,14 +29,12 @@ public sealed record RequestPart(ReadOnlyMemory<byte> Request, ReadOnlyMemory<by
     /// <summary>The hash of the approved request in bytes that are one, hold one, or are a part of one.</summary>
     public static Hash256 RequestOf(ReadOnlySpan<byte> asked)
     {
-        if (Is(asked) && Parse(asked).Is(out var part, out _))
-            return RequestOf(part.Request.Span);
-        return Hash256.Sha256(
-            ReplacementDocument.Is(asked) && ReplacementDocument.Parse(asked).Is(out var replacement, out _)
-                ? replacement.Request.Span
-                : asked
-        );
+        var approved = Unwrapped(asked);
+        return Hash256.Sha256(ItemIn(approved) is { } item ? item.Request.Span : approved);
     }
+
+    /// <summary>Which item of a batch such bytes ask for; null where they ask for none.</summary>
+    public static int? ItemOf(ReadOnlySpan<byte> asked) => ItemIn(Unwrapped(asked))?.Index;
 
     /// <summary>Reads the part.</summary>
     public static Outcome<RequestPart> Parse(ReadOnlySpan<byte> bytes)
@@ -52,4 +50,16 @@ public sealed record RequestPart(ReadOnlyMemory<byte> Request, ReadOnlyMemory<by
             reader.Fail("no document takes so many signatures");
         return reader.End("a part of a request", out var refusal) ? new RequestPart(request, document, (int)number) : refusal;
     }
+
+    private static ReadOnlySpan<byte> Unwrapped(ReadOnlySpan<byte> asked)
+    {
+        if (Is(asked) && Parse(asked).Is(out var part, out _))
+            asked = part.Request.Span;
+        return ReplacementDocument.Is(asked) && ReplacementDocument.Parse(asked).Is(out var replacement, out _)
+            ? replacement.Request.Span
+            : asked;
+    }
+
+    private static BatchItemDocument? ItemIn(ReadOnlySpan<byte> approved) =>
+        BatchItemDocument.Is(approved) && BatchItemDocument.Parse(approved).Is(out var item, out _) ? item : null;
 }

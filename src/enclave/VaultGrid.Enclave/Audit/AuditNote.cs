@@ -61,6 +61,11 @@ internal sealed record AuditNote(string Action)
     /// <param name="hash">SHA-256 of that transaction; null for none.</param>
     public AuditNote Instead(Hash256? hash) => hash is { } other ? this with { Subject = $"{Subject} replaced by {other}" } : this;
 
+    /// <summary>The same, where an item of a batch was asked for: the log says which.</summary>
+    /// <param name="asked">What stood in the request's place.</param>
+    public AuditNote ForItem(ReadOnlyMemory<byte> asked) =>
+        RequestPart.ItemOf(asked.Span) is { } item ? this with { Subject = $"{Subject} item {item}" } : this;
+
     /// <summary>The approvers' certificates, hashed.</summary>
     public static ImmutableArray<Hash256> Fingerprints(IReadOnlyList<Approval> approvals) =>
         [.. approvals.Select(approval => Hash256.Sha256(approval.Certificate.Span))];

@@ -55,9 +55,11 @@ internal sealed class ActionModule : IEnclaveModule
         calls.Urge(EnclaveCallKind.Perform, IsShortSignature);
     }
 
-    // Other actions may take a second. A body begins with its request, behind the length; a canonical request with its action.
+    // Other actions and batches take long. A body begins with its request, behind the length; a canonical request with its action.
     private static bool IsShortSignature(ReadOnlySpan<byte> body) =>
-        body.Length is > sizeof(uint) and <= ShortCall && body[sizeof(uint)..].StartsWith("{\"action\":\"sign\""u8);
+        body.Length is > sizeof(uint) and <= ShortCall
+        && body[sizeof(uint)..].StartsWith("{\"action\":\"sign\""u8)
+        && body.IndexOf("\"batch\":"u8) < 0;
 
     private Outcome<Performed> Perform(PerformCall call, CallContext context)
     {
@@ -70,7 +72,9 @@ internal sealed class ActionModule : IEnclaveModule
         var document = approved.Document;
         var performed =
             document.Request is SignRequest
-                ? context.Noted(Sign(approved, call, context), _ => AuditNote.Of(document, call.Approvals).Instead(approved.Instead))
+                ? context.Noted(Sign(approved, call, context), _ =>
+                    AuditNote.Of(document, call.Approvals).ForItem(call.Request).Instead(approved.Instead)
+                )
                 : Act(document, call, context);
         if (performed.Refusal is null && context.State.Phase == EnclavePhase.Retired)
             _ceremonies.Table.Destroy();

@@ -33,7 +33,9 @@ internal static class CallNotes
             Request = RequestOf(call.Request),
             Approvals = AuditNote.Fingerprints(call.Approvals),
             Subject = $"{call.Plan.Purpose} {call.Plan.Session}".ToLowerInvariant(),
-        }.Instead(InsteadOf(call.Request));
+        }
+            .ForItem(call.Request)
+            .Instead(InsteadOf(call.Request));
 
     /// <summary>A prepared session's request, which this enclave has verified: before anything that is made for it leaves.</summary>
     public static AuditNote Requested(Hash256 key, Hash256 session, ReadOnlyMemory<byte> request, IReadOnlyList<Approval> approvals) =>
@@ -43,7 +45,9 @@ internal static class CallNotes
             Request = RequestOf(request),
             Approvals = AuditNote.Fingerprints(approvals),
             Subject = session.ToString(),
-        }.Instead(InsteadOf(request));
+        }
+            .ForItem(request)
+            .Instead(InsteadOf(request));
 
     /// <summary>A session's last step; null for those before.</summary>
     public static AuditNote? Stepped(StepSessionCall call, SessionAnswer answer) =>

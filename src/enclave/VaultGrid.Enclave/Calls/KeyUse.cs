@@ -13,7 +13,7 @@ internal sealed class KeyUse(Standing standing, RequestCheck requests, KeySigner
     public Outcome<Performed> Sign(ApprovedRequest approved, PerformCall call, CallContext context)
     {
         var (request, asked, state) = ((SignRequest)approved.Document.Request, approved.Subject, context.State);
-        if (call.Document.Length > 0 && asked is not SigningSubject.Document)
+        if (call.Document.Length > 0 && asked is not (SigningSubject.Document or SigningSubject.Batch))
             return new Refusal(RefusalCode.InputMalformed, "the request names no document, and one came with it");
         if (request.Clusters is { } several)
             return new Refusal(RefusalCode.RequestCluster, $"the request is for clusters {several} together: it is signed in a session");
@@ -33,6 +33,7 @@ internal sealed class KeyUse(Standing standing, RequestCheck requests, KeySigner
         return asked switch
         {
             SigningSubject.Document subject => signer.SignDocument(key, subject, permitted.Reading!, call.Document),
+            SigningSubject.Batch batch => signer.SignBatch(key, request.Path, batch, call.Document),
             SigningSubject.Message message => signer
                 .SignMessage(key, request.Path, message)
                 .Then<Performed>(signed => new Performed.MessageSigned(signed.PublicKey, signed.Signature)),

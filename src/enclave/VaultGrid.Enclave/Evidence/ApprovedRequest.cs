@@ -28,7 +28,7 @@ internal sealed class ApprovedRequest(RequestDocument document, ApprovedTransact
                 .Then(asked =>
                     asked.Read().Then<ApprovedRequest>(transaction => new ApprovedRequest(transaction.Document, transaction, asked.Hash))
                 )
-            : RequestDocument.Parse(bytes.Span).Then<ApprovedRequest>(request => new ApprovedRequest(request));
+            : RequestDocument.ParseApproved(bytes.Span).Then<ApprovedRequest>(request => new ApprovedRequest(request));
 
     /// <summary>Reads the document that is signed; see <see cref="SubjectReading"/>.</summary>
     public Outcome<SigningReading> Read(

@@ -61,6 +61,22 @@ internal sealed class KeySigner(NodeCache nodes)
         return new Performed.PartsSigned(signatures);
     }
 
+    /// <summary>Signs all digests of a batch with one account, which is derived once.</summary>
+    public Outcome<Performed> SignBatch(VaultKey key, DerivationPath path, SigningSubject.Batch named, ReadOnlyMemory<byte> document)
+    {
+        if (named.Algorithm != SigningAlgorithm.EcdsaSecp256k1)
+            return new Refusal(RefusalCode.RequestAction, "the transactions of a batch are signed one by one");
+        if (!BatchDocument.NamedBy(named, document.Span).Is(out var batch, out var refusal))
+            return refusal;
+        return Use<Performed>(key, path, account =>
+        {
+            var publicKey = account.PublicKey.Compressed.ToArray();
+            return new Performed.PartsSigned([
+                .. batch.Items.Select(item => new KeySignature(publicKey, account.PrivateKey.Sign(item.Bytes.Span).Compact.ToArray())),
+            ]);
+        });
+    }
+
     /// <summary>The digest that a request asks to sign, computed from what it shows.</summary>
     public static Outcome<Hash256> DigestOf(SigningSubject subject) =>
         subject switch
@@ -69,7 +85,7 @@ internal sealed class KeySigner(NodeCache nodes)
             SigningSubject.EthereumTransaction transaction => EthereumTransaction
                 .DecodeUnsigned(transaction.Unsigned.Span)
                 .Then<Hash256>(decoded => decoded.SigningHash),
-            SigningSubject.Message or SigningSubject.Document => NoMessage(),
+            SigningSubject.Message or SigningSubject.Document or SigningSubject.Batch => NoMessage(),
             _ => throw new InvalidOperationException("An unlisted signing subject."),
         };
 
