@@ -140,6 +140,40 @@ public sealed class ConsoleTests(RelayFixture fixture) : IClassFixture<RelayFixt
         Assert.Contains(told, reading, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Silo_cannot_show_a_part_of_a_request_beside_the_hash_that_approves_all()
+    {
+        var items = new BatchDocument([new BatchItem(new byte[32]), new BatchItem(new byte[32])]);
+        var request = new SignRequest
+        {
+            Id = Filled.Of<RequestId>(),
+            Cluster = new ClusterId(1),
+            Policy = default,
+            Revocations = 1,
+            Expires = DateTimeOffset.UnixEpoch.AddYears(60),
+            Purpose = "payouts",
+            Key = default,
+            Path = DerivationPath.Master,
+            Subject = items.SubjectFor(SigningAlgorithm.EcdsaSecp256k1),
+        };
+        var batch = RequestDocument.Of(request);
+        var payment = RequestDocument.Of(request with { Subject = new SigningSubject.EthereumTransaction(new byte[1]), FeeCeiling = 1 });
+        await using var relay = await TestRelay.StartAsync(fixture.Authorities);
+        foreach (
+            var (whole, part) in new[]
+            {
+                (batch, items.ItemAt(batch.Utf8, 0).ToBytes()),
+                (payment, new ReplacementDocument(payment.Utf8, default, Hash256.Sha256([2])).ToBytes()),
+            }
+        )
+        {
+            relay.Grid.Prepared = [Filled.Of<RequestStatus>() with { Request = part, Document = new byte[] { 2 } }];
+            var reading = await TextAsync(relay.Raw(), Reading);
+            Assert.DoesNotContain(whole.Hash.ToString(), reading, StringComparison.Ordinal);
+            Assert.Contains("approvals of another request", reading, StringComparison.Ordinal);
+        }
+    }
+
     private static Task<string> TextAsync(HttpClient client, string path) => client.GetStringAsync(new Uri(path, UriKind.Relative), Cancel);
 
     private LocalConsole Local(string token)

@@ -31,13 +31,14 @@ internal sealed record RequestReading(
         var lines = RequestSummary.Of(request, filed.Value.Document?.ToArray(), KnownNames.Of(policy)).Is(out var summary, out refusal)
             ? summary
             : [new(SummaryLine.WarningLabel, refusal.Detail)];
-        return new RequestReading(
-            document.Hash,
-            request.Action,
-            request.Purpose,
-            lines,
-            policy is null ? default(ReadOnlyMemory<byte>?) : said
-        );
+
+        // A batch's item and a replacement count under the approvals of another request, which these lines don't show.
+        var shown = Hash256.Sha256(document.Utf8.Span);
+        if (shown != document.Hash)
+            lines = lines.Add(
+                new(SummaryLine.WarningLabel, "this is signed under the approvals of another request: read and approve that one")
+            );
+        return new RequestReading(shown, request.Action, request.Purpose, lines, policy is null ? default(ReadOnlyMemory<byte>?) : said);
     }
 
     private static async Task<ReadOnlyMemory<byte>> PolicyAsync(IVaultGrid grid, Request request, CancellationToken cancellationToken)
