@@ -84,6 +84,26 @@ internal sealed partial class GrainWallet(IGrainFactory grains, string caller) :
     public Task<Outcome<WalletAccountStatus>> RepairAccountAsync(string account, CancellationToken cancellationToken) =>
         GrainDoor.AskAsync(() => Door.RepairAsync(account, cancellationToken), Mapping.ToStatus);
 
+    public Task<Outcome<BatchStatus>> PreviewBatchAsync(string account, BatchOrder order, CancellationToken cancellationToken) =>
+        GrainDoor.AskAsync(() => Door.PreviewBatchAsync(account, Mapping.ToCommand(order, caller), cancellationToken), Mapping.ToStatus);
+
+    public Task<Outcome<BatchStatus>> SendBatchAsync(string account, BatchOrder order, CancellationToken cancellationToken) =>
+        GrainDoor.AskAsync(() => Door.OrderBatchAsync(account, Mapping.ToCommand(order, caller), cancellationToken), Mapping.ToStatus);
+
+    public Task<Outcome<BatchStatus>> GetBatchAsync(string account, string batch, CancellationToken cancellationToken) =>
+        GrainDoor.AskAsync(() => Door.GetBatchAsync(account, batch, cancellationToken), Mapping.ToStatus);
+
+    public Task<Outcome<BatchStatus>> CancelBatchAsync(
+        string account,
+        string batch,
+        ReplacementOrder order,
+        CancellationToken cancellationToken
+    ) =>
+        GrainDoor.AskAsync(
+            () => Door.CancelBatchAsync(account, Mapping.ToCommand(order, batch, cancels: true, caller), cancellationToken),
+            Mapping.ToStatus
+        );
+
     private static async Task<Outcome<Page<T>>> PageAsync<TReport, T>(
         PageQuery page,
         Func<Task<Answer<WalletPage<TReport>>>> list,

@@ -75,4 +75,24 @@ public partial interface IWallet
         Task.FromResult<Outcome<WalletAccountStatus>>(
             new Refusal(RefusalCode.InputUnsupported, "this implementation of IWallet repairs no accounts")
         );
+
+    /// <summary>Builds and checks a batch of payouts, and keeps nothing.</summary>
+    Task<Outcome<BatchStatus>> PreviewBatchAsync(string account, BatchOrder order, CancellationToken cancellationToken) => NoBatches();
+
+    /// <summary>Orders up to 1,000 payouts under one request, all or none. The same order again answers where it stands.</summary>
+    Task<Outcome<BatchStatus>> SendBatchAsync(string account, BatchOrder order, CancellationToken cancellationToken) => NoBatches();
+
+    /// <summary>One batch, with the state of each payout.</summary>
+    Task<Outcome<BatchStatus>> GetBatchAsync(string account, string batch, CancellationToken cancellationToken) => NoBatches();
+
+    /// <summary>Cancels each payout of a batch that is in no block, as <see cref="CancelAsync"/> does.</summary>
+    Task<Outcome<BatchStatus>> CancelBatchAsync(
+        string account,
+        string batch,
+        ReplacementOrder order,
+        CancellationToken cancellationToken
+    ) => NoBatches();
+
+    private static Task<Outcome<BatchStatus>> NoBatches() =>
+        Task.FromResult<Outcome<BatchStatus>>(new Refusal(RefusalCode.InputUnsupported, "this implementation of IWallet has no batches"));
 }

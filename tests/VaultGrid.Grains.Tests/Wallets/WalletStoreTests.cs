@@ -40,8 +40,10 @@ public sealed class WalletStoreTests
         await store.AddAsync(Account("same-place"), "chain 0xa 1");
         Assert.Equal(["one", "other"], (await store.ListAccountsAsync("", 10, Cancellation)).Select(account => account.Name));
 
-        Assert.True(await store.CommitAsync(one with { Version = 1 }, [Paid("first", 1)]));
-        Assert.False(await store.CommitAsync(one with { Version = 1 }, [Paid("second", 2)]));
+        Assert.True(await store.CommitAsync(one with { Version = 1 }, [Paid("first", 1)], Batch("March"), events: []));
+        Assert.False(await store.CommitAsync(one with { Version = 1 }, [Paid("second", 2)], Batch("April"), events: []));
+        Assert.Equal("March", (await store.FindBatchAsync("one", "MARCH", Cancellation))?.Id);
+        Assert.Null(await store.FindBatchAsync("one", "April", Cancellation));
         Assert.Equal("first", Assert.Single(await store.ListPaymentsAsync("one", long.MaxValue, 10, Cancellation)).Id);
 
         Assert.Null(await store.FindPaymentAsync("one", "FIRST", Cancellation));
@@ -51,6 +53,21 @@ public sealed class WalletStoreTests
         Assert.True(await store.ClaimAsync(one, "0x1"));
         Assert.False(await store.ClaimAsync(other, "0x1"));
     }
+
+    private static PayoutBatch Batch(string id) =>
+        new()
+        {
+            Account = "one",
+            Id = id,
+            Order = default,
+            First = 1,
+            Count = 1,
+            Purpose = "a test",
+            RequestId = default,
+            Coin = new AssetUnit("ETH", 18, null),
+            Caller = VaultSite.Caller,
+            Ordered = DateTimeOffset.UnixEpoch,
+        };
 
     private static WalletAccount Account(string name) =>
         new()

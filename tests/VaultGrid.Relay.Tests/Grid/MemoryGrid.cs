@@ -353,6 +353,22 @@ internal sealed class MemoryGrid(string authorities) : IVaultGridProvider
             CancellationToken cancellationToken
         ) => grid.ReplyAsync<PaymentStatus>(caller, [account, payment, order], cancellationToken);
 
+        public Task<Outcome<BatchStatus>> PreviewBatchAsync(string account, BatchOrder order, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<BatchStatus>(caller, [account, order], cancellationToken);
+
+        public Task<Outcome<BatchStatus>> SendBatchAsync(string account, BatchOrder order, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<BatchStatus>(caller, [account, order], cancellationToken);
+
+        public Task<Outcome<BatchStatus>> GetBatchAsync(string account, string batch, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<BatchStatus>(caller, [account, batch], cancellationToken);
+
+        public Task<Outcome<BatchStatus>> CancelBatchAsync(
+            string account,
+            string batch,
+            ReplacementOrder order,
+            CancellationToken cancellationToken
+        ) => grid.ReplyAsync<BatchStatus>(caller, [account, batch, order], cancellationToken);
+
         public Task<Outcome<WalletAccountStatus>> RepairAccountAsync(string account, CancellationToken cancellationToken) =>
             grid.ReplyAsync<WalletAccountStatus>(caller, [account], cancellationToken);
     }

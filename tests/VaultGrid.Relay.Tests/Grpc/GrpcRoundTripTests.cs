@@ -11,6 +11,8 @@ namespace VaultGrid.Relay.Tests;
 public sealed class GrpcRoundTripTests(RelayFixture fixture) : IClassFixture<RelayFixture>
 {
     private const string Id = "0b5f3c1e-9a67-4c58-8e7f-1d2c3b4a5968";
+    private const string Batch =
+        "{'id':'B-1','payouts':[{'id':'p','to':'acme','amount':'1.5','asset':'USDC'}],'expires':'2030-01-02T03:04:05Z'}";
 
     // For each method: its message in the JSON form of Protocol Buffers, then the REST call. "AQI=" is 0x0102, and "Aw==" 0x03.
     private static readonly string Hash = Hash256.Sha256("a key"u8).ToString();
@@ -75,6 +77,15 @@ public sealed class GrpcRoundTripTests(RelayFixture fixture) : IClassFixture<Rel
             "{'cluster':3,'key':'hot','challenge':{'message':'AQI=','node':2}}",
             "clusters/3/keys/hot/audit",
             "{'message':'0x0102','node':2}"
+        ),
+        ("PreviewBatch", $"{{'account':'hot','order':{Batch}}}", "wallet/accounts/hot/batch-preview", Batch),
+        ("SendBatch", $"{{'account':'hot','order':{Batch}}}", "wallet/accounts/hot/batches", Batch),
+        ("GetBatch", "{'account':'hot','batch':'B-1'}", "wallet/accounts/hot/batches/B-1", null),
+        (
+            "CancelBatch",
+            "{'account':'hot','batch':'B-1','order':{'freeId':true}}",
+            "wallet/accounts/hot/batches/B-1/cancel",
+            "{'freeId':true}"
         ),
         ("StartKeyAudit", "{'cluster':3}", "clusters/3/key-audit", "{'everything':false}"),
         ("StartKeyAudit", "{'cluster':3,'order':{'everything':true}}", "clusters/3/key-audit", "{'everything':true}"),

@@ -77,4 +77,20 @@ public interface IWalletBridgeGrain : IGrainWithStringKey
     /// <summary>A request has one more approval. Where this is lost, its account finds out at its next look.</summary>
     [Alias("approved"), OneWay]
     Task NoticeApprovalAsync(RequestId request, CancellationToken cancellationToken);
+
+    /// <inheritdoc cref="IWalletAccountGrain.PreviewBatchAsync"/>
+    [Alias("batch-preview")]
+    Task<Answer<BatchReport>> PreviewBatchAsync(string account, OrderBatch order, CancellationToken cancellationToken);
+
+    /// <inheritdoc cref="IWalletAccountGrain.OrderBatchAsync"/>
+    [Alias("batch-order")]
+    Task<Answer<BatchReport>> OrderBatchAsync(string account, OrderBatch order, CancellationToken cancellationToken);
+
+    /// <inheritdoc cref="IWalletAccountGrain.CancelBatchAsync"/>
+    [Alias("batch-cancel")]
+    Task<Answer<BatchReport>> CancelBatchAsync(string account, ReplacePayment command, CancellationToken cancellationToken);
+
+    /// <summary>One batch with its payouts.</summary>
+    [Alias("batch")]
+    Task<Answer<BatchReport>> GetBatchAsync(string account, string batch, CancellationToken cancellationToken);
 }

@@ -33,4 +33,16 @@ public interface IWalletAccountGrain : IGrainWithStringKey
     /// <summary>Goes on with its payments; with the named one at once.</summary>
     [Alias("wake")]
     Task WakeAsync(string? payment, CancellationToken cancellationToken);
+
+    /// <summary>Builds a batch and keeps nothing.</summary>
+    [Alias("batch-preview")]
+    Task<Answer<BatchReport>> PreviewBatchAsync(OrderBatch order, CancellationToken cancellationToken);
+
+    /// <summary>Builds a batch, stores it with its payouts and files its request.</summary>
+    [Alias("batch-order")]
+    Task<Answer<BatchReport>> OrderBatchAsync(OrderBatch order, CancellationToken cancellationToken);
+
+    /// <summary>Cancels each payout that is in no block. The command has the id of the batch.</summary>
+    [Alias("batch-cancel")]
+    Task<Answer<BatchReport>> CancelBatchAsync(ReplacePayment command, CancellationToken cancellationToken);
 }

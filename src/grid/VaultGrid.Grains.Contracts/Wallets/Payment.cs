@@ -122,6 +122,10 @@ public sealed record Payment
     [Id(24)]
     public ImmutableArray<LostEnd> LostEnds { get; init; } = [];
 
+    /// <summary>The batch that it is a payout of.</summary>
+    [Id(40)]
+    public BatchPlace? Batch { get; init; }
+
     /// <summary>True where it changes no more, unless the chain loses a final block.</summary>
     public bool HasEnded() => State is PaymentState.Final or PaymentState.Reverted or PaymentState.Cancelled or PaymentState.Dropped;
 

@@ -29,17 +29,30 @@ internal sealed class ApprovalTally(RequestDesk desk, Request request, ReadOnlyM
     {
         if (request is not SignRequest sign || policy.Rules is not { } rules)
             return approvers => approvers.Length >= policy.Quorum;
-        if (!SigningReader.Read(sign.Subject, sign.Path, document.Span, rules.Book).Is(out var reading, out _))
-            return _ => false;
 
         var self = rules.NamesSelf ? await AddressAsync(sign, policy.KeyId, cancellationToken) : null;
-        if (rules.Judge(self is null ? reading : reading.SeenBy(self), self, policy.Quorum) is not Judgement.Permitted permitted)
-            return _ => false;
+        var settlements = new List<RuleSettlement>();
+        foreach (var subject in SubjectsOf(sign))
+        {
+            if (!SigningReader.Read(subject, sign.Path, document.Span, rules.Book).Is(out var reading, out _))
+                return _ => false;
+            if (rules.Judge(self is null ? reading : reading.SeenBy(self), self, policy.Quorum) is not Judgement.Permitted permitted)
+                return _ => false;
+            settlements.Add(permitted.Settlement);
+        }
 
         var now = desk.Time.GetUtcNow();
         return approvers =>
-            permitted.Settlement.Decide(new RuleClaim { Approvers = approvers, Now = now }, _ => true) is not RuleVerdict.Lacking;
+            settlements.TrueForAll(one =>
+                one.Decide(new RuleClaim { Approvers = approvers, Now = now }, _ => true) is not RuleVerdict.Lacking
+            );
     }
+
+    // A batch's items were checked when it was filed.
+    private IEnumerable<SigningSubject> SubjectsOf(SignRequest sign) =>
+        sign.Subject is SigningSubject.Batch batch
+            ? BatchDocument.Parse(document.Span).Value.Items.Select(item => item.SubjectFor(batch.Algorithm).Value)
+            : [sign.Subject];
 
     private async Task<string?> AddressAsync(SignRequest sign, KeyId name, CancellationToken cancellationToken)
     {

@@ -47,7 +47,9 @@ internal sealed record Carried(NodeId Node, SignatureReport? Signature, Hash256?
         {
             Performed.PartsSigned signed => new(served.Node, null, ((SignRequest)request).Key)
             {
-                Signatures = DocumentParts.Report(report, signed),
+                Signatures = request is SignRequest { Subject: SigningSubject.Batch } batch
+                    ? OfBatch(batch, report, signed)
+                    : DocumentParts.Report(report, signed),
             },
             Performed.Signed signed => new(
                 served.Node,
@@ -73,4 +75,17 @@ internal sealed record Carried(NodeId Node, SignatureReport? Signature, Hash256?
             Performed.AlarmsCleared => new(served.Node, null, ((ClearAlarmsRequest)request).Key),
             _ => throw new InvalidOperationException("An unlisted result."),
         };
+
+    private static ImmutableArray<PartSignatureReport> OfBatch(SignRequest request, RequestReport report, Performed.PartsSigned signed)
+    {
+        var path = request.Path.ToString();
+        return
+        [
+            .. BatchDocument
+                .Parse(report.Document.Span)
+                .Value.Items.Zip(signed.Signatures, (item, signature) =>
+                    new PartSignatureReport(path, new Hash256(item.Bytes.Span), signature.PublicKey, signature.Signature)
+                ),
+        ];
+    }
 }

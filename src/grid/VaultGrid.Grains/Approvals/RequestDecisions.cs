@@ -103,6 +103,8 @@ internal static class RequestDecisions
                 : new Refusal(RefusalCode.RequestMalformed, wrong.Detail);
         if (request is SignRequest { Subject: SigningSubject.Document subject })
             return Hash256.Sha256(document) == subject.Hash ? null : NotNamed(subject.Hash);
+        if (request is SignRequest { Subject: SigningSubject.Batch batch })
+            return BatchDocument.NamedBy(batch, document).Refusal;
         if (request is BackupKeyRequest)
             return new Refusal(
                 RefusalCode.RequestAction,

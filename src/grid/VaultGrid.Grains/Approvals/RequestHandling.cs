@@ -168,7 +168,7 @@ internal sealed partial class RequestHandling(RequestDesk desk, RequestId id, Re
         CancellationToken cancellationToken
     )
     {
-        if (Document.Request is not SignRequest || approvals.Length > Approval.Limit)
+        if (Document.Request is not SignRequest || approvals.Length > Approval.Limit || await IsSignedByItemAsync(cancellationToken))
             return null;
         var started = desk.Time.GetTimestamp();
         var attempt = await AttemptAsync(report, approvals, cancellationToken);
@@ -183,6 +183,9 @@ internal sealed partial class RequestHandling(RequestDesk desk, RequestId id, Re
 
     private async Task<Answer<RequestReport>> CarryOutAsync(RequestReport report, Attempt? tried, CancellationToken cancellationToken)
     {
+        if (await IsSignedByItemAsync(cancellationToken))
+            return await CloseBatchAsync(report, cancellationToken);
+
         var request = Document.Request;
         var started = desk.Time.GetTimestamp();
         var attempt = await PerformAsync(report, tried, cancellationToken);

@@ -6,7 +6,9 @@ namespace VaultGrid.Grains.Bridges;
 
 /// <summary>Lets calls in to the wallet, as many as the grid can take. On every silo as often as needed.</summary>
 [StatelessWorker, Reentrant]
-internal sealed class WalletBridgeGrain(BridgeAdmission admission, IWalletStore store, WalletChains chains) : Grain, IWalletBridgeGrain
+internal sealed partial class WalletBridgeGrain(BridgeAdmission admission, IWalletStore store, WalletChains chains)
+    : Grain,
+        IWalletBridgeGrain
 {
     private const string Door = "wallet";
 

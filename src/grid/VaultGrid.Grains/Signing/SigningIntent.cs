@@ -17,11 +17,11 @@ internal sealed record SigningIntent(Hash256 Key, SigningSubject Subject, Deriva
             return CallDocument.Parse(bytes.Span).Then(OfCall);
         if (RequestPart.Is(bytes.Span))
             return RequestPart.Parse(bytes.Span).Then(OfPart);
-        if (!RequestDocument.Parse(bytes.Span).Is(out var document, out var refusal))
+        if (!RequestDocument.ParseApproved(bytes.Span).Is(out var document, out var refusal))
             return refusal;
-        return document.Request is SignRequest request
+        return document.Request is SignRequest { Subject: not SigningSubject.Batch } request
             ? Of(request, request.Subject, request.Path)
-            : new Refusal(RefusalCode.RequestAction, $"expected a request to sign, got '{document.Request.Action}'");
+            : new Refusal(RefusalCode.RequestAction, $"expected a request for one signature, got '{document.Request.Action}'");
     }
 
     /// <summary>The raw algorithm by which a shared key of this kind signs it.</summary>

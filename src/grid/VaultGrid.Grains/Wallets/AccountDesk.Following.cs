@@ -34,6 +34,7 @@ internal sealed partial class AccountDesk
             _ = await _looking.LookForAsync([waiting], cancellationToken);
         if (await _ledger.FindAsync(id) is { } payment)
             await GoOnAsync(payment, isNews: true, cancellationToken);
+        await _batches.AdvanceAsync(cancellationToken);
     }
 
     /// <summary>One poll of the chain and of the requests. Answers why the chain could not be asked, if it could not.</summary>
@@ -50,6 +51,7 @@ internal sealed partial class AccountDesk
         var unsigned = _ledger.UnderWay.Where(payment => payment.Pending() is not null).OrderBy(payment => payment.Number).ToList();
         foreach (var some in unsigned.Chunk(WalletLimits.Questions))
             await Task.WhenAll(some.Select(payment => GoOnAsync(payment, isNews: false, cancellationToken)));
+        await _batches.AdvanceAsync(cancellationToken);
 
         if (trouble is not null)
             return trouble;

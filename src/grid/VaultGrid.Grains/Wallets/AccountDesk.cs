@@ -17,6 +17,7 @@ internal sealed partial class AccountDesk
     private readonly PaymentWriter _writer;
     private readonly PaymentSigning _signing;
     private readonly PaymentSending _sending;
+    private readonly BatchSigning _batches;
     private readonly FinalityCheck _finality;
     private readonly PaymentLooking _looking;
     private readonly TimeProvider _time;
@@ -28,6 +29,7 @@ internal sealed partial class AccountDesk
         _writer = new PaymentWriter(requests.Grains, authorities, chain, _onChain, ledger, _time);
         _signing = new PaymentSigning(requests, _onChain, ledger);
         _sending = new PaymentSending(_onChain, ledger, chain.PollInterval, _time);
+        _batches = new BatchSigning(requests, ledger, _signing, _sending);
         _finality = new FinalityCheck(chain, ledger, _time);
         _looking = new PaymentLooking(chain, _onChain, ledger, _finality, _signing, _writer);
     }
@@ -93,6 +95,15 @@ internal sealed partial class AccountDesk
     {
         if (await _ledger.FindAsync(command.Id) is not { } payment)
             return NoPayment(_ledger.Account.Name, command.Id);
+        return await (
+            payment.Batch?.Carrier is null
+                ? ReplaceAsync(payment, command, cancellationToken)
+                : ReplaceSharedAsync(payment, command, cancellationToken)
+        );
+    }
+
+    private async Task<Outcome<Payment>> ReplaceAsync(Payment payment, ReplacePayment command, CancellationToken cancellationToken)
+    {
         if (command.GivesUp)
             return await GiveUpAsync(payment, command.Caller, cancellationToken);
         if (command.Cancels)

@@ -7,7 +7,7 @@ namespace VaultGrid.Grains.Wallets;
 /// the one before: of two activations one loses, reads anew and decides again. So no nonce and no coin is handed out twice. Used on the
 /// turns of one activation.
 /// </summary>
-internal sealed class AccountLedger(IWalletStore store, WalletAccount account, TimeProvider time)
+internal sealed partial class AccountLedger(IWalletStore store, WalletAccount account, TimeProvider time)
 {
     private const int Tries = 8;
 
@@ -20,8 +20,8 @@ internal sealed class AccountLedger(IWalletStore store, WalletAccount account, T
 
     public WalletAccount Account { get; private set; } = account;
 
-    /// <summary>In no order. Whoever waits while going through them takes a copy.</summary>
-    public IReadOnlyCollection<Payment> UnderWay => _underWay.Values;
+    /// <summary>In no order, and without the payouts that another carries.</summary>
+    public IReadOnlyCollection<Payment> UnderWay => [.. _underWay.Values.Where(payment => !payment.IsCarried())];
 
     public SiblingAccounts Siblings => field ??= new SiblingAccounts(store, this);
 
@@ -163,13 +163,14 @@ internal sealed class AccountLedger(IWalletStore store, WalletAccount account, T
             throw new InconsistentStateException($"Another activation keeps changing the account '{Account.Name}'.");
         });
 
-    private async Task<bool> CommitAsync(WalletAccount next, Payment[] changed)
+    private async Task<bool> CommitAsync(WalletAccount next, Payment[] changed, PayoutBatch? batch = null)
     {
+        changed = WithCarried(changed);
         var events = WalletEvents.Of(Account, next, _underWay, changed, time.GetUtcNow());
         var isStored = false;
         try
         {
-            isStored = await store.CommitAsync(next, changed, events);
+            isStored = await store.CommitAsync(next, changed, batch, events);
         }
         finally
         {

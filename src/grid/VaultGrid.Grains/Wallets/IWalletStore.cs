@@ -14,7 +14,14 @@ public interface IWalletStore
     /// Stores an account's next version with the payments that it changes and their events, all or nothing. False where the stored
     /// version is not the one before.
     /// </summary>
-    Task<bool> CommitAsync(WalletAccount account, IReadOnlyList<Payment> payments, params IReadOnlyList<NewEvent> events);
+    Task<bool> CommitAsync(WalletAccount account, IReadOnlyList<Payment> payments, params IReadOnlyList<NewEvent> events) =>
+        CommitAsync(account, payments, batch: null, events);
+
+    /// <summary>The same, with the batch that new payments are the payouts of. It takes the place of one with its id.</summary>
+    Task<bool> CommitAsync(WalletAccount account, IReadOnlyList<Payment> payments, PayoutBatch? batch, IReadOnlyList<NewEvent> events);
+
+    /// <summary>One batch, whatever the case of its id.</summary>
+    Task<PayoutBatch?> FindBatchAsync(string account, string id, CancellationToken cancellationToken);
 
     /// <summary>One account.</summary>
     Task<WalletAccount?> FindAccountAsync(string name, CancellationToken cancellationToken);

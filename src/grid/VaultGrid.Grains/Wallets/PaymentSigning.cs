@@ -10,7 +10,7 @@ namespace VaultGrid.Grains.Wallets;
 /// Brings an account's transactions to their signatures. Each step starts from what is stored of payment and request, so any may be
 /// repeated after a crash.
 /// </summary>
-internal sealed class PaymentSigning(RequestDesk desk, IChainAccount onChain, AccountLedger ledger)
+internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onChain, AccountLedger ledger)
 {
     // What only time cures: a delay of the rules, a limit that is used up. Each try is a line of the audit log.
     private static readonly TimeSpan RefusedPause = TimeSpan.FromMinutes(1);
@@ -26,14 +26,14 @@ internal sealed class PaymentSigning(RequestDesk desk, IChainAccount onChain, Ac
     /// <param name="cancellationToken">Gives up waiting.</param>
     public async Task<Payment> AdvanceAsync(Payment payment, bool isNews, CancellationToken cancellationToken)
     {
-        if (payment.Pending() is not { } version)
+        if (payment.Pending() is not { } version || payment.IsCarried())
             return payment;
         var now = desk.Time.GetUtcNow();
         if (payment.Receipt is not null)
             return await WithdrawAsync(payment, "it is in a block already", cancellationToken);
         if (now > version.Expires && payment.State != PaymentState.Unknown)
             return await ExpireAsync(payment, version, cancellationToken);
-        if (version.RequestId is not { } id)
+        if (version.RequestId is not { } id || payment.AwaitsBatch())
             return payment;
 
         using var turn = await _turns.TakeAsync(id, cancellationToken);
@@ -124,6 +124,8 @@ internal sealed class PaymentSigning(RequestDesk desk, IChainAccount onChain, Ac
     /// <summary>Takes a signature that the caller brings.</summary>
     public async Task<Outcome<Payment>> AcceptAsync(Payment payment, ReadOnlyMemory<byte> bytes)
     {
+        if (payment.Batch?.Carrier is not null)
+            return new Refusal(RefusalCode.WalletSignature, "a batch's transaction is signed under its approvals, and not brought");
         if (payment.Pending() is { } version && onChain.Verify(version, bytes.Span) is { } signed)
         {
             if (await ledger.Siblings.AdmitAsync(payment, signed.Hash!) is { } taken)

@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Model.Effects;
 using VaultGrid.Model.Rules;
 
@@ -58,6 +59,19 @@ internal sealed record PaymentTerms(WalletAccount Account, WalletKey? Key, Addre
     /// <summary>A transaction with a request of its own.</summary>
     public PaymentVersion WithRequest(PaymentVersion version, SigningSubject subject, string purpose, DateTimeOffset now)
     {
+        var request = RequestFor(subject, purpose, version.Expires, version.FeeCeiling, now);
+        return version with { RequestId = request.Request.Id, Request = request.Utf8, Policy = Key!.Policy.Number };
+    }
+
+    /// <summary>A new request of the account's key.</summary>
+    public RequestDocument RequestFor(
+        SigningSubject subject,
+        string purpose,
+        DateTimeOffset expires,
+        UInt256? feeCeiling,
+        DateTimeOffset now
+    )
+    {
         var request = new SignRequest
         {
             Id = RequestId.At(now, RandomNumberGenerator.GetBytes(16)),
@@ -65,20 +79,20 @@ internal sealed record PaymentTerms(WalletAccount Account, WalletKey? Key, Addre
             Clusters = ClusterSet.TryCreate(Key.Clusters, out var several) ? several : null,
             Policy = Key.PolicyHash,
             Revocations = Revocations,
-            Expires = version.Expires,
+            Expires = expires,
             Purpose = purpose,
             Key = Key.Key,
             Path = Path,
             Subject = subject,
-            FeeCeiling = version.FeeCeiling,
+            FeeCeiling = feeCeiling,
         };
-        return version with { RequestId = request.Id, Request = RequestDocument.Of(request).Utf8, Policy = Key.Policy.Number };
+        return RequestDocument.Of(request);
     }
 
     /// <summary>A replacement under the approvals of an earlier transaction; null where they don't cover it, or count no more.</summary>
     public PaymentVersion? UnderApprovalsOf(PaymentVersion approved, PaymentVersion version, DateTimeOffset now)
     {
-        var request = (SignRequest)RequestDocument.Parse(approved.Request.Span).Value.Request;
+        var request = (SignRequest)RequestDocument.ParseApproved(approved.Request.Span).Value.Request;
         if (now >= request.Expires || request.Policy != Key!.PolicyHash || version.FeeCeiling > approved.FeeCeiling)
             return null;
         var bytes = new ReplacementDocument(

@@ -10,7 +10,7 @@ using VaultGrid.Model.Wire;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>Makes an account's payments of orders, and their replacements. It stores nothing.</summary>
-internal sealed class PaymentWriter(
+internal sealed partial class PaymentWriter(
     IGrainFactory grains,
     AuthoritiesView authorities,
     ChainLink chain,

@@ -42,6 +42,15 @@ internal sealed partial class WalletAccountGrain(
     public Task<Answer<WalletAccount>> RepairAsync(CancellationToken cancellationToken) =>
         AtDeskAsync(desk => desk.RepairAsync(cancellationToken), cancellationToken);
 
+    public Task<Answer<BatchReport>> PreviewBatchAsync(OrderBatch order, CancellationToken cancellationToken) =>
+        AtDeskAsync(desk => desk.PreviewBatchAsync(order, cancellationToken), cancellationToken);
+
+    public Task<Answer<BatchReport>> OrderBatchAsync(OrderBatch order, CancellationToken cancellationToken) =>
+        AtDeskAsync(desk => desk.OrderBatchAsync(order, cancellationToken), cancellationToken);
+
+    public Task<Answer<BatchReport>> CancelBatchAsync(ReplacePayment command, CancellationToken cancellationToken) =>
+        AtDeskAsync(desk => desk.CancelBatchAsync(command, cancellationToken), cancellationToken);
+
     public Task WakeAsync(string? payment, CancellationToken cancellationToken) =>
         AtDeskAsync<Nothing>(
             async desk =>

@@ -12,8 +12,11 @@ internal sealed record WalletKey(Hash256 Key, KeyKind Kind, Hash256 PolicyHash, 
     /// <summary>The account that is this key's <c>m</c>, by its old path; null unless an account was imported.</summary>
     public DerivationPath? ImportedPath { get; private init; }
 
-    // Of a shared key, whose accounts anybody can derive.
-    private KeyVersion? Version { get; init; }
+    /// <summary>Of a shared key, whose accounts anybody can derive.</summary>
+    public KeyVersion? Version { get; private init; }
+
+    /// <summary>How many clusters sign together with a dealt key; 1 for a cluster's own.</summary>
+    public int Threshold { get; private init; } = 1;
 
     /// <summary>The key of a name in a cluster.</summary>
     /// <param name="grains">Where to ask.</param>
@@ -34,7 +37,10 @@ internal sealed record WalletKey(Hash256 Key, KeyKind Kind, Hash256 PolicyHash, 
         var found = await grains.GetGrain<IClusterBridgeGrain>(cluster.ToString()).GetKeyAsync(name, cancellationToken);
         if (found.ToOutcome().Is(out var report, out var refusal) && KeyKinds.TryParse(report.Kind, out var kind) && !kind.IsShared())
             return PolicyOf(report.Policy, report.PolicyDocument, known)
-                .Then<WalletKey>(policy => new WalletKey(report.Key, kind, report.Policy, policy, report.Threshold?.Clusters ?? [cluster]));
+                .Then<WalletKey>(policy => new WalletKey(report.Key, kind, report.Policy, policy, report.Threshold?.Clusters ?? [cluster])
+                {
+                    Threshold = report.Threshold?.Threshold ?? 1,
+                });
         if (refusal is { Code: not RefusalCode.KeyUnknown })
             return refusal;
 

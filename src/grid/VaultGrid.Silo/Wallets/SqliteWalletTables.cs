@@ -119,5 +119,6 @@ internal sealed class SqliteWalletTables(string file) : SqliteTablesWithFeed(fil
             CREATE INDEX wallet_deposit_queued ON wallet_movement (account, address, number)
                 WHERE sweep IS NULL AND kind = 'deposit' AND state = 'final' AND reference IS NOT NULL AND spent_in IS NULL;
             """,
+        "CREATE TABLE wallet_batch (account TEXT NOT NULL, id TEXT NOT NULL, record BLOB NOT NULL, PRIMARY KEY (account, id)) STRICT;",
     ];
 }

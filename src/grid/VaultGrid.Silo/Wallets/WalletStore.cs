@@ -26,7 +26,12 @@ internal sealed class WalletStore(ISqlTables tables, IGrainStorageSerializer ser
             CancellationToken.None
         );
 
-    public Task<bool> CommitAsync(WalletAccount account, IReadOnlyList<Payment> payments, params IReadOnlyList<NewEvent> events) =>
+    public Task<bool> CommitAsync(
+        WalletAccount account,
+        IReadOnlyList<Payment> payments,
+        PayoutBatch? batch,
+        IReadOnlyList<NewEvent> events
+    ) =>
         tables.TryWriteAsync(
             new(
                 """
@@ -38,7 +43,7 @@ internal sealed class WalletStore(ISqlTables tables, IGrainStorageSerializer ser
                 ("@watched", account is not { WatchedUntil: null, Alarm: null }),
                 Record(account)
             ),
-            [.. payments.SelectMany(Statements), .. events.Select(news => EventRows.Insert(news, serializer))],
+            [.. payments.SelectMany(Statements), .. Statements(batch), .. events.Select(news => EventRows.Insert(news, serializer))],
             CancellationToken.None
         );
 
@@ -147,6 +152,12 @@ internal sealed class WalletStore(ISqlTables tables, IGrainStorageSerializer ser
             cancellationToken
         );
 
+    public Task<PayoutBatch?> FindBatchAsync(string account, string id, CancellationToken cancellationToken) =>
+        OneAsync<PayoutBatch>(
+            new("SELECT record FROM wallet_batch WHERE account = @account AND id = lower(@id)", ("@account", account), ("@id", id)),
+            cancellationToken
+        );
+
     public Task<IReadOnlyList<Payment>> ListUnderWayAsync(string account, CancellationToken cancellationToken) =>
         AllAsync<Payment>(
             new("SELECT record FROM wallet_payment WHERE account = @account AND under_way", ("@account", account)),
@@ -160,6 +171,21 @@ internal sealed class WalletStore(ISqlTables tables, IGrainStorageSerializer ser
             ("@hash", hash),
             ("@account", account)
         );
+
+    private IEnumerable<SqlStatement> Statements(PayoutBatch? batch)
+    {
+        if (batch is null)
+            yield break;
+        yield return new(
+            """
+            INSERT INTO wallet_batch (account, id, record) VALUES (@account, lower(@id), @record)
+            ON CONFLICT (account, id) DO UPDATE SET record = excluded.record
+            """,
+            ("@account", batch.Account),
+            ("@id", batch.Id),
+            Record(batch)
+        );
+    }
 
     private IEnumerable<SqlStatement> Statements(Payment payment)
     {
@@ -187,6 +213,10 @@ internal sealed class WalletStore(ISqlTables tables, IGrainStorageSerializer ser
             );
         if (payment.Pending()?.RequestId is not { } request)
             yield break;
+
+        // A batch's request leads to its first payout.
+        if (payment is { Batch: { } batch, Versions.Length: 1 })
+            request = batch.Request;
         yield return new(
             "INSERT INTO wallet_request (request, account, number) VALUES (@request, @account, @number) ON CONFLICT DO NOTHING",
             ("@request", request.ToString()),

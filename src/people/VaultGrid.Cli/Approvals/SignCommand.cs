@@ -45,6 +45,11 @@ internal sealed class SignCommand : LeafCommand
                 )
             );
 
+        if (file.Request.Request is SignRequest { Subject: SigningSubject.Batch })
+            throw CommandEndedException.Refused(
+                new Refusal(RefusalCode.RequestAction, "the request is for a batch; 'vaultgrid request execute' carries that out")
+            );
+
         var approvals = _input.ReadApprovals(run).Select(ApprovalFile.ForGrid).ToList();
         if (run.Get(_own) && (approvals.Count > 0 || run.Get(_replace) is not null))
             throw CommandEndedException.Usage(

@@ -16,7 +16,7 @@ internal static class SignatureMatches
                 .DecodeUnsigned(transaction.Unsigned.Span)
                 .OrEnd()
                 .SigningHash,
-            SigningSubject.Document => SigningReader.Read(request, document).OrEnd().Parts[0].Digest,
+            SigningSubject.Document or SigningSubject.Batch => SigningReader.Read(request, document).OrEnd().Parts[0].Digest,
             _ => throw new InvalidOperationException("An unlisted signing subject."),
         };
         if (answer.Digest != digest || answer.KeyPath != request.Path.ToString() || !SignedAsAsked(request, document, answer))

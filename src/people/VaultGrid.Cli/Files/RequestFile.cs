@@ -42,6 +42,7 @@ internal sealed record RequestFile(RequestDocument Request, byte[]? Document)
             request switch
             {
                 DealKeyRequest or RestoreShareRequest or RestoreKeyRequest or ChangeRootRequest => Binary,
+                SignRequest { Subject: SigningSubject.Batch } => Binary,
                 SignRequest { Algorithm: SigningAlgorithm.EthereumTypedData } => "json",
                 SignRequest { Algorithm: SigningAlgorithm.BitcoinTransaction } => "psbt",
                 SignRequest { Algorithm: SigningAlgorithm.EthereumTransaction } => Binary,
@@ -102,6 +103,9 @@ internal sealed record RequestFile(RequestDocument Request, byte[]? Document)
             ),
             SignRequest { Subject: SigningSubject.Document subject } => new NamedDocument("document", subject.Hash, bytes =>
                 Hash256.Sha256(bytes)
+            ),
+            SignRequest { Subject: SigningSubject.Batch batch } => new NamedDocument("list of items", batch.Root, bytes =>
+                BatchDocument.NamedBy(batch, bytes).Then<Hash256>(items => items.Root)
             ),
             SignRequest
             or RetireNodeRequest

@@ -27,7 +27,7 @@ internal static class RequestText
                 .. Subject(file, names).Select(line => (JsonNode)new JsonObject { ["label"] = line.Label, ["value"] = line.Value }),
             ]),
         };
-        if (file.Request.Request is SignRequest sign)
+        if (file.Request.Request is SignRequest { Subject: not SigningSubject.Batch } sign)
             SubjectText.AddTo(json, sign, file.Document, names ?? KnownNames.Usual);
         if (file.Policy is { } document)
             json["document"] = JsonNode.Parse(document);

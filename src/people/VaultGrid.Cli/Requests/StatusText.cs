@@ -55,7 +55,7 @@ internal static class StatusText
         if (status.Message is { } message)
             report.AddAll(HsmText.Signature(Verified(status, message)).Parts);
         if (status.Signatures is not null)
-            report.AddAll(SignedBitcoinText.Lines(status));
+            report.AddAll(SignedBatchText.Lines(status) ?? SignedBitcoinText.Lines(status));
         HsmText.Blamed(report, status.Blamed ?? []);
         if (status.Refusal is { } refusal)
             report.Field("last refusal", $"{refusal.Code}: {refusal.Detail}");

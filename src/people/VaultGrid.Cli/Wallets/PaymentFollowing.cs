@@ -75,6 +75,18 @@ internal sealed class PaymentFollowing(string wait)
         );
     }
 
+    /// <summary>Writes a filed request and its document out for those who approve.</summary>
+    public static async Task WriteRequestAsync(Invocation run, RequestId id, string path)
+    {
+        var status = await run.Grid.GetRequestAsync(id, run.Cancellation).OrEnd();
+        var request = RequestDocument.Parse((status.Request ?? default).Span).OrEnd();
+        var files = new OutputFiles().AddUnlessWritten(path, request.Utf8.Span);
+        if (status.Document is { IsEmpty: false } document)
+            files.AddUnlessWritten(RequestFile.DocumentPath(path, request.Request), document.Span);
+        files.Write();
+        run.Screen.Progress($"each administrator runs: vaultgrid approve {path} --admin-cert FILE --admin-key FILE --submit");
+    }
+
     private async Task HandOutAsync(Invocation run, PaymentStatus payment)
     {
         if (run.Get(_out) is not { } path)
@@ -88,13 +100,7 @@ internal sealed class PaymentFollowing(string wait)
         }
         else if (payment.RequestId is { } id)
         {
-            var status = await run.Grid.GetRequestAsync(id, run.Cancellation).OrEnd();
-            var request = RequestDocument.Parse((status.Request ?? default).Span).OrEnd();
-            var files = new OutputFiles().AddUnlessWritten(path, request.Utf8.Span);
-            if (status.Document is { IsEmpty: false } document)
-                files.AddUnlessWritten(RequestFile.DocumentPath(path, request.Request), document.Span);
-            files.Write();
-            run.Screen.Progress($"each administrator runs: vaultgrid approve {path} --admin-cert FILE --admin-key FILE --submit");
+            await WriteRequestAsync(run, id, path);
         }
         else
         {

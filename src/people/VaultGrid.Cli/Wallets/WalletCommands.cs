@@ -29,6 +29,7 @@ internal static class WalletCommands
             ),
             new WalletCollectCommand(),
             new WalletSweepsCommand(),
+            BatchCommands.Group(),
             new WalletStatusCommand(),
             new WalletSubmitCommand(),
             new WalletReplaceCommand(

@@ -52,6 +52,8 @@ internal static class WalletText
             report.Field("warning", warning);
         if (payment.Nonce is { } nonce)
             report.Field("nonce", nonce);
+        if (payment.Batch is { } batch)
+            report.Field("batch", batch);
         if (payment.RequestId is { } request)
             report.Field("request", request);
         if (payment.Hash is { } hash)

@@ -25,7 +25,7 @@ internal static partial class Mapping
             fee: payment.Receipt is { } paid ? Whole(paid.Fee, payment.Coin) : null,
             feeCeiling: Whole(payment.Versions[^1].FeeCeiling, payment.Coin),
             nonce: (long?)payment.Nonce,
-            requestId: payment.Versions[^1].ApprovedIn ?? payment.Versions[^1].RequestId,
+            requestId: RequestOf(payment),
             unsigned: NullIfEmpty(payment.Pending()?.Transaction ?? default),
             hash: payment.Receipt?.Hash ?? payment.LastSigned()?.Hash,
             block: payment.Receipt is { } receipt ? BlockOf(receipt) : null,
@@ -40,6 +40,7 @@ internal static partial class Mapping
     [MapProperty(nameof(@Payment.Asset.Symbol), nameof(PaymentStatus.Asset))]
     [MapProperty(nameof(@Payment.Asset.Contract), nameof(PaymentStatus.Contract))]
     [MapProperty(nameof(@Payment.Coin.Symbol), nameof(PaymentStatus.Coin))]
+    [MapProperty(nameof(@Payment.Batch.Id), nameof(PaymentStatus.Batch))]
     [MapProperty(nameof(Payment.Moves), nameof(PaymentStatus.Moves), Use = nameof(MovesOf))]
     private static partial PaymentStatus ToStatus(
         Payment payment,

@@ -72,6 +72,8 @@ namespace VaultGrid.Client.Json;
 [JsonSerializable(typeof(Page<SweepStatus>), TypeInfoPropertyName = "SweepPage")]
 [JsonSerializable(typeof(PaymentOrder))]
 [JsonSerializable(typeof(PaymentStatus))]
+[JsonSerializable(typeof(BatchOrder))]
+[JsonSerializable(typeof(BatchStatus))]
 [JsonSerializable(typeof(ReplacementOrder))]
 [JsonSerializable(typeof(SignedPayment))]
 [JsonSerializable(typeof(Page<WalletChain>), TypeInfoPropertyName = "WalletChainPage")]

@@ -26,6 +26,7 @@ internal static class OperationTable
         WalletOperations.Group,
         DepositOperations.Group,
         SweepOperations.Group,
+        BatchOperations.Group,
     ];
 
     public static IEnumerable<IOperation> All => Groups.SelectMany(group => group.Operations);

@@ -85,7 +85,7 @@ public sealed record RequestStatus
     public Hash256? Ceremony { get; init; }
 
     /// <summary>
-    /// The signatures of a Bitcoin document, in the order of its parts, where it asked for them. Of many inputs that several holders sign
+    /// The signatures of a Bitcoin document or of a batch of digests, in order. Of many inputs that several holders sign
     /// there may be some before the request is done: <c>grid.unavailable</c> says how many, and executing it again goes on.
     /// </summary>
     public IReadOnlyList<PartSignatureStatus>? Signatures { get; init; }

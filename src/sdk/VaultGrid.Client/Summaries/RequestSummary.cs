@@ -37,6 +37,14 @@ public static class RequestSummary
         {
             case SignRequest { Subject: SigningSubject.Document named } when named.Hash != Hash256.Sha256(document):
                 return NotNamed("document", named.Hash);
+            case SignRequest { Subject: SigningSubject.Batch } batch:
+                if (!BatchSummary.Lines(batch, document, names).Is(out var items, out var unread))
+                    return unread;
+                Add("key", batch.Key);
+                Add("path", batch.Path);
+                Add("algorithm", batch.Algorithm.Name());
+                items.ForEach(line => Add(line.Label, line.Value));
+                break;
             case SignRequest sign:
                 Add("key", sign.Key);
                 Add("path", sign.Path);

@@ -42,8 +42,10 @@ public static class SubjectText
     {
         if (!names.Read(request, document).Is(out var reading, out var refusal))
             return [(SummaryLine.WarningLabel, Unreadable(refusal))];
+        var isBatch = request.Algorithm == SigningAlgorithm.BitcoinTransaction && reading.Effects.Length > 1;
         return
         [
+            .. BatchSummary.Totals(isBatch ? reading.Effects : [], names.Book),
             .. reading.Effects.Select(effect => (effect.Kind.Name(), effect.Text)),
             .. Carriers(reading).Select(contract => ("by way of", contract)),
             .. Terms(request, document, reading),

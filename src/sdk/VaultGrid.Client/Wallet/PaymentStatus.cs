@@ -60,6 +60,9 @@ public sealed record PaymentStatus
     /// <summary>Its nonce on an EVM chain, which never changes.</summary>
     public long? Nonce { get; init; }
 
+    /// <summary>The id of the batch that it is a payout of. In Bitcoin all its payouts have one hash, and the first has the fee.</summary>
+    public string? Batch { get; init; }
+
     /// <summary>The request that administrators approve; left out where the caller signs.</summary>
     public RequestId? RequestId { get; init; }
 

@@ -33,12 +33,10 @@ public static class PaymentWaiting
     {
         ArgumentNullException.ThrowIfNull(wallet);
         ArgumentNullException.ThrowIfNull(payment);
-        var aim = Array.IndexOf(Way, until);
-        if (aim < 0)
-            throw new ArgumentOutOfRangeException(nameof(until), until, "Not a state on the way to 'final'.");
+        var earlier = StatesBefore(until);
         for (
             var pause = FirstPause;
-            Array.IndexOf(Way, payment.State) is >= 0 and var at && at < aim;
+            earlier.Contains(payment.State);
             pause = TimeSpan.FromTicks(Math.Min(pause.Ticks * 3 / 2, LongestPause.Ticks))
         )
         {
@@ -62,4 +60,9 @@ public static class PaymentWaiting
 
         return payment;
     }
+
+    internal static string[] StatesBefore(string until) =>
+        Array.IndexOf(Way, until) is >= 0 and var aim
+            ? Way[..aim]
+            : throw new ArgumentOutOfRangeException(nameof(until), until, "Not a state on the way to 'final'.");
 }

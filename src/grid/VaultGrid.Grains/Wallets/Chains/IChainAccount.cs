@@ -57,6 +57,9 @@ internal sealed record Transfer(string To, Asset Asset, UInt256? Amount, ReadOnl
 
     /// <summary>The transaction, where the caller built it.</summary>
     public BuiltTransaction? Built { get; init; }
+
+    /// <summary>In Bitcoin, the exact amounts that the same transaction pays besides.</summary>
+    public IReadOnlyList<Transfer> Others { get; init; } = [];
 }
 
 /// <summary>An unsigned transaction, what it pays, and the most that the chain takes for it.</summary>

@@ -41,7 +41,7 @@ internal sealed class UtxoAccount(BitcoinChain chain, BitcoinAccount account, Ac
     {
         if (!transfer.Data.IsEmpty)
             return new Refusal(RefusalCode.InputMalformed, "call data is for contracts on EVM chains");
-        if (transfer.Amount > TransactionOutput.MostAmount)
+        if (transfer.Others.Append(transfer).Any(one => one.Amount > TransactionOutput.MostAmount))
             return new Refusal(
                 RefusalCode.InputMalformed,
                 "the amount is more than all bitcoin there are; amounts are in BTC, not in satoshi"
@@ -59,7 +59,13 @@ internal sealed class UtxoAccount(BitcoinChain chain, BitcoinAccount account, Ac
         };
         var built = await (
             transfer.Coins.Length > 0 ? chain.PrepareGatheringAsync(Account, [.. transfer.Coins.Select(OutputOf)], terms, cancellationToken)
-            : transfer.Amount is { } amount ? chain.PrepareAsync(Account, [new Payee(to, Satoshi(amount))], terms, cancellationToken)
+            : transfer.Amount is { } amount
+                ? chain.PrepareAsync(
+                    Account,
+                    [new Payee(to, Satoshi(amount)), .. transfer.Others.Select(PayeeOf)],
+                    terms,
+                    cancellationToken
+                )
             : chain.PrepareSweepAsync(Account, to, terms, cancellationToken)
         );
         if (!built.Is(out var prepared, out refusal))
@@ -213,6 +219,8 @@ internal sealed class UtxoAccount(BitcoinChain chain, BitcoinAccount account, Ac
         var wayOut = waiting.Cancels || signed.Outputs.Length > 1 ? "wait, or speed it up" : "wait, or cancel it and pay again";
         return $"it pays {new FeeRate(fee * 1000 / (ulong)signed.VirtualSize)}, less than the nodes estimate for the next blocks; {wayOut}";
     }
+
+    private static Payee PayeeOf(Transfer transfer) => new(BitcoinAddress.Parse(transfer.To).Value.Script, Satoshi(transfer.Amount!.Value));
 
     private static string LeftBehind(IReadOnlyList<Coin> coins)
     {

@@ -8,12 +8,13 @@ const headlines = new Map();
 
 export const read = id => get(`/console/api/requests/${id}`);
 export const isEffect = line => EFFECTS.includes(line.label);
+export const isTotal = line => line.label === 'total';
 export const titleOf = action => action === 'sign' ? 'Signature' : capital(action.replaceAll('-', ' '));
 
 async function headlineOf(id) {
   const reading = await optional(read(id));
   if (!reading) return {};
-  const [first, ...more] = reading.lines.filter(isEffect).map(({ value }) => value.length > HEADLINE ? `${value.slice(0, HEADLINE)}…` : value);
+  const [first, ...more] = reading.lines.filter(reading.lines.some(isTotal) ? isTotal : isEffect).map(({ value }) => value.length > HEADLINE ? `${value.slice(0, HEADLINE)}…` : value);
   return { effect: more.length > 0 ? `${first}, and ${more.length} more` : first, purpose: reading.purpose, warns: reading.lines.some(line => line.isWarning) };
 }
 

@@ -59,4 +59,20 @@ internal sealed partial class WalletClient(IOperationTransport transport) : IWal
 
     public Task<Outcome<WalletAccountStatus>> RepairAccountAsync(string account, CancellationToken cancellationToken) =>
         transport.SendAsync(WalletOperations.RepairWalletAccount, account, cancellationToken);
+
+    public Task<Outcome<BatchStatus>> PreviewBatchAsync(string account, BatchOrder order, CancellationToken cancellationToken) =>
+        transport.SendAsync(BatchOperations.PreviewBatch, (account, order), cancellationToken);
+
+    public Task<Outcome<BatchStatus>> SendBatchAsync(string account, BatchOrder order, CancellationToken cancellationToken) =>
+        transport.SendAsync(BatchOperations.SendBatch, (account, order), cancellationToken);
+
+    public Task<Outcome<BatchStatus>> GetBatchAsync(string account, string batch, CancellationToken cancellationToken) =>
+        transport.SendAsync(BatchOperations.GetBatch, (account, batch), cancellationToken);
+
+    public Task<Outcome<BatchStatus>> CancelBatchAsync(
+        string account,
+        string batch,
+        ReplacementOrder order,
+        CancellationToken cancellationToken
+    ) => transport.SendAsync(BatchOperations.CancelBatch, (account, batch, order), cancellationToken);
 }

@@ -4,7 +4,7 @@ import { jsonOf } from '../bytes.js';
 import { stages } from '../charts.js';
 import { announce, h } from '../dom.js';
 import { aside, badge, capital, card, code, columns, count, facts, failure, hash, heading, link, notice, row, sentence, summary, time, who } from '../parts.js';
-import { isEffect, read, titleOf } from '../readings.js';
+import { isEffect, isTotal, read, titleOf } from '../readings.js';
 
 const PAYMENT_STAGES = { unsigned: 'Ordered', signed: 'Signed', sent: 'Sent', included: 'In a block', final: 'Final' };
 
@@ -48,6 +48,8 @@ const paymentCard = (payment, reading) => card(['Payment ', badge(payment.state)
     Fee: payment.fee && `${payment.fee} ${payment.coin}`,
   }));
 
+const batchCard = payout => card('Batch', facts({ Account: link(`wallet/${payout.account}`, payout.account), Id: code(payout.batch) }));
+
 export default async function ({ args: [id], live }) {
   const reading = await read(id);
   const policy = reading.policy && jsonOf(reading.policy);
@@ -62,18 +64,20 @@ export default async function ({ args: [id], live }) {
     if (status.state === 'open' && !approving.firstChild) approving.append(approvalCard(status, reading, policy, () => standing.refresh()));
     if (status.state !== 'open' && approving.contains(document.activeElement)) document.querySelector('h1').focus();
     approving.hidden = status.state !== 'open';
-    const news = `The request is ${status.state} with ${count(status.approvals, 'approval')}.${payment ? ` The payment is ${payment.state}.` : ''}`;
+    const news = `The request is ${status.state} with ${count(status.approvals, 'approval')}.${payment && !payment.batch ? ` The payment is ${payment.state}.` : ''}`;
     if (news !== told) announce(told = news);
-    return [payment && paymentCard(payment, reading), progress(status, policy)];
+    return [payment && (payment.batch ? batchCard(payment) : paymentCard(payment, reading)), progress(status, policy)];
   }, 1500);
 
+  const effects = reading.lines.filter(isEffect).map(line => h('p', { class: 'effect' }, sentence(line.value)));
+  const terms = summary(reading.lines.filter(line => !isEffect(line)));
   return [
     heading(titleOf(reading.action), policy && `Key ${policy.keyId} · `, 'Request ', code(id)),
     columns(
       h('div', { class: 'stack' },
         card('What it does',
-          reading.lines.filter(isEffect).map(line => h('p', { class: 'effect' }, sentence(line.value))),
-          summary(reading.lines.filter(line => !isEffect(line))),
+          // Totals and warnings must not stand below a thousand payees.
+          reading.lines.some(isTotal) ? [terms, effects] : [effects, terms],
           h('blockquote', {}, h('p', {}, reading.purpose), aside('The requester’s words. Nobody checked them.'))),
         standing),
       approving),

@@ -1,0 +1,32 @@
+using VaultGrid.Grains.Wallets;
+
+namespace VaultGrid.Grains.Bridges;
+
+/// <content>Batches of payouts.</content>
+internal sealed partial class WalletBridgeGrain
+{
+    public Task<Answer<BatchReport>> PreviewBatchAsync(string account, OrderBatch order, CancellationToken cancellationToken) =>
+        EnterBatchAsync(account, order.Id, grain => grain.PreviewBatchAsync(order, cancellationToken));
+
+    public Task<Answer<BatchReport>> OrderBatchAsync(string account, OrderBatch order, CancellationToken cancellationToken) =>
+        EnterBatchAsync(account, order.Id, grain => grain.OrderBatchAsync(order, cancellationToken));
+
+    public Task<Answer<BatchReport>> CancelBatchAsync(string account, ReplacePayment command, CancellationToken cancellationToken) =>
+        EnterBatchAsync(account, command.Id, grain => grain.CancelBatchAsync(command, cancellationToken));
+
+    public Task<Answer<BatchReport>> GetBatchAsync(string account, string batch, CancellationToken cancellationToken) =>
+        EnterBatchAsync(account, batch, async _ =>
+            await Payouts.ReportAsync(store, account, batch, cancellationToken) is { } found && found.Batch.Id == batch
+                ? found with
+                {
+                    Payouts = [.. found.Payouts.Select(Told)],
+                }
+                : Payouts.NoBatch(account, batch)
+        );
+
+    private async Task<Answer<BatchReport>> EnterBatchAsync(
+        string account,
+        string batch,
+        Func<IWalletAccountGrain, Task<Answer<BatchReport>>> call
+    ) => WalletNames.CheckId(batch, "a batch's id") is { } misnamed ? misnamed : await EnterAsync(account, null, call);
+}

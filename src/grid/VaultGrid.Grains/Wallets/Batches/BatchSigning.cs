@@ -1,0 +1,84 @@
+using VaultGrid.Grains.Approvals;
+
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>
+/// Brings an account's batches on an EVM chain to their signatures: files the request, has each payout signed once it has its approvals,
+/// and closes the request after the last. Each step starts from what is stored, so any may be repeated after a crash.
+/// </summary>
+internal sealed class BatchSigning(RequestDesk desk, AccountLedger ledger, PaymentSigning signing, PaymentSending sending)
+{
+    // Without a new approval only time helps: a delay of the rules, a limit that is used up. Each try is a line of the audit log.
+    private static readonly TimeSpan Pause = TimeSpan.FromMinutes(1);
+
+    private readonly Turns _turns = new();
+
+    // The batches whose requests are open, each with the version of its request's row at the last whole try.
+    private readonly Dictionary<BatchPlace, (long Version, DateTimeOffset At)?> _open = [];
+
+    /// <summary>Takes every batch as far as it can go.</summary>
+    public Task AdvanceAsync(CancellationToken cancellationToken) =>
+        _turns.TakeAsync(async () =>
+        {
+            foreach (var payout in ledger.UnderWay.Where(payment => payment.AwaitsBatch()).OrderBy(payment => payment.Number))
+                _open.TryAdd(payout.Batch!, null);
+            foreach (var batch in _open.Keys.ToList())
+            {
+                if (Waiting(batch).Count > 0)
+                    await SignAsync(batch, cancellationToken);
+                if (Waiting(batch).Count > 0)
+                    continue;
+                await desk.GrainOf(batch.Request).ExecuteAsync(cancellationToken);
+                _open.Remove(batch);
+            }
+
+            return true;
+        });
+
+    /// <summary>Files a batch's request, unless it is filed. Answers why it could not be, if it could not.</summary>
+    public async Task<Refusal?> FileAsync(string id, CancellationToken cancellationToken)
+    {
+        var batch = (await ledger.FindBatchAsync(id))!;
+        _open.TryAdd(new BatchPlace(batch.Id, batch.RequestId, Carrier: null), null);
+        var command = new SubmitRequest(batch.Request, batch.Document, batch.Caller);
+        return (await desk.SubmitAsync(batch.RequestId, command, cancellationToken)).Refusal?.ToRefusal();
+    }
+
+    private List<Payment> Waiting(BatchPlace batch) =>
+        [.. ledger.UnderWay.Where(payment => payment.Batch == batch && payment.AwaitsBatch()).OrderBy(payment => payment.Number)];
+
+    private async Task SignAsync(BatchPlace batch, CancellationToken cancellationToken)
+    {
+        var record = await desk.Records.FindAsync(batch.Request, cancellationToken);
+        if (record.Report is null)
+        {
+            if (await FileAsync(batch.Id, cancellationToken) is { } unfiled)
+                await ledger.ChangeAsync([.. Waiting(batch).Select(payout => (payout, payout with { Detail = unfiled.Detail }))]);
+            return;
+        }
+
+        var now = desk.Time.GetUtcNow();
+        if (record.Approvals.IsEmpty || (_open[batch] is { } last && last.Version == record.Version && now.IsWithin(Pause, last.At)))
+            return;
+
+        var (approved, lacking) = (new List<Payment>(), new List<(Payment, Payment)>());
+        foreach (var payout in Waiting(batch))
+        {
+            if (await signing.LackAsync(payout, record.Approvals, cancellationToken) is { } lack)
+                lacking.Add((payout, payout with { Detail = lack }));
+            else
+                approved.Add(payout);
+        }
+
+        await ledger.ChangeAsync(lacking);
+        foreach (var some in approved.Chunk(WalletLimits.Questions))
+        {
+            var answered = await Task.WhenAll(some.Select(payout => signing.SignItemAsync(payout, record.Approvals, cancellationToken)));
+            await sending.SendAsync();
+            if (answered.Contains(false))
+                return;
+        }
+
+        _open[batch] = (record.Version, now);
+    }
+}

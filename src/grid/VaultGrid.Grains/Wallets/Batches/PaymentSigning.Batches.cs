@@ -1,0 +1,33 @@
+namespace VaultGrid.Grains.Wallets;
+
+/// <content>Payouts that are items of a batch's request.</content>
+internal sealed partial class PaymentSigning
+{
+    /// <summary>What a payout lacks of its batch's approvals; null where an enclave is worth asking.</summary>
+    public Task<string?> LackAsync(Payment payout, ImmutableArray<GivenApproval> approvals, CancellationToken cancellationToken) =>
+        LackAsync(payout.Versions[0], approvals, cancellationToken);
+
+    /// <summary>
+    /// Has a payout signed under its batch's approvals. Its item is filed under an id of its own, so one that was withdrawn stays unsigned.
+    /// </summary>
+    /// <returns>False where the grid could not answer, and is worth asking again soon.</returns>
+    public async Task<bool> SignItemAsync(Payment payout, ImmutableArray<GivenApproval> approvals, CancellationToken cancellationToken)
+    {
+        var version = payout.Versions[0];
+        var id = version.RequestId!.Value;
+        using var turn = await _turns.TakeAsync(id, cancellationToken);
+        var command = new ExecuteRequest(SubmissionOf(payout, version), approvals);
+        var answer = await desk.GrainOf(id).ExecuteApprovedAsync(command, cancellationToken);
+        if ((answer.Value ?? (await desk.Records.FindAsync(id, cancellationToken)).Report) is { State: not RequestState.Open } closed)
+        {
+            await CloseAsync(payout, version, closed);
+            return true;
+        }
+
+        var isLost = answer.Refusal!.ToRefusal().Code.IsRetriable();
+        if (isLost)
+            await MarkPerhapsSignedAsync(payout, version);
+        await NoteAsync(payout, version, answer.Refusal.Detail);
+        return !isLost;
+    }
+}

@@ -1,0 +1,223 @@
+using System.Text;
+using VaultGrid.Model.Json;
+using VaultGrid.Model.Wire;
+
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>A batch and its payouts, before they are stored.</summary>
+internal sealed record WrittenBatch(PayoutBatch Batch, IReadOnlyList<Payment> Payouts);
+
+/// <content>Makes the payouts of a batch.</content>
+internal sealed partial class PaymentWriter
+{
+    /// <summary>The order as it was spelt, by which a repetition is known.</summary>
+    public static Hash256 HashOf(OrderBatch batch) =>
+        Hash256.Of(
+            "batch-order",
+            new WireWriter()
+                .List(batch.Payouts, (to, payout) => to.Bytes(Encoding.UTF8.GetBytes(payout.Id)).Hash(HashOf(OrderOf(batch, payout))))
+                .Written
+        );
+
+    /// <summary>As <see cref="PrepareAsync"/>, for a batch. One payout that is refused refuses all.</summary>
+    public async Task<Outcome<Func<Outcome<WrittenBatch>>>> PrepareBatchAsync(OrderBatch batch, CancellationToken cancellationToken)
+    {
+        batch = batch with { Purpose = PlainText.Tidy(batch.Purpose ?? $"batch {batch.Id} of {ledger.Account.Name}") };
+        if (Check(batch) is { } wrong)
+            return wrong;
+        if (!(await TermsAsync(cancellationToken)).Is(out var terms, out var refusal))
+            return refusal;
+        if (terms.Key is null)
+            return new Refusal(RefusalCode.InputUnsupported, "administrators approve a batch, so its account needs a key of the grid");
+
+        var lines = new List<PayoutLine>();
+        foreach (var payout in batch.Payouts)
+        {
+            if (!LineOf(OrderOf(batch, payout), terms).Is(out var line, out refusal))
+                return refusal.Of(payout.Id);
+            lines.Add(line);
+        }
+
+        var drafted = await (
+            onChain is EvmAccount evm
+                ? DraftEachAsync(evm, batch, terms, lines, cancellationToken)
+                : DraftTogetherAsync(batch, terms, lines, cancellationToken)
+        );
+        if (!drafted.Is(out var make, out refusal) || terms.Rules is null)
+            return drafted;
+
+        // Limits don't depend on nonces or coins, so a trial tells.
+        if (!make().Is(out var trial, out refusal))
+            return refusal;
+        return ScreenLimits(trial, terms, await LimitRoom.OfAsync(grains, terms.Key, cancellationToken)) is { } unheld ? unheld : drafted;
+    }
+
+    private static OrderPayment OrderOf(OrderBatch batch, OrderPayout payout) =>
+        new(
+            payout.Id,
+            payout.To,
+            payout.Amount ?? "",
+            batch.Caller,
+            payout.Asset,
+            Purpose: payout.Purpose is { } own ? PlainText.Tidy(own) : batch.Purpose,
+            FeeCeiling: batch.FeeCeiling,
+            Expires: batch.Expires,
+            // The batch's request is written once all its transactions are known.
+            CallerSigns: true,
+            Unlisted: batch.Unlisted
+        )
+        {
+            RaiseFees = batch.RaiseFees,
+        };
+
+    private Refusal? Check(OrderBatch batch)
+    {
+        if (batch.Payouts.Length is 0 or > BatchDocument.Limit)
+            return new Refusal(RefusalCode.InputMalformed, $"a batch has 1 to {BatchDocument.Limit} payouts, not {batch.Payouts.Length}");
+        var ids = new HashSet<string>(WalletNames.Same);
+        foreach (var (index, payout) in batch.Payouts.Index())
+        {
+            if (WalletNames.CheckId(payout.Id, $"the id of payout {index + 1}") is { } misnamed)
+                return misnamed;
+            if (!ids.Add(payout.Id))
+                return new Refusal(RefusalCode.InputMalformed, "another payout of the batch has this id").Of(payout.Id);
+        }
+
+        return Check(OrderOf(batch, batch.Payouts[0] with { Purpose = null }));
+    }
+
+    private Outcome<PayoutLine> LineOf(OrderPayment order, PaymentTerms terms)
+    {
+        if (Check(order) is { } wrong)
+            return wrong;
+        if (!terms.Book.Find(order.To).Is(out var payee, out var refusal))
+            return refusal;
+        if (!TransferOf(order, payee.Address, terms).Is(out var transfer, out refusal))
+            return refusal;
+        if (transfer.Amount is { IsZero: true })
+            return new Refusal(RefusalCode.InputMalformed, "its amount is 0: leave it out");
+        if (terms.Book.Exists && payee.Lists.IsEmpty && payee.Address != ledger.Account.Address && !order.Unlisted)
+            return new Refusal(RefusalCode.WalletPayee, $"{payee.Address} is not in the address book");
+        return new PayoutLine(order, transfer with { Caller = order.Caller }, payee.Name);
+    }
+
+    private async Task<Outcome<Func<Outcome<WrittenBatch>>>> DraftEachAsync(
+        EvmAccount evm,
+        OrderBatch batch,
+        PaymentTerms terms,
+        List<PayoutLine> lines,
+        CancellationToken cancellationToken
+    )
+    {
+        var drafted = await evm.DraftAllAsync([.. lines.Select(line => (line.Order.Id, line.Transfer))], cancellationToken);
+        if (!drafted.Is(out var place, out var refusal))
+            return refusal;
+        return new Func<Outcome<WrittenBatch>>(() => place().Then(drafts => WriteEach(batch, terms, lines, drafts)));
+    }
+
+    private Outcome<WrittenBatch> WriteEach(OrderBatch batch, PaymentTerms terms, List<PayoutLine> lines, List<Draft> drafts)
+    {
+        var payments = new List<Payment>();
+        foreach (var (line, draft) in lines.Zip(drafts))
+        {
+            if (!Write(line.Order, terms, line.Transfer, line.Payee, draft).Is(out var payment, out var refusal))
+                return refusal.Of(line.Order.Id);
+            payments.Add(payment);
+        }
+
+        var (first, expires) = (payments[0], payments[0].Versions[0].Expires);
+        var items = new BatchDocument(payments.Select(one => new BatchItem(one.Versions[0].Transaction, one.Versions[0].FeeCeiling)));
+        var subject = items.SubjectFor(SigningAlgorithm.EthereumTransaction);
+        var request = terms.RequestFor(subject, batch.Purpose!, expires, feeCeiling: null, first.Ordered);
+        var record = RecordOf(batch, first, request.Request.Id) with { Request = request.Utf8, Document = items.ToBytes() };
+        return new WrittenBatch(record, [.. payments.Select(AsItem)]);
+
+        Payment AsItem(Payment payment, int index) =>
+            payment with
+            {
+                Number = first.Number + index,
+                Detail = "waits for approvals",
+                Batch = new BatchPlace(batch.Id, record.RequestId, Carrier: null),
+                Versions =
+                [
+                    payment.Versions[0] with
+                    {
+                        RequestId = BatchItemDocument.IdOf(request.Hash, index),
+                        Request = items.ItemAt(request.Utf8, index).ToBytes(),
+                        Policy = terms.Key!.Policy.Number,
+                        Expires = expires,
+                    },
+                ],
+            };
+    }
+
+    private async Task<Outcome<Func<Outcome<WrittenBatch>>>> DraftTogetherAsync(
+        OrderBatch batch,
+        PaymentTerms terms,
+        List<PayoutLine> lines,
+        CancellationToken cancellationToken
+    )
+    {
+        var all = lines[0].Transfer with { Others = [.. lines.Skip(1).Select(line => line.Transfer)] };
+        if (!(await onChain.DraftAsync(all, cancellationToken)).Is(out var place, out var refusal))
+            return refusal;
+        var order = lines[0].Order with { Purpose = batch.Purpose, CallerSigns = false };
+        return new Func<Outcome<WrittenBatch>>(() =>
+            place().Then(draft => Write(order, terms, all, lines[0].Payee, draft)).Then<WrittenBatch>(whole => Split(batch, lines, whole))
+        );
+    }
+
+    private WrittenBatch Split(OrderBatch batch, List<PayoutLine> lines, Payment whole)
+    {
+        var record = RecordOf(batch, whole, whole.Versions[0].RequestId!.Value);
+        return new WrittenBatch(record, [.. lines.Select(PayoutOf)]);
+
+        Payment PayoutOf(PayoutLine line, int index)
+        {
+            var (transfer, amount) = (line.Transfer, line.Transfer.Amount!.Value);
+            var payout = whole with
+            {
+                Id = line.Order.Id,
+                Number = whole.Number + index,
+                Order = HashOf(line.Order),
+                To = transfer.To,
+                Payee = line.Payee,
+                Amount = amount,
+                Purpose = line.Order.Purpose!,
+                Effects = [$"pays {chain.Coin.Words(amount)} to {transfer.To}"],
+                Batch = new BatchPlace(batch.Id, record.RequestId, Carrier: whole.Id),
+            };
+            return index == 0 ? payout : payout.Mirroring(whole) with { Warnings = [] };
+        }
+    }
+
+    private static PayoutBatch RecordOf(OrderBatch batch, Payment first, RequestId request) =>
+        new()
+        {
+            Account = first.Account,
+            Id = batch.Id,
+            Order = HashOf(batch),
+            First = first.Number,
+            Count = batch.Payouts.Length,
+            Purpose = batch.Purpose!,
+            RequestId = request,
+            Coin = first.Coin,
+            Caller = batch.Caller,
+            Ordered = first.Ordered,
+        };
+
+    private Refusal? ScreenLimits(WrittenBatch batch, PaymentTerms terms, LimitRoom room)
+    {
+        foreach (var payout in batch.Payouts.Where(payout => !payout.IsCarried()))
+        {
+            var transaction = payout.Versions[0].Transaction;
+            var reading = terms.Explain(onChain.SubjectOf(transaction), transaction).Value;
+            if (room.Take(reading, ledger.Account.Address, payout.Ordered) is { } unheld)
+                return payout.Batch!.Carrier is null ? unheld.Of(payout.Id) : unheld;
+        }
+
+        return null;
+    }
+
+    private sealed record PayoutLine(OrderPayment Order, Transfer Transfer, string? Payee);
+}

@@ -1,0 +1,48 @@
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>
+/// Payments that belong to a batch. On an EVM chain each has a transaction of its own, an item of the batch's request. In Bitcoin the first
+/// carries the one transaction, and the others mirror it.
+/// </summary>
+internal static class Payouts
+{
+    /// <summary>True where another payout has its transaction.</summary>
+    public static bool IsCarried(this Payment payment) => payment.Batch?.Carrier is { } carrier && carrier != payment.Id;
+
+    /// <summary>True where its first signature is to come from an item of its batch's request.</summary>
+    public static bool AwaitsBatch(this Payment payment) => payment.Batch is { Carrier: null } && payment.AwaitsApprovals();
+
+    /// <summary>A carried payout in its carrier's state. The fee stays with the carrier, so that sums count it once.</summary>
+    public static Payment Mirroring(this Payment payout, Payment carrier) =>
+        payout with
+        {
+            State = carrier.State,
+            Detail = carrier.Detail,
+            Hindrance = carrier.Hindrance,
+            Versions = [.. carrier.WithoutBytes().Versions.Select(version => version with { MaxFee = 0, FeeCeiling = 0 })],
+            Receipt = carrier.Receipt is { } receipt ? receipt with { Fee = 0 } : null,
+            FreesId = carrier.FreesId,
+            Changed = carrier.Changed,
+        };
+
+    /// <summary>A refusal that names the payout at fault.</summary>
+    public static Refusal Of(this Refusal refusal, string payout) => refusal with { Detail = $"payout '{payout}': {refusal.Detail}" };
+
+    public static Refusal NoBatch(string account, string id) =>
+        new(RefusalCode.ResourceUnknown, $"the account '{account}' has no batch '{id}'");
+
+    public static BatchReport Report(PayoutBatch batch, IEnumerable<Payment> payouts) =>
+        new(batch with { Request = default, Document = default }, [.. payouts.Select(payout => payout.WithoutBytes())]);
+
+    /// <summary>A stored batch, whatever the case of its id. A payout whose id was freed and ordered again has left it.</summary>
+    public static async Task<BatchReport?> ReportAsync(IWalletStore store, string account, string id, CancellationToken cancellationToken)
+    {
+        if (await store.FindBatchAsync(account, id, cancellationToken) is not { } batch)
+            return null;
+        var newestFirst = await store.ListPaymentsAsync(account, batch.First + batch.Count, batch.Count, cancellationToken);
+        return Report(batch, newestFirst.Where(payment => payment.Number >= batch.First).Reverse());
+    }
+
+    /// <summary>True where nothing of it was signed and every id was given back, so that its own id is free too.</summary>
+    public static bool FreesId(this BatchReport report) => report.Payouts.All(payout => payout.FreesId);
+}

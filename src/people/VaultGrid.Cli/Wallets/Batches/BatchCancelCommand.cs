@@ -1,0 +1,43 @@
+using System.CommandLine;
+using VaultGrid.Client;
+
+namespace VaultGrid.Cli.Wallets;
+
+internal sealed class BatchCancelCommand : LeafCommand
+{
+    private readonly Argument<string> _account = WalletCommands.Account();
+    private readonly Argument<string> _id = BatchCommands.Batch();
+    private readonly Option<string?> _ceiling = new("--fee-ceiling")
+    {
+        Description = "A higher ceiling for each cancellation, in the chain's coin; administrators approve each",
+        HelpName = "AMOUNT",
+    };
+    private readonly Option<bool> _freeId = new("--free-id")
+    {
+        Description = "Only drop payouts that are not signed, and let their ids be ordered again",
+    };
+    private readonly Option<bool> _giveUp = new("--give-up")
+    {
+        Description = "Stop following payouts whose state is 'unknown', paid or not",
+    };
+
+    public BatchCancelCommand()
+        : base("cancel", "Cancel each payout of a batch that is in no block", "vaultgrid wallet batch cancel treasury payroll-03")
+    {
+        Arguments.Add(_account);
+        Arguments.Add(_id);
+        foreach (var option in new Option[] { _ceiling, _freeId, _giveUp })
+            Options.Add(option);
+    }
+
+    protected override async Task<Report> RunAsync(Invocation run)
+    {
+        var order = new ReplacementOrder
+        {
+            FeeCeiling = run.Get(_ceiling),
+            FreeId = run.Get(_freeId),
+            GiveUp = run.Get(_giveUp),
+        };
+        return BatchText.Report(await run.Grid.Wallet.CancelBatchAsync(run.Get(_account), run.Get(_id), order, run.Cancellation).OrEnd());
+    }
+}

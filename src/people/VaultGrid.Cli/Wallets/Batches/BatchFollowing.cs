@@ -1,0 +1,83 @@
+using System.CommandLine;
+using VaultGrid.Cli.Ca;
+using VaultGrid.Cli.Files;
+using VaultGrid.Client;
+
+namespace VaultGrid.Cli.Wallets;
+
+/// <summary>What commands do with a batch that is under way: write its request out for those who approve, and wait.</summary>
+internal sealed class BatchFollowing(string wait)
+{
+    private readonly Option<string> _wait = new Option<string>("--wait")
+    {
+        Description = "Until when to wait, for every payout: none, sent, included or final",
+        HelpName = "STATE",
+        DefaultValueFactory = _ => wait,
+    }.Among(PaymentFollowing.NoWait, PaymentStates.Sent, PaymentStates.Included, PaymentStates.Final);
+
+    private readonly Option<TimeSpan?> _waitFor = Inputs.Span(
+        "--wait-for",
+        "Stop waiting after this long; the batch goes on [default: no limit]"
+    );
+    private readonly Option<string?> _out = new("--out") { Description = "Where the request to approve goes", HelpName = "FILE" };
+
+    public IEnumerable<Option> All => [_wait, _waitFor, _out];
+
+    /// <summary>To be called before a batch is ordered. The file may exist where the order is a repetition.</summary>
+    public async Task CheckAsync(Invocation run, string account, string batch)
+    {
+        if (run.Get(_out) is not { } path)
+            return;
+        if (!File.Exists(path) || (await run.Grid.Wallet.GetBatchAsync(account, batch, run.Cancellation)).Refusal is not null)
+            _ = OutputFiles.Check(path);
+    }
+
+    /// <summary>Follows a batch. A command that waits fails where a payout ends unpaid or is unknown.</summary>
+    public async Task<Report> WatchAsync(Invocation run, BatchStatus batch)
+    {
+        if (batch.State == BatchStates.Unsigned)
+            await HandOutAsync(run, batch);
+        if (run.Get(_wait) == PaymentFollowing.NoWait)
+            return BatchText.Report(batch);
+
+        batch = await WaitAsync(run, batch);
+        var isPaid = batch.Payouts.All(payout => payout.State is PaymentStates.Sent or PaymentStates.Included or PaymentStates.Final);
+        return BatchText.Report(batch, isPaid ? ExitCode.Done : ExitCode.Refused);
+    }
+
+    private async Task HandOutAsync(Invocation run, BatchStatus batch)
+    {
+        if (run.Get(_out) is { } path)
+            await PaymentFollowing.WriteRequestAsync(run, batch.RequestId, path);
+        else
+            run.Screen.Progress(
+                $"administrators approve request {batch.RequestId} in the console, or as a file: "
+                    + $"vaultgrid wallet batch status {batch.Account} {batch.Id} --out FILE"
+            );
+    }
+
+    private async Task<BatchStatus> WaitAsync(Invocation run, BatchStatus batch)
+    {
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(run.Cancellation);
+        if (run.Get(_waitFor) is { } limit)
+            timeout.CancelAfter(TimeSpan.FromMilliseconds(Math.Min(limit.TotalMilliseconds, int.MaxValue)));
+        try
+        {
+            return await run.Grid.Wallet.WaitAsync(batch, run.Get(_wait), new Lines(run.Screen), timeout.Token).OrEnd();
+        }
+        catch (OperationCanceledException) when (timeout.IsCancellationRequested)
+        {
+            throw new CommandEndedException(
+                ExitCode.Refused,
+                "cancelled",
+                $"stopped waiting; batch {batch.Id} goes on",
+                $"don't order it under another id: 'vaultgrid wallet batch status {batch.Account} {batch.Id}' shows it"
+            );
+        }
+    }
+
+    private sealed class Lines(Screen screen) : IProgress<BatchStatus>
+    {
+        public void Report(BatchStatus value) => screen.Progress(BatchText.StateOf(value));
+    }
+}

@@ -1,0 +1,98 @@
+using System.CommandLine;
+using VaultGrid.Cli.Ca;
+using VaultGrid.Cli.Files;
+using VaultGrid.Client;
+
+namespace VaultGrid.Cli.Wallets;
+
+internal sealed class BatchSendCommand : LeafCommand
+{
+    private const string Point = "point",
+        Comma = "comma";
+
+    private readonly Argument<string> _account = WalletCommands.Account();
+    private readonly Argument<string> _file = new("FILE")
+    {
+        Description = "CSV with the columns to and amount; optionally id, asset, purpose",
+    };
+    private readonly Option<string> _id = new("--id")
+    {
+        Description = "Your name for the batch; the same id is never paid twice",
+        HelpName = "ID",
+        Required = true,
+    };
+    private readonly Option<string?> _asset = new("--asset")
+    {
+        Description = "The asset of rows that name none [default: the chain's coin]",
+        HelpName = "SYMBOL",
+    };
+    private readonly Option<string> _decimal = new Option<string>("--decimal")
+    {
+        Description = "The file's decimal mark, point or comma [default: what its amounts show]",
+        HelpName = "MARK",
+    }.Among(Point, Comma);
+    private readonly Option<string?> _purpose = new("--purpose") { Description = "What it is for; approvers see it", HelpName = "TEXT" };
+    private readonly Option<string?> _ceiling = new("--fee-ceiling")
+    {
+        Description = "Most that the chain may take for each transaction, speeding up included [default: four times the fee]",
+        HelpName = "AMOUNT",
+    };
+    private readonly Option<TimeSpan?> _expires = Inputs.Span(
+        "--expires",
+        "When payouts are dropped unless they are signed, at most 7d [default: 24h, and as long as rules have a signature wait]"
+    );
+    private readonly Option<bool> _unlisted = new("--unlisted")
+    {
+        Description = "Pay addresses that the address book lacks, where the key's rules allow that",
+    };
+    private readonly Option<bool> _raiseFees = new("--raise-fees")
+    {
+        Description = "Speed up transactions that offer too little, up to their fee ceilings",
+    };
+    private readonly Option<bool> _dryRun = new("--dry-run") { Description = "Build and check it, and order nothing" };
+    private readonly BatchFollowing _following = new(PaymentStates.Final);
+
+    public BatchSendCommand()
+        : base(
+            "send",
+            "Pay the rows of a CSV file: files one request for all, waits for approvals and until they are final",
+            "vaultgrid wallet batch send treasury payouts.csv --id payroll-03"
+        )
+    {
+        Arguments.Add(_account);
+        Arguments.Add(_file);
+        foreach (
+            var option in new Option[] { _id, _asset, _decimal, _purpose, _ceiling, _expires, _unlisted, _raiseFees, _dryRun }.Concat(
+                _following.All
+            )
+        )
+            Options.Add(option);
+    }
+
+    protected override async Task<Report> RunAsync(Invocation run)
+    {
+        var (account, file, id) = (run.Get(_account), run.Get(_file), run.Get(_id));
+        char? mark = run.IsGiven(_decimal) ? (run.Get(_decimal) == Point ? '.' : ',') : null;
+        var sheet = PayoutSheet.Of(InputFile.Bytes(file), id, run.Get(_asset), mark).OrEnd(file);
+        if (sheet.Columns.Ignored.Any())
+            run.Screen.Progress($"note: these columns are ignored: {string.Join(", ", sheet.Columns.Ignored)}");
+        var order = new BatchOrder
+        {
+            Id = id,
+            Payouts = [.. sheet.Payouts.Select(one => one.Payout)],
+            Purpose = run.Get(_purpose),
+            FeeCeiling = run.Get(_ceiling),
+            Expires = run.Now + run.Get(_expires),
+            Unlisted = run.Get(_unlisted),
+            RaiseFees = run.Get(_raiseFees),
+        };
+        if (run.Get(_dryRun))
+            return BatchText.Report(Taken(await run.Grid.Wallet.PreviewBatchAsync(account, order, run.Cancellation)), isPreview: true);
+
+        await _following.CheckAsync(run, account, id);
+        return await _following.WatchAsync(run, Taken(await run.Grid.Wallet.SendBatchAsync(account, order, run.Cancellation)));
+
+        BatchStatus Taken(Outcome<BatchStatus> answer) =>
+            answer.Is(out var batch, out var refusal) ? batch : throw CommandEndedException.Refused(sheet.Located(refusal));
+    }
+}

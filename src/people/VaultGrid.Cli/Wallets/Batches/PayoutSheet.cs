@@ -1,0 +1,122 @@
+using System.Text.RegularExpressions;
+using VaultGrid.Client;
+
+namespace VaultGrid.Cli.Wallets;
+
+/// <summary>
+/// The payouts in a CSV file (docs/batches.md, "The file"). No row is skipped and nothing is guessed: what is unclear is refused.
+/// </summary>
+/// <param name="Payouts">Each payout with its row.</param>
+/// <param name="Columns">The columns.</param>
+internal sealed partial record PayoutSheet(IReadOnlyList<(SheetRow Row, Payout Payout)> Payouts, PayoutColumns Columns)
+{
+    private const string Separators = ",;\t|";
+
+    /// <summary>Finds the payouts in a file.</summary>
+    /// <param name="file">Its bytes.</param>
+    /// <param name="batch">The batch's id. Without a column of ids, payouts are numbered after it.</param>
+    /// <param name="asset">The asset of rows that name none.</param>
+    /// <param name="decimalMark">The decimal mark, where the user names it.</param>
+    public static Outcome<PayoutSheet> Of(byte[] file, string batch, string? asset, char? decimalMark)
+    {
+        if (!SheetRow.TextOf(file).Is(out var text, out var refusal))
+            return refusal;
+        var separators = SeparatorLine().Match(text) is { Success: true } named ? named.Groups[1].Value : Separators;
+        foreach (var separator in separators)
+        {
+            var rows = SheetRow.Split(text, separator).ToList();
+            var header = rows.FindIndex(PayoutColumns.IsHeader);
+            if (header < 0)
+                continue;
+            if (rows[..header].Find(title => title.Cells.Any(Address().IsMatch)) is { } early)
+                return early.Fault("an address stands above the header: move the row below it, or remove it");
+            return PayoutColumns.Of(rows[header]).Then(columns => Of(rows[(header + 1)..], columns, separator, batch, asset, decimalMark));
+        }
+
+        return new Refusal(RefusalCode.InputMalformed, "no row names the columns: expected a header such as 'id,to,amount,asset,purpose'");
+    }
+
+    /// <summary>A refusal of the grid with the line of the payout that it names.</summary>
+    public Refusal Located(Refusal refusal) =>
+        Payouts.FirstOrDefault(one => refusal.Detail.StartsWith($"payout '{one.Payout.Id}': ", StringComparison.Ordinal)).Row is { } row
+            ? refusal with
+            {
+                Detail = $"line {row.Line}: {refusal.Detail}",
+            }
+            : refusal;
+
+    private static Outcome<PayoutSheet> Of(
+        List<SheetRow> rows,
+        PayoutColumns columns,
+        char separator,
+        string batch,
+        string? asset,
+        char? decimalMark
+    )
+    {
+        if (rows.Count is 0 or > BatchDocument.Limit)
+            return columns.Header.Fault($"{rows.Count} rows follow the header; a batch has 1 to {BatchDocument.Limit}");
+
+        // A column of assets under another name would turn every token into the coin.
+        if (columns.Asset is null && asset is null && columns.Ignored.FirstOrDefault() is { } unknown)
+            return columns.Header.Fault($"the column '{unknown}' is unknown, and none is named 'asset': rename it, or give --asset");
+
+        var isRagged = separator == ',' && rows.Exists(row => row.Cells.Length != columns.Header.Cells.Length);
+        var lines = new Dictionary<string, long>(StringComparer.OrdinalIgnoreCase);
+        foreach (var row in rows)
+        {
+            if (FaultOf(row, columns, asset, isRagged) is { } cause)
+                return row.Fault(cause);
+            if (columns.Id is not null && !lines.TryAdd(row[columns.Id], row.Line))
+                return row.Fault($"the id '{row[columns.Id]}' is also that of line {lines[row[columns.Id]]}");
+        }
+
+        if (!SheetAmounts.Normalise(rows, columns.Amount, decimalMark).Is(out var amounts, out var refusal))
+            return refusal;
+        return new PayoutSheet([.. rows.Select((row, index) => (row, PayoutOf(row, index)))], columns);
+
+        Payout PayoutOf(SheetRow row, int index) =>
+            new()
+            {
+                Id = columns.Id is null ? $"{batch}-{index + 1}" : row[columns.Id],
+                To = row[columns.To],
+                Amount = amounts[index],
+                Asset = row[columns.Asset] is { Length: > 0 } own ? own : asset,
+                Purpose = row[columns.Purpose] is { Length: > 0 } purpose ? Blanks().Replace(purpose, " ") : null,
+            };
+    }
+
+    private static string? FaultOf(SheetRow row, PayoutColumns columns, string? asset, bool isRagged)
+    {
+        if (row.Cells.Length == 0)
+            return "its quotes don't match";
+        if (PayoutColumns.IsHeader(row))
+            return "this is a second header: remove it";
+        if (row.Cells.Index().FirstOrDefault(cell => cell.Item.Length > 0 && columns.Header[cell.Index].Length == 0).Item is { } stray)
+            return $"'{stray}' stands in a column without a name: name the column, and quote cells that hold the separator";
+        if (isRagged && IsDigits(row[columns.Amount]) && IsDigits(row[columns.Amount + 1].Split('.')[0]))
+            return $"'{row[columns.Amount]},{row[columns.Amount + 1]}' may be one amount or two cells: write it with a decimal point";
+        if (row[columns.To].Length == 0)
+            return "the payee is missing; remove rows of sums and notes";
+        if (columns.Id is not null && row[columns.Id].Length == 0)
+            return "the id is missing";
+        if (new[] { row[columns.To], row[columns.Id] }.FirstOrDefault(SheetAmounts.IsScientific) is { } ruined)
+            return $"a spreadsheet has made the number '{ruined}' of an address or id: format the column as text, and enter it again";
+        if (row[columns.Purpose].Split('\n').Skip(1).Any(Address().IsMatch))
+            return "its purpose goes on over lines with addresses: a closing quote is missing";
+        return columns.Asset is not null && row[columns.Asset].Length == 0 && asset is null
+            ? "the asset is missing: fill it in, or give --asset"
+            : null;
+    }
+
+    private static bool IsDigits(string text) => text.Length > 0 && text.All(char.IsAsciiDigit);
+
+    [GeneratedRegex("^\"?sep=(.)\"?[\r\n]", RegexOptions.IgnoreCase)]
+    private static partial Regex SeparatorLine();
+
+    [GeneratedRegex(@"\b(0x[0-9a-f]{40}|(bc|tb|bcrt)1[0-9a-z]{30,}|[123mn][0-9a-z]{25,34})\b", RegexOptions.IgnoreCase)]
+    private static partial Regex Address();
+
+    [GeneratedRegex(@"\s+")]
+    private static partial Regex Blanks();
+}

@@ -1,0 +1,31 @@
+namespace VaultGrid.Client;
+
+/// <summary>The signatures of a batch of digests that a copied key has signed in one call.</summary>
+public static class BatchSignatures
+{
+    /// <summary>
+    /// The signatures in the items' order; <c>enclave.fault</c> unless each verifies for its item under one public key. Compare that key
+    /// with the account's.
+    /// </summary>
+    /// <param name="request">Your own copy of the batch's request.</param>
+    /// <param name="status">The grid's answer.</param>
+    public static Outcome<IReadOnlyList<PartSignatureStatus>> Verify(SignRequest request, RequestStatus status)
+    {
+        ArgumentNullException.ThrowIfNull(request);
+        ArgumentNullException.ThrowIfNull(status);
+        var wrong = new Refusal(RefusalCode.EnclaveFault, "the signatures in the grid's answer are not those of the batch: don't use them");
+        if (status.Signatures is not { Count: > 0 and <= BatchDocument.Limit } signatures)
+            return wrong;
+        var signed = new BatchDocument(signatures.Select(signature => new BatchItem(signature.Digest.ToArray())));
+        if (signed.SubjectFor(SigningAlgorithm.EcdsaSecp256k1) != request.Subject)
+            return wrong;
+        if (!PublicKey.Parse(signatures[0].PublicKey.Span).Is(out var key, out _))
+            return wrong;
+        return signatures.All(Verifies) ? signatures.ToList() : wrong;
+
+        bool Verifies(PartSignatureStatus one) =>
+            PublicBytes.Equal(one.PublicKey.Span, signatures[0].PublicKey.Span)
+            && EcdsaSignature.FromCompact(one.Signature.Span).Is(out var signature, out _)
+            && key.Verify(one.Digest.AsSpan(), signature);
+    }
+}
