@@ -18,15 +18,15 @@ internal sealed class ApprovedRequests(LocalCeremony ceremony, KeyStatus key)
     /// <summary>So many at a path each, made on all cores.</summary>
     public ApprovedRequest[] Make(int count, Func<int, string> path)
     {
-        var expires = DateTimeOffset.FromUnixTimeSeconds(TimeProvider.System.GetUtcNow().ToUnixTimeSeconds()) + TimeSpan.FromHours(1);
         var made = new ApprovedRequest[count];
-        Parallel.For(0, count, at => made[at] = One(path(at), expires));
+        Parallel.For(0, count, at => made[at] = One(path(at)));
         return made;
     }
 
-    private ApprovedRequest One(string path, DateTimeOffset expires)
+    /// <summary>A fresh request for any subject, and its approvals.</summary>
+    public (RequestDocument Document, IReadOnlyList<Approval> Approvals) Approve(string path, SigningSubject subject)
     {
-        var digest = Hash256.Sha256(RandomNumberGenerator.GetBytes(32));
+        var expires = DateTimeOffset.FromUnixTimeSeconds(TimeProvider.System.GetUtcNow().ToUnixTimeSeconds()) + TimeSpan.FromHours(1);
         var document = RequestDocument.Of(
             new SignRequest
             {
@@ -39,10 +39,17 @@ internal sealed class ApprovedRequests(LocalCeremony ceremony, KeyStatus key)
                 Purpose = "benchmark",
                 Key = key.Key,
                 Path = DerivationPath.Parse(path).Value,
-                Subject = new SigningSubject.Digest(digest),
+                Subject = subject,
             }
         );
-        return new ApprovedRequest(document, digest, [.. ceremony.Admins.Take(2).Select(admin => admin.Approve(document))]);
+        return (document, [.. ceremony.Admins.Take(2).Select(admin => admin.Approve(document))]);
+    }
+
+    private ApprovedRequest One(string path)
+    {
+        var digest = Hash256.Sha256(RandomNumberGenerator.GetBytes(32));
+        var (document, approvals) = Approve(path, new SigningSubject.Digest(digest));
+        return new ApprovedRequest(document, digest, approvals);
     }
 }
 

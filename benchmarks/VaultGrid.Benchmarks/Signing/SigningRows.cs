@@ -11,6 +11,7 @@ internal static class SigningRows
 
     public static async Task MeasureAsync(Report report, Effort effort, SigningGrid grid, CancellationToken cancellationToken)
     {
+        await BatchRows.MeasureAsync(report, effort, grid, cancellationToken);
         if (!effort.IsGlance)
         {
             Progress.Say("callers over REST");
