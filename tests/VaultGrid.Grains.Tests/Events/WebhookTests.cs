@@ -214,6 +214,9 @@ public sealed class WebhookTests(FeedSite feed) : IAsyncLifetime
         await Ops.ResendAsync(Name, new() { Event = posted.Id }, Cancellation);
         await UntilAsync(webhook => webhook is { State: WebhookStates.Paused, Pending: 0 });
         Assert.StartsWith("not sent", (await TriesAsync())[0].Problem, StringComparison.Ordinal);
+
+        // The event has had all its retries, in which the rights might have come back.
+        Assert.Equal(3, (await TriesAsync()).Count(tried => tried.Problem is not null));
         Assert.Single(_inbox.All);
 
         await feed.GrantTreasuryAsync("payouts");

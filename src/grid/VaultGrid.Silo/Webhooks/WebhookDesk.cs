@@ -63,7 +63,10 @@ internal sealed partial class WebhookDesk(
         if (result.Status == StatusCodes.Status410Gone)
             await DisableAsync(webhook, "the receiver answered 410 Gone");
         var ended = time.GetUtcNow();
-        var next = result.Problem is null || refusal is not null ? null : ended + _schedule.After(number, result.RetryAfter);
+
+        // Its owner's rights may come back, but an event that was removed doesn't.
+        var isGone = refusal?.Code is RefusalCode.CursorExpired or RefusalCode.CursorUnknown;
+        var next = result.Problem is null || isGone ? null : ended + _schedule.After(number, result.RetryAfter);
         var milliseconds = (long)(ended - started).TotalMilliseconds;
         await queue.FinishAsync(taken, new(taken.Event, taken.Type, number, started, milliseconds, result.Status, result.Problem, next));
         if (result.Problem is { } problem && next is null)
