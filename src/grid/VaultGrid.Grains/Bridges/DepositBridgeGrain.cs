@@ -21,7 +21,7 @@ internal sealed class DepositBridgeGrain(BridgeAdmission admission, IDepositStor
             account,
             async found =>
                 chains.Find(found.Chain).Is(out var chain, out var refusal)
-                    ? await new AddressIssuer(GrainFactory, store, chain, found).IssueAsync(references, cancellationToken)
+                    ? await new AddressIssuer(GrainFactory, store, accounts, chain, found).IssueAsync(references, cancellationToken)
                     : refusal,
             cancellationToken
         );

@@ -83,6 +83,22 @@ public sealed class DepositAddressTests(WalletSite site) : DepositTests(site)
         Assert.Equal(RefusalCode.WalletConflict, (await Site.Wallet.WatchAsync(second.Name, new WatchOrder(), Cancellation)).Code());
     }
 
+    [Theory]
+    [InlineData(false, 1)]
+    [InlineData(true, 0)]
+    public async Task An_address_that_another_account_of_the_key_watches_is_passed_over(bool isOnlyClaimed, int attempt)
+    {
+        var account = await Site.OpenAsync();
+        var other = await Site.OpenAsync(opening => opening with { Path = PathOf(0) });
+        if (isOnlyClaimed)
+            other = await Site.OpenAsync(opening => opening with { KeyId = null, OwnKey = other.Status.Address });
+        Assert.Null((await Site.Wallet.WatchAsync(other.Name, new WatchOrder(), Cancellation)).Refusal);
+
+        Assert.Equal(PathOf(attempt), (await AddressAsync(account, "alice")).Path);
+
+        string PathOf(int number) => $"m/44'/60'/0'/0/{DepositPaths.IndexOf(account.Status.Address, "alice", number)}";
+    }
+
     [Fact]
     public async Task Malformed_references_and_own_keys_are_refused()
     {

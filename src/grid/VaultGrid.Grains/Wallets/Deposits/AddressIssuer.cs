@@ -4,7 +4,13 @@ namespace VaultGrid.Grains.Wallets;
 /// Gives customers their deposit addresses. Any silo may do so at any time: the store's unique keys decide races, and the answer is what
 /// the store has afterwards.
 /// </summary>
-internal sealed class AddressIssuer(IGrainFactory grains, IDepositStore store, ChainLink chain, WalletAccount account)
+internal sealed class AddressIssuer(
+    IGrainFactory grains,
+    IDepositStore store,
+    IWalletStore accounts,
+    ChainLink chain,
+    WalletAccount account
+)
 {
     private const int MostAtOnce = 500;
 
@@ -93,13 +99,21 @@ internal sealed class AddressIssuer(IGrainFactory grains, IDepositStore store, C
                 return unwatched;
         }
 
-        // An EVM address is the same on every chain, and customers do pay on the wrong one.
-        var others = (await store.FindAddressesAsync(candidates.Select(one => one.Address), cancellationToken)).ToLookup(one =>
-            one.Address
-        );
-        var free = candidates.Where(one => others[one.Address].All(other => other.Reference is null || other.Reference == one.Reference));
+        var free = candidates.ToList();
+        foreach (var other in await store.FindAddressesAsync(candidates.Select(one => one.Address), cancellationToken))
+        {
+            if (await HoldsAsync(other, cancellationToken))
+                free.RemoveAll(one => one.Address == other.Address && one.Reference != other.Reference);
+        }
+
         var firstBlock = (await store.FindWatchAsync(chain.Id, cancellationToken))!.Tip.Number + 1;
         await store.AddAddressesAsync([.. free.Select(one => one with { FirstBlock = firstBlock })]);
         return null;
     }
+
+    // A customer's address counts on every chain, since customers do pay on the wrong one. An account's own counts unless it is only
+    // claimed, which anybody can do.
+    private async Task<bool> HoldsAsync(WatchedAddress other, CancellationToken cancellationToken) =>
+        other.Reference is not null
+        || (other.Chain == chain.Id && await accounts.FindAccountAsync(other.Account, cancellationToken) is { Key: not null });
 }
