@@ -31,6 +31,51 @@ public sealed class WalletStoreTests
         directory.Delete(recursive: true);
     }
 
+    [Fact]
+    public async Task In_PostgreSQL_payments_of_an_older_version_get_their_states()
+    {
+        await using var source = await SharedPostgres.OpenDatabaseAsync();
+        var script = Directory.GetFiles(Repository.PathOf("silo-config", "postgres"), "0014_*.sql").Single();
+        await AssertStatesAreFilledAsync(new PostgresTables(source, prepares: true), script);
+    }
+
+    [Fact]
+    public async Task In_SQLite_payments_of_an_older_version_get_their_states()
+    {
+        var directory = Directory.CreateTempSubdirectory("vgw-");
+        await using (var tables = new SqliteWalletTables(Path.Combine(directory.FullName, "wallet.db")))
+        {
+            await tables.StartAsync(Cancellation);
+            await AssertStatesAreFilledAsync(
+                tables,
+                Repository.PathOf("src", "grid", "VaultGrid.Silo", "Wallets", "SqliteWalletTables.cs")
+            );
+        }
+
+        directory.Delete(recursive: true);
+    }
+
+    // Runs the upgrade's own statement on rows that have only their records.
+    private static async Task AssertStatesAreFilledAsync(ISqlTables tables, string upgrade)
+    {
+        var store = new WalletStore(tables, new GridStateSerializer(GrainAssemblies.All));
+        PaymentState[] states = [default, PaymentState.Unknown, PaymentState.Final];
+        await store.AddAsync(Account("one"), "chain 0xa 1");
+        await store.CommitAsync(
+            Account("one") with
+            {
+                Version = 1,
+            },
+            [.. states.Select((state, at) => Paid($"p{at}", at) with { State = state })]
+        );
+        var fill = File.ReadLines(upgrade).Single(line => line.Contains("UPDATE wallet_payment SET state", StringComparison.Ordinal));
+
+        await tables.WriteAsync([new("UPDATE wallet_payment SET state = NULL"), new(fill.TrimEnd(';'))], Cancellation);
+
+        foreach (var state in states)
+            Assert.Equal(state, Assert.Single(await store.ListPaymentsAsync("one", state, long.MaxValue, 10, Cancellation)).State);
+    }
+
     private static async Task AssertFirstWriterWinsAsync(ISqlTables tables)
     {
         var store = new WalletStore(tables, new GridStateSerializer(GrainAssemblies.All));
