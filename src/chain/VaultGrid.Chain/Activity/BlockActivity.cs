@@ -16,7 +16,10 @@ public sealed record BlockActivity(
     IReadOnlyList<ValueTransfer> Transfers
 )
 {
-    /// <summary>EVM: true where the block wasn't traced, so that coin which contracts paid is missing.</summary>
+    /// <summary>
+    /// EVM: true where the block wasn't traced, so that coin which contracts paid is missing, or where a transaction is missing because its
+    /// receipt is too large.
+    /// </summary>
     public bool LacksTraces { get; init; }
 
     /// <summary>Bitcoin: the coins that it spends.</summary>

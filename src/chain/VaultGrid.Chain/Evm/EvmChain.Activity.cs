@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+
 namespace VaultGrid.Chain.Evm;
 
 // What a block moves. Receipts are read rather than logs: they have no range limits, and a node that lacks them can't pass for one that
@@ -12,12 +14,13 @@ public sealed partial class EvmChain
     /// </summary>
     /// <param name="number">The block's height.</param>
     /// <param name="mayLackTraces">
-    /// Also does without traces where the nodes fail to give them, as they do for an old or heavy block.
+    /// Also does without traces where the nodes fail to give them, as they do for an old or heavy block. Receipts that they fail to give
+    /// together are then read one by one.
     /// </param>
     /// <param name="cancellationToken">Gives up waiting.</param>
     public async Task<Outcome<BlockActivity>> ActivityAsync(ulong number, bool mayLackTraces, CancellationToken cancellationToken = default)
     {
-        var agreed = await _nodes.AgreeAsync(node => TransfersOfAsync(node, number), block => block, cancellationToken);
+        var agreed = await _nodes.AgreeAsync(node => TransfersOfAsync(node, number, mayLackTraces), block => block, cancellationToken);
         if (!agreed.Is(out var read, out var refusal))
             return refusal;
         var (activity, calls) = read;
@@ -54,33 +57,51 @@ public sealed partial class EvmChain
         }
     }
 
-    private static async Task<(BlockActivity Activity, ValueList<TracedCall> Calls)> TransfersOfAsync(RpcNode node, ulong number)
+    private static async Task<(BlockActivity Activity, ValueList<TracedCall> Calls)> TransfersOfAsync(
+        RpcNode node,
+        ulong number,
+        bool isHeavy
+    )
     {
         var answer = (await node.CallAsync("eth_getBlockByNumber", EvmJson.Quantity(number), true)).OrNull();
         if (answer is not { } block || block.Count("number") != number)
             throw new NodeException(RefusalCode.ChainUnavailable, $"it doesn't have block {number} yet");
-        var read = new BlockTransfers(block, await ReceiptsOfAsync(node, block));
+        var read = await ReceiptsOfAsync(node, block, isHeavy);
         return (read.Activity(), new(read.Calls()));
     }
 
-    private static async Task<List<JsonElement>> ReceiptsOfAsync(RpcNode node, JsonElement block)
+    private static async Task<BlockTransfers> ReceiptsOfAsync(RpcNode node, JsonElement block, bool isHeavy)
     {
         var transactions = block.GetProperty("transactions");
         if (transactions.GetArrayLength() == 0)
-            return [];
+            return new(block, [], []);
         try
         {
             if ((await node.CallAsync("eth_getBlockReceipts", block.Text("hash"))).OrNull() is { } all)
-                return [.. all.EnumerateArray()];
+                return new(block, all.EnumerateArray(), []);
         }
-        catch (NodeException failure) when (failure.Code == RefusalCode.ChainRefused)
+        catch (NodeException failure) when (failure.Code == RefusalCode.ChainRefused || isHeavy)
         {
-            // Older nodes lack the method, and gateways limit the size of its answer.
+            // Older nodes lack the method, and gateways limit the size of its answer and its time.
         }
 
-        var receipts = new List<JsonElement>();
+        var (receipts, tooLarge) = (new List<JsonElement?>(), new ConcurrentBag<Hash256>());
         foreach (var some in transactions.EnumerateArray().Chunk(ReceiptsAtOnce))
-            receipts.AddRange(await Task.WhenAll(some.Select(one => node.CallAsync("eth_getTransactionReceipt", one.Text("hash")))));
-        return [.. receipts.Where(receipt => receipt.OrNull() is not null)];
+            receipts.AddRange(await Task.WhenAll(some.Select(ReceiptOfAsync)));
+        return new(block, receipts.OfType<JsonElement>(), [.. tooLarge]);
+
+        // Anybody can fill a receipt with logs, and that must not stop all deposits for good.
+        async Task<JsonElement?> ReceiptOfAsync(JsonElement transaction)
+        {
+            try
+            {
+                return (await node.CallAsync("eth_getTransactionReceipt", transaction.Text("hash"))).OrNull();
+            }
+            catch (NodeException failure) when (failure.IsTooLarge)
+            {
+                tooLarge.Add(transaction.Hash("hash"));
+                return null;
+            }
+        }
     }
 }

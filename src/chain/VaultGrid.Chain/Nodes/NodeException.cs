@@ -6,13 +6,16 @@ internal sealed class NodeException(RefusalCode code, string message, RpcError? 
     public RefusalCode Code => code;
 
     /// <summary>The node's own error, where it gave one.</summary>
-    public RpcError? Error => error;
+    public RpcError? Error { get; } = error;
 
     /// <summary>True where the same call may go through in a moment.</summary>
     public bool IsTransient { get; init; }
 
     /// <summary>True where the node is in order, but it or its gateway doesn't offer the method.</summary>
     public bool IsForbidden { get; init; }
+
+    /// <summary>True where the answer is larger than the node gives or the client takes, so that asking again can't help.</summary>
+    public bool IsTooLarge { get; init; } = error?.Says("too large", "too big", "response size") is true;
 
     /// <summary>True for an HTTP status that doesn't tell whether the method is barred or the caller.</summary>
     public bool IsDenial { get; init; }

@@ -124,7 +124,10 @@ internal sealed class RpcNode(string name, NodeSettings node, ChainSettings chai
                 HttpRequestError.ConfigurationLimitExceeded => new NodeException(
                     RefusalCode.ChainRefused,
                     $"its answer has more than {http.MaxResponseContentBufferSize} bytes"
-                ),
+                )
+                {
+                    IsTooLarge = true,
+                },
                 HttpRequestError.NameResolutionError => Silence("its host name isn't known", isTransient: true),
                 HttpRequestError.SecureConnectionError => Silence("TLS failed: check its certificate", isTransient: false),
                 HttpRequestError.ConnectionError => Silence("it takes no connection", isTransient: true),

@@ -222,6 +222,95 @@ public sealed class EvmDepositTests(WalletSite site) : DepositTests(site)
         Assert.Single(await RescanAsync(account, heavy));
     }
 
+    [Fact]
+    public async Task A_later_gap_in_the_traces_raises_the_alarm_again()
+    {
+        var account = await Site.OpenAsync();
+        var alice = Evm(await AddressAsync(account, "alice"));
+        await SettleAsync(account);
+        var start = (await Site.Site.Grid.Events.ListAsync(new EventQuery { After = EventQuery.Now }, Cancellation)).Value.Next;
+        Site.Node.Fail("debug_traceBlockByHash", -32601, "the method does not exist");
+
+        var first = await PayAsync(alice, Ether);
+        await PayAsync(alice, Ether);
+        await Site.Chain.MineAsync(33, Cancellation);
+        await PayAsync(alice, Ether);
+        await SettleAsync(account);
+        Site.Node.Reset();
+        await RescanAsync(account, (long)first.BlockNumber);
+
+        var alarms = (await Site.Site.Grid.Events.ListAsync(new EventQuery { After = start, Types = ["alarm"] }, Cancellation)).Value.Items;
+        Assert.Equal(
+            ["alarm.raised", "alarm.raised", "alarm.cleared"],
+            alarms.Where(news => news.Data.Alarm!.Kind == "untraced").Select(news => news.Type)
+        );
+    }
+
+    [Fact]
+    public async Task A_block_that_cannot_be_read_keeps_no_earlier_deposit_from_becoming_final()
+    {
+        var account = await Site.OpenAsync();
+        var alice = Evm(await AddressAsync(account, "alice"));
+        await PayAsync(alice, Ether);
+        await UntilAsync(account, Seen);
+        Site.Node.Fail("debug_traceBlockByHash", -32000, "execution timeout");
+
+        await PayAsync(alice, Ether);
+        await Site.Chain.MineAsync(2, Cancellation);
+
+        await UntilAsync(account, Final);
+        Site.Node.Reset();
+        await UntilAsync(account, Final, Final);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_transaction_whose_receipt_is_too_large_stops_no_other_deposit(bool isRefusedByNode)
+    {
+        var account = await Site.OpenAsync();
+        var alice = Evm(await AddressAsync(account, "alice"));
+        var forward = await ContractAsync(Forward);
+        await SettleAsync(account);
+        await Site.Chain.AutomineAsync(false);
+        var heavy = (await BeginCallAsync(forward, alice, Ether)).GetString();
+        await BeginCallAsync(forward, alice, 2 * Ether);
+        Site.Node.Fail("eth_getBlockReceipts", -32003, "response too large");
+        Site.Node.On("eth_getTransactionReceipt", call => (string?)call.Parameters[0] == heavy ? OverflowAsync(call) : call.PassAsync());
+
+        // As older nodes answer, so that a trace is found by its place in the block.
+        Site.Node.Lie("debug_traceBlockByHash", traces =>
+        {
+            foreach (var trace in traces!.AsArray())
+                trace!.AsObject().Remove("txHash");
+            return traces;
+        });
+        await Site.Chain.MineAsync(1, Cancellation);
+
+        var found = Assert.Single(await SettleAsync(account));
+        Assert.Equal(("2", found.Block), (found.Amount, (await WatchOfAsync(account)).UntracedFrom));
+        Site.Node.Reset();
+        Assert.Equal(["2", "1"], (await RescanAsync(account, found.Block)).Select(deposit => deposit.Amount));
+
+        Task OverflowAsync(ProxiedCall call) =>
+            isRefusedByNode ? call.FailAsync(-32008, "Response is too big") : call.AnswerAsync(new string('0', 32 << 20));
+    }
+
+    [Fact]
+    public async Task Receipts_that_keep_timing_out_together_are_read_one_by_one()
+    {
+        var account = await Site.OpenAsync();
+        var alice = Evm(await AddressAsync(account, "alice"));
+        await SettleAsync(account);
+        Site.Node.On("eth_getBlockReceipts", call => Task.FromResult(call.Http.Response.StatusCode = 504));
+
+        await PayAsync(alice, Ether);
+        await Site.Chain.MineAsync(33, Cancellation);
+
+        await UntilAsync(account, Final);
+        Assert.Null((await WatchOfAsync(account)).UntracedFrom);
+    }
+
     [Theory]
     [InlineData("eth_getBlockReceipts")]
     [InlineData("debug_traceBlockByHash")]
@@ -283,13 +372,16 @@ public sealed class EvmDepositTests(WalletSite site) : DepositTests(site)
         return address;
     }
 
+    private async Task CallAsync(EthereumAddress contract, EthereumAddress argument, ulong wei) =>
+        await MinedAsync(await BeginCallAsync(contract, argument, wei));
+
     // With a gas limit of its own: an estimate would fail for a call that reverts, and starve inner calls.
-    private async Task CallAsync(EthereumAddress contract, EthereumAddress argument, ulong wei)
+    private async Task<System.Text.Json.JsonElement> BeginCallAsync(EthereumAddress contract, EthereumAddress argument, ulong wei)
     {
         var sender = (await Site.Chain.CallAsync("eth_accounts"))[1].GetString();
         var call = new EvmCall(contract, Abi.Encode(argument)) { Value = wei }.ToJson();
         (call["from"], call["gas"], call["maxPriorityFeePerGas"]) = (sender, "0x40000", "0x3b9aca00");
-        await MinedAsync(await Site.Chain.CallAsync("eth_sendTransaction", call));
+        return await Site.Chain.CallAsync("eth_sendTransaction", call);
     }
 
     private async Task<string> RawAsync(Receipt receipt) =>

@@ -11,18 +11,25 @@ internal sealed class BlockTransfers
     // Some chains have receipts of system transactions that their blocks don't list.
     private readonly List<Receipt> _unlisted;
 
-    /// <exception cref="NodeException">A receipt is missing, or is of another block.</exception>
-    public BlockTransfers(JsonElement block, IEnumerable<JsonElement> receipts)
+    private readonly bool _isWhole;
+
+    /// <param name="block">The block with its transactions.</param>
+    /// <param name="receipts">Their receipts.</param>
+    /// <param name="leftOut">The transactions whose receipts are too large to be read.</param>
+    /// <exception cref="NodeException">Another receipt is missing, or is of another block.</exception>
+    public BlockTransfers(JsonElement block, IEnumerable<JsonElement> receipts, IReadOnlyCollection<Hash256> leftOut)
     {
-        _block = block;
+        (_block, _isWhole) = (block, leftOut.Count == 0);
         var hash = block.Hash("hash");
         var left = receipts.Where(receipt => receipt.Hash("blockHash") == hash).ToDictionary(receipt => receipt.Hash("transactionHash"));
-        foreach (var transaction in block.GetProperty("transactions").EnumerateArray())
+        foreach (var (index, transaction) in block.GetProperty("transactions").EnumerateArray().Index())
         {
+            if (leftOut.Contains(transaction.Hash("hash")))
+                continue;
             if (!left.Remove(transaction.Hash("hash"), out var receipt))
                 throw new NodeException(RefusalCode.ChainUnavailable, $"it lacks receipts of block {block.Count("number")}");
             var price = (receipt.Member("effectiveGasPrice") ?? transaction.Member("gasPrice"))?.Number() ?? UInt256.Zero;
-            _mined.Add(new(transaction, Receipt.Of(receipt, price), price));
+            _mined.Add(new(index, transaction, Receipt.Of(receipt, price), price));
         }
 
         _unlisted = [.. left.Values.Select(receipt => Receipt.Of(receipt, UInt256.Zero))];
@@ -30,11 +37,12 @@ internal sealed class BlockTransfers
 
     public BlockActivity Activity()
     {
+        // The amount is part of a deposit's id, so a part of the tips would be counted again with the whole.
         var transfers = _mined
             .SelectMany(TransfersOf)
             .Concat(_unlisted.SelectMany(TokenTransfersOf))
             .Concat(Withdrawals())
-            .Append(Tips())
+            .Concat(_isWhole ? [Tips()] : [])
             .Where(transfer => !transfer.Amount.IsZero && transfer.From != transfer.To);
         return new BlockActivity(
             _block.Count("number"),
@@ -42,7 +50,10 @@ internal sealed class BlockTransfers
             _block.Hash("parentHash").ToString(),
             DateTimeOffset.FromUnixTimeSeconds((long)_block.Count("timestamp")),
             new ValueList<ValueTransfer>(transfers)
-        );
+        )
+        {
+            LacksTraces = !_isWhole,
+        };
     }
 
     /// <summary>
@@ -50,13 +61,12 @@ internal sealed class BlockTransfers
     /// </summary>
     public IEnumerable<TracedCall> Calls() =>
         _mined
-            .Index()
-            .Where(mined => mined.Item.Receipt.Succeeded && !mined.Item.Transaction.Address("from").IsZero)
-            .Select(mined => new TracedCall(mined.Index, mined.Item.Receipt.Transaction));
+            .Where(mined => mined.Receipt.Succeeded && !mined.Transaction.Address("from").IsZero)
+            .Select(mined => new TracedCall(mined.Index, mined.Receipt.Transaction));
 
     private static IEnumerable<ValueTransfer> TransfersOf(Mined mined)
     {
-        var (transaction, receipt, _) = mined;
+        var (_, transaction, receipt, _) = mined;
         var (hash, from) = (receipt.Transaction.ToString(), transaction.Address("from").ToString());
         yield return new(hash, "fee", from, null, receipt.Fee);
 
@@ -110,5 +120,5 @@ internal sealed class BlockTransfers
         return new(null, $"tips of block {_block.Count("number")}", null, _block.Member("miner")?.Address().ToString(), tips);
     }
 
-    private sealed record Mined(JsonElement Transaction, Receipt Receipt, UInt256 Price);
+    private sealed record Mined(int Index, JsonElement Transaction, Receipt Receipt, UInt256 Price);
 }

@@ -30,12 +30,15 @@ internal sealed partial class ChainWatcher(ChainLink chain, IDepositStore store,
             return refusal;
         var version = _state.Version;
         Head = head.Block.Number;
-        if (await FollowAsync(head.Block, cancellationToken) is { } unread)
-            return unread;
+        var unread = await FollowAsync(head.Block, cancellationToken);
         if (_state.Alarm is not null)
             return false;
+
+        // The blocks before one that can't be read become final all the same.
         if (!(await SettleAsync(cancellationToken)).Is(out var isUnsettled, out refusal))
-            return refusal;
+            return unread ?? refusal;
+        if (unread is not null)
+            return unread;
         if (_state.Tip == head.Block && !isUnsettled)
             CaughtUp = time.GetUtcNow();
         if (await RescanAsync(cancellationToken) is { } unscanned)
@@ -70,7 +73,7 @@ internal sealed partial class ChainWatcher(ChainLink chain, IDepositStore store,
                 return await ReorganiseAsync(head.Number, cancellationToken);
             var change = Begin(_state with { Tip = new(block.Number, block.Hash) });
             if (block.LacksTraces)
-                change.LackTraces(block.Number);
+                change.LackTraces(block.Number, chain.WantsTraces);
             if (await RecordAsync(change, block, rescan: null, cancellationToken) is { } unrecorded)
                 return unrecorded;
         }
@@ -161,7 +164,7 @@ internal sealed partial class ChainWatcher(ChainLink chain, IDepositStore store,
             if (!block.LacksTraces)
                 change.GainTraces(block.Number);
             else if (block.Number < rescan.FirstBlock)
-                change.LackTraces(block.Number);
+                change.LackTraces(block.Number, chain.WantsTraces);
             if (await RecordAsync(change, block, rescan, cancellationToken) is { } unrecorded)
                 return unrecorded;
         }

@@ -7,6 +7,9 @@ namespace VaultGrid.Grains.Wallets;
 /// <param name="now">Its time.</param>
 public sealed class WatchChange(ChainWatchState before, DateTimeOffset now)
 {
+    // Untraced blocks that lie closer together are one gap.
+    private const ulong GapsApart = 32;
+
     private readonly List<Movement> _movements = [];
     private readonly List<NewEvent> _events = [];
     private readonly Dictionary<string, byte[]> _sources = [];
@@ -69,10 +72,12 @@ public sealed class WatchChange(ChainWatchState before, DateTimeOffset now)
     internal void Clear(string kind, string detail) =>
         _events.Add(NewEvent.AlarmCleared(null, State.Version, now, new AlarmNotice(kind, detail) { Chain = State.Chain }));
 
-    /// <summary>Notes that a block was read without traces.</summary>
-    internal void LackTraces(ulong block)
+    /// <summary>
+    /// Notes that a block was read without traces. Where they are wanted, an old gap that can't be closed hides no new one.
+    /// </summary>
+    internal void LackTraces(ulong block, bool areWanted)
     {
-        if (State.Untraced is null)
+        if (State.Untraced is null || (areWanted && block > State.Untraced.Through + GapsApart))
             Raise("untraced", $"block {block} was read without traces: coin that contracts pay is not found until it is rescanned");
         var (from, through) = State.Untraced ?? new BlockRange(block, block);
         State = State with { Untraced = new(Math.Min(from, block), Math.Max(through, block)) };
