@@ -66,7 +66,9 @@ public sealed class WalletStoreTests
             {
                 Version = 1,
             },
-            [.. states.Select((state, at) => Paid($"p{at}", at) with { State = state })]
+            [.. states.Select((state, at) => Paid($"p{at}", at) with { State = state })],
+            batch: null,
+            events: []
         );
         var fill = File.ReadLines(upgrade).Single(line => line.Contains("UPDATE wallet_payment SET state", StringComparison.Ordinal));
 
