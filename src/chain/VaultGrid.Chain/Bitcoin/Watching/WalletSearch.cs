@@ -120,18 +120,8 @@ internal sealed class WalletSearch(string wallet, NodeWallets wallets)
 
     private async Task<List<ChainCoin>> ScanUnspentAsync(WatchedAccount account)
     {
-        JsonArray scripts = [.. account.Scripts.First(wallets.Settings.Addresses).Select(script => (JsonNode)$"raw({script.ToHex()})")];
-        try
-        {
-            var scan = await _node.CallLongAsync(path: null, "scantxoutset", "start", scripts);
-            if (!scan.GetProperty("success").GetBoolean())
-                throw new NodeException(RefusalCode.ChainUnavailable, "its scan of the unspent outputs was aborted");
-            return [.. scan.GetProperty("unspents").EnumerateArray().Select(ChainCoin.Of)];
-        }
-        catch (NodeException failure) when (failure.Error?.Says("already in progress") == true)
-        {
-            throw new NodeException(RefusalCode.ChainUnavailable, "it is scanning the unspent outputs for another account");
-        }
+        var scan = await UnspentScan.RunAsync(_node, account.Scripts.First(wallets.Settings.Addresses).Select(script => script.ToHex()));
+        return [.. scan.GetProperty("unspents").EnumerateArray().Select(ChainCoin.Of)];
     }
 
     private sealed record ChainCoin(string Transaction, uint Index, ulong Amount, ulong Height)
