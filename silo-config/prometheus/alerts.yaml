@@ -58,6 +58,14 @@ groups:
         expr: max by (chain) (vaultgrid_deposits_untraced) > 0
         labels: { severity: warning }
         annotations: { summary: "Coin that contracts paid on {{ $labels.chain }} may be missing" }
+      - alert: VaultGridBooksUnbalanced
+        expr: max(vaultgrid_wallet_unexplained) > 0
+        labels: { severity: critical }
+        annotations: { summary: "The books of {{ $value }} accounts differ from the chain" }
+      - alert: VaultGridReconciliationOverdue
+        expr: max(vaultgrid_wallet_reconciliations_overdue) > 0
+        labels: { severity: warning }
+        annotations: { summary: "{{ $value }} reconciliations have not finished in six hours" }
       - alert: VaultGridSlow
         expr: histogram_quantile(0.99, sum by (le) (rate(vaultgrid_requests_execution_duration_seconds_bucket{action="sign"}[5m]))) > 2
         for: 15m

@@ -86,11 +86,12 @@ public sealed class AccountTests(WalletSite site) : WalletTests(site)
             "grant all to client/next on key 1/other"
         );
         Assert.Equal(
-            "ListChains ListAccounts GetAccount GetBalances GetAddressBook Preview GetPayment FindPayment ListPayments",
+            "FindPayment GetAccount GetAddressBook GetBalances GetBatch GetPayment GetWatch "
+                + "ListAccounts ListChains ListPayments ListReconciliations ListSweeps Preview",
             await OpenToAsync("client/see")
         );
-        Assert.Equal("OpenAccount", await OpenToAsync("client/file"));
-        Assert.Equal("OpenAccount Send SubmitSigned SpeedUp Cancel RepairAccount", await OpenToAsync("client/pay"));
+        Assert.Equal("OpenAccount Reconcile", await OpenToAsync("client/file"));
+        Assert.Equal("Cancel CancelBatch OpenAccount Reconcile RepairAccount Send SpeedUp SubmitSigned", await OpenToAsync("client/pay"));
         Assert.Equal(
             ("ListChains", "ListChains", ""),
             (await OpenToAsync("client/nova"), await OpenToAsync("client/next"), await OpenToAsync("client/stranger"))
@@ -120,7 +121,12 @@ public sealed class AccountTests(WalletSite site) : WalletTests(site)
                     KeyId = VaultSite.Treasury,
                 },
             ];
-            foreach (var method in typeof(IWallet).GetMethods())
+
+            // The others would have this site's chain watched. Rights/frozen/rights.txt has what they need.
+            var methods = typeof(IWallet)
+                .GetMethods()
+                .Where(method => method.GetParameters().All(parameter => values.Any(parameter.ParameterType.IsInstanceOfType)));
+            foreach (var method in methods)
             {
                 var outcome = await (dynamic)
                     method.Invoke(
@@ -134,7 +140,7 @@ public sealed class AccountTests(WalletSite site) : WalletTests(site)
                     passed.Add(method.Name[..^"Async".Length]);
             }
 
-            return string.Join(' ', passed);
+            return string.Join(' ', passed.Order(StringComparer.Ordinal));
         }
     }
 

@@ -59,6 +59,7 @@ public sealed class WalletSite : IAsyncLifetime
             Nodes = [new() { Url = Node.Url }],
             Retries = 0,
             PollInterval = Poll,
+            ReconcileEvery = TimeSpan.Zero,
             Timeout = TestAccount.Patience,
         };
         evm.Tokens["USDC"] = new TokenSettings { Address = Usdc.Contract!.Value.ToString(), Decimals = 6 };
@@ -71,6 +72,7 @@ public sealed class WalletSite : IAsyncLifetime
             FallbackFeeRate = 20,
             Retries = 0,
             PollInterval = Poll,
+            ReconcileEvery = TimeSpan.Zero,
             Timeout = TestAccount.Patience,
         };
         Site = await VaultSite.StartClustersAsync(

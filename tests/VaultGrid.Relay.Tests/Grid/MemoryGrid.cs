@@ -284,6 +284,15 @@ internal sealed class MemoryGrid(string authorities) : IVaultGridProvider
             CancellationToken cancellationToken
         ) => grid.ReplyAsync<Page<DepositStatus>>(caller, [account, query], cancellationToken);
 
+        public Task<Outcome<ReconciliationStatus>> ReconcileAsync(string account, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<ReconciliationStatus>(caller, [account], cancellationToken);
+
+        public Task<Outcome<Page<ReconciliationStatus>>> ListReconciliationsAsync(
+            string account,
+            PageQuery page,
+            CancellationToken cancellationToken
+        ) => grid.ReplyAsync<Page<ReconciliationStatus>>(caller, [account, page], cancellationToken);
+
         public Task<Outcome<WatchStatus>> GetWatchAsync(string account, CancellationToken cancellationToken) =>
             grid.ReplyAsync<WatchStatus>(caller, [account], cancellationToken);
 

@@ -107,6 +107,8 @@ public sealed class GrpcRoundTripTests(RelayFixture fixture) : IClassFixture<Rel
             "wallet/accounts/hot/addresses?reference=a&address=b",
             null
         ),
+        ("ReconcileAccount", "{'account':'hot'}", "wallet/accounts/hot/reconciliations", ""),
+        ("ListReconciliations", "{'account':'hot','limit':2}", "wallet/accounts/hot/reconciliations?limit=2", null),
         ("ListDeposits", "{'account':'hot','limit':2,'state':'final'}", "wallet/accounts/hot/deposits?limit=2&state=final", null),
     ];
 

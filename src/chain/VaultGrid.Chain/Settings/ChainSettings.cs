@@ -47,6 +47,9 @@ public sealed class ChainSettings
     /// <summary>The time between two looks at a transaction that is waited for.</summary>
     public TimeSpan PollInterval { get; set; } = TimeSpan.FromSeconds(2);
 
+    /// <summary>How often the wallet reconciles each watched account, counted from midnight in UTC. With zero, only on demand.</summary>
+    public TimeSpan ReconcileEvery { get; set; } = TimeSpan.FromDays(1);
+
     /// <summary>By how many blocks the nodes of a quorum may be apart.</summary>
     public int MaxLag { get; set; } = 16;
 
@@ -144,6 +147,8 @@ public sealed class ChainSettings
             yield return "Timeout is a time of at most an hour, such as 00:00:15";
         if (PollInterval.TotalHours is <= 0 or > 1)
             yield return "PollInterval is a time of at most an hour, such as 00:00:02";
+        if (ReconcileEvery < TimeSpan.Zero)
+            yield return "ReconcileEvery is a time such as 1.00:00:00, or 00:00:00 for never";
         if (Retries is < 0 or > 5)
             yield return "Retries is 0 to 5";
         if (MaxLag < 0)

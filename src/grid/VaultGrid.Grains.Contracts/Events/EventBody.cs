@@ -19,6 +19,10 @@ public sealed record EventBody
     /// <summary>A deposit.</summary>
     [Id(3)]
     public Movement? Deposit { get; init; }
+
+    /// <summary>A reconciliation that has finished.</summary>
+    [Id(6)]
+    public Reconciliation? Reconciliation { get; init; }
 }
 
 /// <summary>Something that people must look into.</summary>

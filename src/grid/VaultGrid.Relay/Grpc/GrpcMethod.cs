@@ -54,6 +54,8 @@ internal sealed class GrpcMethod
         new(DepositOperations.IssueDepositAddresses),
         new(DepositOperations.ListDepositAddresses),
         new(DepositOperations.ListDeposits),
+        new(ReconciliationOperations.ReconcileAccount),
+        new(ReconciliationOperations.ListReconciliations),
     ];
 
     /// <summary>The one method that is a server stream, and so is not among <see cref="All"/>.</summary>

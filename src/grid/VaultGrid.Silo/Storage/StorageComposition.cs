@@ -55,6 +55,7 @@ internal static class StorageComposition
         services.AddStore<ISweepStore, SweepStore>(provider => new PostgresTables(Source(provider), prepares: true));
         services.AddStore<IWalletStore, WalletStore>(provider => new PostgresTables(Source(provider), prepares: true));
         services.AddStore<IDepositStore, DepositStore>(provider => new PostgresTables(Source(provider), prepares: true));
+        services.AddStore<IReconciliationStore, ReconciliationStore>(provider => new PostgresTables(Source(provider)));
 
         static NpgsqlDataSource Source(IServiceProvider provider) => provider.GetRequiredService<NpgsqlDataSource>();
     }
@@ -82,6 +83,7 @@ internal static class StorageComposition
         services.AddStore<ISweepStore, SweepStore>(provider => provider.GetRequiredService<SqliteWalletTables>());
         services.AddStore<IWalletStore, WalletStore>(provider => provider.GetRequiredService<SqliteWalletTables>());
         services.AddStore<IDepositStore, DepositStore>(provider => provider.GetRequiredService<SqliteWalletTables>());
+        services.AddStore<IReconciliationStore, ReconciliationStore>(provider => provider.GetRequiredService<SqliteWalletTables>());
     }
 
     private static void AddStore<TService, TStore>(this IServiceCollection services, Func<IServiceProvider, ISqlTables> tables)

@@ -120,5 +120,20 @@ internal sealed class SqliteWalletTables(string file) : SqliteTablesWithFeed(fil
                 WHERE sweep IS NULL AND kind = 'deposit' AND state = 'final' AND reference IS NOT NULL AND spent_in IS NULL;
             """,
         "CREATE TABLE wallet_batch (account TEXT NOT NULL, id TEXT NOT NULL, record BLOB NOT NULL, PRIMARY KEY (account, id)) STRICT;",
+        """
+            ALTER TABLE wallet_payment ADD COLUMN booked_to TEXT;
+            ALTER TABLE wallet_payment ADD COLUMN final_block INTEGER;
+            CREATE INDEX wallet_payment_by_block ON wallet_payment (booked_to, final_block) WHERE final_block IS NOT NULL;
+            CREATE TABLE wallet_reconciliation (
+                account TEXT NOT NULL,
+                number INTEGER NOT NULL,
+                started INTEGER NOT NULL,
+                under_way INTEGER NOT NULL,
+                alarm INTEGER NOT NULL,
+                record BLOB NOT NULL,
+                PRIMARY KEY (account, number)
+            ) STRICT;
+            CREATE INDEX wallet_reconciliation_open ON wallet_reconciliation (account) WHERE under_way OR alarm;
+            """,
     ];
 }

@@ -15,6 +15,7 @@ internal static class WalletComposition
     {
         var chains = ChainsOf(configuration);
         services.AddSingleton(provider => new WalletChains(chains, provider.GetRequiredService<TimeProvider>()));
+        services.AddHostedService<ReconciliationSchedule>();
         if (chains.Count > 0)
             services.AddHostedService<AccountWaker>().AddHostedService<WatcherWaker>();
     }

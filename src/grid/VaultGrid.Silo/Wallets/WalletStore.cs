@@ -191,16 +191,19 @@ internal sealed class WalletStore(ISqlTables tables, IGrainStorageSerializer ser
     {
         yield return new(
             """
-            INSERT INTO wallet_payment (account, id, number, state, under_way, record)
-            VALUES (@account, @id, @number, @state, @under_way, @record)
+            INSERT INTO wallet_payment (account, id, number, state, under_way, booked_to, final_block, record)
+            VALUES (@account, @id, @number, @state, @under_way, @booked_to, NULLIF(@final_block, -1), @record)
             ON CONFLICT (account, id) DO UPDATE
-            SET number = excluded.number, state = excluded.state, under_way = excluded.under_way, record = excluded.record
+            SET number = excluded.number, state = excluded.state, under_way = excluded.under_way,
+                booked_to = excluded.booked_to, final_block = excluded.final_block, record = excluded.record
             """,
             ("@account", payment.Account),
             ("@id", payment.Id),
             ("@number", payment.Number),
             ("@state", (int)payment.State),
             ("@under_way", !payment.HasEnded()),
+            ("@booked_to", payment.Account.Split('_')[0]), // ACCOUNT_INDEX pays from a deposit address of ACCOUNT.
+            ("@final_block", payment.HasEnded() && payment.Receipt is { } receipt ? (long)receipt.BlockNumber : -1L),
             Record(payment)
         );
         if (payment.State == PaymentState.AwaitsNode)

@@ -21,6 +21,7 @@ internal static class EventText
             { Payment: { } payment } => $"{payment.Account} {payment.Id}: {payment.Amount} {payment.Asset}",
             { Deposit: { } deposit } => $"{deposit.Account} {deposit.Reference ?? deposit.Address}: {deposit.Amount} {deposit.Asset}",
             { Request: { } request } => $"{request.Action} {request.RequestId}",
+            { Reconciliation: { } books } => $"{books.Account} {books.Number}: {Wallets.ReconciliationText.StateOf(books)}",
             { Alarm: { } alarm } => $"{news.Account ?? alarm.Chain ?? alarm.Kind}: {alarm.Detail}",
             _ => news.Account ?? "-",
         };

@@ -44,6 +44,8 @@ internal static class WalletCommands
             ),
             new WalletHistoryCommand(),
             new WalletStatementCommand(),
+            new WalletReconcileCommand(),
+            new WalletReconciliationsCommand(),
             new WalletRepairCommand(),
             new GroupCommand(
                 "book",

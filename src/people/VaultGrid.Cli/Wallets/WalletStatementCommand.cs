@@ -22,7 +22,7 @@ internal sealed class WalletStatementCommand : LeafCommand
     public WalletStatementCommand()
         : base(
             "statement",
-            "Write an account's payments as CSV for bookkeeping",
+            "Write an account's payments and deposits as CSV for bookkeeping",
             "vaultgrid wallet statement treasury --from 2027-01-01 --through 2027-01-31 --out january.csv"
         )
     {

@@ -45,6 +45,7 @@ internal static partial class Mapping
             Request = body.Request is { } request ? ToStatus(request with { Signature = null, Message = null, Signatures = [] }) : null,
             Alarm = body.Alarm is { } alarm ? ToStatus(alarm) : null,
             Deposit = body.Deposit is { } deposit ? DepositMapping.ToStatus(deposit) : null,
+            Reconciliation = body.Reconciliation is { } reconciliation ? ToStatus(reconciliation) : null,
         };
 
     private static partial AlarmStatus ToStatus(AlarmNotice alarm);

@@ -66,6 +66,9 @@ public static class EventTypes
     /// <summary>An alarm has ended.</summary>
     public const string AlarmCleared = "alarm.cleared";
 
+    /// <summary>An account's books were compared with the chain.</summary>
+    public const string ReconciliationFinished = "reconciliation.finished";
+
     /// <summary>All types. A filter that names another is refused, since it would silently match nothing.</summary>
     public static IReadOnlyList<string> All { get; } =
     [
@@ -90,5 +93,6 @@ public static class EventTypes
         RequestFailed,
         AlarmRaised,
         AlarmCleared,
+        ReconciliationFinished,
     ];
 }

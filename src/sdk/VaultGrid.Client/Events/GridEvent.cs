@@ -39,6 +39,9 @@ public sealed record EventData
 
     /// <summary>A deposit.</summary>
     public DepositStatus? Deposit { get; init; }
+
+    /// <summary>A reconciliation that has finished.</summary>
+    public ReconciliationStatus? Reconciliation { get; init; }
 }
 
 /// <summary>Something that people must look into.</summary>

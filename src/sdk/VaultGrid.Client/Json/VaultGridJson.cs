@@ -65,6 +65,7 @@ namespace VaultGrid.Client.Json;
 [JsonSerializable(typeof(WatchStatus))]
 [JsonSerializable(typeof(Page<DepositAddress>), TypeInfoPropertyName = "DepositAddressPage")]
 [JsonSerializable(typeof(Page<DepositStatus>), TypeInfoPropertyName = "DepositPage")]
+[JsonSerializable(typeof(Page<ReconciliationStatus>), TypeInfoPropertyName = "ReconciliationPage")]
 [JsonSerializable(typeof(AccountOpening))]
 [JsonSerializable(typeof(WalletAccountStatus))]
 [JsonSerializable(typeof(SweepOrder))]

@@ -27,6 +27,7 @@ internal static class OperationTable
         DepositOperations.Group,
         SweepOperations.Group,
         BatchOperations.Group,
+        ReconciliationOperations.Group,
     ];
 
     public static IEnumerable<IOperation> All => Groups.SelectMany(group => group.Operations);

@@ -5,32 +5,33 @@ using VaultGrid.Model.Json;
 namespace VaultGrid.Client;
 
 /// <summary>
-/// An account's payments as CSV (RFC 4180) for bookkeeping, newest first. The columns <c>paid</c>, <c>fee</c> and <c>received</c> hold only
-/// what is final, so they can be summed. Lines are booked when the wallet records them, so a period that is over never changes.
+/// An account's payments and then its deposits as CSV (RFC 4180) for bookkeeping, each newest first. The columns <c>paid</c>, <c>fee</c>
+/// and <c>received</c> hold only what is final, so they can be summed. Lines are booked when the wallet records them, so a period that is
+/// over never changes.
 /// </summary>
 public static class PaymentStatement
 {
-    private static readonly (string Name, Func<StatementRow, string?> Cell)[] Columns =
+    private static readonly (string Name, Func<StatementRow, string?> OfPayment, Func<DepositRow, string?> OfDeposit)[] Columns =
     [
-        ("ordered", row => UtcTime.Format(row.Payment.Ordered)),
-        ("ended", row => row.Booked is { } booked ? UtcTime.Format(booked) : null),
-        ("account", row => Text(row.Payment.Account)),
-        ("id", row => Text(row.Payment.Id)),
-        ("state", row => Text(row.State)),
-        ("to", row => Word(row.Move?.Party ?? row.Payment.To)),
-        ("payee", row => row.Move is null ? Text(row.Payment.Payee) : null),
-        ("asset", row => Text(row.Move?.Asset ?? row.Payment.Asset)),
-        ("amount", row => Word(row.Move?.Amount ?? row.Payment.Amount)),
-        ("paid", row => Sum(row, row.Paid)),
-        ("fee", row => Sum(row, row.Fee)),
-        ("fee_asset", row => Text(row.Payment.Coin)),
-        ("chain", row => Text(row.Payment.Chain)),
-        ("block", row => row.Payment.Block?.Number.ToString(CultureInfo.InvariantCulture)),
-        ("hash", row => Word(row.Payment.Hash)),
-        ("caller", row => Text(row.Payment.Caller)),
-        ("purpose", row => Text(row.Payment.Purpose)),
-        ("contract", row => Word(row.Move?.Contract ?? row.Payment.Contract)),
-        ("received", row => Sum(row, row.Received)),
+        ("ordered", row => UtcTime.Format(row.Payment.Ordered), row => UtcTime.Format(row.Deposit.Seen)),
+        ("ended", row => row.Booked is { } booked ? UtcTime.Format(booked) : null, row => UtcTime.Format(row.Booked)),
+        ("account", row => Text(row.Payment.Account), row => Text(row.Deposit.Account)),
+        ("id", row => Text(row.Payment.Id), row => Text(row.Deposit.Id)),
+        ("state", row => Text(row.State), row => Text(row.State)),
+        ("to", row => Word(row.Move?.Party ?? row.Payment.To), row => Word(row.Deposit.Address)),
+        ("payee", row => row.Move is null ? Text(row.Payment.Payee) : null, row => Text(row.Deposit.Reference)),
+        ("asset", row => Text(row.Move?.Asset ?? row.Payment.Asset), row => Text(row.Deposit.Asset)),
+        ("amount", row => Word(row.Move?.Amount ?? row.Payment.Amount), row => Word(row.Deposit.Amount)),
+        ("paid", row => Sum(row.Reverses, row.Paid), _ => "0"),
+        ("fee", row => Sum(row.Reverses, row.Fee), _ => "0"),
+        ("fee_asset", row => Text(row.Payment.Coin), _ => null),
+        ("chain", row => Text(row.Payment.Chain), row => Text(row.Deposit.Chain)),
+        ("block", row => Number(row.Payment.Block?.Number), row => Number(row.Deposit.Block)),
+        ("hash", row => Word(row.Payment.Hash), row => Word(row.Deposit.Hash)),
+        ("caller", row => Text(row.Payment.Caller), _ => null),
+        ("purpose", row => Text(row.Payment.Purpose), _ => null),
+        ("contract", row => Word(row.Move?.Contract ?? row.Payment.Contract), row => Word(row.Deposit.Contract)),
+        ("received", row => Sum(row.Reverses, row.Received), row => Sum(row.Reverses, row.Deposit.Amount)),
     ];
 
     /// <summary>Writes the statement, page by page.</summary>
@@ -52,40 +53,59 @@ public static class PaymentStatement
     {
         ArgumentNullException.ThrowIfNull(wallet);
         ArgumentNullException.ThrowIfNull(output);
-        var (count, query) = (0L, new PageQuery { Limit = PageQuery.LimitMax });
-        var isOver = before <= TimeProvider.System.GetUtcNow();
-        while (true)
+        var (count, isOver) = (0L, before <= TimeProvider.System.GetUtcNow());
+
+        // Tokens that a payment brought in are deposits too, and have their line already.
+        var brought = new HashSet<(string? Hash, string? Contract)>();
+
+        // A payment of any age may end in the period, so every page is read.
+        for (var query = new PageQuery { Limit = PageQuery.LimitMax }; ; )
         {
-            if (
-                !(await wallet.ListPaymentsAsync(account, query, cancellationToken).ConfigureAwait(false)).Is(out var page, out var refusal)
-            )
+            var listed = await wallet.ListPaymentsAsync(account, query, cancellationToken).ConfigureAwait(false);
+            if (!listed.Is(out var page, out var refusal))
                 return refusal;
             if (query.After is null)
                 await LineAsync(Columns.Select(column => column.Name));
-            foreach (var payment in page.Items)
+            foreach (var rows in page.Items.Select(payment => StatementRow.Of(payment).ToList()))
             {
-                var rows = StatementRow.Of(payment).Where(IsInPeriod).ToList();
+                brought.UnionWith(rows.Where(row => row.Move is { Incoming: true }).Select(row => (row.Payment.Hash, row.Move?.Contract)));
+                rows.RemoveAll(row => !IsInPeriod(row.Booked));
                 foreach (var row in rows)
-                    await LineAsync(Columns.Select(column => column.Cell(row)));
+                    await LineAsync(Columns.Select(column => column.OfPayment(row)));
                 if (rows.Count > 0)
                     count++;
             }
 
-            // A payment of any age may end in the period, so every page is read.
+            if (page.Next is null)
+                break;
+            query = query with { After = page.Next };
+        }
+
+        for (var query = new DepositQuery { Limit = PageQuery.LimitMax }; ; )
+        {
+            // A grid of an earlier version has no deposits.
+            var listed = await wallet.ListDepositsAsync(account, query, cancellationToken).ConfigureAwait(false);
+            if (!listed.Is(out var page, out var refusal))
+                return refusal.Code is RefusalCode.InputUnsupported or RefusalCode.ResourceUnknown ? count : refusal;
+            var deposits = page.Items.Where(one => one.Reference is not null || !brought.Contains((one.Hash, one.Contract)));
+            foreach (var row in deposits.SelectMany(DepositRow.Of).Where(row => IsInPeriod(row.Booked)))
+                await LineAsync(Columns.Select(column => column.OfDeposit(row)));
             if (page.Next is null)
                 return count;
             query = query with { After = page.Next };
         }
 
-        bool IsInPeriod(StatementRow row) => row.Booked is { } booked ? !(booked < since) && !(booked >= before) : !isOver;
+        bool IsInPeriod(DateTimeOffset? time) => time is { } booked ? !(booked < since) && !(booked >= before) : !isOver;
 
         ConfiguredTaskAwaitable LineAsync(IEnumerable<string?> cells) =>
             output.WriteAsync($"{string.Join(',', cells)}\r\n".AsMemory(), cancellationToken).ConfigureAwait(false);
     }
 
+    private static string? Number(long? number) => number?.ToString(CultureInfo.InvariantCulture);
+
     // Only digits follow a minus, which a spreadsheet would else take for a formula.
-    private static string? Sum(StatementRow row, string amount) =>
-        row.Reverses && amount != "0" && amount.All(c => char.IsAsciiDigit(c) || c == '.') ? $"-{amount}" : Word(amount);
+    private static string? Sum(bool reverses, string amount) =>
+        reverses && amount != "0" && amount.All(c => char.IsAsciiDigit(c) || c == '.') ? $"-{amount}" : Word(amount);
 
     // Amounts, addresses and hashes stand as they are, unless a grid answers something else in their place.
     private static string? Word(string? word) =>

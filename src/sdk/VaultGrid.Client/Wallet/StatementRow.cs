@@ -12,13 +12,16 @@ internal sealed record StatementRow(PaymentStatus Payment, DateTimeOffset? Booke
     public string Paid =>
         Move switch
         {
-            null => Payment.State == PaymentStates.Final ? Payment.Amount : "0",
+            null => Payment.State == PaymentStates.Final && !StaysInAccount ? Payment.Amount : "0",
             _ => Move.Incoming ? "0" : Move.Amount,
         };
 
     public string Received => Move is { Incoming: true } ? Move.Amount : "0";
 
     public string Fee => Move is null && Booked is not null ? Payment.Fee ?? "0" : "0";
+
+    // A sweep in Bitcoin only gathers the account's own coins.
+    private bool StaysInAccount => Payment.Sweep is not null && Payment.Chain.StartsWith("bitcoin:", StringComparison.Ordinal);
 
     /// <summary>
     /// A payment's lines, newest first. One whose id is free has none: nothing was signed, and the next order replaces it.

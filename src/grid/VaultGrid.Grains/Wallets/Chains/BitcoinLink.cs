@@ -76,6 +76,21 @@ internal sealed class BitcoinLink(string name, ChainSettings settings, TimeProvi
             AddressUse.Check(key.Kind, key.Policy, path, type).Then<string>(_ => type.AddressOf(extended.PublicKey, _network).ToString());
     }
 
+    public override async Task<Outcome<ChainHoldings>> HoldingsAsync(
+        WalletAccount account,
+        IAsyncEnumerable<string> depositAddresses,
+        IReadOnlyList<AssetUnit> assets,
+        ulong? preferredBlock,
+        CancellationToken cancellationToken
+    )
+    {
+        var scripts = depositAddresses.Select(address => BitcoinAddress.Parse(address).Value.Script);
+        return (await _client.HoldingsAsync(AccountOf(account), scripts, cancellationToken)).Then<ChainHoldings>(held => new ChainHoldings(
+            new(held.BlockNumber, held.BlockHash),
+            [new(assets[0], held.Amount, Problem: null)]
+        ));
+    }
+
     public override IChainAccount Open(AccountLedger ledger) => new UtxoAccount(_client, AccountOf(ledger.Account), ledger, Confirmations);
 
     public override void Dispose() => _client.Dispose();

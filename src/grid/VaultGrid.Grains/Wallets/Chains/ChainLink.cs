@@ -26,6 +26,8 @@ internal abstract class ChainLink : IDisposable
 
     public TimeSpan PollInterval => _settings.PollInterval;
 
+    public TimeSpan ReconcileEvery => _settings.ReconcileEvery;
+
     public Asset Coin => _assets[0];
 
     public bool WantsTraces => _settings.Traces;
@@ -78,6 +80,15 @@ internal abstract class ChainLink : IDisposable
 
     /// <summary>Spells an account's deposit addresses, and refuses those from which its key could not spend.</summary>
     public abstract Func<DerivationPath, ExtendedPublicKey, Outcome<string>> DepositAddresses(WalletAccount account, WalletKey key);
+
+    /// <summary>What all addresses of an account hold: at the preferred block where the nodes can tell, else at their newest.</summary>
+    public abstract Task<Outcome<ChainHoldings>> HoldingsAsync(
+        WalletAccount account,
+        IAsyncEnumerable<string> depositAddresses,
+        IReadOnlyList<AssetUnit> assets,
+        ulong? preferredBlock,
+        CancellationToken cancellationToken
+    );
 
     public abstract IChainAccount Open(AccountLedger ledger);
 

@@ -53,6 +53,14 @@ internal sealed class EvmLink : ChainLink
     public override Func<DerivationPath, ExtendedPublicKey, Outcome<string>> DepositAddresses(WalletAccount account, WalletKey key) =>
         (path, extended) => AddressOf(key, path, extended).Then<string>(found => found.Address);
 
+    public override Task<Outcome<ChainHoldings>> HoldingsAsync(
+        WalletAccount account,
+        IAsyncEnumerable<string> depositAddresses,
+        IReadOnlyList<AssetUnit> assets,
+        ulong? preferredBlock,
+        CancellationToken cancellationToken
+    ) => new EvmHoldings(_client, depositAddresses.Prepend(account.Address), assets).SumAsync(preferredBlock, cancellationToken);
+
     public override IChainAccount Open(AccountLedger ledger) => new EvmAccount(_client, this, ledger);
 
     public override void Dispose() => _client.Dispose();

@@ -16,6 +16,9 @@ public sealed class WalletChains(IReadOnlyDictionary<string, ChainSettings> sett
             ),
     ];
 
+    /// <summary>How often the accounts of each chain are reconciled, by the chain's id; zero for never.</summary>
+    public IReadOnlyDictionary<string, TimeSpan> ReconciliationPeriods => All.ToDictionary(link => link.Id, link => link.ReconcileEvery);
+
     /// <summary>A chain by its name or its id.</summary>
     internal Outcome<ChainLink> Find(string chain) =>
         All.FirstOrDefault(link => link.Id == chain || link.Name.Equals(chain, StringComparison.OrdinalIgnoreCase)) is { } found

@@ -1,0 +1,108 @@
+using VaultGrid.Crypto.Ethereum;
+
+namespace VaultGrid.Grains;
+
+/// <summary>A comparison of an account's books with the chain, as it is stored and told. Once it has finished, it never changes.</summary>
+[GenerateSerializer, Immutable, Alias("vg.wallet.reconciliation.v1")]
+public sealed record Reconciliation
+{
+    /// <summary>The account.</summary>
+    [Id(0)]
+    public required string Account { get; init; }
+
+    /// <summary>Its chain.</summary>
+    [Id(1)]
+    public required string Chain { get; init; }
+
+    /// <summary>Its place among the account's reconciliations, from 1.</summary>
+    [Id(2)]
+    public required long Number { get; init; }
+
+    /// <summary>When it began.</summary>
+    [Id(3)]
+    public required DateTimeOffset Started { get; init; }
+
+    /// <summary>When it finished; null while it is under way.</summary>
+    [Id(4)]
+    public DateTimeOffset? Finished { get; init; }
+
+    /// <summary>What it waits for.</summary>
+    [Id(5)]
+    public string? Detail { get; init; }
+
+    /// <summary>The balances that the chain showed, kept until their block is final.</summary>
+    [Id(6)]
+    public ChainHoldings? Holdings { get; init; }
+
+    /// <summary>The first block of its period, once it has finished. The last is that of <see cref="Holdings"/>.</summary>
+    [Id(7)]
+    public ulong? FromBlock { get; init; }
+
+    /// <summary>The figures of each asset, once it has finished.</summary>
+    [Id(8)]
+    public ImmutableArray<AssetAccounting> Assets { get; init; } = [];
+
+    /// <summary>True where it has found a difference.</summary>
+    public bool HasDifference() => Assets.Any(asset => asset.HasDifference());
+}
+
+/// <summary>What all addresses of an account held after a block.</summary>
+[GenerateSerializer, Immutable, Alias("vg.wallet.holdings.v1")]
+public sealed record ChainHoldings([property: Id(0)] ChainBlock Block, [property: Id(1)] ImmutableArray<AssetHolding> Assets);
+
+/// <summary>The sum of an asset over an account's addresses.</summary>
+/// <param name="Asset">The asset.</param>
+/// <param name="Amount">How much, in smallest units.</param>
+/// <param name="Problem">Why the token doesn't tell its balances; the amount then means nothing.</param>
+[GenerateSerializer, Immutable, Alias("vg.wallet.holding.v1")]
+public sealed record AssetHolding([property: Id(0)] AssetUnit Asset, [property: Id(1)] UInt256 Amount, [property: Id(2)] string? Problem);
+
+/// <summary>
+/// One asset in one period, in smallest units: opening + deposits + internal − paid − fees + surplus − shortfall = closing.
+/// </summary>
+[GenerateSerializer, Immutable, Alias("vg.wallet.accounting.v1")]
+public sealed record AssetAccounting
+{
+    /// <summary>The asset.</summary>
+    [Id(0)]
+    public required AssetUnit Asset { get; init; }
+
+    /// <summary>The closing balance of the period before.</summary>
+    [Id(1)]
+    public UInt256 Opening { get; init; }
+
+    /// <summary>The final deposits.</summary>
+    [Id(2)]
+    public UInt256 Deposits { get; init; }
+
+    /// <summary>The gas and the sweeps that came from other accounts.</summary>
+    [Id(3)]
+    public UInt256 Internal { get; init; }
+
+    /// <summary>What the wallet's payments took out of the account.</summary>
+    [Id(4)]
+    public UInt256 Paid { get; init; }
+
+    /// <summary>Their fees.</summary>
+    [Id(5)]
+    public UInt256 Fees { get; init; }
+
+    /// <summary>What the chain has more than the books.</summary>
+    [Id(6)]
+    public UInt256 Surplus { get; init; }
+
+    /// <summary>What the chain has less than the books.</summary>
+    [Id(7)]
+    public UInt256 Shortfall { get; init; }
+
+    /// <summary>The chain's balance; with a <see cref="Problem"/> that of the books.</summary>
+    [Id(8)]
+    public UInt256 Closing { get; init; }
+
+    /// <summary>Why the asset could not be compared.</summary>
+    [Id(9)]
+    public string? Problem { get; init; }
+
+    /// <summary>True where the books and the chain differ.</summary>
+    public bool HasDifference() => !Surplus.IsZero || !Shortfall.IsZero;
+}

@@ -1,0 +1,45 @@
+using System.Globalization;
+using Orleans.Concurrency;
+using VaultGrid.Grains.Wallets;
+
+namespace VaultGrid.Grains.Bridges;
+
+/// <summary>Lets calls about reconciliations in, as many as the grid can take. Listings come from the store, and ask no node.</summary>
+[StatelessWorker, Reentrant]
+internal sealed class ReconciliationBridgeGrain(BridgeAdmission admission, IReconciliationStore store, IWalletStore accounts)
+    : Grain,
+        IReconciliationBridgeGrain
+{
+    private const string Door = "wallet";
+
+    public Task<Answer<Reconciliation>> BeginAsync(string account, CancellationToken cancellationToken) =>
+        EnterAsync(account, () => GrainFactory.GetGrain<IReconciliationGrain>(account).BeginAsync(cancellationToken), cancellationToken);
+
+    public Task<Answer<WalletPage<Reconciliation>>> ListAsync(
+        string account,
+        string? after,
+        int limit,
+        CancellationToken cancellationToken
+    ) =>
+        EnterAsync<WalletPage<Reconciliation>>(
+            account,
+            async () =>
+            {
+                var below = long.MaxValue;
+                if (after is not null && !long.TryParse(after, NumberStyles.None, CultureInfo.InvariantCulture, out below))
+                    return new Refusal(RefusalCode.PageInvalid, "invalid 'after': use the mark from the previous page of reconciliations");
+                var listed = await store.ListAsync(account, below, limit + 1, cancellationToken);
+                var next = listed.Count > limit ? listed[limit - 1].Number.ToString(CultureInfo.InvariantCulture) : null;
+                return new WalletPage<Reconciliation>([.. listed.Take(limit)], next);
+            },
+            cancellationToken
+        );
+
+    private async Task<Answer<T>> EnterAsync<T>(string account, Func<Task<Answer<T>>> call, CancellationToken cancellationToken)
+        where T : class =>
+        WalletNames.Check(account) is { } misnamed
+            ? misnamed
+            : await admission.RunAsync<T>(Door, async () =>
+                await accounts.FindAccountAsync(account, cancellationToken) is null ? AccountDesk.NoAccount(account) : await call()
+            );
+}

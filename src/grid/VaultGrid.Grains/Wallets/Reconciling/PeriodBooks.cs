@@ -1,0 +1,94 @@
+using VaultGrid.Chain.Evm;
+using VaultGrid.Crypto.Ethereum;
+
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>
+/// An account's books for a run of final blocks. Pure. What came in is taken from the watcher, and what went out from the wallet's own
+/// payments. The watcher's outflows are left aside: they would explain away a use of the key outside the wallet.
+/// </summary>
+internal sealed class PeriodBooks
+{
+    private readonly WalletAccount _account;
+    private readonly List<Payment> _ended;
+    private readonly List<Movement> _incoming;
+
+    // Sweeps and change: the account's own transactions, and those of its addresses that they paid.
+    private readonly HashSet<(string Transaction, string Address)> _kept;
+
+    /// <param name="account">The account.</param>
+    /// <param name="payments">Its payments that are under way or in the period's blocks, with those of its deposit addresses.</param>
+    /// <param name="movements">What the watcher saw in those blocks.</param>
+    /// <param name="lastBlock">The period's last block.</param>
+    public PeriodBooks(WalletAccount account, IReadOnlyList<Payment> payments, IReadOnlyList<Movement> movements, ulong lastBlock)
+    {
+        _account = account;
+        _ended = [.. payments.Where(payment => payment.HasEnded() && payment.Receipt is not null)];
+        var own = _ended.Select(payment => payment.Receipt!.Hash).ToHashSet();
+        var final = movements.Where(IsOnChain).ToList();
+        var incoming = final
+            .Where(movement => movement.IsIncoming())
+            .ToLookup(movement => movement.Kind == MovementKind.Internal && own.Contains(movement.Transaction ?? ""));
+        _incoming = [.. incoming[false]];
+        _kept = [.. incoming[true].Select(movement => (movement.Transaction!, movement.Address))];
+
+        var mined = final.Select(movement => movement.Transaction).OfType<string>().ToHashSet();
+        Unsettled = payments.FirstOrDefault(payment =>
+            !payment.HasEnded()
+            && payment.State != PaymentState.Unknown
+            && (payment.Receipt?.BlockNumber <= lastBlock || payment.Versions.Any(version => mined.Contains(version.Hash ?? "")))
+        );
+    }
+
+    /// <summary>A payment in the period's blocks whose end the wallet hasn't recorded yet.</summary>
+    public Payment? Unsettled { get; }
+
+    /// <summary>Compares the books with the chain's balance.</summary>
+    /// <param name="held">The balance after the period's last block.</param>
+    /// <param name="opening">The balance before its first. Where that isn't known, it is worked back from the closing one.</param>
+    public AssetAccounting Close(AssetHolding held, UInt256? opening)
+    {
+        var contract = held.Asset.Contract;
+        var (deposits, moved) = (Received(MovementKind.Deposit, contract), Received(MovementKind.Internal, contract));
+        var paid = _ended.SelectMany(Outflows).Where(move => move.Asset.Contract == contract).Select(move => move.Amount).Total();
+        var fees = contract is null ? _ended.Select(payment => payment.Receipt!.Fee).Total() : UInt256.Zero;
+
+        var (came, went) = (deposits.Plus(moved), paid.Plus(fees));
+        var before = opening ?? held.Amount.Plus(went).Minus(came);
+        var closing = held.Problem is null ? held.Amount : before.Plus(came).Minus(went);
+        return new AssetAccounting
+        {
+            Asset = held.Asset,
+            Opening = before,
+            Deposits = deposits,
+            Internal = moved,
+            Paid = paid,
+            Fees = fees,
+            Surplus = closing.Plus(went).Minus(before.Plus(came)),
+            Shortfall = before.Plus(came).Minus(closing.Plus(went)),
+            Closing = closing,
+            Problem = held.Problem,
+        };
+    }
+
+    // A block's reward is still only seen in a final block. One that is final and due has lost its block, and waits to be found again.
+    private static bool IsOnChain(Movement movement) =>
+        movement is { State: MovementState.Seen } or { State: MovementState.Final, Due: null };
+
+    private UInt256 Received(MovementKind kind, string? contract) =>
+        _incoming
+            .Where(movement => movement.Kind == kind && movement.Asset.Contract == contract)
+            .Select(movement => movement.Amount)
+            .Total();
+
+    private IEnumerable<AssetMove> Outflows(Payment payment)
+    {
+        var moves = payment.Moves.Where(move => !move.IsIncoming);
+        if (payment.State == PaymentState.Final)
+            moves = moves.Prepend(new AssetMove(payment.Asset, payment.To, payment.Amount, IsIncoming: false));
+
+        // A transfer from an address to itself is no movement.
+        var payer = payment.Account == _account.Name ? _account.Address : null;
+        return moves.Where(move => move.Party != payer && !_kept.Contains((payment.Receipt!.Hash, move.Party)));
+    }
+}

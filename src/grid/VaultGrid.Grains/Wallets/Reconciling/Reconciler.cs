@@ -1,0 +1,134 @@
+using System.Runtime.CompilerServices;
+using VaultGrid.Crypto.Ethereum;
+
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>
+/// Takes a reconciliation one step further. It first reads the chain's balances. It compares them with the books once their block is
+/// final, and the watcher and the payments have got that far.
+/// </summary>
+internal sealed class Reconciler(
+    WalletAccount account,
+    ChainLink chain,
+    IReconciliationStore store,
+    IDepositStore deposits,
+    AccountTokens tokens,
+    TimeProvider time
+)
+{
+    private const int AddressPage = 1000;
+
+    /// <summary>The first block whose movements the watcher has recorded for the account.</summary>
+    public async Task<Outcome<ulong>> FirstBlockAsync(CancellationToken cancellationToken) =>
+        await deposits.FindAddressAsync(account.Chain, account.Address, account.Name, cancellationToken) is { } watched
+            ? watched.FirstBlock
+            : new Refusal(
+                RefusalCode.WalletConflict,
+                $"the deposits of '{account.Name}' aren't recorded, so its books can't balance: run 'vaultgrid wallet watch {account.Name}' first"
+            );
+
+    /// <summary>The same reconciliation after one more step. It has finished, or says what it waits for.</summary>
+    public async Task<Outcome<Reconciliation>> AdvanceAsync(Reconciliation current, CancellationToken cancellationToken)
+    {
+        if (!(await FirstBlockAsync(cancellationToken)).Is(out var first, out var refusal))
+            return refusal;
+        var watch = await deposits.FindWatchAsync(account.Chain, cancellationToken);
+        if (watch is not { Alarm: null, Rescan: null })
+            return current with { Detail = watch?.Alarm is null ? "waits for the chain's watcher" : "waits until the watcher is resumed" };
+        if (current.Holdings?.Block.Number > watch.Final)
+            return current with { Detail = $"waits until block {current.Holdings.Block.Number} is final" };
+
+        if (!(await PreviousAsync(current.Number, cancellationToken)).Is(out var previous, out refusal))
+            return refusal;
+        var from = previous is [var last] ? last.Holdings!.Block.Number + 1 : first;
+        var carried = previous.SelectMany(one => one.Assets).ToList();
+        if (current.Holdings is not { } holdings)
+        {
+            return (await CountAsync(from, watch.Final, carried, cancellationToken)).Then<Reconciliation>(counted =>
+                current with
+                {
+                    Holdings = counted,
+                    Detail = $"waits until block {counted.Block.Number} is final",
+                }
+            );
+        }
+
+        if (!(await IsOnChainAsync(holdings.Block)).Is(out var isKept, out refusal))
+            return refusal;
+        if (!isKept || holdings.Block.Number + 1 < from)
+            return current with { Holdings = null, Detail = "the chain has replaced the block of its balances; reads them again" };
+
+        var through = holdings.Block.Number;
+        var books = new PeriodBooks(
+            account,
+            await store.ListPaymentsAsync(account.Name, from, through, cancellationToken),
+            await deposits.ListMovementsAsync(account.Name, from, through, cancellationToken),
+            through
+        );
+        if (books.Unsettled is { } payment)
+            return current with { Detail = $"waits until the wallet has recorded the end of payment {payment.Id}" };
+        return current with
+        {
+            Finished = time.GetUtcNow(),
+            Detail = null,
+            FromBlock = from,
+            Assets = [.. holdings.Assets.Select(held => books.Close(held, OpeningOf(held.Asset, carried)))],
+        };
+    }
+
+    private static UInt256? OpeningOf(AssetUnit asset, List<AssetAccounting> carried) =>
+        carried.Find(before => before.Asset.Contract == asset.Contract)?.Closing;
+
+    // The newest one whose block the chain still has, or none. After a reorganisation below 'final', the period begins earlier.
+    private async Task<Outcome<Reconciliation[]>> PreviousAsync(long below, CancellationToken cancellationToken)
+    {
+        while (await store.ListAsync(account.Name, below, 1, cancellationToken) is [var earlier])
+        {
+            if (!(await IsOnChainAsync(earlier.Holdings!.Block)).Is(out var isKept, out var refusal))
+                return refusal;
+            if (isKept)
+                return new[] { earlier };
+            below = earlier.Number;
+        }
+
+        return Array.Empty<Reconciliation>();
+    }
+
+    private async Task<Outcome<bool>> IsOnChainAsync(ChainBlock block) =>
+        (await chain.BlockHashAsync(block.Number)).Then<bool>(hash => hash == block.Hash);
+
+    private async Task<Outcome<ChainHoldings>> CountAsync(
+        ulong from,
+        ulong final,
+        List<AssetAccounting> carried,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!(await tokens.OfAsync(account.Name, cancellationToken)).Is(out var known, out var refusal))
+            return refusal;
+
+        // A token stays in the books when the key's rules drop it.
+        var assets = known.All.Select(known.UnitOf).Concat(carried.Select(before => before.Asset)).DistinctBy(asset => asset.Contract);
+        return await chain.HoldingsAsync(
+            account,
+            AddressesAsync(cancellationToken),
+            [.. assets],
+            final + 1 >= from ? final : null,
+            cancellationToken
+        );
+    }
+
+    private async IAsyncEnumerable<string> AddressesAsync([EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        for (
+            var after = "";
+            await deposits.ListAddressesAsync(account.Name, after, AddressPage, cancellationToken) is [.., var last] page;
+
+        )
+        {
+            foreach (var watched in page)
+                yield return watched.Address;
+            after = last.Reference!;
+        }
+    }
+}

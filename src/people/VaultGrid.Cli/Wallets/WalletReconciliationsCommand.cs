@@ -1,0 +1,46 @@
+using System.CommandLine;
+using System.Globalization;
+using System.Text.Json.Nodes;
+using VaultGrid.Client;
+using VaultGrid.Model.Json;
+
+namespace VaultGrid.Cli.Wallets;
+
+internal sealed class WalletReconciliationsCommand : LeafCommand
+{
+    private readonly Argument<string> _account = WalletCommands.Account();
+    private readonly PageOptions _page = new();
+
+    public WalletReconciliationsCommand()
+        : base(
+            "reconciliations",
+            "List an account's reconciliations by page, newest first",
+            "vaultgrid wallet reconciliations treasury --limit 31"
+        )
+    {
+        Arguments.Add(_account);
+        foreach (var option in _page.All)
+            Options.Add(option);
+    }
+
+    protected override async Task<Report> RunAsync(Invocation run)
+    {
+        var query = new PageQuery { Limit = _page.ReadLimit(run), After = run.Get(_page.After) };
+        var page = await run.Grid.Wallet.ListReconciliationsAsync(run.Get(_account), query, run.Cancellation).OrEnd();
+        var report = new Report(
+            new JsonObject { ["reconciliations"] = new JsonArray([.. page.Items.Select(ReconciliationText.Json)]), ["next"] = page.Next }
+        ).Table(
+            ["number", "started", "blocks", "state"],
+            page.Items.Select(one =>
+                new[]
+                {
+                    one.Number.ToString(CultureInfo.InvariantCulture),
+                    UtcTime.Format(one.Started),
+                    ReconciliationText.BlocksOf(one),
+                    ReconciliationText.StateOf(one),
+                }
+            )
+        );
+        return _page.More(report, page.Next);
+    }
+}
