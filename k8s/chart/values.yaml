@@ -16,7 +16,7 @@ images:
   registry: ""
   # The chart's appVersion, unless given.
   tag: ""
-  # By program (enclave, silo, relay, cli): sha256:…
+  # By program (enclave, silo, relay, cli, exchange): sha256:…
   digests: {}
   pullPolicy: IfNotPresent
   pullSecrets: []
@@ -102,6 +102,16 @@ relay:
   route:
     parentRefs: []
     hostnames: []
+
+# The sample backend of docs/exchange.md.
+exchange:
+  enabled: false
+  # Merged into its settings, such as { Exchange: { Accounts: … } }. Put no secret here.
+  settings: {}
+  ledgerSize: 1Gi
+  resources:
+    requests: { cpu: 100m, memory: 128Mi }
+    limits: { memory: 512Mi }
 
 monitoring:
   # A PodMonitor and the alert rules, for the Prometheus Operator.

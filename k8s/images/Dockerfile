@@ -14,6 +14,7 @@ RUN eng/enclave /programs/enclave \
  && dotnet publish src/grid/VaultGrid.Silo -c Release -o /programs/silo \
  && dotnet publish src/grid/VaultGrid.Relay -c Release -o /programs/relay \
  && dotnet publish src/people/VaultGrid.Cli -c Release -o /programs/cli \
+ && dotnet publish samples/VaultGrid.Exchange -c Release -o /programs/exchange \
  && chmod -R a+rX /programs
 
 FROM scratch AS given
@@ -57,3 +58,9 @@ COPY --from=programs /programs/cli /usr/lib/vaultgrid
 ENV HOME=/tmp
 USER 10004:10000
 ENTRYPOINT ["vaultgrid"]
+
+# The sample backend, built only when it is named.
+FROM common AS exchange
+COPY --from=programs /programs/exchange /usr/lib/vaultgrid
+USER 10005:10000
+ENTRYPOINT ["/usr/lib/vaultgrid/sample-exchange"]

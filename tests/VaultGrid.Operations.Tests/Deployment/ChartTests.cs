@@ -32,6 +32,7 @@ public sealed class ChartTests
     [InlineData("enclave.adapter=tpm", "opens on one host only")]
     [InlineData(Tpm, "set enclave.tpm.resource")]
     [InlineData("relay.route.parentRefs[0].name=edge", "relay.route.hostnames is empty")]
+    [InlineData("exchange.enabled=true", "exchange.settings.Exchange.Accounts is empty")]
     public async Task Unsafe_or_incomplete_values_are_refused(string values, string says)
     {
         var (code, _, error) = await Manifests.HelmAsync(values);
@@ -118,5 +119,29 @@ public sealed class ChartTests
         Assert.All(objects.OfKind("StatefulSet").SelectMany(Pods), pod =>
             Assert.EndsWith($"@{digest}", (string?)Container(pod, "enclave")["image"], StringComparison.Ordinal)
         );
+    }
+
+    [Fact]
+    public async Task The_sample_exchange_has_a_ledger_that_outlives_it_and_reaches_only_relays()
+    {
+        const string Values = "exchange.enabled=true,exchange.settings.Exchange.Accounts.ethereum.GasAccount=gas";
+        var objects = (await Manifests.ChartAsync(Values)).Where(item => Namespace(item) == "vaultgrid-exchange").ToList();
+        var kept = await Manifests.ChartAsync(Values, "part=kept");
+
+        var pod = Pods(Assert.Single(objects.OfKind("Deployment"))).Single();
+        Assert.Equal(["exchange"], Secrets(pod));
+        Assert.True((bool)Container(pod, "exchange")["securityContext"]!["readOnlyRootFilesystem"]!);
+        Assert.Contains(kept.OfKind("PersistentVolumeClaim"), claim => (Namespace(claim), Name(claim)) == ("vaultgrid-exchange", "ledger"));
+
+        var settings = JsonNode.Parse((string)Assert.Single(objects.OfKind("ConfigMap"))["data"]!["exchange.json"]!)!["Exchange"]!;
+        Assert.Equal("gas", (string?)settings["Accounts"]!["ethereum"]!["GasAccount"]);
+        Assert.Equal("/run/secrets/exchange/token", (string?)settings["TokenFile"]);
+
+        var policies = objects.OfKind("NetworkPolicy").ToList();
+        Assert.Equal(["exchange", "nothing"], policies.Select(Name).Order());
+        var ports = policies
+            .SelectMany(policy => policy["spec"]!["egress"]?.AsArray() ?? [])
+            .Select(rule => (int)rule!["ports"]![0]!["port"]!);
+        Assert.Equal([8443, 53], ports);
     }
 }

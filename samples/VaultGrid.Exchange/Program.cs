@@ -1,0 +1,26 @@
+using VaultGrid.Exchange;
+
+var builder = WebApplication.CreateBuilder(args);
+if (builder.Configuration["config"] is { } file)
+    builder.Configuration.AddJsonFile(Path.GetFullPath(file)).AddCommandLine(args);
+builder.Logging.AddFilter("Microsoft.AspNetCore", LogLevel.Warning);
+builder.WebHost.UseKestrelHttpsConfiguration().ConfigureKestrel(kestrel => kestrel.Limits.MaxRequestBodySize = 1024 * 1024);
+
+builder.Services.AddVaultGrid().AddHealthChecks().AddVaultGrid();
+builder.Services.AddOptions<ExchangeOptions>().BindConfiguration("Exchange").ValidateDataAnnotations().ValidateOnStart();
+builder.Services.ConfigureHttpJsonOptions(json =>
+    json.SerializerOptions.RespectNullableAnnotations = json.SerializerOptions.RespectRequiredConstructorParameters = true
+);
+builder.Services.AddSingleton<Database>().AddSingleton<Ledger>().AddSingleton<Withdrawals>().AddSingleton<ApiToken>();
+builder.Services.AddHostedService<Bookkeeper>().AddHostedService<Payer>().AddHostedService<Collector>();
+
+var app = builder.Build();
+var api = app.MapGroup("").AddEndpointFilter(app.Services.GetRequiredService<ApiToken>());
+CustomerRoutes.Map(api);
+WithdrawalRoutes.Map(api);
+api.MapGet("/notices", WebhookReceiver.List);
+
+// The grid has no token. It signs what it posts.
+app.MapPost("/webhook", WebhookReceiver.ReceiveAsync);
+app.MapHealthChecks("/health");
+await app.RunAsync();
