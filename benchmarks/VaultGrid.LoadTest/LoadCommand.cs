@@ -60,6 +60,17 @@ internal static class LoadCommand
         Description = "with --grid: the key; its policy must allow raw digests at m/44'/60'/0'/0/*",
         DefaultValueFactory = _ => "treasury",
     };
+    private static readonly Option<string?> Exchange = new("--exchange")
+    {
+        Description = "a running sample-exchange on this machine; each call is then a new customer who deposits and withdraws",
+    };
+    private static readonly Option<string?> TokenFile = new("--token-file") { Description = "with --exchange: the token of its API" };
+    private static readonly Option<string?> Anvil = new("--anvil") { Description = "with --exchange: the chain, http://127.0.0.1:port" };
+    private static readonly Option<string> Account = new("--account")
+    {
+        Description = "with --exchange: its account on that chain",
+        DefaultValueFactory = _ => "ethereum",
+    };
 
     public static RootCommand Root()
     {
@@ -82,6 +93,10 @@ internal static class LoadCommand
             Admin,
             Cluster,
             Key,
+            Exchange,
+            TokenFile,
+            Anvil,
+            Account,
         };
         root.SetAction(RunAsync);
         return root;
@@ -91,11 +106,10 @@ internal static class LoadCommand
     {
         try
         {
-            var plan = Plan(parsed);
-            await using LoadTarget target = parsed.GetValue(Grid) is { } address
-                ? Running(parsed, address)
-                : await OwnTarget.StartAsync(parsed.GetValue(Silos), cancellationToken);
-            var result = await new LoadRun(target, plan).RunAsync(cancellationToken);
+            var mix = OperationMix.Parse(parsed.GetValue(Mix)!);
+            var plan = Plan(parsed, parsed.GetValue(Exchange) is null ? mix.ToString() : "exchange");
+            await using var calls = await CallsAsync(parsed, mix, cancellationToken);
+            var result = await new LoadRun(calls, plan).RunAsync(cancellationToken);
             var picture = ResultFiles.Write(parsed.GetValue(Output)!, plan, result);
             Console.WriteLine(picture);
             return result.Operations.Any(operation => operation.Succeeded > 0) ? 0 : 1;
@@ -112,7 +126,23 @@ internal static class LoadCommand
         }
     }
 
-    private static LoadPlan Plan(ParseResult parsed)
+    private static async Task<ICalls> CallsAsync(ParseResult parsed, OperationMix mix, CancellationToken cancellationToken)
+    {
+        if (parsed.GetValue(Exchange) is { } exchange)
+        {
+            string Given(Option<string?> option) => parsed.GetValue(option) ?? throw new UsageException($"--exchange needs {option.Name}");
+            var (address, anvil) = (Loopback(exchange), Loopback(Given(Anvil)));
+            var token = await File.ReadAllTextAsync(Given(TokenFile), cancellationToken);
+            return new ExchangeCalls(address, token.Trim(), parsed.GetValue(Account)!, anvil);
+        }
+
+        LoadTarget target = parsed.GetValue(Grid) is { } grid
+            ? Running(parsed, Loopback(grid))
+            : await OwnTarget.StartAsync(parsed.GetValue(Silos), cancellationToken);
+        return new GridCalls(target, mix);
+    }
+
+    private static LoadPlan Plan(ParseResult parsed, string mix)
     {
         var (callers, rate, duration) = (parsed.GetValue(Callers), parsed.GetValue(Rate), parsed.GetValue(Duration));
         if (callers is < 1 or > 4096)
@@ -121,15 +151,20 @@ internal static class LoadCommand
             throw new UsageException("--rate is above 0 and at most 100000");
         if (duration is < 1 or > 3600)
             throw new UsageException("--duration is 1 to 3600 seconds");
-        return new LoadPlan(callers, rate, TimeSpan.FromSeconds(duration), OperationMix.Parse(parsed.GetValue(Mix)!));
+        return new LoadPlan(callers, rate, TimeSpan.FromSeconds(duration), mix);
     }
 
-    private static RunningTarget Running(ParseResult parsed, string text)
+    private static Uri Loopback(string text)
     {
         if (!Uri.TryCreate(text, UriKind.Absolute, out var address))
             throw new UsageException($"'{text}' is no address");
-        if (!address.IsLoopback)
-            throw new UsageException($"{address} is not on this machine: load is put on loopback addresses alone");
+        return address.IsLoopback
+            ? address
+            : throw new UsageException($"{address} is not on this machine: load is put on loopback addresses alone");
+    }
+
+    private static RunningTarget Running(ParseResult parsed, Uri address)
+    {
         string File(Option<string?> option) => parsed.GetValue(option) ?? throw new UsageException($"--grid needs {option.Name}");
         var files = new TargetFiles(
             File(ClientCertificate),

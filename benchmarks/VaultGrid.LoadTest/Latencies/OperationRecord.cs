@@ -15,10 +15,10 @@ internal sealed class OperationRecord(Operation operation)
 
     public long Succeeded => Latencies.Count;
 
-    public void Add(RefusalCode? refusal, TimeSpan latency)
+    public void Add(string? refusal, TimeSpan latency)
     {
         if (refusal is { } code)
-            Refused.AddOrUpdate(code.Name(), 1, (_, count) => count + 1);
+            Refused.AddOrUpdate(code, 1, (_, count) => count + 1);
         else
             Latencies.Add(latency);
     }

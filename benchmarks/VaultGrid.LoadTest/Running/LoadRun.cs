@@ -1,20 +1,12 @@
 using System.Diagnostics;
-using System.Threading.Channels;
 
 namespace VaultGrid.LoadTest;
 
 /// <summary>Puts the load on, tells every second how it goes, and collects what callers saw.</summary>
-internal sealed class LoadRun(LoadTarget target, LoadPlan plan)
+internal sealed class LoadRun(ICalls calls, LoadPlan plan)
 {
-    private const int Prepared = 512;
-
     // An open loop against a grid that stands still would pile up calls without end.
     private const int MostUnderWay = 4096;
-
-    private readonly Channel<(RequestSubmission Submission, IReadOnlyList<RequestApproval> Approvals)> _requests = Channel.CreateBounded<(
-        RequestSubmission,
-        IReadOnlyList<RequestApproval>
-    )>(Prepared);
 
     private readonly OperationRecord[] _operations = [.. Enum.GetValues<Operation>().Select(operation => new OperationRecord(operation))];
     private readonly Histogram[] _seconds = [.. Enumerable.Range(0, (int)plan.Duration.TotalSeconds + 1).Select(_ => new Histogram())];
@@ -24,21 +16,19 @@ internal sealed class LoadRun(LoadTarget target, LoadPlan plan)
     public async Task<LoadResult> RunAsync(CancellationToken cancellationToken)
     {
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        var preparing = Task.Run(() => PrepareAsync(ending.Token), CancellationToken.None);
-        if (plan.Mix.Sign > 0)
-            await _requests.Reader.WaitToReadAsync(cancellationToken);
+        await calls.PrepareAsync(ending.Token);
 
         Console.Error.WriteLine($"{plan}, {plan.Duration.TotalSeconds:0} s");
-        var before = target.SiloMemory;
+        var before = calls.SiloMemory;
         _started = Stopwatch.GetTimestamp();
         ending.CancelAfter(plan.Duration);
         var telling = Task.Run(() => TellAsync(ending.Token), CancellationToken.None);
         await (plan.Rate is { } rate ? OpenAsync(rate, ending.Token) : ClosedAsync(ending.Token));
         var elapsed = Stopwatch.GetElapsedTime(_started);
         await ending.CancelAsync();
-        await Task.WhenAll(preparing, telling);
+        await telling;
         var used = (int)Math.Min(_seconds.Length, Math.Ceiling(elapsed.TotalSeconds));
-        return new LoadResult(elapsed, _operations, _seconds[..used], before is { } was ? (was, target.SiloMemory!.Value) : null);
+        return new LoadResult(elapsed, _operations, _seconds[..used], before is { } was ? (was, calls.SiloMemory!.Value) : null);
     }
 
     private Task ClosedAsync(CancellationToken stop) =>
@@ -92,49 +82,15 @@ internal sealed class LoadRun(LoadTarget target, LoadPlan plan)
     // What is made ready is not timed, unless an open loop has to wait for it. A call that was begun is waited for: it counts.
     private async Task CallAsync(long call, long? due, CancellationToken stop)
     {
-        var operation = plan.Mix.At(call);
-        (RequestSubmission Submission, IReadOnlyList<RequestApproval> Approvals)? ready = null;
-        if (operation == Operation.Sign)
-        {
-            try
-            {
-                ready = await _requests.Reader.ReadAsync(stop);
-            }
-            catch (OperationCanceledException)
-            {
-                return;
-            }
-        }
+        if (await calls.NextAsync(call, stop) is not var (operation, make))
+            return;
 
         var begun = due ?? Stopwatch.GetTimestamp();
-        var refusal = operation switch
-        {
-            Operation.Sign => (
-                await target.Grid.ExecuteApprovedAsync(ready!.Value.Submission, ready.Value.Approvals, CancellationToken.None)
-            ).Refusal,
-            Operation.Audit => (await target.AuditAsync(CancellationToken.None)).Refusal,
-            Operation.Status => (await target.Grid.GetGridAsync(CancellationToken.None)).Refusal,
-            _ => throw new InvalidOperationException("An unlisted operation."),
-        };
+        var refusal = await make();
         var latency = Stopwatch.GetElapsedTime(begun);
-        _operations[(int)operation].Add(refusal?.Code, latency);
+        _operations[(int)operation].Add(refusal, latency);
         if (refusal is null)
             _seconds[Math.Min(_seconds.Length - 1, (int)Stopwatch.GetElapsedTime(_started).TotalSeconds)].Add(latency);
-    }
-
-    private async Task PrepareAsync(CancellationToken stop)
-    {
-        if (plan.Mix.Sign == 0)
-            return;
-        try
-        {
-            while (true)
-                await _requests.Writer.WriteAsync(target.NewRequest(), stop);
-        }
-        catch (OperationCanceledException)
-        {
-            // The load has ended.
-        }
     }
 
     private async Task TellAsync(CancellationToken stop)

@@ -13,6 +13,9 @@ internal enum Operation
 
     /// <summary>The grid's status.</summary>
     Status,
+
+    /// <summary>A customer's whole way through the sample exchange: address, deposit, credit, withdrawal.</summary>
+    Exchange,
 }
 
 /// <summary>Shares of the kinds of calls.</summary>
@@ -28,7 +31,7 @@ internal sealed record OperationMix(int Sign, int Audit, int Status)
             if (
                 part.Split('=') is not [var name, var share]
                 || !Enum.TryParse<Operation>(name, ignoreCase: true, out var operation)
-                || !Enum.IsDefined(operation)
+                || operation is not (Operation.Sign or Operation.Audit or Operation.Status)
                 || !int.TryParse(share, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
                 || number > 1000
                 || !shares.TryAdd(operation, number)
