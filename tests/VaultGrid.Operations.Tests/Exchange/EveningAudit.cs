@@ -1,0 +1,148 @@
+using System.Globalization;
+
+namespace VaultGrid.Operations.Tests.Exchange;
+
+/// <summary>Holds the sample's ledger and the grid's books against the chains, once the day's business has ended.</summary>
+internal sealed class EveningAudit(ExchangeSite site, Customers customers)
+{
+    private static CancellationToken Token => TestContext.Current.CancellationToken;
+
+    /// <summary>Gives a sweep that is under way, or a deposit that still waits for one.</summary>
+    public async Task<string?> UnsweptAsync()
+    {
+        foreach (var chain in site.Chains)
+        {
+            var sweeps = await AllAsync(after => site.Wallet.ListSweepsAsync(chain.Name, new PageQuery { After = after }, Token));
+            if (sweeps.Find(sweep => sweep.State is not ("final" or "failed")) is { } underWay)
+                return $"sweep {underWay.Id} is {underWay.State}: {underWay.Detail}; {underWay.TopUp?.Detail}; {underWay.Transfer?.Detail}";
+            var swept = sweeps.Where(sweep => sweep.State == "final").SelectMany(sweep => sweep.Deposits).ToHashSet();
+            var deposits = (await DepositsAsync(chain)).Where(deposit => deposit is { State: not DepositStates.Lost, Reference: not null });
+            if (deposits.FirstOrDefault(deposit => chain.Withdrawn.Contains(deposit.Asset) && !swept.Contains(deposit.Id)) is { } waiting)
+                return $"not swept: {waiting}";
+        }
+
+        return null;
+    }
+
+    public async Task EachCustomerHasWhatWasDepositedAndNotWithdrawnAsync()
+    {
+        var expected = (await Task.WhenAll(site.Chains.Select(chain => chain.CreditsAsync())))
+            .SelectMany(credits => credits)
+            .Concat(customers.Withdrawals.Select(withdrawal => new Credit(withdrawal.Customer, withdrawal.Asset, -withdrawal.Amount)))
+            .ToLookup(credit => (credit.Customer, credit.Asset), credit => credit.Amount);
+        foreach (var customer in customers.Active)
+        {
+            foreach (var asset in site.Chains.SelectMany(chain => chain.Settings.Assets()).Select(asset => asset.Symbol))
+                Assert.Equal(
+                    (customer, asset, expected[(customer, asset)].Sum()),
+                    (customer, asset, await customers.BalanceAsync(customer, asset))
+                );
+        }
+    }
+
+    public async Task EachPayeeWasPaidOnceAsync()
+    {
+        foreach (var withdrawal in customers.Withdrawals)
+            Assert.Equal(
+                (withdrawal.Id, withdrawal.Amount),
+                (withdrawal.Id, await withdrawal.Chain.HeldAsync([withdrawal.To], withdrawal.Asset))
+            );
+    }
+
+    /// <summary>Gives an asset whose sum in the ledger isn't the chain's. The ledger may be a few events behind.</summary>
+    public async Task<string?> LedgerDifferenceAsync()
+    {
+        var books = (await site.Sample.GetAsync("books")).AsArray();
+        foreach (var chain in site.Chains)
+        {
+            var addresses = await AddressesAsync(chain);
+            foreach (var asset in chain.Settings.Assets().Select(asset => asset.Symbol))
+            {
+                var booked = books
+                    .Where(total => (string?)total!["asset"] == asset)
+                    .Sum(total => Customers.Number(total!["customers"]) + Customers.Number(total["house"]));
+                if (await chain.HeldAsync(addresses, asset) is var held && held != booked)
+                    return $"the ledger has {booked} {asset}, and the chain {held}";
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>All of the day's reconciliations are balanced, follow each other, and end with the chains' balances.</summary>
+    public async Task<int> TheGridsBooksBalanceAsync()
+    {
+        var (count, closing) = (0, new List<AssetReconciliation>());
+        var heights = (await Task.WhenAll(site.Chains.Select(chain => chain.MineAsync()))).ToList();
+        foreach (var (name, account) in site.Accounts)
+        {
+            var all = await ListAsync();
+            Assert.True(all.Count > 0, $"no reconciliation of {name} has begun by itself");
+            var height = account.ExtendedPublicKey is null ? heights[0] : heights[1];
+            await site.UntilAsync(async () =>
+            {
+                all = [.. (await ListAsync()).Where(one => one.Finished is not null)];
+                return all is [var last, ..] && last.Block >= height
+                    ? null
+                    : (await ExchangeSite.AskAsync(() => site.Wallet.ReconcileAsync(name, Token))).ToString();
+            });
+            Assert.All(all, one => Assert.True(one.State == ReconciliationStates.Balanced, $"{one}: {string.Join(", ", one.Assets)}"));
+            Assert.All(all.Zip(all.Skip(1)), pair => Assert.Equal(pair.Second.Block + 1, pair.First.FromBlock));
+            Assert.All(all[^1].Assets, first => Assert.Equal("0", first.Opening));
+            closing.AddRange(all[0].Assets);
+            count += all.Count;
+
+            Task<List<ReconciliationStatus>> ListAsync() =>
+                AllAsync(after => site.Wallet.ListReconciliationsAsync(name, new PageQuery { After = after }, Token));
+        }
+
+        foreach (var total in (await site.Sample.GetAsync("books")).AsArray())
+        {
+            var figures = closing.Where(figure => figure.Asset == (string?)total!["asset"]);
+            Assert.Equal(
+                Customers.Number(total!["customers"]) + Customers.Number(total["house"]),
+                figures.Sum(figure => decimal.Parse(figure.Closing, CultureInfo.InvariantCulture))
+            );
+        }
+
+        return count;
+    }
+
+    /// <summary>Gives a number of final deposits that the webhook's receiver hasn't been told of exactly once.</summary>
+    public async Task<string?> UnnoticedAsync()
+    {
+        var notices = (await site.Sample.GetAsync("notices?limit=1000000")).AsArray();
+        Assert.DoesNotContain(notices, notice => (string?)notice!["type"] == EventTypes.AlarmRaised && (string?)notice["account"] != "");
+        var told = notices.Count(notice => (string?)notice!["type"] == EventTypes.DepositFinal && (string?)notice["customer"] != "");
+        var final = 0;
+        foreach (var chain in site.Chains)
+            final += (await DepositsAsync(chain)).Count(deposit => deposit is { State: DepositStates.Final, Reference: not null });
+        if (told == final)
+            return null;
+        await ExchangeSite.AskAsync(() => site.Grid.Client.Webhooks.ResendAsync(ExchangeSite.Webhook, new WebhookResend(), Token));
+        return $"the receiver knows of {told} final deposits, not of {final}";
+    }
+
+    public Task<List<DepositStatus>> DepositsAsync(IDayChain chain) =>
+        AllAsync(after => site.Wallet.ListDepositsAsync(chain.Name, new DepositQuery { After = after, Limit = PageQuery.LimitMax }, Token));
+
+    private static async Task<List<T>> AllAsync<T>(Func<string?, Task<Outcome<Page<T>>>> list)
+    {
+        var (all, after) = (new List<T>(), default(string));
+        do
+        {
+            var page = await ExchangeSite.AskAsync(() => list(after));
+            all.AddRange(page.Items);
+            after = page.Next;
+        } while (after is not null);
+        return all;
+    }
+
+    // Those that the customers remember, and those of the load test, which only the grid knows.
+    private async Task<HashSet<string>> AddressesAsync(IDayChain chain) =>
+        [
+            .. site.Accounts.Values.Where(account => account.Chain == site.Accounts[chain.Name].Chain).SelectMany(chain.OwnAddresses),
+            .. customers.Active.Select(customer => customers.AddressOf(customer, chain)),
+            .. (await DepositsAsync(chain)).Select(deposit => deposit.Address),
+        ];
+}

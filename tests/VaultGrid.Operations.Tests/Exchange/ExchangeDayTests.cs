@@ -1,0 +1,163 @@
+using System.Diagnostics;
+
+namespace VaultGrid.Operations.Tests.Exchange;
+
+/// <summary>
+/// A day of an exchange: the sample backend on three silos, anvil and litecoind, with everything that goes wrong on such a day. With
+/// <c>SOAK=1</c> it has 10,000 addresses and 24 hours; otherwise 200 and 4. VAULTGRID_SEED repeats what the customers do.
+/// </summary>
+[Slow]
+public sealed class ExchangeDayTests(ITestOutputHelper output) : IAsyncLifetime
+{
+    private static readonly (int Customers, int Hours, int Deposits) Size = Soak.IsOn ? (5000, 24, 12) : (100, 4, 2);
+
+    private readonly ExchangeSite _site = new();
+    private readonly long _started = Stopwatch.GetTimestamp();
+    private readonly List<(string Customer, IDayChain Chain, string Asset)> _regulars = [];
+    private Random _random = null!;
+    private Customers _customers = null!;
+    private LocalProcess? _killed;
+
+    private static CancellationToken Token => TestContext.Current.CancellationToken;
+
+    public ValueTask InitializeAsync() => default;
+
+    public ValueTask DisposeAsync() => _site.DisposeAsync();
+
+    [Fact]
+    public async Task The_ledger_equals_the_chains_and_nothing_is_credited_or_paid_twice()
+    {
+        _random = Seeded.New(out var seed);
+        Tell(seed);
+        await _site.StartAsync(_random);
+        _customers = new Customers(_site, _random);
+        await OpenAsync();
+        for (var hour = 0; hour < Size.Hours; hour++)
+            await TradeAsync(hour);
+
+        var audit = new EveningAudit(_site, _customers);
+        await CloseAsync(audit);
+        await audit.EachCustomerHasWhatWasDepositedAndNotWithdrawnAsync();
+        await audit.EachPayeeWasPaidOnceAsync();
+        var reconciliations = await audit.TheGridsBooksBalanceAsync();
+        await _site.UntilAsync(audit.UnnoticedAsync);
+        foreach (var chain in _site.Chains)
+        {
+            var deposits = await audit.DepositsAsync(chain);
+            Assert.Contains(deposits, deposit => deposit.State == DepositStates.Lost);
+            Tell($"{chain.Name}: {string.Join(", ", deposits.CountBy(deposit => deposit.State))}");
+        }
+
+        Tell($"{_customers.Withdrawals.Count} withdrawals were paid once, and {reconciliations} reconciliations balanced");
+    }
+
+    private async Task OpenAsync()
+    {
+        Tell("the grid runs");
+        await _customers.SignUpAsync(Size.Customers);
+        foreach (var chain in _site.Chains)
+        {
+            for (var kind = 0; kind < chain.Kinds; kind++)
+            {
+                var customer = await _customers.DepositAsync(chain, kind);
+                if (kind < chain.Withdrawn.Count)
+                    _regulars.Add((customer, chain, chain.Withdrawn[kind]));
+            }
+        }
+
+        foreach (var (customer, _, asset) in _regulars)
+            await _site.UntilAsync(async () => await _customers.BalanceAsync(customer, asset) > 0 ? null : $"{customer} has no {asset}");
+
+        // More than the balance is refused. More than the rules allow without people joins a batch.
+        var (first, ethereum, ether) = _regulars[0];
+        Assert.False(await _customers.WithdrawAsync(first, ethereum, ether, 50, inBatch: false));
+        Assert.True(await _customers.WithdrawAsync(first, ethereum, ether, 1.5m, inBatch: false));
+        Tell($"{Size.Customers} customers have their addresses, and the first are credited");
+    }
+
+    private async Task TradeAsync(int hour)
+    {
+        foreach (var (customer, chain, asset) in _regulars)
+        {
+            foreach (var inBatch in new[] { false, true, true })
+            {
+                var amount = decimal.Round(await _customers.BalanceAsync(customer, asset) * _random.Next(10, 30) / 1000, 6);
+                Assert.True(
+                    await _customers.WithdrawAsync(customer, chain, asset, amount, inBatch),
+                    $"{customer} can't withdraw {amount} {asset}"
+                );
+            }
+        }
+
+        await _customers.ApproveAsync();
+        await DepositAsync(Size.Deposits);
+        await BreakAsync(hour);
+        await _customers.ApproveAsync();
+        await _site.MineAsync();
+
+        // The watchers have seen these deposits when their blocks go, and so have payments and sweeps that were in them.
+        foreach (var chain in _site.Chains)
+            await _customers.DepositAsync(chain, kind: 0);
+        await _site.MineAsync();
+        await _site.MineAsync();
+        foreach (var chain in _site.Chains)
+            await chain.ReorganiseAsync();
+        await _site.MineAsync();
+        Tell($"hour {hour} is over");
+    }
+
+    private async Task DepositAsync(int count)
+    {
+        foreach (var chain in _site.Chains)
+        {
+            for (var made = 0; made < count; made++)
+                await _customers.DepositAsync(chain, _random.Next(chain.Kinds));
+        }
+    }
+
+    // Each fault comes while withdrawals are being ordered and sweeps are under way.
+    private async Task BreakAsync(int hour)
+    {
+        await Task.Delay(_random.Next(1000), Token);
+        switch (hour % 4)
+        {
+            case 0:
+                await _site.Sample.RestartAsync();
+                break;
+            case 1:
+                _killed = _site.Grid.Silos[_random.Next(_site.Grid.Silos.Count)];
+                await _killed.KillAsync();
+                break;
+            case 2:
+                await _site.Grid.StartSiloAsync(_killed!, Token);
+                File.Delete(_site.Sample.WebhookSecretFile);
+                break;
+            default:
+                await File.WriteAllTextAsync(_site.Sample.WebhookSecretFile, _site.WebhookSecret, Token);
+                await _site.Sample.RestartAsync();
+                break;
+        }
+    }
+
+    private async Task CloseAsync(EveningAudit audit)
+    {
+        await _site.UntilAsync(_customers.ApproveAsync);
+        Tell("all withdrawals are paid");
+
+        string[] arguments =
+        [
+            .. new[] { "--exchange", $"{_site.Sample.Address}", "--token-file", _site.Sample.TokenFile, "--anvil", $"{_site.Anvil.Url}" },
+            .. new[] { "--callers", "2", "--duration", Soak.IsOn ? "30" : "1", "--output", _site.Folder },
+        ];
+        var load = Command.RunAsync(SampleExchange.Built("VaultGrid.LoadTest", "VaultGrid.LoadTest"), arguments);
+        await _site.UntilAsync(() => Task.FromResult(load.IsCompleted ? null : "the load test runs"));
+        var (exit, printed, error) = await load;
+        Assert.True(exit == 0 && !printed.Contains("refused", StringComparison.Ordinal), printed + error);
+        Tell(printed.Split('\n')[0]);
+
+        await _site.UntilAsync(async () => await audit.UnsweptAsync() ?? await audit.LedgerDifferenceAsync());
+        Tell("all is swept, and the ledger equals the chains");
+    }
+
+    private void Tell(string what) => output.WriteLine($"{Stopwatch.GetElapsedTime(_started).TotalSeconds, 4:0} s  {what}");
+}

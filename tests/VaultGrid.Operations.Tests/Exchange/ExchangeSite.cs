@@ -1,0 +1,194 @@
+using System.Diagnostics;
+using VaultGrid.Model.Rules;
+
+namespace VaultGrid.Operations.Tests.Exchange;
+
+/// <summary>Three silos on PostgreSQL, anvil, litecoind and the sample backend, set up as docs/exchange.md does it.</summary>
+internal sealed class ExchangeSite : IAsyncDisposable
+{
+    public const string Gas = "gas";
+    public const string Webhook = "exchange";
+    public const int Confirmations = 4;
+
+    public static readonly TimeSpan Patience = TimeSpan.FromMinutes(5);
+
+    private static readonly ClusterId Cluster = new(1);
+    private static readonly KeyId Key = KeyId.Parse("exchange");
+
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("vg-exchange-");
+    private readonly List<IAsyncDisposable> _parts = [];
+
+    public DayOnAnvil Anvil { get; private set; } = null!;
+
+    public IReadOnlyList<IDayChain> Chains { get; private set; } = [];
+
+    public LocalVaultGrid Grid { get; private set; } = null!;
+
+    public SampleExchange Sample { get; private set; } = null!;
+
+    public IWallet Wallet => Grid.Client.Wallet;
+
+    public Dictionary<string, WalletAccountStatus> Accounts { get; } = [];
+
+    public string WebhookSecret { get; private set; } = "";
+
+    public string Folder => _folder.FullName;
+
+    private static CancellationToken Token => TestContext.Current.CancellationToken;
+
+    /// <summary>Repeats a call while a silo is away.</summary>
+    public static async Task<T> AskAsync<T>(Func<Task<Outcome<T>>> call)
+        where T : notnull
+    {
+        for (var started = Stopwatch.GetTimestamp(); ; await Task.Delay(200, Token))
+        {
+            var answer = await call();
+            if (answer.Refusal?.Code.IsRetriable() is not true || Stopwatch.GetElapsedTime(started) > Patience)
+                return answer.Value;
+        }
+    }
+
+    public async Task StartAsync(Random random)
+    {
+        var regtest = Own(await DayOnRegtest.StartAsync(random));
+        Anvil = Own(await DayOnAnvil.StartAsync(Folder, random));
+        Chains = [Anvil, regtest];
+        Sample = new SampleExchange(Folder);
+        Grid = Own(await LocalVaultGrid.BringUpAsync(Options(), null, TimeProvider.System, Token));
+        Own(Sample);
+
+        await Grid.CreateKeyAsync(Cluster, Policy(), Token);
+        await OpenAsync(Anvil.Name, Anvil, "m/44'/60'/0'/0/0");
+        await OpenAsync(Gas, Anvil, "m/44'/60'/1'/0/0");
+        await OpenAsync(regtest.Name, regtest, "m/84'/1'/0'");
+        var webhook = new NewWebhook
+        {
+            Name = Webhook,
+            Url = Sample.Webhook.ToString(),
+            Types = ["deposit", "alarm"],
+        };
+        WebhookSecret = (await Grid.Client.Webhooks.AddAsync(webhook, Token)).Value.Secret!;
+
+        Sample.Configure(
+            Grid,
+            new
+            {
+                ethereum = new { GasAccount = Gas, Thresholds = new { USDC = "10" } },
+                bitcoin = new { Thresholds = new { BTC = "0.001" } },
+            }
+        );
+        await Sample.RestartAsync();
+    }
+
+    /// <summary>Mines a block on each chain, and waits until the watchers have read it.</summary>
+    public async Task MineAsync()
+    {
+        var heights = await Task.WhenAll(Chains.Select(chain => chain.MineAsync()));
+        foreach (var (chain, height) in Chains.Zip(heights))
+        {
+            for (var started = Stopwatch.GetTimestamp(); ; await Task.Delay(100, Token))
+            {
+                var watch = await AskAsync(() => Wallet.GetWatchAsync(chain.Name, Token));
+                Assert.True(watch.Alarm is null && Stopwatch.GetElapsedTime(started) < Patience, watch.ToString());
+                if (watch.Block >= height)
+                    break;
+            }
+        }
+    }
+
+    /// <summary>Lets blocks come until <paramref name="lacking"/> answers null. It says what is waited for.</summary>
+    public async Task UntilAsync(Func<Task<string?>> lacking)
+    {
+        for (var started = Stopwatch.GetTimestamp(); await lacking() is { } what; await Task.Delay(500, Token))
+        {
+            if (Stopwatch.GetElapsedTime(started) > Patience)
+                Assert.Fail($"{what}\n{Sample.Log}");
+            await MineAsync();
+        }
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        foreach (var part in Enumerable.Reverse(_parts))
+            await part.DisposeAsync();
+        _folder.Delete(recursive: true);
+    }
+
+    private T Own<T>(T part)
+        where T : IAsyncDisposable
+    {
+        _parts.Add(part);
+        return part;
+    }
+
+    private LocalGridOptions Options()
+    {
+        var settings = new Dictionary<string, string>
+        {
+            ["VaultGrid:Webhooks:PrivateNetworks:0"] = "127.0.0.1/32",
+            ["VaultGrid:Webhooks:Authorities"] = Sample.CertificateFile,
+            ["VaultGrid:Webhooks:RetryDelays:0"] = "00:00:02",
+            ["VaultGrid:Webhooks:RetryDelays:1"] = "00:00:10",
+        };
+        var options = new LocalGridOptions
+        {
+            Silos = 3,
+            OneCallerForMany = true,
+            StepTimeout = Patience,
+            Settings = settings,
+        };
+        foreach (var chain in Chains)
+        {
+            // The books are reconciled all through the day's faults.
+            chain.Settings.ReconcileEvery = TimeSpan.FromSeconds(20);
+            chain.Settings.PollInterval = TimeSpan.FromMilliseconds(400);
+            chain.Settings.Confirmations = Confirmations;
+            options = options.WithChain(chain.Name, chain.Settings);
+        }
+
+        return options;
+    }
+
+    private KeyPolicy Policy()
+    {
+        string[] tokens =
+        [
+            "eip155:31337/coin ETH 18",
+            $"eip155:31337/{Anvil.Settings.Tokens["USDC"].Address} USDC 6",
+            "bitcoin:regtest/coin BTC 8",
+        ];
+        const string Permits = """
+            permit transfer to m/44'/60'/0'/0/0 from m/44'/60'/0'/0/* fee-total 30 ETH in 1d by local
+            permit transfer of ETH to m/44'/60'/0'/0/* from m/44'/60'/1'/0/0 each 0.01 ETH total 30 ETH in 1d fee 0.01 ETH by local
+            permit transfer to self on bitcoin:regtest fee-total 3 BTC in 1d by local
+            permit transfer from m/44'/60'/0'/0/0 each 1 ETH, 500 USDC total 3000 ETH in 1d, 3000000 USDC in 1d fee 0.01 ETH by local
+            permit transfer on bitcoin:regtest each 0.1 BTC total 300 BTC in 1d fee 0.01 BTC by local
+            permit transfer
+            """;
+        static PolicyToken Named(string text) => PolicyToken.TryParse(text, out var token) ? token : throw new FormatException(text);
+        static PathPattern Pattern(string text) => PathPattern.TryParse(text, out var pattern) ? pattern : throw new FormatException(text);
+        SigningAlgorithm[] algorithms = [SigningAlgorithm.EthereumTransaction, SigningAlgorithm.BitcoinTransaction];
+        return Grid.Ceremony.Policy(Key, 2, algorithms, [Pattern("m/44'/60'/*'/0/*"), Pattern("m/84'/1'/0'/*/*")]) with
+        {
+            Permissions = [KeyGrant.For(Grid.Identity.Certificate, KeyOperations.Sign)],
+            Rules = PolicyRules
+                .Create(Permits.Split('\n').Select(rule => PolicyRule.Understand(rule).Value), tokens.Select(Named), [], [])
+                .Value,
+        };
+    }
+
+    private async Task OpenAsync(string name, IDayChain chain, string path)
+    {
+        var opening = new AccountOpening
+        {
+            Name = name,
+            Chain = chain.Name,
+            Cluster = Cluster,
+            KeyId = Key,
+            Path = path,
+        };
+        Accounts[name] = await AskAsync(() => Wallet.OpenAccountAsync(opening, Token));
+        await AskAsync(() => Wallet.WatchAsync(name, new WatchOrder(), Token));
+        await chain.FundAsync(Accounts[name].Address);
+    }
+}
