@@ -26,6 +26,7 @@ CREATE TABLE wallet_address (
     UNIQUE (account, reference)
 );
 
+CREATE INDEX wallet_address_of_chain ON wallet_address (chain, address);
 CREATE UNIQUE INDEX wallet_address_issued ON wallet_address (address, chain) WHERE reference IS NOT NULL;
 
 CREATE TABLE wallet_movement (

@@ -22,6 +22,9 @@ public sealed record BlockActivity(
     /// </summary>
     public bool LacksTraces { get; init; }
 
+    /// <summary>EVM: true where a transaction is missing, and with it perhaps transfers of tokens.</summary>
+    public bool LacksReceipts { get; init; }
+
     /// <summary>Bitcoin: the coins that it spends.</summary>
     public IReadOnlyList<CoinSpend> Spends { get; init; } = [];
 

@@ -59,6 +59,9 @@ public sealed class ChainSettings
     /// <summary>EVM: whether blocks are traced, which finds the coin that contracts pay.</summary>
     public bool Traces { get; set; } = true;
 
+    /// <summary>EVM: up to this many watched addresses, their balances stand in for the traces that a block lacks.</summary>
+    public int BalanceAddresses { get; set; } = 5000;
+
     /// <summary>EVM: the contract whose <c>getL1Fee(bytes)</c> tells what a rollup charges for a transaction's data.</summary>
     /// <value>The OP Stack's, where the chain has it.</value>
     public string? DataFeeOracle
@@ -153,6 +156,8 @@ public sealed class ChainSettings
             yield return "Retries is 0 to 5";
         if (MaxLag < 0)
             yield return "MaxLag is at least 0";
+        if (BalanceAddresses is < 0 or > 100_000)
+            yield return "BalanceAddresses is 0 to 100000";
         if (LogRange < 1)
             yield return "LogRange is at least 1";
         if (Addresses is < 1 or > 100_000)

@@ -92,6 +92,25 @@ internal sealed class DepositStore(ISqlTables tables, IGrainStorageSerializer se
             cancellationToken
         );
 
+    public async Task<IReadOnlyList<string>> ListWatchedAsync(string chain, int limit, CancellationToken cancellationToken)
+    {
+        var query = new SqlStatement(
+            "SELECT address FROM wallet_address WHERE chain = @chain LIMIT @limit",
+            ("@chain", chain),
+            ("@limit", limit)
+        );
+        return await tables.ListAsync(query, row => row.GetString(0), cancellationToken);
+    }
+
+    public async Task<ulong> FindDeadlineAsync(string chain, CancellationToken cancellationToken)
+    {
+        var query = new SqlStatement(
+            "SELECT due FROM wallet_movement WHERE chain = @chain AND due IS NOT NULL AND state = 'final' ORDER BY due DESC LIMIT 1",
+            ("@chain", chain)
+        );
+        return (ulong)(await tables.ListAsync(query, row => row.GetInt64(0), cancellationToken)).SingleOrDefault();
+    }
+
     public Task<IReadOnlyList<Movement>> FindMovementsAsync(IEnumerable<string> ids, CancellationToken cancellationToken) =>
         ByKeysAsync(new("SELECT record FROM wallet_movement WHERE id IN"), ids, RecordOf<Movement>, cancellationToken);
 

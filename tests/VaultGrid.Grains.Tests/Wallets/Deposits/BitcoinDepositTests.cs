@@ -120,6 +120,40 @@ public sealed class BitcoinDepositTests(WalletSite site) : DepositTests(site)
         Assert.Equal("1", Assert.Single(await SettleAsync(account)).Amount);
     }
 
+    [Fact]
+    public async Task A_rescan_finds_the_coins_of_pruned_blocks_among_the_unspent_outputs()
+    {
+        // As after a restore: the address is paid, and the watcher passes that block, before the reference is given out.
+        var account = await OpenAsync("m/84'/1'/7'");
+        await AddressAsync(account, "bob");
+        var index = DepositPaths.IndexOf(account.Status.Address, "alice", attempt: 0);
+        var script = LockingScript.P2wpkh(ExtendedPublicKey.Parse(account.Status.ExtendedPublicKey).Value.Derive(0, index).Value.PublicKey);
+        await Site.Faucet.FundAsync(script, Bitcoin);
+        var pruned = (await Site.Bitcoin.CallAsync("", "getblockcount")).GetInt64();
+        var hash = (await Site.Bitcoin.CallAsync("", "getbestblockhash")).GetString();
+        await Site.Faucet.FundAsync(script, 2 * Bitcoin);
+        Assert.Empty(await SettleAsync(account));
+        await AddressAsync(account, "alice");
+        Site.BitcoinNode.On("getblock", call =>
+            (string?)call.Parameters[0] == hash ? call.FailAsync(-1, "Block not available (pruned data)") : call.PassAsync()
+        );
+        Site.BitcoinNode.Lie("getblockchaininfo", info =>
+        {
+            info!["pruneheight"] = pruned + 1;
+            return info;
+        });
+
+        var deposits = await RescanAsync(account, pruned);
+
+        Assert.Equal([("alice", "1", Final), ("alice", "2", Final)], deposits.Select(one => (one.Reference, one.Amount, one.State)));
+        Assert.Equal((pruned, hash), (deposits[0].Block, deposits[0].BlockHash));
+
+        // A node that has the block adds no deposit, but the transaction that a sweep needs.
+        Site.BitcoinNode.Reset();
+        Assert.Equal(deposits, await RescanAsync(account, pruned));
+        Assert.NotNull(await Store.FindTransactionAsync(account.Status.Chain, deposits[0].Hash!, Cancellation));
+    }
+
     private static LockingScript ScriptOf(string address) => BitcoinAddress.Parse(address).Value.Script;
 
     private Task<TestAccount> OpenAsync(string path)

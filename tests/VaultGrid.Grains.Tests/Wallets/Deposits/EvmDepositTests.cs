@@ -188,6 +188,7 @@ public sealed class EvmDepositTests(WalletSite site) : DepositTests(site)
         var alice = Evm(await AddressAsync(account, "alice"));
         await SettleAsync(account);
         Site.Node.Fail("debug_traceBlockByHash", -32601, "the method does not exist");
+        Site.Node.Fail("eth_call", -32000, "missing trie node");
         Site.Node.Fail("eth_getBlockReceipts", -32601, "the method does not exist");
 
         await CallAsync(await ContractAsync(Forward), alice, Ether);
@@ -210,6 +211,7 @@ public sealed class EvmDepositTests(WalletSite site) : DepositTests(site)
         var alice = Evm(await AddressAsync(account, "alice"));
         await SettleAsync(account);
         Site.Node.Fail("debug_traceBlockByHash", -32000, "execution timeout");
+        Site.Node.Fail("eth_call", -32000, "missing trie node");
 
         var heavy = (long)(await PayAsync(alice, Ether)).BlockNumber;
         await UntilWatchAsync(account, "it says what it waits for", watch => watch.Problem is not null);
@@ -230,6 +232,7 @@ public sealed class EvmDepositTests(WalletSite site) : DepositTests(site)
         await SettleAsync(account);
         var start = (await Site.Site.Grid.Events.ListAsync(new EventQuery { After = EventQuery.Now }, Cancellation)).Value.Next;
         Site.Node.Fail("debug_traceBlockByHash", -32601, "the method does not exist");
+        Site.Node.Fail("eth_call", -32000, "missing trie node");
 
         var first = await PayAsync(alice, Ether);
         await PayAsync(alice, Ether);

@@ -53,6 +53,7 @@ internal sealed class BlockTransfers
         )
         {
             LacksTraces = !_isWhole,
+            LacksReceipts = !_isWhole,
         };
     }
 

@@ -11,6 +11,7 @@ internal sealed partial class ChainWatcher(ChainLink chain, IDepositStore store,
     private const string DeepReorganisation = "deep-reorganisation";
 
     private readonly BlockReader _reader = new(chain);
+    private readonly UnexplainedCoin _unexplained = new(chain, store);
     private readonly MovementFinder _finder = new(chain, store, tokens);
     private readonly MovementBook _book = new(chain.Id, store);
     private ChainWatchState _state = null!;
@@ -71,6 +72,8 @@ internal sealed partial class ChainWatcher(ChainLink chain, IDepositStore store,
                 return refusal;
             if (block.ParentHash != _state.Tip.Hash)
                 return await ReorganiseAsync(head.Number, cancellationToken);
+            if (!(await _unexplained.CompleteAsync(block, cancellationToken)).Is(out block, out refusal))
+                return refusal;
             var change = Begin(_state with { Tip = new(block.Number, block.Hash) });
             if (block.LacksTraces)
                 change.LackTraces(block.Number, chain.WantsTraces);
@@ -157,9 +160,11 @@ internal sealed partial class ChainWatcher(ChainLink chain, IDepositStore store,
         foreach (var read in await _reader.NextAsync(rescan.Next, _state.Tip.Number, Head!.Value, cancellationToken))
         {
             if (!read.Is(out var block, out var refusal))
-                return refusal;
+                return await SkipPrunedAsync(refusal, cancellationToken);
             if (await store.FindBlockAsync(chain.Id, block.Number, cancellationToken) is { } kept && kept != block.Hash)
                 return null;
+            if (!(await _unexplained.CompleteAsync(block, cancellationToken)).Is(out block, out refusal))
+                return refusal;
             var change = Begin(_state with { Rescan = block.Number < _state.Tip.Number ? rescan with { Next = block.Number + 1 } : null });
             if (!block.LacksTraces)
                 change.GainTraces(block.Number);

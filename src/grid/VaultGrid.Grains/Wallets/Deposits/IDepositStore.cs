@@ -39,6 +39,12 @@ public interface IDepositStore
         CancellationToken cancellationToken
     );
 
+    /// <summary>Some of a chain's watched addresses, in no order; each once for every account that watches it.</summary>
+    Task<IReadOnlyList<string>> ListWatchedAsync(string chain, int limit, CancellationToken cancellationToken);
+
+    /// <summary>The last <see cref="Movement.Due"/> of a chain's final movements whose blocks are lost; 0 where there are none.</summary>
+    Task<ulong> FindDeadlineAsync(string chain, CancellationToken cancellationToken);
+
     /// <summary>The movements that have these ids.</summary>
     Task<IReadOnlyList<Movement>> FindMovementsAsync(IEnumerable<string> ids, CancellationToken cancellationToken);
 

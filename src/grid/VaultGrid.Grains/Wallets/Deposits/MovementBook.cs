@@ -10,19 +10,29 @@ internal sealed class MovementBook(string chain, IDepositStore store)
     /// <summary>Enters what a block has. Entering the same block again changes nothing.</summary>
     public async Task EnterAsync(WatchChange change, BlockActivity block, List<Movement> found, CancellationToken cancellationToken)
     {
+        // A deposit of a lost final block may return under another id. It is taken back before anything new is credited.
+        var deadline = found.Count == 0 ? 0 : await store.FindDeadlineAsync(chain, cancellationToken);
         var entered = new List<Movement>();
         foreach (var (movement, stored) in await PairAsync(found, cancellationToken))
         {
             if (stored is null or { State: MovementState.Lost })
-                entered.Add(
-                    change.Move(movement with { Number = stored?.Number ?? 0, Seen = stored?.Seen ?? default }, MovementState.Seen)
-                );
+            {
+                var seen = movement with { Number = stored?.Number ?? 0, Seen = stored?.Seen ?? default };
+                entered.Add(change.Move(seen with { Due = Math.Max(seen.Due!.Value, deadline) }, MovementState.Seen));
+            }
             else if (stored is { State: MovementState.Final, Due: not null })
+            {
                 entered.Add(change.Amend(stored with { Block = movement.Block, BlockTime = movement.BlockTime, Due = null }));
+            }
         }
 
-        foreach (var coin in entered.Where(movement => movement is { Output: not null, Reference: not null }))
-            change.KeepSource(coin.Transaction!, block.Transactions[coin.Transaction!]);
+        // A pruned block has no transactions, so a known coin may still lack its own.
+        foreach (var coin in found.Where(movement => movement is { Output: not null, Reference: not null }))
+        {
+            if (block.Transactions.TryGetValue(coin.Transaction!, out var source))
+                change.KeepSource(coin.Transaction!, source);
+        }
+
         await MarkSpentAsync(change, entered, block.Number, cancellationToken);
     }
 
@@ -36,7 +46,9 @@ internal sealed class MovementBook(string chain, IDepositStore store)
         foreach (var movement in await store.ListAboveAsync(chain, height, cancellationToken))
         {
             var isFinal = movement.State == MovementState.Final;
-            undone.Add(isFinal ? change.Amend(movement with { Due = deadline }) : change.Move(movement, MovementState.Lost));
+            undone.Add(
+                isFinal ? change.Amend(movement with { Due = movement.Due ?? deadline }) : change.Move(movement, MovementState.Lost)
+            );
         }
 
         await MarkSpentAsync(change, undone, spentIn: null, cancellationToken);

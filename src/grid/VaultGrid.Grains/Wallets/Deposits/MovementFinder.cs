@@ -34,6 +34,8 @@ internal sealed class MovementFinder(ChainLink chain, IDepositStore store, Accou
             }
         }
 
+        if (rescan is not null)
+            await DropCountedAsync(block, found, cancellationToken);
         found.AddRange(await SpendsAsync(block, found, cancellationToken));
         return await ClassifyAsync(found, cancellationToken);
     }
@@ -103,6 +105,17 @@ internal sealed class MovementFinder(ChainLink chain, IDepositStore store, Accou
         if (read.TryGetValue(account, out var assets))
             return assets;
         return (await tokens.OfAsync(account, cancellationToken)).Then<ChainAssets>(known => read[account] = known);
+    }
+
+    // Coin that contracts paid has other ids by a trace than by the balance. The way in which it was first found stands.
+    private async Task DropCountedAsync(BlockActivity block, List<Movement> found, CancellationToken cancellationToken)
+    {
+        foreach (var account in found.Select(movement => movement.Account).Distinct().ToList())
+        {
+            var stored = await store.ListMovementsAsync(account, block.Number, block.Number, cancellationToken);
+            var counted = stored.Where(movement => movement.State != MovementState.Lost).ToLookup(movement => movement.Address);
+            found.RemoveAll(movement => counted[movement.Address].Any(other => UnexplainedCoin.Overlap(movement, other)));
+        }
     }
 
     // A coin may be made and spent in one block.

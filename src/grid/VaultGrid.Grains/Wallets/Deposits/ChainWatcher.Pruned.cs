@@ -1,0 +1,37 @@
+namespace VaultGrid.Grains.Wallets;
+
+// A rescan's way through Bitcoin blocks that the nodes have pruned.
+internal sealed partial class ChainWatcher
+{
+    // A node takes a request of at most 32 MiB.
+    private const int AddressesInScan = 250_000;
+
+    // Only deposit addresses are searched: without its transaction, a coin on the account's own could be change.
+    // A coin gets the id that its block gives it, so a later rescan with the block counts nothing twice.
+    private async Task<Refusal?> SkipPrunedAsync(Refusal unread, CancellationToken cancellationToken)
+    {
+        if (chain is not BitcoinLink { Client: var client } || _state.Rescan is not { } rescan)
+            return unread;
+        if (!(await client.OldestBlockAsync(cancellationToken)).Is(out var oldest, out _) || oldest <= rescan.Next)
+            return unread;
+
+        var (after, through) = ("", Math.Min(oldest - 1, _state.Tip.Number));
+        while (await store.ListAddressesAsync(rescan.Account, after, AddressesInScan, cancellationToken) is [.., var last] page)
+        {
+            var scanned = await client.UnspentActivityAsync(page.Select(one => one.Address), rescan.Next, through, cancellationToken);
+            if (!scanned.Is(out var blocks, out var refusal))
+                return refusal;
+            foreach (var block in blocks)
+            {
+                if (await RecordAsync(Begin(_state), block, rescan, cancellationToken) is { } unrecorded)
+                    return unrecorded;
+            }
+
+            after = last.Reference!;
+        }
+
+        var change = Begin(_state with { Rescan = rescan with { Next = through + 1 } });
+        change.Raise("pruned", $"blocks {rescan.Next} to {through} are pruned: a rescan has found only deposits there that are unspent");
+        return await CommitAsync(change);
+    }
+}

@@ -1,0 +1,147 @@
+using VaultGrid.Chain.Evm;
+using VaultGrid.Crypto.Ethereum;
+using VaultGrid.Grains.Wallets;
+using static VaultGrid.Client.DepositStates;
+
+namespace VaultGrid.Grains.Tests.Wallets;
+
+/// <summary>Coin that contracts pay where the nodes give no traces: it is found by the balance, and counted once.</summary>
+public sealed class UntracedDepositTests(WalletSite site) : DepositTests(site)
+{
+    private const ulong Ether = EtherAmount.WeiPerEther;
+
+    [Fact]
+    public async Task What_a_block_does_not_explain_is_a_deposit_of_unknown_sender()
+    {
+        var (account, alice) = await OpenAsync();
+        ForbidTraces();
+
+        var paid = await PayByContractAsync(alice, Ether);
+        await account.PayAsync(account.Order("direct", "2") with { To = alice.ToString() }, PaymentStates.Included);
+        var deposits = await SettleAsync(account);
+
+        Assert.Equal([("alice", "1", Final), ("alice", "2", Final)], deposits.Select(one => (one.Reference, one.Amount, one.State)));
+        Assert.Equal((null, null, paid.BlockHash.ToString()), (deposits[0].Sender, deposits[0].Hash, deposits[0].BlockHash));
+        Assert.Null((await WatchOfAsync(account)).UntracedFrom);
+    }
+
+    [Fact]
+    public async Task Rescans_with_and_without_traces_count_nothing_twice()
+    {
+        var (account, alice) = await OpenAsync();
+        var first = (long)(await PayByContractAsync(alice, Ether)).BlockNumber;
+        await SettleAsync(account);
+        ForbidTraces();
+        await PayByContractAsync(alice, 2 * Ether);
+        var deposits = await SettleAsync(account);
+        Assert.Equal(["1", "2"], deposits.Select(deposit => deposit.Amount));
+
+        Assert.Equal(deposits, await RescanAsync(account, first));
+        Site.Node.Reset();
+        Assert.Equal(deposits, await RescanAsync(account, first));
+    }
+
+    [Fact]
+    public async Task A_deposit_of_a_lost_block_is_lost_when_a_trace_shows_it_in_another()
+    {
+        var (account, alice) = await OpenAsync();
+        ForbidTraces();
+        var raw = await RawAsync(await PayByContractAsync(alice, Ether));
+        await UntilAsync(account, Seen);
+
+        await Site.Chain.ReorganiseAsync(1, Cancellation);
+        Site.Node.Reset();
+        await Site.Chain.CallAsync("eth_sendRawTransaction", raw);
+        await UntilAsync(account, Lost, Seen);
+
+        Assert.Equal([Lost, Final], (await SettleAsync(account)).Select(deposit => deposit.State));
+    }
+
+    [Fact]
+    public async Task A_final_deposit_is_taken_back_before_it_is_credited_in_another_block()
+    {
+        var (account, alice) = await OpenAsync();
+        ForbidTraces();
+        var raw = await RawAsync(await PayByContractAsync(alice, Ether));
+        Assert.Single(await SettleAsync(account));
+        await Site.Chain.ReorganiseAsync(3, Cancellation);
+        await UntilWatchAsync(account, "the alarm is raised", watch => watch.Alarm is not null);
+        await Site.Chain.CallAsync("eth_sendRawTransaction", raw);
+        await VaultSite.UntilAsync("it is in a block again", async () =>
+            !(await Site.Chain.Client.BalanceAsync(alice, cancellationToken: Cancellation)).Value.IsZero
+        );
+        await Site.Chain.MineAsync(5, Cancellation);
+
+        await Site.Wallet.ResumeWatchAsync(account.Name, Cancellation);
+        await SettleAsync(account);
+
+        Assert.Equal(
+            ["deposit.final", "deposit.lost", "deposit.final"],
+            (await account.EventsAsync()).Select(news => news.Type).Where(type => type is "deposit.final" or "deposit.lost")
+        );
+    }
+
+    [Fact]
+    public async Task Balances_that_cannot_be_read_leave_the_block_to_a_rescan()
+    {
+        var (account, alice) = await OpenAsync();
+        ForbidTraces();
+        Site.Node.Fail("eth_call", -32000, "missing trie node");
+
+        var block = (long)(await PayByContractAsync(alice, Ether)).BlockNumber;
+        Assert.Empty(await SettleAsync(account));
+        Assert.Equal(block, (await WatchOfAsync(account)).UntracedFrom);
+
+        Site.Node.Reset();
+        ForbidTraces();
+        Assert.Equal("1", Assert.Single(await RescanAsync(account, block)).Amount);
+        Assert.Null((await WatchOfAsync(account)).UntracedFrom);
+    }
+
+    [Fact]
+    public async Task With_more_addresses_than_the_setting_allows_no_balance_is_read()
+    {
+        var (account, alice) = await OpenAsync();
+        var settings = ((EvmLink)Site.Site.Service<WalletChains>().Find("local").Value).Client.Settings;
+        var usual = settings.BalanceAddresses;
+        ForbidTraces();
+        try
+        {
+            settings.BalanceAddresses = (await Store.ListWatchedAsync(account.Status.Chain, usual, Cancellation)).Count;
+            await PayByContractAsync(alice, Ether);
+            Assert.Single(await SettleAsync(account));
+
+            await AddressAsync(account, "one-too-many");
+            var block = (long)(await PayByContractAsync(alice, 2 * Ether)).BlockNumber;
+            Assert.Single(await SettleAsync(account));
+            Assert.Equal(block, (await WatchOfAsync(account)).UntracedFrom);
+
+            Site.Node.Reset();
+            Assert.Equal(["1", "2"], (await RescanAsync(account, block)).Select(deposit => deposit.Amount));
+        }
+        finally
+        {
+            settings.BalanceAddresses = usual;
+        }
+    }
+
+    private void ForbidTraces() => Site.Node.Fail("debug_traceBlockByHash", -32601, "the method does not exist");
+
+    private async Task<(TestAccount Account, EthereumAddress Alice)> OpenAsync()
+    {
+        var account = await Site.OpenAsync();
+        var alice = Evm(await AddressAsync(account, "alice"));
+        await SettleAsync(account);
+        return (account, alice);
+    }
+
+    // A creation whose code is PUSH20 to, SELFDESTRUCT.
+    private Task<Receipt> PayByContractAsync(EthereumAddress to, ulong wei)
+    {
+        byte[] code = [0x73, .. to.AsSpan(), 0xff];
+        return Site.Chain.TransactAsync(new EvmCall(null, code) { Value = wei }, Cancellation);
+    }
+
+    private async Task<string> RawAsync(Receipt receipt) =>
+        (await Site.Chain.CallAsync("eth_getRawTransactionByHash", receipt.Transaction.ToString())).GetString()!;
+}
