@@ -26,7 +26,7 @@ if (Directory.Exists(machine) && options.Adapter == AdapterKind.Software)
 if (GramineDevice.IsAt(options.TeePlaces.Attestation) || Environment.GetEnvironmentVariable("VAULTGRID_STAND_IN_CALLS") == "gramine")
     GramineCalls.Imitate();
 
-var exposed = Hardening.Begin(options).Then(_ => Hardening.CloseDoors(options)).Refusal;
+var exposed = Hardening.Enter(options, listens: false, out _);
 if (args[0] == "preflight")
     return Preflight.Run(options, exposed, asJson: false);
 if (exposed is null)

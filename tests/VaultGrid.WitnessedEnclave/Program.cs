@@ -6,7 +6,7 @@ using VaultGrid.WitnessedEnclave;
 // vaultgrid-witnessed-enclave FILE run …: as the product's program, but that it tells FILE of every nonce.
 if (args is not [var journal, "run", .. var rest] || !CommandLine.Parse(rest).Is(out var options, out _))
     return ExitCodes.Usage;
-if (!Hardening.WithoutDiagnostics(options).Then(_ => Hardening.Apply()).Then(_ => Hardening.CloseDoors(options)).Is(out _, out var exposed))
+if (Hardening.Enter(options, listens: false, out _) is { } exposed)
 {
     Notices.Say($"error: {exposed}");
     return ExitCodes.Refused;

@@ -1,4 +1,3 @@
-using VaultGrid;
 using VaultGrid.Enclave;
 
 if (args is ["--help" or "-h" or "help"] or ["run" or "preflight" or "probe", "--help"])
@@ -39,14 +38,7 @@ if (!CommandLine.Parse(asJson ? [.. rest.Where(word => word != "--json")] : rest
 }
 
 // First of all, before a secret is read.
-var hardened = Hardening.Begin(options);
-
-// The sandbox allows no new socket of the internet.
-TcpEntrance? port = null;
-if (hardened.Refusal is null && args[0] == "run" && options.Listen is { } address)
-    hardened = TcpEntrance.Open(address, options.LinkKeyFile!).Is(out port, out var unopened) ? default(Done) : unopened;
-
-var exposed = hardened.Then(_ => Hardening.CloseDoors(options)).Refusal;
+var exposed = Hardening.Enter(options, listens: args[0] == "run", out var port);
 if (exposed is not null && !isPreflight)
 {
     Notices.Say($"error: {exposed}");

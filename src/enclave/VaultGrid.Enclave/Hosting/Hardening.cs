@@ -24,8 +24,21 @@ internal static class Hardening
     private const nuint LockMemory = 14;
     private const nuint Capabilities = 64;
 
-    /// <summary>All that comes before <see cref="CloseDoors"/>.</summary>
-    public static Outcome<Done> Begin(EnclaveOptions options)
+    /// <summary>All that an enclave does before it reads its first secret; why it couldn't, or null.</summary>
+    /// <param name="options">What it was told.</param>
+    /// <param name="listens">True if it will serve.</param>
+    /// <param name="port">Its TCP port, if it has one. That is taken here, since the sandbox allows no such socket.</param>
+    public static Refusal? Enter(EnclaveOptions options, bool listens, out TcpEntrance? port)
+    {
+        port = null;
+        if (!Begin(options).Is(out _, out var refusal))
+            return refusal;
+        if (listens && options.Listen is { } address && !TcpEntrance.Open(address, options.LinkKeyFile!).Is(out port, out refusal))
+            return refusal;
+        return CloseDoors(options).Refusal;
+    }
+
+    private static Outcome<Done> Begin(EnclaveOptions options)
     {
         if (!Gramine.Hosts(options))
             return WithoutDiagnostics(options).Then(_ => Apply());
