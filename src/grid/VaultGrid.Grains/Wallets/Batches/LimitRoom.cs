@@ -81,6 +81,8 @@ internal sealed class LimitRoom(KeyPolicy policy, int enclaves, int signers, Fun
         lack switch
         {
             RuleLack.Each => "let one signature move less than this ('each'): split the batch",
+            RuleLack.Total when unheld is { Limit.IsOnFees: true } =>
+                "have a 'fee-total' whose enclaves' parts don't hold the batch's fees: split it, wait for lower fees, or raise it",
             RuleLack.Total when unheld is not null && unheld.Amount > partOf(unheld.Limit.Most) =>
                 $"have a 'total' in {unheld.Limit.Symbol} of which no enclave's part holds this signature: pay less at once, or raise it",
             RuleLack.Total => "have a 'total' whose enclaves' parts the payouts before this one use up: split the batch, or raise it",
