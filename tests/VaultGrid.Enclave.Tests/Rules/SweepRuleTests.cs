@@ -1,3 +1,4 @@
+using VaultGrid.Crypto.Bitcoin;
 using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Enclave.Tests;
@@ -89,6 +90,33 @@ public sealed class SweepRuleTests : IAsyncLifetime
         {
             var (subject, bytes) = Transaction(to, Deposit);
             return _grid.Approved(_grid.Sign(_key, _policy, subject, Main), bytes);
+        }
+    }
+
+    [Fact]
+    public async Task Bitcoin_is_paid_to_another_account_of_the_key_where_its_path_is_named_truly()
+    {
+        const string Hot = "m/84'/0'/0'",
+            Cold = "m/84'/0'/1'";
+        var open = TestGrid.Policy(KeyId.Parse("coins"), 2, _grid.Admins, null, "m/84'/0'/*'/0/*");
+        var policy = Ruled.With(open, $"permit transfer to {Cold}/0/*") with { Algorithms = [SigningAlgorithm.BitcoinTransaction] };
+        _key = await Ruled.CreateAsync(_node, policy);
+        var hot = await ExtendedAsync(Hot);
+
+        // Its only output, whose script is followed by the lock time.
+        var psbt = WatchedCoins.Spending(hot, 3);
+        var script = LockingScript.P2wpkh((await ExtendedAsync($"{Cold}/0/5")).PublicKey).Bytes;
+        script.CopyTo(psbt.AsMemory(psbt.AsSpan().IndexOf((byte[])[0, 20, .. new byte[24]])));
+
+        await _node.AskAsync(Approved($"{Cold}/0/5"));
+        await _node.RefusesAsync(RefusalCode.PolicyRules, Approved($"{Cold}/0/6"));
+        await _node.RefusesAsync(RefusalCode.PolicyRules, Approved(null));
+
+        PerformCall Approved(string? payeePath)
+        {
+            var payee = payeePath is null ? null : DerivationPath.Parse(payeePath).Value;
+            var subject = new SigningSubject.Document(SigningAlgorithm.BitcoinTransaction, Hash256.Sha256(psbt), hot) { PayeePath = payee };
+            return _grid.Approved(_grid.Sign(_key, policy, subject, Hot), psbt);
         }
     }
 

@@ -36,7 +36,8 @@ internal sealed class ApprovalTally(RequestDesk desk, Request request, ReadOnlyM
         {
             if (!SigningReader.Read(subject, sign.Path, document.Span, rules.Book).Is(out var reading, out _))
                 return _ => false;
-            if (rules.Judge(self is null ? reading : reading.SeenBy(self), self, policy.Quorum) is not Judgement.Permitted permitted)
+            var judgement = rules.Judge(self is null ? reading : reading.SeenBy(self), self, policy.Quorum, reading.ClaimedPayee());
+            if (judgement is not Judgement.Permitted permitted)
                 return _ => false;
             settlements.Add(permitted.Settlement);
         }

@@ -45,8 +45,7 @@ internal sealed record PaymentTerms(WalletAccount Account, WalletKey? Key, Addre
     /// </summary>
     public Refusal? Screen(SigningReading reading, DateTimeOffset now)
     {
-        var ownPayee = reading.PayeePath is null ? null : reading.Effects[0].Beneficiary;
-        var judgement = Rules?.Judge(reading, Account.Address, Key!.Policy.Quorum, ownPayee);
+        var judgement = Rules?.Judge(reading, Account.Address, Key!.Policy.Quorum, reading.ClaimedPayee());
         if (judgement is Judgement.Permitted permitted && permitted.Settlement.HasEnded(now))
             return new Refusal(RefusalCode.PolicyRules, $"the permit of '{Account.KeyId}' for this transaction has ended");
         if (judgement is null or Judgement.Permitted)
