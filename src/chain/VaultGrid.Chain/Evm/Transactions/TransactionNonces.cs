@@ -17,4 +17,15 @@ public static class TransactionNonces
         fields[before] = RlpItem.Of(nonce);
         return EthereumTransaction.DecodeUnsigned([.. unsigned.AsSpan(0, before), .. RlpItem.ListOf(fields).Encode()]).Value;
     }
+
+    /// <summary>
+    /// The nonces of the authorisations by which a transaction sets its own sender's code. The chain counts each as a transaction.
+    /// </summary>
+    public static IReadOnlyList<ulong> AuthorisedNoncesOf(this EthereumTransaction transaction, EthereumAddress sender) =>
+        [
+            .. from authorization in (transaction as Eip7702Transaction)?.Authorizations ?? []
+            where authorization.ChainId == 0 || authorization.ChainId == transaction.ChainNumber
+            where authorization.RecoverAccount() is { Refusal: null } account && account.Value == sender
+            select authorization.Nonce,
+        ];
 }

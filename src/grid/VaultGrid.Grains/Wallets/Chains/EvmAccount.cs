@@ -88,7 +88,7 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
                     $"nonce {wanted} is {WalletLimits.UnderWay} or more ahead of the chain, which takes {mined} next"
                 );
 
-            var authorised = OwnAuthorisations(transaction);
+            var authorised = transaction.AuthorisedNoncesOf(_address);
             if (authorised.Where((one, place) => one != nonce + 1 + (ulong)place || FirstBeside(others, one) != one).Any())
                 return new Refusal(
                     RefusalCode.WalletConflict,
@@ -201,15 +201,6 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
             : new EvmCall(to, transfer.Data) { From = _address, Value = exact };
         return chain.PrepareAsync(call, nonce, cancellationToken: cancellationToken);
     }
-
-    // The nonces of the authorisations by which a transaction sets its own sender's code. The chain counts each as a transaction.
-    private List<ulong> OwnAuthorisations(EthereumTransaction transaction) =>
-        [
-            .. from authorization in (transaction as Eip7702Transaction)?.Authorizations ?? []
-            where authorization.ChainId == 0 || authorization.ChainId == transaction.ChainNumber
-            where authorization.RecoverAccount() is { Refusal: null } account && account.Value == _address
-            select authorization.Nonce,
-        ];
 
     private static IEnumerable<ulong> NoncesOf(Payment payment) =>
         Enumerable.Range(0, 1 + payment.FurtherNonces).Select(step => payment.Nonce!.Value + (ulong)step);

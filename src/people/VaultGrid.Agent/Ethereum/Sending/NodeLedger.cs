@@ -26,7 +26,7 @@ internal sealed class NodeLedger : INonceLedger
     public async Task<Outcome<ulong>> NextAsync(EthereumTransaction transaction, long since)
     {
         // Before the counts: a record that goes in between is mined, and in them.
-        var held = _journal.All.Where(record => record.HoldsNonce).Select(record => record.Nonce).ToHashSet();
+        var held = _journal.All.Where(record => record.HoldsNonce).SelectMany(NoncesOf).ToHashSet();
         if (!(await _counts.GetAsync(since)).Is(out var counts, out var refusal))
             return refusal;
         var nonce = counts.Pending;
@@ -103,7 +103,7 @@ internal sealed class NodeLedger : INonceLedger
         var next = counts.Pending;
         foreach (var lost in sent.Where(record => record.Nonce >= counts.Pending))
         {
-            if (lost.Nonce > next)
+            if (lost.Nonce > next && !sent.Exists(other => NoncesOf(other).Contains(next)))
                 return $"nonce {lost.Nonce} waits for nonce {next}, which {WhoHas(next)}";
             if (lost.Offered.FirstOrDefault(signed => signed.Hash == lost.Hash) is not { Transaction: not Eip4844Transaction } whole)
                 return $"the node has lost {lost.Hash} with nonce {lost.Nonce}: send it again with that 'nonce'";
@@ -116,6 +116,13 @@ internal sealed class NodeLedger : INonceLedger
 
         return null;
     }
+
+    // Nodes leave authorisations out of their pending count. The chain takes one only with the nonce that is next by then.
+    private IEnumerable<ulong> NoncesOf(SendRecord record) =>
+        record
+            .Transaction.AuthorisedNoncesOf(_address)
+            .TakeWhile((nonce, place) => nonce == record.Nonce + 1 + (ulong)place)
+            .Prepend(record.Nonce);
 
     private string WhoHas(ulong nonce) =>
         _journal.All.Exists(record => record.Nonce == nonce && record.State == SendState.Filed)
