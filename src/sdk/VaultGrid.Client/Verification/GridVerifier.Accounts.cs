@@ -38,9 +38,13 @@ public sealed partial class GridVerifier
     {
         ArgumentNullException.ThrowIfNull(opening);
         ArgumentNullException.ThrowIfNull(account);
-        return IsAsOpened(opening, account)
-            ? await PinAccountAsync(opening.Name, account, cancellationToken).ConfigureAwait(false)
-            : Unverified.Because($"the grid shows '{opening.Name}' with another key or path than it was opened with");
+        if (!IsAsOpened(opening, account))
+            return Unverified.Because($"the grid shows '{opening.Name}' with another key or path than it was opened with");
+
+        // The grid lists clusters by number. The key's name must hold in the one that was asked for, so that goes first.
+        var asAsked = account with { Clusters = [.. account.Clusters.OrderBy(cluster => cluster != opening.Cluster)] };
+        var pinned = await PinAccountAsync(opening.Name, asAsked, cancellationToken).ConfigureAwait(false);
+        return pinned.Then<WalletAccountStatus>(_ => account);
     }
 
     private static bool IsOwn(WalletAccountStatus account) => account is { Key: null, KeyId: null };
@@ -50,7 +54,7 @@ public sealed partial class GridVerifier
         if (account.KeyId != opening.KeyId || (opening.Path is not null && account.Path != opening.Path))
             return false;
         if (opening.OwnKey is not { } own)
-            return !IsOwn(account) && account.Clusters is [var first, ..] && first == opening.Cluster;
+            return !IsOwn(account) && account.Clusters.Any(cluster => cluster == opening.Cluster);
         return account.ExtendedPublicKey is null
             ? string.Equals(account.Address, own, StringComparison.OrdinalIgnoreCase)
             : HasAddressOf(account, own);
