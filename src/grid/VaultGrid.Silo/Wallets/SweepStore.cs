@@ -54,7 +54,7 @@ internal sealed class SweepStore(ISqlTables tables, IGrainStorageSerializer seri
 
     public Task<IReadOnlyList<Movement>> ListQueuedAsync(
         string account,
-        string afterAddress,
+        QueuePlace after,
         int limit,
         CancellationToken cancellationToken
     ) =>
@@ -62,12 +62,13 @@ internal sealed class SweepStore(ISqlTables tables, IGrainStorageSerializer seri
             new(
                 """
                 SELECT record FROM wallet_movement
-                WHERE account = @account AND address > @after
+                WHERE account = @account AND (address, number) > (@address, @number)
                     AND sweep IS NULL AND kind = 'deposit' AND state = 'final' AND reference IS NOT NULL AND spent_in IS NULL
                 ORDER BY address, number LIMIT @limit
                 """,
                 ("@account", account),
-                ("@after", afterAddress),
+                ("@address", after.Address),
+                ("@number", after.Number),
                 ("@limit", limit)
             ),
             cancellationToken

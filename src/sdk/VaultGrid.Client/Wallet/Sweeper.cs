@@ -1,3 +1,6 @@
+using VaultGrid.Crypto.Bitcoin;
+using VaultGrid.Model.Effects;
+
 namespace VaultGrid.Client;
 
 /// <summary>
@@ -109,12 +112,16 @@ public sealed class Sweeper
         if (sweep.Transfer is not { Unsigned: not null } transfer)
             return sweep;
 
+        const string NoDeposit = "its transfer is from no deposit address of the account";
+        if (Account.ExtendedPublicKey is { } extended && !SpendsOnlyDeposits(transfer.Unsigned!.Value.Span, extended))
+            return Unsigned(sweep, NoDeposit);
+
         var (from, payeePath) = (Account, default(DerivationPath));
         var to = Account.ExtendedPublicKey is null ? order.To ?? Account.Address : Account.Address;
         if (Account.ExtendedPublicKey is null)
         {
             if (DepositPathOf(sweep) is not { } path || sweep.From is null)
-                return Unsigned(sweep, "its transfer is from no deposit address of the account");
+                return Unsigned(sweep, NoDeposit);
             from = Account with { Name = transfer.Account, Address = sweep.From, Path = path.ToString() };
             if (to.Equals(Account.Address, StringComparison.OrdinalIgnoreCase))
                 payeePath = DerivationPath.Parse(Account.Path).Value;
@@ -149,11 +156,24 @@ public sealed class Sweeper
         return _payer.SignOrFreeAsync(from, payment, order, payeePath, cancellationToken);
     }
 
-    private DerivationPath? DepositPathOf(SweepStatus sweep)
+    private DerivationPath? DepositPathOf(SweepStatus sweep) =>
+        DerivationPath.Parse(sweep.Path).Is(out var path, out _) && IsDeposit(path) ? path : null;
+
+    // A permit for transfers to 'self' also lets the account's own coins go to change addresses that no node watches.
+    private bool SpendsOnlyDeposits(ReadOnlySpan<byte> transaction, string extendedKey) =>
+        Psbt.Parse(transaction).Is(out var psbt, out _)
+        && ExtendedPublicKey.Parse(extendedKey).Is(out var key, out _)
+        && PsbtReading.Of(psbt, DerivationPath.Parse(Account.Path).Value, key).Is(out var reading, out _)
+        && reading.Parts.All(part => IsDeposit(part.Path));
+
+    // The lower indices of the branch are other accounts, which a permit's * covers too.
+    private bool IsDeposit(DerivationPath path)
     {
         var own = DerivationPath.Parse(Account.Path).Value;
-        var branch = DepositPaths.BranchOf(own, isBitcoin: false);
-        var isBelow = DerivationPath.Parse(sweep.Path).Is(out var path, out _) && path.Depth == branch.Depth + 1 && path.StartsWith(branch);
-        return isBelow && !own.Equals(path) ? path : null;
+        var branch = DepositPaths.BranchOf(own, isBitcoin: Account.ExtendedPublicKey is not null);
+        return path.Depth == branch.Depth + 1
+            && path.StartsWith(branch)
+            && path.Steps[^1] is >= DepositPaths.FirstIndex and < DerivationPath.Hardened
+            && !own.Equals(path);
     }
 }

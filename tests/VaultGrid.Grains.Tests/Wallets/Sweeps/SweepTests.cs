@@ -7,7 +7,7 @@ using static VaultGrid.Grains.Tests.Wallets.SweptAccount;
 namespace VaultGrid.Grains.Tests.Wallets;
 
 /// <summary>Sweeps as a sweeper's calls go: through relay, silo and enclaves, onto real chains.</summary>
-public sealed class SweepTests(SweepSite site) : IClassFixture<SweepSite>
+public sealed partial class SweepTests(SweepSite site) : IClassFixture<SweepSite>
 {
     private const string Stranger = "0x52908400098527886E0F7030069857D2E4169EE7";
 
@@ -132,8 +132,11 @@ public sealed class SweepTests(SweepSite site) : IClassFixture<SweepSite>
         await account.UntilFinalAsync(1);
 
         var first = Assert.Single(await account.PassAsync());
-        var again = Assert.Single(await account.PassAsync());
+        var paused = Assert.Single(await account.PassAsync());
+        var again = Assert.Single(await account.PassAsync(account.Order with { Retry = true }));
 
+        Assert.Contains("a minute", paused.Detail, StringComparison.Ordinal);
+        Assert.Null(paused.Transfer);
         Assert.Contains("do not permit this now", again.Detail, StringComparison.Ordinal);
         Assert.Equal((first.Id, "1"), (again.Id, await account.BalanceAsync(address)));
     }
@@ -150,6 +153,7 @@ public sealed class SweepTests(SweepSite site) : IClassFixture<SweepSite>
 
         Assert.Contains("another transaction than was ordered", Assert.Single(await account.PassAsync()).Detail, StringComparison.Ordinal);
         Assert.Equal("1", await account.BalanceAsync(address));
+        await account.PassAsync(account.Order with { Retry = true });
         await account.SweepUntilAsync(Final);
         Assert.StartsWith("0.99", await account.BalanceAsync(account.Status.Address), StringComparison.Ordinal);
     }

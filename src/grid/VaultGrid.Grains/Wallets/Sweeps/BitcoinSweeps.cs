@@ -34,7 +34,7 @@ internal sealed class BitcoinSweeps(
             return refusal;
 
         var (groups, room) = (new List<List<Movement>>(), 0);
-        foreach (var deposit in queued.Where(deposit => terms.IsWorth(deposit.Amount, rate.For(InputSize))))
+        foreach (var deposit in queued.Where(deposit => IsWorth(deposit, rate)))
         {
             if (await CoinOfAsync(deposit, cancellationToken) is not { } found || BytesOf(found) > MostBytes)
                 continue;
@@ -60,9 +60,14 @@ internal sealed class BitcoinSweeps(
 
     public async Task<Sweep> OrderAsync(Sweep sweep, Payment? topUp, CancellationToken cancellationToken)
     {
+        if (!(await chain.FeeRateAsync(cancellationToken: cancellationToken)).Is(out var rate, out var unknown))
+            return sweep.Refused(unknown, topUp);
+
         var coins = ImmutableArray.CreateBuilder<DepositCoin>();
         foreach (var deposit in await store.ListDepositsAsync(sweep, cancellationToken))
         {
+            if (!IsWorth(deposit, rate))
+                return sweep.Failed(SweepTerms.NotWorth, topUp);
             if (await CoinOfAsync(deposit, cancellationToken) is not { } found)
                 return sweep.Failed($"the coin of deposit {deposit.Id} is spent, or the nodes don't show it", topUp);
             coins.Add(found);
@@ -79,6 +84,8 @@ internal sealed class BitcoinSweeps(
             var refusal => sweep.Refused(refusal, topUp),
         };
     }
+
+    private bool IsWorth(Movement deposit, FeeRate rate) => terms.IsWorth(deposit.Amount, rate.For(InputSize));
 
     // Null unless the nodes call it unspent: the watcher learns of a spending transaction only from its block.
     private async Task<DepositCoin?> CoinOfAsync(Movement deposit, CancellationToken cancellationToken)

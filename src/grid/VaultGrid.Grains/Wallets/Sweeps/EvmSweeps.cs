@@ -89,6 +89,9 @@ internal sealed class EvmSweeps(
         var amount = Least(sweep.Amount, held);
         if (!(await FeeAsync(from, asset, amount, cancellationToken)).Is(out var fee, out refusal))
             return sweep.Refused(refusal, topUp);
+        if (asset.Contract is null && !terms.IsWorth(amount, fee))
+            return sweep.Failed(SweepTerms.NotWorth, topUp);
+
         var ceiling = SweepTerms.CeilingOf(fee);
         if (asset.Contract is null)
             amount = Least(amount, coins.Minus(ceiling));
@@ -133,18 +136,17 @@ internal sealed class EvmSweeps(
         }
 
         // The account is stored before it is asked, so that its top-up is found after a crash, whatever later orders name.
+        // Until there is a top-up, an order may name another: the first may be one that can never pay.
+        if (order.GasAccount is { } named && named != sweep.GasAccount)
+            await store.ChangeAsync(sweep = sweep with { GasAccount = named });
         if (sweep.GasAccount is null)
-        {
-            if (order.GasAccount is null)
-                return sweep with { Detail = $"{lack}: name a gas account" };
-            await store.ChangeAsync(sweep = sweep with { GasAccount = order.GasAccount });
-        }
+            return sweep with { Detail = $"{lack}: name a gas account" };
 
         var gas = new OrderPayment(sweep.TopUpId(), sweep.From!, coin.Format(lacking), order.Caller)
         {
             Purpose = $"gas for {sweep.Id} of {sweep.Account}",
         }.Within(new SweepStep(sweep.Id, sweep.Path, []), time.GetUtcNow());
-        var refusal = await payments.OrderAsync(sweep.GasAccount!, gas, cancellationToken);
+        var refusal = await payments.OrderAsync(sweep.GasAccount, gas, cancellationToken);
         return sweep with { Detail = refusal is null ? null : $"its top-up can't be ordered ({refusal.Detail})" };
     }
 }

@@ -9,8 +9,8 @@ public interface ISweepStore
     /// <summary>Stores a sweep's change, unless it has ended. One that fails gives its deposits back to the queue.</summary>
     Task ChangeAsync(Sweep sweep);
 
-    /// <summary>The queue's deposits at addresses after a given one, in order of address.</summary>
-    Task<IReadOnlyList<Movement>> ListQueuedAsync(string account, string afterAddress, int limit, CancellationToken cancellationToken);
+    /// <summary>The queue's deposits after a place, in order of address and then of number.</summary>
+    Task<IReadOnlyList<Movement>> ListQueuedAsync(string account, QueuePlace after, int limit, CancellationToken cancellationToken);
 
     /// <summary>The deposits of a sweep.</summary>
     Task<IReadOnlyList<Movement>> ListDepositsAsync(Sweep sweep, CancellationToken cancellationToken);

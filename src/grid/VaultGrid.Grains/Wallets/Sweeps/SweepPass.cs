@@ -10,6 +10,9 @@ internal sealed class SweepPass(SweepTerms terms, ISweepChain chain, SweepPaymen
         MostBegun = 32,
         PageLength = 256;
 
+    // Only time cures a limit that is used up. Each try is a payment's events, a request and a line of the audit log.
+    private static readonly TimeSpan RefusedPause = TimeSpan.FromMinutes(1);
+
     private string Account => terms.Account.Name;
 
     /// <summary>Takes each sweep under way as far as it can go.</summary>
@@ -51,14 +54,14 @@ internal sealed class SweepPass(SweepTerms terms, ISweepChain chain, SweepPaymen
         return new WalletPage<SweepReport>([.. await AdvanceAsync(begun, cancellationToken)], next);
     }
 
-    // A page ends with a whole address, unless one address fills it.
+    // A page ends with a whole address. One that fills it goes on in the next, or anybody could hide its deposits behind dust.
     private async Task<(IReadOnlyList<Movement> Queued, string? Next)> PageAsync(CancellationToken cancellationToken)
     {
-        var queued = await store.ListQueuedAsync(Account, terms.Order.After ?? "", PageLength, cancellationToken);
+        var queued = await store.ListQueuedAsync(Account, QueuePlace.Of(terms.Order.After), PageLength, cancellationToken);
         if (queued.Count < PageLength)
             return (queued, null);
         var whole = queued.TakeWhile(deposit => deposit.Address != queued[^1].Address).ToList();
-        return whole.Count == 0 ? (queued, queued[^1].Address) : (whole, whole[^1].Address);
+        return whole.Count == 0 ? (queued, QueuePlace.CursorAfter(queued[^1])) : (whole, whole[^1].Address);
     }
 
     private async Task<Sweep?> OpenAsync(SweepCandidate candidate, long number, CancellationToken cancellationToken)
@@ -96,7 +99,7 @@ internal sealed class SweepPass(SweepTerms terms, ISweepChain chain, SweepPaymen
     private async Task<SweepReport> AdvanceAsync(Sweep sweep, CancellationToken cancellationToken)
     {
         var report = await payments.ReportAsync(sweep, cancellationToken);
-        report = sweep.After(report.TopUp, report.Transfer) is { } followed
+        report = (sweep.After(report.TopUp, report.Transfer) ?? await PausedAsync(sweep, cancellationToken)) is { } followed
             ? report with
             {
                 Sweep = followed,
@@ -105,5 +108,13 @@ internal sealed class SweepPass(SweepTerms terms, ISweepChain chain, SweepPaymen
         if (report.Sweep != sweep)
             await store.ChangeAsync(report.Sweep);
         return report;
+    }
+
+    private async Task<Sweep?> PausedAsync(Sweep sweep, CancellationToken cancellationToken)
+    {
+        if (terms.Order.Retry || await payments.LastFreedAsync(sweep, cancellationToken) is not { } freed)
+            return null;
+        const string Why = "its sweeper or the rules have refused to sign; it is tried again after a minute";
+        return time.GetUtcNow().IsWithin(RefusedPause, freed) ? sweep with { Detail = Why } : null;
     }
 }

@@ -11,6 +11,17 @@ internal sealed class SweepPayments(IGrainFactory grains, IWalletStore store)
             await FindAsync(sweep, sweep.Payer, sweep.Id, cancellationToken)
         );
 
+    /// <summary>When one of a sweep's payments last gave its id back; null where none has.</summary>
+    public async Task<DateTimeOffset?> LastFreedAsync(Sweep sweep, CancellationToken cancellationToken)
+    {
+        Payment?[] both =
+        [
+            sweep.GasAccount is { } gas ? await store.FindPaymentAsync(gas, sweep.TopUpId(), cancellationToken) : null,
+            await store.FindPaymentAsync(sweep.Payer, sweep.Id, cancellationToken),
+        ];
+        return both.Where(payment => payment is { FreesId: true }).Max(payment => payment?.Changed);
+    }
+
     /// <summary>Null where the payment is stored.</summary>
     public async Task<Refusal?> OrderAsync(string account, OrderPayment order, CancellationToken cancellationToken) =>
         (await grains.GetGrain<IWalletAccountGrain>(account).OrderAsync(order, cancellationToken)).ToOutcome().Refusal;

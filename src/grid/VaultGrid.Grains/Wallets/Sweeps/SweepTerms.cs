@@ -12,6 +12,9 @@ namespace VaultGrid.Grains.Wallets;
 /// <param name="Thresholds">The assets that are swept, each with its least amount.</param>
 internal sealed record SweepTerms(OrderSweeps Order, WalletAccount Account, string To, IReadOnlyDictionary<Asset, UInt256> Thresholds)
 {
+    /// <summary>Why a sweep fails that had to wait while fees rose.</summary>
+    public const string NotWorth = "it is no longer worth its fee; a later sweep takes its deposits when they are";
+
     // What is kept for a transfer's fee, as a multiple of its first offer: room for a few raises and a cancellation.
     private const ulong CeilingFactor = 2;
 
