@@ -36,7 +36,7 @@ public sealed partial class ParameterGuardTests(RelayFixture fixture) : IClassFi
                 $"{good.RequestMessage}: {good.StatusCode}"
             );
             relay.Grid.Calls.Clear();
-            foreach (var (name, isQuery) in parameters)
+            foreach (var (name, isQuery) in parameters.Where(one => !IsCheckedByGrid(one.Key, one.Value, path)))
             {
                 using var response = await AskAsync(name);
                 Assert.True(response.StatusCode == HttpStatusCode.BadRequest, $"{response.RequestMessage}: {response.StatusCode}");
@@ -64,6 +64,13 @@ public sealed partial class ParameterGuardTests(RelayFixture fixture) : IClassFi
             }
         }
     }
+
+    // The grid checks these, for callers of its grains too.
+    private static bool IsCheckedByGrid(string name, bool isQuery, string path) =>
+        isQuery
+            ? name is "type" or "account" or "reference" or "address"
+                || (name == "state" && path.Contains("/wallet/", StringComparison.Ordinal))
+            : name is "batch" or "cursor" or "webhook";
 
     private static string Good(string name, string path) =>
         name switch

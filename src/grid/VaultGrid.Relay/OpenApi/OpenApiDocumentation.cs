@@ -20,7 +20,9 @@ internal static class OpenApiDocumentation
         {
             options.OpenApiVersion = OpenApiSpecVersion.OpenApi3_1;
             options.CreateSchemaReferenceId = type =>
-                type.Type == typeof(ReadOnlyMemory<byte>) ? "Bytes" : OpenApiOptions.CreateDefaultSchemaReferenceId(type);
+                (Nullable.GetUnderlyingType(type.Type) ?? type.Type) == typeof(ReadOnlyMemory<byte>)
+                    ? "Bytes"
+                    : OpenApiOptions.CreateDefaultSchemaReferenceId(type);
             options.AddDocumentTransformer(
                 (document, _, _) =>
                 {
@@ -29,11 +31,15 @@ internal static class OpenApiDocumentation
                         Title = "VaultGrid",
                         Version = "v1",
                         Description =
-                            "Byte strings are lower-case hex with 0x. Refusals are RFC 9457 problem details with a stable code. Callers present a client certificate (TLS 1.3).",
+                            "Byte strings are lower-case hex with 0x. Refusals are RFC 9457 problem details with a stable code. "
+                            + "Answers may gain members, and their enums values.",
                     };
                     document.Servers = [];
                     TextForms.AllowNull(document);
                     UnwrapDescriptions(document);
+                    Examples.AddTo(document);
+                    AddSecurity(document);
+                    AddWebhook(document);
                     return Task.CompletedTask;
                 }
             );
@@ -41,10 +47,62 @@ internal static class OpenApiDocumentation
                 (schema, context, _) =>
                 {
                     TextForms.Describe(schema, context.JsonTypeInfo);
+                    ClosedSets.Describe(schema, context.JsonPropertyInfo);
                     return Task.CompletedTask;
                 }
             );
         });
+    }
+
+    private static void AddSecurity(OpenApiDocument document)
+    {
+        const string Name = "clientCertificate";
+        var scheme = new OpenApiSecurityScheme
+        {
+            Type = SecuritySchemeType.MutualTLS,
+            Description = "A client's or an operator's certificate of the grid's CAs, over TLS 1.3. Its holder's rights decide each call.",
+        };
+        document.AddComponent<IOpenApiSecurityScheme>(Name, scheme);
+        document.Security = [new() { [new OpenApiSecuritySchemeReference(Name, document)] = [] }];
+    }
+
+    private static void AddWebhook(OpenApiDocument document)
+    {
+        var delivery = new OpenApiOperation
+        {
+            OperationId = "deliverEvent",
+            Summary = "An event, signed by the Standard Webhooks specification. Delivery is at least once, in no order.",
+            Security = [],
+            Parameters =
+            [
+                Header("webhook-id", "The event's id, the same in each try."),
+                Header("webhook-timestamp", "Seconds since 1970, new in each try."),
+                Header("webhook-signature", "For each secret, `v1,` and the Base64 of the HMAC-SHA256 of `id.timestamp.body`."),
+            ],
+            RequestBody = new OpenApiRequestBody
+            {
+                Required = true,
+                Content = new Dictionary<string, OpenApiMediaType>
+                {
+                    ["application/json"] = new() { Schema = new OpenApiSchemaReference(nameof(GridEvent), document) },
+                },
+            },
+            Responses = new() { ["2XX"] = new OpenApiResponse { Description = "It arrived. After any other answer it is sent again." } },
+        };
+        document.Webhooks = new Dictionary<string, IOpenApiPathItem>
+        {
+            ["event"] = new OpenApiPathItem { Operations = new() { [HttpMethod.Post] = delivery } },
+        };
+
+        static OpenApiParameter Header(string name, string description) =>
+            new()
+            {
+                Name = name,
+                In = ParameterLocation.Header,
+                Required = true,
+                Description = description,
+                Schema = new OpenApiSchema { Type = JsonSchemaType.String },
+            };
     }
 
     // Descriptions come from comments. Where a comment's lines break must not change the document.

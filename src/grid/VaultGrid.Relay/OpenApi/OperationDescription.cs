@@ -1,4 +1,3 @@
-using Microsoft.OpenApi;
 using VaultGrid.Client.Operations;
 
 namespace VaultGrid.Relay;
@@ -42,11 +41,7 @@ internal static class OperationDescription
         endpoint.AddOpenApiOperationTransformer(
             (described, _, _) =>
             {
-                described.Parameters =
-                [
-                    .. operation.Route.PathNames.Select(name => Parameter(name, ParameterLocation.Path)),
-                    .. operation.Route.QueryNames.Select(name => Parameter(name, ParameterLocation.Query)),
-                ];
+                described.Parameters = [.. ParameterDescriptions.Of(operation)];
                 return Task.CompletedTask;
             }
         );
@@ -57,13 +52,4 @@ internal static class OperationDescription
         foreach (var status in statuses)
             endpoint.Produces<ProblemDetails>(status, ProblemDetails.MediaType);
     }
-
-    private static OpenApiParameter Parameter(string name, ParameterLocation location) =>
-        new()
-        {
-            Name = name,
-            In = location,
-            Required = location == ParameterLocation.Path,
-            Schema = new OpenApiSchema { Type = JsonSchemaType.String },
-        };
 }
