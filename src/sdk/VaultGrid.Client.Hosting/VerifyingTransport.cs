@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using VaultGrid.Client.Operations;
 
 namespace VaultGrid.Client.Hosting;
@@ -40,8 +41,22 @@ internal sealed class VerifyingTransport(IOperationTransport next, GridVerifier 
                 }
 
                 return null;
+            case (ITuple call, Page<DepositAddress> page):
+                return await VerifyAddressesAsync((string)call[0]!, page.Items, cancellationToken).ConfigureAwait(false);
             default:
                 return null;
         }
     }
+
+    private async Task<Refusal?> VerifyAddressesAsync(
+        string name,
+        IReadOnlyList<DepositAddress> addresses,
+        CancellationToken cancellationToken
+    ) =>
+        (await next.SendAsync(WalletOperations.GetWalletAccount, name, cancellationToken).ConfigureAwait(false)).Is(
+            out var account,
+            out var refusal
+        )
+            ? (await verifier.VerifyAddressesAsync(name, account, addresses, cancellationToken).ConfigureAwait(false)).Refusal
+            : refusal;
 }
