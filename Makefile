@@ -9,7 +9,7 @@ export CONFIGURATION
 # Analyzers take as long as the compiler. ANALYZE=1 runs them, as .ci/run does; so do editors and a plain `dotnet build`.
 export RunAnalyzers := $(if $(filter 1,$(ANALYZE)),true,false)
 
-.PHONY: help format build programs demo device enclave image test-image docs test-build test test-slow check chaos silos manifests kubernetes systemd fuzz mutate bench up install packages clean setup
+.PHONY: help format build programs demo device enclave image test-image docs test-build test test-slow check chaos silos manifests kubernetes systemd fuzz mutate bench up install packages typescript clean setup
 .DEFAULT_GOAL := help
 
 help: ## say what there is
@@ -113,9 +113,14 @@ install: setup ## put the programs under PREFIX (/usr/local)
 	@eng/install "$(PREFIX)"
 
 packages: setup ## make NuGet packages of the programs and the SDK, for a feed of your own, in artifacts/packages
-	@rm -rf artifacts/packages
+	@rm -f artifacts/packages/*.nupkg
 	@dotnet pack eng/packages.slnf -c $(CONFIGURATION) -o artifacts/packages -v q --nologo
 	@ls artifacts/packages
 
+typescript: ## build and pack the SDK for Node.js, in artifacts/packages
+	@eng/setup typescript
+	@mkdir -p artifacts/packages
+	@cd src/sdk/typescript && npm pack --loglevel error --pack-destination ../../../artifacts/packages
+
 clean: ## remove everything that was built
-	@rm -rf .build .build-next .build-mutation artifacts bin
+	@rm -rf .build .build-next .build-mutation artifacts bin src/sdk/typescript/dist

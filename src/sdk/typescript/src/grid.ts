@@ -1,0 +1,62 @@
+import { readFile } from 'node:fs/promises';
+import { malformed } from './errors.js';
+import { Events } from './events/feed.js';
+import { Rest } from './rest.js';
+import { Authorities } from './tls/authorities.js';
+import { openIdentity } from './tls/identity.js';
+import { Accounts } from './verification/accounts.js';
+import { Keys } from './verification/keys.js';
+import { Members } from './verification/members.js';
+import { Pins } from './verification/pins.js';
+import { Wallet } from './wallet/wallet.js';
+
+/** How to reach a grid. What is left out comes from the variables of the command line. */
+export interface VaultGridOptions {
+    /** The relay, `https://host:port`. Default: `VAULTGRID_GRID`. */
+    address?: string;
+    /** CA certificates and revocation lists, as your administrators gave them to you. Default: `VAULTGRID_AUTHORITIES`. */
+    authoritiesFile?: string;
+    /** The pins by which addresses are verified. It is only read. Default: `VAULTGRID_PINS`. */
+    pinsFile?: string;
+    /** This client's certificate, in PEM. Default: `VAULTGRID_CLIENT_CERT`. */
+    certificateFile?: string;
+    /** Its private key, in PEM. Default: `VAULTGRID_CLIENT_KEY`. */
+    keyFile?: string;
+    /** The key's passphrase, if it has one. Default: `VAULTGRID_PASSPHRASE_FILE`. */
+    passphraseFile?: string;
+    /** Milliseconds for one attempt. Default: 40,000. */
+    timeout?: number;
+    /** How often a call is repeated while the grid is busy or away. Default: 3. */
+    retries?: number;
+}
+
+/** A grid. Keep one. */
+export interface VaultGrid {
+    readonly wallet: Wallet;
+    readonly events: Events;
+    /** Closes the connections. Idle ones keep no process alive. */
+    close(): void;
+}
+
+/** Reads the files, and connects at the first call. */
+export async function connect(options: VaultGridOptions = {}): Promise<VaultGrid> {
+    const setting = (name: 'address' | `${'authorities' | 'pins' | 'certificate' | 'key'}File`, variable: string): string => {
+        const value = options[name] ?? process.env[variable];
+        if (!value) throw malformed(`set the option ${name} or ${variable}`);
+        return value;
+    };
+    const address = setting('address', 'VAULTGRID_GRID');
+    if (!/^https:\/\/[^/?#@]+\/?$/.test(address)) throw malformed('the address of a grid is https://host:port and nothing more');
+    const authorities = new Authorities(await readFile(setting('authoritiesFile', 'VAULTGRID_AUTHORITIES'), 'utf8'));
+    const pins = new Pins(await readFile(setting('pinsFile', 'VAULTGRID_PINS'), 'utf8'));
+    const identity = await openIdentity(
+        setting('certificateFile', 'VAULTGRID_CLIENT_CERT'),
+        setting('keyFile', 'VAULTGRID_CLIENT_KEY'),
+        options.passphraseFile ?? process.env.VAULTGRID_PASSPHRASE_FILE,
+    );
+
+    const { timeout = 40_000, retries = 3 } = options;
+    const rest = new Rest(new URL(address), identity, authorities, { timeout, retries });
+    const accounts = new Accounts(new Keys(new Members(rest, pins, authorities), pins), pins);
+    return { wallet: new Wallet(rest, identity, accounts), events: new Events(rest, timeout), close: () => rest.close() };
+}

@@ -1,0 +1,87 @@
+import { randomBytes, X509Certificate } from 'node:crypto';
+import type { ClusterRecords, DeviceStatement, SharedKeyStatus } from '../api.js';
+import { fromHex, toHex } from '../encoding/bytes.js';
+import { failClosed, hasCode, isRetriable, unverified } from '../errors.js';
+import { type Rest, route } from '../rest.js';
+import type { Authorities } from '../tls/authorities.js';
+import { devicePath, keyHashOf, verifiesStatement } from '../tls/certificates.js';
+import type { Pins } from './pins.js';
+import { RecordChains } from './record-chains.js';
+import { readStateStatement, type StateStatement } from './state-statement.js';
+
+/** Asks a cluster's members for their state with a fresh nonce, verifies it, and advances the cluster's pins. */
+export class Members {
+    constructor(
+        private readonly rest: Rest,
+        private readonly pins: Pins,
+        private readonly authorities: Authorities,
+    ) {}
+
+    /** The first statement about a key and a path that passes a check. */
+    async ask(cluster: string, key: string, path: string, check: (state: StateStatement) => void): Promise<StateStatement> {
+        // No honest answer is older than the pins before it was asked for, while later pins may be newer.
+        const pinned = this.pins.of(cluster);
+        const records = await this.rest.get<ClusterRecords>(route`/clusters/${cluster}/records`);
+        const chains = failClosed(`the records of cluster ${cluster}`, () => new RecordChains(cluster, records));
+        const failures = [];
+        for (const node of chains.candidates) {
+            try {
+                const query = { nonce: toHex(randomBytes(32)), key, path };
+                const signed = await this.rest.get<DeviceStatement>(route`/clusters/${cluster}/nodes/${node}/state`, query);
+                const what = `the statement of node ${cluster}/${node}`;
+                const { state, device } = failClosed(what, () => readSigned(signed, `${cluster}/${node}`, query));
+                const { admins, membership } = failClosed(`a record of cluster ${cluster}`, () => {
+                    const approving = chains.followAdmins(state.admins, pinned.admins.hash);
+                    return { admins: approving.at(-1)!, membership: chains.followMembers(state.membership, pinned.membership, approving) };
+                });
+                if (membership.devices?.[membership.nodes.indexOf(node)] !== keyHashOf(device))
+                    throw unverified(`membership record ${membership.number} doesn't name the device that signed for node ${state.node}`);
+                await this.checkCertificate(cluster, state, device);
+                this.pins.advanceCluster(
+                    cluster,
+                    { number: Number(admins.number), hash: admins.hash },
+                    { number: Number(membership.number), hash: membership.hash },
+                );
+                check(state);
+                return state;
+            } catch (error) {
+                if (hasCode(error, 'policy.path', 'caller.rate')) throw error;
+                failures.push(error);
+            }
+        }
+        throw (
+            failures.find((error) => hasCode(error, 'grid.unverified')) ??
+            failures.find((error) => !isRetriable(error)) ??
+            failures[0] ??
+            unverified(`the grid shows no membership record of cluster ${cluster}`)
+        );
+    }
+
+    /** The clusters that hold a shared key now, by the grid's word; none for any other key. */
+    async holdersOf(key: string): Promise<string[]> {
+        const report = await this.rest.get<SharedKeyStatus>(route`/shared-keys/${key}`).catch(() => undefined);
+        return report?.clusters ?? [];
+    }
+
+    // A CA can't name a device, but it can revoke one. This client's bundle may be older than the CA that issued the certificate.
+    private async checkCertificate(cluster: string, state: StateStatement, device: X509Certificate): Promise<void> {
+        if (!this.authorities.hasRoot(state.root)) throw unverified(`node ${state.node} has another Root than the client's CA bundle`);
+        const fault = () => failClosed("the device's certificate", () => this.authorities.fault(device, devicePath(cluster), 'tolerated'));
+        if (!fault()) return;
+        await this.rest.refresh();
+        const lasting = fault();
+        if (lasting) throw unverified(lasting.detail);
+    }
+}
+
+function readSigned(signed: DeviceStatement, node: string, query: StateStatement['query']) {
+    const bytes = fromHex(signed.statement);
+    const state = readStateStatement(bytes);
+    const device = new X509Certificate(fromHex(signed.certificate));
+    if (!verifiesStatement(device, bytes, fromHex(signed.signature)))
+        throw unverified(`the statement of node ${node} has no valid signature`);
+    if (state.node !== node) throw unverified(`the statement that came for node ${node} is of another node`);
+    if (state.query.nonce !== query.nonce || state.query.key !== query.key || state.query.path !== query.path)
+        throw unverified(`the statement of node ${node} answers another question, or has another nonce`);
+    return { state, device };
+}

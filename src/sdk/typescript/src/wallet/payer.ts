@@ -1,0 +1,85 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { KeyStatus, PaymentOrder, PaymentStatus, RequestStatus } from '../api.js';
+import { type Token, tokensOf } from '../chains/tokens.js';
+import { fromHex, hashOf, toHex } from '../encoding/bytes.js';
+import { failClosed, hasCode, unverified } from '../errors.js';
+import { type Rest, route } from '../rest.js';
+import type { Identity } from '../tls/identity.js';
+import type { StatedAccount } from '../verification/accounts.js';
+import { ownCall } from './own-call.js';
+import { checkPayment } from './payment-check.js';
+
+// Later payments wait for one that is not signed: a caller that dies halfway holds them up this long.
+const life = 10 * 60_000;
+
+/** Pays from one account without people. It knows the tokens that the key's policy had when it was opened. */
+export class Payer {
+    private constructor(
+        private readonly rest: Rest,
+        private readonly identity: Identity,
+        private readonly account: StatedAccount,
+        private readonly tokens: Token[],
+    ) {}
+
+    /** @internal */
+    static async open(rest: Rest, identity: Identity, account: StatedAccount): Promise<Payer> {
+        const { birth, hash, clusters, policy } = account.key;
+        const isShared = !['bip32', 'threshold-ecdsa'].includes(birth.kind);
+        const report = await rest.get<KeyStatus>(
+            isShared ? route`/shared-keys/${hash}` : route`/clusters/${clusters[0]!}/keys/${birth.keyId}`,
+        );
+        const tokens = failClosed(`the policy of '${birth.keyId}'`, () => {
+            const document = fromHex(report.policyDocument);
+            if (hashOf('policy', document) !== policy.hash)
+                throw unverified(`the grid and the enclaves disagree about the policy of '${birth.keyId}'`);
+            return tokensOf((JSON.parse(document.toString()) as { tokens?: string[] }).tokens);
+        });
+        return new Payer(rest, identity, account, tokens);
+    }
+
+    /**
+     * Orders a payment, compares its transaction with the order, and signs it. After any failure, repeat it with the same order. One that
+     * the rules refuse gives its nonce and its id back.
+     */
+    async pay(order: PaymentOrder): Promise<PaymentStatus> {
+        const { name } = this.account.status;
+        const expires = order.expires ?? new Date(Date.now() + life).toISOString();
+        const payment = await this.rest.post<PaymentStatus>(route`/wallet/accounts/${name}/payments`, {
+            ...order,
+            expires,
+            callerSigns: true,
+        });
+        if (payment.state !== 'unsigned') return payment;
+        try {
+            return await this.checkAndSign(payment, order);
+        } catch (error) {
+            // If this fails too, the payment is dropped when it expires.
+            if (hasCode(error, 'policy.rules', 'call.denied', 'wallet.signature') && !payment.requestId)
+                await this.rest.post(route`/wallet/accounts/${name}/payments/${order.id}/cancel`, { freeId: true }).catch(() => undefined);
+            throw error;
+        }
+    }
+
+    /** Signs the transaction that a payment waits for, such as a replacement, as far as it does what the payment says. */
+    sign(payment: PaymentStatus): Promise<PaymentStatus> {
+        return this.checkAndSign(payment, undefined);
+    }
+
+    private async checkAndSign(payment: PaymentStatus, order: PaymentOrder | undefined): Promise<PaymentStatus> {
+        if (!payment.unsigned) return payment;
+        checkPayment(this.account, payment, order, this.tokens);
+        const signed = await this.call(payment.unsigned).catch(async (error: unknown) => {
+            // An enclave that has just started takes no call from before its start.
+            if (!hasCode(error, 'enclave.busy', 'call.expired')) throw error;
+            await sleep(1000);
+            return this.call(payment.unsigned!);
+        });
+        const transaction = signed.signedBitcoin?.transaction ?? signed.signature?.rawTransaction ?? '0x';
+        return this.rest.post(route`/wallet/accounts/${this.account.status.name}/payments/${payment.id}/signature`, { transaction });
+    }
+
+    private call(document: string): Promise<RequestStatus> {
+        const request = toHex(ownCall(this.identity, this.account, fromHex(document)));
+        return this.rest.post('/requests/execute-approved', { request, document, approvals: [] });
+    }
+}
