@@ -31,7 +31,11 @@ public sealed class FirstPaymentTests(WalletGrid grid)
                 : null;
         });
         await grid.ApproveAsync(payment.RequestId!.Value);
-        var result = await running;
+        var result = await UntilAsync("its end", async () =>
+        {
+            await grid.Local.Chain!.MineAsync(1, Cancel);
+            return running.IsCompleted ? await running : null;
+        });
         Assert.True(result.Output.Contains("WD-1001 is final: 0x", StringComparison.Ordinal), result.Output + result.Error);
     }
 }

@@ -63,6 +63,7 @@ public sealed class HostTests(WalletGrid grid) : IDisposable
 
         Assert.Equal(RefusalCode.GridUnverified, await Wallet(host).GetAccountAsync(WalletGrid.Treasury, Cancel).Code());
         Assert.Equal(RefusalCode.GridUnverified, await Wallet(host).ListAccountsAsync(new() { After = "t" }, Cancel).Code());
+        Assert.Equal(RefusalCode.GridUnverified, await Wallet(host).GetAddressAsync(WalletGrid.Treasury, "alice", null, Cancel).Code());
         var payer = host.Services.GetRequiredService<IOwnCallWallet>();
         Assert.Equal(RefusalCode.GridUnverified, await payer.PayAsync(WalletGrid.Treasury, Order("never"), Cancel).Code());
         Assert.NotNull(_log.Find("Error: The answer to getWalletAccount was not verified"));

@@ -1,18 +1,28 @@
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Hosting;
+using VaultGrid.Crypto.Bitcoin;
 using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Sdk.Tests;
 
-/// <summary>One grid of real processes with anvil, for all tests: what <c>vaultgrid grid up --chain --nodes 1</c> starts.</summary>
+/// <summary>One grid of real processes for all tests, with anvil and a Bitcoin node. Blocks come with transactions, or on demand.</summary>
 public sealed class WalletGrid : IAsyncLifetime
 {
     public const string Treasury = "treasury";
     public const string Usdc = "0x5FbDB2315678afecb367f032d93F642f64180aa3";
 
+    private const string ClientName = "local";
+    private const int Quorum = 2;
+
     private static readonly ClusterId Cluster = new(1);
 
     public LocalVaultGrid Local { get; private set; } = null!;
+
+    public BitcoinFaucet Bitcoin { get; } = new();
+
+    /// <summary>Rules that permit what is approved, and a client's own calls up to 5 ETH or USDC.</summary>
+    public static string[] RulesFor(string client) =>
+        ["permit transfer", $"permit transfer each 5 ETH fee 1 ETH by {client}", $"permit transfer each 5 USDC fee 1 ETH by {client}"];
 
     /// <summary>The variables that <c>grid up</c> prints.</summary>
     public Dictionary<string, string?> Variables() =>
@@ -28,12 +38,15 @@ public sealed class WalletGrid : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        var options = new LocalGridOptions
+        await Bitcoin.InitializeAsync();
+        var options = new LocalGridOptions { Chain = new(), StepTimeout = TimeSpan.FromMinutes(3) };
+        if (Bitcoin.Node.IsInstalled)
         {
-            Nodes = 1,
-            Chain = new() { BlockTime = TimeSpan.FromMilliseconds(500) },
-            StepTimeout = TimeSpan.FromMinutes(3),
-        };
+            var settings = Bitcoin.Settings();
+            settings.PollInterval = TimeSpan.FromMilliseconds(250);
+            options = options.WithChain("regtest", settings);
+        }
+
         Local = await LocalVaultGrid.BringUpAsync(options, KeyId.Parse(Treasury), TimeProvider.System, Cancel);
         await Local.OpenFundedAccountAsync(Cluster, KeyId.Parse(Treasury), Cancel);
     }
@@ -48,29 +61,46 @@ public sealed class WalletGrid : IAsyncLifetime
         return builder;
     }
 
-    /// <summary>
-    /// An account with 100 ETH and a million USDC, of a new key. Its rules permit the client's own calls up to 5 of each.
-    /// </summary>
+    /// <summary>An account with 100 ETH and a million USDC, of a new key with <see cref="RulesFor"/>.</summary>
     public async Task<WalletAccountStatus> OpenAsync()
     {
         var name = KeyId.Parse(NewName());
-        var client = Local.Identity.Certificate;
-        string[] rules =
-        [
-            "permit transfer",
-            $"permit transfer each 5 ETH fee 1 ETH by {client.Identity.Name}",
-            $"permit transfer each 5 USDC fee 1 ETH by {client.Identity.Name}",
-        ];
-        Assert.True(PolicyToken.TryParse("eip155:31337/coin ETH 18", out var ether));
-        Assert.True(PolicyToken.TryParse($"eip155:31337/{Usdc} USDC 6", out var dollars));
-        var policy = Local.DefaultPolicy(name) with
-        {
-            Algorithms = [SigningAlgorithm.EthereumTransaction],
-            Permissions = [KeyGrant.For(client, KeyOperations.Sign)],
-            Rules = PolicyRules.Create(rules.Select(rule => PolicyRule.Understand(rule).Value), [ether, dollars], [], []).Value,
-        };
+        string[] tokens = ["eip155:31337/coin ETH 18", $"eip155:31337/{Usdc} USDC 6"];
+        var policy = Policy(name, SigningAlgorithm.EthereumTransaction, "m/44'/60'/0'/0/*", RulesFor(ClientName), tokens);
         await Local.CreateKeyAsync(Cluster, policy, Cancel);
         return await Local.OpenFundedAccountAsync(Cluster, name, Cancel);
+    }
+
+    /// <summary>An account with three coins of 1 BTC, of a new key that permits the client's own calls.</summary>
+    public async Task<WalletAccountStatus> OpenBitcoinAsync(KeyKind kind)
+    {
+        Bitcoin.Node.Need();
+        var name = KeyId.Parse(NewName());
+        var policy = Policy(
+            name,
+            SigningAlgorithm.BitcoinTransaction,
+            kind.IsShared() ? "m/86/1/0/*/*" : "m/84'/1'/0'/*/*",
+            [$"permit transfer each 5 BTC fee 0.1 BTC by {ClientName}"],
+            ["bitcoin:regtest/coin BTC 8"]
+        );
+        if (kind.IsShared())
+            await Local.SharedKeys.GenerateAsync(policy, kind, Local.SharedKeys.Holders(3, 1), Cancel);
+        else
+            await Local.CreateKeyAsync(Cluster, policy, Cancel);
+        var opening = new AccountOpening
+        {
+            Name = name.ToString(),
+            Chain = "regtest",
+            Cluster = Cluster,
+            KeyId = name,
+        };
+        var account = await Local.Client.Wallet.OpenAccountAsync(opening, Cancel).Must();
+        await Bitcoin.FundAsync(BitcoinAddress.Parse(account.Address).Value.Script, 100_000_000, 100_000_000, 100_000_000);
+        return await UntilAsync("its coins", async () =>
+            (await Local.Client.Wallet.GetBalancesAsync(account.Name, Cancel)).Is(out var page, out _) && page.Items[0].Available == "3"
+                ? account
+                : null
+        );
     }
 
     /// <summary>Has a quorum of administrators approve a request.</summary>
@@ -80,9 +110,25 @@ public sealed class WalletGrid : IAsyncLifetime
             (await Local.Client.GetRequestAsync(id, Cancel)).Is(out var found, out _) ? found : null
         );
         var request = RequestDocument.Parse(filed.Request!.Value.Span).Value;
-        foreach (var approval in Local.Ceremony.Admins.Take(2).Select(admin => admin.Approve(request)))
+        foreach (var approval in Local.Ceremony.Admins.Take(Quorum).Select(admin => admin.Approve(request)))
             await Local.Client.ApproveAsync(id, new(approval.Certificate, approval.Signature), Cancel).Must();
     }
 
-    public ValueTask DisposeAsync() => Local?.DisposeAsync() ?? ValueTask.CompletedTask;
+    public async ValueTask DisposeAsync()
+    {
+        if (Local is not null)
+            await Local.DisposeAsync();
+        await Bitcoin.DisposeAsync();
+    }
+
+    private KeyPolicy Policy(KeyId name, SigningAlgorithm algorithm, string path, string[] rules, string[] tokens)
+    {
+        Assert.True(PathPattern.TryParse(path, out var pattern));
+        var named = tokens.Select(line => PolicyToken.TryParse(line, out var token) ? token : throw new FormatException(line));
+        return Local.Ceremony.Policy(name, Quorum, [algorithm], [pattern]) with
+        {
+            Permissions = [KeyGrant.For(Local.Identity.Certificate, KeyOperations.Sign)],
+            Rules = PolicyRules.Create(rules.Select(rule => PolicyRule.Understand(rule).Value), [.. named], [], []).Value,
+        };
+    }
 }
