@@ -68,6 +68,7 @@ internal sealed class SqliteWalletTables(string file) : SqliteTablesWithFeed(fil
                 PRIMARY KEY (address, chain, account),
                 UNIQUE (account, reference)
             ) STRICT;
+            CREATE INDEX wallet_address_of_chain ON wallet_address (chain, address);
             CREATE UNIQUE INDEX wallet_address_issued ON wallet_address (address, chain) WHERE reference IS NOT NULL;
             CREATE TABLE wallet_movement (
                 id TEXT PRIMARY KEY,
