@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using VaultGrid.Crypto;
 
 namespace VaultGrid.Chain.Tests;
 

@@ -1,4 +1,3 @@
-using VaultGrid.Crypto;
 using VaultGrid.Model.Tee;
 
 namespace VaultGrid.Testing.Tee;
