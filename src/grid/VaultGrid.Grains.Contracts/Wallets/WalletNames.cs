@@ -13,7 +13,7 @@ public static class WalletNames
 
     /// <summary>Null where both are well-formed or left out.</summary>
     public static Refusal? Check(string? account, string? payment = null) =>
-        CheckNew(ParentOf(account)) ?? CheckId(payment, "a payment's id");
+        CheckChosenName(ParentOf(account)) ?? CheckId(payment, "a payment's id");
 
     /// <summary>The name of the hidden account of a deposit address. Nobody can open an account of such a name.</summary>
     public static string OfDepositAddress(string account, uint index) => FormattableString.Invariant($"{account}_{index}");
@@ -31,7 +31,7 @@ public static class WalletNames
         new(RefusalCode.WalletConflict, $"'{wanted}' differs only in case from the id '{stored}': spell it so, or take a new id");
 
     /// <summary>Null where an account may be opened under a name.</summary>
-    public static Refusal? CheckNew(string? name) =>
+    public static Refusal? CheckChosenName(string? name) =>
         name is null || IsWord(name, c => char.IsAsciiLetterLower(c) || char.IsAsciiDigit(c) || c == '-')
             ? null
             : Malformed($"an account's name is 1 to {Longest} lower-case letters, digits and hyphens, starting with a letter or digit");

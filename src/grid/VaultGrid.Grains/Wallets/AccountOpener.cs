@@ -7,7 +7,7 @@ internal sealed class AccountOpener(IGrainFactory grains, IWalletStore store, Wa
 {
     public async Task<Outcome<WalletAccount>> OpenAsync(OpenAccount command, CancellationToken cancellationToken)
     {
-        if (WalletNames.CheckNew(command.Name) is { } misnamed)
+        if (WalletNames.CheckChosenName(command.Name) is { } misnamed)
             return misnamed;
         if (!chains.Find(command.Chain).Is(out var chain, out var refusal))
             return refusal;

@@ -40,7 +40,7 @@ internal static class CallTraces
         }
     }
 
-    private static IEnumerable<JsonElement> CallsOf(JsonElement frame) => frame.Member("calls") is { } calls ? calls.EnumerateArray() : [];
+    private static JsonElement[] CallsOf(JsonElement frame) => frame.Member("calls") is { } calls ? [.. calls.EnumerateArray()] : [];
 
     // DELEGATECALL repeats its parent's value, and CALLCODE pays the caller itself.
     private static bool Pays(JsonElement frame) =>
