@@ -119,13 +119,13 @@ public sealed class ReferenceTests
     }
 
     [Fact]
-    public void Only_crypto_the_enclave_and_the_PKCS11_module_may_use_unsafe_code()
+    public void Only_what_calls_native_libraries_may_use_unsafe_code()
     {
         var unsafeProjects = Directory
             .GetFiles(Repository.PathOf("src"), "*.csproj", SearchOption.AllDirectories)
             .Where(path => File.ReadAllText(path).Contains("<AllowUnsafeBlocks>true", StringComparison.Ordinal))
             .Select(path => Path.GetFileNameWithoutExtension(path)!)
             .Order();
-        Assert.Equal(["VaultGrid.Crypto", "VaultGrid.Enclave", "VaultGrid.Pkcs11"], unsafeProjects);
+        Assert.Equal(["VaultGrid.Boot", "VaultGrid.Crypto", "VaultGrid.Enclave", "VaultGrid.Pkcs11"], unsafeProjects);
     }
 }
