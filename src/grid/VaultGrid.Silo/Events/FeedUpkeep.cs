@@ -34,7 +34,7 @@ internal sealed partial class FeedUpkeep(
             catch (Exception fault) when (!stoppingToken.IsCancellationRequested)
             {
                 if (!isFailing)
-                    LogFailed(logger, fault.Message);
+                    LogFailed(logger, fault);
                 isFailing = true;
             }
         }
@@ -43,7 +43,7 @@ internal sealed partial class FeedUpkeep(
     [LoggerMessage(
         EventId = 7301,
         Level = LogLevel.Warning,
-        Message = "Events could not be numbered or removed; it is tried again ({Why})"
+        Message = "Events could not be numbered or removed; it is tried again"
     )]
-    private static partial void LogFailed(ILogger logger, string why);
+    private static partial void LogFailed(ILogger logger, Exception exception);
 }

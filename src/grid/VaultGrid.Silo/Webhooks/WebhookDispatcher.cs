@@ -57,7 +57,7 @@ internal sealed partial class WebhookDispatcher(
         catch (Exception fault)
         {
             if (!_isFailing && !stoppingToken.IsCancellationRequested)
-                LogUnlisted(logger, fault.Message);
+                LogUnlisted(logger, fault);
             _isFailing = true;
             return false;
         }
@@ -89,16 +89,16 @@ internal sealed partial class WebhookDispatcher(
         catch (Exception fault)
         {
             if (!stoppingToken.IsCancellationRequested)
-                LogInterrupted(logger, work.Webhook.Name, fault.Message);
+                LogInterrupted(logger, fault, work.Webhook.Name);
             await Task.Delay(IdlePause, time, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
-    [LoggerMessage(EventId = 7312, Level = LogLevel.Warning, Message = "Webhooks could not be read; it is tried again ({Why})")]
-    private static partial void LogUnlisted(ILogger logger, string why);
+    [LoggerMessage(EventId = 7312, Level = LogLevel.Warning, Message = "Webhooks could not be read; it is tried again")]
+    private static partial void LogUnlisted(ILogger logger, Exception exception);
 
-    [LoggerMessage(EventId = 7313, Level = LogLevel.Warning, Message = "Webhook {Webhook} could not go on; it is tried again ({Why})")]
-    private static partial void LogInterrupted(ILogger logger, string webhook, string why);
+    [LoggerMessage(EventId = 7313, Level = LogLevel.Warning, Message = "Webhook {Webhook} could not go on; it is tried again")]
+    private static partial void LogInterrupted(ILogger logger, Exception exception, string webhook);
 
     private sealed class Worker(WebhookCourier courier)
     {
