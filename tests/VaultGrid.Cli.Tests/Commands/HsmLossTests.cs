@@ -196,6 +196,8 @@ public sealed class HsmLossTests
 
     private static async Task RevokeAsync(LocalVaultGrid grid, uint index)
     {
+        // Times are whole seconds, and a device that is revoked in the very second of a record is no witness of it.
+        await Task.Delay(TimeSpan.FromSeconds(1.1), Cancel);
         _ = grid.Ceremony.Revoke(CertificateIdentity.Device(new NodeId(new ClusterId(1), index))).Value;
         _ = (await grid.Client.PublishAuthoritiesAsync(grid.Ceremony.Bundle(), Cancel)).Value;
     }
