@@ -18,6 +18,8 @@ public sealed class LinkKey : IDisposable
 
     private LinkKey(SecretBytes key) => _key = key;
 
+    internal SecretBytes Secret => _key;
+
     /// <summary>Loads it into locked memory; <c>input.malformed</c> if the file is missing, open to everybody, or no key.</summary>
     public static Outcome<LinkKey> Load(string path)
     {

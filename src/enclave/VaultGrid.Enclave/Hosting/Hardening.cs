@@ -33,8 +33,14 @@ internal static class Hardening
         port = null;
         if (!Begin(options).Is(out _, out var refusal))
             return refusal;
-        if (listens && options.Listen is { } address && !TcpEntrance.Open(address, options.LinkKeyFile!).Is(out port, out refusal))
-            return refusal;
+        if (listens && options.Listen is { } address)
+        {
+            if (LinkKeyCheck.Fault(options) is { } fault)
+                return fault;
+            if (!TcpEntrance.Open(address, options.LinkKeyFile!).Is(out port, out refusal))
+                return refusal;
+        }
+
         return CloseDoors(options).Refusal;
     }
 

@@ -43,7 +43,12 @@ internal static class Preflight
 
         yield return PreflightCheck.Ok("libraries", "all native libraries load and compute");
         if (options.LinkKeyFile is { } linkKey)
-            yield return Link(linkKey);
+        {
+            yield return LinkKeyCheck.Fault(options) is { } fault
+                ? PreflightCheck.Failed("link-key", fault.Detail)
+                : PreflightCheck.Ok("link-key", $"{linkKey} is private and well formed");
+        }
+
         if (!StoreDirectory.Take(options.Store).Is(out var directory, out var refusal))
         {
             yield return PreflightCheck.Failed("store", refusal.Detail);
@@ -72,15 +77,6 @@ internal static class Preflight
         // An enclave runs on a kernel without Landlock too.
         var status = failed.All(rule => rule.NeedsLandlock) ? PreflightStatus.Warning : PreflightStatus.Failed;
         return new("sandbox", status, $"these rules don't hold: {string.Join("; ", failed.Select(rule => rule.Text))}");
-    }
-
-    private static PreflightCheck Link(string file)
-    {
-        const string Name = "link-key";
-        if (!LinkKey.Load(file).Is(out var key, out var refusal))
-            return PreflightCheck.Failed(Name, refusal.Detail);
-        key.Dispose();
-        return PreflightCheck.Ok(Name, $"{file} is private and well formed");
     }
 
     private static PreflightCheck LockedMemory()
