@@ -79,4 +79,6 @@ test('refusals have their codes', async () => {
     await assert.rejects(wallet.getAccount('nobody'), { name: 'VaultGridError', code: 'resource.unknown', isRetriable: false });
     await assert.rejects(wallet.getPayment(account, '../balances'), { code: 'input.malformed' });
     await assert.rejects(events.follow({ after: 'yesterday' }).next(), { code: 'page.invalid' });
+    await assert.rejects(events.follow({ type: ['deposit.final'] }).next(), { code: 'input.malformed' });
+    assert.ok((await events.list({ after: null })).next);
 });

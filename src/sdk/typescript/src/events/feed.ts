@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { EventPage, GridEvent } from '../api.js';
-import { isRetriable } from '../errors.js';
+import { isRetriable, malformed } from '../errors.js';
 import type { Rest } from '../rest.js';
 
 const longestWait = 20;
@@ -8,7 +8,7 @@ const pauseInOutage = 1000;
 
 export interface EventQuery {
     /** A cursor, or `now`. Left out, the feed begins with the oldest event that is kept. */
-    after?: string;
+    after?: string | null;
     /** Whole types such as `deposit.final`, or resources such as `payment`. */
     types?: string[];
     account?: string;
@@ -25,8 +25,10 @@ export class Events {
     ) {}
 
     /** One page. With `wait`, the grid waits that many seconds for an event. */
-    list({ types, signal, ...query }: EventQuery & { wait?: number } = {}): Promise<EventPage> {
-        return this.rest.get('/events', { ...query, type: types?.join(',') }, signal);
+    async list({ after, types, signal, ...query }: EventQuery & { wait?: number } = {}): Promise<EventPage> {
+        // A filter that is passed over would have deposits credited before they are final.
+        if ('type' in query) throw malformed("the filter is called 'types'");
+        return this.rest.get('/events', { ...query, after: after ?? undefined, type: types?.join(',') }, signal);
     }
 
     /** Never ends, and waits out outages. It throws where the cursor is unknown or has expired, and when the signal aborts. */
