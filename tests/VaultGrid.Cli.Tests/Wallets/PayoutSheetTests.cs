@@ -40,7 +40,9 @@ public sealed class PayoutSheetTests
     [Fact]
     public void Windows_text_and_purposes_of_several_lines_are_read()
     {
-        var file = Encoding.Latin1.GetBytes("id;to;amount;asset;purpose;Name\nWD-1;a;1;;\"für \"\"März\"\";\r\nBüro\";Ann\nWD-2;b;2;ETH;;");
+        var file = Encoding.Latin1.GetBytes(
+            "Payment ID;to;amount;asset;purpose;Name\nWD-1;a;1;;\"für \"\"März\"\";\r\nBüro\";Ann\nWD-2;b;2;ETH;;"
+        );
         var sheet = PayoutSheet.Of(file, "b", "USDC", null).Value;
 
         Assert.Equal(

@@ -7,7 +7,7 @@ internal sealed record PayoutColumns(SheetRow Header, int To, int Amount, int? A
     private static readonly string[] ToNames = ["to", "address", "payee", "recipient"],
         AmountNames = ["amount"],
         AssetNames = ["asset", "token", "currency"],
-        IdNames = ["id"],
+        IdNames = ["id", "payment id", "payout id", "withdrawal id"],
         PurposeNames = ["purpose", "description"];
 
     /// <summary>The names of the columns that mean nothing here.</summary>
