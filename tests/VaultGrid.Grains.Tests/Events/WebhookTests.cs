@@ -178,6 +178,7 @@ public sealed class WebhookTests(FeedSite feed) : IAsyncLifetime
         _inbox.Answers(200);
         await Ops.EnableAsync(Name, Cancellation);
         Assert.Equal(2, (await _inbox.UntilAsync(3)).Skip(1).DistinctBy(delivery => delivery.Id).Count());
+        Assert.Equal(EventTypes.AlarmCleared, (await Site.Grid.Events.ListAsync(alarms, Cancellation)).Value.Items[^1].Type);
     }
 
     [Fact]

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Orleans.Concurrency;
+using VaultGrid.Grains.Events;
 using VaultGrid.Grains.Webhooks;
 
 namespace VaultGrid.Grains.Bridges;
@@ -57,7 +58,7 @@ internal sealed class WebhookBridgeGrain(BridgeAdmission admission, IWebhookStor
     public Task<Answer<WebhookReport>> EnableAsync(WebhookName webhook, CancellationToken cancellationToken) =>
         EnterAsync<WebhookReport>(
             webhook,
-            async found => await SaveAsync(found with { Disabled = null }, cancellationToken),
+            async found => await SaveAsync(found with { Disabled = null }, cancellationToken, EndOfAlarm(found)),
             cancellationToken
         );
 
@@ -116,8 +117,21 @@ internal sealed class WebhookBridgeGrain(BridgeAdmission admission, IWebhookStor
             ? await ReportAsync(webhook, cancellationToken)
             : new Refusal(RefusalCode.ResourceUnknown, $"the webhook '{webhook.Name}' has no delivery of {eventId}");
 
-    private async Task<Outcome<WebhookReport>> SaveAsync(Webhook changed, CancellationToken cancellationToken) =>
-        await store.SaveAsync(changed with { Version = changed.Version + 1 })
+    private NewEvent[] EndOfAlarm(Webhook webhook) =>
+        webhook.Disabled is null
+            ? []
+            :
+            [
+                NewEvent.AlarmCleared(
+                    null,
+                    webhook.Version + 1,
+                    time.GetUtcNow(),
+                    new("webhook", $"the webhook '{webhook.Name}' is enabled")
+                ),
+            ];
+
+    private async Task<Outcome<WebhookReport>> SaveAsync(Webhook changed, CancellationToken cancellationToken, params NewEvent[] events) =>
+        await store.SaveAsync(changed with { Version = changed.Version + 1 }, events)
             ? await ReportAsync(changed, cancellationToken)
             : new Refusal(RefusalCode.WebhookConflict, $"the webhook '{changed.Name}' was changed meanwhile: repeat the call");
 

@@ -40,10 +40,6 @@ internal sealed partial class FeedUpkeep(
         }
     }
 
-    [LoggerMessage(
-        EventId = 7301,
-        Level = LogLevel.Warning,
-        Message = "Events could not be numbered or removed; it is tried again"
-    )]
+    [LoggerMessage(EventId = 7301, Level = LogLevel.Warning, Message = "Events could not be numbered or removed; it is tried again")]
     private static partial void LogFailed(ILogger logger, Exception exception);
 }

@@ -18,8 +18,12 @@ internal sealed class SweepGrain(IWalletStore wallet, ISweepStore store, IDeposi
         var advanced = order.After is null ? await pass.AdvanceAsync(cancellationToken) : [];
 
         // After the loss of a final block nobody knows which deposits are there.
-        if (await deposits.FindWatchAsync(account.Chain, cancellationToken) is { Alarm: not null })
+        if (await deposits.FindWatchAsync(account.Chain, cancellationToken) is { Alarm: { } alarm })
+        {
+            if (advanced.Count == 0)
+                return new Refusal(RefusalCode.ChainUnavailable, $"no sweep begins until 'vaultgrid wallet watch --resume': {alarm}");
             return new WalletPage<SweepReport>([.. advanced]);
+        }
 
         // Sweeps under way need their signatures most when fees are too high for new ones.
         if ((await pass.BeginAsync(cancellationToken)).Is(out var begun, out refusal))
