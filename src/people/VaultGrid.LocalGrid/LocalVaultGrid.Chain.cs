@@ -42,6 +42,9 @@ public sealed partial class LocalVaultGrid
             return account;
         await chain.FundAsync(address, chain.Settings().Assets()[0].ParseAmount("100").Value, cancellationToken).ConfigureAwait(false);
         await chain.MintAsync(PlayMoney, address, PlayMoney.ParseAmount("1000000").Value, cancellationToken).ConfigureAwait(false);
+
+        // Until it is in a final block, the money would be unexplained in books that begin.
+        await chain.MineAsync(3, cancellationToken).ConfigureAwait(false);
         return account;
     }
 
