@@ -44,7 +44,6 @@ internal static class Ids
     public static readonly Parameters<string> Account = Own("account");
     public static readonly Parameters<string> Cursor = Own("cursor");
 
-
     public static readonly Parameters<string> Payment = Own("payment");
 
     /// <summary>A name or id that a caller chose, which the relay or the wallet checks by the wallet's own rule.</summary>
