@@ -401,4 +401,7 @@ public enum RefusalCode
 
     /// <summary>A delivery is not signed with the webhook's secret, or its timestamp is not recent.</summary>
     WebhookSignature,
+
+    /// <summary>Administrators have rejected the request. No approval makes up for that.</summary>
+    RequestRejected,
 }

@@ -25,6 +25,7 @@ public static class RefusalCodes
             RefusalCode.RequestConflict => "request.conflict",
             RefusalCode.RequestUnknown => "request.unknown",
             RefusalCode.RequestAction => "request.action",
+            RefusalCode.RequestRejected => "request.rejected",
             RefusalCode.ApprovalMalformed => "approval.malformed",
             RefusalCode.ApprovalInvalid => "approval.invalid",
             RefusalCode.ApprovalDuplicate => "approval.duplicate",
@@ -158,6 +159,7 @@ public static class RefusalCodes
             RefusalCode.RequestMalformed
             or RefusalCode.RequestAction
             or RefusalCode.RequestCluster
+            or RefusalCode.RequestRejected
             or RefusalCode.PolicySuperseded
             or RefusalCode.PolicyMalformed
             or RefusalCode.PolicyPath

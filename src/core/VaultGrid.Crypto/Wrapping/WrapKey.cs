@@ -9,7 +9,7 @@ public sealed class WrapKey : IDisposable
 {
     private static readonly Refusal Unopened = new(
         RefusalCode.DomainInvalid,
-        "the token doesn't open: it was changed, or it is for another HSM, Domain or Trust"
+        "the token doesn't open: it was changed, or it is for another node, Domain or Trust"
     );
 
     [DebuggerBrowsable(DebuggerBrowsableState.Never)]

@@ -70,7 +70,7 @@ public sealed record Attestation(
         if (!Parse(statement).Is(out var said, out var refusal))
             return refusal;
         if (!device.Key.VerifiesStatement(statement, signature))
-            return new Refusal(RefusalCode.NodeUnattested, "the signature of the D key is not over the attestation");
+            return new Refusal(RefusalCode.NodeUnattested, "the signature of the device key is not over the attestation");
         return said.Node == device.Identity.Node && said.DeviceKey == device.Key.Hash
             ? said
             : new Refusal(RefusalCode.NodeUnattested, "the attestation is of another node or device key");

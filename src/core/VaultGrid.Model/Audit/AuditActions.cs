@@ -34,6 +34,9 @@ public static class AuditActions
     /// <summary>An audit signature.</summary>
     public const string AuditSign = "key.audit-sign";
 
+    /// <summary>Administrators rejected a request. The entry's approvals are their certificates, and its subject has the reason.</summary>
+    public const string Reject = "request.reject";
+
     /// <summary>A key was sealed to another node.</summary>
     public const string Release = "key.release";
 

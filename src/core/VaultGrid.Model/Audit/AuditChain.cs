@@ -68,7 +68,7 @@ public sealed class AuditChain(NodeId node, CertificateKey key)
         if (!key.VerifiesStatement(head.ToBytes(), signature))
             return new Refusal(
                 RefusalCode.AuditTampered,
-                $"node {node}, entries {Signed + 1} to {Number}: the signature of the node's D key is not over them"
+                $"node {node}, entries {Signed + 1} to {Number}: the signature of the node's device key is not over them"
             );
         Signed = Number;
         return default(Done);

@@ -41,7 +41,7 @@ public sealed class AuditLogVerifier
     {
         ArgumentNullException.ThrowIfNull(certificate);
         if (certificate is not { Role: CertificateRole.Device, Identity.Node: { } node })
-            return new Refusal(RefusalCode.CertificateRole, $"{certificate} is no device's");
+            return new Refusal(RefusalCode.CertificateRole, $"{certificate} is no node's");
         var chain = new Hash256(certificate.Key.SpkiHash.Span);
         _chains.TryAdd(chain, new AuditChain(node, certificate.Key));
         return chain;
@@ -53,7 +53,7 @@ public sealed class AuditLogVerifier
     public Outcome<Done> Expect(Hash256 chain, ReadOnlySpan<byte> statement, ReadOnlySpan<byte> signature, ReadOnlySpan<byte> nonce)
     {
         if (!_chains.TryGetValue(chain, out var known))
-            return new Refusal(RefusalCode.AuditTampered, $"a head is of the chain {chain}, which nobody named");
+            return new Refusal(RefusalCode.AuditTampered, $"a head is of the log {chain}, which nobody named");
         if (!known.Says(statement, signature, nonce).Is(out var head, out var refusal))
             return refusal;
         _ends[chain] = (head.Number, head.Hash);
@@ -75,7 +75,7 @@ public sealed class AuditLogVerifier
                     : $"positions {_tree.Size} to {position - 1} are missing before it"
             );
         if (!_chains.TryGetValue(chain, out var known))
-            return Tampered(position, $"it is of the chain {chain}, whose certificate isn't here");
+            return Tampered(position, $"it is of the log {chain}, whose certificate isn't here");
         if (!known.Follow(entry).Is(out var read, out var refusal))
             return At(position, refusal);
         if (!signature.IsEmpty && !known.Cover(signature).Is(out _, out refusal))
@@ -96,7 +96,7 @@ public sealed class AuditLogVerifier
             if (chain.Signed != chain.Number)
                 return new Refusal(
                     RefusalCode.AuditTampered,
-                    $"node {chain.Node}, entries {chain.Signed + 1} to {chain.Number}: no signature of the node's D key covers them"
+                    $"node {chain.Node}, entries {chain.Signed + 1} to {chain.Number}: no signature of the node's device key covers them"
                 );
             if (_ends.TryGetValue(id, out var end) && end.Number > chain.Number)
                 return new Refusal(

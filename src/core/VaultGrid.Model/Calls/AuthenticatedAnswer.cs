@@ -75,5 +75,5 @@ public sealed record AuthenticatedAnswer(ReadOnlyMemory<byte> Statement, ReadOnl
     }
 
     private static Refusal Forged(string reason) =>
-        new(RefusalCode.EnclaveFault, $"the answer is not from an HSM of the Domain's Trust: {reason}");
+        new(RefusalCode.EnclaveFault, $"the answer is not from a node of the Domain's Trust: {reason}");
 }

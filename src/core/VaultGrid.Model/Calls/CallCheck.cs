@@ -59,6 +59,26 @@ public static class CallCheck
         Func<CallBody, RoleCertificate, Outcome<Done>> permit
     ) => Check(call, parameters, cluster, now, authorities, certificates, permit).Then<Done>(_ => default(Done));
 
+    /// <summary>
+    /// As <see cref="Authorise"/>, for a transaction that fills one of the call's <see cref="SubjectParameters.Gaps"/>: the call counts
+    /// until their end.
+    /// </summary>
+    public static Outcome<Done> AuthoriseFiller(
+        CallDocument document,
+        ClusterId cluster,
+        DateTimeOffset now,
+        TrustedAuthorities authorities,
+        CertificateCache certificates,
+        Func<CallBody, RoleCertificate, Outcome<Done>> permit
+    )
+    {
+        ArgumentNullException.ThrowIfNull(document);
+        if (!SubjectParameters.Parse(document.Parameters.Span).Is(out var asked, out var refusal))
+            return refusal;
+        return Check(document.Call, document.Parameters.Span, cluster, now, authorities, certificates, permit, asked.Gaps)
+            .Then<Done>(_ => default(Done));
+    }
+
     private static Outcome<(CallBody Body, RoleCertificate Caller)> Check(
         SignedCall call,
         ReadOnlySpan<byte> parameters,
@@ -66,7 +86,8 @@ public static class CallCheck
         DateTimeOffset now,
         TrustedAuthorities authorities,
         CertificateCache certificates,
-        Func<CallBody, RoleCertificate, Outcome<Done>> permit
+        Func<CallBody, RoleCertificate, Outcome<Done>> permit,
+        NonceGaps? filled = null
     )
     {
         ArgumentNullException.ThrowIfNull(call);
@@ -79,7 +100,9 @@ public static class CallCheck
                 RefusalCode.RequestCluster,
                 $"the call is for {(body.Clusters is { } several ? $"clusters {several}" : $"cluster {body.Cluster}")}, this enclave is of {cluster}"
             );
-        if (now > body.Expires)
+        if (filled is not null && filled.Until - body.Expires > Request.LongestLife)
+            return new Refusal(RefusalCode.CallExpired, $"a call's gaps end at most {Request.LongestLife.Days} days after it");
+        if (now > (filled?.Until ?? body.Expires))
             return new Refusal(RefusalCode.CallExpired, "the call has expired: sign a new one");
         if (body.Expires - now > CallBody.LongestLife)
             return new Refusal(

@@ -55,6 +55,7 @@ public sealed record CallDocument(SignedCall Call, ReadOnlyMemory<byte> Paramete
                 Key = target.Birth,
                 Path = asked.Path,
                 Subject = asked.Subject,
+                Gaps = asked.Gaps,
                 Cluster = body.Cluster,
                 Clusters = body.Clusters,
                 Policy = default,

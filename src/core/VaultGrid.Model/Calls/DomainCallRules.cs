@@ -39,7 +39,7 @@ public static class DomainCallRules
         if (caller.Role == CertificateRole.Operator)
             return new Refusal(
                 RefusalCode.CertificateRole,
-                $"{caller.Identity} is an operator: Domain {domain.Id} lists no users, so '{call.Action}' takes a client's claim"
+                $"{caller.Identity} is a Trust operator: Domain {domain.Id} lists no users, so '{call.Action}' takes a client's claim"
             );
         return caller.Claims.Permit(domain.Id, operation)
             ? default(Done)
@@ -58,6 +58,6 @@ public static class DomainCallRules
             return Check(call, caller);
         return trust.Operators.Select(Signatory.Of).Contains(Signatory.Of(caller))
             ? default(Done)
-            : new Refusal(RefusalCode.CallDenied, $"Trust {trust.Number} of chain {trust.Id} doesn't name the key of {caller.Identity}");
+            : new Refusal(RefusalCode.CallDenied, $"Trust {trust.Number} of lineage {trust.Id} doesn't name the key of {caller.Identity}");
     }
 }

@@ -39,7 +39,7 @@ public sealed record SessionKeyOffer(NodeId Node, P256PublicKey Key, Hash256 Nam
         if (!RoleCertificate.Parse(certificate).Is(out var device, out refusal))
             return refusal;
         if (trust.IndexOf(Signatory.Of(device)) < 0)
-            return new Refusal(RefusalCode.TrustStranger, $"{device.Identity} is no HSM of this Trust: seal nothing to it");
+            return new Refusal(RefusalCode.TrustStranger, $"{device.Identity} is no node of this Trust: seal nothing to it");
         if (device.Identity.Node != stated.Node || !device.Key.VerifiesStatement(statement, signature))
             return new Refusal(RefusalCode.CallInvalid, $"the session key is not signed by {device.Identity}");
         return stated.At(now, device);
@@ -61,7 +61,7 @@ public sealed record SessionKeyOffer(NodeId Node, P256PublicKey Key, Hash256 Nam
                 return stated.At(now, device);
         }
 
-        return new Refusal(RefusalCode.TrustStranger, $"no HSM of the Trust has signed the session key of {stated.Node}");
+        return new Refusal(RefusalCode.TrustStranger, $"no node of the Trust has signed the session key of {stated.Node}");
     }
 
     private sealed record Stated(NodeId Node, byte[] Point, DateTimeOffset Start, DateTimeOffset End)

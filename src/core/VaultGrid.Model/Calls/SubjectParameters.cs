@@ -4,7 +4,7 @@ namespace VaultGrid.Model;
 
 /// <summary>
 /// What stands beside a call that has a document signed which rules can judge (action <see cref="SignParameters.Action"/>): version 2 of
-/// <see cref="SignParameters"/>, whose messages nobody can read. Version 3 adds the payee's path.
+/// <see cref="SignParameters"/>, whose messages nobody can read. Version 3 adds the payee's path, version 4 gaps instead.
 /// The document itself travels beside them.
 /// </summary>
 /// <param name="Subject">The document, by its hash.</param>
@@ -12,24 +12,31 @@ namespace VaultGrid.Model;
 public sealed record SubjectParameters(SigningSubject.Document Subject, DerivationPath Path)
 {
     private const byte Version = 2,
-        VersionWithPayee = 3;
+        VersionWithPayee = 3,
+        VersionWithGaps = 4;
     private const int NameLimit = 32,
         PathLimit = 256,
         AccountLength = 78;
 
+    /// <summary>As <see cref="SignRequest.Gaps"/>. For fillers alone, the call counts until their end.</summary>
+    public NonceGaps? Gaps { get; init; }
+
     /// <summary>True for parameters that say they are of this form.</summary>
-    public static bool Is(ReadOnlySpan<byte> bytes) => bytes is [Version or VersionWithPayee, ..];
+    public static bool Is(ReadOnlySpan<byte> bytes) => bytes is [>= Version and <= VersionWithGaps, ..];
 
     /// <summary>The exact bytes that travel beside the call.</summary>
     public byte[] ToBytes()
     {
+        if (Gaps is not null && Subject.PayeePath is not null)
+            throw new InvalidOperationException("A call names gaps or a payee's path, not both.");
+        var version = Subject.PayeePath is null ? Version : VersionWithPayee;
         var writer = new WireWriter()
-            .U8(Subject.PayeePath is null ? Version : VersionWithPayee)
+            .U8(Gaps is null ? version : VersionWithGaps)
             .Text(Subject.Algorithm.Name())
             .Text(Path.ToString())
             .Hash(Subject.Hash)
             .Bytes(Subject.Account?.ToBytes());
-        return (Subject.PayeePath is { } payee ? writer.Text(payee.ToString()) : writer).ToArray();
+        return (Subject.PayeePath is { } payee ? writer.Text(payee.ToString()) : Gaps?.Write(writer) ?? writer).ToArray();
     }
 
     /// <summary>
@@ -39,8 +46,8 @@ public sealed record SubjectParameters(SigningSubject.Document Subject, Derivati
     {
         var reader = new WireReader(bytes);
         var version = reader.U8();
-        if (version is not (Version or VersionWithPayee))
-            reader.Fail($"they are not of version {Version} or {VersionWithPayee}");
+        if (version is < Version or > VersionWithGaps)
+            reader.Fail($"they are not of version {Version} to {VersionWithGaps}");
         var (name, path, hash) = (reader.Text(NameLimit), reader.Text(PathLimit), reader.Hash());
         var account = reader.Bytes(AccountLength);
         if (
@@ -59,8 +66,11 @@ public sealed record SubjectParameters(SigningSubject.Document Subject, Derivati
             && !(SignRequest.HasFee(algorithm) && DerivationPath.Parse(reader.Text(PathLimit)).Is(out payee, out _))
         )
             reader.Fail("their payee is no path, or they sign no transaction");
+        var gaps = version == VersionWithGaps ? NonceGaps.Take(ref reader) : null;
+        if (gaps is not null && algorithm != SigningAlgorithm.EthereumTransaction)
+            reader.Fail("only an Ethereum transaction has gaps");
         return reader.End("the call's parameters", out var refusal, RefusalCode.CallMalformed)
-            ? new SubjectParameters(new SigningSubject.Document(algorithm, hash, named) { PayeePath = payee }, signer!)
+            ? new SubjectParameters(new SigningSubject.Document(algorithm, hash, named) { PayeePath = payee }, signer!) { Gaps = gaps }
             : refusal;
     }
 }

@@ -24,7 +24,7 @@ public sealed partial class TrustedAuthorities
     {
         (Roots, _byKeyId, _byKey, _lists) = (roots, byKeyId, byKey, lists);
         _authorities = new(InOrder);
-        _highestSignedTime = new(() => Authorities.SelectMany(SignedTimes).Max());
+        _highestSignedTime = new(() => Authorities.SelectMany(authority => SignedTimes(authority, withList: true)).Max());
     }
 
     /// <summary>The newest of the pinned roots.</summary>
@@ -216,11 +216,11 @@ public sealed partial class TrustedAuthorities
             authority.Role == role && authority.Cluster == cluster && authority.IsValidAt(time) && !(EndedSince(authority) <= time)
         );
 
-    private IEnumerable<DateTimeOffset> SignedTimes(RoleCertificate authority)
+    private IEnumerable<DateTimeOffset> SignedTimes(RoleCertificate authority, bool withList)
     {
         if (authority.Role == CertificateRole.Root || Counts(IssuerOf(authority)!, authority.NotBefore))
             yield return authority.NotBefore;
-        if (ListOf(authority) is { } list && Counts(authority, list.ThisUpdate))
+        if (withList && ListOf(authority) is { } list && Counts(authority, list.ThisUpdate))
             yield return list.ThisUpdate;
     }
 

@@ -58,12 +58,12 @@ public sealed record Domain(Trust Trust, DomainKeys Keys, HsmSeal Seal)
         if (Keys.Trust != body.Hash)
             return new Refusal(RefusalCode.DomainInvalid, "the Domain's keys are for another Trust than the one that stands before them");
         if (body.Number == 1 && Keys.First != body.Hash)
-            return new Refusal(RefusalCode.DomainInvalid, "the Domain names another chain than its Trust begins");
+            return new Refusal(RefusalCode.DomainInvalid, "the Domain names another lineage than its Trust begins");
         if (
             Keys.Tokens.Length != body.Hsms.Length
             || !Keys.Tokens.Select(token => token.WrapKey).SequenceEqual(body.Hsms.Select(hsm => hsm.WrapKey.Hash))
         )
-            return new Refusal(RefusalCode.DomainForeign, "the Domain's tokens are not for the HSMs of its Trust, one each in its order");
+            return new Refusal(RefusalCode.DomainForeign, "the Domain's tokens are not for the nodes of its Trust, one each in its order");
         if (body.IndexOf(Seal.Signatory) < 0)
             return new Refusal(RefusalCode.TrustStranger, $"{Seal.Signatory} seals a Domain under a Trust that doesn't name it");
         if (!ChainVerifier.VerifyAsOf(Seal.Certificate, CertificateRole.Device, authorities, Seal.Time).Is(out _, out var refusal))

@@ -118,6 +118,6 @@ public sealed class DomainKeys
                 return "all master keys of a Domain are of one kind";
         }
 
-        return tokens.DistinctBy(token => token.WrapKey).Count() == tokens.Count ? null : "an HSM has two tokens";
+        return tokens.DistinctBy(token => token.WrapKey).Count() == tokens.Count ? null : "a node has two tokens";
     }
 }

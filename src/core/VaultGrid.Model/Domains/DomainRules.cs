@@ -59,7 +59,7 @@ public static class DomainRules
         )
             return new Refusal(
                 RefusalCode.DomainInvalid,
-                "a rotation keeps the Domain, its chain, its owner and its origin, and adds one to its revision"
+                "a rotation keeps the Domain, its lineage, its owner and its origin, and adds one to its revision"
             );
 
         // Old master keys may go (their data were re-wrapped), but none changes, and none comes but the next.
@@ -86,25 +86,25 @@ public static class DomainRules
         ArgumentNullException.ThrowIfNull(domain);
         ArgumentNullException.ThrowIfNull(chain);
         if (domain.Keys.First != chain.First)
-            return new Refusal(RefusalCode.TrustChain, "the Domain belongs to another chain");
+            return new Refusal(RefusalCode.TrustChain, "the Domain belongs to another lineage");
         if (!chain.Find(domain.Keys.Trust).Is(out _, out var refusal))
             return refusal;
         if (chain.Newest.Body.IndexOf(self) < 0)
             return new Refusal(
                 RefusalCode.TrustSuperseded,
-                $"the newest Trust of this chain doesn't name {self} any more: ask an HSM that it names"
+                $"the newest Trust of this lineage doesn't name {self} any more: ask a node that it names"
             );
 
         var index = domain.Trust.Body.IndexOf(self);
         return index >= 0
             ? index
-            : new Refusal(RefusalCode.DomainForeign, $"this Domain has no token for {self} yet: have it re-wrapped by an HSM of its Trust");
+            : new Refusal(RefusalCode.DomainForeign, $"this Domain has no token for {self} yet: have it re-wrapped by a node of its Trust");
     }
 
     private static Refusal? CheckNewest(DomainKeys keys, TrustChain chain, Signatory self)
     {
         if (keys.First != chain.First)
-            return new(RefusalCode.TrustChain, "the Domain belongs to another chain");
+            return new(RefusalCode.TrustChain, "the Domain belongs to another lineage");
         if (!chain.Find(keys.Trust).Is(out var trust, out var refusal))
             return refusal;
         if (trust.Hash != chain.Newest.Hash)

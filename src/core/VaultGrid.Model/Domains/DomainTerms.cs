@@ -48,7 +48,7 @@ public sealed record DomainTerms(DomainId Id, Hash256 First, Hash256 Trust, ulon
             terms.Owner.Length > 0
             && !(CertificateIdentity.Parse(terms.Owner).Is(out var owner, out _) && owner.Role == CertificateRole.Operator)
         )
-            reader.Fail("the owner is not an operator");
+            reader.Fail("the owner is not a Trust operator");
         return listsUsers ? terms with { Origin = reader.Hash(), Users = DomainUsers.Read(ref reader) } : terms;
     }
 }

@@ -128,7 +128,7 @@ public static class DomainVault
     {
         ArgumentNullException.ThrowIfNull(wrapKey);
         if (index < 0 || index >= keys.Tokens.Length || keys.Tokens[index].WrapKey != wrapKey.Public.Hash)
-            return new Refusal(RefusalCode.DomainForeign, "the Domain has no token for this HSM's wrap key");
+            return new Refusal(RefusalCode.DomainForeign, "the Domain has no token for this node's wrap key");
         return wrapKey.Unwrap(keys.Tokens[index].Bytes.Span, keys.Terms.TokenContext(wrapKey.Public.Hash));
     }
 

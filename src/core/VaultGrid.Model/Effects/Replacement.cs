@@ -43,7 +43,12 @@ public static class Replacement
         var fault = first.Layout is { } layout
             ? PsbtReplacement.Fault(layout, next.Layout!)
             : EthereumFault(approved.Bytes.Span, bytes, signer);
-        return fault is null ? first with { Parts = next.Parts, Fee = next.Fee, Warnings = next.Warnings } : Refused(fault);
+        if (fault is not null)
+            return Refused(fault);
+        var cancels = next.Layout is { } outputs
+            ? PsbtReplacement.PaysNobody(outputs)
+            : Cancels(EthereumTransaction.DecodeUnsigned(bytes).Value, EthereumAddress.Of(signer));
+        return first with { Parts = next.Parts, Fee = next.Fee, Warnings = next.Warnings, IsCancellation = cancels };
     }
 
     private static string? EthereumFault(ReadOnlySpan<byte> approved, ReadOnlySpan<byte> bytes, PublicKey signer)
@@ -59,7 +64,7 @@ public static class Replacement
     }
 
     // A cancellation carries nothing: no data, authorisations or blobs, and no access list, whose bytes a rollup charges beside the fee.
-    private static bool Cancels(EthereumTransaction next, EthereumAddress signer) =>
+    internal static bool Cancels(EthereumTransaction next, EthereumAddress signer) =>
         next is Eip155Transaction or Eip2930Transaction { AccessList.Count: 0 } or Eip1559Transaction { AccessList.Count: 0 }
         && next.To == signer
         && next.Value.IsZero

@@ -27,6 +27,12 @@ public sealed record SigningReading
     public UInt256 Fee { get; init; }
 
     /// <summary>
+    /// Set where it only fills a gap (<see cref="GapFilling"/>): the fee of the payment that permits this, together with its gaps'. The
+    /// effects are then that payment's, and don't happen by this signature.
+    /// </summary>
+    public UInt256? FeeWithGaps { get; init; }
+
+    /// <summary>
     /// What it uses up: a nonce (<c>eip155:1/nonce/7</c>) or outputs (<c>txid:index</c>). Of two payments one of which uses up all that the
     /// other does, only one can happen.
     /// Empty where nothing keeps it from happening again.
@@ -38,6 +44,9 @@ public sealed record SigningReading
 
     /// <summary>The path of the key's own address that is said to be paid. It counts only once somebody has derived that address.</summary>
     public DerivationPath? PayeePath { get; init; }
+
+    /// <summary>True where it takes an approved transaction's place and pays nobody.</summary>
+    public bool IsCancellation { get; init; }
 
     /// <summary>The parts of a Bitcoin transaction that its replacements must keep; null for anything else.</summary>
     internal PsbtLayout? Layout { get; init; }

@@ -11,7 +11,7 @@ public sealed record BirthRecord
     /// <summary>The version for imported shared keys: members <c>importedKey</c> and <c>importedPath</c>.</summary>
     public const uint VersionImported = 2;
 
-    private const string What = "the birth record";
+    private const string What = "the creation record";
 
     /// <summary>The name that people gave the key.</summary>
     public required KeyId KeyId { get; init; }

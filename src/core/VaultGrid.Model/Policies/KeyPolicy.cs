@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using VaultGrid.Model.Certificates;
+using VaultGrid.Model.Effects;
 using VaultGrid.Model.Json;
 using VaultGrid.Model.Rules;
 
@@ -34,8 +35,8 @@ public sealed record KeyPolicy
     public const uint VersionWithPasskeys = 4;
 
     /// <summary>
-    /// The version for policies with a rule that has a path behind <c>to</c>, or <c>fee-total</c>: the members of version 3, and those of
-    /// version 4 where it takes passkeys.
+    /// The version for policies with a rule that has a path behind <c>to</c>, or <c>fee-total</c>, or with names: the members of version
+    /// 2, those of versions 3 and 4 where it has rules or passkeys, and <c>names</c> and <c>tokenNames</c> where it has any.
     /// </summary>
     public const uint VersionWithSweeps = 5;
 
@@ -93,13 +94,28 @@ public sealed record KeyPolicy
     /// <summary>Which WebAuthn approvals count; null where none does.</summary>
     public PasskeyRules? Passkeys { get; init; }
 
+    /// <summary>The administrators' names, in order of identity. They are only shown.</summary>
+    public ImmutableArray<AdminName> Names { get; init; } = [];
+
+    /// <summary>Tokens that approvers see by name, with or without rules, in ordinal order. Rules don't know them.</summary>
+    public ImmutableArray<Token> TokenNames { get; init; } = [];
+
+    /// <summary>All tokens that approvers see by name: the well-known ones, those of the rules, and <see cref="TokenNames"/>.</summary>
+    public TokenBook Book => PolicyNames.BookOf(this);
+
+    /// <summary>An administrator with the name that this policy gives them.</summary>
+    public NamedAdmin Named(string identity) =>
+        new(identity, Names.Where(named => named.Identity == identity).Select(named => named.Name).FirstOrDefault());
+
+    private bool NeedsSweepVersion => Rules is { NeedsSweepVersion: true } || !Names.IsEmpty || !TokenNames.IsEmpty;
+
     private bool NeedsPermissions => Permissions.Length > 0 || Refresh is not null;
 
     /// <summary>Writes it down; the hash of these bytes names it.</summary>
     public byte[] ToUtf8()
     {
         var version =
-            Rules is { NeedsSweepVersion: true } ? VersionWithSweeps
+            NeedsSweepVersion ? VersionWithSweeps
             : Passkeys is not null ? VersionWithPasskeys
             : Rules is not null ? VersionWithRules
             : NeedsPermissions ? VersionWithPermissions
@@ -123,6 +139,7 @@ public sealed record KeyPolicy
         if (Rules is { Descriptors: { IsEmpty: false } descriptors })
             writer.AddAll("descriptors", descriptors);
         Passkeys?.AddTo(writer);
+        PolicyNames.AddTo(writer, this);
         return writer.ToUtf8();
     }
 
@@ -155,19 +172,21 @@ public sealed record KeyPolicy
                     ? TimeSpan.FromSeconds(Math.Min(reader.Number("refresh"), 1UL << 40))
                     : null,
             Rules =
-                reader.Version is VersionWithRules or VersionWithSweeps || (reader.Version == VersionWithPasskeys && reader.Has("rules"))
+                reader.Version == VersionWithRules || (reader.Version > VersionWithRules && reader.Has("rules"))
                     ? PolicyRules.Take(reader)
                     : null,
             Passkeys =
                 reader.Version == VersionWithPasskeys || (reader.Version == VersionWithSweeps && reader.Has("passkeys"))
                     ? PasskeyRules.Take(reader)
                     : null,
+            Names = PolicyNames.TakePeople(reader),
+            TokenNames = PolicyNames.TakeTokens(reader),
         };
         if (reader.Version == VersionWithPermissions && !policy.NeedsPermissions)
             reader.Fail("a policy without permissions and refresh is written in version 1");
-        if ((reader.Version == VersionWithSweeps) != policy.Rules is { NeedsSweepVersion: true })
+        if ((reader.Version == VersionWithSweeps) != policy.NeedsSweepVersion)
             reader.Fail(
-                $"version {VersionWithSweeps} is for the policies that have a path behind 'to' or a 'fee-total', and for no others"
+                $"version {VersionWithSweeps} is for the policies that have names, a path behind 'to' or a 'fee-total', and for no others"
             );
         if (policy.Fault() is { } fault)
             reader.Fail(fault);
@@ -273,7 +292,7 @@ public sealed record KeyPolicy
 
         if (Refresh is { } refresh && (refresh < ShortestRefresh || refresh > LongestRefresh))
             return "shares are refreshed every minute at most, and every ten years at least";
-        if ((Rules?.Misfit(this) ?? Passkeys?.Misfit(this)) is { } misfit)
+        if ((Rules?.Misfit(this) ?? Passkeys?.Misfit(this) ?? PolicyNames.Misfit(this)) is { } misfit)
             return misfit;
         if (KeyId == KeyId.Provisioning && NeedsPermissions)
             return "the provisioning policy permits clients nothing";

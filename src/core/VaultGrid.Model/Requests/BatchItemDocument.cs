@@ -61,6 +61,7 @@ public sealed record BatchItemDocument(ReadOnlyMemory<byte> Request, int Index, 
                     Id = IdOf(approved.Hash, Index),
                     Subject = subject,
                     FeeCeiling = Item.FeeCeiling,
+                    Gaps = request.Gaps is { } gaps ? gaps with { Transactions = batch.Count } : null,
                 }
             );
     }

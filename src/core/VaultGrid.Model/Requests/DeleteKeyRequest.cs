@@ -16,7 +16,7 @@ public sealed record DeleteKeyRequest : Request
 
     [SetsRequiredMembers]
     internal DeleteKeyRequest(DocumentReader reader)
-        : base(reader, RequestScope.OneOrSeveral)
+        : base(reader, RequestScope.AcrossSites)
     {
         Key = reader.Hash("key");
         Replaces = reader.Hash("replaces");

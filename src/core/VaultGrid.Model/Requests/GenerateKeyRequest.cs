@@ -14,12 +14,14 @@ public sealed record GenerateKeyRequest : Request, ISharedKeyBirth
 
     [SetsRequiredMembers]
     internal GenerateKeyRequest(DocumentReader reader)
-        : base(reader, RequestScope.OneOrSeveral)
+        : base(reader, RequestScope.AcrossSites)
     {
         KeyId = reader.Parsed<KeyId>("keyId", KeyId.TryParse);
         Kind = reader.Parsed<KeyKind>("kind", KeyKinds.TryParse);
         Holders = RequestMembers.Holders(reader);
         Devices = NamedDevices.ReadIfPresent(reader, Holders);
+        if (Policies is not null && Devices is null)
+            reader.Fail("a request across sites must name its holders' device keys: member 'devices' is missing");
         FirstPolicy = reader.Hash("firstPolicy");
         if (!Kind.IsShared())
             reader.Fail("nodes do not generate a key of this kind together");

@@ -26,7 +26,7 @@ public abstract record Request
     private protected Request(DocumentReader reader, RequestScope scope = RequestScope.One)
     {
         Id = reader.Parsed<RequestId>("requestId", RequestId.TryParse);
-        if (scope == RequestScope.Several || (scope == RequestScope.OneOrSeveral && reader.Has("clusters")))
+        if (scope == RequestScope.Several || (scope != RequestScope.One && reader.Has("clusters")))
         {
             if (ClusterSet.TryCreate(reader.All<ClusterId>("clusters", ClusterId.TryParse, ClusterSet.Limit), out var clusters))
                 Clusters = clusters;
@@ -40,6 +40,14 @@ public abstract record Request
         }
 
         Policy = reader.Hash("policy");
+        if (scope == RequestScope.AcrossSites && reader.Has("policies"))
+        {
+            var hashes = reader.All<Hash256>("policies", Hash256.TryParse, ClusterSet.Limit);
+            Policies = ClusterPolicies.Of(hashes);
+            if (Policies is null || hashes.Length != Clusters?.All.Length || hashes[0] != Policy)
+                reader.Fail("member 'policies' lists one policy for each of 'clusters', not all the same, and 'policy' is the first");
+        }
+
         Revocations = reader.Number("revocations");
         Expires = reader.Time("expires");
         Purpose = reader.Text("purpose", PurposeLimit);
@@ -60,6 +68,12 @@ public abstract record Request
     /// <summary>The hash of the policy under which it is approved: the key's, or the one pinned at provisioning.</summary>
     public required Hash256 Policy { get; init; }
 
+    /// <summary>
+    /// For a shared key across sites: the administrators' policy of each of <see cref="Clusters"/>, of which <see cref="Policy"/> is the
+    /// first. Null if one policy is for all.
+    /// </summary>
+    public ClusterPolicies? Policies { get; init; }
+
     /// <summary>The number of the Admin CA's revocation list that the requester knew; an enclave with a lower one refuses.</summary>
     public required ulong Revocations { get; init; }
 
@@ -71,6 +85,14 @@ public abstract record Request
 
     /// <summary>True where enclaves of a cluster are to act on it.</summary>
     public bool IsFor(ClusterId cluster) => Clusters is { } clusters ? clusters.Contains(cluster) : Cluster == cluster;
+
+    /// <summary>
+    /// The hash of the policy under which a cluster's enclaves want it approved; <see cref="Policy"/> for any other cluster.
+    /// </summary>
+    public Hash256 PolicyOf(ClusterId cluster) =>
+        Policies is { } policies && Clusters is { } clusters && clusters.Contains(cluster)
+            ? policies.Hashes[clusters.All.IndexOf(cluster)]
+            : Policy;
 
     internal abstract void WriteMembers(CanonicalWriter writer);
 }

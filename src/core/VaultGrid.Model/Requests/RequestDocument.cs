@@ -38,6 +38,8 @@ public sealed class RequestDocument
             .Add("expires", request.Expires)
             .Add("purpose", (object)request.Purpose);
         _ = request.Clusters is { } clusters ? writer.AddAll("clusters", clusters.All) : writer.Add("cluster", request.Cluster);
+        if (request.Policies is { } policies)
+            writer.AddAll("policies", policies.Hashes);
         request.WriteMembers(writer);
         var document = Parse(writer.ToUtf8()).Value;
         return document.CheckPurpose().Is(out _, out var hidden) ? document : throw new FormatException(hidden.Detail);
@@ -101,6 +103,7 @@ public sealed class RequestDocument
                             Id = RequestId.FromRandom(SHA256.HashData(utf8).AsSpan(0, 16)),
                             Subject = approved.Subject with { Hash = asked.Hash },
                             FeeCeiling = null,
+                            Gaps = null,
                         },
                         approved.Document.Hash
                     ))
@@ -118,6 +121,9 @@ public sealed class RequestDocument
                 RefusalCode.RequestMalformed,
                 "the request's purpose holds characters that nobody sees, or blanks that are no spaces"
             );
+
+    /// <summary>The same approved bytes, for a permission of theirs that ends at another time.</summary>
+    internal RequestDocument Expiring(DateTimeOffset expires) => new(_utf8, Request with { Expires = expires }, Hash);
 
     /// <summary>Checks that it may be acted on at a time: not expired, and not made to live longer than allowed.</summary>
     public Outcome<Done> CheckTime(DateTimeOffset now)

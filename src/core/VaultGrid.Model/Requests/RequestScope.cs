@@ -9,6 +9,9 @@ internal enum RequestScope
     /// <summary>One, or several together: member <c>cluster</c> or <c>clusters</c>.</summary>
     OneOrSeveral,
 
+    /// <summary>As <see cref="OneOrSeveral"/>, and the clusters may have different administrators: member <c>policies</c>.</summary>
+    AcrossSites,
+
     /// <summary>Several together: member <c>clusters</c>.</summary>
     Several,
 }

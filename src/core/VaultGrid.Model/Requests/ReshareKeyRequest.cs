@@ -16,11 +16,13 @@ public sealed record ReshareKeyRequest : Request
 
     [SetsRequiredMembers]
     internal ReshareKeyRequest(DocumentReader reader)
-        : base(reader, RequestScope.OneOrSeveral)
+        : base(reader, RequestScope.AcrossSites)
     {
         Key = reader.Hash("key");
         Holders = RequestMembers.Holders(reader);
         Devices = NamedDevices.ReadIfPresent(reader, Holders);
+        if (Policies is not null && Devices is null)
+            reader.Fail("a request across sites must name its holders' device keys: member 'devices' is missing");
         Replaces = reader.Hash("replaces");
     }
 

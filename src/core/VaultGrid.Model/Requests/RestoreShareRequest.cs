@@ -16,7 +16,7 @@ public sealed record RestoreShareRequest : Request
 
     [SetsRequiredMembers]
     internal RestoreShareRequest(DocumentReader reader)
-        : base(reader, RequestScope.OneOrSeveral)
+        : base(reader, RequestScope.AcrossSites)
     {
         Key = reader.Hash("key");
         Node = RequestMembers.Holder(reader);

@@ -49,6 +49,8 @@ public sealed record SignRequest : Request
         };
         if (Subject is SigningSubject.Document named && HasFee(algorithm) && reader.Has("payeePath"))
             Subject = named with { PayeePath = reader.Path("payeePath") };
+        if (algorithm == SigningAlgorithm.EthereumTransaction && reader.Has("gaps"))
+            Gaps = NonceGaps.Take(reader, Expires);
         if (Subject is SigningSubject.Batch || !reader.Has("feeCeiling"))
             return;
         FeeCeiling = reader.Parsed<UInt256>("feeCeiling", UInt256.TryParse);
@@ -73,6 +75,9 @@ public sealed record SignRequest : Request
     /// cancellation (<see cref="ReplacementDocument"/>). In the coin's smallest unit; null where nothing replaces it.
     /// </summary>
     public UInt256? FeeCeiling { get; init; }
+
+    /// <summary>The lower nonces that transfers of nothing may use up without new approvals; null permits none.</summary>
+    public NonceGaps? Gaps { get; init; }
 
     /// <summary>True where a fee is paid for what is signed.</summary>
     public static bool HasFee(SigningAlgorithm algorithm) =>
@@ -104,6 +109,7 @@ public sealed record SignRequest : Request
         };
         if (FeeCeiling is { } ceiling)
             writer.Add("feeCeiling", ceiling);
+        Gaps?.WriteMembers(writer);
     }
 
     private static SigningSubject.Batch Batch(DocumentReader reader, SigningAlgorithm algorithm)

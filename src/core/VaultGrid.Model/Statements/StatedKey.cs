@@ -38,7 +38,7 @@ public sealed record StatedKey(BirthRecord Birth, KeyStanding Standing)
         var standing = (KeyStanding)reader.U8();
         if (!isBorn || !Enum.IsDefined(standing))
         {
-            reader.Fail("its key has no birth record, or an unknown standing");
+            reader.Fail("its key has no creation record, or an unknown standing");
             return null;
         }
 

@@ -26,7 +26,7 @@ public static class BootstrapRule
             ? default(Done)
             : new Refusal(
                 RefusalCode.TrustBootstrap,
-                "a Bootstrap Trust serves the operators' own signing keys alone: ecdsa-p256 or rsa-3072, owned by an operator"
+                "a Bootstrap Trust serves the Trust operators' own signing keys alone: ecdsa-p256 or rsa-3072, owned by a Trust operator"
             );
     }
 }

@@ -33,7 +33,7 @@ public sealed record HsmKey(TrustId Chain, TrustHsm Hsm)
             reader.Fail($"it is not of version {Version}");
         var chain = new TrustId(reader.Id());
         var hsm = TrustHsm.Read(ref reader, certificates);
-        return reader.End("the HSM's key", out var refusal, RefusalCode.TrustMalformed) ? new HsmKey(chain, hsm!) : refusal;
+        return reader.End("the node's key", out var refusal, RefusalCode.TrustMalformed) ? new HsmKey(chain, hsm!) : refusal;
     }
 
     /// <summary>Checks that the device's certificate counts and that its D key signed the wrap key for this chain.</summary>
@@ -44,6 +44,6 @@ public sealed record HsmKey(TrustId Chain, TrustHsm Hsm)
             return refusal;
         return Hsm.IsSigned(Chain)
             ? default(Done)
-            : new Refusal(RefusalCode.TrustSignature, $"the wrap key of {Hsm.Signatory} is not signed by its D key for this chain");
+            : new Refusal(RefusalCode.TrustSignature, $"the wrap key of {Hsm.Signatory} is not signed by its device key for this lineage");
     }
 }

@@ -113,7 +113,7 @@ public sealed class Trust
         for (var i = 1; i < Signatures.Length; i++)
         {
             if (Signatures[i - 1].Signatory >= Signatures[i].Signatory)
-                return new(RefusalCode.TrustDuplicate, "signatures stand in order of the operators, each operator's once");
+                return new(RefusalCode.TrustDuplicate, "signatures stand in order of the Trust operators, each one's once");
         }
 
         return Signatures.DistinctBy(signature => signature.Signatory.Key).Count() == Signatures.Length

@@ -146,13 +146,13 @@ public sealed class TrustBody
     private Refusal? Fault()
     {
         if (Hsms.IsEmpty)
-            return new(RefusalCode.TrustMalformed, "a Trust names at least one HSM");
+            return new(RefusalCode.TrustMalformed, "a Trust names at least one node");
         if ((TrustParts.Disorder(HsmSignatories, "HSMs") ?? TrustParts.Disorder(OperatorSignatories, "operators")) is { } disorder)
             return new(RefusalCode.TrustDuplicate, disorder);
         if (Hsms.DistinctBy(hsm => hsm.WrapKey.Hash).Count() != Hsms.Length)
-            return new(RefusalCode.TrustDuplicate, "two HSMs share one wrap key");
+            return new(RefusalCode.TrustDuplicate, "two nodes share one wrap key");
         if (IsBootstrap && Number != 1)
-            return new(RefusalCode.TrustBootstrap, "only the first Trust of a chain can be without operators");
+            return new(RefusalCode.TrustBootstrap, "only the first Trust of a lineage can be without Trust operators");
 
         // ⌊|operators| / 2⌋ < quorum ≤ |operators|, so that two quorums always share an operator; without operators it is 0.
         var fits = IsBootstrap ? Quorum == 0 : Quorum > Operators.Length / 2 && Quorum <= Operators.Length;
@@ -160,7 +160,7 @@ public sealed class TrustBody
             ? null
             : new(
                 RefusalCode.TrustQuorum,
-                $"a quorum of {Quorum} among {Operators.Length} operators: it is more than half of them and at most all"
+                $"a quorum of {Quorum} among {Operators.Length} Trust operators: it is more than half of them and at most all"
             );
     }
 }

@@ -44,7 +44,7 @@ public sealed class TrustChain
         ArgumentNullException.ThrowIfNull(trust);
         ArgumentNullException.ThrowIfNull(verifier);
         if (trust.Hash != first)
-            return new Refusal(RefusalCode.TrustChain, $"the chain begins with {trust.Hash}, not with {first}");
+            return new Refusal(RefusalCode.TrustChain, $"the lineage begins with {trust.Hash}, not with {first}");
         return verifier.Check(trust, predecessor: null).Is(out _, out var refusal) ? Known(first, trust) : refusal;
     }
 
@@ -67,13 +67,13 @@ public sealed class TrustChain
     {
         ArgumentNullException.ThrowIfNull(trusts);
         if (trusts.Count == 0)
-            return new Refusal(RefusalCode.TrustChain, "a chain has at least one Trust");
+            return new Refusal(RefusalCode.TrustChain, "a lineage has at least one Trust");
         if (!Begin(trusts[0], first, verifier).Is(out var chain, out var refusal))
             return refusal;
         foreach (var next in trusts.Skip(1))
         {
             if (next.Body.Number <= chain.Newest.Body.Number)
-                return new Refusal(RefusalCode.TrustChain, "a chain holds each Trust once, in order");
+                return new Refusal(RefusalCode.TrustChain, "a lineage holds each Trust once, in order");
             if (!chain.With(next, verifier).Is(out chain!, out refusal))
                 return refusal;
         }
@@ -96,13 +96,13 @@ public sealed class TrustChain
         if (_byHash.ContainsKey(trust.Hash))
             return this;
         if (trust.Body.Id != Newest.Body.Id)
-            return new Refusal(RefusalCode.TrustChain, "the Trust belongs to another chain");
+            return new Refusal(RefusalCode.TrustChain, "the Trust belongs to another lineage");
         if (Fork is not null && number > Newest.Body.Number)
             return Forked();
 
         // Its predecessor must be known and count: else nothing can be said about it.
         if (number < 2 || trust.Body.Predecessor is not { } named || !_byHash.TryGetValue(named, out var predecessor))
-            return new Refusal(RefusalCode.TrustChain, $"what Trust {number} follows is not known: give the whole chain");
+            return new Refusal(RefusalCode.TrustChain, $"what Trust {number} follows is not known: give the whole lineage");
         if (!verifier.Check(trust, predecessor).Is(out _, out var refusal))
             return refusal;
         if (number > Newest.Body.Number)
@@ -129,6 +129,6 @@ public sealed class TrustChain
     private static Refusal Forked() =>
         new(
             RefusalCode.TrustForked,
-            "two Trusts were signed in one place of this chain: neither counts; begin a new chain and find out who signed both"
+            "two Trusts were signed in one place of this lineage: neither counts; begin a new lineage and find out who signed both"
         );
 }

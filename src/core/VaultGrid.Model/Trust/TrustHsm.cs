@@ -44,7 +44,7 @@ public sealed record TrustHsm(RoleCertificate Certificate, WrapPublicKey WrapKey
         ArgumentNullException.ThrowIfNull(certificates);
         var reader = new WireReader(bytes);
         var hsm = Read(ref reader, certificates);
-        return reader.End("the HSM's entry", out var refusal, RefusalCode.TrustMalformed) ? hsm! : refusal;
+        return reader.End("the node's entry", out var refusal, RefusalCode.TrustMalformed) ? hsm! : refusal;
     }
 
     internal static void Write(WireWriter writer, TrustHsm hsm) =>

@@ -26,7 +26,7 @@ public sealed class TrustVerifier(TrustedAuthorities authorities, Func<Hash256, 
     {
         ArgumentNullException.ThrowIfNull(trust);
         if (trust.Seal is not { } seal)
-            return new Refusal(RefusalCode.TrustSignature, "no HSM has sealed this Trust");
+            return new Refusal(RefusalCode.TrustSignature, "no node has sealed this Trust");
 
         var content = CheckContent(trust, predecessor, seal.Signatory, seal.Time, (certificate, role) =>
             ChainVerifier.VerifyAsOf(certificate, role, authorities, seal.Time)
@@ -67,7 +67,7 @@ public sealed class TrustVerifier(TrustedAuthorities authorities, Func<Hash256, 
     {
         ArgumentNullException.ThrowIfNull(trust);
         if (trust.Seal is not { } seal)
-            return new Refusal(RefusalCode.TrustSignature, "no HSM has sealed this Trust");
+            return new Refusal(RefusalCode.TrustSignature, "no node has sealed this Trust");
         return CheckSeal(trust.Body, predecessor: null, seal) ?? (Outcome<Done>)default(Done);
     }
 
@@ -82,7 +82,7 @@ public sealed class TrustVerifier(TrustedAuthorities authorities, Func<Hash256, 
             if (!judge(hsm.Certificate, CertificateRole.Device).Is(out _, out var refusal))
                 return refusal;
             if (!hsm.IsSigned(body.Id))
-                return new(RefusalCode.TrustSignature, $"the wrap key of {hsm.Signatory} is not signed by its D key for this chain");
+                return new(RefusalCode.TrustSignature, $"the wrap key of {hsm.Signatory} is not signed by its device key for this lineage");
         }
 
         foreach (var certificate in body.Operators)
@@ -181,7 +181,7 @@ public sealed class TrustVerifier(TrustedAuthorities authorities, Func<Hash256, 
         if (body.IndexOf(hsm) < 0)
             return new(RefusalCode.TrustStranger, $"{hsm} seals a Trust that doesn't name it");
         return predecessor is not null && predecessor.Body.IndexOf(hsm) < 0
-            ? new(RefusalCode.TrustStranger, $"{hsm} is not named by the Trust before: an HSM of both seals")
+            ? new(RefusalCode.TrustStranger, $"{hsm} is not named by the Trust before: a node of both seals")
             : null;
     }
 

@@ -22,9 +22,12 @@ internal static class PsbtReplacement
             return "has the account sign an input that it doesn't sign in the approved one";
 
         var fault = BumpFault(approved, next);
-        var paysNobody = !next.ChangeIndexes.IsEmpty && next.ChangeIndexes.All(index => index is not null);
-        return fault is not null && paysNobody ? CancellationFault(approved, next) : fault;
+        return fault is not null && PaysNobody(next) ? CancellationFault(approved, next) : fault;
     }
+
+    /// <summary>True where every output is change.</summary>
+    public static bool PaysNobody(PsbtLayout layout) =>
+        !layout.ChangeIndexes.IsEmpty && layout.ChangeIndexes.All(index => index is not null);
 
     private static string? BumpFault(PsbtLayout approved, PsbtLayout next)
     {

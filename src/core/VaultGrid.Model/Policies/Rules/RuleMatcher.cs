@@ -212,7 +212,7 @@ internal sealed class RuleMatcher
 
         // Every permit of a batch is asked about the whole fee, so the strictest one decides.
         if (Rule.HasDefaultFeeCeiling || _fees.Count > 0 || (Rule.Callers.Length > 0 && Rule.FeeTotals.IsEmpty))
-            _clauses.Add(("fee", (_, judged) => Is(judged.Reading.Fee.IsZero || judged.Reading.Fee <= HighestFee(judged.Reading))));
+            _clauses.Add(("fee", (_, judged) => Is((judged.Reading.FeeWithGaps ?? judged.Reading.Fee) <= HighestFee(judged.Reading))));
         if (Rule.FeeTotals.Length > 0)
             _clauses.Add(("fee-total", (_, judged) => Is(judged.Reading.Fee.IsZero || CountsFee(judged.Reading))));
     }

@@ -132,6 +132,8 @@ public sealed class RuleSettlement
             after.Out[symbol] = sum;
         }
 
+        // A filler needs its payment's permits, but only its own fee leaves.
+        var leaving = _reading.FeeWithGaps is null ? symbol : null;
         foreach (var limit in permit.Limits)
         {
             // The fee leaves once, whatever else does.
@@ -140,7 +142,7 @@ public sealed class RuleSettlement
                     ? _reading.Fee
                     : UInt256.Zero
                 : before.Limits[limit].Amount;
-            if (!limit.IsOnFees && limit.Symbol == symbol && !use.TryAdd(effect.Amount!.Value, out use))
+            if (!limit.IsOnFees && limit.Symbol == leaving && !use.TryAdd(effect.Amount!.Value, out use))
                 return RuleLack.Total;
             after.Limits[limit] = new LimitUse(limit, use);
             if (!use.IsZero && !hasRoom(after.Limits[limit]))

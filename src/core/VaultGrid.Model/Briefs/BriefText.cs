@@ -1,0 +1,71 @@
+using System.Globalization;
+using System.Text;
+using VaultGrid.Crypto.Ethereum;
+using VaultGrid.Model.Effects;
+using VaultGrid.Model.Json;
+using VaultGrid.Model.Rules;
+
+namespace VaultGrid.Model;
+
+/// <summary>Amounts, chains and others' texts as approvers read them.</summary>
+public static class BriefText
+{
+    /// <summary>
+    /// Any text as one plain line: what can't be seen becomes an escape such as <c>\u{202E}</c>, and the end of a long one is cut.
+    /// </summary>
+    public static string Line(string text, int limit)
+    {
+        ArgumentNullException.ThrowIfNull(text);
+        var line = new StringBuilder();
+        foreach (var rune in text.EnumerateRunes())
+        {
+            if (line.Length >= limit)
+                return line.Append('…').ToString();
+            line.Append(PlainText.IsSeen(rune.ToString()) ? rune.ToString() : $"\\u{{{rune.Value:X}}}");
+        }
+
+        return line.ToString();
+    }
+
+    /// <summary>An exact amount with its unit, such as <c>1.5 USDC</c>; in smallest units for a token that has no name.</summary>
+    /// <param name="amount">In the asset's smallest unit; null for unlimited.</param>
+    /// <param name="chain">As <see cref="Effect.Chain"/>.</param>
+    /// <param name="asset">As <see cref="Effect.Asset"/>.</param>
+    /// <param name="tokens">The names that were approved.</param>
+    public static string Amount(UInt256? amount, string chain, string asset, TokenBook tokens)
+    {
+        ArgumentNullException.ThrowIfNull(chain);
+        ArgumentNullException.ThrowIfNull(tokens);
+        var (decimals, unit) = UnitOf(chain, asset, tokens);
+        return $"{(amount is { } known ? EtherAmount.Scale(known, decimals) : "unlimited")} {unit}";
+    }
+
+    /// <summary>The sum; null where an amount is unlimited, or the sum is beyond any balance.</summary>
+    public static UInt256? Sum(IEnumerable<UInt256?> amounts) =>
+        amounts.Aggregate((UInt256?)UInt256.Zero, (sum, amount) =>
+            sum is { } before && amount is { } more && before.TryAdd(more, out var after) ? after : default(UInt256?)
+        );
+
+    /// <summary>A chain by its name, such as <c>Base (8453)</c>.</summary>
+    public static string Chain(string chain)
+    {
+        ArgumentNullException.ThrowIfNull(chain);
+        return RuleNames.NumberOf(chain) is { } number ? EthereumChain.Label(number) : chain;
+    }
+
+    /// <summary>Such as <c>1 payout</c> or <c>2 payouts</c>.</summary>
+    public static string Count(int count, string what) =>
+        string.Create(CultureInfo.InvariantCulture, $"{count} {what}{(count == 1 ? "" : "s")}");
+
+    private static (int Decimals, string Unit) UnitOf(string chain, string asset, TokenBook tokens)
+    {
+        if (chain.StartsWith("bitcoin:", StringComparison.Ordinal))
+            return (RuleNames.DecimalsOfCoin(chain), "BTC");
+        var number = RuleNames.NumberOf(chain);
+        if (asset == Effect.Coin)
+            return (RuleNames.DecimalsOfCoin("eip155:*"), EthereumChain.CoinOf(number));
+        return EthereumAddress.Parse(asset).Is(out var contract, out _) && tokens.Find(number, contract) is { } token
+            ? (token.Decimals, token.Symbol)
+            : (0, $"smallest units of the token {asset}");
+    }
+}

@@ -1,0 +1,53 @@
+using VaultGrid.Model.Effects;
+using VaultGrid.Model.Rules;
+
+namespace VaultGrid.Model;
+
+/// <summary>Who is paid, and what the key's policy says of that address.</summary>
+/// <param name="Address">The whole address.</param>
+/// <param name="Name">Its name in the address book; null where it has none.</param>
+/// <param name="Lists">The other lists that hold it, the address book among them.</param>
+public sealed record ListedPayee(string Address, string? Name, IReadOnlyList<string> Lists)
+{
+    /// <summary>The list that is the address book.</summary>
+    public const string Book = "book";
+
+    private const string Erc20Transfer = "0xa9059cbb";
+
+    /// <summary>
+    /// The payee of an effect that amount, asset and payee describe fully: the signer pays coins or ERC-20 tokens itself. Null for all
+    /// others, which are told in their own words.
+    /// </summary>
+    public static ListedPayee? Of(Effect effect, PolicyRules? rules)
+    {
+        ArgumentNullException.ThrowIfNull(effect);
+        if (
+            effect is not { Kind: EffectKind.Transfer, Via.IsEmpty: true, Source: null, Asset: { } asset, Amount: not null }
+            || effect.Beneficiary is not { } address
+            || address == RuleNames.Self
+            || effect.Function != (asset == Effect.Coin ? null : Erc20Transfer)
+            || !effect.Text.EndsWith($" to {address}", StringComparison.Ordinal)
+        )
+            return null;
+
+        var key = RuleNames.MatchKeyOf(address);
+        var lists = (rules?.Addresses ?? [])
+            .Where(named => RuleNames.MatchKeyOf(named.Address) == key)
+            .Select(named => named.List)
+            .ToList();
+
+        // A list that rules use is no name: it may be the one that blocks the address.
+        var name = lists.Contains(Book) ? lists.Find(list => list != Book && !IsNamedByRule(rules, list)) : null;
+        return new ListedPayee(address, name, [.. lists.Where(list => list != name)]);
+    }
+
+    /// <summary>True where a rule names a list.</summary>
+    public static bool IsNamedByRule(PolicyRules? rules, string list) =>
+        rules is not null
+        && rules.Rules.Any(rule =>
+            rule.Beneficiaries.Contains(list) || rule.Contracts.Contains(list) || rule.Tests.Any(test => test.Value == list)
+        );
+
+    /// <summary>Such as <c>supplier (0x8617…070D)</c>, with the whole address.</summary>
+    public override string ToString() => Name is null ? Address : $"{Name} ({Address})";
+}
