@@ -64,6 +64,7 @@ internal sealed class EnclaveCore : IDisposable
             new WitnessModule(services),
             new AuditModule(services),
             new StatementModule(services.Clock, keys.Use),
+            new RejectionModule(services.Clock, services.Certificates, ceremonies.Table),
         ];
         foreach (var module in _modules)
             module.Register(_calls);

@@ -69,6 +69,12 @@ public enum EnclaveCallKind : byte
     /// <summary><see cref="RecordsFromCall"/>.</summary>
     RecordsFrom = 22,
 
+    /// <summary><see cref="RejectCall"/>.</summary>
+    Reject = 23,
+
+    /// <summary><see cref="RejectedCall"/>.</summary>
+    Rejected = 24,
+
     /// <summary><see cref="StateCall"/>.</summary>
     State = 27,
 
@@ -170,4 +176,7 @@ public enum EnclaveCallKind : byte
 
     /// <summary><see cref="VerifyBackupCall"/>.</summary>
     VerifyBackup = 72,
+
+    /// <summary><see cref="DescribeHoldingCall"/>.</summary>
+    DescribeHolding = 73,
 }

@@ -78,4 +78,7 @@ public enum CeremonyMessageKind : byte
 
     /// <summary>The import of a dealt key: an exporter's ciphertexts for the next one, sealed.</summary>
     Ciphertexts = 12,
+
+    /// <summary>In a creation or resharing across sites: that the sender's own administrators have approved the request.</summary>
+    Consent = 13,
 }

@@ -100,7 +100,7 @@ internal sealed class RecipientGate(EnclaveClock clock, CertificateGate certific
         if (!verified.Is(out var said, out var refusal))
             return Unmet(recipient, state, refusal.Detail);
         if (new KeyHolder(said.Node, said.DeviceKey) != recipient.Device)
-            return Unmet(recipient, state, "the attestation is of another device");
+            return Unmet(recipient, state, "the attestation is of another device key");
 
         var challenge = said.Nonce.Length == Hash256.Length ? sessions.Find(new Hash256(said.Nonce.Span)) : null;
         var (until, now) = (challenge?.Statement.To + SessionKeys.Skew ?? DateTimeOffset.MinValue, clock.Now);

@@ -228,7 +228,7 @@ internal sealed partial class AuditTrail : IDisposable
         lock (_gate)
         {
             if (_key is null)
-                return new Refusal(RefusalCode.PhaseRefused, "this enclave has no D key that could sign its log's head");
+                return new Refusal(RefusalCode.PhaseRefused, "this enclave has no device key that could sign its log's head");
             (key, head) = (_key, new AuditHead(_node, _kept, _keptHash, _clock.NowInSeconds, nonce));
         }
 

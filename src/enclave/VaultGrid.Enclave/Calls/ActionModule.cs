@@ -10,6 +10,7 @@ internal sealed class ActionModule : IEnclaveModule
     private readonly SessionModule _sessions;
     private readonly CeremonyModule _ceremonies;
     private readonly ApprovedActions _actions;
+    private readonly RequestCheck _requests;
     private readonly TokenBucket _refusals;
 
     /// <param name="services">What all subjects use.</param>
@@ -30,6 +31,7 @@ internal sealed class ActionModule : IEnclaveModule
     )
     {
         (_keys, _trusts, _sessions, _ceremonies) = (keys, trusts, sessions, ceremonies);
+        _requests = services.Requests;
         _actions = new ApprovedActions(
             services.Standing,
             services.Requests,
@@ -64,11 +66,11 @@ internal sealed class ActionModule : IEnclaveModule
     private Outcome<Performed> Perform(PerformCall call, CallContext context)
     {
         if (CallDocument.Is(call.Request.Span))
-            return PhaseTable.Carries(context.State.Phase, PhaseTable.Sign)
-                ? _keys.Calls.Sign(call, context)
-                : PhaseTable.Refused(context.State.Phase, $"'{PhaseTable.Sign}'");
+            return CheckSigningPhase(context) ?? _keys.Calls.Sign(call, context);
         if (!ApprovedRequest.Parse(call.Request).Is(out var approved, out var refusal))
             return refusal;
+        if (approved.Call is not null)
+            return Sign(approved, call, context);
         var document = approved.Document;
         var performed =
             document.Request is SignRequest
@@ -81,14 +83,16 @@ internal sealed class ActionModule : IEnclaveModule
         if (performed.Refusal is null && document.Request is DeleteKeyRequest)
             _ceremonies.Table.EndOver();
         if (performed.Refusal is { } refused && CallNotes.IsNoted(refused) && _refusals.TryTake())
-            context.Note(AuditNote.Of(document, call.Approvals, refused));
+            context.Note(AuditNote.Of(document, _requests.Own(document, call.Approvals, context.State), refused));
         return performed;
     }
 
     private Outcome<Performed> Sign(ApprovedRequest approved, PerformCall call, CallContext context) =>
-        PhaseTable.Carries(context.State.Phase, PhaseTable.Sign)
-            ? _keys.Use.Sign(approved, call, context)
-            : PhaseTable.Refused(context.State.Phase, $"'{PhaseTable.Sign}'");
+        CheckSigningPhase(context)
+        ?? (approved.Call is null ? _keys.Use.Sign(approved, call, context) : _keys.Calls.Fill(approved, call, context));
+
+    private static Refusal? CheckSigningPhase(CallContext context) =>
+        PhaseTable.Carries(context.State.Phase, PhaseTable.Sign) ? null : PhaseTable.Refused(context.State.Phase, $"'{PhaseTable.Sign}'");
 
     private Outcome<Performed> Act(RequestDocument document, PerformCall call, CallContext context)
     {
@@ -103,7 +107,10 @@ internal sealed class ActionModule : IEnclaveModule
         if (_actions.Check(document, call, seen) is { } outcome && !outcome.Is(out key, out var refusal))
             return refusal;
         using (key)
-            return context.Change(state => _actions.Carry(document, call, key, state), _ => AuditNote.Of(document, call.Approvals));
+            return context.Change(
+                state => _actions.Carry(document, call, key, state),
+                _ => AuditNote.Of(document, _requests.Own(document, call.Approvals, seen))
+            );
     }
 
     // At retirement, under the vault's gate; the vault sees to the D key itself.

@@ -39,19 +39,21 @@ internal sealed class CallGate(EnclaveClock clock, CertificateGate certificates)
     /// <param name="document">The call.</param>
     /// <param name="key">The key that is to sign.</param>
     /// <param name="state">What the enclave knows.</param>
-    public Outcome<RuleAsker> Asker(CallDocument document, VaultKey key, VaultState state)
+    /// <param name="fillsGap">True where a filler is to be signed in place of the call's own transaction.</param>
+    public Outcome<RuleAsker> Asker(CallDocument document, VaultKey key, VaultState state, bool fillsGap)
     {
         RoleCertificate? client = null;
-        return Authorise(document.Call, document.Parameters.Span, state, (body, caller) =>
-            {
-                client = caller;
-                return key.Policies.Current.Rules is null
-                    ? new Refusal(
-                        RefusalCode.CallDenied,
-                        $"'{key.Birth.KeyId}' signs nothing that nobody approved: its policy has no rules"
-                    )
-                    : KeyCalls.Permit(body, caller, key, SignParameters.Action);
-            })
-            .Then<RuleAsker>(_ => new RuleAsker(document.Hash(), [], client));
+        var authorised = fillsGap
+            ? CallCheck.AuthoriseFiller(document, state.Node.Cluster, clock.Now, state.Authorities!, certificates.Cache, Permit)
+            : Authorise(document.Call, document.Parameters.Span, state, Permit);
+        return authorised.Then<RuleAsker>(_ => new RuleAsker(document.Hash(), [], client));
+
+        Outcome<Done> Permit(CallBody body, RoleCertificate caller)
+        {
+            client = caller;
+            return key.Policies.Current.Rules is null
+                ? new Refusal(RefusalCode.CallDenied, $"'{key.Birth.KeyId}' signs nothing that nobody approved: its policy has no rules")
+                : KeyCalls.Permit(body, caller, key, SignParameters.Action);
+        }
     }
 }

@@ -12,14 +12,19 @@ internal sealed class CalledUse(Standing standing, CallGate calls, KeySigner sig
     /// Answers a call that stands in a request's place. Like a request it authorises its bytes until it expires: the same again costs
     /// nothing of any limit.
     /// </summary>
-    public Outcome<Performed> Sign(PerformCall call, CallContext context)
+    public Outcome<Performed> Sign(PerformCall call, CallContext context) =>
+        CallDocument.Parse(call.Request.Span).Then(document => Sign(document, filler: null, call, context));
+
+    /// <summary>Signs a transfer of nothing for a gap that a client's call names.</summary>
+    public Outcome<Performed> Fill(ApprovedRequest filler, PerformCall call, CallContext context) =>
+        Sign(filler.Call!, filler, call, context);
+
+    private Outcome<Performed> Sign(CallDocument document, ApprovedRequest? filler, PerformCall call, CallContext context)
     {
         var state = context.State;
         if (call.Approvals.Count > 0)
             return new Refusal(RefusalCode.CallInvalid, "a client's call comes without approvals");
-        if (!CallDocument.Parse(call.Request.Span).Is(out var document, out var refusal))
-            return refusal;
-        if (!CallBody.Parse(document.Call.Body.Span).Is(out var body, out refusal))
+        if (!CallBody.Parse(document.Call.Body.Span).Is(out var body, out var refusal))
             return refusal;
         if (!SubjectParameters.Parse(document.Parameters.Span).Is(out var asked, out refusal))
             return refusal;
@@ -31,21 +36,23 @@ internal sealed class CalledUse(Standing standing, CallGate calls, KeySigner sig
             return refusal;
         if (key.Material is not Seed)
             return KeyUse.InSessions(key);
-        if (!calls.Asker(document, key, state).Is(out var asker, out refusal))
+        if (!calls.Asker(document, key, state, fillsGap: filler is not null).Is(out var asker, out refusal))
             return refusal;
-        if (
-            !SubjectReading
-                .Of(asked.Subject, asked.Path, call.Document, key, path => signer.ExtendedPublic(key, path))
-                .Is(out var reading, out refusal)
-        )
+        var read = filler?.Read(call.Document, key, AccountAt)
+            ?? SubjectReading.Of(asked.Subject, asked.Path, call.Document, key, AccountAt);
+        if (!read.Is(out var reading, out refusal))
             return refusal;
         if (!rules.Admit(key, reading, asker, context).Is(out _, out refusal))
             return refusal;
-        return context.Noted(signer.SignDocument(key, asked.Subject, reading, call.Document), _ => new AuditNote(Signed)
+        var note = new AuditNote(Signed)
         {
             Key = key.Hash,
             Request = document.Hash(),
             Subject = asker.Caller!.Identity.Uri,
-        });
+        };
+        var subject = (SigningSubject.Document?)filler?.Subject ?? asked.Subject;
+        return context.Noted(signer.SignDocument(key, subject, reading, call.Document), _ => note.Instead(filler?.Instead));
+
+        Outcome<ExtendedPublicKey> AccountAt(DerivationPath path) => signer.ExtendedPublic(key, path);
     }
 }

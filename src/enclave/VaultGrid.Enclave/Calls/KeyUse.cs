@@ -113,6 +113,8 @@ internal sealed class KeyUse(Standing standing, RequestCheck requests, KeySigner
             return refusal;
         }
 
+        if (!approved.CheckNotRejected(reading, context.State).Is(out _, out refusal))
+            return refusal;
         if (policy.Rules is null)
             return new Permission(reading);
         if (reading is null && !SigningReader.Read(request.Subject, request.Path, default, policy.Rules.Book).Is(out reading, out refusal))

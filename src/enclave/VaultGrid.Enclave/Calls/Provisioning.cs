@@ -96,10 +96,13 @@ internal sealed class Provisioning(EnclaveClock clock, CertificateGate certifica
         var known = state.Authorities!;
         if (der.IsEmpty)
             return known;
-        var offered = AuthorityBundle.Parse(der.Span).Then(bundle => known.WithoutOtherRoots(bundle).CheckDates(clock.Horizon));
+        var (latest, own) = (clock.Horizon, state.Node.Cluster);
+        var offered = AuthorityBundle
+            .Parse(der.Span)
+            .Then(bundle => known.WithoutUnfitClusterLists(known.WithoutOtherRoots(bundle), latest, own).CheckDates(latest));
         if (!offered.Then(bundle => known.TryAdd(bundle, clock.Now)).Is(out var authorities, out var refusal))
             return refusal;
-        clock.Raise(authorities.HighestSignedTime);
+        clock.Raise(authorities.HighestSignedTimeAt(own));
         foreach (
             var authority in authorities.Authorities.Where(authority =>
                 authorities.ListOf(authority) is { IsNearlyFull: true } list && !ReferenceEquals(list, known.ListOf(authority))

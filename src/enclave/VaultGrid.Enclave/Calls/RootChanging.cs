@@ -13,6 +13,7 @@ internal sealed class RootChanging(EnclaveClock clock, CertificateGate certifica
         var changed = document
             .CheckPurpose()
             .Then(_ => document.CheckTime(now))
+            .Then(_ => state.Rejected.Check(document))
             .Then(_ => Standing.MayRecord(state))
             .Then(_ => Approved(document, call.Approvals, state, admin => Counts(admin, state.Authorities!, WithinRoot(now, state))))
             .Then(_ => Pin(request, call.Document, state));

@@ -129,7 +129,7 @@ internal sealed class CeremonyDirectory(KnownPeers peers, RecipientGate recipien
         var (peer, statement, _) = known;
         return peer.Node == expected.Node && new Hash256(peer.Device.SpkiHash.Span) == expected.Device
             ? new Member(peer.Device, said.Certificate, peer.SessionKey, Hash256.Sha256(statement.PublicKey.Span), statement.From, said)
-            : new Refusal(RefusalCode.SessionMismatch, $"the session key is not that of the device that is meant at {expected.Node}");
+            : new Refusal(RefusalCode.SessionMismatch, $"the session key is not that of the device key that is meant at {expected.Node}");
     }
 
     /// <summary>A verified member.</summary>

@@ -21,7 +21,7 @@ internal sealed class CeremonyGate(EnclaveClock clock, RequestCheck requests, Sh
             return refusal;
         if (!Places(plan, state).Is(out var place, out refusal))
             return refusal;
-        return plan.Kind switch
+        var opened = plan.Kind switch
         {
             CeremonyKind.Generate => Generate(plan, place, call, isApproved, state),
             CeremonyKind.Import => Import(plan, place, call, isApproved, state),
@@ -30,11 +30,29 @@ internal sealed class CeremonyGate(EnclaveClock clock, RequestCheck requests, Sh
             CeremonyKind.Repair => Repair(plan, place, call, state),
             _ => throw new InvalidOperationException("An unlisted kind of ceremony."),
         };
+        return opened.Then<CeremonyOpening>(opening =>
+            opening with
+            {
+                Approvals = opening.Document is { } document ? requests.Own(document, call.Approvals, state) : [],
+                IsAcrossSites = opening.Document?.Request.Policies is not null || opening.Key?.IsAcrossSites(state) is true,
+            }
+        );
     }
 
     /// <inheritdoc cref="SharedEvidenceCheck.Standings"/>
     public IReadOnlyDictionary<byte, Hash256> Standings(CeremonyPlan plan, IReadOnlyList<SignedStatement> said, VaultState state) =>
         evidence.Standings(plan, said, state);
+
+    /// <summary>
+    /// True if more holders of a key across sites than can lie have said where they stand in a request. Then this one may withdraw from it
+    /// without its own site's approval: that changes no share, and frees the others.
+    /// </summary>
+    public bool IsKnownToOthers(CeremonyPlan plan, IReadOnlyList<SignedStatement> said, VaultState state) =>
+        Places(plan, state).Refusal is null
+        && InForce(plan, state).Is(out var found, out _)
+        && found.Key.IsAcrossSites(state)
+        && Standings(plan, said, state).Keys.Count(place => found.Share.Holders.Contains(plan.Members[place]))
+            > found.Share.Key.Parameters.Faulty;
 
     /// <summary>True where a key's policy asks for new shares now.</summary>
     public bool IsDue(VaultKey key) =>
@@ -55,7 +73,7 @@ internal sealed class CeremonyGate(EnclaveClock clock, RequestCheck requests, Sh
             return Mismatch("this enclave neither deals nor receives");
         return plan.Members[place].Device == state.Identity!.KeyHash
             ? (byte)place
-            : Mismatch($"the plan means another device than this one of {state.Node}");
+            : Mismatch($"the plan means another device key than this one of {state.Node}");
     }
 
     private static bool AreOf(IReadOnlyList<byte> places, int members) =>
@@ -160,7 +178,7 @@ internal sealed class CeremonyGate(EnclaveClock clock, RequestCheck requests, Sh
             return Action(document);
         if (!IsLate(plan, document, call, isApproved, state).Is(out var isLate, out refusal))
             return refusal;
-        if (!Known(plan, call, isApproved, state).Is(out var known, out refusal))
+        if (!Known(plan, call, request.Key, isApproved, state).Is(out var known, out refusal))
             return refusal;
         if (request.Key != plan.Key || request.Replaces != plan.Version)
             return Mismatch("the request is for another key, or replaces another version");
@@ -219,6 +237,8 @@ internal sealed class CeremonyGate(EnclaveClock clock, RequestCheck requests, Sh
             return refusal;
         if (place == 0 ? part.State != ShareState.Missing : part.State != ShareState.Held)
             return NoShare(key.Birth);
+        if (place > 0 && ReplacedDevice.Check(plan.Members[0], call.Document, key, part, state).Refusal is { } unapproved)
+            return unapproved;
         if (!PlannedPolicy.CheckReached(plan, key, key.Policies).Is(out _, out refusal))
             return refusal;
         if (place > 0 && !PlannedPolicy.IsInForce(plan, key.Policies))
@@ -241,13 +261,13 @@ internal sealed class CeremonyGate(EnclaveClock clock, RequestCheck requests, Sh
         return isApproved ? default(Done) : requests.Approved(document, call.Approvals, state.Admins!, state);
     }
 
-    // An expiry binds whoever begins: a holder that was away comes later to what others are bound by. A new key's birth record has to be
-    // made in time.
+    // An expiry or a rejection binds whoever begins: a holder that was away comes later to what others are bound by. A new key's birth
+    // record has to be made in time.
     private Outcome<bool> IsLate(CeremonyPlan plan, RequestDocument document, OpenCeremonyCall call, bool isApproved, VaultState state)
     {
         if (Approved(plan, document, call, isApproved, state).Is(out _, out var refusal))
             return false;
-        if (refusal.Code is not (RefusalCode.RequestExpired or RefusalCode.PolicySuperseded))
+        if (refusal.Code is not (RefusalCode.RequestExpired or RefusalCode.RequestRejected or RefusalCode.PolicySuperseded))
             return refusal;
         return requests.Quorum(document, call.Approvals, state.Admins!, state).Is(out _, out refusal) ? true : refusal;
     }
@@ -264,7 +284,7 @@ internal sealed class CeremonyGate(EnclaveClock clock, RequestCheck requests, Sh
     }
 
     // The key as it stands here, or as it came with the call to a node that is to be a holder.
-    private Outcome<KnownKey> Known(CeremonyPlan plan, OpenCeremonyCall call, bool isApproved, VaultState state)
+    private Outcome<KnownKey> Known(CeremonyPlan plan, OpenCeremonyCall call, Hash256 approvedKey, bool isApproved, VaultState state)
     {
         if (state.Keys.Find(plan.Key).Refusal is null)
         {
@@ -279,7 +299,7 @@ internal sealed class CeremonyGate(EnclaveClock clock, RequestCheck requests, Sh
         var voucher = PolicyVoucher.ReadLast(ref reader);
         if (!reader.End("what comes to a new holder", out var refusal))
             return refusal;
-        var history = isApproved ? SharedEvidenceCheck.Accepted(brought, voucher) : evidence.Verify(brought, state, voucher);
+        var history = isApproved ? SharedEvidenceCheck.Accepted(brought, voucher) : evidence.Verify(brought, state, voucher, approvedKey);
         if (!history.Is(out var verified, out refusal))
             return refusal;
         if (verified.Birth.Hash() != plan.Key || version.Version.Hash() != plan.Version)

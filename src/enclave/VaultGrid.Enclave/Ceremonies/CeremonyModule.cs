@@ -61,7 +61,7 @@ internal sealed class CeremonyModule : IEnclaveModule
     // As for a session (SessionModule): what comes of a ceremony is a change of the store, and that entry is waited for.
     private Outcome<CeremonyAnswer> Open(OpenCeremonyCall call, CallContext context)
     {
-        var opened = context.Noted(Table.Open(call, context), _ => CeremonyNotes.Opened(call));
+        var opened = context.Noted(Table.Open(call, context), _ => CeremonyNotes.Opened(call, Table.ApprovalsOf));
 
         // But the answer of an exporter may carry the old key.
         if (!CeremonyPlan.Parse(call.Plan.Span).Is(out var plan, out _) || plan.Kind != CeremonyKind.Import)

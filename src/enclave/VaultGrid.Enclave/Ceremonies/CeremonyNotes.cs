@@ -12,14 +12,14 @@ internal static class CeremonyNotes
             ? new AuditNote("ceremony.withdraw") { Key = stands.Key, Request = stands.Request }
             : null;
 
-    /// <summary>A ceremony was opened.</summary>
-    public static AuditNote? Opened(OpenCeremonyCall call) =>
+    /// <summary>A ceremony was opened, on the approvals that this enclave checked when it began.</summary>
+    public static AuditNote? Opened(OpenCeremonyCall call, Func<Hash256, IReadOnlyList<Approval>> approvalsOf) =>
         CeremonyPlan.Parse(call.Plan.Span).Is(out var plan, out _)
             ? new AuditNote(Open)
             {
                 Key = plan.Key,
                 Request = plan.Request,
-                Approvals = AuditNote.Fingerprints(call.Approvals),
+                Approvals = AuditNote.Fingerprints(approvalsOf(plan.Id)),
                 Subject = $"{plan.Kind} {plan.Id}".ToLowerInvariant(),
             }
             : null;

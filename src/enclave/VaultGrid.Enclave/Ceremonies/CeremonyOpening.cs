@@ -30,6 +30,12 @@ internal sealed record CeremonyOpening(
     /// </summary>
     public bool IsLate { get; init; }
 
+    /// <summary>The approvals that this enclave checked: of a request across sites, its own site's.</summary>
+    public IReadOnlyList<Approval> Approvals { get; init; } = [];
+
+    /// <summary>True if the request or the key is across sites.</summary>
+    public bool IsAcrossSites { get; init; }
+
     /// <summary>What it makes the next version of.</summary>
     public CeremonySubject Subject => new(Plan.Key, Plan.Version, Plan.IsBirth ? Policies.Current.KeyId : null);
 

@@ -39,7 +39,10 @@ internal sealed partial class CeremonyTable
             if (parts.Length == 0 && !_withdrawn.ContainsKey(name))
             {
                 // Only a request that is new here needs room: one that has a ceremony here can always be ended.
-                if (!gate.Check(call.Opening, isApproved: false, state).Is(out _, out refusal))
+                if (
+                    !gate.Check(call.Opening, isApproved: false, state).Is(out _, out refusal)
+                    && !gate.IsKnownToOthers(plan, call.Said, state)
+                )
                     return refusal;
                 MakeRoom();
                 if (_journals.Full() is { } full)

@@ -60,6 +60,13 @@ internal sealed partial class CeremonyTable(
         return live.Status(state, context);
     }
 
+    /// <summary>The approvals that this enclave checked for a ceremony; none if it needed none.</summary>
+    public IReadOnlyList<Approval> ApprovalsOf(Hash256 ceremony)
+    {
+        lock (_gate)
+            return (_ceremonies.GetValueOrDefault(ceremony) as LiveDealing)?.Approvals ?? [];
+    }
+
     /// <summary>Takes one step of a ceremony.</summary>
     public Outcome<CeremonyAnswer> Step(StepCeremonyCall call, CallContext context)
     {
@@ -142,6 +149,14 @@ internal sealed partial class CeremonyTable(
             .FirstOrDefault(opening => opening is not null);
         return binding is not null ? binding : new Refusal(RefusalCode.SessionUnknown, "no ceremony of this key binds this enclave");
     }
+
+    /// <summary>The refresh or resharing of a key that this enclave is bound by; null where there is none.</summary>
+    public LiveDealing? BoundBy(Hash256 key, VaultState state) =>
+        Array.Find(Dealings(state), live => live.Plan.Key == key && live.Binding is not null);
+
+    /// <summary>True where this enclave has voted, or dealt its share, in a ceremony of the request.</summary>
+    public bool IsBoundBy(Hash256 request, VaultState state) =>
+        Dealings(state).Any(live => live.Plan.Request == request && live.Binding is not null);
 
     /// <summary>
     /// A version of a key came into force by another way than its ceremony here, or a key was deleted: what was under way for it is over,

@@ -20,6 +20,7 @@ internal sealed partial class LiveDealing : LiveCeremony
     private readonly CeremonyJournal _journal;
     private readonly DealingMember _member;
     private readonly CeremonyParts _parts;
+    private readonly CeremonyConsents _consents;
     private readonly Hash256 _header;
     private readonly Dictionary<byte, List<VersionVote>> _votes = [];
     private readonly Dictionary<byte, Hash256> _sharesSent = [];
@@ -34,6 +35,7 @@ internal sealed partial class LiveDealing : LiveCeremony
     private bool _hasVoted;
     private bool _hasWithdrawn;
     private bool _isLate;
+    private bool _awaitsConsents;
 
     private LiveDealing(
         CeremonyOpening opening,
@@ -48,10 +50,15 @@ internal sealed partial class LiveDealing : LiveCeremony
     {
         (_opening, _call, _openedAt, _directory, _journal, _member, _parts) = (opening, call, openedAt, directory, journal, member, parts);
         (_header, _isLate) = (opening.Plan.Hash(), opening.IsLate);
+        _consents = new CeremonyConsents(opening, directory);
+        _awaitsConsents = _consents.AreNeeded && !member.HasVotedForList && !member.HasList;
         (_exporter, KeptUntil) = (Exporter.Of(opening, call.Approvals, directory, parts, member), opening.KeptUntil);
     }
 
     public override CeremonySubject Subject => _opening.Subject;
+
+    /// <inheritdoc cref="CeremonyOpening.Approvals"/>
+    public IReadOnlyList<Approval> Approvals => _opening.Approvals;
 
     /// <summary>When it was opened.</summary>
     public DateTimeOffset OpenedAt => _openedAt;
@@ -73,6 +80,9 @@ internal sealed partial class LiveDealing : LiveCeremony
                 return IsLive && IsBound ? _call with { Directory = [] } : null;
         }
     }
+
+    /// <summary>The dealers of the version that was sealed here, for the next coordinator to propose; kept in memory only.</summary>
+    public byte[] SealedDealers { get; private set; } = [];
 
     public override bool IsDone => _certified is not null;
 
@@ -291,6 +301,9 @@ internal sealed partial class LiveDealing : LiveCeremony
                     votes.RemoveAt(0);
                 votes.Add(vote);
                 break;
+            case CeremonyMessageKind.Consent:
+                _consents.Receive(message);
+                break;
             case CeremonyMessageKind.Complaint when !MayOpenShareOf(message.From, state):
                 break;
             default:
@@ -313,13 +326,23 @@ internal sealed partial class LiveDealing : LiveCeremony
     {
         // Who comes late says and keeps nothing before more others than can lie have said something here: an honest one of them found it
         // approved in time.
-        if (_isLate && !_member.IsUnderWay)
+        if (_isLate && !(_consents.AreNeeded ? _consents.IsUnderWay : _member.IsUnderWay))
             return Answer([]);
         (repeat, _isLate) = (repeat || _isLate, false);
+        if (_consents.Give(state.Identity!.Key!) is { } consent)
+            _words.Add(consent);
+        if (_awaitsConsents && !_consents.AreEnough)
+            return Answer(Words(repeat));
+
+        // The commitment was made at the opening, perhaps before a restart, and has been kept back.
+        (repeat, _awaitsConsents) = (repeat || _awaitsConsents, false);
         DealOldShare(state);
         if (_exporter?.Advance(brought, state, context).Refusal is { } unexported)
             return unexported;
+        var wasSealed = _member.Result is not null;
         var said = _member.Advance(DealingMapping.Proposal(Plan, proposal));
+        if (!wasSealed && _member.Result is not null)
+            SealedDealers = [.. proposal.Kind == CeremonyProposalKind.Version ? proposal.Dealers : Plan.Dealers];
         if (_member.Result is not null && _version is null && MakeVersion(state) is { } taken)
             return taken;
         _isVoting |= _version is not null && MayVote();
@@ -334,11 +357,17 @@ internal sealed partial class LiveDealing : LiveCeremony
         AddShares(messages, repeat, state);
         if (_exporter?.Mail(repeat, state) is { } ciphertexts)
             messages.Add(ciphertexts);
-        messages.AddRange(_words.Skip(repeat ? 0 : _told));
-        _told = _words.Count;
+        messages.AddRange(Words(repeat));
         if (_isVoting && Finish(context).Is(out _, out var refusal) is false)
             return refusal;
         return Answer(messages);
+    }
+
+    private CeremonyMessage[] Words(bool repeat)
+    {
+        CeremonyMessage[] words = [.. _words.Skip(repeat ? 0 : _told)];
+        _told = _words.Count;
+        return words;
     }
 
     // An old share is dealt in one resharing of its version: not before as many old and new holders have shown themselves as it takes to
@@ -346,6 +375,8 @@ internal sealed partial class LiveDealing : LiveCeremony
     private void DealOldShare(VaultState state)
     {
         if (Plan.Kind != CeremonyKind.Reshare || _opening.Dealer is null || _member.HasDealt || _member.Result is not null)
+            return;
+        if (!_consents.AreEnough)
             return;
         if (!AreThere(Plan.Receivers, Plan.Faulty, place => _directory.RecipientAt(place, state)))
             return;
@@ -390,6 +421,9 @@ internal sealed partial class LiveDealing : LiveCeremony
     {
         if (_certified is not null)
             return new CeremonyAnswer(CeremonyStage.Done, messages, [], [], _certified, _evidence);
+        if (_awaitsConsents)
+            return new CeremonyAnswer(Stage(), messages, [.. _consents.Missing], [], null, null);
+
         var (dealers, receivers) = _member.Awaited();
         IEnumerable<byte> awaited = _version is not null
             ? Enumerable

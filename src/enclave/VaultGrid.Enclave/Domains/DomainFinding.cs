@@ -43,7 +43,7 @@ internal sealed class DomainFinding(SealedVault vault, CertificateGate certifica
         var newest = held.Newest!.Value;
         return trusts.Find(newest.Hash) is { } found
             ? found
-            : new Refusal(RefusalCode.TrustUnknown, $"the newest Trust of the chain, {newest.Hash}, isn't at hand: bring it");
+            : new Refusal(RefusalCode.TrustUnknown, $"the newest Trust of the lineage, {newest.Hash}, isn't at hand: bring it");
     }
 
     /// <summary>Checks keys whose Trust is known already, of a batch.</summary>
@@ -52,9 +52,9 @@ internal sealed class DomainFinding(SealedVault vault, CertificateGate certifica
         if (held.IsForked(keys.Keys.Trust))
             return Forked();
         if (keys.Keys.First != held.First)
-            return new Refusal(RefusalCode.TrustChain, "the Domain belongs to another chain");
+            return new Refusal(RefusalCode.TrustChain, "the Domain belongs to another lineage");
         if (trusts.Find(keys.Keys.Trust) is not { } trust || !held.Counts(trust))
-            return new Refusal(RefusalCode.TrustUnknown, $"Trust {keys.Keys.Trust} of the chain isn't at hand: bring it");
+            return new Refusal(RefusalCode.TrustUnknown, $"Trust {keys.Keys.Trust} of the lineage isn't at hand: bring it");
         var domain = keys.Under(trust);
         return domain.Check(state.Authorities!).Is(out _, out var refusal) ? Place(domain, state) : refusal;
     }
@@ -64,7 +64,7 @@ internal sealed class DomainFinding(SealedVault vault, CertificateGate certifica
     {
         var state = vault.State;
         if (Held(domain, state) is not { } held)
-            return new Refusal(RefusalCode.TrustUnknown, "this enclave has no wrap key for the chain of this Domain");
+            return new Refusal(RefusalCode.TrustUnknown, "this enclave has no wrap key for the lineage of this Domain");
         if (held.IsForked(domain.Trust.Hash))
             return Forked();
         if (held.Counts(domain.Trust) && trusts.Find(domain.Trust.Hash) is not null)
@@ -84,7 +84,7 @@ internal sealed class DomainFinding(SealedVault vault, CertificateGate certifica
         // One object for all Domains under a Trust, whatever seal each brought: the name covers the body.
         var shared = domain with { Trust = trusts.Find(domain.Trust.Hash) ?? domain.Trust };
         if (Held(domain, state)?.First != domain.Keys.First)
-            return new Refusal(RefusalCode.DomainInvalid, "the Domain names another chain than its Trust is of");
+            return new Refusal(RefusalCode.DomainInvalid, "the Domain names another lineage than its Trust is of");
         return shared.Check(state.Authorities!).Is(out _, out var refusal) ? shared : refusal;
     }
 

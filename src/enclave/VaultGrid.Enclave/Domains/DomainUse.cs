@@ -30,9 +30,9 @@ internal sealed class DomainUse(
             create.Owner.Length > 0
             && !(CertificateIdentity.Parse(create.Owner).Is(out var owner, out _) && owner.Role == CertificateRole.Operator)
         )
-            return new Refusal(RefusalCode.InputMalformed, "the owner of a Domain is an operator, by identity, or nobody");
+            return new Refusal(RefusalCode.InputMalformed, "the owner of a Domain is a Trust operator, by identity, or nobody");
         if (state.Chains.FindByFirst(create.First) is not { } held)
-            return new Refusal(RefusalCode.TrustUnknown, $"no chain that begins with {create.First} is known here: bring it");
+            return new Refusal(RefusalCode.TrustUnknown, $"no lineage that begins with {create.First} is known here: bring it");
         if (!Newest(create.Trust, held).Is(out var newest, out refusal))
             return refusal;
         if (!AdmitHsms(newest, state).Is(out _, out refusal))
@@ -111,7 +111,7 @@ internal sealed class DomainUse(
         if (!standing.Member(state).Is(out _, out var refusal))
             return refusal;
         if (state.Chains.Find(call.Chain) is not { } held)
-            return new Refusal(RefusalCode.TrustUnknown, $"this enclave has no wrap key for the chain {call.Chain}");
+            return new Refusal(RefusalCode.TrustUnknown, $"this enclave has no wrap key for the lineage {call.Chain}");
         if (held.IsRetired)
             return Retired();
         if (!Newest(call.Trust, held).Is(out var newest, out refusal))
@@ -119,7 +119,7 @@ internal sealed class DomainUse(
         if (newest.Body.IndexOf(Signatory.Of(state.Certificate!)) < 0)
             return new Refusal(
                 RefusalCode.TrustSuperseded,
-                "the newest Trust of this chain doesn't name this enclave any more: ask an HSM that it names"
+                "the newest Trust of this lineage doesn't name this enclave any more: ask a node that it names"
             );
         if (!AdmitHsms(newest, state).Is(out _, out refusal))
             return refusal;
@@ -233,13 +233,13 @@ internal sealed class DomainUse(
         if (held.Newest?.Hash == named)
             return finding.Newest(held);
         if (held.IsForked(named))
-            return new Refusal(RefusalCode.TrustForked, "two Trusts were signed in one place of this chain: neither counts");
+            return new Refusal(RefusalCode.TrustForked, "two Trusts were signed in one place of this lineage: neither counts");
         return held.Trusts.Any(trust => trust.Hash == named)
             ? new Refusal(
                 RefusalCode.TrustSuperseded,
                 $"the Trust that the call names is superseded: take Trust {held.Number}, {held.Newest?.Hash}"
             )
-            : new Refusal(RefusalCode.TrustUnknown, $"Trust {named} is not known here: bring the chain");
+            : new Refusal(RefusalCode.TrustUnknown, $"Trust {named} is not known here: bring the lineage");
     }
 
     private Outcome<ReadOnlyMemory<byte>> Sealed(DomainKeys keys, VaultState state)
@@ -289,5 +289,5 @@ internal sealed class DomainUse(
             _ => null,
         };
 
-    private static Refusal Retired() => new(RefusalCode.TrustRetired, "this enclave has retired from the chain and wiped its wrap key");
+    private static Refusal Retired() => new(RefusalCode.TrustRetired, "this enclave has retired from the lineage and wiped its wrap key");
 }

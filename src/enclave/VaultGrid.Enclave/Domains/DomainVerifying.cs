@@ -11,7 +11,7 @@ internal sealed class DomainVerifying(CertificateGate certificates, TrustLearnin
         if (!learning.Parse(call.Before).Is(out var before, out refusal))
             return refusal;
         if (before.Count > 0 && before[0].Body.Id != domain.Trust.Body.Id)
-            return new Refusal(RefusalCode.TrustChain, "the Trusts that came along are of another chain");
+            return new Refusal(RefusalCode.TrustChain, "the Trusts that came along are of another lineage");
 
         if (context.State.Chains.Find(domain.Trust.Body.Id) is null)
             return VerifyAlone(domain, before, context.State);
@@ -26,7 +26,7 @@ internal sealed class DomainVerifying(CertificateGate certificates, TrustLearnin
         if (trusts[0].Hash != domain.Keys.First)
             return new Refusal(
                 RefusalCode.TrustUnknown,
-                "this enclave doesn't keep the Domain's chain: give it whole, from its first Trust"
+                "this enclave doesn't keep the Domain's lineage: give it whole, from its first Trust"
             );
         if (!learning.Learn(trusts, state).Is(out var learned, out var refusal))
             return refusal;

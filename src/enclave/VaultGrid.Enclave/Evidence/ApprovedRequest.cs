@@ -16,6 +16,9 @@ internal sealed class ApprovedRequest(RequestDocument document, ApprovedTransact
     /// <summary>SHA-256 of what replaces the approved transaction; null where nothing does.</summary>
     public Hash256? Instead => replaced is null ? null : replacement;
 
+    /// <summary>The client's call under which a gap is to be filled; null where approvals decide.</summary>
+    public CallDocument? Call => replaced?.Call;
+
     /// <summary>What a request to sign has signed.</summary>
     public SigningSubject Subject =>
         replaced is null ? ((SignRequest)document.Request).Subject : replaced.Subject with { Hash = replacement };
@@ -39,4 +42,10 @@ internal sealed class ApprovedRequest(RequestDocument document, ApprovedTransact
         replaced is null
             ? SubjectReading.Of((SigningSubject.Document)Subject, ((SignRequest)document.Request).Path, bytes, key, accountAt)
             : SubjectReading.OfReplacement(replaced, replacement, bytes, key, accountAt);
+
+    /// <summary>Refuses what a rejected request asks for, unless that is the cancellation of its transaction.</summary>
+    /// <param name="reading">What <see cref="Read"/> gave; null where the request names no document.</param>
+    /// <param name="state">The state now.</param>
+    public Outcome<Done> CheckNotRejected(SigningReading? reading, VaultState state) =>
+        reading is { IsCancellation: true } ? default(Done) : state.Rejected.Check(document);
 }

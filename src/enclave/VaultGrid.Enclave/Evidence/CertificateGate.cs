@@ -16,10 +16,8 @@ internal sealed class CertificateGate(EnclaveClock clock)
         OverdueLists overdue = OverdueLists.Refused
     )
     {
-        // What begins a little later than the host's clock says is judged as of then: whether it counts, and so proves that it is later.
         var begins = certificate.NotBefore;
-        var now = clock.Now;
-        var outcome = ChainVerifier.Verify(certificate, role, authorities, begins > now && begins <= clock.Horizon ? begins : now, overdue);
+        var outcome = ChainVerifier.Verify(certificate, role, authorities, TimeFor(certificate), overdue);
 
         // An overdue list may lack the revocation of a CA, whose word on time would be worth nothing.
         var isCurrent = overdue == OverdueLists.Refused || ChainVerifier.Verify(certificate, role, authorities, begins).Refusal is null;
@@ -46,7 +44,13 @@ internal sealed class CertificateGate(EnclaveClock clock)
 
     /// <summary>A device of any cluster whose certificate counts now.</summary>
     public Outcome<RoleCertificate> AnyDeviceNow(ReadOnlySpan<byte> der, VaultState state) =>
-        Cache.Parse(der).Then(certificate => Now(certificate, CertificateRole.Device, state.Authorities!));
+        Cache.Parse(der).Then(certificate => AnyDeviceNow(certificate, state));
+
+    /// <summary>The same, parsed. Another cluster's CA may be another site's, so its dates don't move this enclave's time.</summary>
+    public Outcome<RoleCertificate> AnyDeviceNow(RoleCertificate certificate, VaultState state) =>
+        certificate.Cluster == state.Node.Cluster
+            ? Now(certificate, CertificateRole.Device, state.Authorities!)
+            : ChainVerifier.Verify(certificate, CertificateRole.Device, state.Authorities!, TimeFor(certificate));
 
     /// <summary>A device of the own cluster whose certificate counted at a record's time.</summary>
     public Outcome<RoleCertificate> DeviceAsOf(ReadOnlySpan<byte> der, VaultState state, DateTimeOffset time) =>
@@ -80,6 +84,10 @@ internal sealed class CertificateGate(EnclaveClock clock)
                 ? $"node {device.Node} is not in the cluster's membership record {state.Membership?.Number ?? 0}"
                 : $"membership record {state.Membership.Number} names another device key for node {device.Node} than {device.Device}"
         );
+
+    // What begins a little later than the host's clock says is judged as of then: whether it counts, and so proves that it is later.
+    private DateTimeOffset TimeFor(RoleCertificate certificate) =>
+        clock.Now is var now && certificate.NotBefore > now && certificate.NotBefore <= clock.Horizon ? certificate.NotBefore : now;
 
     private static Outcome<RoleCertificate> OfCluster(RoleCertificate certificate, VaultState state) =>
         certificate.Cluster == state.Node.Cluster

@@ -19,7 +19,7 @@ internal sealed class EvidenceCheck(RecordCheck records)
         if (!KeyPolicy.Parse(evidence.FirstPolicy.Span).Then(PolicyChain.Start).Is(out var policies, out refusal))
             return refusal;
         if (policies.CurrentHash != birth.Policy || policies.Current.KeyId != birth.KeyId)
-            return Mismatch("the first policy isn't the one that the birth record names");
+            return Mismatch("the first policy isn't the one that the creation record names");
 
         var changes = evidence.Changes;
         if (
@@ -49,7 +49,7 @@ internal sealed class EvidenceCheck(RecordCheck records)
         if (asked == default)
             return Mismatch("the birth's request is for another action");
         if (asked != (birth.KeyId, birth.Kind, birth.Policy) || document.Hash != birth.Request)
-            return Mismatch("the birth record isn't what its request asked for");
+            return Mismatch("the creation record isn't what its request asked for");
         if (!records.Verify(evidence.Birth, document, state.Admins!, state).Is(out var witness, out refusal))
             return refusal;
 

@@ -45,7 +45,7 @@ internal sealed class RecordCheck(CertificateGate certificates)
         PolicyChain policies,
         VaultState state,
         bool ofAnyCluster = false
-    ) => Verify(record, document, policies.InForceAt(document.Request.Policy, record.Time), state, ofAnyCluster);
+    ) => Verify(record, document, policies.InForceAt(document.Request.PolicyAt(state), record.Time), state, ofAnyCluster);
 
     /// <summary>The same under the policy whose quorum has to have approved, or the refusal for not knowing one.</summary>
     public Outcome<RoleCertificate> Verify(
@@ -56,26 +56,34 @@ internal sealed class RecordCheck(CertificateGate certificates)
         bool ofAnyCluster
     )
     {
-        var device = ofAnyCluster
-            ? certificates.AnyDeviceAsOf(record.Witness.Span, state, record.Time)
-            : certificates.DeviceAsOf(record.Witness.Span, state, record.Time);
-        if (!device.Is(out var witness, out var refusal))
-            return refusal;
-        var statement = ApprovedRecord.Statement(record.Request.Span, record.Document.Span, record.Time);
-        if (!witness.Key.VerifiesStatement(statement, record.Signature.Span))
-            return new Refusal(RefusalCode.ApprovalInvalid, $"the signature of {witness} is not over this record");
-        if (!document.CheckTime(record.Time).Is(out _, out refusal))
+        if (!Witness(record, document, state, ofAnyCluster).Is(out var witness, out var refusal))
             return refusal;
         if (!under.Is(out var policy, out refusal))
             return refusal;
 
         var authorities = state.Authorities!;
+        var own = SiteApprovals.Own(document.Request, record.Approvals, policy, certificates.Cache);
         return ApprovalCheck
-            .Check(document, record.Approvals, policy, certificates.Cache, certificate =>
+            .Check(document, own, policy, certificates.Cache, certificate =>
                 ChainVerifier.VerifyAsOf(certificate, CertificateRole.Admin, authorities, record.Time)
             )
             .Is(out _, out refusal)
             ? witness
             : refusal;
+    }
+
+    /// <summary>Witness, its signature and the request's time, without the approvals.</summary>
+    public Outcome<RoleCertificate> Witness(ApprovedRecord record, RequestDocument document, VaultState state, bool ofAnyCluster)
+    {
+        var device = ofAnyCluster
+            ? certificates.AnyDeviceAsOf(record.Witness.Span, state, record.Time)
+            : certificates.DeviceAsOf(record.Witness.Span, state, record.Time);
+        if (!device.Is(out var witness, out var refusal))
+            return refusal;
+
+        var statement = ApprovedRecord.Statement(record.Request.Span, record.Document.Span, record.Time);
+        if (!witness.Key.VerifiesStatement(statement, record.Signature.Span))
+            return new Refusal(RefusalCode.ApprovalInvalid, $"the signature of {witness} is not over this record");
+        return document.CheckTime(record.Time).Then<RoleCertificate>(_ => witness);
     }
 }

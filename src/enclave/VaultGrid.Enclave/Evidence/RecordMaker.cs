@@ -7,11 +7,19 @@ internal sealed class RecordMaker(EnclaveClock clock)
     public DateTimeOffset Now => clock.NowInSeconds;
 
     /// <summary>Signs that a request took effect now.</summary>
-    public ApprovedRecord Make(PerformCall call, ReadOnlyMemory<byte> document, VaultState state)
+    public ApprovedRecord Make(PerformCall call, ReadOnlyMemory<byte> document, VaultState state) =>
+        At(Now, call.Request, call.Approvals, document, state);
+
+    /// <summary>Signs that a request took effect at a time.</summary>
+    public static ApprovedRecord At(
+        DateTimeOffset time,
+        ReadOnlyMemory<byte> request,
+        IReadOnlyList<Approval> approvals,
+        ReadOnlyMemory<byte> document,
+        VaultState state
+    )
     {
-        var time = Now;
-        var statement = ApprovedRecord.Statement(call.Request.Span, document.Span, time);
-        var signature = state.Identity!.Key!.Sign(statement);
-        return new ApprovedRecord(call.Request, call.Approvals, document, time, state.Certificate!.Der, signature);
+        var signature = state.Identity!.Key!.Sign(ApprovedRecord.Statement(request.Span, document.Span, time));
+        return new ApprovedRecord(request, approvals, document, time, state.Certificate!.Der, signature);
     }
 }

@@ -24,9 +24,7 @@ internal sealed class RequestCheck(EnclaveClock clock, CertificateGate certifica
             return refusal;
         if (document.Request is SignRequest && policy.Rules is not null)
             return new Refusal(RefusalCode.PolicyRules, $"'{policy.KeyId}' signs under rules, which can't be asked here");
-        return ApprovalCheck.Check(document, approvals, policy, certificates.Cache, Administrator(state), signatures).Is(out _, out refusal)
-            ? default(Done)
-            : refusal;
+        return CheckQuorum(document, approvals, policy, state, signatures);
     }
 
     /// <summary>The same with those who approved in place of the quorum: the policy's rules say how many it takes.</summary>
@@ -43,13 +41,30 @@ internal sealed class RequestCheck(EnclaveClock clock, CertificateGate certifica
     /// <summary>
     /// The quorum alone, whenever it was that the request took effect elsewhere: under a policy that is, or was, in force here.
     /// </summary>
-    public Outcome<Done> Quorum(RequestDocument document, IReadOnlyList<Approval> approvals, PolicyChain policies, VaultState state)
+    public Outcome<Done> Quorum(RequestDocument document, IReadOnlyList<Approval> approvals, PolicyChain policies, VaultState state) =>
+        policies
+            .InForceAt(document.Request.PolicyAt(state), DateTimeOffset.MinValue)
+            .Then(policy => CheckQuorum(document, approvals, policy, state));
+
+    /// <summary>The approvals that this enclave checks, and so the ones that its audit log names.</summary>
+    public IReadOnlyList<Approval> Own(RequestDocument document, IReadOnlyList<Approval> approvals, VaultState state) =>
+        document.Request.Policies is null ? approvals
+        : state.Admins?.Find(document.Request.PolicyAt(state)) is { } policy
+            ? SiteApprovals.Own(document.Request, approvals, policy, certificates.Cache)
+        : [];
+
+    private Outcome<Done> CheckQuorum(
+        RequestDocument document,
+        IReadOnlyList<Approval> approvals,
+        KeyPolicy policy,
+        VaultState state,
+        StatementVerifier? signatures = null
+    )
     {
-        if (!policies.InForceAt(document.Request.Policy, DateTimeOffset.MinValue).Is(out var policy, out var refusal))
-            return refusal;
-        return ApprovalCheck.Check(document, approvals, policy, certificates.Cache, Administrator(state)).Is(out _, out refusal)
-            ? default(Done)
-            : refusal;
+        var own = SiteApprovals.Own(document.Request, approvals, policy, certificates.Cache);
+        return ApprovalCheck
+            .Check(document, own, policy, certificates.Cache, Administrator(state), signatures)
+            .Then<Done>(_ => default(Done));
     }
 
     private Func<RoleCertificate, Outcome<RoleCertificate>> Administrator(VaultState state) =>
@@ -61,7 +76,11 @@ internal sealed class RequestCheck(EnclaveClock clock, CertificateGate certifica
             return refusal;
         if (!document.CheckTime(clock.Now).Is(out _, out refusal))
             return refusal;
-        if (!policies.InForce(document.Request.Policy).Is(out var policy, out refusal))
+
+        // For a signature this is asked once the transaction is read: see ApprovedRequest.CheckNotRejected.
+        if (document.Request is not SignRequest && state.Rejected.Check(document).Refusal is { } rejected)
+            return rejected;
+        if (!policies.InForce(document.Request.PolicyAt(state)).Is(out var policy, out refusal))
             return refusal;
         return Revocations(document.Request, state).Is(out _, out refusal) ? policy : refusal;
     }

@@ -14,7 +14,13 @@ internal sealed class SharedEvidenceCheck(CertificateGate certificates, RecordCh
     /// <summary>
     /// The evidence, whichever cluster's devices were the witnesses: the birth, and the policies from the first on or from a voucher's.
     /// </summary>
-    public Outcome<SharedHistory> Verify(KeyEvidence evidence, VaultState state, PolicyVoucher? voucher = null)
+    /// <param name="evidence">The evidence.</param>
+    /// <param name="state">Authorities and administrators.</param>
+    /// <param name="voucher">Stands for the handovers that it has dropped, or null.</param>
+    /// <param name="approvedKey">
+    /// The key hash in a request that this site approved, or null. It stands for the creation's approvals where those are other sites'.
+    /// </param>
+    public Outcome<SharedHistory> Verify(KeyEvidence evidence, VaultState state, PolicyVoucher? voucher = null, Hash256? approvedKey = null)
     {
         if (!RequestDocument.Parse(evidence.Birth.Request.Span).Is(out var document, out var refusal))
             return refusal;
@@ -28,19 +34,20 @@ internal sealed class SharedEvidenceCheck(CertificateGate certificates, RecordCh
             || document.Hash != birth.Request
             || !HasOrigin(birth, document.Request as ImportKeyRequest)
         )
-            return Mismatch("the birth record isn't what its request asked for");
-        if (
-            !records
-                .Verify(OfAdministrators(evidence.Birth, document, state), document, state.Admins!, state, ofAnyCluster: true)
-                .Is(out var witness, out refusal)
-        )
+            return Mismatch("the creation record isn't what its request asked for");
+        var isOfOtherSites = document.Request.Policies is not null || !state.Admins!.Knows(document.Request.Policy);
+        var witnessed =
+            isOfOtherSites && approvedKey == birth.Hash()
+                ? records.Witness(evidence.Birth, document, state, ofAnyCluster: true)
+                : records.Verify(OfAdministrators(evidence.Birth, document, state), document, state.Admins!, state, ofAnyCluster: true);
+        if (!witnessed.Is(out var witness, out refusal))
             return refusal;
         if (witness.Identity.Node is not { } node || !request.Holders.Contains(node))
             return Mismatch("its witness was none of the nodes that generated the key");
         if (!KeyPolicy.Parse(evidence.FirstPolicy.Span).Then(PolicyChain.Start).Is(out var policies, out refusal))
             return refusal;
         if (policies.CurrentHash != birth.Policy || policies.Current.KeyId != birth.KeyId)
-            return Mismatch("the first policy isn't the one that the birth record names");
+            return Mismatch("the first policy isn't the one that the creation record names");
 
         Refusal? unvouched = null;
         if (voucher is not null && VoucherCheck.Vouched(voucher, evidence.Changes, birth).Is(out var changes, out unvouched))
@@ -69,7 +76,9 @@ internal sealed class SharedEvidenceCheck(CertificateGate certificates, RecordCh
             || Voters(certified, state).Any(state.Devices.Contains);
     }
 
-    /// <summary>What <see cref="Verify(KeyEvidence, VaultState, PolicyVoucher)"/> gave for evidence that it has accepted before.</summary>
+    /// <summary>
+    /// What <see cref="Verify(KeyEvidence, VaultState, PolicyVoucher, Hash256?)"/> gave for evidence that it has accepted before.
+    /// </summary>
     public static Outcome<SharedHistory> Accepted(KeyEvidence evidence, PolicyVoucher? voucher) =>
         BirthRecord
             .Parse(evidence.Birth.Document.Span)
@@ -82,8 +91,9 @@ internal sealed class SharedEvidenceCheck(CertificateGate certificates, RecordCh
 
     /// <summary>A version: its public side belongs to the key, and a quorum of its holders voted for it.</summary>
     /// <remarks>
-    /// A lost holder can't vote again, so up to f votes may be of devices that are revoked or have expired since: whoever has their keys
-    /// can do what a faulty holder can. A quorum is at least 2f + 1, so more than f voters still have certificates that count.
+    /// A lost holder can't vote again, so up to f votes may be of devices that are revoked or have expired since, or whose CA's list is
+    /// overdue: whoever has their keys can do what a faulty holder can. A quorum is at least 2f + 1, so more than f voters still have
+    /// certificates that count.
     /// </remarks>
     /// <returns>The public side; <c>session.mismatch</c>.</returns>
     public Outcome<SharedKey> Verify(CertifiedVersion certified, BirthRecord birth, VaultState state)
@@ -152,10 +162,11 @@ internal sealed class SharedEvidenceCheck(CertificateGate certificates, RecordCh
             var holder = holders[vote.Share - 1];
             if (standing.Contains(holder) || !certificates.Cache.Parse(vote.Certificate.Span).Is(out var device, out _))
                 continue;
-            var voters = certificates.Now(device, CertificateRole.Device, state.Authorities!).Refusal?.Code switch
+            var voters = certificates.AnyDeviceNow(device, state).Refusal?.Code switch
             {
                 null => standing,
                 RefusalCode.CertificateRevoked or RefusalCode.CertificateExpired => lapsed,
+                RefusalCode.RevocationsOverdue or RefusalCode.RevocationsMissing => lapsed,
                 _ => null,
             };
             if (

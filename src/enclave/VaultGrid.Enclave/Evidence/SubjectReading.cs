@@ -55,7 +55,7 @@ internal static class SubjectReading
         return reading;
     }
 
-    /// <summary>The same for what replaces an approved transaction: it may do nothing else, for no more than the approved fee.</summary>
+    /// <summary>The same for what replaces an approved transaction, or fills a gap below it, within the approved fee.</summary>
     /// <param name="approved">The transaction that was approved.</param>
     /// <param name="hash">What the replacement is named by.</param>
     /// <param name="document">The replacement.</param>
@@ -74,6 +74,11 @@ internal static class SubjectReading
             return refusal;
         if (!Of(approved.Subject with { Hash = hash }, path, document, key, accountAt).Is(out var next, out refusal))
             return refusal;
-        return accountAt(path).Then(account => Replacement.Check(approved, first, document.Span, next, account.PublicKey));
+        return accountAt(path)
+            .Then(account =>
+                approved.FillsGap
+                    ? GapFilling.Check(approved, first, document.Span, next, account.PublicKey)
+                    : Replacement.Check(approved, first, document.Span, next, account.PublicKey)
+            );
     }
 }

@@ -57,7 +57,7 @@ internal sealed class KeyDeletion(Standing standing, RequestCheck requests, Reco
         if (birth.Hash() != request.Key || birth.Kind.Custody() != (isJoint ? KeyCustody.Dealt : KeyCustody.Copied))
             return new Refusal(
                 RefusalCode.InputMalformed,
-                "the birth record beside a deletion is not that of the key that it names, or not of one that these clusters hold"
+                "the creation record beside a deletion is not that of the key that it names, or not of one that these clusters hold"
             );
         if (!records.Verify(record, document, state.Admins!, state, ofAnyCluster: isJoint).Is(out var witness, out refusal))
             return refusal;

@@ -48,6 +48,10 @@ internal static partial class Posix
     [LibraryImport(Library, EntryPoint = "setenv", StringMarshalling = StringMarshalling.Utf8, SetLastError = true)]
     internal static partial int SetVariable(string name, string value, int overwrite);
 
+    // int statx(int dirfd, const char *pathname, int flags, unsigned int mask, struct statx *statxbuf); 0 = done
+    [LibraryImport(Library, EntryPoint = "statx", StringMarshalling = StringMarshalling.Utf8)]
+    internal static partial int Statx(int directory, string path, int flags, uint mask, Span<byte> status);
+
     // int open(const char *pathname, int flags); -1 = failed
     [LibraryImport(Library, EntryPoint = "open", StringMarshalling = StringMarshalling.Utf8, SetLastError = true)]
     internal static partial int Open(string path, int flags);

@@ -46,7 +46,8 @@ internal static class PhaseTable
                     or BindingCeremony
                     or WithdrawCeremony
             ) => true,
-            (Member, DescribeShare or LearnVersion or Vouch or BackupShare or VerifyBackup or Aggregate or Evaluate) => true,
+            (Member, DescribeShare or DescribeHolding or LearnVersion or Vouch or BackupShare or VerifyBackup or Aggregate or Evaluate) =>
+                true,
             (
                 Member,
                 EnclaveCallKind.SessionKey
@@ -67,6 +68,7 @@ internal static class PhaseTable
             (Retired, AuditEntries) => true,
             (Member, AuditCheckpoint or AuditMerged) => true,
             (Certified or Member or Held, Witness or Witnesses) => true,
+            (Certified or Member or Held, Reject or Rejected) => true,
             _ => false,
         };
 

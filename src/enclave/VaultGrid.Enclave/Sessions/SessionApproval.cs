@@ -95,7 +95,11 @@ internal sealed class SessionApproval(RequestCheck requests, CallGate calls, Rul
             return refusal;
         if (wish.Subject is not SigningSubject.Document && !key.Policies.Current.CheckUse(wish.Algorithm, wish.Path).Is(out _, out refusal))
             return refusal;
-        return wish.Read(key).Then<CheckedWish>(reading => new CheckedWish(wish, reading.Message, reading.Meaning, asker));
+        if (!wish.Read(key).Is(out var reading, out refusal))
+            return refusal;
+        if (wish.Request?.CheckNotRejected(reading.Meaning, state).Refusal is { } rejected)
+            return rejected;
+        return new CheckedWish(wish, reading.Message, reading.Meaning, asker);
     }
 
     private Outcome<RuleAsker> Approved(
@@ -124,7 +128,7 @@ internal sealed class SessionApproval(RequestCheck requests, CallGate calls, Rul
         if (approvals.Count > 0)
             return new Refusal(RefusalCode.CallInvalid, "a call comes without approvals");
         if (wish.Subject is SigningSubject.Document)
-            return calls.Asker(call, key, state);
+            return calls.Asker(call, key, state, fillsGap: wish.Request is not null);
         return calls
             .Authorise(call.Call, call.Parameters.Span, state, (body, caller) => KeyCalls.Permit(body, caller, key, SignParameters.Action))
             .Then<RuleAsker>(_ => new RuleAsker(wish.Hash, []));

@@ -217,7 +217,7 @@ internal sealed class SessionTable(
                 $"what {string.Join(", ", cast.Others)} sent failed checks too often: administrators have to look into it"
             );
         if (Shareholders.Impostor(key, cast.Peers, state) is { } impostor)
-            return new Refusal(RefusalCode.SessionMismatch, $"another device of node {impostor.Node} holds the share of this key");
+            return new Refusal(RefusalCode.SessionMismatch, $"another device key of node {impostor.Node} holds the share of this key");
         if (state.NamesDevices && key.Material is DealtShare dealt)
         {
             if (!dealt.SessionProof(header).Is(out var proof, out refusal))

@@ -15,7 +15,7 @@ internal sealed record SessionWish(SigningSubject Subject, SigningAlgorithm Algo
     /// <summary>What a session's plan names it by: SHA-256 of all its bytes.</summary>
     public Hash256 Hash { get; private init; }
 
-    /// <summary>The request; null for a call.</summary>
+    /// <summary>The request; null for a call, unless a gap is filled under it.</summary>
     public ApprovedRequest? Request { get; private init; }
 
     /// <summary>The call; null for a request.</summary>
@@ -60,7 +60,7 @@ internal sealed record SessionWish(SigningSubject Subject, SigningAlgorithm Algo
         if (!ApprovedRequest.Parse(bytes).Is(out var approved, out var refusal))
             return refusal;
         return approved.Document.Request is SignRequest request
-            ? new SessionWish(approved.Subject, request.Algorithm, request.Path) { Request = approved }
+            ? new SessionWish(approved.Subject, request.Algorithm, request.Path) { Request = approved, Call = approved.Call }
             : new Refusal(RefusalCode.RequestAction, $"a session signs; it does not carry out '{approved.Document.Request.Action}'");
     }
 

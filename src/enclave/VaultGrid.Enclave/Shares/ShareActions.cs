@@ -35,10 +35,10 @@ internal sealed class ShareActions(
         if (holder.Device != request.Replaces && holder.Device != request.Device)
             return new Refusal(
                 RefusalCode.StateConflict,
-                $"the request replaces another device of {request.Node} than the one that holds the share"
+                $"the request replaces another device key of {request.Node} than the one that holds the share"
             );
         if (request.Node == state.Node && state.Identity!.KeyHash != request.Device)
-            return new Refusal(RefusalCode.NodeForeign, "the request means another device than this one");
+            return new Refusal(RefusalCode.NodeForeign, "the request means another device key than this one");
         var next = key.With(part.WithDevice(new KeyHolder(request.Node, request.Device), state.Node, record));
         return new Step<Performed>(state with { Keys = state.Keys.With(next) }, new Performed.Recorded(record), () =>
             endSessions(key.Hash)
@@ -110,6 +110,11 @@ internal sealed class ShareActions(
         var (key, part) = found;
         if (call.Document.IsEmpty)
             return (key, part, records.Make(call, default, state));
-        return others.Check(document, call, part, state).Is(out var record, out refusal) ? (key, part, record) : refusal;
+        if (!others.Check(document, call, part, state).Is(out var record, out refusal))
+            return refusal;
+
+        // Helpers of a repair count the holders that signed for their own sites.
+        var isAcrossSites = key.IsAcrossSites(state) || document.Request.Policies is not null;
+        return (key, part, isAcrossSites ? RecordMaker.At(record.Time, call.Request, call.Approvals, default, state) : record);
     }
 }

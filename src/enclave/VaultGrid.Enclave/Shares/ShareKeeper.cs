@@ -28,7 +28,11 @@ internal sealed class ShareKeeper(EnclaveClock clock, Action<Hash256> endSession
         context.Change<KeyEvidence>(state =>
         {
             var name = $"{birth.KeyId} version {certified.Version.Number}";
-            Share Part(Share? before) => Share.Of(certified, share.Key, birth.Kind, state.Self, share.Clone(), clock.NowInSeconds, before);
+            var resharing = opening is { Plan.Kind: CeremonyKind.Reshare, IsAcrossSites: true }
+                ? RecordMaker.At(openedAt, call.Request, call.Approvals, default, state)
+                : null;
+            Share Part(Share? before) =>
+                Share.Of(certified, share.Key, birth.Kind, state.Self, share.Clone(), clock.NowInSeconds, before).WithResharing(resharing);
             if (!opening.Plan.IsBirth && state.Keys.Find(opening.Plan.Key).Is(out var known, out _))
             {
                 // The key may have been told to this enclave since the opening, with other policies than came with that.
@@ -41,9 +45,7 @@ internal sealed class ShareKeeper(EnclaveClock clock, Action<Hash256> endSession
             if (opening.Evidence is { } brought)
                 return Step(new VaultKey(brought, birth, opening.Policies, Part(null)), state, null, name);
 
-            var document = birth.ToUtf8();
-            var signature = state.Identity!.Key!.Sign(ApprovedRecord.Statement(call.Request.Span, document, openedAt));
-            var record = new ApprovedRecord(call.Request, call.Approvals, document, openedAt, state.Certificate!.Der, signature);
+            var record = RecordMaker.At(openedAt, call.Request, call.Approvals, birth.ToUtf8(), state);
             return Step(new VaultKey(new KeyEvidence(record, call.Document, []), birth, opening.Policies, Part(null)), state, null, name);
         });
 
@@ -51,7 +53,13 @@ internal sealed class ShareKeeper(EnclaveClock clock, Action<Hash256> endSession
     /// A version came into force that this enclave took no share of: its older share is destroyed, and its own is to be repaired, or it is
     /// no holder any more.
     /// </summary>
-    public Outcome<Done> Learn(VaultKey key, CertifiedVersion certified, SharedKey version, CallContext context) =>
+    public Outcome<Done> Learn(
+        VaultKey key,
+        CertifiedVersion certified,
+        SharedKey version,
+        ApprovedRecord? resharing,
+        CallContext context
+    ) =>
         context.Change<Done>(state =>
         {
             if (!state.Keys.Find(key.Hash).Is(out var known, out var refusal))
@@ -61,7 +69,7 @@ internal sealed class ShareKeeper(EnclaveClock clock, Action<Hash256> endSession
                 || before.VersionHash != ((Share)key.Material).VersionHash
             )
                 return new Refusal(RefusalCode.StateConflict, $"another version of '{known.Birth.KeyId}' came into force meanwhile");
-            var part = Share.Of(certified, version, key.Birth.Kind, state.Self, null, clock.NowInSeconds, before);
+            var part = Share.Of(certified, version, key.Birth.Kind, state.Self, null, clock.NowInSeconds, before).WithResharing(resharing);
             var step = Step(known.With(part), state, before, $"{key.Birth.KeyId} version {certified.Version.Number} learned");
             return new Step<Done>(step.Next, default, step.After, step.Note);
         });
@@ -101,13 +109,14 @@ internal sealed class ShareKeeper(EnclaveClock clock, Action<Hash256> endSession
         PolicyChain policies,
         CertifiedVersion certified,
         SharedKey version,
+        ApprovedRecord? resharing,
         CallContext context
     ) =>
         context.Change<Done>(state =>
         {
             if (!Births.Room(birth.KeyId, state).Is(out _, out var refusal))
                 return refusal;
-            var part = Share.Of(certified, version, birth.Kind, state.Self, null, clock.NowInSeconds);
+            var part = Share.Of(certified, version, birth.Kind, state.Self, null, clock.NowInSeconds).WithResharing(resharing);
             var step = Step(
                 new VaultKey(evidence, birth, policies, part),
                 state,

@@ -4,6 +4,7 @@ namespace VaultGrid.Enclave;
 internal sealed class ShareModule : IEnclaveModule
 {
     private readonly ShareUse _shares;
+    private readonly Holdings _holdings;
     private readonly ShareBackups _backups;
     private readonly DiseUse _dise;
 
@@ -21,6 +22,7 @@ internal sealed class ShareModule : IEnclaveModule
             ceremonies.Keeper,
             ceremonies.Table
         );
+        _holdings = new Holdings(services.Standing, ceremonies.Table);
         _backups = new ShareBackups(services.Standing, new BackupSealing(services.Certificates));
         _dise = new DiseUse(services.Standing, services.Calls);
         Actions = new ShareActions(
@@ -43,6 +45,12 @@ internal sealed class ShareModule : IEnclaveModule
             EnclaveCallKind.DescribeShare,
             DescribeShareCall.Read,
             (call, context) => _shares.Describe(call, context.State),
+            SignedStatement.Write
+        );
+        calls.Add(
+            EnclaveCallKind.DescribeHolding,
+            DescribeHoldingCall.Read,
+            (call, context) => _holdings.Describe(call, context.State),
             SignedStatement.Write
         );
         calls.Add(EnclaveCallKind.LearnVersion, LearnVersionCall.Read, _shares.Learn);

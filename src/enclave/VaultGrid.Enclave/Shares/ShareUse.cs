@@ -14,6 +14,8 @@ internal sealed class ShareUse(
     CeremonyTable table
 )
 {
+    private readonly ApprovedHolders _approved = new(requests, evidence);
+
     /// <summary>The statement about this enclave's share.</summary>
     public Outcome<SignedStatement> Describe(DescribeShareCall call, VaultState state)
     {
@@ -88,9 +90,10 @@ internal sealed class ShareUse(
             return refusal;
         if (!IsVouchedFor(call.Certified, part, state) && !Follows(call, key, part, state).Is(out _, out refusal))
             return refusal;
-        if (!part.IsHeld && !MayBecomeHolder(call, key.Evidence, state).Is(out _, out refusal))
+        var beside = _approved.Beside(call, state);
+        if (!part.IsHeld && !MayHoldAgain(call, key, part, beside, state).Is(out _, out refusal))
             return refusal;
-        if (!keeper.Learn(key, call.Certified, shared, context).Is(out _, out refusal))
+        if (!keeper.Learn(key, call.Certified, shared, ResharingOf(call, beside, state), context).Is(out _, out refusal))
             return refusal;
         table.EndOver();
         return default(Done);
@@ -103,16 +106,44 @@ internal sealed class ShareUse(
 
     private Outcome<Done> Add(LearnVersionCall call, KeyEvidence brought, VaultState state, CallContext context)
     {
-        if (!evidence.Verify(brought, state, call.Voucher).Is(out var verified, out var refusal))
+        var beside = _approved.Beside(call, state);
+        if (!evidence.Verify(brought, state, call.Voucher, beside?.Request.ExistingKey()).Is(out var verified, out var refusal))
             return refusal;
         if (!evidence.Verify(call.Certified, verified.Birth, state).Is(out var shared, out refusal))
             return refusal;
-        if (!MayBecomeHolder(call, verified.Evidence, state).Is(out _, out refusal))
+        var isApproved = ApprovedHolders.AreNeeded(verified.Evidence, call.Certified.Version, beside, state)
+            ? _approved.Check(call.Certified, verified.Evidence, beside, state)
+            : MayBecomeHolder(call, verified.Evidence, state);
+        if (!isApproved.Is(out _, out refusal))
             return refusal;
-        if (!keeper.Add(verified.Evidence, verified.Birth, verified.Policies, call.Certified, shared, context).Is(out _, out refusal))
+
+        var resharing = ResharingOf(call, beside, state);
+        if (
+            !keeper
+                .Add(verified.Evidence, verified.Birth, verified.Policies, call.Certified, shared, resharing, context)
+                .Is(out _, out refusal)
+        )
             return refusal;
         table.EndOver();
         return default(Done);
+    }
+
+    private ApprovedRecord? ResharingOf(LearnVersionCall call, RequestDocument? beside, VaultState state) =>
+        beside?.Request.Policies is not null && ApprovedHolders.IsResharingTo(call.Certified.Version, beside)
+            ? RecordMaker.At(clock.NowInSeconds, call.Request, call.Approvals, default, state)
+            : null;
+
+    // Known holders vouch for the version. But other sites can't give this node a place that it didn't have.
+    private Outcome<Done> MayHoldAgain(LearnVersionCall call, VaultKey key, Share part, RequestDocument? beside, VaultState state)
+    {
+        if (!key.IsAcrossSites(state))
+            return MayBecomeHolder(call, key.Evidence, state);
+
+        var version = call.Certified.Version;
+        var isNew = version.Holders.Any(IsThisNode) && !part.Holders.Any(IsThisNode);
+        return !isNew || ApprovedHolders.IsResharingTo(version, beside) ? default(Done) : ApprovedHolders.NotApproved(version);
+
+        bool IsThisNode(KeyHolder holder) => holder.Node == state.Node;
     }
 
     // A version that doesn't list this device gives it nothing until an approved repair-share, which names the key.
@@ -128,7 +159,7 @@ internal sealed class ShareUse(
             ? requests.Quorum(document, call.Approvals, state.Admins!, state)
             : new Refusal(
                 RefusalCode.NodeNotMember,
-                "no named device witnessed the key's birth or voted for this version: reshare the key"
+                "no named node witnessed the key's creation or voted for this version: reshare the key"
             );
     }
 

@@ -51,14 +51,14 @@ internal sealed class ChainKeys(EnclaveClock clock, Standing standing, MasterKey
         if (state.Chains.Find(call.Chain) is not { Newest: { } newest } held)
             return new Refusal(
                 RefusalCode.TrustUnknown,
-                $"no Trust of the chain {call.Chain} is known here: bring the one that doesn't name this enclave any more"
+                $"no Trust of the lineage {call.Chain} is known here: bring the one that doesn't name this enclave any more"
             );
         if (held.IsRetired)
             return new Step<ReadOnlyMemory<byte>>(state, held.Retirement);
         if (newest.IsNamed)
             return new Refusal(
                 RefusalCode.StateConflict,
-                $"Trust {held.Number}, the newest known of the chain, names this enclave: its operators must remove it first"
+                $"Trust {held.Number}, the newest known of the lineage, names this enclave: its operators must remove it first"
             );
         if (!standing.Certified(state).Is(out _, out var refusal))
             return refusal;
@@ -86,10 +86,10 @@ internal sealed class ChainKeys(EnclaveClock clock, Standing standing, MasterKey
     private static Outcome<Step<ReadOnlyMemory<byte>>> Known(HeldChain held, WrapKeyKind kind, VaultState state)
     {
         if (held.IsRetired)
-            return new Refusal(RefusalCode.TrustRetired, "this enclave has retired from the chain for good");
+            return new Refusal(RefusalCode.TrustRetired, "this enclave has retired from the lineage for good");
         return held.WrapKey.Kind == kind
             ? new Step<ReadOnlyMemory<byte>>(state, Entry(held, state))
-            : new Refusal(RefusalCode.StateConflict, $"this enclave's wrap key for the chain is of the kind {held.WrapKey.Kind}");
+            : new Refusal(RefusalCode.StateConflict, $"this enclave's wrap key for the lineage is of the kind {held.WrapKey.Kind}");
     }
 
     private static ReadOnlyMemory<byte> Entry(HeldChain held, VaultState state) =>
@@ -106,7 +106,7 @@ internal sealed class ChainKeys(EnclaveClock clock, Standing standing, MasterKey
             ? (chains.Without(unused), unused)
             : new Refusal(
                 RefusalCode.EnclaveBusy,
-                $"this enclave has wrap keys for {EnclaveLimits.Chains} chains; one that no Trust names gives way after {Patience.Days} days"
+                $"this enclave has wrap keys for {EnclaveLimits.Chains} lineages; one that no Trust names gives way after {Patience.Days} days"
             );
     }
 }

@@ -26,7 +26,7 @@ internal sealed class TrustLearning(
             if (!Trust.Parse(document.Span, certificates.Cache).Is(out var trust, out var refusal))
                 return refusal;
             if (trusts.Count > 0 && trust.Body.Id != trusts[0].Body.Id)
-                return new Refusal(RefusalCode.TrustChain, "Trusts of two chains in one call");
+                return new Refusal(RefusalCode.TrustChain, "Trusts of two lineages in one call");
             trusts.Add(trust);
         }
 
@@ -123,12 +123,12 @@ internal sealed class TrustLearning(
         if (trust.Body.Number > held.Number + 1)
             return new Refusal(
                 RefusalCode.TrustUnknown,
-                $"Trust {trust.Body.Number} of the chain came, and this enclave knows it up to {held.Number}: bring those between"
+                $"Trust {trust.Body.Number} of the lineage came, and this enclave knows it up to {held.Number}: bring those between"
             );
         if (held.Trusts[(int)trust.Body.Number - 2].Hash != named)
             return new Refusal(
                 RefusalCode.TrustChain,
-                $"Trust {trust.Body.Number} names another predecessor than Trust {trust.Body.Number - 1} of the chain"
+                $"Trust {trust.Body.Number} names another predecessor than Trust {trust.Body.Number - 1} of the lineage"
             );
         return (brought.GetValueOrDefault(named) ?? library.Find(named)) is { } found
             ? found
@@ -153,10 +153,10 @@ internal sealed class TrustLearning(
         if (number == 1 && held.First is { } first)
             return new Refusal(
                 RefusalCode.TrustChain,
-                $"the chain of this id that is known here begins with {first}, not with {trust.Hash}"
+                $"the lineage of this id that is known here begins with {first}, not with {trust.Hash}"
             );
         if (number > EnclaveLimits.Records)
-            return new Refusal(RefusalCode.InputTooLarge, $"a chain has at most {EnclaveLimits.Records} Trusts: begin a new one");
+            return new Refusal(RefusalCode.InputTooLarge, $"a lineage has at most {EnclaveLimits.Records} Trusts: begin a new one");
 
         Trust? before = null;
         if (Predecessor(trust, held, brought) is { } predecessor && !predecessor.Is(out before, out var refusal))
@@ -187,6 +187,6 @@ internal sealed class TrustLearning(
     private static Refusal Forked() =>
         new(
             RefusalCode.TrustForked,
-            "two Trusts were signed in one place of this chain: neither counts; begin a new chain and find out who signed both"
+            "two Trusts were signed in one place of this lineage: neither counts; begin a new lineage and find out who signed both"
         );
 }

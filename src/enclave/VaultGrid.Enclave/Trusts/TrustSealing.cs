@@ -74,7 +74,7 @@ internal sealed class TrustSealing(
         if (!CheckPlace(trust, held).Is(out _, out refusal))
             return refusal;
         if (!held.IsNamedIn(body, self))
-            return new Refusal(RefusalCode.StateConflict, "the Trust names another wrap key for this enclave than it has for the chain");
+            return new Refusal(RefusalCode.StateConflict, "the Trust names another wrap key for this enclave than it has for the lineage");
 
         Trust? predecessor = null;
         if (
@@ -109,20 +109,20 @@ internal sealed class TrustSealing(
     private static Outcome<Done> CheckPlace(Trust trust, HeldChain held)
     {
         if (held.IsRetired)
-            return new Refusal(RefusalCode.TrustRetired, "this enclave has retired from the chain for good");
+            return new Refusal(RefusalCode.TrustRetired, "this enclave has retired from the lineage for good");
         if (held.Counts(trust))
             return default(Done);
         var number = trust.Body.Number;
         if (held.Fork is not null && number > held.Number)
-            return new Refusal(RefusalCode.TrustForked, "two Trusts were signed behind this chain's newest: it has ended");
+            return new Refusal(RefusalCode.TrustForked, "two Trusts were signed behind this lineage's newest: it has ended");
         if (number <= held.Number)
             return new Refusal(
                 RefusalCode.StateConflict,
-                $"this enclave knows another Trust {number} of the chain: it seals one successor of each"
+                $"this enclave knows another Trust {number} of the lineage: it seals one successor of each"
             );
         return number <= EnclaveLimits.Records
             ? default(Done)
-            : new Refusal(RefusalCode.InputTooLarge, $"a chain has at most {EnclaveLimits.Records} Trusts: begin a new one");
+            : new Refusal(RefusalCode.InputTooLarge, $"a lineage has at most {EnclaveLimits.Records} Trusts: begin a new one");
     }
 
     // What isn't a retirement of an HSM that this Trust names says nothing about it.

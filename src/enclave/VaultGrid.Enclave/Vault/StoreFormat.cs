@@ -63,5 +63,6 @@ internal static class StoreFormat
         || !state.Chains.IsEmpty
         || !state.Limits.IsEmpty
         || !state.Waiting.IsEmpty
+        || !state.Rejected.IsEmpty
         || !state.Deleted.IsEmpty;
 }

@@ -53,6 +53,9 @@ internal sealed class StoreSections
 
         /// <summary><see cref="WaitingRequests"/>.</summary>
         Waiting = 4,
+
+        /// <summary><see cref="RejectedRequests"/>.</summary>
+        Rejected = 5,
     }
 
     /// <summary>Adds a section; an empty one is none.</summary>

@@ -44,6 +44,7 @@ internal static class StoreStep
             Alarms = before.Alarms,
             Witnessed = before.Witnessed,
             Waiting = before.Waiting,
+            Rejected = before.Rejected,
             Audit = before.Audit,
             VersionedPart = before.VersionedPart,
             IsHeld = before.IsHeld,

@@ -44,7 +44,7 @@ internal sealed class StoredSecrets : IDisposable
         foreach (var chain in state.Chains.All.Where(chain => !chain.IsRetired))
         {
             if (!chain.Key!.TryTake(out var key))
-                throw new InvalidOperationException("A chain's wrap key is gone while the chain is held.");
+                throw new InvalidOperationException("A lineage's wrap key is gone while the lineage is held.");
             using (key)
                 Append(to, ChainKeyKind, chain.WrapKey.Hash, key.Value.Stored);
         }
@@ -120,7 +120,7 @@ internal sealed class StoredSecrets : IDisposable
     public Outcome<ChainKey> Chain(WrapPublicKey wrapKey) =>
         _entries.Remove((ChainKeyKind, wrapKey.Hash), out var stored)
             ? ChainKey.Open(stored, wrapKey)
-            : Refused("no wrap key for a chain of Trusts");
+            : Refused("no wrap key for a lineage of Trusts");
 
     /// <summary>Wipes what nobody asked for.</summary>
     public void Dispose()

@@ -17,6 +17,7 @@ internal static class UnversionedPart
             .With(StoreSections.Unversioned.Audit, state.Audit.ToBytes())
             .With(StoreSections.Unversioned.Witnesses, state.Witnessed.ToBytes())
             .With(StoreSections.Unversioned.Waiting, state.Waiting.ToBytes())
+            .With(StoreSections.Unversioned.Rejected, state.Rejected.ToBytes())
             .Write(writer);
         return writer.ToArray();
     }
@@ -42,6 +43,17 @@ internal static class UnversionedPart
             return refusal;
         if (!WaitingRequests.Parse(sections[StoreSections.Unversioned.Waiting].Span).Is(out var waiting, out refusal))
             return refusal;
-        return state with { Alarms = alarms, Audit = audit, Witnessed = witnessed, Waiting = waiting };
+        return RejectedRequests
+            .Parse(sections[StoreSections.Unversioned.Rejected].Span)
+            .Then<VaultState>(rejected =>
+                state with
+                {
+                    Alarms = alarms,
+                    Audit = audit,
+                    Witnessed = witnessed,
+                    Waiting = waiting,
+                    Rejected = rejected,
+                }
+            );
     }
 }

@@ -76,6 +76,11 @@ internal sealed record VaultState
     /// <summary>Approved requests that wait for a permit's delay; outside the versioned part.</summary>
     public WaitingRequests Waiting { get; init; } = WaitingRequests.None;
 
+    /// <summary>
+    /// The requests that administrators have rejected. Outside the versioned part: no missing witness holds up a rejection.
+    /// </summary>
+    public RejectedRequests Rejected { get; init; } = RejectedRequests.None;
+
     /// <summary>Alarms about other nodes; outside the versioned part.</summary>
     public AlarmCounters Alarms { get; init; } = AlarmCounters.None;
 

@@ -43,7 +43,7 @@ internal abstract class ClusterSecret(SecretBytes secret) : KeyMaterial
             if (material.Fingerprint == birth.Fingerprint)
                 return material;
             material.Destroy();
-            return new Refusal(RefusalCode.InputMalformed, $"the secret of '{birth.KeyId}' isn't the one that its birth record names");
+            return new Refusal(RefusalCode.InputMalformed, $"the secret of '{birth.KeyId}' isn't the one that its creation record names");
         }
         finally
         {

@@ -57,7 +57,7 @@ internal sealed class Seed : ClusterSecret
     protected override Outcome<Done> Check(SecretBytes stored, KeyEvidence evidence, ClusterId cluster) =>
         FingerprintOf(stored) == Fingerprint
             ? default(Done)
-            : new Refusal(RefusalCode.KeyBroken, "its seed is not the one that its birth record names");
+            : new Refusal(RefusalCode.KeyBroken, "its seed is not the one that its creation record names");
 
     // One seed in 2^127 leads to no root, and nobody can find it.
     private static ExtendedPrivateKey RootOf(SecretBytes seed) => ExtendedPrivateKey.FromSeed(seed).Value;

@@ -74,7 +74,10 @@ internal sealed class Share : KeyMaterial
     /// <summary>True where the key's entry in the store doesn't tell <see cref="SteadySince"/>, so that it is kept beside it.</summary>
     public bool HasOwnSteadySince => IsHeld && SteadySince != SteadySinceOf(Certified, Holders, Index, Since);
 
-    /// <summary>What administrators had done to the key's shares here: devices replaced, shares restored, the deletion.</summary>
+    /// <summary>
+    /// What administrators had done to the key's shares here: devices replaced, shares restored, the deletion, and of a key across sites
+    /// the newest resharing.
+    /// </summary>
     public ImmutableArray<ApprovedRecord> Records { get; }
 
     /// <summary>The share, ready for use; null where there is none.</summary>
@@ -148,6 +151,15 @@ internal sealed class Share : KeyMaterial
     /// <summary>The part with the time that <see cref="SteadySection"/> has for it.</summary>
     public Share WithSteadySince(DateTimeOffset time) =>
         new(Certified, Key, _kind, Holders, Index, State, Since, Records, Secret) { SteadySince = time };
+
+    /// <summary>The part with this resharing as its newest; the same for null.</summary>
+    public Share WithResharing(ApprovedRecord? record) =>
+        record is null
+            ? this
+            : new(Certified, Key, _kind, Holders, Index, State, Since, [record, .. Records.RemoveAll(KeySites.IsResharing)], Secret)
+            {
+                SteadySince = SteadySince,
+            };
 
     /// <summary>The holder of a place took another device.</summary>
     public Share WithDevice(KeyHolder holder, NodeId self, ApprovedRecord record)
@@ -268,10 +280,10 @@ internal sealed class Share : KeyMaterial
         var needed = ImmutableArray.CreateBuilder<ApprovedRecord>();
         foreach (var record in records)
         {
-            if (
-                !RequestDocument.Parse(record.Request.Span).Is(out var document, out _)
-                || document.Request is not RepairShareRequest request
-            )
+            var asked = KeySites.RequestOf(record);
+            if (asked is ReshareKeyRequest)
+                needed.Add(record);
+            if (asked is not RepairShareRequest request)
                 continue;
             var place = holders.IndexOf(new KeyHolder(request.Node, request.Replaces));
             if (place < 0)
