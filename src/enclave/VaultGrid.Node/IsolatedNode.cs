@@ -9,7 +9,7 @@ public sealed class IsolatedNode(string directory)
     /// <param name="name">What users call the node.</param>
     /// <param name="options">Adapter, guard and randomness, as <c>vaultgrid-node init</c> takes them.</param>
     /// <param name="isMetered">Whether platforms are told how many keys and signatures each answer holds.</param>
-    /// <param name="lamportHeight">The node signs 8 to this power batches of nonces in its life.</param>
+    /// <param name="lamportHeight">A generation of its Lamport keys signs 8 to this power batches of nonces.</param>
     public Outcome<NodeCard> Create(
         string name,
         IReadOnlyList<string> options,
@@ -20,6 +20,8 @@ public sealed class IsolatedNode(string directory)
         var files = Settings.Directory;
         if (File.Exists(files.Card) || File.Exists(Path.Combine(files.Inner, "store.sealed")))
             return new Refusal(RefusalCode.StateConflict, $"{files.Root} holds a node already");
+        if (IdentityFile.Obstacle(files.Outer) is { } obstacle)
+            return obstacle;
         if (!Wired.CheckName(name).Then(_ => InnerOptions.Parse(files, options)).Is(out var parsed, out var refusal))
             return refusal;
         OwnFiles.Write(files.InnerOptions, string.Join('\n', options));
@@ -34,14 +36,12 @@ public sealed class IsolatedNode(string directory)
         if (!NodeVault.Create(Settings, isMetered, lamportHeight).Is(out var created, out refusal))
             return refusal;
         using var vault = created;
-        using var outer = IdentityFile.Create(files.Outer, null);
-        OwnFiles.Write(files.Mailbox, new byte[2 * Mailbox.SlotSize]);
-        foreach (var lamp in Enum.GetValues<Lamp>())
-            OwnFiles.Write(Path.Combine(files.Shared, Lines.NameOf(lamp)), "0\n");
-
+        var outer = NodeRepair.WriteOuterKey(files, vault.State);
+        NodeRepair.SharedFiles(files);
         files.Interlock.TryMove(Side.None);
-        var card = new NodeCard(name, vault.Identity.Public, vault.State.Lamport.PublicKey, outer.Public, isMetered);
+        var card = new NodeCard(name, vault.Identity.Public, vault.State.Lamport.PublicKey, outer, isMetered);
         vault.Log(new AuditNote("node.init") { Subject = $"{name} {card.Fingerprint}" });
+        vault.State.LatestTime = vault.Now;
         vault.Commit();
         OwnFiles.Write(files.Card, card.ToText());
         return card;
@@ -55,7 +55,11 @@ public sealed class IsolatedNode(string directory)
     /// </summary>
     public Task<Outcome<Done>> EmulateAsync(TimeSpan every, CancellationToken cancellationToken) =>
         Task.Factory.StartNew(
-            () => new Switch(Settings.Directory.Interlock, new EmulatedDriver(Settings with { Every = every })).Run(cancellationToken),
+            () =>
+            {
+                NodeRepair.BeforeSwitching(Settings);
+                return new Switch(Settings.Directory.Interlock, new EmulatedDriver(Settings with { Every = every })).Run(cancellationToken);
+            },
             CancellationToken.None,
             TaskCreationOptions.LongRunning,
             TaskScheduler.Default

@@ -15,6 +15,7 @@ public sealed class PlatformHome : IDisposable
         _database = new Database(Path.Combine(directory, "accounts.db"));
         (Ledger, Users) = (new Ledger(_database, settings, Time), new UserRegister(_database, identity, Time));
         Nodes = new CardFolder<NodeCard>(Path.Combine(directory, "nodes"), NodeLimit);
+        Marks = new NodeMarks(Path.Combine(directory, "marks"));
         if (!File.Exists(CardIn(directory)) || File.ReadAllText(CardIn(directory)) != Card.ToText())
             OwnFiles.Write(CardIn(directory), Card.ToText());
     }
@@ -28,6 +29,8 @@ public sealed class PlatformHome : IDisposable
     public Ledger Ledger { get; }
 
     internal UserRegister Users { get; }
+
+    internal NodeMarks Marks { get; }
 
     internal TimeProvider Time { get; }
 

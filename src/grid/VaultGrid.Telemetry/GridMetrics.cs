@@ -9,16 +9,19 @@ internal static class GridMetrics
 {
     private static readonly double[] Seconds = [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30];
 
-    public static void AddGridMetrics(this MeterProviderBuilder metrics, TelemetryOptions options)
-    {
+    public static void AddGridMetrics(this MeterProviderBuilder metrics, TelemetryOptions options) =>
         metrics
             .AddMeter("VaultGrid.*", "Microsoft.Orleans")
             .AddAspNetCoreInstrumentation()
             .AddHttpClientInstrumentation()
             .AddRuntimeInstrumentation()
             .AddNpgsqlInstrumentation()
-            .AddView(View);
-        if (options.Otlp is { } collector)
+            .AddView(View)
+            .AddExporters(options.Otlp, isScraped: options.Prometheus is not null);
+
+    public static void AddExporters(this MeterProviderBuilder metrics, OtlpOptions? collector, bool isScraped)
+    {
+        if (collector is not null)
         {
             metrics.AddOtlpExporter(
                 (exporter, reader) =>
@@ -30,7 +33,7 @@ internal static class GridMetrics
         }
 
         // No labels but the instruments' own: a series that somebody has recorded goes on.
-        if (options.Prometheus is not null)
+        if (isScraped)
             metrics.AddPrometheusExporter(exporter => exporter.ScopeInfoEnabled = false);
     }
 

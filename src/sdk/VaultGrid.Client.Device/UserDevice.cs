@@ -8,7 +8,7 @@ namespace VaultGrid.Client.Device;
 /// Safe for use from any thread. Where no answer came, the node may have acted or may still act until the instruction expires: send the
 /// same proposal again.
 /// </remarks>
-public sealed class UserDevice : IDisposable
+public sealed partial class UserDevice : IDisposable
 {
     private readonly SecretIdentity _identity;
     private readonly DeviceOptions _options;
@@ -62,7 +62,7 @@ public sealed class UserDevice : IDisposable
             _ => new Refusal(RefusalCode.KeyExists, $"several nodes have a key '{name}', each another: name the node"),
         };
 
-        List<RemoteKey> Known() => [.. RemoteKey.All(Home, nodes).Where(key => key.View.Name == name)];
+        List<RemoteKey> Known() => RemoteKey.WithoutOutdated([.. RemoteKey.All(Home, nodes).Where(key => key.View.Name == name)]);
     }
 
     /// <summary>
@@ -165,37 +165,50 @@ public sealed class UserDevice : IDisposable
             || !(await FindAsync(sign.Key, nodes, cancellationToken)).Is(out var key, out refusal)
         )
             return refusal;
+
+        // Of several copies one signs, the last that was asked. The history names it, for its log to be checked.
+        var signers = nodes;
         var parts = key.View.IsShared
             ? await new SharedSigning(Platforms, proposal, key).RunAsync(sign.Subject, cancellationToken)
-            : (await Platforms.SendAsync(key.Nodes[0], proposal, [], cancellationToken)).Then(bytes =>
-                Wired.Parse<Several<PartSignature>>(bytes)
-            );
+            : (await AnyCopyAsync(key, Asking, cancellationToken)).Then(bytes => Wired.Parse<Several<PartSignature>>(bytes));
 
         // Another device has changed something: the next proposal goes by what is in force.
         if (parts.Refusal?.Code is RefusalCode.StateStale or RefusalCode.KeyUnknown)
             await Task.WhenAll(nodes.Select(node => ListAsync(node, cancellationToken)));
-        return Noted(parts.Then(signed => RemoteSignature.Of(sign.Subject, signed.Items)), proposal, nodes);
+        return Noted(parts.Then(signed => RemoteSignature.Of(sign.Subject, signed.Items)), proposal, signers);
+
+        Proposal Asking(NodeCard node)
+        {
+            signers = [node];
+            return proposal;
+        }
     }
 
-    /// <summary>Has an approved change carried out at all its nodes: a key made or destroyed, rules or devices set.</summary>
+    /// <summary>
+    /// Has an approved change carried out at all its nodes: a key made, stored elsewhere or destroyed, rules or devices set.
+    /// </summary>
     /// <returns>The accounts afterwards. Where one node refuses or is silent, others may have changed.</returns>
     public async Task<Outcome<AccountView[]>> ChangeAsync(Proposal proposal, CancellationToken cancellationToken = default)
     {
         var command = proposal.Instruction.Command;
-        if (command is UserCommand.Sign)
-            throw new ArgumentException("The proposal asks for a signature.", nameof(proposal));
+        if (command is UserCommand.Sign or UserCommand.ExportKey)
+            throw new ArgumentException("The proposal asks for a signature or an export.", nameof(proposal));
         if (!NodesOf(proposal.Instruction).Is(out var nodes, out var refusal))
             return refusal;
-        if (
-            command is UserCommand.GenerateKey
-            && await SharedGeneration.RunAsync(Platforms, proposal, nodes, cancellationToken) is { } unfinished
-        )
+        var rounds = command switch
+        {
+            UserCommand.GenerateKey => SharedGeneration.RunAsync(Platforms, proposal, nodes, cancellationToken),
+            UserCommand.CopyKey => KeyTransfers.CopyAsync(Platforms, proposal, nodes, cancellationToken),
+            UserCommand.RepairShare => KeyTransfers.RepairAsync(Platforms, proposal, nodes, cancellationToken),
+            _ => null,
+        };
+        if (rounds is not null && await rounds is { } unfinished)
             return unfinished;
 
         var before = KnownDevices();
         var answers = await Task.WhenAll(
             nodes.Select(node =>
-                command is UserCommand.GenerateKey ? ListAsync(node, cancellationToken) : ViewAfterAsync(node, proposal, cancellationToken)
+                rounds is not null ? ListAsync(node, cancellationToken) : ViewAfterAsync(node, proposal, cancellationToken)
             )
         );
         if (FirstRefusal(answers) is { } refused)
@@ -230,7 +243,27 @@ public sealed class UserDevice : IDisposable
         new(new Instruction(targets, DevicePlatforms.WholeSeconds(Now + _options.Life), command), []);
 
     private Task<Outcome<byte[]>> AskAsync(RemoteKey key, UserCommand question, CancellationToken cancellationToken) =>
-        Platforms.SendAsync(key.Nodes[0], Draft([TargetAt(key.Nodes[0])], question), [], cancellationToken);
+        AnyCopyAsync(key, node => Draft([TargetAt(node)], question), cancellationToken);
+
+    // Where one copy is silent or has used up its part of a total, the next may do. A node's own word tells more than silence.
+    private async Task<Outcome<byte[]>> AnyCopyAsync(
+        RemoteKey key,
+        Func<NodeCard, Proposal> proposalFor,
+        CancellationToken cancellationToken
+    )
+    {
+        var refusals = new List<Refusal>();
+        foreach (var node in key.Nodes)
+        {
+            if (refusals is [.., { Code: RefusalCode.GridUnavailable } last])
+                _options.Progress?.Invoke($"{last.Detail}; trying '{node.Name}'");
+            if ((await Platforms.SendAsync(node, proposalFor(node), [], cancellationToken)).Is(out var answer, out var refusal))
+                return answer;
+            refusals.Add(refusal);
+        }
+
+        return refusals.Find(refusal => refusal.Code != RefusalCode.GridUnavailable) ?? refusals[0];
+    }
 
     // A node speaks for itself alone, whichever node its answer names.
     private async Task<Outcome<AccountView>> ViewAfterAsync(NodeCard node, Proposal proposal, CancellationToken cancellationToken)

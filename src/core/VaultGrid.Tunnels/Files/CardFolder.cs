@@ -6,18 +6,23 @@ public sealed class CardFolder<T>(string path, int limit)
 {
     /// <summary>All cards, by name.</summary>
     /// <exception cref="IOException">A file there is no such card.</exception>
-    public IReadOnlyList<T> All() =>
-        Directory.Exists(path)
-            ?
-            [
-                .. Directory
-                    .GetFiles(path, "*.card")
-                    .Order(StringComparer.Ordinal)
-                    .Select(Read)
-                    .DistinctBy(card => card.Identity)
-                    .Take(limit),
-            ]
-            : [];
+    public IReadOnlyList<T> All() => Readable((_, why) => throw new IOException(why));
+
+    /// <summary>The cards that can be read, by name: one damaged file doesn't cut a server off from the other parties.</summary>
+    /// <param name="damaged">Told the path of each other file, and what is wrong with it.</param>
+    public IReadOnlyList<T> Readable(Action<string, string> damaged)
+    {
+        var cards = new List<T>();
+        foreach (var file in (Directory.Exists(path) ? Directory.GetFiles(path, "*.card") : []).Order(StringComparer.Ordinal))
+        {
+            if (OwnFiles.ReadCard<T>(file).Is(out var card, out var refusal))
+                cards.Add(card);
+            else
+                damaged(file, refusal.Detail);
+        }
+
+        return [.. cards.DistinctBy(card => card.Identity).Take(limit)];
+    }
 
     /// <summary>Adds a card. A platform may move to another address; keys that were pinned are never replaced.</summary>
     public Outcome<T> Add(T card)
@@ -34,7 +39,4 @@ public sealed class CardFolder<T>(string path, int limit)
         OwnFiles.Write(file, card.ToText());
         return card;
     }
-
-    private static T Read(string file) =>
-        OwnFiles.ReadCard<T>(file).Is(out var card, out var refusal) ? card : throw new IOException(refusal.Detail);
 }

@@ -15,6 +15,9 @@ public sealed record DeviceSet(int Quorum, IReadOnlyList<DeviceMember> Members) 
 
     public DeviceMember? Find(Hash256 device) => Members.FirstOrDefault(member => member.Card.Identity.Id == device);
 
+    /// <summary>True for the same quorum, and the same devices under the same numbers.</summary>
+    public bool IsSameAs(DeviceSet other) => Quorum == other.Quorum && Members.ToHashSet().SetEquals(other.Members);
+
     /// <summary>With one more device, under the next number.</summary>
     public DeviceSet With(DeviceCard card) =>
         this with

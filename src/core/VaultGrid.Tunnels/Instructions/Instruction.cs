@@ -14,6 +14,10 @@ public sealed record Instruction(IReadOnlyList<Target> Targets, DateTimeOffset E
     /// <summary>What an approving device signs.</summary>
     public byte[] ApprovalStatement => Tagged.Statement("remote-approve", Hash.ToArray());
 
+    /// <summary>True where it is for just these nodes, in this order.</summary>
+    public bool IsFor(IEnumerable<PublicIdentity> nodes) =>
+        Targets.Select(target => target.Node).SequenceEqual(nodes.Select(node => node.Id));
+
     public static Instruction Read(ref WireReader reader)
     {
         var targets = reader.All<Target>(NodeLimit);

@@ -1,7 +1,7 @@
 namespace VaultGrid.Tunnels;
 
 /// <summary>What a user can ask of a node.</summary>
-public abstract record UserCommand : IWired<UserCommand>
+public abstract partial record UserCommand : IWired<UserCommand>
 {
     private UserCommand() { }
 
@@ -12,8 +12,11 @@ public abstract record UserCommand : IWired<UserCommand>
         reader.Text(16) switch
         {
             "list" => new ListKeys(),
+            "accounts" => new ListAccounts(reader.Hash()),
+            "show-standing" => new ShowStanding(),
             "derive" => new Derive(reader.Name(), reader.Path()),
             "show-rules" => new ShowRules(reader.Name()),
+            "show-log" => new ShowLog(reader.U64()),
             "sign" => new Sign(reader.Name(), Signable.Read(ref reader)),
             "create-key" => new CreateKey(reader.Name()),
             "generate-key" => new GenerateKey(
@@ -25,6 +28,12 @@ public abstract record UserCommand : IWired<UserCommand>
             "delete-key" => new DestroyKey(reader.Name()),
             "change-rules" => new ChangeRules(reader.Name(), reader.Optional<KeyRules>()),
             "change-devices" => new ChangeDevices(DeviceSet.Read(ref reader)),
+            "show-storage" => new ShowStorage(reader.Name()),
+            "copy-key" => CopyKey.ReadTerms(ref reader),
+            "export-key" => new ExportKey(reader.Name(), Card.ReadAs<RecoveryCard>(ref reader)),
+            "import-key" => ImportKey.ReadTerms(ref reader),
+            "divide-totals" => new DivideTotals(reader.Name()),
+            "repair-share" => RepairShare.ReadTerms(ref reader),
             _ => reader.Unknown<UserCommand>("a command"),
         };
 
@@ -47,12 +56,40 @@ public abstract record UserCommand : IWired<UserCommand>
         public override string Action => "list";
     }
 
+    /// <summary>
+    /// Answered with a <see cref="Target"/> for each stored account that has the sender, in the order of their ids, from behind
+    /// <paramref name="After"/>.
+    /// </summary>
+    public sealed record ListAccounts(Hash256 After) : UserCommand
+    {
+        /// <summary>The most accounts in one answer.</summary>
+        public const int PageSize = 256;
+
+        public override string Action => "accounts";
+
+        private protected override void WriteTerms(WireWriter writer) => writer.Hash(After);
+    }
+
+    /// <summary>Answered with an <see cref="AccountStanding"/>.</summary>
+    public sealed record ShowStanding : UserCommand
+    {
+        public override string Action => "show-standing";
+    }
+
     /// <summary>Answered with an extended public key.</summary>
     public sealed record Derive(string Key, DerivationPath Path) : OfKey(Key)
     {
         public override string Action => "derive";
 
         private protected override void WriteTerms(WireWriter writer) => writer.Path(Path);
+    }
+
+    /// <summary>Answered with a <see cref="LogPage"/> that begins with this entry; 0 asks for the account's newest.</summary>
+    public sealed record ShowLog(ulong From) : UserCommand
+    {
+        public override string Action => "show-log";
+
+        private protected override void WriteTerms(WireWriter writer) => writer.U64(From);
     }
 
     /// <summary>Answered with one <see cref="KeyRules"/> or none.</summary>

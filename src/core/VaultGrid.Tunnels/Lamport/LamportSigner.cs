@@ -67,6 +67,14 @@ public sealed class LamportSigner : IWired<LamportSigner>
             _leaves[level] = Grow(seed, level, Next >> ((level + 1) * height) << height, height);
     }
 
+    /// <summary>Signs the root of another signer's trees with a key of the top tree, which must never sign anything else.</summary>
+    internal byte[] Certify(SecretBytes seed, uint topKey, Hash256 root)
+    {
+        var signature = new WireWriter().Fixed(new LamportLeaf(LamportPublicKey.Levels - 1, topKey).Sign(seed, root));
+        Climb(_leaves[^1], (int)topKey, signature);
+        return signature.ToArray();
+    }
+
     private static Hash256[] Grow(SecretBytes seed, int level, uint first, int height) =>
         [.. Enumerable.Range(0, 1 << height).Select(place => new LamportLeaf(level, first + (uint)place).Hash(seed))];
 

@@ -18,6 +18,9 @@ public sealed record NonceBatch(
     /// <summary>The most bytes beside the keys.</summary>
     public const int Overhead = 116 + LamportPublicKey.SignatureLimit;
 
+    /// <summary>The same for a batch of a later generation of Lamport keys.</summary>
+    public const int RenewedOverhead = 116 + LamportPublicKey.RenewedSignatureLimit;
+
     public int Count => Keys.Length / X25519.Length;
 
     public static NonceBatch Sign(
@@ -27,12 +30,16 @@ public sealed record NonceBatch(
         Hash256 platform,
         DateTimeOffset expires,
         byte[] keys
-    )
-    {
-        var batch = new NonceBatch(lamport.Next, platform, expires, keys, [], []);
-        var statement = batch.Statement(node.Public);
-        return batch with { Signature = node.Sign(statement), LamportSignature = lamport.Sign(lamportSeed, Hash256.Sha256(statement)) };
-    }
+    ) => new NonceBatch(lamport.Next, platform, expires, keys, [], []).Signed(node, digest => lamport.Sign(lamportSeed, digest));
+
+    public static NonceBatch Sign(
+        SecretIdentity node,
+        RenewingLamportSigner lamport,
+        SecretBytes lamportSeed,
+        Hash256 platform,
+        DateTimeOffset expires,
+        byte[] keys
+    ) => new NonceBatch(lamport.Next, platform, expires, keys, [], []).Signed(node, digest => lamport.Sign(lamportSeed, digest));
 
     public static NonceBatch Read(ref WireReader reader) =>
         new(
@@ -41,7 +48,7 @@ public sealed record NonceBatch(
             reader.Time(),
             reader.Bytes(Limit * X25519.Length).ToArray(),
             reader.Fixed(Ed25519.SignatureLength).ToArray(),
-            reader.Bytes(LamportPublicKey.SignatureLimit).ToArray()
+            reader.Bytes(LamportPublicKey.RenewedSignatureLimit).ToArray()
         );
 
     public void Write(WireWriter writer) => Terms(writer).Fixed(Signature).Bytes(LamportSignature);
@@ -66,6 +73,12 @@ public sealed record NonceBatch(
         return now < Expires
             ? Keys.AsSpan((int)nonce.Index * X25519.Length, X25519.Length).ToArray()
             : new Refusal(RefusalCode.CallExpired, "the nonce has expired, or a clock is wrong");
+    }
+
+    private NonceBatch Signed(SecretIdentity node, Func<Hash256, byte[]> lamport)
+    {
+        var statement = Statement(node.Public);
+        return this with { Signature = node.Sign(statement), LamportSignature = lamport(Hash256.Sha256(statement)) };
     }
 
     private byte[] Statement(PublicIdentity node) => Tagged.Statement("remote-nonces", Terms(new WireWriter().Put(node)).Written);

@@ -8,7 +8,7 @@ public abstract record Card(string Name, PublicIdentity Identity) : IWired<Card>
     /// <summary>Covers the whole card: what two people compare.</summary>
     public Hash256 Fingerprint => Hash256.Of("remote-card", this.ToBytes());
 
-    /// <summary><c>device</c>, <c>platform</c> or <c>node</c>.</summary>
+    /// <summary><c>device</c>, <c>platform</c>, <c>node</c> or <c>recovery</c>.</summary>
     public abstract string Kind { get; }
 
     public static Card Read(ref WireReader reader)
@@ -17,6 +17,7 @@ public abstract record Card(string Name, PublicIdentity Identity) : IWired<Card>
         return kind switch
         {
             "device" => new DeviceCard(name, identity),
+            "recovery" => new RecoveryCard(name, identity),
             "platform" => new PlatformCard(name, identity, reader.Valid(PlatformCard.CheckAddress(reader.Text(300)))),
             "node" => new NodeCard(name, identity, LamportPublicKey.Read(ref reader), PublicIdentity.Read(ref reader), reader.Flag()),
             _ => reader.Unknown<Card>("a card"),
@@ -48,6 +49,12 @@ public abstract record Card(string Name, PublicIdentity Identity) : IWired<Card>
 public sealed record DeviceCard(string Name, PublicIdentity Identity) : Card(Name, Identity)
 {
     public override string Kind => "device";
+}
+
+/// <summary>A user's recovery key, to which keys are exported.</summary>
+public sealed record RecoveryCard(string Name, PublicIdentity Identity) : Card(Name, Identity)
+{
+    public override string Kind => "recovery";
 }
 
 /// <summary>A platform, and where it listens: <c>host:port</c>.</summary>

@@ -19,6 +19,7 @@ public abstract record PlatformCall : IWired<PlatformCall>
             9 => new GetStatement(reader.Time()),
             10 => new Deliver(Delivery.Read(ref reader), reader.Sentence()),
             11 => new Fetch(),
+            12 => new Witness(reader.Optional<NodeMark>()),
             _ => reader.Unknown<PlatformCall>("a call"),
         };
 
@@ -82,7 +83,7 @@ public abstract record PlatformCall : IWired<PlatformCall>
     }
 
     /// <summary>
-    /// An outer part's first call: what the last cycle gave, and what ails the node. Answered at once with a <see cref="Parcel"/>, in which
+    /// An outer part hands over what the last cycle gave, and what ails the node. Answered at once with a <see cref="Parcel"/>, in which
     /// all that is unanswered is offered again.
     /// </summary>
     public sealed record Deliver(Delivery Delivery, string Fault) : PlatformCall
@@ -94,5 +95,11 @@ public abstract record PlatformCall : IWired<PlatformCall>
     public sealed record Fetch : PlatformCall
     {
         public override void Write(WireWriter writer) => writer.U8(11);
+    }
+
+    /// <summary>An outer part shows the last cycle's mark before it delivers; answered with a <see cref="Testimony"/>.</summary>
+    public sealed record Witness(NodeMark? Mark) : PlatformCall
+    {
+        public override void Write(WireWriter writer) => writer.U8(12).Optional(Mark);
     }
 }

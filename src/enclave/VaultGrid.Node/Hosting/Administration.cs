@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using VaultGrid.Model.Json;
 
 namespace VaultGrid.Node;
 
@@ -50,6 +51,8 @@ internal static class Administration
         using var mailbox = new Mailbox(settings.Mailbox);
         var (last, position) = (mailbox.LastResult(), settings.Directory.Interlock.Position);
         var fault = last?.Result.Fault ?? "the inner part has not run yet";
+        var health = last?.Result.Health;
+        var platforms = settings.Directory.Platforms.Readable((_, why) => fault = fault.Length == 0 ? why : fault);
         Show(
             given,
             new()
@@ -57,8 +60,13 @@ internal static class Administration
                 ["switch"] = position.Name(),
                 ["lamp"] = settings.Lines.Lit?.ToString().ToLowerInvariant(),
                 ["cycles"] = last?.Number ?? 0,
-                ["platforms"] = string.Join(' ', settings.Directory.Platforms.All().Select(card => card.Name)),
+                ["platforms"] = string.Join(' ', platforms.Select(card => card.Name)),
                 ["lamportKeys"] = last?.Result.LamportKeys is > 0 and var left ? left : null,
+                ["lamportGeneration"] = health?.LamportGeneration,
+                ["lastCycle"] = health is null ? null : UtcTime.Format(health.Time),
+                ["clockSkewSeconds"] = (long?)health?.ClockSkew.TotalSeconds,
+                ["restoredAt"] = health?.RestoredAt is { } restored ? UtcTime.Format(restored) : null,
+                ["setAside"] = health?.SetAside,
                 ["health"] = fault.Length == 0 ? "ok" : fault,
             }
         );
@@ -68,8 +76,30 @@ internal static class Administration
     public static Outcome<Done> Restore(NodeSettings settings, Arguments given) =>
         Hardening
             .Apply()
-            .Then(_ => settings.Directory.Interlock.WhileStopped(() => NodeVault.Restore(settings)))
-            .Then(skipped => Show(given, new() { ["restored"] = settings.Directory.Inner, ["lamportKeysSkipped"] = skipped }));
+            .Then(_ => settings.Directory.Interlock.WhileStopped(() => Restore(settings, given.Words(InnerOptions.Names))))
+            .Then(skipped => Repair(settings, given, new() { ["restored"] = settings.Directory.Inner, ["lamportKeysSkipped"] = skipped }));
+
+    public static Outcome<Done> Repair(NodeSettings settings, Arguments given) =>
+        Hardening.Apply().Then(_ => Repair(settings, given, new() { ["repaired"] = settings.Directory.Root }));
+
+    /// <summary>Restores with these options in place of the stored ones of their names, and keeps them if that works.</summary>
+    public static Outcome<uint> Restore(NodeSettings settings, string[] options)
+    {
+        var (files, before) = (settings.Directory, settings.Directory.InnerWords);
+        var kept = before.Chunk(2).Where(option => !options.Contains(option[0])).SelectMany(option => option);
+        OwnFiles.Write(files.InnerOptions, string.Join('\n', kept.Concat(options)));
+        var restored = files
+            .ReadInnerOptions()
+            .Then(parsed =>
+            {
+                if (parsed.Enclave.VersionGuard is { } guard)
+                    DurableFile.CreateDirectory(Path.GetDirectoryName(guard)!);
+                return NodeVault.Restore(settings);
+            });
+        if (restored.Refusal is not null)
+            OwnFiles.Write(files.InnerOptions, string.Join('\n', before));
+        return restored;
+    }
 
     /// <summary>The other end of <see cref="HardwareLock"/>.</summary>
     public static Outcome<Done> Unseal(NodeSettings settings, Arguments given)
@@ -94,11 +124,20 @@ internal static class Administration
         return default(Done);
     }
 
+    private static Outcome<Done> Repair(NodeSettings settings, Arguments given, JsonObject fields) =>
+        NodeRepair
+            .Run(settings, given["--name"] ?? new DirectoryInfo(settings.Directory.Root).Name)
+            .Then(todo =>
+            {
+                todo.ForEach(step => NodeCommand.Say($"warning: {step}"));
+                return Show(given, fields);
+            });
+
     private static Outcome<Done> Show(Arguments given, JsonObject fields)
     {
         Console.Out.WriteLine(
             given["--json"] is null
-                ? string.Join('\n', fields.Select(field => $"{field.Key, -12} {field.Value ?? "-"}"))
+                ? string.Join('\n', fields.Select(field => $"{field.Key, -18} {field.Value ?? "-"}"))
                 : fields.ToJsonString()
         );
         return default(Done);

@@ -15,7 +15,16 @@ internal sealed record InnerOptions(EnclaveOptions Enclave, string? Entropy)
         "--writable",
     ];
 
-    public static readonly string[] Names = [.. Files, "--adapter", "--pkcs11-token", "--tpm-tcti", "--tpm-pcrs", "--tpm-nv-index"];
+    public static readonly string[] Names =
+    [
+        .. Files,
+        "--adapter",
+        "--pkcs11-token",
+        "--tpm-tcti",
+        "--tpm-pcrs",
+        "--tpm-nv-index",
+        "--audit-limit",
+    ];
 
     public static Outcome<InnerOptions> Parse(NodeDirectory directory, IEnumerable<string> words) =>
         Arguments

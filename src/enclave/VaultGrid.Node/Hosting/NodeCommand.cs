@@ -60,10 +60,11 @@ public static class NodeCommand
             "init" => (["--name", "--meter", "--json", .. InnerOptions.Names], Administration.Init),
             "add" => (["--platform", "--json"], Administration.Add),
             "status" => (["--mailbox", "--gpio", "--json"], Administration.Status),
-            "audit" => (["--from", "--json"], AuditListing.Print),
-            "restore" => (["--json"], Administration.Restore),
+            "audit" => (["--from", "--folder", "--json"], AuditListing.Print),
+            "restore" => (["--name", "--json", .. InnerOptions.Names], Administration.Restore),
+            "repair" => (["--name", "--json"], Administration.Repair),
             "unseal" => (InnerOptions.Names, Administration.Unseal),
-            "switch" => (["--driver", "--every", "--mailbox", "--gpio"], RunSwitch),
+            "switch" => (["--driver", "--report", "--every", "--mailbox", "--gpio"], RunSwitch),
             "outer" => (["--every", "--mailbox", "--gpio"], (settings, _) =>
                 Confine(settings).Then(_ => Parts.Run(Side.Outer, settings, default))
             ),
@@ -79,7 +80,12 @@ public static class NodeCommand
             return Arguments.Misuse("--dir is needed");
         var settings = new NodeSettings(new NodeDirectory(path)) { Gpio = given["--gpio"] };
         if (!isNew && !Directory.Exists(settings.Directory.Shared))
-            return Arguments.Misuse($"there is no node in {path}: make one with 'vaultgrid-node init'");
+        {
+            if (!Directory.Exists(settings.Directory.Inner))
+                return Arguments.Misuse($"there is no node in {path}: make one with 'vaultgrid-node init'");
+            NodeRepair.SharedFiles(settings.Directory);
+        }
+
         if (given["--mailbox"] is { } mailbox)
             settings = settings with { Mailbox = mailbox };
         if (given["--every"] is not { } every)
@@ -130,14 +136,19 @@ public static class NodeCommand
         };
         if (driver is null)
             return Arguments.Misuse("--driver is process, emulated or gpio; --gpio DIR goes with the last, and only with it");
+        if (driver is GpioDriver && given["--report"] is not null)
+            return Arguments.Misuse("--report needs the mailbox, which a switch board lacks: watch such a node at its platforms");
         if (driver is EmulatedDriver)
             Say("warning: both parts run in this one process: never with real keys");
 
         using var stop = new CancellationTokenSource();
         using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
         using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);
+        if (settings.Gpio is null)
+            NodeRepair.BeforeSwitching(settings);
+        using var reporting = given["--report"] is { } report ? new ReportingDriver(driver, settings, report) : null;
         Say("switching");
-        var ended = new Switch(settings.Directory.Interlock, driver).Run(stop.Token);
+        var ended = new Switch(settings.Directory.Interlock, reporting ?? driver).Run(stop.Token);
         if (ended.Refusal is null)
             settings.Lines.Light(null);
         return ended;

@@ -23,10 +23,21 @@ internal sealed class NodeDirectory(string path)
     /// <summary>Seals the store where nothing else was named.</summary>
     public string SealingKey => Path.Combine(Inner, "sealing.key");
 
+    public string OuterKey => Path.Combine(Outer, "identity.key");
+
     public CardFolder<PlatformCard> Platforms => new(Path.Combine(Outer, "platforms"), PlatformLimit);
 
     public Interlock Interlock => new(Shared);
 
+    /// <summary>None where the file is lost: a store that needs one then says so.</summary>
+    public string[] InnerWords => File.Exists(InnerOptions) ? [.. File.ReadAllLines(InnerOptions).Where(word => word.Length > 0)] : [];
+
     public Outcome<InnerOptions> ReadInnerOptions() =>
-        Node.InnerOptions.Parse(this, File.ReadAllLines(InnerOptions).Where(word => word.Length > 0));
+        Node.InnerOptions.Parse(this, InnerWords).Is(out var options, out var refusal)
+            ? options
+            : refusal with
+            {
+                Detail =
+                    $"{InnerOptions}: {refusal.Detail}; correct that file, or delete it and give its options to 'vaultgrid-node restore'",
+            };
 }

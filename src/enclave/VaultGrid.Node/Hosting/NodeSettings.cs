@@ -11,7 +11,15 @@ internal sealed record NodeSettings(NodeDirectory Directory)
     /// <summary>How long the outer part gathers work that doesn't fill the mailbox.</summary>
     public TimeSpan Every { get; init; } = TimeSpan.FromSeconds(2);
 
+    /// <summary>How long the outer part waits for a platform's answer.</summary>
+    public TimeSpan Silence { get; init; } = TimeSpan.FromSeconds(5);
+
     public TimeSpan EntropyPatience { get; init; } = TimeSpan.FromSeconds(20);
+
+    /// <summary>The bytes of the audit log, unless <c>--audit-limit</c> names others.</summary>
+    public long LogLimit { get; init; } = 1L << 30;
+
+    public long LogFileBytes { get; init; } = 32 * 1024;
 
     public TimeProvider Time { get; init; } = TimeProvider.System;
 

@@ -1,6 +1,8 @@
+using VaultGrid.Model.Json;
+
 namespace VaultGrid.Node;
 
-/// <summary>Whatever changes an account: approved by its quorum, for the revision in force, and done once.</summary>
+/// <summary>Whatever changes an account alone: approved by its quorum, for the revision in force, and done once.</summary>
 internal sealed class AccountChange(NodeVault vault, AdmittedOrder order)
 {
     private readonly Account _account = order.Account;
@@ -8,12 +10,12 @@ internal sealed class AccountChange(NodeVault vault, AdmittedOrder order)
     public Outcome<Served> Apply()
     {
         var command = order.Instruction.Command;
-        var isNew = _account.LastChange != order.Hash && order.Key?.View.Id != order.Hash;
+        var isNew = !order.IsRepeated && order.Key?.View.Id != order.Hash;
         if (isNew)
         {
-            if ((order.MissingQuorum ?? Outdated() ?? vault.Accounts.Full(_account) ?? Change(command)) is { } refusal)
+            if ((order.NoChange ?? vault.Accounts.Full(_account) ?? Change(command)) is { } refusal)
                 return refusal;
-            _account.Revise(order.Hash);
+            order.Revise();
         }
 
         return command is UserCommand.GenerateKey generate
@@ -25,33 +27,39 @@ internal sealed class AccountChange(NodeVault vault, AdmittedOrder order)
             };
     }
 
-    private Refusal? Outdated() =>
-        order.Target.Revision == _account.Revision
-            ? null
-            : new Refusal(RefusalCode.StateConflict, "your keys or devices on this node have changed since this was approved");
+    /// <summary>Why a key with these devices can't have these rules.</summary>
+    public static Refusal? Misfit(KeyRules? rules, SigningAlgorithm algorithm, DeviceSet devices)
+    {
+        var why =
+            rules is null ? null
+            : algorithm == SigningAlgorithm.Ed25519 ? "an ed25519 key signs raw messages, which rules can't read"
+            : rules.Rules.Rules.Any(rule => rule.Callers.Length > 0)
+                ? "a user's key has no callers: ask for 1 of a group of devices in place of 'by'"
+            : rules.Rules.Groups.SelectMany(group => group.Members).Except(devices.Members.Select(member => member.Number)).Any()
+                ? "a group names a number that none of your devices has"
+            : null;
+        return why is null ? KeyArrival.TooLong(rules) : new Refusal(RefusalCode.PolicyMalformed, why);
+    }
 
     private Refusal? Change(UserCommand command)
     {
         switch (command)
         {
-            case UserCommand.CreateKey or UserCommand.GenerateKey when order.Key is { } taken:
-                return new Refusal(RefusalCode.KeyExists, $"you have a key '{taken.View.Name}' on this node already");
-            case UserCommand.CreateKey or UserCommand.GenerateKey when _account.Keys.Count >= AccountView.KeyLimit:
-                return new Refusal(
-                    RefusalCode.KeyLimit,
-                    $"a user has at most {AccountView.KeyLimit} keys on one node; each has any number of addresses"
-                );
+            case UserCommand.CreateKey or UserCommand.GenerateKey when order.NoRoom is { } full:
+                return full;
             case UserCommand.CreateKey create:
-                return Add(UserKey.Root(create.Key, order.Hash, SecretBytes.Random(Seed.Length, vault.Random)));
-            case UserCommand.GenerateKey generate:
-                return new KeyGeneration(vault, order, generate).Begin().Is(out var begun, out var refusal) ? Add(begun) : refusal;
-            case UserCommand.ChangeDevices change:
-                if (Inheritance(change.Devices) is { } inherited)
-                    return inherited;
-                _account.Devices = change.Devices;
+                _account.Add(UserKey.Root(create.Key, order.Hash, SecretBytes.Random(Seed.Length, vault.Random)));
                 return null;
+            case UserCommand.GenerateKey generate:
+                if (new KeyGeneration(vault, order, generate).Begin().Is(out var begun, out var refusal))
+                    _account.Add(begun);
+                return refusal;
+            case UserCommand.ChangeDevices change:
+                return new QuorumKeeper(vault, order).Change(change.Devices);
             case UserCommand.ChangeRules change when order.Key is { } key:
-                return Bind(key, change.Rules);
+                return Misfit(change.Rules, key.View.Algorithm, _account.Devices) ?? Bind(key, change.Rules);
+            case UserCommand.DivideTotals:
+                return order.WholeKey().Then(Divide).Refusal;
             case UserCommand.DestroyKey when order.Key is { } key:
                 _account.Destroy(key);
                 return null;
@@ -60,41 +68,28 @@ internal sealed class AccountChange(NodeVault vault, AdmittedOrder order)
         }
     }
 
-    // Rules name devices by number, and whoever approves a new device is not shown what its number may do.
-    private Refusal? Inheritance(DeviceSet next) =>
-        next
-            .Members.Where(member => _account.Devices.Find(member.Card.Identity.Id)?.Number != member.Number)
-            .SelectMany(member =>
-                _account
-                    .Keys.Where(key => key.Rules?.Rules.Groups.Any(group => group.Members.Contains(member.Number)) == true)
-                    .Select(key => new Refusal(
-                        RefusalCode.PolicyMalformed,
-                        $"'{member.Card.Name}' would get what the rules of '{key.View.Name}' permit the former device {member.Number}: take that number out of them first"
-                    ))
-            )
-            .FirstOrDefault();
-
-    private Refusal? Add(UserKey key)
-    {
-        key.Since = _account.Revision + 1;
-        _account.Keys.Add(key);
-        return null;
-    }
-
     private Refusal? Bind(UserKey key, KeyRules? rules)
     {
-        if (rules is not null && Misfit(key, rules) is { } why)
-            return new Refusal(RefusalCode.PolicyMalformed, why);
         (key.Rules, key.View, key.Since) = (rules, key.View with { HasRules = rules is not null }, _account.Revision + 1);
         return null;
     }
 
-    private string? Misfit(UserKey key, KeyRules rules) =>
-        key.View.IsShared ? "a key in shares signs raw messages, which rules can't read"
-        : rules.ToBytes().Length > KeyRules.Limit ? $"the rules of a user's key have at most {KeyRules.Limit} bytes"
-        : rules.Rules.Rules.Any(rule => rule.Callers.Length > 0)
-            ? "a user's key has no callers: ask for 1 of a group of devices in place of 'by'"
-        : rules.Rules.Groups.SelectMany(group => group.Members).Except(_account.Devices.Members.Select(member => member.Number)).Any()
-            ? "a group names a number that none of your devices has"
-        : null;
+    // No node knows what the other copies have signed, the lost ones least of all: each waits until that counts no more.
+    private Outcome<Done> Divide(UserKey key)
+    {
+        var targets = order.Instruction.Targets;
+        var accounts = targets.Select(target => target with { Revision = 0 }).ToList();
+        if (key.Grants.FirstOrDefault(grant => grant.OpenUntil > vault.Now && !accounts.Contains(grant.Recipient)) is { } open)
+            return new Refusal(
+                RefusalCode.StateConflict,
+                $"a copy of '{key.View.Name}' can still arrive at another node until {UtcTime.Format(open.OpenUntil)}: finish it, or divide after that"
+            );
+        key.Grants = [];
+        key.Storage = new KeyStorage(
+            new Allowance((uint)targets.Count, _account.CountingTime(vault.Now)),
+            [.. accounts.Where(account => account.Node != order.Target.Node)],
+            []
+        );
+        return default(Done);
+    }
 }

@@ -9,7 +9,7 @@ internal sealed class OrderDesk(NodeVault vault)
     {
         try
         {
-            return Wired.Parse<Order>(content).Then(order => Admit(sender, order)).Then(admitted => Logged(admitted));
+            return Wired.Parse<Order>(content).Then(order => Serve(sender, order));
         }
         catch (Exception fault)
             when (fault is not (OutOfMemoryException or IOException or UnauthorizedAccessException or LockedMemoryException))
@@ -20,7 +20,7 @@ internal sealed class OrderDesk(NodeVault vault)
         }
     }
 
-    private Outcome<AdmittedOrder> Admit(PublicIdentity sender, Order order)
+    private Outcome<Served> Serve(PublicIdentity sender, Order order)
     {
         var instruction = order.Proposal.Instruction;
         if (instruction.Targets.FirstOrDefault(target => target.Node == vault.Identity.Public.Id) is not { } target)
@@ -35,22 +35,32 @@ internal sealed class OrderDesk(NodeVault vault)
                 RefusalCode.RequestExpiryTooFar,
                 $"an instruction lives for {Request.LongestLife.Days} days at most: the node's clock says {UtcTime.Format(vault.Now)}"
             );
+        if (instruction.Command is UserCommand.ListAccounts list)
+        {
+            var page = vault.Accounts.Having(sender.Id, list.After).Take(UserCommand.ListAccounts.PageSize);
+            return new Served(new Several<Target>([.. page.Select(account => new Target(target.Node, account, 0))]).ToBytes());
+        }
+
         return vault
             .Accounts.Open(target.Account, new DeviceCard(order.Sender, sender))
-            .Then<AdmittedOrder>(account => new AdmittedOrder(
-                instruction,
-                target,
-                account,
-                order.Proposal.Approvers(account.Devices),
-                order.Round
-            ));
+            .Then(account => Logged(new AdmittedOrder(order.Proposal, target, account, sender, order.Round)));
     }
 
     private Outcome<Served> Logged(AdmittedOrder order)
     {
+        new QuorumKeeper(vault, order).NoteShownKeys();
+        if (order.Instruction.Command is UserCommand.ShowLog log)
+            return new Served(vault.AccountLog.PageOf(order.Account.Id, log.From).ToBytes());
         var before = order.Key?.View.Id;
         var outcome = CarryOut(order);
-        if (order.Instruction.Command is UserCommand.ListKeys or UserCommand.Derive or UserCommand.ShowRules)
+        if (
+            order.Instruction.Command
+            is UserCommand.ListKeys
+                or UserCommand.Derive
+                or UserCommand.ShowRules
+                or UserCommand.ShowStanding
+                or UserCommand.ShowStorage
+        )
             return outcome;
         vault.Log(
             new AuditNote(order.Instruction.Command.Action)
@@ -60,7 +70,8 @@ internal sealed class OrderDesk(NodeVault vault)
                 Request = order.Hash,
                 Approvals = [.. order.Approvers.Select(member => member.Card.Identity.Id)],
                 Subject = outcome.Is(out var served, out _) ? served.Remark : "",
-            }
+            },
+            order.Account.Id
         );
         return outcome;
     }
@@ -69,6 +80,7 @@ internal sealed class OrderDesk(NodeVault vault)
         order.Instruction.Command switch
         {
             UserCommand.ListKeys => order.View(),
+            UserCommand.ShowStanding => new Served(new QuorumKeeper(vault, order).Standing.ToBytes()),
             UserCommand.Derive derive => order
                 .ReadyKey()
                 .Then(key => key.ExtendedPublic(derive.Path))
@@ -77,6 +89,11 @@ internal sealed class OrderDesk(NodeVault vault)
                 .ReadyKey()
                 .Then<Served>(key => new Served(new Several<KeyRules>(key.Rules is { } rules ? [rules] : []).ToBytes())),
             UserCommand.Sign sign => order.ReadyKey().Then(key => new UserSigner(vault, order, key).Sign(sign.Subject)),
+            UserCommand.ShowStorage => order.ReadyKey().Then<Served>(key => new Served(key.Storage.ToBytes())),
+            UserCommand.CopyKey copy => new KeyCopy(vault, order, copy).Advance(),
+            UserCommand.ExportKey export => new KeyRecovery(vault, order).Export(export.Recipient),
+            UserCommand.ImportKey import => new KeyRecovery(vault, order).Import(import),
+            UserCommand.RepairShare repair => new ShareRepair(vault, order, repair).Advance(),
             _ => new AccountChange(vault, order).Apply(),
         };
 }

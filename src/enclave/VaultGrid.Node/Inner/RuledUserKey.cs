@@ -1,18 +1,25 @@
 using System.Collections.Immutable;
 using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Model.Effects;
+using VaultGrid.Model.Json;
 using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Node;
 
 /// <summary>
-/// A user's key as <see cref="RuleGate"/> sees it. One node holds it, so the whole of each limit is counted here. The counts are in the
-/// account, which a cycle stores before any answer leaves.
+/// A user's key as <see cref="RuleGate"/> sees it. The counts are in the account, which a cycle stores before any answer leaves.
 /// </summary>
-internal sealed class RuledUserKey(Account account, UserKey key, DateTimeOffset clock) : IRuledKey
+/// <remarks>
+/// A node with one in d parts of the totals counts each amount d times against the whole. So its part can be halved at any time, and both
+/// halves go on with the same counts (Tunnels/SPEC.md, "Totals").
+/// </remarks>
+internal sealed class RuledUserKey(Account account, UserKey key, DateTimeOffset clock, DateTimeOffset? restoredAt) : IRuledKey
 {
     // An account passes through locked memory whenever it is written.
     private const int BookLimit = 128 * 1024;
+
+    /// <summary>False to ask whether there is room, and take none.</summary>
+    public bool IsCounting { get; init; } = true;
 
     public string Name => key.View.Name;
 
@@ -22,19 +29,36 @@ internal sealed class RuledUserKey(Account account, UserKey key, DateTimeOffset 
 
     public WaitingRequests Waiting => account.Waiting;
 
+    // Each signature of a key in shares is counted by at least one of its n - f honest holders.
+    private ulong Divisor { get; } =
+        key.Storage.Allowance.Divisor * (ulong)(key.View.IsShared ? key.View.Holders.Count - key.Shared.Parameters.Faulty : 1);
+
     public Outcome<ExtendedPublicKey> PublicKeyAt(DerivationPath path) => key.ExtendedPublic(path);
 
     public Outcome<RuleVerdict> Reserve(SigningReading reading, RuleSettlement settlement, RuleClaim claim)
     {
-        // Never back: what is counted at a time that lies behind would leave too early once the clock is right again.
-        var now = clock > account.Limits.Latest ? clock : account.Limits.Latest;
-        var verdict = settlement.Decide(claim with { Now = now }, use => IsCharged(use) ? use.Amount <= use.Limit.Most : HasRoom(use, now));
+        var now = account.CountingTime(clock);
+        DateTimeOffset? unknownUntil = null;
+        var isShort = false;
+        var verdict = settlement.Decide(claim with { Now = now }, use =>
+            IsCharged(use) ? use.Amount <= use.Limit.Most : Fits(use) && IsCounted(use.Limit)
+        );
+        if (verdict is RuleVerdict.Lacking && unknownUntil is { } until)
+            return new Refusal(
+                RefusalCode.PolicyRules,
+                $"the node was restored from a backup, so a total of '{Name}' counts as used up until {UtcTime.Format(until)}: wait, or set the rules anew"
+            );
+        if (verdict is RuleVerdict.Lacking && isShort && key.Storage.Allowance.Divisor != 1)
+            return new Refusal(
+                RefusalCode.PolicyRules,
+                $"this copy of '{Name}' has too little of its part of a total: 'device copies' shows the parts, and 'device divide' makes new ones"
+            );
         var due = (verdict as RuleVerdict.Admitted)?.Limits.RemoveAll(IsCharged) ?? [];
-        if (due.IsEmpty)
+        if (due.IsEmpty || !IsCounting)
             return verdict;
 
         var drawn = due.Select(use =>
-            KeyValuePair.Create(NameOf(use.Limit), Counted(account.Limits.Of(NameOf(use.Limit)), use.Amount, use.Limit.Window, now))
+            KeyValuePair.Create(NameOf(use.Limit), Counted(account.Limits.Of(NameOf(use.Limit)), Weighed(use), use.Limit.Window, now))
         );
         if (!account.Limits.With(drawn, now).Is(out var book, out var full))
             return full;
@@ -43,6 +67,22 @@ internal sealed class RuledUserKey(Account account, UserKey key, DateTimeOffset 
         var charged = due.Aggregate(account.Charged, (all, use) => all.With(NameOf(reading, use.Limit), now));
         (account.Limits, account.Charged, account.IsChanged) = (book, charged, true);
         return verdict;
+
+        bool Fits(LimitUse use)
+        {
+            var hasRoom = HasRoom(use, now);
+            isShort |= !hasRoom;
+            return hasRoom;
+        }
+
+        // By the clock alone: what the store has counted last may lie in a future that a wrong clock showed.
+        bool IsCounted(RuleLimit limit)
+        {
+            if (!account.IsOlderThanRestore(key) || !(clock < restoredAt + limit.Window))
+                return true;
+            unknownUntil = restoredAt + limit.Window;
+            return false;
+        }
 
         bool IsCharged(LimitUse use) => account.Charged.Since(NameOf(reading, use.Limit)) is not null;
     }
@@ -54,8 +94,12 @@ internal sealed class RuledUserKey(Account account, UserKey key, DateTimeOffset 
     }
 
     private bool HasRoom(LimitUse use, DateTimeOffset now) =>
-        LimitCount.From(account.Limits.Of(NameOf(use.Limit)), use.Limit.Window).At(now).TryAdd(use.Amount, out var sum)
+        Divisor > 0
+        && key.Storage.Allowance.Since + use.Limit.Window < now
+        && LimitCount.From(account.Limits.Of(NameOf(use.Limit)), use.Limit.Window).At(now).TryAdd(Weighed(use), out var sum)
         && sum <= use.Limit.Most;
+
+    private UInt256 Weighed(LimitUse use) => use.Amount.TryMultiply(Divisor, out var weighed) ? weighed : UInt256.MaxValue;
 
     private Hash256 NameOf(RuleLimit limit) => LimitBook.NameOf(key.View.Id, limit);
 

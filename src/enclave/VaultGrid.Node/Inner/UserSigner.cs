@@ -13,7 +13,7 @@ internal sealed class UserSigner(NodeVault vault, AdmittedOrder order, UserKey k
             return new Refusal(RefusalCode.StateStale, $"'{key.View.Name}' or its rules have changed since this was approved");
         if (key.Rules is null && order.MissingQuorum is { } missing)
             return missing;
-        if (!key.View.IsShared && !Signs(subject))
+        if (!Signs(subject))
             return new Refusal(
                 RefusalCode.PolicyAlgorithm,
                 $"'{key.View.Name}' does not sign with {subject.Algorithm.Name()}{(key.Rules is null ? "" : ": it has rules")}"
@@ -32,17 +32,27 @@ internal sealed class UserSigner(NodeVault vault, AdmittedOrder order, UserKey k
         )
             return new Refusal(RefusalCode.RequestMalformed, $"what is asked names an account that isn't the key's own at {subject.Path}");
         if (key.View.IsShared)
-            return FrostPart.Of(key.View, subject, reading).Then(new ShareSigner(vault, order, key).Advance);
-        if (
-            key.Rules is not null
-            && RuleGate.Admit(new RuledUserKey(order.Account, key, vault.Now), reading, Asker()).Refusal is { } forbidden
-        )
+        {
+            // Every holder is asked for nonces, and only those that then sign are to count the payment.
+            return FrostPart
+                .Of(key.View, subject, reading)
+                .Then(parts => Forbidden(reading, isCounted: order.Round.Length > 0) ?? new ShareSigner(vault, order, key).Advance(parts));
+        }
+
+        if (Forbidden(reading, isCounted: true) is { } forbidden)
             return forbidden;
         return new Served(
             new Several<PartSignature>([.. reading.Parts.Select(SignPart)]).ToBytes(),
             new Meter(Signatures: (uint)reading.Parts.Length)
         );
     }
+
+    private Refusal? Forbidden(SigningReading reading, bool isCounted) =>
+        key.Rules is null
+            ? null
+            : RuleGate
+                .Admit(new RuledUserKey(order.Account, key, vault.Now, vault.State.RestoredAt) { IsCounting = isCounted }, reading, Asker())
+                .Refusal;
 
     // Devices stand where policies have administrators.
     private RuleAsker Asker() =>
@@ -52,7 +62,8 @@ internal sealed class UserSigner(NodeVault vault, AdmittedOrder order, UserKey k
         );
 
     private bool Signs(Signable subject) =>
-        !subject.IsRaw || (key.Rules is null && subject.Algorithm is SigningAlgorithm.EcdsaSecp256k1 or SigningAlgorithm.Taproot);
+        !subject.IsRaw
+        || (key.Rules is null && (key.View.IsShared || subject.Algorithm is SigningAlgorithm.EcdsaSecp256k1 or SigningAlgorithm.Taproot));
 
     private PartSignature SignPart(SigningPart part)
     {

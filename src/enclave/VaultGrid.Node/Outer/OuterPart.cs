@@ -1,3 +1,5 @@
+using System.Diagnostics;
+
 namespace VaultGrid.Node;
 
 /// <summary>
@@ -6,11 +8,14 @@ namespace VaultGrid.Node;
 /// </summary>
 internal static class OuterPart
 {
-    private static readonly TimeSpan Silence = TimeSpan.FromSeconds(5),
-        Pause = TimeSpan.FromMilliseconds(500);
+    // Under full load, every so many cycles wait a moment for a platform that is slower than the others.
+    private const int CyclesPerChance = 16;
+
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(500);
 
     public static async Task<Outcome<Done>> RunAsync(NodeSettings settings, Mailbox mailbox, CancellationToken cancellationToken)
     {
+        var started = Stopwatch.GetTimestamp();
         if (!IdentityFile.Open(settings.Directory.Outer, null).Is(out var opened, out var refusal))
             return refusal;
         using var identity = opened;
@@ -21,21 +26,40 @@ internal static class OuterPart
         var (gathering, number) = (new Gathering(), Math.Max(asked, last?.Number ?? 0) + 1);
         using var over = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var (due, visits) = (Task.Delay(settings.Every, over.Token), new Dictionary<PlatformCard, (Task Served, Task Whole)>());
+        var chance = number % CyclesPerChance == 0 ? Task.Delay(Pause, over.Token) : Task.CompletedTask;
+        var damaged = new HashSet<string>();
         settings.Lines.Light(Lamp.Sending);
         try
         {
             do
             {
-                foreach (var platform in settings.Directory.Platforms.All().Where(platform => !visits.ContainsKey(platform)))
+                foreach (var platform in settings.Directory.Platforms.Readable(Warn).Where(platform => !visits.ContainsKey(platform)))
                 {
                     var served = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-                    visits[platform] = (served.Task, VisitAsync(platform, identity, result, gathering, served, over.Token));
+                    visits[platform] = (
+                        served.Task,
+                        VisitAsync(
+                            new PlatformClient(platform, identity, settings.Silence),
+                            result,
+                            InnerTime,
+                            gathering,
+                            served,
+                            over.Token
+                        )
+                    );
                 }
 
-                await Task.WhenAll(visits.Values.Select(visit => visit.Served)).WaitAsync(cancellationToken);
+                await Task.WhenAll(
+                        visits.Select(visit =>
+                            IsExpected(visit.Key, result) ? visit.Value.Served : Task.WhenAny(visit.Value.Served, chance)
+                        )
+                    )
+                    .WaitAsync(cancellationToken);
                 settings.Lines.Light(Lamp.Receiving);
             } while (
-                await Task.WhenAny(gathering.HasWork, Task.Delay(2 * Pause, over.Token)).WaitAsync(cancellationToken) != gathering.HasWork
+                !gathering.Contradicts(result.Health)
+                && await Task.WhenAny(gathering.HasWork, Task.Delay(2 * Pause, over.Token)).WaitAsync(cancellationToken)
+                    != gathering.HasWork
                 && !over.IsCancellationRequested
             );
 
@@ -48,29 +72,45 @@ internal static class OuterPart
             await Task.WhenAll(visits.Values.Select(visit => visit.Whole)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
 
-        mailbox.Work.Write(number, new Several<Parcel>(gathering.Pack(number)).ToBytes());
+        mailbox.Work.Write(number, gathering.Pack(number).ToBytes());
         settings.Lines.Light(Lamp.Stored);
         return default(Done);
+
+        DateTimeOffset? InnerTime() => result.Health?.Time + Stopwatch.GetElapsedTime(started);
+
+        void Warn(string card, string why)
+        {
+            if (damaged.Add(card))
+                NodeCommand.Say($"warning: {why}; 'vaultgrid-node repair' sets it aside");
+        }
     }
 
+    // A platform is waited for if it took part in the last cycle, so one that has fallen silent costs the others one wait. After a start
+    // all are: any of them may know that the store is old.
+    private static bool IsExpected(PlatformCard platform, CycleResult result) =>
+        result.Health?.IsStart == true || result.Deliveries.Any(delivery => delivery.Platform == platform.Identity.Id);
+
     private static async Task VisitAsync(
-        PlatformCard card,
-        SecretIdentity identity,
+        PlatformClient client,
         CycleResult result,
+        Func<DateTimeOffset?> innerTime,
         Gathering gathering,
         TaskCompletionSource served,
         CancellationToken over
     )
     {
-        using var platform = new PlatformClient(card, identity, Silence);
-        var id = card.Identity.Id;
-        var deliver = new PlatformCall.Deliver(
-            result.Deliveries.FirstOrDefault(delivery => delivery.Platform == id) ?? new Delivery(id, []),
-            result.Fault
-        );
+        using var platform = client;
+        var id = platform.Card.Identity.Id;
+        var delivery = result.Deliveries.FirstOrDefault(delivery => delivery.Platform == id) ?? new Delivery(id, []);
+        var oldest = Math.Max(delivery.OldestBatch, result.Health?.OldestBatch ?? 0);
+        var deliver = new PlatformCall.Deliver(delivery with { OldestBatch = oldest }, result.Fault);
         while (true)
         {
-            var answer = await platform.AskAsync<Parcel>(deliver, over);
+            // A platform of 0.2.0 doesn't know this call, and is served without it.
+            var witnessed = await platform.AskAsync<Testimony>(new PlatformCall.Witness(result.Health?.Mark), over);
+            if (witnessed.Is(out var testimony, out var refusal))
+                gathering.Add(id, testimony.Mark, innerTime() - testimony.Time);
+            var answer = refusal is null or { Code: RefusalCode.InputMalformed } ? await platform.AskAsync<Parcel>(deliver, over) : refusal;
             while (answer.Is(out var parcel, out _))
             {
                 var hasRoom = gathering.Add(parcel with { Platform = id });
@@ -81,7 +121,7 @@ internal static class OuterPart
             }
 
             if (served.TrySetResult() && answer.Refusal!.Code != RefusalCode.GridUnavailable)
-                NodeCommand.Say($"warning: the platform '{card.Name}' says {answer.Refusal}");
+                NodeCommand.Say($"warning: the platform '{platform.Card.Name}' says {answer.Refusal}");
             await Task.Delay(Pause, over);
         }
     }

@@ -12,6 +12,12 @@ internal sealed class KeyGeneration(NodeVault vault, AdmittedOrder order, UserCo
 {
     private readonly List<Hash256> _holders = [.. command.Holders.Select(holder => holder.Id)];
 
+    public static Refusal Unguarded =>
+        new(
+            RefusalCode.NodeAdapter,
+            "this node holds no shares: nothing guards its store against being put back (--version-guard, or a TPM)"
+        );
+
     private PartyIndex Me => new(_holders.IndexOf(vault.Identity.Public.Id) + 1);
 
     private Outcome<ThresholdParameters> Parameters => ThresholdParameters.Of(_holders.Count, command.Signers - 1);
@@ -22,13 +28,10 @@ internal sealed class KeyGeneration(NodeVault vault, AdmittedOrder order, UserCo
     public Outcome<UserKey> Begin()
     {
         if (!vault.IsGuarded)
-            return new Refusal(
-                RefusalCode.NodeAdapter,
-                "this node holds no shares: nothing guards its store against being put back (--version-guard, or a TPM)"
-            );
+            return Unguarded;
         if (command.Algorithm is not (SigningAlgorithm.Taproot or SigningAlgorithm.Ed25519))
             return new Refusal(RefusalCode.InputUnsupported, "keys in shares sign with taproot or ed25519");
-        if (!order.Instruction.Targets.Select(target => target.Node).SequenceEqual(_holders))
+        if (!order.Instruction.IsFor(command.Holders))
             return new Refusal(RefusalCode.RequestMalformed, "the holders are not the nodes that are asked");
         if (Parameters.Refusal is { } unsupported)
             return unsupported;

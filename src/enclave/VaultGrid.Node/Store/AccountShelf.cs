@@ -52,6 +52,16 @@ internal sealed class AccountShelf(SealedFile store, Dictionary<Hash256, Account
             : account;
     }
 
+    /// <summary>The stored accounts that have a device, in the order of their ids, from behind one of them.</summary>
+    public IEnumerable<Hash256> Having(Hash256 device, Hash256 after)
+    {
+        IndexDevices();
+        return index
+            .Where(entry => entry.Value.Has(device) && entry.Key.AsSpan().SequenceCompareTo(after.AsSpan()) > 0)
+            .Select(entry => entry.Key)
+            .OrderBy(id => id.ToString(), StringComparer.Ordinal);
+    }
+
     public Refusal? Full(Account account) =>
         account.Revision > 0 || index.Count + Changed.Count(other => !index.ContainsKey(other.Id)) < Limit
             ? null
@@ -61,6 +71,20 @@ internal sealed class AccountShelf(SealedFile store, Dictionary<Hash256, Account
     {
         foreach (var (id, file) in index.ToList())
             index[id] = file with { IsRestored = true };
+    }
+
+    /// <summary>The accounts whose files don't open, as in a backup that was copied while the node ran.</summary>
+    public List<Hash256> Unreadable()
+    {
+        var lost = new List<Hash256>();
+        foreach (var (id, file) in index)
+        {
+            using var account = Load(id, file);
+            if (account is null)
+                lost.Add(id);
+        }
+
+        return lost;
     }
 
     public void WriteChanged()
@@ -76,7 +100,7 @@ internal sealed class AccountShelf(SealedFile store, Dictionary<Hash256, Account
             account.Save(content);
             DurableFile.CreateDirectory(_folder);
             DurableFile.Replace(PathOf(account.Id, file.IsSecond), Aes256Gcm.Seal(key, content.Span, account.Id.ToArray()));
-            index[account.Id] = file;
+            index[account.Id] = file.With(account.Devices);
         }
     }
 
@@ -92,6 +116,20 @@ internal sealed class AccountShelf(SealedFile store, Dictionary<Hash256, Account
             account.Dispose();
     }
 
+    // Reads the accounts that were last written by 0.2.0, once. Each is wiped before the next, so they don't crowd the cycle.
+    private void IndexDevices()
+    {
+        var loaded = _loaded;
+        foreach (var (id, file) in index.Where(entry => entry.Value.Devices is null).ToList())
+        {
+            using var account = Load(id, file);
+            if (account is not null)
+                index[id] = file.With(account.Devices);
+        }
+
+        _loaded = loaded;
+    }
+
     private Account? Load(Hash256 id, AccountFile file)
     {
         var path = PathOf(id, file.IsSecond);
@@ -103,21 +141,4 @@ internal sealed class AccountShelf(SealedFile store, Dictionary<Hash256, Account
     }
 
     private string PathOf(Hash256 id, bool isSecond) => Path.Combine(_folder, $"{id}.{(isSecond ? 'b' : 'a')}.sealed");
-}
-
-/// <summary>
-/// Which of an account's two files counts, what its key is derived from, and whether the store was restored since it was written.
-/// </summary>
-internal readonly record struct AccountFile(bool IsSecond, Hash256 Epoch, bool IsRestored = false) : IWired<AccountFile>
-{
-    private const byte Second = 1,
-        Restored = 2;
-
-    public static AccountFile Read(ref WireReader reader)
-    {
-        var marks = reader.U8();
-        return new((marks & Second) != 0, reader.Hash(), (marks & Restored) != 0);
-    }
-
-    public void Write(WireWriter writer) => writer.U8((byte)((IsSecond ? Second : 0) | (IsRestored ? Restored : 0))).Hash(Epoch);
 }

@@ -8,29 +8,14 @@ namespace VaultGrid.Node;
 /// </summary>
 internal sealed class NodeVault : IDisposable
 {
-    // Each cycle verifies the newest file of the log, so files are short.
-    private static readonly AuditSpace LogSpace = new(32 * 1024);
-
-    // An isolated node is in no cluster; entries of the log have to name one.
-    private static readonly NodeId LogName = new(new ClusterId(1), 1);
-
     private readonly NodeSettings _settings;
     private readonly SealedFile _file;
-    private readonly IDeviceKey _logKey;
     private readonly Stack<IDisposable> _opened;
-    private ulong _logged;
 
-    private NodeVault(
-        NodeSettings settings,
-        SealedFile file,
-        NodeState state,
-        MixedRandom random,
-        IDeviceKey logKey,
-        AuditTrail trail,
-        Stack<IDisposable> opened
-    )
+    private NodeVault(NodeSettings settings, SealedFile file, NodeState state, MixedRandom random, NodeLog log, Stack<IDisposable> opened)
     {
-        (_settings, _file, State, Random, _logKey, Trail, _opened) = (settings, file, state, random, logKey, trail, opened);
+        (_settings, _file, State, Random, AuditLog, _opened) = (settings, file, state, random, log, opened);
+        AccountLog = new AccountLog(log, state, settings.Directory);
         opened.Push(Identity = new SecretIdentity(state.Seed));
         opened.Push(Accounts = new AccountShelf(file, state.Accounts));
         Now = DateTimeOffset.FromUnixTimeSeconds(settings.Time.GetUtcNow().ToUnixTimeSeconds());
@@ -44,7 +29,9 @@ internal sealed class NodeVault : IDisposable
 
     public MixedRandom Random { get; }
 
-    public AuditTrail Trail { get; }
+    public NodeLog AuditLog { get; }
+
+    public AccountLog AccountLog { get; }
 
     /// <summary>The time of the whole cycle.</summary>
     public DateTimeOffset Now { get; }
@@ -54,35 +41,25 @@ internal sealed class NodeVault : IDisposable
     /// <summary>
     /// True in the last quarter of the Lamport keys, which is spent slowly: users need time to leave, whoever burnt the others.
     /// </summary>
-    public bool IsOnReserve => State.Lamport.Left <= State.Lamport.PublicKey.Capacity / 4;
+    public bool IsOnReserve => State.Lamport.Left <= State.Lamport.Total / 4;
 
-    public static Outcome<NodeVault> Open(NodeSettings settings) => Open(settings, (file, _) => file.Read().Then(Load));
+    public static Outcome<NodeVault> Open(NodeSettings settings) =>
+        Open(settings, (file, _) => file.Read().Then(content => Load(content, file.Format)));
 
-    /// <summary>
-    /// Lets a store go on that may be old, without anything in it that is for one use. How many Lamport keys it passed over.
-    /// </summary>
+    /// <summary>Lets a store go on that may be old. How many Lamport keys it passed over.</summary>
     public static Outcome<uint> Restore(NodeSettings settings)
     {
-        if (!Open(settings, (file, _) => file.ReadOfAnyAge().Then(Load)).Is(out var opened, out var refusal))
+        if (
+            !Open(settings, (file, _) => file.ReadOfAnyAge().Then(content => Load(content, file.Format)))
+                .Is(out var opened, out var refusal)
+        )
             return refusal;
         using var vault = opened;
-        var (state, lamport) = (vault.State, vault.State.Lamport);
-
-        // A cycle spends one Lamport key at most.
-        var missed = vault._file.CatchUp(assumed: lamport.PublicKey.Capacity >> lamport.PublicKey.Height);
-        if (missed >= lamport.Left)
-            return new Refusal(
-                RefusalCode.StoreVersion,
-                $"the store may have missed {missed} cycles and has only {lamport.Left} Lamport keys: use a newer backup"
-            );
-        lamport.Skip(state.LamportSeed, (uint)missed);
-        state.Nonces.DropAll();
-        vault.Accounts.MarkRestored();
-        vault._logged = vault.Trail.Write(
-            new AuditNote("node.restore") { Subject = $"to entry {state.Audit.Number}; {missed} Lamport keys passed over" }
-        );
+        if (!new StoreRecovery(vault, vault._file).Restore().Is(out var skipped, out refusal))
+            return refusal;
+        vault.State.IsGuarded = vault._file.IsGuarded;
         vault.Commit();
-        return (uint)missed;
+        return skipped;
     }
 
     public static Outcome<NodeVault> Create(NodeSettings settings, bool isMetered, int lamportHeight) => Open(settings, (file, random) =>
@@ -97,21 +74,21 @@ internal sealed class NodeVault : IDisposable
                 Seed = SecretBytes.Random(SecretIdentity.SeedLength, random),
                 LamportSeed = lamportSeed,
                 AuditKey = file.Adapter.CreateDeviceKey(DeviceKeyAlgorithm.P256),
-                Lamport = LamportSigner.Create(lamportSeed, lamportHeight),
+                Lamport = RenewingLamportSigner.From(LamportSigner.Create(lamportSeed, lamportHeight), lamportSeed),
+                HasDerivedOuterKey = true,
                 IsMetered = isMetered,
                 IsGuarded = file.IsGuarded,
             };
         });
 
-    public void Log(AuditNote note)
-    {
-        if (_logged == 0)
-            NoteUndone();
-        _logged = Trail.Write(note);
-    }
+    /// <summary>Comes before a cycle's work, which must not rest on a store that was put back.</summary>
+    public Refusal? RecoverIfOld(IEnumerable<NodeMark> marks) =>
+        new StoreRecovery(this, _file).Check(isCopy: !_file.HasCounter && !State.Stamp.IsIn(_settings.Directory.Inner), marks);
 
-    /// <summary>For verifying the log from an entry on.</summary>
-    public AuditChain ChainBefore(AuditEntry first) => AuditChain.After(LogName, _logKey.PublicKey, first.Number - 1, first.Previous);
+    public void Log(AuditNote note) => AuditLog.Write(note);
+
+    /// <summary>Writes an entry that the account's devices can ask for.</summary>
+    public void Log(AuditNote note, Hash256 account) => AuditLog.Write(note, account);
 
     public NonceBatch IssueNonces(Hash256 platform, int room)
     {
@@ -119,23 +96,22 @@ internal sealed class NodeVault : IDisposable
         return NonceBatch.Sign(Identity, State.Lamport, State.LamportSeed, platform, expires, keys);
     }
 
-    /// <summary>Log, accounts, store, guard: in this order a power cut leaves the whole cycle or nothing of it.</summary>
+    /// <summary>Log, accounts, stamp, store, guard: in this order a power cut leaves the whole cycle or nothing of it.</summary>
     public void Commit()
     {
-        if (_logged == 0)
-            NoteUndone();
-        if (!Trail.Wait(_logged) || Trail.IsBroken)
-            throw new IOException("the audit log could not be written");
+        var (logged, stamp) = (AuditLog.Flush(), State.Stamp);
         _settings.Probe?.Invoke(CommitStep.Logged);
         Accounts.WriteChanged();
         _settings.Probe?.Invoke(CommitStep.AccountsWritten);
 
-        (State.Audit, State.LastSample) = (new AuditMark(Trail.Kept.Number, Trail.Kept.Hash, 0, null), Random.Sample);
+        (State.Audit, State.LastSample, State.Stamp) = (logged, Random.Sample, stamp.Renew(_settings.Directory.Inner));
         using var content = new SecretBuffer();
         State.Save(content);
-        _file.Write(content, () => _settings.Probe?.Invoke(CommitStep.Stored));
+        _file.Write(content, SealedFile.NewestFormat, State.Lamport.Spent, () => _settings.Probe?.Invoke(CommitStep.Stored));
         _settings.Probe?.Invoke(CommitStep.Guarded);
         Accounts.DeleteReplaced();
+        stamp.Delete(_settings.Directory.Inner);
+        AuditLog.Close();
     }
 
     public void Dispose() => Close(_opened);
@@ -154,30 +130,19 @@ internal sealed class NodeVault : IDisposable
             if (!Keep(read(file, random)).Is(out var state, out refusal))
                 return refusal;
             if (state.IsGuarded && !file.IsGuarded)
-                return new Refusal(RefusalCode.StoreVersion, "the store stands under a version guard, and inner/options names none");
+                return new Refusal(
+                    RefusalCode.StoreVersion,
+                    "the store stands under a version guard, and inner/options names none: name it with 'vaultgrid-node restore --version-guard FILE'"
+                );
             if (random.Repeats(state.LastSample) is { } repeating)
                 return repeating;
             if (!Keep(file.Adapter.OpenDeviceKey(DeviceKeyAlgorithm.P256, state.AuditKey)).Is(out var key, out refusal))
                 return refusal;
 
-            var signer = VaultState.Fresh with
-            {
-                Identity = new DeviceIdentity(LogName, DeviceKeyAlgorithm.P256, key.PublicKey, default, default, key, null),
-                Audit = state.Audit,
-            };
-            if (
-                !Keep(
-                        AuditTrail.Open(
-                            file.Directory.AuditPath,
-                            signer,
-                            new EnclaveClock(settings.Time, DateTimeOffset.UnixEpoch),
-                            LogSpace
-                        )
-                    )
-                    .Is(out var trail, out refusal)
-            )
-                return refusal;
-            return vault = new NodeVault(settings, file, state, random, key, trail, opened);
+            var folders = new LogFolders(settings.Directory, options.Enclave.Audit.Limit ?? settings.LogLimit);
+            var log = new NodeLog(settings, folders, state, key);
+            opened.Push(log);
+            return vault = new NodeVault(settings, file, state, random, log, opened);
         }
         finally
         {
@@ -194,25 +159,16 @@ internal sealed class NodeVault : IDisposable
         }
     }
 
-    private static Outcome<NodeState> Load(SecretBytes content)
+    private static Outcome<NodeState> Load(SecretBytes content, uint format)
     {
         using (content)
-            return NodeState.Load(content);
+            return NodeState.Load(content, format);
     }
 
     private static void Close(Stack<IDisposable> opened)
     {
         while (opened.TryPop(out var last))
             last.Dispose();
-    }
-
-    // The log is written before the store, so it may tell of a cycle whose answers never left.
-    private void NoteUndone()
-    {
-        if (Trail.Kept.Number > State.Audit.Number)
-            _logged = Trail.Write(
-                new AuditNote("cycle.undone") { Subject = $"entries {State.Audit.Number + 1} to {Trail.Kept.Number} took no effect" }
-            );
     }
 }
 

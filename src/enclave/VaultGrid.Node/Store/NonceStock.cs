@@ -42,6 +42,8 @@ internal sealed class NonceStock : IDisposable
 
     public void Expire(DateTimeOffset now) => _batches.FindAll(batch => (now - batch.Issued).Duration() >= Life).ForEach(Drop);
 
+    public uint? Oldest => _batches.FirstOrDefault()?.Number;
+
     public uint? OldestOf(Hash256 platform) => _batches.Find(batch => batch.Platform == platform)?.Number;
 
     /// <summary>

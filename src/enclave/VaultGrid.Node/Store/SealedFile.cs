@@ -7,8 +7,11 @@ namespace VaultGrid.Node;
 /// </summary>
 internal sealed class SealedFile : IDisposable
 {
-    private const uint Format = 1,
-        Steps = 2;
+    /// <summary>The format of a node's store. A file without content, as that of a hardware lock, stays in format 1.</summary>
+    public const uint NewestFormat = 2;
+
+    private const uint Steps = 2,
+        MostOwed = 64;
 
     private readonly IVersionGuard? _guard;
     private readonly SecretBytes _key;
@@ -26,6 +29,11 @@ internal sealed class SealedFile : IDisposable
     public IVaultAdapter Adapter { get; }
 
     public bool IsGuarded => _guard is not null;
+
+    /// <summary>True under a TPM's counter, which no copy takes along.</summary>
+    public bool HasCounter => _guard is TpmVersionGuard;
+
+    public uint Format => _header.Format;
 
     public bool IsNew => _header.Version == 0;
 
@@ -48,11 +56,11 @@ internal sealed class SealedFile : IDisposable
                     0,
                     default,
                     0,
-                    Format
+                    Format: 1
                 );
             if (!found.Is(out var header, out refusal) || !adapter.SealingKey(header.Parameters.Span).Is(out var master, out refusal))
                 return refusal;
-            if (header.Format == Format)
+            if (header.Format <= NewestFormat)
                 return opened = new SealedFile(
                     directory,
                     adapter,
@@ -95,18 +103,24 @@ internal sealed class SealedFile : IDisposable
     }
 
     /// <summary>
-    /// Goes on from the guard's version. How many cycles this store may have missed; <paramref name="assumed"/> where no guard can tell.
+    /// The most Lamport keys that this store or any copy of it has spent, as far as the guard knows: each that left cost two versions.
     /// </summary>
-    public ulong CatchUp(ulong assumed)
-    {
-        var own = _header.Version;
-        var latest =
-            _guard is not null && _guard.Read(out var exists).Is(out var guarded, out _) && exists && guarded + 1 >= own
-                ? guarded
-                : own + (Steps * assumed);
-        _header = _header with { Version = latest };
-        return (latest + 1 - own) / Steps;
-    }
+    /// <remarks>
+    /// Counted from the node's first day: how many cycles this one copy has missed says nothing of what another was restored to.
+    /// </remarks>
+    public ulong SpentAtMost() => IsGuarded ? (Math.Max(Guarded() ?? 0, _header.Version) + 1) / Steps : 0;
+
+    /// <summary>False where there is no guard, or a file that isn't ahead of the store and so may have been copied with it.</summary>
+    public bool IsGuardReliable() => Guarded() is { } guarded && (HasCounter ? guarded + 1 >= _header.Version : guarded > _header.Version);
+
+    /// <summary>
+    /// Goes on from the guard's version. A file is made to count the Lamport keys that were passed over, for the next restore.
+    /// </summary>
+    public void CatchUp(uint spent) =>
+        _header = _header with
+        {
+            Version = HasCounter ? Guarded() ?? _header.Version : Math.Max(Math.Max(Guarded() ?? 0, _header.Version), (ulong)Steps * spent),
+        };
 
     /// <summary>Null where the store is at the guard's version, or one ahead after a power cut between the two.</summary>
     public Refusal? Outdated()
@@ -126,13 +140,26 @@ internal sealed class SealedFile : IDisposable
     /// <summary>Writes the next version, then raises the guard; under a guard twice.</summary>
     /// <remarks>
     /// A cycle that was cut before its raise may have left another store of the first version, in which this cycle's nonces are unspent.
-    /// The second version has no twin.
+    /// The second version has no twin. Such a cycle has also spent a Lamport key for one version, and the other is made up for here.
     /// </remarks>
-    public void Write(SecretBuffer content, Action? between = null)
+    public void Write(SecretBuffer content, uint format = 1, uint spent = 0, Action? between = null)
     {
-        for (var left = IsGuarded ? Steps : 1; left > 0; left--)
+        var owed = ((long)Steps * spent) - (long)_header.Version;
+        for (
+            var left =
+                !IsGuarded ? 1
+                : owed is > Steps and <= MostOwed ? owed
+                : Steps;
+            left > 0;
+            left--
+        )
         {
-            _header = _header with { Version = _header.Version + 1, SealedLength = (uint)(content.Length + Aes256Gcm.Overhead) };
+            _header = _header with
+            {
+                Format = format,
+                Version = _header.Version + 1,
+                SealedLength = (uint)(content.Length + Aes256Gcm.Overhead),
+            };
             var head = _header.ToBytes();
             DurableFile.Replace(Directory.StorePath, [.. head, .. Aes256Gcm.Seal(_key, content.Span, head)]);
             between?.Invoke();
@@ -150,4 +177,6 @@ internal sealed class SealedFile : IDisposable
         Adapter.Dispose();
         Directory.Dispose();
     }
+
+    private ulong? Guarded() => _guard is not null && _guard.Read(out var exists).Is(out var version, out _) && exists ? version : null;
 }

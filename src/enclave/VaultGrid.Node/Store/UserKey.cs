@@ -17,6 +17,11 @@ internal sealed class UserKey(KeyView view, SecretBytes secret, byte[] ceremony)
 
     public KeyRules? Rules { get; set; }
 
+    public KeyStorage Storage { get; set; } = KeyStorage.Original;
+
+    /// <summary>The parts of its totals that it has given to copies.</summary>
+    public IReadOnlyList<Grant> Grants { get; set; } = [];
+
     public OpenSessions Sessions { get; private set; } = new();
 
     public SharedKey Shared => SharedKey.Parse(SuiteOf(View.Algorithm).Group, View.Public).Value;

@@ -3,6 +3,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text.Json.Nodes;
 using Microsoft.Data.Sqlite;
+using VaultGrid.Telemetry;
 
 namespace VaultGrid.Platform;
 
@@ -169,18 +170,29 @@ public static class PlatformCommands
         );
     }
 
-    private static Command Run() =>
-        AtHome(new("run", "Serve until stopped.") { Home, PlatformKey.Passphrase }, (given, home, stop) =>
+    private static Command Run()
+    {
+        var command = new Command("run", "Serve until stopped.") { Home, PlatformKey.Passphrase };
+        var flags = new MonitorFlags(command);
+        return AtHome(command, (given, home, stop) =>
             Using(PlatformKey.Open(given.GetRequiredValue(Home).FullName, given), key =>
-                ServeAsync(home, key, stop).GetAwaiter().GetResult()
+                ServeAsync(home, key, flags.Of(given), stop).GetAwaiter().GetResult()
             )
         );
+    }
 
-    private static async Task<Outcome<string>> ServeAsync(PlatformHome home, SecretIdentity key, CancellationToken stop)
+    private static async Task<Outcome<string>> ServeAsync(
+        PlatformHome home,
+        SecretIdentity key,
+        MonitorOptions options,
+        CancellationToken stop
+    )
     {
         try
         {
-            await using var server = new PlatformServer(home, key, new TcpListener(IPEndPoint.Parse(home.Settings.Listen)));
+            using var monitor = new PlatformMonitor(home);
+            await using var server = new PlatformServer(home, key, new TcpListener(IPEndPoint.Parse(home.Settings.Listen)), monitor.Count);
+            await using var monitoring = await monitor.StartAsync(server, options);
             await Console.Error.WriteLineAsync($"vaultgrid-relay: the platform '{home.Card.Name}' listens on {home.Settings.Listen}");
             await Task.Delay(Timeout.Infinite, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             return "";
@@ -208,7 +220,7 @@ public static class PlatformCommands
     private static Command AtHome(Command command, Func<ParseResult, PlatformHome, CancellationToken, Outcome<string>> work) =>
         Doing(command, (given, stop) => Using(PlatformHome.Open(given.GetRequiredValue(Home).FullName), home => work(given, home, stop)));
 
-    private static Command Doing(Command command, Func<ParseResult, CancellationToken, Outcome<string>> work)
+    internal static Command Doing(Command command, Func<ParseResult, CancellationToken, Outcome<string>> work)
     {
         command.SetAction(
             async (given, stop) =>

@@ -29,9 +29,11 @@ internal sealed class NodeQueue(NodeCard card, PlatformHome home)
 
     public NodeCard Card => card;
 
+    public bool IsAbsent => Now - _seen > Absent;
+
     private DateTimeOffset Now => home.Time.GetUtcNow();
 
-    private string Fault => Now - _seen > Absent ? "it is not connected to this platform" : _fault;
+    private string Fault => IsAbsent ? "it is not connected to this platform" : _fault;
 
     private Refusal Waiting =>
         new(RefusalCode.ChannelWaiting, $"the node '{card.Name}' has not answered{(Fault.Length > 0 ? $": {Fault}" : " yet")}");

@@ -9,11 +9,12 @@ internal sealed class PlatformDesk(PlatformHome home) : IDisposable
 
     private readonly Lock _gate = new();
     private readonly Recorder _recorder = new(home);
+    private readonly HashSet<string> _damaged = [];
     private NodeQueue[] _queues = [];
     private long _read;
 
     // The operator adds and removes cards while the platform runs.
-    private NodeQueue[] Queues
+    public NodeQueue[] Queues
     {
         get
         {
@@ -23,7 +24,9 @@ internal sealed class PlatformDesk(PlatformHome home) : IDisposable
                     return _queues;
                 _read = Stopwatch.GetTimestamp();
                 return _queues = [
-                    .. home.Nodes.All().Select(card => Array.Find(_queues, queue => queue.Card == card) ?? new NodeQueue(card, home)),
+                    .. home
+                        .Nodes.Readable(Warn)
+                        .Select(card => Array.Find(_queues, queue => queue.Card == card) ?? new NodeQueue(card, home)),
                 ];
             }
         }
@@ -33,7 +36,7 @@ internal sealed class PlatformDesk(PlatformHome home) : IDisposable
     {
         if (call is PlatformCall.Enrol enrol)
             return Nothing(home.Users.Enrol(peer.Id, enrol.Invitation));
-        if (call is not (PlatformCall.Deliver or PlatformCall.Fetch))
+        if (call is not (PlatformCall.Witness or PlatformCall.Deliver or PlatformCall.Fetch))
         {
             return home.Users.UserOf(peer.Id) is { } user
                 ? await ServeAsync(user, peer, call, cancellationToken)
@@ -45,6 +48,12 @@ internal sealed class PlatformDesk(PlatformHome home) : IDisposable
                 RefusalCode.CallerUnauthenticated,
                 "this node is unknown here: its card is added with 'vaultgrid-relay platform add'"
             );
+        if (call is PlatformCall.Witness witness)
+        {
+            var now = DateTimeOffset.FromUnixTimeSeconds(home.Time.GetUtcNow().ToUnixTimeSeconds());
+            return new Testimony(home.Marks.Witness(own.Card.Identity, witness.Mark), now).ToBytes();
+        }
+
         return call is PlatformCall.Deliver deliver
             ? Bytes(own.Deliver(peer, deliver.Delivery, deliver.Fault))
             : (await own.FetchAsync(peer, cancellationToken)).ToBytes();
@@ -84,6 +93,12 @@ internal sealed class PlatformDesk(PlatformHome home) : IDisposable
             ),
             _ => new Refusal(RefusalCode.NodeUnknown, $"the platform '{home.Card.Name}' does not serve this node"),
         };
+
+    private void Warn(string card, string why)
+    {
+        if (_damaged.Add(card))
+            Console.Error.WriteLine($"vaultgrid-relay: warning: {why}; delete that file and add the node's card again");
+    }
 
     private NodeQueue? Find(Hash256 node) => Array.Find(Queues, queue => queue.Card.Identity.Id == node);
 }

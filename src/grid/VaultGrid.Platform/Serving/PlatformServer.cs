@@ -18,6 +18,7 @@ public sealed class PlatformServer : IAsyncDisposable
     private readonly PlatformDesk _desk;
     private readonly Answering _answer;
     private readonly Task _accepting;
+    private int _connections;
 
     /// <summary>Serves on a listener, which it starts and closes. Home and identity stay the caller's.</summary>
     public PlatformServer(PlatformHome home, SecretIdentity identity, TcpListener listener, Func<Answering, Answering>? middleware = null)
@@ -30,6 +31,10 @@ public sealed class PlatformServer : IAsyncDisposable
 
     /// <summary>Answers a call: all that a platform sees and says passes here.</summary>
     public delegate Task<Outcome<byte[]>> Answering(PublicIdentity peer, PlatformCall call, CancellationToken cancellationToken);
+
+    internal int Connections => Volatile.Read(ref _connections);
+
+    internal NodeQueue[] Queues => _desk.Queues;
 
     public async ValueTask DisposeAsync()
     {
@@ -72,6 +77,7 @@ public sealed class PlatformServer : IAsyncDisposable
         using var closing = life.Token.Register(socket.Dispose);
         life.CancelAfter(Greeting);
         var calls = new List<Task>();
+        Interlocked.Increment(ref _connections);
         try
         {
             using var link = await Link.AcceptAsync(socket, _identity, life.Token);
@@ -94,6 +100,7 @@ public sealed class PlatformServer : IAsyncDisposable
         }
         finally
         {
+            Interlocked.Decrement(ref _connections);
             await life.CancelAsync();
             await Task.WhenAll(calls).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }

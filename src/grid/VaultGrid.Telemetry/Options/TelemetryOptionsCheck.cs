@@ -20,9 +20,11 @@ internal static class TelemetryOptionsCheck
         return prometheus.Port is >= 0 and <= 65535 ? null : $"{TelemetryOptions.Section}:Prometheus:Port must lie between 0 and 65535";
     }
 
+    public static bool IsCollector(Uri? address) => address is { IsAbsoluteUri: true, Scheme: "http" or "https", UserInfo: "" };
+
     private static string? Otlp(OtlpOptions otlp)
     {
-        if (otlp.Endpoint is not { IsAbsoluteUri: true, Scheme: "http" or "https", UserInfo: "" })
+        if (!IsCollector(otlp.Endpoint))
             return $"{TelemetryOptions.Section}:Otlp:Endpoint is a collector's address: http://host:4318";
         if (otlp.Protocol is not ("http/protobuf" or "grpc"))
             return $"{TelemetryOptions.Section}:Otlp:Protocol is http/protobuf or grpc";

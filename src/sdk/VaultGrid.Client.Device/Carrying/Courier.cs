@@ -20,13 +20,13 @@ internal sealed class Courier(PlatformCard card, SecretIdentity identity, Device
     public PlatformClient Platform { get; } = new(card, identity, options.Silence);
 
     /// <summary>The node's reply; a refusal here is the platform's, or about it.</summary>
-    public async Task<Outcome<Reply>> CarryAsync(NodeCard node, byte[] order, CancellationToken cancellationToken)
+    public async Task<Outcome<Reply>> CarryAsync(Errand errand, CancellationToken cancellationToken)
     {
         var waited = Stopwatch.StartNew();
         for (var attempt = 1; ; attempt++)
         {
             // A power cut at the node may take the answer and leave the nonce spent. The order is safe to send again.
-            var reply = await TryAsync(node, order, waited, cancellationToken);
+            var reply = await TryAsync(errand, waited, cancellationToken);
             if (reply.Refusal?.Code != RefusalCode.CallReplayed || attempt == Attempts)
                 return reply;
         }
@@ -34,8 +34,9 @@ internal sealed class Courier(PlatformCard card, SecretIdentity identity, Device
 
     public void Dispose() => Platform.Dispose();
 
-    private async Task<Outcome<Reply>> TryAsync(NodeCard node, byte[] order, Stopwatch waited, CancellationToken cancellationToken)
+    private async Task<Outcome<Reply>> TryAsync(Errand errand, Stopwatch waited, CancellationToken cancellationToken)
     {
+        var (node, order) = (errand.Node, errand.Order);
         var (id, take) = (node.Identity.Id, new PlatformCall.TakeNonce(node.Identity.Id));
         if (
             !(await PatientlyAsync(take, take, waited, cancellationToken))
@@ -59,6 +60,8 @@ internal sealed class Courier(PlatformCard card, SecretIdentity identity, Device
             waited,
             cancellationToken
         );
+        if (answer.Refusal?.Code == RefusalCode.GridUnavailable)
+            errand.NoteLostAnswer();
         return answer
             .Then(packet =>
                 packet.Length > 0

@@ -87,7 +87,18 @@ public sealed class DevicePlatforms
                 RefusalCode.InputTooLarge,
                 $"an instruction has at most {Envelope.ContentLimit} bytes, this one {order.Length}"
             );
-        return (await ThroughAnyAsync(courier => courier.CarryAsync(node, order, cancellationToken))).Then(reply => reply.Outcome);
+
+        // The very same order is sent again, so the node answers as before and counts nothing twice.
+        var errand = new Errand(node, order);
+        for (var isTold = false; ; isTold = true)
+        {
+            var reply = await ThroughAnyAsync(courier => courier.CarryAsync(errand, cancellationToken));
+            if (reply.Refusal?.Code != RefusalCode.GridUnavailable || !(errand.AnswerLostFor < _options.Patience))
+                return reply.Then(said => said.Outcome);
+            if (!isTold)
+                _options.Progress?.Invoke($"the answer of '{node.Name}' was lost: asking for it again");
+            await Task.Delay(AskAgain, cancellationToken);
+        }
     }
 
     internal Task AdmitAsync(DeviceCard device, bool isAdmitted, CancellationToken cancellationToken) =>

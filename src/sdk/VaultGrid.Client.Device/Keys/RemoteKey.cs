@@ -30,6 +30,14 @@ public sealed record RemoteKey(KeyView View, IReadOnlyList<NodeCard> Nodes)
                 (_, same) => new RemoteKey(same.First().Key, [.. same.Select(held => held.Node)])
             );
 
+    // A holder that missed a repair, or was replaced by it, names other holders than most of them do.
+    internal static List<RemoteKey> WithoutOutdated(List<RemoteKey> keys) =>
+        keys.OrderByDescending(key => key.Nodes.Count).ToList() is [{ View.IsShared: true } most, var next, ..]
+        && most.Nodes.Count > next.Nodes.Count
+        && keys.All(key => (key.View with { Holders = most.View.Holders }).ToBytes().SequenceEqual(most.View.ToBytes()))
+            ? [most]
+            : keys;
+
     /// <summary>Of a key in shares: the key that signs at a path, which has no hardened steps.</summary>
     public Outcome<SigningKey> AccountAt(DerivationPath path, TaprootTweak? tweak = null) =>
         Shares
