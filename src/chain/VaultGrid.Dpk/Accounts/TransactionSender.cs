@@ -3,15 +3,12 @@ using System.Collections.Concurrent;
 namespace VaultGrid.Dpk;
 
 /// <summary>
-/// Gets an account's calls into blocks, many at a time. It keeps nothing on disk: the contract lets no call count twice, so after a crash
-/// one reads the chain and goes on, and outbids what was left waiting.
+/// Sends straight to the nodes, for accounts that the grid's wallet doesn't have. It keeps nothing on disk: the contract lets no call count
+/// twice, so after a crash one reads the chain and goes on, and outbids what was left waiting.
 /// </summary>
-internal sealed class TransactionSender(EvmChain chain, ISigningAccount account) : IDisposable
+internal sealed class TransactionSender(EvmChain chain, ISigningAccount account) : ICallSender
 {
     private const int Bids = 4;
-
-    private static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(10),
-        LongestPause = TimeSpan.FromSeconds(2);
 
     private readonly SemaphoreSlim _turn = new(1);
     private readonly ConcurrentDictionary<ulong, Done> _underWay = new();
@@ -46,7 +43,7 @@ internal sealed class TransactionSender(EvmChain chain, ISigningAccount account)
                     transaction = faster;
             }
 
-            return await ResultAsync(versions, cancellationToken);
+            return await chain.ConfirmAsync(versions, cancellationToken);
         }
         finally
         {
@@ -105,11 +102,7 @@ internal sealed class TransactionSender(EvmChain chain, ISigningAccount account)
 
     private async Task<bool> IsMinedAsync(ulong nonce, CancellationToken cancellationToken)
     {
-        for (
-            TimeSpan waited = default, pause = FirstPause;
-            waited < Patience;
-            waited += pause, pause = pause < LongestPause / 2 ? pause * 2 : LongestPause
-        )
+        foreach (var pause in Waiting.Pauses(Patience))
         {
             if ((await chain.NonceAsync(account.Address, cancellationToken: cancellationToken)).Is(out var mined, out _) && mined > nonce)
                 return true;
@@ -117,28 +110,5 @@ internal sealed class TransactionSender(EvmChain chain, ISigningAccount account)
         }
 
         return false;
-    }
-
-    private async Task<Outcome<Done>> ResultAsync(List<Hash256> versions, CancellationToken cancellationToken)
-    {
-        // Nodes index receipts a moment after they count the nonce.
-        for (var pause = FirstPause; pause < LongestPause; pause *= 2)
-        {
-            foreach (var version in versions)
-            {
-                if (!(await chain.StatusAsync(version, cancellationToken)).Is(out var status, out _) || status.Receipt is not { } receipt)
-                    continue;
-                return receipt.Succeeded
-                    ? default(Done)
-                    : new Refusal(RefusalCode.ChainReverted, $"transaction {version} failed in block {receipt.BlockNumber}");
-            }
-
-            await Task.Delay(pause, cancellationToken);
-        }
-
-        return new Refusal(
-            RefusalCode.ChainUnavailable,
-            $"another transaction of {account.Address} took the place of {versions[^1]}; try again"
-        );
     }
 }

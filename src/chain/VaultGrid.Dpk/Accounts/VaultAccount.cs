@@ -10,12 +10,13 @@ namespace VaultGrid.Dpk;
 public sealed class VaultAccount : ISigningAccount
 {
     private readonly IKey _key;
-    private readonly DerivationPath _path;
 
-    private VaultAccount(IKey key, DerivationPath path, EthereumAddress address) => (_key, _path, Address) = (key, path, address);
+    private VaultAccount(IKey key, DerivationPath path, EthereumAddress address) => (_key, Path, Address) = (key, path, address);
 
     /// <inheritdoc/>
     public EthereumAddress Address { get; }
+
+    internal DerivationPath Path { get; }
 
     /// <summary>Finds the account: the key's first Ethereum account unless a path is given.</summary>
     public static async Task<Outcome<VaultAccount>> OpenAsync(
@@ -71,7 +72,7 @@ public sealed class VaultAccount : ISigningAccount
 
     private async Task<Outcome<EcdsaSignature>> SignAsync(SigningAlgorithm algorithm, byte[] document, CancellationToken cancellationToken)
     {
-        var input = new SignInput(algorithm, document) { Path = _path };
+        var input = new SignInput(algorithm, document) { Path = Path };
         if (!(await _key.SignAsync(input, Authorisation.OwnCall, cancellationToken)).Is(out var result, out var refusal))
             return refusal;
         return

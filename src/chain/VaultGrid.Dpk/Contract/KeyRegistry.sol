@@ -11,7 +11,8 @@ contract KeyRegistry {
         address wallet;
         uint64 version; // counts every change of the entry
         Standing standing;
-        bytes32[5] key; // of a delegated device: the hash of its gateway's identity, then zeros
+        uint24 revocations; // of this identity: a delegation ends with its gateway's next one
+        bytes32[5] key; // of a delegated device: the hash of its gateway's identity, that gateway's revocations, then zeros
     }
 
     struct Token {
@@ -96,7 +97,7 @@ contract KeyRegistry {
         if (held.stage != Stage.Pending || held.name != name) revert NotPending();
         if (keccak256(abi.encode(held.key)) != keyHash) revert KeyReplaced();
         if (stands(clients[name])) revert IdentityTaken();
-        clients[name] = Client(held.wallet, clients[name].version + 1, Standing.Listed, held.key);
+        enter(clients[name], held.wallet, Standing.Listed, held.key);
         held.stage = Stage.Spent;
         delete held.key;
         emit ClientApproved(name, id, keyHash);
@@ -108,7 +109,7 @@ contract KeyRegistry {
         Client storage speaker = clients[gatewayName];
         if (speaker.standing != Standing.Listed) revert NotListed();
         redeem(token, name, speaker.wallet, fee, Stage.Spent);
-        clients[name] = Client(speaker.wallet, clients[name].version + 1, Standing.Delegated, [gatewayName, 0, 0, 0, 0]);
+        enter(clients[name], speaker.wallet, Standing.Delegated, [gatewayName, bytes32(uint256(speaker.revocations)), 0, 0, 0]);
         emit ClientDelegated(name, gatewayName, id, fee);
     }
 
@@ -121,11 +122,13 @@ contract KeyRegistry {
         emit ClientRotated(nameOf(id), keccak256(publicKey));
     }
 
+    /// Revoking a gateway frees its devices. The owner may revoke a freed device too, which keeps it from the gateway's successor.
     function revokeClient(string calldata id) external {
         Client storage client = clients[nameOf(id)];
-        if (!stands(client)) revert NotListed();
+        if (!stands(client) && !(isFreed(client) && msg.sender == owner)) revert NotListed();
         if (msg.sender != client.wallet && msg.sender != owner) revert NotHolder();
-        client.version++;
+        client.version = versionOf(client) + 1;
+        client.revocations++;
         client.standing = Standing.Revoked;
         delete client.key;
         emit ClientRevoked(nameOf(id), msg.sender);
@@ -151,9 +154,10 @@ contract KeyRegistry {
         delete pkmKey;
     }
 
+    /// A freed device is shown as revoked, one version later. Its words still name the gateway that it had.
     function getClient(string calldata id) external view returns (address wallet, uint64 version, Standing standing, bytes memory publicKey) {
         Client storage client = clients[nameOf(id)];
-        return (client.wallet, client.version, client.standing, abi.encode(client.key));
+        return (client.wallet, versionOf(client), isFreed(client) ? Standing.Revoked : client.standing, abi.encode(client.key));
     }
 
     function getToken(bytes32 token) external view returns (Stage stage, bytes32 keyHash) {
@@ -184,8 +188,22 @@ contract KeyRegistry {
         if (!sent) revert TransferFailed();
     }
 
+    function enter(Client storage client, address wallet, Standing standing, bytes32[5] memory key) private {
+        client.version = versionOf(client) + 1;
+        (client.wallet, client.standing, client.key) = (wallet, standing, key);
+    }
+
     function stands(Client storage client) private view returns (bool) {
-        return client.standing == Standing.Listed || client.standing == Standing.Delegated;
+        return client.standing == Standing.Listed || (client.standing == Standing.Delegated && !isFreed(client));
+    }
+
+    // Computed, never stored: revoking a gateway costs the same gas however many devices it has.
+    function isFreed(Client storage client) private view returns (bool) {
+        return client.standing == Standing.Delegated && clients[client.key[0]].revocations != uint256(client.key[1]);
+    }
+
+    function versionOf(Client storage client) private view returns (uint64) {
+        return isFreed(client) ? client.version + 1 : client.version;
     }
 
     function wordsOf(bytes calldata publicKey) private pure returns (bytes32[5] memory) {

@@ -68,8 +68,17 @@ public sealed class TicketOffice
         return master.Derive("dpk-link", device.Hash.ToArray());
     }
 
-    private async Task<Refusal?> CheckSpeaksAsync(RegistryEntry gateway, DeviceId device, CancellationToken cancellationToken) =>
-        !(await _module.Registry.EntryAsync(device, cancellationToken)).Is(out var entry, out var refusal) ? refusal
-        : gateway.SpeaksFor(entry) ? null
-        : new Refusal(RefusalCode.DpkGateway, $"the registry doesn't let {gateway.Id} speak for {device}");
+    private async Task<Refusal?> CheckSpeaksAsync(RegistryEntry gateway, DeviceId device, CancellationToken cancellationToken)
+    {
+        if (!(await _module.Registry.EntryAsync(device, cancellationToken)).Is(out var entry, out var refusal))
+            return refusal;
+
+        // The device may have gone to a successor since it was cached.
+        var mayBeStale = entry.IsTaken && !gateway.SpeaksFor(entry);
+        if (mayBeStale && !(await _module.Registry.RefreshAsync(device, cancellationToken)).Is(out entry, out refusal))
+            return refusal;
+        return gateway.SpeaksFor(entry)
+            ? null
+            : new Refusal(RefusalCode.DpkGateway, $"the registry doesn't let {gateway.Id} speak for {device}");
+    }
 }

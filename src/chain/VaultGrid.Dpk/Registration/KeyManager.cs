@@ -17,14 +17,14 @@ public sealed class KeyManager : IDeviceRegistrar, IDisposable
     private readonly EthereumAddress _owner;
     private readonly KeyManagerOptions _options;
     private readonly P256AgreementKey _key;
-    private readonly TransactionSender _sender;
+    private readonly ICallSender _sender;
     private readonly TokenIssuer _issuer;
 
     private KeyManager(DpkNetwork network, ISigningAccount owner, KeyManagerOptions options)
     {
         using var scalar = KeyFile.ReadOrDraw(options.KeyFile);
         (_registry, _owner, _options, _key) = (new KeyRegistry(network), owner.Address, options, P256AgreementKey.Import(scalar).Value);
-        _sender = new TransactionSender(_registry.Chain, owner);
+        _sender = options.Wallet is { } wallet ? new WalletSender(_registry.Chain, wallet) : new TransactionSender(_registry.Chain, owner);
         _issuer = new TokenIssuer(_registry, owner, options, scalar.Derive("dpk-challenges", []));
     }
 
@@ -48,10 +48,15 @@ public sealed class KeyManager : IDeviceRegistrar, IDisposable
 
     /// <inheritdoc/>
     /// <remarks>It authenticates nobody: whoever can call it and pays the fee can have a UUID listed that never was.</remarks>
-    public Task<Outcome<DeviceRegistrationStatus>> RegisterDeviceAsync(
+    public async Task<Outcome<DeviceRegistrationStatus>> RegisterDeviceAsync(
         DeviceRegistration registration,
         CancellationToken cancellationToken = default
-    ) => _issuer.RegisterAsync(registration, cancellationToken);
+    )
+    {
+        var status = await _issuer.RegisterAsync(registration, cancellationToken);
+        ManagerInstruments.OnAnsweredRelay(status.Refusal);
+        return status;
+    }
 
     /// <summary>Answers devices on a port.</summary>
     public DpkListener Listen(IPEndPoint endpoint) =>
@@ -97,11 +102,28 @@ public sealed class KeyManager : IDeviceRegistrar, IDisposable
     {
         if (await _issuer.CheckOwnerAsync(cancellationToken) is { } refusal)
             return refusal;
-        if ((await _registry.ManagerKeyAsync(cancellationToken)).Is(out var stored, out _) && stored.Equals(_key.PublicKey))
+        if (await IsAnnouncedAsync(cancellationToken))
             return default(Done);
         _options.Log?.Invoke("storing this manager's key in the registry");
-        return await _sender.SendAsync(_registry.Contract.StoreManagerKey(_key.PublicKey), cancellationToken);
+        if ((await _sender.SendAsync(_registry.Contract.StoreManagerKey(_key.PublicKey), cancellationToken)).Refusal is { } unsent)
+            return unsent;
+
+        // Which transaction was the call is the wallet's word, and the key that this one replaces may be a stolen one.
+        foreach (var pause in Waiting.Pauses(TimeSpan.FromSeconds(10)))
+        {
+            if (await IsAnnouncedAsync(cancellationToken))
+                return default(Done);
+            await Task.Delay(pause, cancellationToken);
+        }
+
+        return new Refusal(
+            RefusalCode.ChainUnavailable,
+            "the registry doesn't show this manager's key, though its transaction was reported as mined; try again"
+        );
     }
+
+    private async Task<bool> IsAnnouncedAsync(CancellationToken cancellationToken) =>
+        (await _registry.ManagerKeyAsync(cancellationToken)).Is(out var stored, out _) && stored.Equals(_key.PublicKey);
 
     private async Task AnswerAsync(Stream transport, CancellationToken cancellationToken)
     {
@@ -120,6 +142,7 @@ public sealed class KeyManager : IDeviceRegistrar, IDisposable
                 ),
                 _ => Frames.OutOfTurn,
             };
+        ManagerInstruments.OnAnsweredDevice(answer.Refusal);
         if (answer.Refusal is not null)
             _options.Log?.Invoke($"refused: {answer.Refusal}");
         await (

@@ -17,8 +17,14 @@ public sealed record KeyManagerOptions
     /// <summary>The wei that a new device's wallet is given, at most its fee; 0.005 ETH by default.</summary>
     public UInt256 Grant { get; init; } = EtherAmount.WeiPerEther / 200;
 
-    /// <summary>Revoked UUIDs that may be registered again, each by one new wallet; none by default.</summary>
+    /// <summary>
+    /// Revoked UUIDs that may be registered again, each by one new wallet; none by default. A gateway's identity also stands for the
+    /// devices that its revocation has freed.
+    /// </summary>
     public IReadOnlyCollection<(DeviceId Id, EthereumAddress Wallet)> Reinstated { get; init; } = [];
+
+    /// <summary>The owner's account in the grid's wallet, which then sends its transactions; by default the manager sends them.</summary>
+    public OwnerWallet? Wallet { get; init; }
 
     /// <summary>How control of domains and addresses is checked.</summary>
     public ControlOptions Control { get; init; } = new();

@@ -8,7 +8,13 @@ internal sealed class TokenIssuer(KeyRegistry registry, ISigningAccount owner, K
 {
     private readonly ControlCheck _control = new(options.Control);
 
-    public static Refusal Taken(RegistryEntry entry) => new(RefusalCode.DpkTaken, $"{entry.Id} is registered to the wallet {entry.Wallet}");
+    public static Refusal Taken(RegistryEntry entry) =>
+        new(
+            RefusalCode.DpkTaken,
+            entry.Standing == Standing.Delegated
+                ? $"{entry.Id} is delegated to the gateway with the wallet {entry.Wallet}: revoke that gateway, or the device itself if 0.2.0 deployed the registry"
+                : $"{entry.Id} is registered to the wallet {entry.Wallet}"
+        );
 
     public async Task<Outcome<DeviceRegistrationStatus>> RegisterAsync(DeviceRegistration registration, CancellationToken cancellationToken)
     {
@@ -72,14 +78,12 @@ internal sealed class TokenIssuer(KeyRegistry registry, ISigningAccount owner, K
             return entry.Wallet == wallet ? status : Taken(entry);
 
         // Peers still know a revoked UUID, and nothing tells its heir from its thief. A relay's word is not enough for that.
-        if (
-            entry.Standing == Standing.Revoked
-            && id.Kind == DeviceIdKind.Uuid
-            && (wallet == entry.Wallet || !options.Reinstated.Contains((id, wallet)))
-        )
+        if (entry.Standing == Standing.Revoked && id.Kind == DeviceIdKind.Uuid && !IsHeir(wallet, entry))
             return new Refusal(
                 RefusalCode.DpkRevoked,
-                $"{id} was revoked: take a new UUID, or name a new wallet for it with 'vaultgrid dpk manage --reinstate {id}=WALLET'"
+                entry.Gateway is null
+                    ? $"{id} was revoked: take a new UUID, or name a new wallet for it with 'vaultgrid dpk manage --reinstate {id}=WALLET'"
+                    : $"{id} was revoked with its gateway: name that gateway's successor with 'vaultgrid dpk manage --reinstate GATEWAY=WALLET'"
             );
 
         var now = DateTimeOffset.FromUnixTimeSeconds(options.Time.GetUtcNow().ToUnixTimeSeconds());
@@ -106,6 +110,10 @@ internal sealed class TokenIssuer(KeyRegistry registry, ISigningAccount owner, K
         options.Log?.Invoke($"issued a token for {id} to {wallet}");
         return status with { State = DeviceRegistrationStatus.Issued, Token = signed.ToString(), Expires = signed.Expires };
     }
+
+    private bool IsHeir(EthereumAddress wallet, RegistryEntry revoked) =>
+        wallet != revoked.Wallet
+        && options.Reinstated.Any(heir => heir.Wallet == wallet && (heir.Id == revoked.Id || heir.Id.Hash == revoked.Gateway));
 
     // Of this identity and wallet alone, so whoever reads it where it is published gains nothing; and nobody knows a later day's in
     // advance.

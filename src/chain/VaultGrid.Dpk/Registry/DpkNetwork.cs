@@ -21,6 +21,8 @@ public sealed record Checkpoint(ulong Number, Hash256 Hash);
 /// </summary>
 public sealed record DpkNetwork
 {
+    private const int MostConfirmations = 64;
+
     private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
     {
         WriteIndented = true,
@@ -50,6 +52,11 @@ public sealed record DpkNetwork
 
     /// <summary>How many nodes must agree; null for a majority.</summary>
     public int? Quorum { get; init; }
+
+    /// <summary>
+    /// For how many blocks, its own included, a transaction is waited for; null for 1. Lookups read the newest block all the same.
+    /// </summary>
+    public int? Confirmations { get; init; }
 
     /// <summary>Light unless told otherwise.</summary>
     public RegistryReading Reading { get; init; }
@@ -81,7 +88,7 @@ public sealed record DpkNetwork
             // A name in brackets is an odd one, and may be a URL with a key.
             var place = fault.Path?.Split("['")[0];
             return Wrong(
-                $"line {fault.LineNumber + 1}, at {place}: a network file is JSON with chainId, contract and nodes, and optionally quorum, reading (light or full), checkpoint, cacheSeconds, maxBlockAgeSeconds and manager"
+                $"line {fault.LineNumber + 1}, at {place}: a network file is JSON with chainId, contract and nodes, and optionally quorum, confirmations, reading (light or full), checkpoint, cacheSeconds, maxBlockAgeSeconds and manager"
             );
         }
     }
@@ -94,6 +101,8 @@ public sealed record DpkNetwork
     {
         if (Nodes.Any(node => node is not { IsAbsoluteUri: true }))
             return Wrong("a node is a URL such as https://rpc.example.com");
+        if (Confirmations is < 1 or > MostConfirmations)
+            return Wrong($"confirmations is from 1 to {MostConfirmations}");
         if (ToChainSettings().Fault() is { } fault)
             return fault;
         if (CacheSeconds is < 0 or > 86_400)
@@ -116,6 +125,7 @@ public sealed record DpkNetwork
     {
         var settings = ChainSettings.Evm(ChainId, Nodes);
         settings.Quorum = Quorum;
+        settings.Confirmations = Confirmations;
         return settings;
     }
 

@@ -12,7 +12,7 @@ public enum Standing
     /// <summary>A gateway speaks for it.</summary>
     Delegated,
 
-    /// <summary>Its holder or the owner ended it.</summary>
+    /// <summary>Its holder or the owner ended it, or revoked its gateway.</summary>
     Revoked,
 }
 
@@ -22,7 +22,7 @@ public enum Standing
 /// <param name="Wallet">Who may rotate and revoke it.</param>
 /// <param name="Version">How often it has changed.</param>
 /// <param name="Key">Of a listed device.</param>
-/// <param name="Gateway">Of a delegated device: the hash of its gateway's identity.</param>
+/// <param name="Gateway">Of a delegated device, or one that was revoked with its gateway: the hash of that gateway's identity.</param>
 public sealed record RegistryEntry(
     DeviceId Id,
     Standing Standing,
@@ -41,7 +41,10 @@ public sealed record RegistryEntry(
             ? Key
             : Standing switch
             {
-                Standing.Revoked => new Refusal(RefusalCode.DpkRevoked, $"{Id} was revoked"),
+                Standing.Revoked => new Refusal(
+                    RefusalCode.DpkRevoked,
+                    Gateway is null ? $"{Id} was revoked" : $"{Id} was revoked with its gateway"
+                ),
                 Standing.Delegated => new Refusal(RefusalCode.DpkUnknown, $"{Id} has no key of its own: a gateway speaks for it"),
                 Standing.Listed => new Refusal(RefusalCode.DpkUnknown, $"what {Id} has stored is no P-256 key"),
                 _ => new Refusal(RefusalCode.DpkUnknown, $"{Id} is not in the registry"),
@@ -50,7 +53,8 @@ public sealed record RegistryEntry(
     /// <summary>
     /// Whether this gateway may speak for a device. Whoever registers a revoked gateway's name has another wallet, and inherits nothing.
     /// </summary>
-    public bool SpeaksFor(RegistryEntry device) => Standing == Standing.Listed && device.Gateway == Id.Hash && device.Wallet == Wallet;
+    public bool SpeaksFor(RegistryEntry device) =>
+        Standing == Standing.Listed && device.Standing == Standing.Delegated && device.Gateway == Id.Hash && device.Wallet == Wallet;
 
     internal static RegistryEntry Of(DeviceId id, Standing standing, EthereumAddress wallet, ulong version, ReadOnlySpan<byte> words) =>
         new(
@@ -59,6 +63,8 @@ public sealed record RegistryEntry(
             wallet,
             version,
             standing == Standing.Listed && DevicePublicKey.Parse(words).Is(out var key, out _) ? key : null,
-            standing == Standing.Delegated && words.Length == DevicePublicKey.Length ? new Hash256(words[..Hash256.Length]) : null
+            standing != Standing.Listed && words.Length == DevicePublicKey.Length && words.ContainsAnyExcept((byte)0)
+                ? new Hash256(words[..Hash256.Length])
+                : null
         );
 }

@@ -30,7 +30,9 @@ public sealed class DpkListener : IAsyncDisposable
         (_patience, _answer, _failed) = (patience, answer, failed);
         try
         {
-            _socket.Bind(endpoint);
+            // The socket is dual-mode: [::] takes IPv4 callers too, and only them on a host without IPv6.
+            var lacksIPv6 = endpoint.Address.Equals(IPAddress.IPv6Any) && !Socket.OSSupportsIPv6;
+            _socket.Bind(lacksIPv6 ? new IPEndPoint(IPAddress.Any, endpoint.Port) : endpoint);
             _socket.Listen();
         }
         catch (SocketException fault)
@@ -55,6 +57,12 @@ public sealed class DpkListener : IAsyncDisposable
             await Task.WhenAll(_lanes);
     }
 
+    /// <summary>The address by which a caller's connections are counted. An IPv6 host has a whole /64.</summary>
+    internal static IPAddress HostOf(IPAddress caller) =>
+        caller is { AddressFamily: AddressFamily.InterNetworkV6, IsIPv4MappedToIPv6: false }
+            ? new IPAddress((byte[])[.. caller.GetAddressBytes()[..8], .. new byte[8]])
+            : caller;
+
     private async Task ServeAsync()
     {
         while (!_stop.IsCancellationRequested)
@@ -75,11 +83,12 @@ public sealed class DpkListener : IAsyncDisposable
     private async Task AnswerAsync(Socket connection)
     {
         var caller = ((IPEndPoint)connection.RemoteEndPoint!).Address;
+        var host = HostOf(caller);
         lock (_gate)
         {
-            if (_callers.Count(caller.Equals) >= HostLimit)
+            if (_callers.Count(host.Equals) >= HostLimit)
                 return;
-            _callers.Add(caller);
+            _callers.Add(host);
         }
 
         try
@@ -100,7 +109,7 @@ public sealed class DpkListener : IAsyncDisposable
         finally
         {
             lock (_gate)
-                _callers.Remove(caller);
+                _callers.Remove(host);
         }
     }
 }

@@ -39,13 +39,8 @@ public sealed record BlockHeader(ulong Number, Hash256 Hash, Hash256 ParentHash,
 
     internal static BlockHeader Of(JsonElement block)
     {
-        // Fields end at the first one that is missing. If gaps were skipped, a node could pass one field off as another under the true
-        // hash.
-        var fields = Fields
-            .TakeWhile(field => block.Member(field.Name) is not null)
-            .Select(field => field.IsNumber ? RlpItem.Of(block.Number(field.Name)) : RlpItem.Of(block.Bytes(field.Name)));
-        var hash = new Hash256(Keccak256.Hash(RlpItem.ListOf(fields).Encode()));
-        if (hash != block.Hash("hash"))
+        var hash = block.Hash("hash");
+        if (!BftExtraData.HashedForms(block.Bytes("extraData")).Any(extraData => HashOf(block, extraData) == hash))
         {
             const string Words = "its block header doesn't have the hash that it names: it is false, or its format isn't Ethereum's";
             throw new NodeException(RefusalCode.ChainProof, Words);
@@ -60,5 +55,19 @@ public sealed record BlockHeader(ulong Number, Hash256 Hash, Hash256 ParentHash,
             DateTimeOffset.FromUnixTimeSeconds((long)block.Count("timestamp")),
             baseFee
         );
+    }
+
+    private static Hash256 HashOf(JsonElement block, byte[] extraData)
+    {
+        // Fields end at the first one that is missing. If gaps were skipped, a node could pass one field off as another under the true
+        // hash.
+        var fields = Fields
+            .TakeWhile(field => block.Member(field.Name) is not null)
+            .Select(field =>
+                field.Name == "extraData" ? RlpItem.Of(extraData)
+                : field.IsNumber ? RlpItem.Of(block.Number(field.Name))
+                : RlpItem.Of(block.Bytes(field.Name))
+            );
+        return new Hash256(Keccak256.Hash(RlpItem.ListOf(fields).Encode()));
     }
 }
