@@ -7,6 +7,7 @@ using VaultGrid.Grains.Clusters;
 using VaultGrid.Grains.Enclaves;
 using VaultGrid.Grains.SharedKeys;
 using VaultGrid.Grains.Signing;
+using VaultGrid.Grains.Sites;
 using VaultGrid.Grains.Trusts;
 
 namespace VaultGrid.Grains;
@@ -36,6 +37,7 @@ public static class GrainServices
         services.AddSingleton<ClusterInstruments>();
         services.AddSingleton<ApprovalInstruments>();
         services.AddSingleton<JointExecution>();
+        services.AddSingleton<RejectionSpread>();
         services.TryAddSingleton<IClusterGateways, BridgeGateways>();
         services.AddSingleton<SessionKeyCache>();
         services.AddSingleton<HolderBook>();
@@ -46,6 +48,7 @@ public static class GrainServices
         services.AddSingleton<TrustTeaching>();
         services.AddSingleton<TrustCheck>();
         services.AddSingleton<SharedKeyDesk>();
+        services.AddSingleton<SiteDirectory>();
         services.AddSingleton<SharedKeyInstruments>();
         return services;
     }

@@ -59,4 +59,8 @@ public sealed class GridGrainOptions
     /// <summary>How keys that nodes generated together are served.</summary>
     [ValidateObjectMembers]
     public SharedKeyOptions SharedKeys { get; set; } = new();
+
+    /// <summary>What other sites may ask.</summary>
+    [ValidateObjectMembers]
+    public SiteOptions Sites { get; set; } = new();
 }

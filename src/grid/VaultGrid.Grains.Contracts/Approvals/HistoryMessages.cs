@@ -20,6 +20,12 @@ public sealed record HistoryQuery(
     /// <summary>The clusters of which the caller sees anything; the history may pass over requests of all others. Empty for all.</summary>
     [Id(6)]
     public ImmutableArray<ClusterId> Among { get; init; } = [];
+
+    /// <summary>
+    /// An administrator's identity: only open requests on which they have yet to decide. Pages may then be short, or empty.
+    /// </summary>
+    [Id(7)]
+    public string? Awaits { get; init; }
 }
 
 /// <summary>A page of the request history.</summary>

@@ -14,6 +14,10 @@ public interface IApprovalRequestGrain : IGrainWithStringKey
     [Alias("approve")]
     Task<Answer<RequestReport>> ApproveAsync(GivenApproval approval, CancellationToken cancellationToken);
 
+    /// <summary>Adds a rejection. With enough of them the enclaves are told, and the request is closed.</summary>
+    [Alias("reject")]
+    Task<Answer<RequestReport>> RejectAsync(RejectRequest command, CancellationToken cancellationToken);
+
     /// <summary>Has it carried out by an enclave; once done, answers what came of it.</summary>
     [Alias("execute")]
     Task<Answer<RequestReport>> ExecuteAsync(CancellationToken cancellationToken);
@@ -34,6 +38,10 @@ public interface IApprovalRequestGrain : IGrainWithStringKey
     /// </summary>
     [Alias("forget")]
     Task ForgetAsync(DateTimeOffset before, CancellationToken cancellationToken);
+
+    /// <summary>Has it executed as soon as it has its approvals, also after a crash.</summary>
+    [Alias("execute-when-approved")]
+    Task<Answer<RequestReport>> ExecuteWhenApprovedAsync(ExecutionWish wish, CancellationToken cancellationToken);
 
     /// <summary>Notices that it expired, or has to go on.</summary>
     [Alias("settle")]

@@ -98,6 +98,14 @@ public sealed record RequestReport
     [Id(22)]
     public ImmutableArray<PartSignatureReport> Signatures { get; init; } = [];
 
+    /// <summary>True where the grid executes it once it has its approvals.</summary>
+    [Id(40), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool ExecutesWhenApproved { get; init; }
+
+    /// <summary>The caller whose right that takes; null for one inside the grid.</summary>
+    [Id(41), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public WebhookOwner? Executor { get; init; }
+
     /// <summary>The members that still lack a change that is done. Told with each answer about one request, and never stored.</summary>
     [Id(23), JsonIgnore]
     public ImmutableArray<NodeId> Behind { get; init; } = [];
@@ -107,6 +115,10 @@ public sealed record RequestReport
     /// </summary>
     [Id(24), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<BlameReport>? Blamed { get; init; }
+
+    /// <summary>Its rejections, oldest first; null for none, so that silos of earlier versions can read the row.</summary>
+    [Id(30), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<RejectionReport>? Rejections { get; init; }
 }
 
 /// <summary>One signature of a document.</summary>

@@ -38,6 +38,14 @@ public interface IGridBridgeGrain : IGrainWithStringKey
     [Alias("approve")]
     Task<Answer<RequestReport>> ApproveAsync(RequestId request, GivenApproval approval, CancellationToken cancellationToken);
 
+    /// <summary>Adds a rejection to a request.</summary>
+    [Alias("reject")]
+    Task<Answer<RequestReport>> RejectAsync(RequestId request, RejectRequest command, CancellationToken cancellationToken);
+
+    /// <summary>A request, for an administrator who decides on it; <c>request.unknown</c> for any other.</summary>
+    [Alias("request-for-admin")]
+    Task<Answer<RequestReport>> GetRequestForAdminAsync(RequestId request, string admin, CancellationToken cancellationToken);
+
     /// <summary>Has a request carried out.</summary>
     [Alias("execute")]
     Task<Answer<RequestReport>> ExecuteAsync(RequestId request, CancellationToken cancellationToken);

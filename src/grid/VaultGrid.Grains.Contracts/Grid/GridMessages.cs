@@ -18,7 +18,12 @@ public sealed record GridNodes([property: Id(0)] ImmutableArray<NodeId> Nodes)
 /// <summary>The grid in short.</summary>
 /// <param name="Clusters">Its clusters, in order.</param>
 [GenerateSerializer, Immutable, Alias("vg.grid.report.v1")]
-public sealed record GridReport([property: Id(0)] ImmutableArray<ClusterLine> Clusters);
+public sealed record GridReport([property: Id(0)] ImmutableArray<ClusterLine> Clusters)
+{
+    /// <summary>The other sites; none from a silo that knows nothing of sites.</summary>
+    [Id(1)]
+    public ImmutableArray<SiteReport> Sites { get; init; }
+}
 
 /// <summary>A cluster in one line.</summary>
 /// <param name="Cluster">Its number.</param>

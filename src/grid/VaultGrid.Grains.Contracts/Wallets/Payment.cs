@@ -78,6 +78,18 @@ public sealed record Payment
     [Id(31)]
     public bool RaisesFees { get; init; }
 
+    /// <summary>True where its first request or its caller's call lets lower nonces be filled.</summary>
+    [Id(60)]
+    public bool NamesGaps { get; init; }
+
+    /// <summary>The gaps that its caller's call may name.</summary>
+    [Id(62)]
+    public OfferedGaps? OfferedGaps { get; init; }
+
+    /// <summary>What it waited for at the last look, where it is signed and an earlier nonce is not.</summary>
+    [Id(61)]
+    public Blockage? BlockedBy { get; init; }
+
     /// <summary>The sweep whose top-up or transfer it is. Such a payment is nobody's deposit.</summary>
     [Id(32)]
     public string? Sweep { get; init; }
@@ -109,6 +121,10 @@ public sealed record Payment
     /// <summary>True where it was dropped unsigned, and the next order under its id takes its place.</summary>
     [Id(21)]
     public bool FreesId { get; init; }
+
+    /// <summary>True where it was dropped because an administrator rejected its request.</summary>
+    [Id(45)]
+    public bool IsRejected { get; init; }
 
     /// <summary>What held it up at the last look: its chain, its nodes or its key.</summary>
     [Id(22)]
@@ -171,7 +187,7 @@ public sealed record PaymentVersion
     [Id(5)]
     public RequestId? RequestId { get; init; }
 
-    /// <summary>That request's bytes, which are stored here before they are filed.</summary>
+    /// <summary>That request's bytes, which are stored here before they are filed; or the caller's call, if it names gaps.</summary>
     [Id(6)]
     public ReadOnlyMemory<byte> Request { get; init; }
 

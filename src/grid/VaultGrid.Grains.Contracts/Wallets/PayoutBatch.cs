@@ -75,7 +75,12 @@ public sealed record OrderBatch(
     [property: Id(5)] DateTimeOffset? Expires,
     [property: Id(6)] bool Unlisted,
     [property: Id(7)] bool RaiseFees
-);
+)
+{
+    /// <summary>True has its request name the lower nonces that are not signed, its own among them.</summary>
+    [Id(50)]
+    public bool FillGaps { get; init; }
+}
 
 /// <summary>One payout of an order. The members are those of the SDK's <c>Payout</c>.</summary>
 [GenerateSerializer, Immutable, Alias("vg.wallet.payout-order.v1")]

@@ -44,6 +44,10 @@ public sealed record OrderPayment(
     /// <summary>Set where the wallet orders it for a sweep.</summary>
     [Id(31)]
     public SweepStep? Sweep { get; init; }
+
+    /// <summary>True has its request name the lower nonces that are not signed.</summary>
+    [Id(50)]
+    public bool FillGaps { get; init; }
 }
 
 /// <summary>Speeds a payment up, or cancels it. The other members are those of the SDK's <c>ReplacementOrder</c>.</summary>
@@ -60,7 +64,12 @@ public sealed record ReplacePayment(
 
 /// <summary>Brings the signed form of a payment's transaction.</summary>
 [GenerateSerializer, Immutable, Alias("vg.wallet.signature.v1")]
-public sealed record SubmitSignature([property: Id(0)] string Id, [property: Id(1)] ReadOnlyMemory<byte> Transaction);
+public sealed record SubmitSignature([property: Id(0)] string Id, [property: Id(1)] ReadOnlyMemory<byte> Transaction)
+{
+    /// <summary>The caller's own call that had it signed, if that names gaps.</summary>
+    [Id(2)]
+    public ReadOnlyMemory<byte> Call { get; init; }
+}
 
 /// <summary>A chain: its name in the settings, its id, and its coin's symbol.</summary>
 [GenerateSerializer, Immutable, Alias("vg.wallet.chain.v1")]

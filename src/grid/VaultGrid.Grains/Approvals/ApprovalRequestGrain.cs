@@ -9,7 +9,7 @@ namespace VaultGrid.Grains.Approvals;
 /// as well, whenever they are there again: such a request goes on by itself.
 /// </summary>
 [PreferLocalPlacement]
-internal sealed partial class ApprovalRequestGrain(RequestDesk desk) : Grain, IApprovalRequestGrain
+internal sealed partial class ApprovalRequestGrain(RequestDesk desk, IExecutionRights rights) : Grain, IApprovalRequestGrain
 {
     // In checks of a cluster: while the request lives, and for those that are away for longer.
     private const int GoesOnEvery = 12;
@@ -30,6 +30,14 @@ internal sealed partial class ApprovalRequestGrain(RequestDesk desk) : Grain, IA
     {
         var answer = await HandleAsync(handling => handling.ApproveAsync(approval, cancellationToken), cancellationToken);
         if (answer.Value is { State: RequestState.Open, Key: not null })
+            await GrainFactory.GetGrain<IWalletBridgeGrain>(IGridGrain.Key).NoticeApprovalAsync(Id, CancellationToken.None);
+        return answer;
+    }
+
+    public async Task<Answer<RequestReport>> RejectAsync(RejectRequest command, CancellationToken cancellationToken)
+    {
+        var answer = await HandleAsync(handling => handling.RejectAsync(command, cancellationToken), cancellationToken);
+        if (answer.Value is { Key: not null })
             await GrainFactory.GetGrain<IWalletBridgeGrain>(IGridGrain.Key).NoticeApprovalAsync(Id, CancellationToken.None);
         return answer;
     }
@@ -82,6 +90,7 @@ internal sealed partial class ApprovalRequestGrain(RequestDesk desk) : Grain, IA
             finally
             {
                 GoOnLater(handling.Report);
+                ExecuteSoon(handling.Report);
             }
         }
     }

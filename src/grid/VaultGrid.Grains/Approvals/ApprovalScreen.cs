@@ -25,6 +25,20 @@ internal sealed class ApprovalScreen(AuthoritiesView authorities, PolicyView pol
         return outcome.Refusal is null ? outcome : await AddAsync(grains, request, gathered, approval, fresh: true, cancellationToken);
     }
 
+    /// <summary>The enclaves' check of rejections, under the newest revocation lists that the grid has.</summary>
+    public async Task<RejectionCheck> RejectionCheckAsync(
+        IGrainFactory grains,
+        RequestDocument request,
+        KeyPolicy policy,
+        CancellationToken cancellationToken
+    )
+    {
+        var trusted = await authorities.GetAsync(grains, fresh: true, cancellationToken);
+        return new RejectionCheck(request, policy, authorities.Certificates, admin =>
+            trusted is null ? admin : Verify(admin, trusted, OverdueLists.Tolerated)
+        );
+    }
+
     private async Task<Outcome<Gathered>> AddAsync(
         IGrainFactory grains,
         RequestDocument request,
@@ -35,7 +49,6 @@ internal sealed class ApprovalScreen(AuthoritiesView authorities, PolicyView pol
     )
     {
         var trusted = await authorities.GetAsync(grains, fresh, cancellationToken);
-        var policy = await policies.FindAsync(grains, request.Request, cancellationToken);
         if (!authorities.Certificates.Parse(approval.Certificate.Span).Is(out var certificate, out var refusal))
             return refusal;
         if (certificate.Role != CertificateRole.Admin)
@@ -47,13 +60,17 @@ internal sealed class ApprovalScreen(AuthoritiesView authorities, PolicyView pol
         var admin = PolicyAdmin.Of(certificate);
         if (gathered.Admins.Contains(admin))
             return gathered;
+        var policy = await policies.FindAsync(grains, request.Request, own => PolicyView.Lists(own, admin), cancellationToken);
         var passkeys = policy?.Passkeys;
-        var before = gathered.Admins.Select(other => other.Identity).ToList().IndexOf(admin.Identity);
+
+        // A namesake at another site takes nobody's place.
+        bool IsPeer(PolicyAdmin other) => request.Request.Policies is null || PolicyView.Lists(policy, other);
+        var before = gathered.Admins.ToList().FindIndex(other => IsPeer(other) && other.Identity == admin.Identity);
 
         // What a passkey approved gives way to its holder's next approval: the passkey may be revoked, or the request may lack an own key.
         if (before >= 0 && passkeys?.Find(gathered.Admins[before]) is not null)
             gathered = new Gathered(gathered.Approvals.RemoveAt(before), gathered.Admins.RemoveAt(before));
-        if (gathered.Admins.Any(other => other.Identity == admin.Identity || other.Key == admin.Key))
+        if (gathered.Admins.Where(IsPeer).Any(other => other.Identity == admin.Identity || other.Key == admin.Key))
             return new Refusal(
                 RefusalCode.ApprovalDuplicate,
                 $"{admin.Identity} approved already, or another administrator did with the same key"
@@ -81,14 +98,19 @@ internal sealed class ApprovalScreen(AuthoritiesView authorities, PolicyView pol
         return new Gathered(gathered.Approvals.Add(approval), gathered.Admins.Add(admin));
     }
 
-    private Outcome<RoleCertificate> Verify(RoleCertificate certificate, TrustedAuthorities trusted)
+    private Outcome<RoleCertificate> Verify(
+        RoleCertificate certificate,
+        TrustedAuthorities trusted,
+        OverdueLists overdue = OverdueLists.Refused
+    )
     {
         var now = time.GetUtcNow();
         return ChainVerifier.Verify(
             certificate,
             CertificateRole.Admin,
             trusted,
-            now < trusted.HighestSignedTime ? trusted.HighestSignedTime : now
+            now < trusted.HighestSignedTime ? trusted.HighestSignedTime : now,
+            overdue
         );
     }
 

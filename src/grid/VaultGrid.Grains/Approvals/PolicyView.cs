@@ -1,9 +1,12 @@
 using System.Collections.Concurrent;
+using VaultGrid.Enclave.Contracts;
+using VaultGrid.Grains.SharedKeys;
+using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Grains.Approvals;
 
 /// <summary>Policies that this silo has seen, by their hash: a hash never changes its meaning. For early answers only.</summary>
-internal sealed class PolicyView
+internal sealed class PolicyView(SharedKeyDesk shared)
 {
     // In bytes of documents: a policy with an address book weighs as much as a hundred without.
     private const long Limit = 8 * 1024 * 1024;
@@ -17,27 +20,104 @@ internal sealed class PolicyView
         if (_known.TryGetValue(request.Policy, out var known))
             return known;
 
-        if (request is SignRequest { Subject: SigningSubject.Message or SigningSubject.Document } signing)
+        if (KeyOf(request) is { } key && await OfSharedKeyAsync(grains, request, key, cancellationToken) is { } inForce)
+            return inForce;
+        foreach (var cluster in (request.Clusters?.All ?? [request.Cluster]).Where(cluster => shared.Sites.Of(cluster) is null))
         {
-            var shared = await grains.GetGrain<ISharedKeyGrain>(signing.Key.ToString()).GetPolicyAsync(cancellationToken);
-            if (
-                shared.Value is { } news
-                && Hash256.Of("policy", news.Document.Span) == request.Policy
-                && KeyPolicy.Parse(news.Document.Span).Is(out var inForce, out _)
-            )
-                return Remember(request.Policy, inForce, news.Document.Length);
+            if (Take(request.Policy, await AskAsync(grains, request, cluster, cancellationToken)) is { } policy)
+                return policy;
         }
 
-        foreach (var cluster in request.Clusters?.All ?? [request.Cluster])
+        return KeyOf(request) is null && shared.IsAcrossSites(request)
+            ? await OfSiteAsync(grains, SiteApprovals.SitesOf(request)[0], cancellationToken)
+            : null;
+    }
+
+    /// <summary>The sites of a request, each with its administrators' policy; null for one that can't be had now.</summary>
+    public async Task<IReadOnlyList<(RequestSite Site, KeyPolicy? Policy)>> OfSitesAsync(
+        IGrainFactory grains,
+        Request request,
+        CancellationToken cancellationToken
+    ) =>
+        await Task.WhenAll(SiteApprovals.SitesOf(request).Select(async site => (site, await OfSiteAsync(grains, site, cancellationToken))));
+
+    /// <summary>
+    /// The policy under which an administrator decides on a request: across sites that of their own site. Null where it may be one that the
+    /// grid has not seen.
+    /// </summary>
+    public async ValueTask<KeyPolicy?> FindAsync(
+        IGrainFactory grains,
+        Request request,
+        Func<KeyPolicy, bool> isTheirs,
+        CancellationToken cancellationToken
+    )
+    {
+        if (request.Policies is null)
+            return await FindAsync(grains, request, cancellationToken);
+        if (SiteApprovals.SitesOf(request).Select(site => _known.GetValueOrDefault(site.Policy)).FirstOrDefault(IsTheirs) is { } seen)
+            return seen;
+        var policies = (await OfSitesAsync(grains, request, cancellationToken)).Select(site => site.Policy).ToList();
+        return policies.Find(IsTheirs) ?? (policies.Contains(null) ? null : policies[0]);
+
+        bool IsTheirs(KeyPolicy? policy) => policy is not null && isTheirs(policy);
+    }
+
+    /// <summary>True where a policy lists an administrator's own key, or passkey.</summary>
+    public static bool Lists(KeyPolicy? policy, PolicyAdmin admin) =>
+        policy is not null && (policy.Admins.Contains(admin) || policy.Passkeys?.Find(admin) is not null);
+
+    private async Task<KeyPolicy?> OfSharedKeyAsync(IGrainFactory grains, Request request, Hash256 key, CancellationToken cancellationToken)
+    {
+        var grain = grains.GetGrain<ISharedKeyGrain>(key.ToString());
+        if ((await grain.GetPolicyAsync(cancellationToken)).Value is not { } news)
+            return null;
+        var policy = Take(request.Policy, news.Document);
+
+        // Another site may have changed it. A client's own call names no policy.
+        return policy is null && request.Policy != default && shared.IsAcrossSites(request)
+            ? Take(request.Policy, (await grain.GetAsync(cancellationToken)).Value?.PolicyDocument ?? default)
+            : policy;
+    }
+
+    // What another site tells is kept with its cluster, for the time when that site is down.
+    private async Task<KeyPolicy?> OfSiteAsync(IGrainFactory grains, RequestSite site, CancellationToken cancellationToken)
+    {
+        if (_known.TryGetValue(site.Policy, out var known))
+            return known;
+        foreach (var id in site.Clusters.OrderBy(id => shared.Sites.Of(id) is not null))
         {
-            var document = await AskAsync(grains, request, cluster, cancellationToken);
-            if (Hash256.Of("policy", document.Span) != request.Policy || !KeyPolicy.Parse(document.Span).Is(out var policy, out _))
-                continue;
-            return Remember(request.Policy, policy, document.Length);
+            var cluster = grains.GetGrain<IClusterGrain>(id.ToString());
+            if (Take(site.Policy, (await cluster.GetAdminsAsync(site.Policy, cancellationToken)).Value?.Document ?? default) is { } kept)
+                return kept;
+            var history = await grains.GetGrain<IClusterBridgeGrain>(id.ToString()).GetHistoryAsync(cancellationToken);
+            foreach (var document in DocumentsIn(history.Value))
+            {
+                if (Take(site.Policy, document) is not { } told)
+                    continue;
+                await cluster.LearnAdminsAsync(new PolicyNews(document), cancellationToken);
+                return told;
+            }
         }
 
         return null;
     }
+
+    private static IEnumerable<ReadOnlyMemory<byte>> DocumentsIn(ClusterHistoryReport? report)
+    {
+        if (report is null)
+            return [];
+        var reader = new WireReader(report.History.Span);
+        var history = ClusterHistory.Read(ref reader);
+        return history.Policies.Concat(history.Records.Select(record => record.Document));
+    }
+
+    private KeyPolicy? Take(Hash256 hash, ReadOnlyMemory<byte> document) =>
+        Hash256.Of("policy", document.Span) == hash && KeyPolicy.Parse(document.Span).Is(out var policy, out _)
+            ? Remember(hash, policy, document.Length)
+            : null;
+
+    // The key under whose own policy it is approved; null where the cluster's administrators decide.
+    private static Hash256? KeyOf(Request request) => request is SignRequest or ChangePolicyRequest ? request.ExistingKey() : null;
 
     private KeyPolicy Remember(Hash256 hash, KeyPolicy policy, int bytes)
     {
@@ -58,13 +138,7 @@ internal sealed class PolicyView
     )
     {
         var cluster = grains.GetGrain<IClusterGrain>(id.ToString());
-        var key = request switch
-        {
-            SignRequest sign => sign.Key,
-            ChangePolicyRequest change => change.Key,
-            _ => (Hash256?)null,
-        };
-        if (key is not { } hash)
+        if (KeyOf(request) is not { } hash)
             return (await cluster.GetAdminsAsync(request.Policy, cancellationToken)).Value?.Document ?? default;
 
         var found = await cluster.FindKeyAsync(hash, cancellationToken);

@@ -2,6 +2,7 @@ using Microsoft.Extensions.Options;
 using Orleans.Storage;
 using VaultGrid.Grains.Clusters;
 using VaultGrid.Grains.Customers;
+using VaultGrid.Grains.SharedKeys;
 
 namespace VaultGrid.Grains.Approvals;
 
@@ -15,7 +16,9 @@ internal sealed class RequestDesk(
     ApprovalScreen screen,
     PolicyView policies,
     JointExecution joint,
+    RejectionSpread rejections,
     HolderBook holders,
+    SharedKeyDesk sharedKeys,
     RightsView rights,
     IOptions<GridGrainOptions> options,
     TimeProvider time,
@@ -36,7 +39,11 @@ internal sealed class RequestDesk(
 
     public JointExecution Joint => joint;
 
+    public RejectionSpread Rejections => rejections;
+
     public HolderBook Holders => holders;
+
+    public SharedKeyDesk SharedKeys => sharedKeys;
 
     public UnsharedKeys Unshared { get; } = new();
 

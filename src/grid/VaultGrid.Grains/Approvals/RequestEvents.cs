@@ -12,20 +12,20 @@ internal static class RequestEvents
     {
         var state = after.Report!.State;
         if (state != RequestState.Open)
-            return before.Report?.State == state ? [] : EndIn(state);
+            return before.Report?.State == state ? [] : EndOf(after.Report);
 
         ImmutableArray<string> types = before.Report is null ? ["request.filed"] : [];
-        if (!after.Approvals.IsEmpty && after.Approvals != before.Approvals)
+        if (after.Approvals.Except(before.Approvals).Any())
             types = types.Add("request.approved");
         return completes ? types.Add("request.complete") : types;
     }
 
-    private static ImmutableArray<string> EndIn(RequestState state) =>
-        state switch
+    private static ImmutableArray<string> EndOf(RequestReport report) =>
+        report.State switch
         {
             RequestState.Done => Executed,
-            RequestState.Refused => ["request.failed"],
+            RequestState.Refused => [report.IsRejected() ? "request.rejected" : "request.failed"],
             RequestState.Expired => ["request.expired"],
-            _ => throw new ArgumentOutOfRangeException(nameof(state), state, "Not an end of a request."),
+            _ => throw new ArgumentOutOfRangeException(nameof(report), report.State, "Not an end of a request."),
         };
 }

@@ -30,11 +30,14 @@ internal sealed partial class RequestHandling
         var isUnshared = request is SignRequest signing && desk.Unshared.Contains(signing.Key);
         if (!isUnshared && await SharedKeyExecution.TakesAsync(grains, request, cancellationToken))
         {
+            if (await CheckSitesAsync(approvals, cancellationToken) is { } lacking)
+                return lacking;
             var made = await KeyAllowance.WithinHoldersAsync<Attempt>(
                 grains,
                 request,
                 async () =>
                     await SharedKeyExecution.PerformAsync(
+                        desk.SharedKeys,
                         grains,
                         report,
                         request,
@@ -51,6 +54,17 @@ internal sealed partial class RequestHandling
         if (!isUnshared && request is SignRequest signed && other.Outcome.Refusal is null)
             desk.Unshared.Add(signed.Key);
         return other;
+    }
+
+    private async Task<Attempt?> CheckSitesAsync(ImmutableArray<GivenApproval> approvals, CancellationToken cancellationToken)
+    {
+        var request = Document.Request;
+        if (await SiteTally.OfAsync(desk, request, cancellationToken) is not { } tally)
+            return null;
+        var approvers = desk.Screen.Recall(approvals).Admins;
+        return tally.AreEnough(approvers) || await IsInForceAsync(cancellationToken)
+            ? null
+            : new Attempt(tally.Refuse(approvers), tally.Lacking(approvers));
     }
 
     private async Task<Attempt> AttemptUnsharedAsync(

@@ -51,13 +51,13 @@ internal sealed partial class RequestHandling(RequestDesk desk, RequestId id, Re
         if (Report is null)
             return Unknown;
         var report = await SettledAsync();
-        if (Closed(report) is { } closed)
+        if (await ClosedAsync(report, cancellationToken) is { } closed)
             return closed;
 
         if (!(await GatherAsync([approval], cancellationToken)).Is(out var gathered, out var refusal))
             return refusal;
         if (gathered.Approvals != _record.Approvals)
-            await PersistApprovalsAsync(report = With(report, gathered), gathered, cancellationToken);
+            report = await PersistApprovalsAsync(With(report, gathered), gathered, cancellationToken);
         return report;
     }
 
@@ -67,7 +67,7 @@ internal sealed partial class RequestHandling(RequestDesk desk, RequestId id, Re
             if (Report is null)
                 return Unknown;
             var report = await SettledAsync();
-            return Closed(report) ?? await CarryOutAsync(report, null, cancellationToken);
+            return await ClosedAsync(report, cancellationToken) ?? await CarryOutAsync(report, null, cancellationToken);
         });
 
     public Task<Answer<RequestReport>> ExecuteApprovedAsync(ExecuteRequest command, CancellationToken cancellationToken) =>
@@ -75,7 +75,7 @@ internal sealed partial class RequestHandling(RequestDesk desk, RequestId id, Re
         {
             if (!(await FileAsync(command.Submission, cancellationToken)).Is(out var report, out var refusal))
                 return refusal;
-            if (Closed(report) is { } closed)
+            if (await ClosedAsync(report, cancellationToken) is { } closed)
                 return closed;
 
             var tried = Report is null ? await TryAtOnceAsync(report, command.Approvals, cancellationToken) : null;
@@ -85,7 +85,7 @@ internal sealed partial class RequestHandling(RequestDesk desk, RequestId id, Re
             if (!(await GatherAsync(command.Approvals, cancellationToken)).Is(out var gathered, out refusal))
                 return refusal;
             if (Report is null || gathered.Approvals != _record.Approvals)
-                await PersistApprovalsAsync(report = With(report, gathered), gathered, cancellationToken);
+                report = await PersistApprovalsAsync(With(report, gathered), gathered, cancellationToken);
 
             // What an enclave said of the same approvals holds; of fewer it would say something else.
             return await CarryOutAsync(report, gathered.Approvals.Length == command.Approvals.Length ? tried : null, cancellationToken);
@@ -132,7 +132,7 @@ internal sealed partial class RequestHandling(RequestDesk desk, RequestId id, Re
             return malformed;
         if (_document.Request.Id != id)
             return new Refusal(RefusalCode.RequestMalformed, "the request has another id than the one it was filed under");
-        if (!RequestDecisions.File(_document, command, Now).Is(out var report, out var refusal))
+        if (!(await FileEvenLateAsync(command, cancellationToken)).Is(out var report, out var refusal))
             return refusal;
 
         // Whose request it is does not change when its clusters are assigned to others later.
@@ -155,6 +155,8 @@ internal sealed partial class RequestHandling(RequestDesk desk, RequestId id, Re
             gathered = next;
         }
 
+        if (gathered.Admins.Select(admin => admin.Identity).FirstOrDefault(admin => Report?.IsRejectedBy(admin) is true) is { } rejecter)
+            return new Refusal(RefusalCode.ApprovalDuplicate, $"{rejecter} has rejected the request, and can't approve it any more");
         desk.Instruments.OnApproved(gathered.Approvals.Length - _record.Approvals.Length);
         return gathered;
     }
@@ -183,6 +185,8 @@ internal sealed partial class RequestHandling(RequestDesk desk, RequestId id, Re
 
     private async Task<Answer<RequestReport>> CarryOutAsync(RequestReport report, Attempt? tried, CancellationToken cancellationToken)
     {
+        if (report.State != RequestState.Open)
+            return await BringLateAsync(report, cancellationToken);
         if (await IsSignedByItemAsync(cancellationToken))
             return await CloseBatchAsync(report, cancellationToken);
 
@@ -225,11 +229,16 @@ internal sealed partial class RequestHandling(RequestDesk desk, RequestId id, Re
         return report;
     }
 
-    private async Task PersistApprovalsAsync(RequestReport report, Gathered gathered, CancellationToken cancellationToken)
+    private async Task<RequestReport> PersistApprovalsAsync(RequestReport report, Gathered gathered, CancellationToken cancellationToken)
     {
-        var tally = new ApprovalTally(desk, Document.Request, report.Document);
-        var completes = await tally.CompletesAsync(desk.Screen.Recall(_record.Approvals).Admins, gathered.Admins, cancellationToken);
+        var before = desk.Screen.Recall(_record.Approvals).Admins;
+        var sites = Document.Request.Policies is null ? null : await SiteTally.OfAsync(desk, Document.Request, cancellationToken);
+        var completes = sites is null
+            ? await new ApprovalTally(desk, Document.Request, report.Document).CompletesAsync(before, gathered.Admins, cancellationToken)
+            : sites.AreEnough(gathered.Admins) && !sites.AreEnough(before);
+        report = sites is null ? report : report with { Parts = sites.Lacking(gathered.Admins) };
         await PersistAsync(report, gathered.Approvals, completes);
+        return report;
     }
 
     // A result is known to us alone: no caller's impatience ends a write.

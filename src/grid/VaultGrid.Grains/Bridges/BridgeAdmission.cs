@@ -33,7 +33,7 @@ internal sealed class BridgeAdmission
             if (Interlocked.Increment(ref gate.UnderWay) > _limit)
             {
                 _refused.Add(1, new KeyValuePair<string, object?>("door", door));
-                return new Refusal(RefusalCode.GridOverloaded, $"{_limit} calls are under way at this door already; try again in a second");
+                return new Refusal(RefusalCode.GridOverloaded, $"{_limit} calls are under way here already; try again in a second");
             }
 
             return await call();

@@ -6,16 +6,21 @@ using VaultGrid.Grains.Clusters;
 using VaultGrid.Grains.Clusters.Synchronisation;
 using VaultGrid.Grains.Enclaves;
 using VaultGrid.Grains.Keys;
+using VaultGrid.Grains.SharedKeys;
 using VaultGrid.Grains.Signing;
-using VaultGrid.Model.Wire;
+using VaultGrid.Grains.Sites;
 
 namespace VaultGrid.Grains.Bridges;
 
 /// <summary>Lets calls into a cluster that exists, as many as it can take. On every silo as often as needed.</summary>
 [StatelessWorker, Reentrant]
-internal sealed class ClusterBridgeGrain(BridgeAdmission admission, RequestDesk requests, IAuditStore audit, TimeProvider time)
-    : Grain,
-        IClusterBridgeGrain
+internal sealed class ClusterBridgeGrain(
+    BridgeAdmission admission,
+    RequestDesk requests,
+    SharedKeyDesk shared,
+    IAuditStore audit,
+    TimeProvider time
+) : Grain, IClusterBridgeGrain
 {
     // Whoever asks for clusters that don't exist shares one door: each door is counted by its name, and there are as many names as anybody
     // can think of.
@@ -29,7 +34,10 @@ internal sealed class ClusterBridgeGrain(BridgeAdmission admission, RequestDesk 
 
     private bool IsKnown => _nodes is not null && !_nodes.Of(_cluster).IsEmpty;
 
-    private Refusal NoCluster => new(RefusalCode.ClusterUnknown, $"the grid has no cluster {_cluster}");
+    private bool IsAtOtherSite => shared.Sites.Of(_cluster) is not null;
+
+    private Refusal NoCluster =>
+        new(RefusalCode.ClusterUnknown, IsAtOtherSite ? OtherSites.Elsewhere(_cluster) : $"the grid has no cluster {_cluster}");
 
     private IClusterGrain Cluster => GrainFactory.GetGrain<IClusterGrain>(_cluster.ToString());
 
@@ -184,10 +192,10 @@ internal sealed class ClusterBridgeGrain(BridgeAdmission admission, RequestDesk 
             async () =>
             {
                 var kind = (EnclaveCallKind)message.Kind;
-                if (node.Cluster != _cluster || !IsOfSessions(kind))
+                if (node.Cluster != _cluster || !(IsOfSessions(kind) || kind == EnclaveCallKind.Reject))
                     return new Refusal(
                         RefusalCode.CallerRefused,
-                        $"this door carries calls of sessions to nodes of cluster {_cluster}, nothing else"
+                        $"this route carries calls of sessions and rejections to nodes of cluster {_cluster}, nothing else"
                     );
                 return (await new SessionPort(GrainFactory, node).CallAsync(kind, message.Body, cancellationToken)).Then<EnclaveReply>(
                     body => new EnclaveReply(body)
@@ -224,7 +232,7 @@ internal sealed class ClusterBridgeGrain(BridgeAdmission admission, RequestDesk 
         EnterAsync<NodeStatement>(node, _ => SaidAsync(node, new AuditHeadCall(nonce.Nonce), cancellationToken), cancellationToken);
 
     public Task<Answer<NodeStatement>> AttestAsync(NodeId node, VerifierNonce nonce, CancellationToken cancellationToken) =>
-        EnterAsync<NodeStatement>(node, _ => SaidAsync(node, new AttestCall(nonce.Nonce), cancellationToken), cancellationToken);
+        AskAtAnySiteAsync(node, new AttestCall(nonce.Nonce), cancellationToken);
 
     public async Task<Answer<NodeStatement>> GetStateAsync(NodeId node, AskState question, CancellationToken cancellationToken)
     {
@@ -232,22 +240,34 @@ internal sealed class ClusterBridgeGrain(BridgeAdmission admission, RequestDesk 
         if (question.Path is not null && !DerivationPath.Parse(question.Path).Is(out path, out var refusal))
             return refusal;
         var call = new StateCall(new StateQuery(question.Nonce) { Key = question.Key, Path = path });
-        return await EnterAsync<NodeStatement>(node, _ => SaidAsync(node, call, cancellationToken), cancellationToken);
+        return await AskAtAnySiteAsync(node, call, cancellationToken);
     }
 
-    public Task<Answer<ClusterHistoryReport>> GetHistoryAsync(CancellationToken cancellationToken) =>
-        EnterAsync<ClusterHistoryReport>(
-            async () =>
-            {
-                var enclaves = (await NodesAsync(cancellationToken)).Of(_cluster).Select(GrainFactory.Enclave);
-                if (!(await HistoryCollection.AskAsync(enclaves, time, cancellationToken)).Is(out var history, out var refusal))
-                    return refusal;
-                var writer = new WireWriter();
-                ClusterHistory.Write(writer, history);
-                return new ClusterHistoryReport(writer.ToArray());
-            },
-            cancellationToken
-        );
+    public Task<Answer<ClusterHistoryReport>> GetHistoryAsync(CancellationToken cancellationToken)
+    {
+        return IsAtOtherSite ? admission.RunAsync(_cluster.ToString(), AskAsync) : EnterAsync(AskAsync, cancellationToken);
+
+        async Task<Answer<ClusterHistoryReport>> AskAsync()
+        {
+            var enclaves = (await NodesAsync(cancellationToken)).Of(_cluster).Select(GrainFactory.Enclave);
+            var history = IsAtOtherSite
+                ? await shared.Directory.HistoryAsync(_cluster, cancellationToken)
+                : await HistoryCollection.AskAsync(enclaves, time, cancellationToken);
+            return history.Then<ClusterHistoryReport>(told => new ClusterHistoryReport(HistoryCollection.ToBytes(told)));
+        }
+    }
+
+    // Clients verify a key across sites at whichever site answers.
+    private Task<Answer<NodeStatement>> AskAtAnySiteAsync(
+        NodeId node,
+        EnclaveCall<SignedStatement> call,
+        CancellationToken cancellationToken
+    ) =>
+        IsAtOtherSite
+            ? admission.RunAsync<NodeStatement>(_cluster.ToString(), async () =>
+                (await shared.AskAsync(GrainFactory, node, call, cancellationToken)).Then<NodeStatement>(said => BackupCalls.Of(said))
+            )
+            : EnterAsync<NodeStatement>(node, _ => SaidAsync(node, call, cancellationToken), cancellationToken);
 
     private async Task<Answer<NodeStatement>> SaidAsync(
         NodeId node,

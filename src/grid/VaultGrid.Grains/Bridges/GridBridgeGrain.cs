@@ -1,11 +1,14 @@
 using Orleans.Concurrency;
 using VaultGrid.Grains.Approvals;
+using VaultGrid.Grains.Sites;
 
 namespace VaultGrid.Grains.Bridges;
 
 /// <summary>The grid's own door. On every silo as often as needed.</summary>
 [StatelessWorker, Reentrant]
-internal sealed class GridBridgeGrain(BridgeAdmission admission, RequestDesk requests, IRequestHistory history) : Grain, IGridBridgeGrain
+internal sealed class GridBridgeGrain(BridgeAdmission admission, RequestDesk requests, IRequestHistory history, SiteWatch sites)
+    : Grain,
+        IGridBridgeGrain
 {
     private IAuthoritiesGrain Authorities => GrainFactory.GetGrain<IAuthoritiesGrain>(IGridGrain.Key);
 
@@ -14,7 +17,7 @@ internal sealed class GridBridgeGrain(BridgeAdmission admission, RequestDesk req
         {
             var nodes = await GrainFactory.GetGrain<IGridGrain>(IGridGrain.Key).GetNodesAsync(cancellationToken);
             var lines = nodes.Nodes.Select(node => node.Cluster).Distinct().Select(cluster => LineAsync(cluster, cancellationToken));
-            return new GridReport([.. await Task.WhenAll(lines)]);
+            return new GridReport([.. await Task.WhenAll(lines)]) { Sites = sites.Reports };
         });
 
     public Task<Answer<AuthoritiesBundle>> GetAuthoritiesAsync(CancellationToken cancellationToken) =>
@@ -41,11 +44,25 @@ internal sealed class GridBridgeGrain(BridgeAdmission admission, RequestDesk req
     public Task<Answer<RequestReport>> ApproveAsync(RequestId request, GivenApproval approval, CancellationToken cancellationToken) =>
         EnterAsync(() => requests.GrainOf(request).ApproveAsync(approval, cancellationToken));
 
+    public Task<Answer<RequestReport>> RejectAsync(RequestId request, RejectRequest command, CancellationToken cancellationToken) =>
+        EnterAsync(() => requests.GrainOf(request).RejectAsync(command, cancellationToken));
+
+    public Task<Answer<RequestReport>> GetRequestForAdminAsync(RequestId request, string admin, CancellationToken cancellationToken) =>
+        EnterAsync(() => new Inbox(requests, admin).GetAsync(request, cancellationToken));
+
     public Task<Answer<RequestReport>> ExecuteAsync(RequestId request, CancellationToken cancellationToken) =>
         EnterAsync(() => requests.ExecuteAsync(request, cancellationToken));
 
     public Task<Answer<HistoryPage>> ListRequestsAsync(HistoryQuery query, CancellationToken cancellationToken) =>
-        EnterAsync<HistoryPage>(async () => await history.ListAsync(query, cancellationToken));
+        EnterAsync<HistoryPage>(async () =>
+        {
+            if (query.Awaits is not { } admin)
+                return await history.ListAsync(query, cancellationToken);
+            var open = await history.ListAsync(query with { State = query.State ?? RequestState.Open }, cancellationToken);
+            if (!open.Is(out var page, out var refusal))
+                return refusal;
+            return await new Inbox(requests, admin).NarrowAsync(page, cancellationToken);
+        });
 
     private async Task<ClusterLine> LineAsync(ClusterId cluster, CancellationToken cancellationToken)
     {

@@ -1,16 +1,19 @@
 using Orleans.Concurrency;
+using VaultGrid.Grains.SharedKeys;
 
 namespace VaultGrid.Grains.Bridges;
 
 /// <summary>Lets calls in to shared keys, as many as the grid can take. On every silo as often as needed.</summary>
 [StatelessWorker, Reentrant]
-internal sealed class SharedKeyBridgeGrain(BridgeAdmission admission) : Grain, ISharedKeyBridgeGrain
+internal sealed class SharedKeyBridgeGrain(BridgeAdmission admission, SharedKeyDesk desk) : Grain, ISharedKeyBridgeGrain
 {
     private const string Door = "shared-keys";
 
     public Task<Answer<SharedKeyPage>> ListAsync(string? after, KeyId? name, int limit, CancellationToken cancellationToken) =>
         EnterAsync<SharedKeyPage>(async () =>
         {
+            if (after is null && !desk.Sites.All.IsEmpty)
+                await new KeyDiscovery(desk, GrainFactory).FindAllAsync(name, cancellationToken);
             var keys = ImmutableArray.CreateBuilder<SharedKeyReport>();
             for (var from = after; ; )
             {
@@ -19,7 +22,7 @@ internal sealed class SharedKeyBridgeGrain(BridgeAdmission admission) : Grain, I
                     .GetGrain<ISharedKeyListGrain>(IGridGrain.Key)
                     .ListAsync(from, name, limit - keys.Count, cancellationToken);
                 var answers = await Task.WhenAll(listed.Keys.Select(entry => KeyGrain(entry.Key).GetAsync(cancellationToken)));
-                keys.AddRange(answers.Select(answer => answer.Value).OfType<SharedKeyReport>());
+                keys.AddRange(answers.Select(answer => answer.Value).OfType<SharedKeyReport>().Where(IsHeldHere));
                 if (!listed.More || keys.Count >= limit)
                     return new SharedKeyPage(keys.ToImmutable(), listed.More);
                 from = listed.Keys[^1].Key.ToString();
@@ -49,6 +52,9 @@ internal sealed class SharedKeyBridgeGrain(BridgeAdmission admission) : Grain, I
 
     public Task<Answer<CeremonyReport>> GetCeremonyAsync(Hash256 ceremony, CancellationToken cancellationToken) =>
         EnterAsync(() => GrainFactory.GetGrain<ICeremonyGrain>(ceremony.ToString()).GetAsync(cancellationToken));
+
+    // A site that was left out of a key doesn't hear what becomes of it, and would list it as in use for ever.
+    private bool IsHeldHere(SharedKeyReport key) => key.Clusters.Any(cluster => desk.Sites.Of(cluster) is null);
 
     private ISharedKeyGrain KeyGrain(Hash256 key) => GrainFactory.GetGrain<ISharedKeyGrain>(key.ToString());
 

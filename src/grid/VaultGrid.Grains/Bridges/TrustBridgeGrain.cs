@@ -2,6 +2,7 @@ using Orleans.Concurrency;
 using VaultGrid.Enclave.Contracts;
 using VaultGrid.Grains.Authorities;
 using VaultGrid.Grains.Enclaves;
+using VaultGrid.Grains.Sites;
 using VaultGrid.Grains.Trusts;
 using VaultGrid.Model.Certificates;
 
@@ -14,6 +15,7 @@ internal sealed class TrustBridgeGrain(
     ITrustCatalogue catalogue,
     TrustDocuments documents,
     AuthoritiesView authorities,
+    OtherSites sites,
     TimeProvider time
 ) : Grain, ITrustBridgeGrain
 {
@@ -90,10 +92,13 @@ internal sealed class TrustBridgeGrain(
 
     public Task<Answer<SessionKeyReport>> GetSessionKeyAsync(NodeId node, CancellationToken cancellationToken) =>
         EnterAsync<SessionKeyReport>(async () =>
-            (await GrainFactory.Enclave(node).AskAsync(new SessionKeyCall(), cancellationToken)).Is(out var signed, out var refusal)
+        {
+            if (!sites.IsLocal(node))
+                return new Refusal(RefusalCode.EnclaveDetached, OtherSites.Elsewhere(node.Cluster));
+            return (await GrainFactory.Enclave(node).AskAsync(new SessionKeyCall(), cancellationToken)).Is(out var signed, out var refusal)
                 ? new SessionKeyReport(node, signed.Statement, signed.Certificate, signed.Signature)
-                : refusal
-        );
+                : refusal;
+        });
 
     public Task<Answer<DomainReport>> StoreDomainAsync(GivenDocument domain, CancellationToken cancellationToken) =>
         EnterAsync<DomainReport>(async () =>
@@ -139,7 +144,7 @@ internal sealed class TrustBridgeGrain(
             if (await chain.VerifyAsync(new GivenDocument(parsed.Trust.ToBytes()), cancellationToken) is { Refusal: not null } unverified)
                 return unverified;
             if ((await chain.GetAsync(cancellationToken)).Value is { } known && known.Trusts[0] != parsed.Keys.First)
-                return new Refusal(RefusalCode.TrustChain, "the Domain names another beginning of this chain");
+                return new Refusal(RefusalCode.TrustChain, "the Domain names another beginning of this lineage");
             if (await authorities.GetAsync(GrainFactory, fresh: false, cancellationToken) is not { } trusted)
                 return new Refusal(RefusalCode.RevocationsMissing, "no CAs were published to the grid");
             return parsed.Check(trusted).Is(out _, out refusal) ? Nothing.Value : refusal;

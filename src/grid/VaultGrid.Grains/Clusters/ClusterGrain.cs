@@ -75,7 +75,7 @@ internal sealed partial class ClusterGrain(
         FindAsync(candidate => candidate.KeyId == key, $"cluster {_cluster} has no key '{key}'", cancellationToken);
 
     public Task<Answer<ClusterKey>> FindKeyAsync(Hash256 key, CancellationToken cancellationToken) =>
-        FindAsync(candidate => candidate.Key == key, $"cluster {_cluster} has no key with the birth record {key}", cancellationToken);
+        FindAsync(candidate => candidate.Key == key, $"cluster {_cluster} has no key with the hash {key}", cancellationToken);
 
     public async Task LearnAdminsAsync(PolicyNews policy, CancellationToken cancellationToken)
     {

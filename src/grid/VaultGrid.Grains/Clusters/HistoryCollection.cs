@@ -1,4 +1,5 @@
 using VaultGrid.Enclave.Contracts;
+using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Grains.Clusters;
 
@@ -29,6 +30,13 @@ internal static class HistoryCollection
             [.. histories.SelectMany(history => history.Policies).DistinctBy(policy => Hash256.Sha256(policy.Span))],
             [.. histories.SelectMany(history => history.Records).DistinctBy(record => Hash256.Sha256(record.Request.Span))]
         );
+    }
+
+    public static ReadOnlyMemory<byte> ToBytes(ClusterHistory history)
+    {
+        var writer = new WireWriter();
+        ClusterHistory.Write(writer, history);
+        return writer.ToArray();
     }
 
     private static bool HasAnswered(Task<Outcome<ClusterHistory>> call) => call is { IsCompletedSuccessfully: true, Result.Refusal: null };

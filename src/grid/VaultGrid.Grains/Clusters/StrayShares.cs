@@ -1,7 +1,10 @@
+using VaultGrid.Grains.SharedKeys;
+
 namespace VaultGrid.Grains.Clusters;
 
 /// <summary>
-/// A store that was put back has shares again which were destroyed since. So each shared key hears of every member that turns up with it.
+/// Each shared key hears of every member that turns up with it. A store that was put back has shares again which were destroyed since, and
+/// a key may be missing from the catalogue.
 /// </summary>
 internal sealed class StrayShares
 {
@@ -23,6 +26,7 @@ internal sealed class StrayShares
         var shared = (await grains.GetGrain<ISharedKeyListGrain>(IGridGrain.Key).ListAsync(null, null, int.MaxValue - 1, cancellationToken))
             .Keys.Select(entry => entry.Key)
             .ToHashSet();
+        shared.UnionWith(reports.Nodes.SelectMany(node => node.Keys).Where(KeyDiscovery.IsShared).Select(key => key.Key));
         foreach (var (node, key) in held)
         {
             if (!shared.Contains(key) || await grains.GetGrain<ISharedKeyGrain>(key.ToString()).FoundAtAsync(node, cancellationToken))

@@ -2,6 +2,7 @@ using Microsoft.Extensions.Options;
 using VaultGrid.Grains.Approvals;
 using VaultGrid.Grains.Authorities;
 using VaultGrid.Grains.Clusters.Synchronisation;
+using VaultGrid.Grains.SharedKeys;
 
 namespace VaultGrid.Grains.Clusters;
 
@@ -11,6 +12,7 @@ namespace VaultGrid.Grains.Clusters;
 internal sealed partial class SynchronisationGrain(
     AuthoritiesView authorities,
     IRequestHistory history,
+    SharedKeyDesk shared,
     IOptions<GridGrainOptions> options,
     TimeProvider time,
     ClusterInstruments instruments,
@@ -28,6 +30,7 @@ internal sealed partial class SynchronisationGrain(
     private string _lastProblems = "";
     private bool _pulling;
     private DateTimeOffset _settled = DateTimeOffset.MinValue;
+    private DateTimeOffset _askedSites = DateTimeOffset.MinValue;
 
     public override Task OnActivateAsync(CancellationToken cancellationToken)
     {
@@ -50,7 +53,7 @@ internal sealed partial class SynchronisationGrain(
     public async Task<SynchronisationReport> SynchroniseAsync(CancellationToken cancellationToken)
     {
         var started = time.GetTimestamp();
-        var run = new ClusterSynchroniser(GrainFactory, authorities, _cluster);
+        var run = new ClusterSynchroniser(GrainFactory, authorities, history, _cluster);
         var report = await run.RunAsync(cancellationToken);
         await GrainFactory.GetGrain<IClusterGrain>(_cluster.ToString()).ReportAsync(run.Reports, cancellationToken);
         instruments.OnSynchronised(_cluster, report, time.GetElapsedTime(started));
@@ -112,6 +115,12 @@ internal sealed partial class SynchronisationGrain(
         try
         {
             await _strays.FindAsync(GrainFactory, reports, CancellationToken.None);
+
+            // Only other sites know of a key whose share here is lost, or was never made.
+            if (shared.Sites.All.IsEmpty || time.GetUtcNow().IsWithin(shared.SiteOptions.CheckEvery, _askedSites))
+                return;
+            _askedSites = time.GetUtcNow();
+            await new KeyDiscovery(shared, GrainFactory).FindAllAsync(null, CancellationToken.None);
         }
         catch (Exception exception) when (exception.MayPass())
         {

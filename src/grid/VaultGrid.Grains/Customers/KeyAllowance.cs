@@ -17,7 +17,8 @@ internal static class KeyAllowance
             : carryOut();
 
     /// <summary>
-    /// The same for a key that nodes share: the cluster of each has to have room, when the key is made and when it is shared anew.
+    /// The same for a key that nodes share: the cluster of each has to have room, when the key is made and when it is shared anew. Other
+    /// sites see to their own clusters (<see cref="Sites.SitePlaces"/>).
     /// </summary>
     public static async Task<Outcome<T>> WithinHoldersAsync<T>(
         IGrainFactory grains,
@@ -39,8 +40,11 @@ internal static class KeyAllowance
             return refusal;
 
         // The others would go on without a node that has another key of this name, and it would never get its share.
+        var attached = await grains.GetGrain<IGridGrain>(IGridGrain.Key).GetNodesAsync(cancellationToken);
         var reports = await Task.WhenAll(
-            reshare.Holders.Nodes.Select(holder => grains.GetGrain<INodeGrain>(holder.ToString()).GetAsync(cancellationToken))
+            reshare
+                .Holders.Nodes.Where(holder => !attached.Of(holder.Cluster).IsEmpty)
+                .Select(holder => grains.GetGrain<INodeGrain>(holder.ToString()).GetAsync(cancellationToken))
         );
         if (reports.FirstOrDefault(node => node.Keys.Any(key => key.KeyId == policy.KeyId && key.Key != reshare.Key)) is { } taken)
             return new Refusal(RefusalCode.KeyExists, $"node {taken.Node} has another key named '{policy.KeyId}'");

@@ -41,7 +41,7 @@ internal sealed class DomainCarrier
                 telling = refusal;
         }
 
-        return telling ?? new Refusal(RefusalCode.DomainForeign, $"the Trust names no HSM of cluster {cluster} that may answer");
+        return telling ?? new Refusal(RefusalCode.DomainForeign, $"the Trust names no node of cluster {cluster} that may answer");
     }
 
     private static async Task<Outcome<TAnswer>> AskAsync<TAnswer>(

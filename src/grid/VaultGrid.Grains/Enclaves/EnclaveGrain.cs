@@ -1,6 +1,7 @@
 using Microsoft.Extensions.Options;
 using Orleans.Concurrency;
 using VaultGrid.Enclave.Contracts;
+using VaultGrid.Grains.Sites;
 
 namespace VaultGrid.Grains.Enclaves;
 
@@ -8,6 +9,7 @@ namespace VaultGrid.Grains.Enclaves;
 [Reentrant]
 internal sealed partial class EnclaveGrain(
     IEnclaveAttachments attachments,
+    OtherSites sites,
     IOptions<GridGrainOptions> options,
     TimeProvider time,
     EnclaveInstruments instruments,
@@ -71,7 +73,10 @@ internal sealed partial class EnclaveGrain(
     {
         for (var attempt = 1; ; attempt++)
         {
-            var wasAwaited = await new EvidenceCourier(GrainFactory).RunAsync(node, cancellationToken);
+            var wasAwaited = await new EvidenceCourier(GrainFactory, sites, options.Value.EnclaveTimeout, time).RunAsync(
+                node,
+                cancellationToken
+            );
             var outcome = await AskAsync(port, node.ToString(), message, options.Value.EnclaveTimeout, cancellationToken);
             if (!wasAwaited || attempt == EvidenceAttempts || outcome.Refusal is not { Code: RefusalCode.NodeUnattested })
                 return outcome;

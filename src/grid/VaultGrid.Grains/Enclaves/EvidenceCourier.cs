@@ -1,4 +1,6 @@
 using VaultGrid.Enclave.Contracts;
+using VaultGrid.Grains.Signing;
+using VaultGrid.Grains.Sites;
 
 namespace VaultGrid.Grains.Enclaves;
 
@@ -6,7 +8,7 @@ namespace VaultGrid.Grains.Enclaves;
 /// Fetches the attestations that an enclave waits for (Enclave/SPEC.md, "What may hold keys"). It can withhold one, and nothing else: each
 /// has the enclave's challenge, and is verified there.
 /// </summary>
-internal sealed class EvidenceCourier(IGrainFactory grains)
+internal sealed class EvidenceCourier(IGrainFactory grains, OtherSites sites, TimeSpan patience, TimeProvider time)
 {
     /// <summary>Carries them.</summary>
     /// <returns>True if the enclave waited for any.</returns>
@@ -20,7 +22,9 @@ internal sealed class EvidenceCourier(IGrainFactory grains)
 
         async Task CarryAsync(NodeId peer)
         {
-            var answer = await grains.Enclave(peer).AskAsync(new AttestCall(need.Challenge.ToArray()), cancellationToken);
+            // A peer that hangs, here or at another site, is one that gave no evidence.
+            var port = new TimedPort(sites.Enclave(grains, peer), peer, patience, time);
+            var answer = await port.AskAsync(new AttestCall(need.Challenge.ToArray()), cancellationToken);
             await verifier.AskAsync(new PeerEvidenceCall(peer, answer.Is(out var said, out _) ? said : null), cancellationToken);
         }
     }

@@ -29,7 +29,7 @@ internal sealed partial class RewrapGrain(
     public override Task OnActivateAsync(CancellationToken cancellationToken)
     {
         if (!TrustId.TryParse(this.GetPrimaryKeyString(), out _chain))
-            throw new InvalidOperationException("This is no chain's id.");
+            throw new InvalidOperationException("This is no lineage's id.");
         if (IsUnderWay)
             Turn(TimeSpan.Zero);
         return Task.CompletedTask;

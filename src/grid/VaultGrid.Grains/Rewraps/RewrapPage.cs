@@ -109,7 +109,7 @@ internal sealed class RewrapPage(IGrainFactory grains, TrustDocuments documents,
         }
 
         return telling
-            ?? new Refusal(RefusalCode.DomainForeign, "no HSM is named by the Trust that the Domains stand under and by the newest");
+            ?? new Refusal(RefusalCode.DomainForeign, "no node is named by the Trust that the Domains stand under and by the newest");
     }
 
     private async Task<Outcome<IReadOnlyList<RewrappedDomain>>> AskAsync(

@@ -23,6 +23,15 @@ internal sealed record HolderRecord(
             ? new HolderRecord(command.Hash(), node, record.Time, record.Witness, record.Signature)
             : Nothing(command, node);
 
+    /// <summary>The command that a holder's record is of.</summary>
+    public static PerformOnShares CommandOf(ApprovedRecord record) =>
+        new(
+            record.Request,
+            [.. record.Approvals.Select(approval => new GivenApproval(approval.Certificate, approval.Signature))],
+            default,
+            null
+        );
+
     /// <summary>A node has nothing that the command is about.</summary>
     public static HolderRecord Nothing(PerformOnShares command, NodeId node) =>
         new(command.Hash(), node, DateTimeOffset.UnixEpoch, default, default);

@@ -14,6 +14,9 @@ internal sealed record KnownKey(
     /// <summary>The holders' word for a recent policy; null while the evidence has all changes.</summary>
     public PolicyVoucher? Voucher { get; private init; }
 
+    /// <summary>The holders, with the devices that took the place of lost ones.</summary>
+    public IReadOnlyList<KeyHolder> Holders { get; private init; } = Certified.Version.Holders;
+
     /// <summary>The version in force.</summary>
     public KeyVersion Version => Certified.Version;
 
@@ -24,7 +27,7 @@ internal sealed record KnownKey(
     public static Outcome<KnownKey> Of(SharedKeyState state, string key)
     {
         if (state.Certified.IsEmpty)
-            return new Refusal(RefusalCode.KeyUnknown, $"the grid knows no shared key with the birth record {key}");
+            return new Refusal(RefusalCode.KeyUnknown, $"the grid knows no shared key with the hash {key}");
         if (!EnclaveDocuments.Certified(state.Certified.Span).Is(out var certified, out var refusal))
             return refusal;
         if (!EnclaveDocuments.Vouched(state.Evidence.Span).Is(out var vouched, out refusal))
@@ -35,7 +38,11 @@ internal sealed record KnownKey(
         var policy = evidence.Changes.Count == 0 ? evidence.FirstPolicy : evidence.Changes[^1].Document;
         return KeyPolicy
             .Parse(policy.Span)
-            .Then<KnownKey>(parsed => new KnownKey(certified, evidence, birth, parsed, policy) { Voucher = voucher });
+            .Then<KnownKey>(parsed => new KnownKey(certified, evidence, birth, parsed, policy)
+            {
+                Voucher = voucher,
+                Holders = FreshDevices.HoldersOf(certified.Version, state.Replacements.Select(command => command.Request)),
+            });
     }
 
     /// <summary>The clusters of its first holders.</summary>

@@ -20,16 +20,17 @@ internal sealed record ShareCensus(
         CancellationToken cancellationToken
     )
     {
-        var asked = await Task.WhenAll(
-            key.Nodes.Select(node => desk.AskAsync(grains, node, new DescribeShareCall(key.Version.Key), cancellationToken))
-        );
+        var call = new DescribeShareCall(key.Version.Key);
+        var asked = await desk.AskHoldersAsync(grains, key.Holders, key.Version.Faulty, call, cancellationToken);
         var told = ImmutableArray.CreateBuilder<(NodeId, ShareStatement?, bool)>(asked.Length);
         var statements = ImmutableArray.CreateBuilder<NodeStatement>();
         foreach (var (node, answer) in key.Nodes.Zip(asked))
         {
-            ShareStatement? said = null;
-            if (answer.Is(out var signed, out _) && ShareStatement.Parse(signed.Statement.Span).Is(out said, out _) && said.Node == node)
-                statements.Add(new NodeStatement(signed.Statement, signed.Certificate, signed.Signature));
+            var said = answer.Then(signed => ShareStatement.Parse(signed.Statement.Span)).Is(out var read, out _) ? read : null;
+            if (said?.Node == node && said.Certified.Version.Key == key.Version.Key)
+                statements.Add(new NodeStatement(answer.Value.Statement, answer.Value.Certificate, answer.Value.Signature));
+            else
+                said = null;
             told.Add((node, said, answer.Refusal?.Code == RefusalCode.KeyUnknown));
         }
 

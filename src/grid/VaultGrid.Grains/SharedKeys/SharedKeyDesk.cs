@@ -1,14 +1,17 @@
 using Microsoft.Extensions.Options;
 using VaultGrid.Enclave.Contracts;
 using VaultGrid.Grains.Authorities;
-using VaultGrid.Grains.Enclaves;
 using VaultGrid.Grains.Signing;
+using VaultGrid.Grains.Sites;
+using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Grains.SharedKeys;
 
 /// <summary>What signing sessions, evaluations and ceremonies of shared keys need besides the key itself; one for the silo.</summary>
 internal sealed class SharedKeyDesk(
     SessionCoordination coordination,
+    OtherSites sites,
+    SiteDirectory directory,
     AuthoritiesView authorities,
     TimeProvider time,
     IOptions<GridGrainOptions> options,
@@ -19,17 +22,64 @@ internal sealed class SharedKeyDesk(
 
     public SessionKeyCache Keys => coordination.SessionKeys;
 
+    public OtherSites Sites => sites;
+
+    public SiteDirectory Directory => directory;
+
     public AuthoritiesView Authorities => authorities;
 
     public TimeProvider Time => time;
 
     public SharedKeyOptions Options => options.Value.SharedKeys;
 
+    public SiteOptions SiteOptions => options.Value.Sites;
+
     public SharedKeyInstruments Instruments => instruments;
 
-    /// <summary>Asks a node's enclave; one that does not answer in time is <c>enclave.detached</c>.</summary>
+    /// <summary>True where another site has one of the nodes, and so may coordinate too.</summary>
+    public bool IsAcrossSites(IEnumerable<NodeId> nodes) => !nodes.All(sites.IsLocal);
+
+    /// <summary>True where another site has one of the request's clusters.</summary>
+    public bool IsAcrossSites(Request request) => request.Clusters?.All.Any(cluster => sites.Of(cluster) is not null) is true;
+
+    /// <summary>Asks a node's enclave, at any site; one that does not answer in time is <c>enclave.detached</c>.</summary>
     public Task<Outcome<T>> AskAsync<T>(IGrainFactory grains, NodeId node, EnclaveCall<T> call, CancellationToken cancellationToken)
         where T : notnull => Reach(grains, node).AskAsync(call, cancellationToken);
+
+    /// <summary>
+    /// Asks all holders of a key for a statement. One from another site counts only under its holder's device key, and the last f are not
+    /// waited for long.
+    /// </summary>
+    public async Task<Outcome<SignedStatement>[]> AskHoldersAsync(
+        IGrainFactory grains,
+        IReadOnlyList<KeyHolder> holders,
+        int faulty,
+        EnclaveCall<SignedStatement> call,
+        CancellationToken cancellationToken
+    )
+    {
+        var asked = holders.Select(holder => AskHolderAsync(grains, holder, call, cancellationToken)).ToList();
+        if (!IsAcrossSites(holders.Select(holder => holder.Node)))
+            return await Task.WhenAll(asked);
+
+        while (asked.Count(HasAnswered) < holders.Count - faulty && asked.FindAll(one => !one.IsCompleted) is [_, ..] pending)
+            await Task.WhenAny(pending);
+        await ((Task)Task.WhenAll(asked))
+            .WaitAsync(Options.CeremonyPatience, time, CancellationToken.None)
+            .ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
+        Outcome<SignedStatement> late = new Refusal(RefusalCode.EnclaveDetached, "the holder did not answer with the others");
+        return await Task.WhenAll(asked.Select(one => one.IsCompleted ? one : Task.FromResult(late)));
+
+        static bool HasAnswered(Task<Outcome<SignedStatement>> one) =>
+            one is { IsCompletedSuccessfully: true, Result.Refusal: null or { Code: not RefusalCode.EnclaveDetached } };
+    }
+
+    /// <summary>The version that holders state, with the most votes that count; null where none has a quorum of them.</summary>
+    public CertifiedVersion? BestVoted(IEnumerable<ShareStatement> same, int quorum, TrustedAuthorities? trusted) =>
+        same.Select(said =>
+                VotedVersion.Of(said.Certified, said.Certified.Version.Holders, quorum, trusted, authorities.Certificates, time.GetUtcNow())
+            )
+            .MaxBy(voted => voted?.Votes.Count ?? 0);
 
     /// <summary>What a node says of its share of a key.</summary>
     public async Task<Outcome<ShareStatement>> ShareAsync(
@@ -46,5 +96,17 @@ internal sealed class SharedKeyDesk(
     public async Task<Outcome<SignedStatement>> SessionKeyAsync(IGrainFactory grains, NodeId node, CancellationToken cancellationToken) =>
         await Keys.GetAsync(node, Reach(grains, node), cancellationToken);
 
-    private TimedPort Reach(IGrainFactory grains, NodeId node) => new(grains.Enclave(node), node, Options.StepTimeout, time);
+    private async Task<Outcome<SignedStatement>> AskHolderAsync(
+        IGrainFactory grains,
+        KeyHolder holder,
+        EnclaveCall<SignedStatement> call,
+        CancellationToken cancellationToken
+    ) =>
+        (await AskAsync(grains, holder.Node, call, cancellationToken)).Then<SignedStatement>(signed =>
+            sites.IsLocal(holder.Node) || signed.IsBy(holder, authorities.Certificates)
+                ? signed
+                : new Refusal(RefusalCode.EnclaveDetached, $"the statement is not signed by the device key of holder {holder.Node}")
+        );
+
+    private TimedPort Reach(IGrainFactory grains, NodeId node) => new(sites.Enclave(grains, node), node, Options.StepTimeout, time);
 }

@@ -31,6 +31,35 @@ internal static class SharedKeyExecution
     /// Carries it out as far as it goes; signatures of a document for so long (<see cref="GridGrainOptions.SigningPatience"/>).
     /// </summary>
     public static async Task<Attempt> PerformAsync(
+        SharedKeyDesk desk,
+        IGrainFactory grains,
+        RequestReport report,
+        Request request,
+        ImmutableArray<GivenApproval> approvals,
+        TimeSpan patience,
+        CancellationToken cancellationToken
+    )
+    {
+        var attempt = await AttemptAsync(grains, report, request, approvals, patience, cancellationToken);
+        if (!LeavesAllAlike(request) || !desk.IsAcrossSites(request) || !MayBeOvertaken(attempt))
+            return attempt;
+        if (await new DoneElsewhere(desk, grains).FindAsync(request, report.Hash, cancellationToken) is { } key)
+        {
+            var known = await grains.GetGrain<ISharedKeyGrain>(key.ToString()).GetKnownAsync(cancellationToken);
+            return new Attempt(
+                new Carried(EnclaveDocuments.Certified(known.Value!.Certified.Span).Value.Version.Holders[0].Node, null, key),
+                []
+            );
+        }
+
+        // Members never return to a plan that they left for another site's, which may have failed since.
+        return await AttemptAsync(grains, report, request, approvals, patience, cancellationToken);
+
+        static bool MayBeOvertaken(Attempt attempt) =>
+            attempt.Outcome.Refusal?.Code is RefusalCode.StateConflict or RefusalCode.KeyExists or RefusalCode.KeyUnknown;
+    }
+
+    private static async Task<Attempt> AttemptAsync(
         IGrainFactory grains,
         RequestReport report,
         Request request,
@@ -132,7 +161,7 @@ internal static class SharedKeyExecution
             return new Attempt(
                 new Refusal(
                     RefusalCode.GridUnavailable,
-                    $"other holders took the fresh device of node {request.Node}, it itself did not ({why}); execute the request again"
+                    $"other holders took the new device key of node {request.Node}, it itself did not ({why}); execute the request again"
                 ),
                 []
             );

@@ -8,16 +8,21 @@ internal sealed partial class SharedKeyGrain
 {
     public async Task<Answer<SharesPerformed>> PerformAsync(PerformOnShares command, CancellationToken cancellationToken)
     {
-        if (!Known().Is(out var key, out var refusal))
+        if (!(await FindAsync(cancellationToken)).Is(out var key, out var refusal))
             return refusal;
         if (!RequestDocument.Parse(command.Request.Span).Is(out var document, out refusal))
             return refusal;
+        if (IsAcrossSites(key))
+            key = (await CatchUpAsync(key, cancellationToken)).Key;
+        if (IsAcrossSites(key) && document.Request is ChangePolicyRequest)
+            await AwaitTurnAsync(command, key, cancellationToken);
 
         // A fresh device has heard nothing of the key yet.
         if (document.Request is RepairShareRequest replacing)
-            await BringVersionsAsync(key, replacing.Node, cancellationToken);
+            await BringVersionsAsync(key, replacing.Node, command, cancellationToken);
+        var isLate = document.Request.Policies is not null && kept.State.IsAgreed(command, key.Version);
         var asked = await AskAsync(command.Only is { } only ? [only] : key.Nodes, node =>
-            AskAsync(command, node, command.Document, cancellationToken)
+            isLate ? CarryOutLateAsync(command, node, key, cancellationToken) : AskAsync(command, node, command.Document, cancellationToken)
         );
         var blames = new Blames();
         foreach (var (node, outcome) in asked)
@@ -29,16 +34,14 @@ internal sealed partial class SharedKeyGrain
         ImmutableArray<HolderRecord> records = [.. asked.Where(pair => pair.Outcome.Refusal is null).Select(pair => pair.Outcome.Value)];
         var isDeletion = document.Request is DeleteKeyRequest;
 
-        // Of a deletion no more than f shares may be left.
-        var enough =
-            command.Only is not null ? records.Length == 1
-            : isDeletion ? records.Length >= key.Nodes.Count - key.Version.Faulty
-            : records.Length > key.Version.Faulty;
+        var enough = records.Length >= HoldersNeeded(command, document.Request, key);
+        var isAgreed = records.Length > key.Version.Faulty;
 
         // What one holder destroyed, or whom it takes for a holder, the others have to follow, whoever was away.
-        var isBegun = command.Only is null && records.Length > 0 && (enough || document.Request is DeleteKeyRequest or RepairShareRequest);
+        var isBegun =
+            command.Only is null && records.Length > 0 && (isAgreed || document.Request is DeleteKeyRequest or RepairShareRequest);
         ImmutableArray<NodeId> done = [.. records.Select(record => record.Node)];
-        var told = enough && document.Request is ChangePolicyRequest ? await AskEvidenceAsync(done, key, blames, cancellationToken) : [];
+        var told = isAgreed && document.Request is ChangePolicyRequest ? await AskEvidenceAsync(done, key, blames, cancellationToken) : [];
         if (isBegun)
             await kept.WriteAsync(
                 state => Witnessed(state, command, told, blames).WithCarriedOut(command, records, key.Version),
@@ -53,30 +56,74 @@ internal sealed partial class SharedKeyGrain
         }
 
         if (!enough)
-            return Telling(asked) ?? new Refusal(RefusalCode.GridUnavailable, $"{records.Length} of {key.Nodes.Count} holders did it");
+            return Telling(asked, key) ?? new Refusal(RefusalCode.GridUnavailable, $"{records.Length} of {key.Nodes.Count} holders did it");
         return new SharesPerformed(done, blames.ToReports());
     }
 
     public async Task<bool> FoundAtAsync(NodeId node, CancellationToken cancellationToken)
     {
+        if (kept.State.Certified.IsEmpty)
+            await UnderWay.Share(ref _discovering, DiscoverAsync).WaitAsync(cancellationToken);
         if (!Known().Is(out var key, out _))
             return false;
+
+        // Another site may have made it a holder.
+        if (IsAcrossSites(key) && !key.Nodes.Contains(node))
+            key = await RejoinAsync(key, node, cancellationToken);
         if (kept.State.Deletion is { } deletion)
-            _ = await CarryOutLateAsync(deletion, node, key, cancellationToken);
-        else if (kept.State.Former.Any(former => former.Node == node))
-            await BringVersionsAsync(key, node, cancellationToken);
-        else
+            return IsUnapproved(deletion, await CarryOutLateAsync(deletion, node, key, cancellationToken));
+        if (!kept.State.Former.Any(former => former.Node == node))
             return true;
+        await BringVersionsAsync(key, node, cancellationToken);
         return false;
     }
 
+    // A holder whose own site has not approved is not reminded.
+    private static bool IsUnapproved(PerformOnShares command, Outcome<HolderRecord> outcome) =>
+        outcome.Refusal?.Code == RefusalCode.ApprovalQuorum
+        && RequestDocument.Parse(command.Request.Span).Value.Request.Policies is not null;
+
+    private int HoldersNeeded(PerformOnShares command, Request request, KnownKey key)
+    {
+        var (all, faulty) = (key.Nodes.Count, key.Version.Faulty);
+
+        // A site may approve late what the others have done.
+        var isInForce =
+            kept.State.IsDeleted || (request is RepairShareRequest fresh && key.Holders.Contains(new(fresh.Node, fresh.Device)));
+        if (command.Only is not null || (request.Policies is not null && isInForce))
+            return 1;
+
+        // No more than f shares may be left, and no more than f holders whom another site could have sign under the old policy.
+        // Across sites a fresh device gets its share on the word of as many.
+        return request is DeleteKeyRequest || request.Policies is not null || (request is ChangePolicyRequest && IsAcrossSites(key))
+            ? all - faulty
+            : faulty + 1;
+    }
+
+    // Two changes of one policy at two sites would divide the holders for good. So the first holder that answers is asked before the
+    // others, and where it has taken another change, they are brought that one.
+    private async Task AwaitTurnAsync(PerformOnShares command, KnownKey key, CancellationToken cancellationToken)
+    {
+        foreach (var node in key.Nodes)
+        {
+            var code = (await AskAsync(command, node, command.Document, cancellationToken)).Refusal?.Code;
+            if (code == RefusalCode.EnclaveDetached)
+                continue;
+            if (code is not null)
+                await OfferPoliciesAsync(await CatchUpAsync(key, cancellationToken), cancellationToken);
+            return;
+        }
+    }
+
     // The most telling of the refusals: silence says least.
-    private static Refusal? Telling(IEnumerable<(NodeId Node, Outcome<HolderRecord> Outcome)> asked) =>
-        asked
-            .Select(pair => pair.Outcome.Refusal)
-            .OfType<Refusal>()
-            .OrderBy(refusal => refusal.Code == RefusalCode.EnclaveDetached)
-            .FirstOrDefault();
+    private Refusal? Telling(IEnumerable<(NodeId Node, Outcome<HolderRecord> Outcome)> asked, KnownKey key) =>
+        IsAcrossSites(key)
+            ? HolderRefusals.Credible(asked.Select(pair => (pair.Node, pair.Outcome.Refusal)), key.Version.Faulty, desk.Sites)
+            : asked
+                .Select(pair => pair.Outcome.Refusal)
+                .OfType<Refusal>()
+                .OrderBy(refusal => refusal.Code == RefusalCode.EnclaveDetached)
+                .FirstOrDefault();
 
     private static async Task<ImmutableArray<(NodeId Node, Outcome<HolderRecord> Outcome)>> AskAsync(
         IReadOnlyList<NodeId> nodes,
@@ -114,9 +161,12 @@ internal sealed partial class SharedKeyGrain
         {
             if (!Known().Is(out var key, out _) || !RequestDocument.Parse(command.Request.Span).Is(out var document, out _))
                 return;
-            var asked = await AskAsync(kept.State.Lacking(command, key.Version), node =>
-                CarryOutLateAsync(command, node, key, cancellationToken)
-            );
+            var asked = await AskAsync(kept.State.Lacking(command, key.Version), async node =>
+            {
+                var outcome = await CarryOutLateAsync(command, node, key, cancellationToken);
+                var isDeclined = IsUnapproved(command, outcome) && kept.State.IsAgreed(command, key.Version);
+                return isDeclined ? HolderRecord.Nothing(command, node) : outcome;
+            });
             ImmutableArray<HolderRecord> records =
             [
                 .. asked.Where(pair => pair.Outcome.Refusal is null).Select(pair => pair.Outcome.Value),
@@ -191,13 +241,23 @@ internal sealed partial class SharedKeyGrain
     // The newest first: who knows nothing of the key needs no other, and learns of no device that was replaced since. Who missed several
     // gets them in their order.
     // True where the node knows the newest then, or has deleted the key.
-    private async Task<bool> BringVersionsAsync(KnownKey key, NodeId node, CancellationToken cancellationToken)
+    private Task<bool> BringVersionsAsync(KnownKey key, NodeId node, CancellationToken cancellationToken) =>
+        BringVersionsAsync(key, node, null, cancellationToken);
+
+    private async Task<bool> BringVersionsAsync(
+        KnownKey key,
+        NodeId node,
+        PerformOnShares? replacement,
+        CancellationToken cancellationToken
+    )
     {
         var versions = kept.State.Versions;
         if (versions.IsEmpty)
             return false;
         var brought = 0;
         var refusal = await BringAsync(key, node, versions[^1], cancellationToken);
+        if (refusal is not null && !IsOver(refusal) && IsAcrossSites(key))
+            refusal = await BringApprovedAsync(key, node, replacement, cancellationToken) ? null : refusal;
         if (refusal is null)
             brought++;
         foreach (var version in refusal is null || IsOver(refusal) ? [] : versions)
@@ -215,6 +275,33 @@ internal sealed partial class SharedKeyGrain
 
         // With the key's evidence beside a version only a deleted key is unknown.
         static bool IsOver(Refusal refusal) => refusal.Code is RefusalCode.EnclaveDetached or RefusalCode.KeyUnknown;
+    }
+
+    // A node that holds nothing of a key across sites takes it only beside a request that its own administrators approved. Holders keep
+    // those that other sites coordinated.
+    private async Task<bool> BringApprovedAsync(
+        KnownKey key,
+        NodeId node,
+        PerformOnShares? replacement,
+        CancellationToken cancellationToken
+    )
+    {
+        var holdings = await HoldingCensus.AskAsync(desk, GrainFactory, key.Version, key.Holders, cancellationToken);
+        var approved = holdings
+            .Resharings()
+            .Select(HolderRecord.CommandOf)
+            .Concat(kept.State.Replacements.Reverse())
+            .Append(replacement)
+            .OfType<PerformOnShares>()
+            .DistinctBy(command => (command.Hash(), command.Approvals.Length));
+        foreach (var command in approved)
+        {
+            var version = kept.State.Versions[^1] with { Request = command.Request, Approvals = command.Approvals };
+            if (await BringAsync(key, node, version, cancellationToken) is null)
+                return true;
+        }
+
+        return false;
     }
 
     private async Task<Refusal?> BringAsync(KnownKey key, NodeId node, LearnSharedKey version, CancellationToken cancellationToken)
@@ -239,20 +326,20 @@ internal sealed partial class SharedKeyGrain
         CancellationToken cancellationToken
     )
     {
-        var holders = FreshDevices.HoldersOf(key.Version, kept.State.Replacements.Select(replacement => replacement.Request));
         var asked = await Task.WhenAll(
             done.Select(node => desk.AskAsync(GrainFactory, node, new DescribeKeyCall(key.Version.Key), cancellationToken))
         );
-        var told = new List<(KeyHolder, KeyEvidence)>();
+        var told = new List<(KeyHolder Holder, KeyEvidence Evidence)>();
         foreach (var (node, answer) in done.Zip(asked))
         {
             if (answer.Is(out var evidence, out var refusal))
-                told.Add((holders.First(holder => holder.Node == node), evidence));
+                told.Add((key.Holders.First(holder => holder.Node == node), evidence));
             else
                 blames.Add(node, refusal.Code.Name());
         }
 
-        return told;
+        // An enclave of this site has verified what it tells.
+        return [.. told.OrderByDescending(one => desk.Sites.IsLocal(one.Holder.Node))];
     }
 
     // With the evidence of the first holder that shows that it carried out what was approved. Whoever shows something else is named.

@@ -12,7 +12,10 @@ internal sealed partial class SharedKeyGrain
     {
         if (MayServeUnderOldPolicy())
             await CarryOutPendingAsync(cancellationToken);
-        if (!InUse().Is(out var key, out var refusal) || !SigningIntent.Read(command.Request).Is(out var intent, out refusal))
+        if (
+            !(await FindInUseAsync(cancellationToken)).Is(out var key, out var refusal)
+            || !SigningIntent.Read(command.Request).Is(out var intent, out refusal)
+        )
             return refusal;
         if (intent.Key != key.Version.Key)
             return new Refusal(RefusalCode.KeyUnknown, "this is asked of another key");
@@ -32,7 +35,7 @@ internal sealed partial class SharedKeyGrain
         CancellationToken cancellationToken
     )
     {
-        if (!InUse().Is(out var key, out var refusal))
+        if (!(await FindInUseAsync(cancellationToken)).Is(out var key, out var refusal))
             return refusal;
         if (key.Birth.Kind is not (KeyKind.Ecdsa or KeyKind.EcdsaP256))
             return new Refusal(RefusalCode.InputUnsupported, $"a key of kind '{key.Birth.Kind.Name()}' makes no audit signatures");
@@ -56,18 +59,27 @@ internal sealed partial class SharedKeyGrain
     {
         if (MayServeUnderOldPolicy())
             await CarryOutPendingAsync(cancellationToken);
-        if (!InUse().Is(out var key, out var refusal))
+        if (!(await FindInUseAsync(cancellationToken)).Is(out var key, out var refusal))
             return refusal;
         if (key.Birth.Kind != KeyKind.Dise)
             return new Refusal(RefusalCode.InputUnsupported, $"a key of kind '{key.Birth.Kind.Name()}' encrypts nothing");
         var outcome = await Signer.EvaluateAsync(key, command, cancellationToken);
         if (outcome.Is(out var told, out _) && told.Evaluations.Any(one => one.Version != key.Version.Hash()))
             _ = await FindNewerAsync(key, cancellationToken);
+        if (
+            outcome.Refusal is { } stale
+            && IsAcrossSites(key)
+            && MayBeStale(stale.Code, key)
+            && await FindNewerAsync(key, cancellationToken)
+        )
+            return await EvaluateAsync(command, cancellationToken);
         return outcome;
     }
 
-    private static bool MayBeStale(RefusalCode code) =>
-        code is RefusalCode.SessionAborted or RefusalCode.GridUnavailable || code.Cause() == RefusalCause.NodeUnfit;
+    private bool MayBeStale(RefusalCode code, KnownKey key) =>
+        code is RefusalCode.SessionAborted or RefusalCode.GridUnavailable
+        || code.Cause() == RefusalCause.NodeUnfit
+        || (code is RefusalCode.PolicySuperseded or RefusalCode.KeyUnknown && IsAcrossSites(key));
 
     private async Task<Answer<MessageSignatureReport>> SignWithNewestAsync(
         KnownKey key,
@@ -82,7 +94,7 @@ internal sealed partial class SharedKeyGrain
         // Holders that are at another version refuse: a ceremony has just ended, and this grain hears of it from them.
         while (
             result.Outcome.Refusal is { } stale
-            && MayBeStale(stale.Code)
+            && MayBeStale(stale.Code, key)
             && desk.Time.GetElapsedTime(started) < desk.Options.Deadline
             && await FindNewerAsync(key, cancellationToken)
             && InUse().Is(out var newer, out _)
@@ -135,8 +147,8 @@ internal sealed partial class SharedKeyGrain
     {
         if (Known().Is(out var now, out _) && now.Version.Number > tried.Version.Number)
             return true;
-        var census = await ShareCensus.AskAsync(desk, GrainFactory, tried, cancellationToken);
-        await LearnFromAsync(census, tried, cancellationToken);
+        var survey = await SurveyAsync(tried, cancellationToken);
+        await LearnVersionAsync(survey.Census, survey.Key, cancellationToken);
         return Known().Is(out now, out _) && now.Version.Number > tried.Version.Number;
     }
 }

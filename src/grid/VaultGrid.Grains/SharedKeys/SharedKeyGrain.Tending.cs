@@ -1,5 +1,3 @@
-using VaultGrid.Enclave.Contracts;
-
 namespace VaultGrid.Grains.SharedKeys;
 
 /// <content>What the grid does for a key without being asked: versions to who missed them or left, shares to who lost them, a refresh when
@@ -14,6 +12,8 @@ internal sealed partial class SharedKeyGrain
     private bool _hasRemembered;
     private int _rest = 1;
     private int _rested;
+
+    private SiteTurns Turns => field ??= new(desk);
 
     private bool IsStopping => silo.ApplicationStopping.IsCancellationRequested;
 
@@ -55,7 +55,8 @@ internal sealed partial class SharedKeyGrain
     {
         if (!Known().Is(out var key, out _))
             return false;
-        if (!_hasRemembered)
+        var isFirst = !_hasRemembered;
+        if (isFirst)
             await kept.WriteAsync(state => state.WithForgotten(key.Version), cancellationToken);
         _hasRemembered = true;
         await RenewVoucherAsync(cancellationToken);
@@ -66,8 +67,25 @@ internal sealed partial class SharedKeyGrain
         if (kept.State.IsDeleted)
             return kept.State.IsOver;
 
-        var census = await ShareCensus.AskAsync(desk, GrainFactory, key, cancellationToken);
-        await LearnFromAsync(census, key, cancellationToken);
+        // A database that was restored may be behind the holders in anything; later a grid that is alone misses only versions, in a crash.
+        var survey = isFirst ? await CatchUpAsync(key, cancellationToken) : await SurveyAsync(key, cancellationToken);
+        await LearnVersionAsync(survey.Census, survey.Key, cancellationToken);
+        if (kept.State.IsDeleted || Known().Value.Version.Number > survey.Key.Version.Number)
+            return false;
+
+        // A site that has left the holders may ask nothing more of them.
+        var isWell = !survey.Key.Nodes.Any(desk.Sites.IsLocal) || await TendHoldersAsync(survey, cancellationToken);
+        return isWell && kept.State.Pending.IsEmpty && kept.State.Former.All(holder => holder.IsTold);
+    }
+
+    // True where nothing was to be done.
+    private async Task<bool> TendHoldersAsync(Survey survey, CancellationToken cancellationToken)
+    {
+        var (key, census, _) = survey;
+        Turns.Begin();
+        var isInStep = !IsAcrossSites(key) || await SpreadPolicyAsync(survey, cancellationToken);
+        var isUnbound = !IsAcrossSites(key) || await FinishLeftAsync(survey, cancellationToken);
+
         var holders = census.ToReports(key.Version);
         foreach (var holder in holders.Where(holder => holder.State == ShareReport.Silent))
             Signer.OnSilent(holder.Node);
@@ -77,20 +95,39 @@ internal sealed partial class SharedKeyGrain
             if (
                 holder.State == ShareReport.Behind
                 && await BringVersionsAsync(key, holder.Node, cancellationToken)
-                && (await desk.ShareAsync(GrainFactory, holder.Node, key.Version.Key, cancellationToken)).Is(out var said, out _)
-                && said.State == ShareState.Held
+                && await HoldsAsync(holder.Node, key, cancellationToken)
             )
                 continue;
-            _ = await RepairAsync(holder.Node, cancellationToken);
+            if (Turns.HasCome($"repair {holder.Node}", key.Nodes.Prepend(holder.Node)))
+                _ = await RepairAsync(holder.Node, cancellationToken);
         }
 
         var isDue = census.IsRefreshDue(key.Version);
-        if (isDue)
+        if (isDue && Turns.HasCome($"refresh {key.Version.Number}", key.Nodes))
             _ = await RefreshAsync(cancellationToken);
-        return !isDue
-            && kept.State.Pending.IsEmpty
-            && kept.State.Former.All(holder => holder.IsTold)
-            && holders.All(holder => holder.State == ShareReport.Held);
+        return isInStep && isUnbound && !isDue && holders.All(holder => holder.State == ShareReport.Held);
+    }
+
+    // The site that coordinated a change may be gone. True where all holders have the same policy.
+    private async Task<bool> SpreadPolicyAsync(Survey survey, CancellationToken cancellationToken)
+    {
+        var (key, told) = (survey.Key, survey.Holdings.Told);
+        await OfferPoliciesAsync(survey, cancellationToken);
+        await Task.WhenAll(
+            told.Where(said => said.PolicyNumber < key.Policy.Number).Select(said => BringVersionsAsync(key, said.Node, cancellationToken))
+        );
+        return told.All(said => said.PolicyNumber == key.Policy.Number);
+    }
+
+    // A ceremony that still binds a holder of this site after a period was left by its coordinator. True where none does.
+    private async Task<bool> FinishLeftAsync(Survey survey, CancellationToken cancellationToken)
+    {
+        var bound = survey.Holdings.Told.Where(said => said.Ceremony != default).ToList();
+        if (bound.Find(said => desk.Sites.IsLocal(said.Node)) is not { } own)
+            return true;
+        if (Turns.HasCome($"finish {own.Ceremony}", bound.Select(said => said.Node), more: 1))
+            await CeremonyTurn.FinishAsync(desk, GrainFactory, survey.Key.Version, own.Node, cancellationToken);
+        return false;
     }
 
     // Every share is destroyed: the grain is there only when somebody asks for the key.
@@ -99,36 +136,5 @@ internal sealed partial class SharedKeyGrain
         if (await this.GetReminder(Watch) is { } watch)
             await this.UnregisterReminder(watch);
         DeactivateOnIdle();
-    }
-
-    // A silo that died between a ceremony's end and its state finds the version at the holders: where more of them say so than can lie.
-    private async Task LearnFromAsync(ShareCensus census, KnownKey key, CancellationToken cancellationToken)
-    {
-        var newer = census
-            .Told.Select(entry => entry.Said)
-            .OfType<ShareStatement>()
-            .Where(said => said.Certified.Version.Number > key.Version.Number)
-            .GroupBy(said => said.Certified.Version.Hash())
-            .FirstOrDefault(same => same.Count() > key.Version.Faulty);
-        if (newer?.First().Certified is not { } certified)
-            return;
-        var trusted = await desk.Authorities.GetAsync(GrainFactory, fresh: false, cancellationToken);
-        var voted = newer
-            .Select(said =>
-                VotedVersion.Of(
-                    said.Certified,
-                    certified.Version.Holders,
-                    1 + certified.Version.Faulty,
-                    trusted,
-                    desk.Authorities.Certificates,
-                    desk.Time.GetUtcNow()
-                )
-            )
-            .MaxBy(told => told?.Votes.Count ?? 0);
-        if (voted is not null)
-            _ = await LearnAsync(
-                new LearnSharedKey(EnclaveDocuments.Of(voted), default, CeremonyKinds.Refresh, default, []),
-                cancellationToken
-            );
     }
 }

@@ -37,25 +37,25 @@ internal sealed partial class SharedKeyGrain(
 
     public async Task<Answer<SharedKeyReport>> GetAsync(CancellationToken cancellationToken)
     {
-        if (!Known().Is(out var key, out var refusal))
+        if (!(await FindAsync(cancellationToken)).Is(out var key, out var refusal))
             return refusal;
-        var census = kept.State.IsOver
-            ? ShareCensus.Destroyed(key)
-            : await ShareCensus.AskAsync(desk, GrainFactory, key, cancellationToken);
+        var census = ShareCensus.Destroyed(key);
+        if (!kept.State.IsOver || kept.State.MayHaveSharesLeft(key.Version))
+            (key, census, _) = await SurveyAsync(key, cancellationToken);
         return ReportOf(key) with { Holders = census.ToReports(key.Version), IsRefreshDue = census.IsRefreshDue(key.Version) };
     }
 
-    public Task<Answer<SharedKeyReport>> GetKnownAsync(CancellationToken cancellationToken) =>
-        Task.FromResult<Answer<SharedKeyReport>>(Known().Is(out var key, out var refusal) ? ReportOf(key) : refusal);
+    public async Task<Answer<SharedKeyReport>> GetKnownAsync(CancellationToken cancellationToken) =>
+        (await FindAsync(cancellationToken)).Then<SharedKeyReport>(key => ReportOf(key));
 
-    public Task<Answer<PolicyNews>> GetPolicyAsync(CancellationToken cancellationToken) =>
-        Task.FromResult<Answer<PolicyNews>>(Known().Is(out var key, out var refusal) ? new PolicyNews(key.PolicyDocument) : refusal);
+    public async Task<Answer<PolicyNews>> GetPolicyAsync(CancellationToken cancellationToken) =>
+        (await FindAsync(cancellationToken)).Then<PolicyNews>(key => new PolicyNews(key.PolicyDocument));
 
     public async Task<Answer<SharedKeyEvidenceReport>> GetEvidenceAsync(CancellationToken cancellationToken)
     {
-        if (!Known().Is(out var key, out var refusal))
+        if (!(await FindAsync(cancellationToken)).Is(out var known, out var refusal))
             return refusal;
-        var census = await ShareCensus.AskAsync(desk, GrainFactory, key, cancellationToken);
+        var (key, census, _) = await SurveyAsync(known, cancellationToken);
         ImmutableArray<ReadOnlyMemory<byte>> replacements = [.. kept.State.Replacements.Select(command => command.Request)];
         var certified = await RenewedVotes.OfAsync(desk, GrainFactory, key.Certified, cancellationToken);
         return new SharedKeyEvidenceReport(
@@ -94,11 +94,14 @@ internal sealed partial class SharedKeyGrain(
 
     public async Task<Answer<StatementsReport>> BackupAsync(BackupSharedKey command, CancellationToken cancellationToken)
     {
-        if (!InUse().Is(out var key, out var refusal))
+        if (!(await FindInUseAsync(cancellationToken)).Is(out var key, out var refusal))
             return refusal;
-        var asked = await Task.WhenAll(key.Nodes.Select(node => BackUpShareAsync(node, key.Version.Key, command, cancellationToken)));
+        var own = key.Nodes.Where(desk.Sites.IsLocal).ToList();
+        if (own.Count == 0)
+            return new Refusal(RefusalCode.KeyUnknown, $"this site holds no share of '{key.Birth.KeyId}': each site backs up its own");
+        var asked = await Task.WhenAll(own.Select(node => BackUpShareAsync(node, key.Version.Key, command, cancellationToken)));
         var (blames, statements) = (new Blames(), ImmutableArray.CreateBuilder<NodeStatement>());
-        foreach (var (node, answer) in key.Nodes.Zip(asked))
+        foreach (var (node, answer) in own.Zip(asked))
         {
             if (answer.Is(out var said, out refusal))
                 statements.Add(BackupCalls.Of(said));
@@ -114,19 +117,38 @@ internal sealed partial class SharedKeyGrain(
 
     public async Task<Answer<CeremonyReport>> RefreshAsync(CancellationToken cancellationToken)
     {
-        if (!InUse().Is(out var key, out var refusal))
+        if (!(await FindCurrentAsync(cancellationToken)).Is(out var key, out var refusal))
             return refusal;
         var order = new CeremonyOrder(CeremonyKinds.Refresh, key.Version.Key, null, default, [], default);
-        return await CeremonyTurn.HoldAsync(GrainFactory, CeremonyTurn.NameOfRefresh(key.Version.Hash()), order, cancellationToken);
+        var held = await CeremonyTurn.HoldAsync(GrainFactory, CeremonyTurn.NameOfRefresh(key.Version.Hash()), order, cancellationToken);
+
+        // What counts is that the shares are new, whichever site saw to it.
+        return held.Value is { State: CeremonyReport.Failed } failed && IsAcrossSites(key) && await FindNewerAsync(key, cancellationToken)
+            ? failed with
+            {
+                State = CeremonyReport.Done,
+                Refusal = null,
+                Version = Known().Value.Version.Number,
+            }
+            : held;
     }
 
     public async Task<Answer<CeremonyReport>> RepairAsync(NodeId node, CancellationToken cancellationToken)
     {
-        if (!InUse().Is(out var key, out var refusal))
+        if (!(await FindCurrentAsync(cancellationToken)).Is(out var key, out var refusal))
             return refusal;
         await BringVersionsAsync(key, node, cancellationToken);
         var name = Hash256.Of("repair-ceremony", [.. key.Version.Hash().AsSpan(), .. System.Text.Encoding.ASCII.GetBytes(node.ToString())]);
-        var order = new CeremonyOrder(CeremonyKinds.Repair, key.Version.Key, node, default, [], default);
+
+        // Helpers give a fresh device a share only where enough sites have approved it.
+        var order = new CeremonyOrder(
+            CeremonyKinds.Repair,
+            key.Version.Key,
+            node,
+            default,
+            [],
+            kept.State.ReplacementOf(node, key.Version)
+        );
         var wasHeld = await HoldsAsync(node, key, cancellationToken);
         var held = await GrainFactory.GetGrain<ICeremonyGrain>(name.ToString()).RunAsync(order, cancellationToken);
 

@@ -22,6 +22,7 @@ internal sealed class SharedKeySigner(SharedKeyDesk desk, IGrainFactory grains, 
     private readonly HedgingDelay _hedging = new(desk.Options.HedgeAfter, desk.Options.StepTimeout);
     private readonly SessionLoad _load = new(desk.Time);
     private Task? _filling;
+    private ClusterId? _home;
     private bool _isStopped;
     private uint _signatures;
 
@@ -36,6 +37,8 @@ internal sealed class SharedKeySigner(SharedKeyDesk desk, IGrainFactory grains, 
     /// <summary>Signs with one version of the key.</summary>
     public async Task<SessionResult> SignAsync(KnownKey key, SigningJob job, CancellationToken cancellationToken)
     {
+        await FindHomeAsync(key, cancellationToken);
+
         // Under a limit over time every signer counts the payment, so the same holders are asked each time, and no others beside them.
         var group = IsCounted(key) ? GroupOf(key, 0) : GroupOf(key, _signatures++) with { Hedging = _hedging };
         if (group.MayPresign && job.Purpose == SessionPurpose.Request)
@@ -63,8 +66,11 @@ internal sealed class SharedKeySigner(SharedKeyDesk desk, IGrainFactory grains, 
     public void OnSilent(NodeId holder) => _penalties.Prolong(holder);
 
     /// <summary>Collects partial evaluations of a DiSE key.</summary>
-    public Task<Outcome<EvaluationsReport>> EvaluateAsync(KnownKey key, EvaluateKey command, CancellationToken cancellationToken) =>
-        new PartialEvaluations(GroupOf(key, _signatures++), _hedging).RunAsync(command, cancellationToken);
+    public async Task<Outcome<EvaluationsReport>> EvaluateAsync(KnownKey key, EvaluateKey command, CancellationToken cancellationToken)
+    {
+        await FindHomeAsync(key, cancellationToken);
+        return await new PartialEvaluations(GroupOf(key, _signatures++), _hedging).RunAsync(command, cancellationToken);
+    }
 
     /// <summary>Stops presigning, and gives up the presignatures.</summary>
     public void Stop()
@@ -77,6 +83,15 @@ internal sealed class SharedKeySigner(SharedKeyDesk desk, IGrainFactory grains, 
 
     private static bool HasLinks(KnownKey key) => SessionFlows.Of(key.Birth.Kind) is { HasLinks: true };
 
+    // The settings can't tell this site's clusters from those of a site that was removed from them.
+    private async ValueTask FindHomeAsync(KnownKey key, CancellationToken cancellationToken)
+    {
+        if (!desk.IsAcrossSites(key.Nodes) || key.Nodes.Any(node => node.Cluster == _home))
+            return;
+        var attached = await grains.GetGrain<IGridGrain>(IGridGrain.Key).GetNodesAsync(cancellationToken);
+        _home = key.Nodes.Where(node => !attached.Of(node.Cluster).IsEmpty).Select(node => (ClusterId?)node.Cluster).FirstOrDefault();
+    }
+
     private bool Presigns(KnownKey key) =>
         desk.Options.Pool > 0 && !IsCounted(key) && SessionFlows.Of(key.Birth.Kind)?.RequestRound is not null;
 
@@ -87,14 +102,23 @@ internal sealed class SharedKeySigner(SharedKeyDesk desk, IGrainFactory grains, 
     private SigningGroup? GroupToPrepare() =>
         !_isStopped && inUse().Is(out var key, out _) && Prepares(key) ? GroupOf(key, _signatures + (uint)Presigner.Count) : null;
 
-    // Holders take turns at being asked first.
+    private static IEnumerable<NodeId> Rotated(List<NodeId> nodes, uint turn) =>
+        nodes.Select((_, place) => nodes[(int)((turn + (uint)place) % (uint)nodes.Count)]);
+
+    // Holders take turns at being asked first. This site's come before the others: they are nearer.
+    private List<NodeId> InTurn(IReadOnlyList<NodeId> holders, uint turn) =>
+        [.. holders.GroupBy(desk.Sites.IsLocal).OrderByDescending(local => local.Key).SelectMany(alike => Rotated([.. alike], turn))];
+
     private SigningGroup GroupOf(KnownKey key, uint turn)
     {
-        var (version, first) = (key.Version, (int)(turn % (uint)key.Nodes.Count));
+        var version = key.Version;
         var chainCode = key.Birth.Kind.Signs(SigningAlgorithm.EcdsaSecp256k1) ? version.AccountRoot().Value.ChainCode.ToArray() : [];
         return new SigningGroup(
             new ThresholdKey(key.Birth.Kind, version.Key, version.Number, version.Faulty + 1, version.PublicKey, chainCode),
-            new ShareHolders(grains, [.. key.Nodes.Skip(first), .. key.Nodes.Take(first)]),
+            new ShareHolders(grains, desk.Sites, IsCounted(key) ? key.Nodes : InTurn(key.Nodes, turn))
+            {
+                Home = desk.IsAcrossSites(key.Nodes) ? _home : null,
+            },
             new SessionLimits(desk.Options.StepTimeout, desk.Options.Deadline, TriesPerHolder * key.Nodes.Count),
             _penalties,
             desk.Time

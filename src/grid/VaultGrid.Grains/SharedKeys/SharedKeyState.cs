@@ -59,6 +59,10 @@ internal sealed record SharedKeyState
     /// <summary>True once nothing is left to be done for a deleted key.</summary>
     public bool IsOver => IsDeleted && Pending.IsEmpty && Former.All(holder => holder.IsTold);
 
+    /// <summary>True where a holder has not signed for the deletion, and its site may not have approved it.</summary>
+    public bool MayHaveSharesLeft(KeyVersion version) =>
+        Deletion is { } deletion && RequestOf(deletion)!.Policies is not null && SignersOf(deletion) < version.Holders.Count;
+
     /// <summary>True for a version that is newer than all that came.</summary>
     public bool IsFollowedBy(KeyVersion version) => History is not [.., var newest] || newest.Number < version.Number;
 
@@ -91,20 +95,49 @@ internal sealed record SharedKeyState
     /// <param name="version">The version in force.</param>
     public SharedKeyState WithCarriedOut(PerformOnShares command, IEnumerable<HolderRecord> records, KeyVersion version)
     {
-        var known = Records.Select(record => (record.Request, record.Node)).ToHashSet();
-        var next = this with { Records = [.. Records, .. records.Where(record => !known.Contains((record.Request, record.Node)))] };
-        return (Pending.Any(command.IsSameAs) ? next : next with { Pending = Pending.Add(command) }).Settled(version);
+        // A holder that was let off for want of its site's approval is asked again when more approvals come.
+        var hasMore = Pending.Concat(Replacements).Append(Deletion).OfType<PerformOnShares>().Any(HasFewerApprovals);
+        var earlier = hasMore ? Records.RemoveAll(record => record.Signature.IsEmpty && record.Request == command.Hash()) : Records;
+
+        // What a holder signed counts for more than that nothing was to be done there.
+        var all = earlier.Concat(records).OrderBy(record => record.Signature.IsEmpty).DistinctBy(record => (record.Request, record.Node));
+        var next = this with
+        {
+            Records = [.. all],
+            Pending = Pending.Any(command.IsSameAs) ? [.. Pending.Select(WithMostApprovals)] : Pending.Add(command),
+            Replacements = [.. Replacements.Select(WithMostApprovals)],
+            Deletion = Deletion is null ? null : WithMostApprovals(Deletion),
+        };
+        return next.Settled(version);
+
+        // Another site's administrators may approve later.
+        PerformOnShares WithMostApprovals(PerformOnShares known) => HasFewerApprovals(known) ? command : known;
+
+        bool HasFewerApprovals(PerformOnShares known) => known.IsSameAs(command) && known.Approvals.Length < command.Approvals.Length;
+    }
+
+    /// <summary>After holders told the evidence of a policy; the same where that is no news.</summary>
+    /// <param name="evidence">The evidence.</param>
+    /// <param name="number">The number of its newest policy.</param>
+    public SharedKeyState WithEvidence(KeyEvidence evidence, ulong number)
+    {
+        var known = KnownKey.Of(this, "").Value;
+        var written = EnclaveDocuments.Of(evidence, known.Voucher);
+        return number < known.Policy.Number || PublicBytes.Equal(written, Evidence.Span) ? this : this with { Evidence = written };
+    }
+
+    /// <summary>What holders signed when they took a node's newest device; empty where the version names that device.</summary>
+    public ReadOnlyMemory<byte> ReplacementOf(NodeId node, KeyVersion version)
+    {
+        var hash = Replacements.LastOrDefault(command => (RequestOf(command) as RepairShareRequest)?.Node == node)?.Hash();
+        return HolderRecord.Document(Records.Where(record => record.Request == hash), version.Faulty);
     }
 
     /// <summary>After a request ran out that nobody honest may have carried out.</summary>
     public SharedKeyState WithoutPending(PerformOnShares command) => this with { Pending = Pending.RemoveAll(command.IsSameAs) };
 
     /// <summary>True where more holders than can lie have carried a command out.</summary>
-    public bool IsAgreed(PerformOnShares command, KeyVersion version)
-    {
-        var hash = command.Hash();
-        return Records.Count(record => record.Request == hash && !record.Signature.IsEmpty) > version.Faulty;
-    }
+    public bool IsAgreed(PerformOnShares command, KeyVersion version) => SignersOf(command) > version.Faulty;
 
     /// <summary>After former holders have learnt that they hold nothing any more.</summary>
     public SharedKeyState WithTold(IReadOnlyCollection<NodeId> nodes) =>
@@ -154,6 +187,17 @@ internal sealed record SharedKeyState
     private static Request? RequestOf(ReadOnlyMemory<byte> request) =>
         RequestDocument.Parse(request.Span).Is(out var document, out _) ? document.Request : null;
 
+    private int SignersOf(PerformOnShares command)
+    {
+        var hash = command.Hash();
+        return Records.Count(record => record.Request == hash && !record.Signature.IsEmpty);
+    }
+
+    // Holders follow only their own site's administrators, so the key lives on while more than f of them keep their shares.
+    private bool EndsKey(PerformOnShares deletion, KeyVersion version) =>
+        IsAgreed(deletion, version)
+        && (RequestOf(deletion)!.Policies is null || version.Holders.Count - SignersOf(deletion) <= version.Faulty);
+
     // A version that was over before the grid heard of it: its holders may not know.
     private SharedKeyState WithPassed(KeyVersion version)
     {
@@ -188,7 +232,7 @@ internal sealed record SharedKeyState
         var next = this with
         {
             Replacements = [.. devices.Where(command => Replacements.Any(command.IsSameAs) || IsAgreed(command, version))],
-            Deletion = Deletion ?? pending[typeof(DeleteKeyRequest)].FirstOrDefault(command => IsAgreed(command, version)),
+            Deletion = Deletion ?? pending[typeof(DeleteKeyRequest)].FirstOrDefault(command => EndsKey(command, version)),
         };
         next = next with { IsDeleted = IsDeleted || next.Deletion is not null };
 
@@ -219,9 +263,10 @@ internal sealed record SharedKeyState
     private SharedKeyState Completed(LearnSharedKey learnt, KeyVersion version)
     {
         var at = History.IndexOf(History.FirstOrDefault(entry => entry.Hash == version.Hash())!);
-        if (learnt.Evidence.IsEmpty || at < 0 || History[at].Made == learnt.Made)
-            return this;
         var place = Versions.Length - (History.Length - at);
+        var bringsRequest = at >= 0 && place >= 0 && Versions[place].Request.IsEmpty && !learnt.Request.IsEmpty;
+        if (learnt.Evidence.IsEmpty || at < 0 || (History[at].Made == learnt.Made && !bringsRequest))
+            return this;
         return this with
         {
             History = History.SetItem(at, History[at] with { Made = learnt.Made }),

@@ -9,6 +9,17 @@ namespace VaultGrid.Grains.SharedKeys;
 /// </summary>
 internal static class VotedVersion
 {
+    private static readonly RefusalCode[] Lapses =
+    [
+        RefusalCode.CertificateRevoked,
+        RefusalCode.CertificateExpired,
+        RefusalCode.RevocationsOverdue,
+        RefusalCode.RevocationsMissing,
+    ];
+
+    /// <summary>How many votes put a version in force.</summary>
+    public static int QuorumOf(KeyVersion version) => DealerChoice.QuorumOf(version.Holders.Count, version.Faulty);
+
     /// <summary>The version with those of its votes that count, which are those that enclaves and users count.</summary>
     /// <param name="told">The version with its votes, as it was told.</param>
     /// <param name="holders">Who must hold it.</param>
@@ -26,15 +37,16 @@ internal static class VotedVersion
         DateTimeOffset now
     )
     {
-        if (!told.Version.Holders.SequenceEqual(holders))
+        // A vote doesn't name its share, so a holder that is listed twice would vote twice.
+        if (!told.Version.Holders.SequenceEqual(holders) || holders.Distinct().Count() < holders.Count)
             return null;
         var statement = VersionVote.Statement(told.Version);
         var latest = trusted is not null && now < trusted.HighestSignedTime ? trusted.HighestSignedTime : now;
         var signed = told.Votes.Where(vote => IsOf(vote, holders, statement, certificates)).ToLookup(Verdict);
         VersionVote[] standing = [.. signed[null].DistinctBy(vote => vote.Share)];
 
-        // Enclaves and users need the votes of lost holders too, and count up to f of them.
-        var lapsed = signed[RefusalCode.CertificateRevoked].Concat(signed[RefusalCode.CertificateExpired]);
+        // Enclaves and users need the votes of lost holders too, and of those whose site's lists are late. They count up to f of them.
+        var lapsed = Lapses.SelectMany(code => signed[code]);
         VersionVote[] votes = [.. standing.Concat(lapsed).DistinctBy(vote => vote.Share).OrderBy(vote => vote.Share)];
         var faulty = told.Version.Faulty;
         return standing.Length > faulty && Math.Min(votes.Length, standing.Length + faulty) >= quorum ? told with { Votes = votes } : null;

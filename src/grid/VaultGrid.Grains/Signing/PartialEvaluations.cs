@@ -15,6 +15,9 @@ internal sealed class PartialEvaluations(SigningGroup group, HedgingDelay hedgin
     private readonly Dictionary<Task<Outcome<EvaluateAnswer>>, (NodeId Node, long Asked)> _running = [];
     private readonly List<EvaluationReport> _answers = [];
 
+    // When the last was asked of the holders that have answered.
+    private long _lastAnsweredAsked;
+
     private int OfOneVersion => _answers.CountBy(one => one.Version).Select(same => same.Value).DefaultIfEmpty(0).Max();
 
     /// <summary>Asks the holders, except those whose evaluations the caller has already.</summary>
@@ -49,14 +52,23 @@ internal sealed class PartialEvaluations(SigningGroup group, HedgingDelay hedgin
                 await TakeAsync(await first);
             else if (left.TryDequeue(out var spare))
                 Ask(spare);
-            if (_failures.Agreed is { } agreed)
+
+            // A site that lies may have brought the call to other holders first. The caller signs a new one for what is missing.
+            if (_failures.Agreed is { } agreed && (agreed.Code != RefusalCode.CallReplayed || group.Candidates.Home is null))
                 return agreed;
         }
 
         if (_answers.Count == 0)
             return _failures.BestRefusal(group.Candidates.TooFew(group.Key.Threshold, []));
-        foreach (var (late, _) in _running.Values)
-            _failures.Blames.Add(late, SessionFailures.Late);
+        foreach (var (late, asked) in _running.Values)
+        {
+            // A holder that another had to stand in for is asked last from now on. The stand-in itself has had less time.
+            if (asked < _lastAnsweredAsked)
+                _failures.AddLate(late);
+            else
+                _failures.Blames.Add(late, SessionFailures.Late);
+        }
+
         _failures.Succeeded(_answers.Select(one => one.Node));
         return new EvaluationsReport([.. _answers], _failures.Blames.ToReports());
 
@@ -69,6 +81,7 @@ internal sealed class PartialEvaluations(SigningGroup group, HedgingDelay hedgin
         if ((await ended).Is(out var answer, out var refusal))
         {
             _answers.Add(new EvaluationReport(asked.Node, answer.Version, answer.Share, answer.Sealed));
+            _lastAnsweredAsked = Math.Max(_lastAnsweredAsked, asked.Asked);
             hedging.Observe(group.Time.GetElapsedTime(asked.Asked));
         }
         else

@@ -127,6 +127,8 @@ internal sealed class SessionDrive(SessionCoordination coordination, SigningGrou
     private async Task<SessionPlan?> PlanAsync(SessionPurpose purpose, ReadOnlyMemory<byte> subject)
     {
         _id = new Hash256(RandomNumberGenerator.GetBytes(Hash256.Length));
+        if (group.Candidates.Home is { } home)
+            _id = SiteSessionId.Of(home, _id);
         var keys = await Task.WhenAll(signers.Select(SessionKeyAsync));
         if (HasFailed)
             return null;

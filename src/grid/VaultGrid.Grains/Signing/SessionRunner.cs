@@ -21,7 +21,7 @@ internal sealed class SessionRunner(SessionCoordination coordination, SigningGro
     private bool _hasRefreshed;
     private bool _isHedging;
 
-    // Tries that only found links missing. They don't count towards the limit: there is at most one for each pair of holders.
+    // Tries that only found links missing. They don't count towards the limit: there are only a few for each pair of holders.
     private int _unlinked;
 
     private TimeProvider Time => coordination.Time;

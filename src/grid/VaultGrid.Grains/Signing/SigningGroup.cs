@@ -14,6 +14,9 @@ internal sealed record SigningGroup(
     TimeProvider Time
 )
 {
+    // A link that another site may have made is tried before each new one, and sites that link at once may cross.
+    private const int MissesAmongSites = 5;
+
     /// <summary>The signatures that presigning gives way to.</summary>
     public required SessionLoad Load { get; init; }
 
@@ -44,7 +47,12 @@ internal sealed record SigningGroup(
 
     /// <summary>An empty record for one signature.</summary>
     public SessionFailures NewFailures() =>
-        new(Key.Threshold, Penalties, penalisesAbsence: !Candidates.TracksHealth) { Faulty = Key.Kind.IsShared() ? Key.Threshold - 1 : 1 };
+        new(Key.Threshold, Penalties, penalisesAbsence: !Candidates.TracksHealth)
+        {
+            Faulty = Key.Kind.IsShared() ? Key.Threshold - 1 : 1,
+            IsAtOtherSite = Candidates.IsAtOtherSite,
+            ExcusedMisses = Candidates.Home is null ? 1 : MissesAmongSites,
+        };
 
     /// <summary>A node's enclave; one that doesn't answer a step in time is <c>enclave.detached</c>.</summary>
     public IEnclavePort Reach(NodeId node) => new TimedPort(Candidates.Enclave(node), node, Limits.StepTimeout, Time);

@@ -9,7 +9,7 @@ internal sealed partial class TrustChainGrain
 {
     private ITrustGrain Grain(Hash256 trust) => GrainFactory.GetGrain<ITrustGrain>(trust.ToString());
 
-    private Refusal Unknown() => new(RefusalCode.TrustUnknown, $"the grid knows no Trust of chain {_chain}");
+    private Refusal Unknown() => new(RefusalCode.TrustUnknown, $"the grid knows no Trust of lineage {_chain}");
 
     private bool IsRetired(NodeId node) => kept.State.Retirements.Any(retired => retired.Node == node);
 
@@ -17,7 +17,7 @@ internal sealed partial class TrustChainGrain
     {
         if (!(await Grain(trust).GetAsync(cancellationToken)).ToOutcome().Is(out var report, out var refusal))
             return refusal;
-        return report.Chain == _chain ? report : new Refusal(RefusalCode.TrustChain, "the Trust is of another chain");
+        return report.Chain == _chain ? report : new Refusal(RefusalCode.TrustChain, "the Trust is of another lineage");
     }
 
     private async Task<Outcome<TrustReport>> OpenAsync(Hash256 trust, CancellationToken cancellationToken)
@@ -29,7 +29,7 @@ internal sealed partial class TrustChainGrain
             : new Refusal(
                 RefusalCode.StateConflict,
                 report.State == TrustState.Signed
-                    ? "an HSM has signed this Trust: it takes no more signatures"
+                    ? "a node has signed this Trust: it takes no more signatures"
                     : "another Trust took this one's place"
             );
     }
@@ -123,7 +123,7 @@ internal sealed partial class TrustChainGrain
 
         if (kept.State.Tried == report.Trust && kept.State.TriedAt.IsEmpty)
             await DoubtAsync(null, [], CancellationToken.None);
-        return telling ?? new Refusal(RefusalCode.TrustStranger, "no HSM that was asked for is named by this Trust and by the one before");
+        return telling ?? new Refusal(RefusalCode.TrustStranger, "no node that was asked for is named by this Trust and by the one before");
     }
 
     private async Task<Outcome<Trust>> AskToSealAsync(NodeId node, Trust trust, CancellationToken cancellationToken)

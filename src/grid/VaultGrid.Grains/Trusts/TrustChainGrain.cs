@@ -24,7 +24,7 @@ internal sealed partial class TrustChainGrain(
     public override Task OnActivateAsync(CancellationToken cancellationToken)
     {
         if (!TrustId.TryParse(this.GetPrimaryKeyString(), out _chain))
-            throw new InvalidOperationException("This is no chain's id.");
+            throw new InvalidOperationException("This is no lineage's id.");
         return Task.CompletedTask;
     }
 
@@ -48,7 +48,7 @@ internal sealed partial class TrustChainGrain(
         if (!Trust.Parse(command.Document.Span, authorities.Certificates).Is(out var trust, out var refusal))
             return refusal;
         if (trust.Body.Id != _chain)
-            return new Refusal(RefusalCode.TrustChain, "the Trust is of another chain");
+            return new Refusal(RefusalCode.TrustChain, "the Trust is of another lineage");
         await TidyAsync(cancellationToken);
         if (trust.Seal is not null)
             return await ImportAsync(trust, command.Caller, cancellationToken);
@@ -66,7 +66,7 @@ internal sealed partial class TrustChainGrain(
             if (kept.State.Pending.Length >= TrustChainState.PendingLimit)
                 return new Refusal(
                     RefusalCode.GridOverloaded,
-                    $"{TrustChainState.PendingLimit} unsigned Trusts of this chain wait already"
+                    $"{TrustChainState.PendingLimit} unsigned Trusts of this lineage wait already"
                 );
         }
 

@@ -27,7 +27,7 @@ internal sealed class TrustCheck(TrustDocuments documents, AuthoritiesView autho
         if (chain.Length < before)
             return new Refusal(
                 RefusalCode.TrustUnknown,
-                $"the grid knows {chain.Length} Trusts of this chain; the one before number {trust.Body.Number} is missing"
+                $"the grid knows {chain.Length} Trusts of this lineage; the one before number {trust.Body.Number} is missing"
             );
         var trusts = new List<Trust>();
         foreach (var hash in chain.Take(before))

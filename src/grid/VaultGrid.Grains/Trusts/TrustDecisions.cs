@@ -63,14 +63,14 @@ internal static class TrustDecisions
         if (number < next)
             return new(
                 RefusalCode.StateConflict,
-                $"another Trust stands in place {number} of this chain: write a successor of the newest, {chain[^1]}"
+                $"another Trust stands in place {number} of this lineage: write a successor of the newest, {chain[^1]}"
             );
         if (number > next || (chain.IsEmpty ? predecessor is not null : predecessor != chain[^1]))
             return new(
                 RefusalCode.TrustChain,
                 chain.IsEmpty
-                    ? "this chain has no Trust yet: its first is number 1"
-                    : $"it doesn't follow the chain's newest Trust, {chain[^1]}"
+                    ? "this lineage has no Trust yet: its first is number 1"
+                    : $"it doesn't follow the lineage's newest Trust, {chain[^1]}"
             );
         return null;
     }
@@ -117,7 +117,7 @@ internal static class TrustDecisions
         foreach (var hsm in body.Hsms)
         {
             if (!hsm.IsSigned(body.Id))
-                return new(RefusalCode.TrustSignature, $"the wrap key of {hsm.Signatory} is not signed by its D key for this chain");
+                return new(RefusalCode.TrustSignature, $"the wrap key of {hsm.Signatory} is not signed by its device key for this lineage");
             if (
                 authorities is not null
                 && !ChainVerifier

@@ -19,7 +19,7 @@ internal sealed class TrustDocuments(AuthoritiesView authorities)
         if (!answer.ToOutcome().Is(out var report, out var refusal))
             return refusal;
         if (report.State != TrustState.Signed)
-            return new Refusal(RefusalCode.TrustUnknown, $"no HSM has signed Trust {hash} yet");
+            return new Refusal(RefusalCode.TrustUnknown, $"no node has signed Trust {hash} yet");
         if (!Trust.Parse(report.Document.Span, authorities.Certificates).Is(out var trust, out refusal))
             return refusal;
 

@@ -5,16 +5,9 @@ internal sealed partial class AccountDesk
 {
     private const int PollsPerRound = 10;
 
-    // A gap that can't be filled, or whose filling people cancel, is not tried at every look. A new policy ends the pause.
-    private static readonly TimeSpan FillingPause = TimeSpan.FromMinutes(10);
-
-    private (ulong Nonce, DateTimeOffset At, Hash256? Policy, Refusal? Refusal)? _filled;
     private long _polls;
 
     public bool IsBusy => _ledger.UnderWay.Count > 0 || _ledger.Account.WatchedUntil is not null;
-
-    private bool IsFillingPaused =>
-        _filled is { } last && last.Policy == _writer.Policy && _time.GetUtcNow().IsWithin(FillingPause, last.At);
 
     public string? Alarm => _ledger.Account.Alarm;
 
@@ -55,8 +48,8 @@ internal sealed partial class AccountDesk
 
         if (trouble is not null)
             return trouble;
-        if (_looking.HasLooked && _onChain.FirstUnsignedNonce() is { } barrier)
-            await UnblockAsync(barrier, cancellationToken);
+        if (_looking.HasLooked)
+            await UnblockAsync(isRound, cancellationToken);
         await RaiseFeesAsync(cancellationToken);
         if (_ledger.Account.WatchedUntil < _time.GetUtcNow())
             await _ledger.ChangeAccountAsync(account =>
@@ -98,59 +91,5 @@ internal sealed partial class AccountDesk
         // No approval can have these signed any more, and they would hold their nonces until they expire.
         foreach (var payment in waiting.Where(payment => payment.Pending()!.Policy < terms.Key!.Policy.Number))
             await _signing.SupersedeAsync(payment, cancellationToken);
-    }
-
-    // Signed payments behind a nonce without a signature say what they wait for. Where no payment has it, a transfer of nothing is ordered.
-    private async Task UnblockAsync(ulong barrier, CancellationToken cancellationToken)
-    {
-        if (!_ledger.UnderWay.Any(IsHeld))
-            return;
-        await _ledger.Siblings.RefreshAsync();
-        if (_onChain.FirstUnsignedNonce() != barrier || _ledger.UnderWay.FirstOrDefault(IsHeld) is not { } some)
-            return;
-
-        var first = _ledger.Holding().FirstOrDefault(payment => payment.Nonce == barrier)
-            ?? await FillAsync(barrier, some.Caller, cancellationToken);
-        var unfilled = _filled?.Refusal is { } refusal ? $"; no transfer of nothing could be ordered for it ({refusal.Detail})" : "";
-        var detail = first switch
-        {
-            null => $"waits for the account's next payment, which takes the free nonce {barrier}{unfilled}",
-            _ when first.Account != some.Account => $"waits for a payment of another account of this address, which has nonce {barrier}",
-            { State: PaymentState.Unknown } => $"waits for payment {first.Id}, which has nonce {barrier} and is unknown",
-            _ => $"waits for payment {first.Id}, which has nonce {barrier} and is not signed",
-        };
-        var held = _ledger.UnderWay.Where(IsHeld);
-        await _ledger.ChangeAsync([
-            .. held.Select(payment => (payment, payment with { State = PaymentState.AwaitsNode, Detail = detail })),
-        ]);
-
-        bool IsHeld(Payment payment) =>
-            payment.Nonce > barrier && payment.State is PaymentState.AwaitsNode or PaymentState.Sent && payment.Pending() is null;
-    }
-
-    private async Task<Payment?> FillAsync(ulong nonce, string caller, CancellationToken cancellationToken)
-    {
-        var (account, now) = (_ledger.Account, _time.GetUtcNow());
-        if (IsFillingPaused && _filled?.Nonce == nonce)
-            return null;
-
-        var purpose = $"uses up nonce {nonce} of {account.Name}, which later payments wait for";
-        var order = new OrderPayment($"gap-{nonce}-{account.Payments + 1}", account.Address, "0", caller, Purpose: purpose);
-        var prepared = await _writer.PrepareAsync(order, cancellationToken);
-        var policy = _writer.Policy;
-        var added = await _ledger.AddAsync(order.Id, () =>
-            prepared
-                .Then(make => make())
-                .Then<Payment>(filler =>
-                    filler.Nonce == nonce
-                        ? filler with
-                        {
-                            Order = null,
-                        }
-                        : new Refusal(RefusalCode.GridUnavailable, "a payment has taken the nonce")
-                )
-        );
-        _filled = added.Refusal?.Code.IsRetriable() is true ? null : (nonce, now, policy, added.Refusal);
-        return added.Is(out var payment, out _) ? await GoOnAsync(payment, isNews: false, cancellationToken) : null;
     }
 }

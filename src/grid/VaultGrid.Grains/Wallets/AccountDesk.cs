@@ -86,6 +86,8 @@ internal sealed partial class AccountDesk
     {
         if (await _ledger.FindAsync(command.Id) is not { } payment)
             return NoPayment(_ledger.Account.Name, command.Id);
+        if (GapPermit.IsCallFor(payment, command.Call))
+            payment = await _ledger.ChangeAsync(payment.Id, current => GapPermit.Keep(current, command.Call));
         return (await _signing.AcceptAsync(payment, command.Transaction)).Is(out var signed, out var refusal)
             ? await GoOnAsync(signed, isNews: false, cancellationToken)
             : refusal;

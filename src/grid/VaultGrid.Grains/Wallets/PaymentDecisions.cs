@@ -77,6 +77,10 @@ internal static class PaymentDecisions
             };
     }
 
+    /// <summary>The payment without a version whose request was rejected. It is dropped unless that was a replacement.</summary>
+    public static Payment Rejected(this Payment payment, PaymentVersion version, string why) =>
+        payment.Awaits(version) ? payment.Without(version, why) with { IsRejected = payment.Versions.Length == 1 } : payment;
+
     /// <summary>Enclaves were asked to sign the transaction that waits, and their answer did not arrive.</summary>
     public static Payment PerhapsSigned(this Payment payment) =>
         payment.Versions[^1] is { MayBeSigned: false } last

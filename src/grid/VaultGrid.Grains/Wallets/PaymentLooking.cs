@@ -86,6 +86,12 @@ internal sealed class PaymentLooking(
         var changes = new List<(Payment, Payment)>();
         foreach (var (payment, sighting) in payments.Zip(sightings))
         {
+            if (sighting is Sighting.Spent && signing.MayBeSentElsewhere(payment))
+            {
+                changes.Add((payment, payment.After(sighting)));
+                continue;
+            }
+
             // Its request tells whether it was signed. Of a signature that a caller makes, nobody here knows.
             if (sighting is Sighting.Spent or Sighting.InBlock && payment.Pending() is { RequestId: not null })
             {

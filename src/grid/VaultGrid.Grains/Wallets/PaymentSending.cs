@@ -46,7 +46,7 @@ internal sealed class PaymentSending(IChainAccount onChain, AccountLedger ledger
             if (answer.Verdict == SendVerdict.Unknown)
                 silence = answer;
             _tried[version.Hash!] = (time.GetTimestamp(), answer.IsAccepted ? 1 : _tried.GetValueOrDefault(version.Hash!).Times + 1);
-            changes.Add((payment, payment.AfterSending(version, answer)));
+            changes.Add((payment, payment.AfterSending(version, answer) with { BlockedBy = null }));
         }
 
         await ledger.ChangeAsync(changes);

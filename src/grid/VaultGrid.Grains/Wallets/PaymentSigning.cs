@@ -33,7 +33,11 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
             return await WithdrawAsync(payment, "it is in a block already", cancellationToken);
         if (now > version.Expires && payment.State != PaymentState.Unknown)
             return await ExpireAsync(payment, version, cancellationToken);
-        if (version.RequestId is not { } id || payment.AwaitsBatch())
+        if (
+            version.RequestId is not { } id
+            || payment.AwaitsBatch()
+            || (payment.State == PaymentState.Unknown && MayBeSentElsewhere(payment))
+        )
             return payment;
 
         using var turn = await _turns.TakeAsync(id, cancellationToken);
@@ -62,10 +66,14 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
         if (answer.Value is { } done)
             return await CloseAsync(payment, version, done);
 
-        if (answer.Refusal!.ToRefusal().Code.IsRetriable())
+        if (MayBeSignedDespite(answer.Refusal!, version))
             await MarkPerhapsSignedAsync(payment, version);
-        return await NoteAsync(payment, version, answer.Refusal.Detail);
+        return await NoteAsync(payment, version, answer.Refusal!.Detail);
     }
+
+    /// <summary>True where another site has seen its request and approvals, with which it can have it signed and send it.</summary>
+    public bool MayBeSentElsewhere(Payment payment) =>
+        payment.AwaitsApprovals() && payment.Versions[0].MayBeSigned && IsAcrossSites(payment.Versions[0]);
 
     /// <summary>Gives up a transaction whose request names a policy that is no longer in force.</summary>
     public async Task SupersedeAsync(Payment payment, CancellationToken cancellationToken)
@@ -77,16 +85,18 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
         var withdrawn = await desk.GrainOf(id).WithdrawAsync(SubmissionOf(payment, version), "the key has a new policy", cancellationToken);
         if (withdrawn.Refusal?.ToRefusal().Code.IsRetriable() is true)
             return;
-        if (withdrawn.Value is { State: RequestState.Done } done)
-            await CloseAsync(payment, version, done);
+        if (withdrawn.Value is { } ended && EndedByItself(ended))
+            await CloseAsync(payment, version, ended);
         else
             await ledger.ChangeAsync(payment.Id, current => current.Superseded(version));
     }
 
-    /// <summary>To be asked before a payment is dropped: its caller may have signed and sent it, and then it is unknown.</summary>
+    /// <summary>To be asked before a payment is dropped: its caller or another site may have sent it, and then it is unknown.</summary>
     public async Task<Outcome<Payment>> LookLastAsync(Payment payment, CancellationToken cancellationToken)
     {
-        if (!payment.AwaitsCaller())
+        if (payment.AwaitsApprovals() && IsAcrossSites(payment.Versions[0]))
+            payment = await MarkLostAnswerAsync(payment, payment.Versions[0], cancellationToken);
+        if (!payment.AwaitsCaller() && !MayBeSentElsewhere(payment))
             return payment;
         if (!(await onChain.LookAsync(cancellationToken)).Is(out var find, out var refusal))
             return refusal;
@@ -114,10 +124,10 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
             return doubted;
         if (
             version.RequestId is { } id
-            && (await desk.GrainOf(id).WithdrawAsync(SubmissionOf(payment, version), why, cancellationToken)).Value
-                is { State: RequestState.Done } done
+            && (await desk.GrainOf(id).WithdrawAsync(SubmissionOf(payment, version), why, cancellationToken)).Value is { } ended
+            && EndedByItself(ended)
         )
-            return await CloseAsync(payment, version, done);
+            return await CloseAsync(payment, version, ended);
         return await ledger.ChangeAsync(payment.Id, current => current.Without(version, why, freesId));
     }
 
@@ -146,10 +156,20 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
             );
     }
 
+    // Its own end counts, not the withdrawal. A rejection hides whether an answer was lost before, so it must free no id.
+    private static bool EndedByItself(RequestReport report) => report.State == RequestState.Done || report.IsRejected();
+
     private static SignRequest RequestOf(PaymentVersion version) => (SignRequest)RecentRequests.Read(version.Request.Span).Value.Request;
 
     private static SubmitRequest SubmissionOf(Payment payment, PaymentVersion version) =>
         new(version.Request, RequestOf(version).Subject is SigningSubject.Document ? version.Transaction : default, payment.Caller);
+
+    private bool IsAcrossSites(PaymentVersion version) =>
+        !desk.SharedKeys.Sites.All.IsEmpty && desk.SharedKeys.IsAcrossSites(RequestOf(version));
+
+    // An answer may be lost. Across sites no refusal shows that other holders didn't sign.
+    private bool MayBeSignedDespite(Refused refused, PaymentVersion version) =>
+        refused.ToRefusal().Code.IsRetriable() || IsAcrossSites(version);
 
     private async Task<Payment> ExpireAsync(Payment payment, PaymentVersion version, CancellationToken cancellationToken)
     {
@@ -220,7 +240,8 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
     // Anybody with the right may have had the request carried out, and lost the answer.
     private async Task<Payment> MarkLostAnswerAsync(Payment payment, PaymentVersion version, CancellationToken cancellationToken) =>
         version.RequestId is { } id
-        && (await desk.Records.FindAsync(id, cancellationToken)).Report?.Refusal?.ToRefusal().Code.IsRetriable() is true
+        && (await desk.Records.FindAsync(id, cancellationToken)).Report?.Refusal is { } refused
+        && MayBeSignedDespite(refused, version)
             ? await MarkPerhapsSignedAsync(payment, version)
             : (await ledger.FindAsync(payment.Id))!;
 
@@ -233,7 +254,11 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
     private Task<Payment> CloseAsync(Payment payment, PaymentVersion version, RequestReport report)
     {
         if (report.State == RequestState.Refused && report.Refusal!.ToRefusal().Code == RefusalCode.PolicySuperseded)
-            return ledger.ChangeAsync(payment.Id, current => current.Superseded(version));
+            return ledger.ChangeAsync(payment.Id, current =>
+                (current.Awaits(version) && IsAcrossSites(version) ? current.PerhapsSigned() : current).Superseded(version)
+            );
+        if (report.IsRejected())
+            return ledger.ChangeAsync(payment.Id, current => current.Rejected(version, report.Refusal!.Detail));
         if (report.State != RequestState.Done)
             return ledger.ChangeAsync(payment.Id, current => current.Without(version, RequestDecisions.WhyClosed(report)!.Detail));
         return onChain.Verify(version, SignedOf(version, report).Span) is { } signed

@@ -40,6 +40,17 @@ internal sealed record PaymentTerms(WalletAccount Account, WalletKey? Key, Addre
                 }
             );
 
+    /// <summary>The effects of that reading in approvers' words, who also know the tokens that the policy only names.</summary>
+    public IEnumerable<string> Tell(SigningSubject subject, ReadOnlyMemory<byte> transaction, SigningReading reading)
+    {
+        if (
+            Key?.Policy is { TokenNames.IsEmpty: false } policy
+            && SigningReader.Read(subject, Path, transaction.Span, policy.Book).Is(out var named, out _)
+        )
+            reading = named.SeenBy(Account.Address);
+        return reading.Effects.Select(effect => effect.Text);
+    }
+
     /// <summary>
     /// Refuses what no approval could have signed. Enclaves decide; this keeps such a payment from holding a nonce until it expires.
     /// </summary>
@@ -55,10 +66,22 @@ internal sealed record PaymentTerms(WalletAccount Account, WalletKey? Key, Addre
         return new Refusal(RefusalCode.PolicyRules, $"the rules of '{Account.KeyId}' don't permit this transaction{why}");
     }
 
+    /// <summary>How many permits fit a transaction's effects; 0 without rules.</summary>
+    public int CountPermits(SigningReading reading) =>
+        Rules?.Judge(reading, Account.Address, Key!.Policy.Quorum) is Judgement.Permitted permitted
+            ? permitted.Settlement.Effects.Sum(effect => effect.Permits.Count())
+            : 0;
+
     /// <summary>A transaction with a request of its own.</summary>
-    public PaymentVersion WithRequest(PaymentVersion version, SigningSubject subject, string purpose, DateTimeOffset now)
+    public PaymentVersion WithRequest(
+        PaymentVersion version,
+        SigningSubject subject,
+        string purpose,
+        DateTimeOffset now,
+        NonceGaps? gaps = null
+    )
     {
-        var request = RequestFor(subject, purpose, version.Expires, version.FeeCeiling, now);
+        var request = RequestFor(subject, purpose, version.Expires, version.FeeCeiling, gaps, now);
         return version with { RequestId = request.Request.Id, Request = request.Utf8, Policy = Key!.Policy.Number };
     }
 
@@ -68,6 +91,7 @@ internal sealed record PaymentTerms(WalletAccount Account, WalletKey? Key, Addre
         string purpose,
         DateTimeOffset expires,
         UInt256? feeCeiling,
+        NonceGaps? gaps,
         DateTimeOffset now
     )
     {
@@ -84,6 +108,7 @@ internal sealed record PaymentTerms(WalletAccount Account, WalletKey? Key, Addre
             Path = Path,
             Subject = subject,
             FeeCeiling = feeCeiling,
+            Gaps = gaps,
         };
         return RequestDocument.Of(request);
     }

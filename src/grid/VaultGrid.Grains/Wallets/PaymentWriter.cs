@@ -105,7 +105,9 @@ internal sealed partial class PaymentWriter(
             )
         )
             return refusal;
-        return new Func<Outcome<Payment>>(() => place().Then(draft => Write(order, terms, transfer, payee.Name, draft)));
+        if (!(await FillerFeeAsync(order.FillGaps, terms, cancellationToken)).Is(out var fillerFee, out refusal))
+            return refusal;
+        return new Func<Outcome<Payment>>(() => place().Then(draft => Write(order, terms, transfer, payee.Name, draft, fillerFee)));
     }
 
     /// <summary>
@@ -140,7 +142,8 @@ internal sealed partial class PaymentWriter(
             Expires = terms.Expiry(null, now),
         };
         var approved = payment.Versions.LastOrDefault(version => version is { RequestId: not null, ApprovedIn: null, Hash: not null });
-        if (approved is not null && !asksAnew && terms.UnderApprovalsOf(approved, next, now) is { } covered)
+        var permit = GapPermit.Of(payment);
+        if (!asksAnew && (approved is null ? permit?.Cover(next, terms, now) : terms.UnderApprovalsOf(approved, next, now)) is { } covered)
             return covered;
 
         var subject = onChain.SubjectOf(draft.Transaction);
@@ -148,7 +151,7 @@ internal sealed partial class PaymentWriter(
             return refusal;
         if (terms.Screen(reading, now) is { } unpermitted)
             return unpermitted;
-        return approved is null
+        return approved is null && permit is null
             ? next
             : terms.WithRequest(next, subject, $"{(cancels ? "cancels" : "speeds up")} payment {payment.Id} of {payment.Account}", now);
     }
@@ -206,7 +209,14 @@ internal sealed partial class PaymentWriter(
             );
     }
 
-    private Outcome<Payment> Write(OrderPayment order, PaymentTerms terms, Transfer transfer, string? payee, Draft draft)
+    private Outcome<Payment> Write(
+        OrderPayment order,
+        PaymentTerms terms,
+        Transfer transfer,
+        string? payee,
+        Draft draft,
+        UInt256 fillerFee = default
+    )
     {
         var (account, subject, now) = (ledger.Account, onChain.SubjectOf(draft.Transaction), time.GetUtcNow());
         if (!CeilingOf(order, draft).Is(out var ceiling, out var refusal))
@@ -237,7 +247,7 @@ internal sealed partial class PaymentWriter(
             FeeCeiling = ceiling,
             Expires = terms.Expiry(order.Expires, now),
         };
-        return new Payment
+        var payment = new Payment
         {
             Account = account.Name,
             Id = order.Id,
@@ -251,17 +261,21 @@ internal sealed partial class PaymentWriter(
             Asset = chain.Assets(terms.Tokens).UnitOf(transfer.Asset),
             Coin = chain.Coin.Unit(),
             Purpose = purpose,
-            Effects = [.. reading.Effects.Select(effect => effect.Text)],
+            Effects = [.. terms.Tell(subject, draft.Transaction, reading)],
             Warnings = [.. doubts, .. reading.Warnings, .. draft.Warnings],
             Nonce = draft.Nonce,
             FurtherNonces = draft.FurtherNonces,
             RaisesFees = order.RaiseFees,
             Sweep = order.Sweep?.Sweep,
             PayeePath = order.Sweep?.PayeePath,
-            Versions = [callerSigns ? version : terms.WithRequest(version, subject, purpose, now)],
+            Versions = [version],
             Caller = order.Caller,
             Ordered = now,
             Changed = now,
         };
+        var gaps = GapsFor([payment], fillerFee, terms);
+        if (callerSigns)
+            return payment with { OfferedGaps = gaps is null ? null : new OfferedGaps(gaps.Nonces, gaps.Fee, gaps.Until) };
+        return payment with { Versions = [terms.WithRequest(version, subject, purpose, now, gaps)], NamesGaps = gaps is not null };
     }
 }

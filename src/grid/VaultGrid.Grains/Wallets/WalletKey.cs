@@ -22,7 +22,7 @@ internal sealed record WalletKey(Hash256 Key, KeyKind Kind, Hash256 PolicyHash, 
     /// <param name="grains">Where to ask.</param>
     /// <param name="cluster">The cluster.</param>
     /// <param name="name">The name.</param>
-    /// <param name="hash">Finds a shared key even after a resharing has taken it out of the cluster.</param>
+    /// <param name="hash">Finds a shared key whatever the cluster: a resharing may have left it, or it may be at another site.</param>
     /// <param name="known">What was found before, whose policy need not be read again.</param>
     /// <param name="cancellationToken">Gives up waiting.</param>
     public static async Task<Outcome<WalletKey>> FindAsync(
@@ -34,6 +34,14 @@ internal sealed record WalletKey(Hash256 Key, KeyKind Kind, Hash256 PolicyHash, 
         CancellationToken cancellationToken
     )
     {
+        // Every payment looks its key up, so no holder is asked: one that hangs would delay them all.
+        if (hash is { } sought && known is null or { Version: not null })
+        {
+            var told = await grains.GetGrain<ISharedKeyGrain>(sought.ToString()).GetKnownAsync(cancellationToken);
+            if (told.Value is { IsDeleted: false } same && same.KeyId == name)
+                return Of(same, known);
+        }
+
         var found = await grains.GetGrain<IClusterBridgeGrain>(cluster.ToString()).GetKeyAsync(name, cancellationToken);
         if (found.ToOutcome().Is(out var report, out var refusal) && KeyKinds.TryParse(report.Kind, out var kind) && !kind.IsShared())
             return PolicyOf(report.Policy, report.PolicyDocument, known)
@@ -44,16 +52,8 @@ internal sealed record WalletKey(Hash256 Key, KeyKind Kind, Hash256 PolicyHash, 
         if (refusal is { Code: not RefusalCode.KeyUnknown })
             return refusal;
 
-        var namesakes = await FindSharedAsync(grains, name, cancellationToken);
-        var shared = namesakes.Find(key => key.Key == hash) ?? namesakes.Find(key => key.Clusters.Contains(cluster));
-        if (shared is null || !KeyKinds.TryParse(shared.Kind, out kind))
-            return new Refusal(RefusalCode.KeyUnknown, $"cluster {cluster} has no key '{name}'");
-        return PolicyOf(shared.Policy, shared.PolicyDocument, known)
-            .Then<WalletKey>(policy => new WalletKey(shared.Key, kind, shared.Policy, policy, shared.Clusters)
-            {
-                Version = VersionOf(shared),
-                ImportedPath = shared.ImportedPath is { } old and not "m" ? DerivationPath.Parse(old).Value : null,
-            });
+        var shared = (await FindSharedAsync(grains, name, cancellationToken)).Find(key => key.Clusters.Contains(cluster));
+        return shared is null ? new Refusal(RefusalCode.KeyUnknown, $"cluster {cluster} has no key '{name}'") : Of(shared, known);
     }
 
     /// <summary>The key of an account, unless another has taken its name.</summary>
@@ -97,7 +97,6 @@ internal sealed record WalletKey(Hash256 Key, KeyKind Kind, Hash256 PolicyHash, 
         return derived.ToOutcome().Then(account => ExtendedPublicKey.FromBytes(account.ExtendedKey.Span));
     }
 
-    // Every payment looks its key up, so no holder is asked: one that hangs would delay them all.
     private static async Task<List<SharedKeyReport>> FindSharedAsync(IGrainFactory grains, KeyId name, CancellationToken cancellationToken)
     {
         var listed = await grains.GetGrain<ISharedKeyListGrain>(IGridGrain.Key).ListAsync(null, name, Namesakes, cancellationToken);
@@ -106,6 +105,16 @@ internal sealed record WalletKey(Hash256 Key, KeyKind Kind, Hash256 PolicyHash, 
         );
         return [.. known.Select(answer => answer.Value).OfType<SharedKeyReport>().Where(key => !key.IsDeleted)];
     }
+
+    private static Outcome<WalletKey> Of(SharedKeyReport shared, WalletKey? known) =>
+        !KeyKinds.TryParse(shared.Kind, out var kind)
+            ? new Refusal(RefusalCode.KeyUnknown, $"the key '{shared.KeyId}' is of the unknown kind '{shared.Kind}'")
+            : PolicyOf(shared.Policy, shared.PolicyDocument, known)
+                .Then<WalletKey>(policy => new WalletKey(shared.Key, kind, shared.Policy, policy, shared.Clusters)
+                {
+                    Version = VersionOf(shared),
+                    ImportedPath = shared.ImportedPath is { } old and not "m" ? DerivationPath.Parse(old).Value : null,
+                });
 
     private static Outcome<KeyPolicy> PolicyOf(Hash256 hash, ReadOnlyMemory<byte> document, WalletKey? known) =>
         known?.PolicyHash == hash ? known.Policy : KeyPolicy.Parse(document.Span);

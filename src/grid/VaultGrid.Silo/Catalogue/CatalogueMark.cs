@@ -29,7 +29,7 @@ internal static class CatalogueMark
         if (Check(query.Limit) is { } refusal)
             return refusal;
         if (query.Below is not null && query.Chain is null)
-            return new Refusal(RefusalCode.PageInvalid, "which Domains are behind is asked of one chain");
+            return new Refusal(RefusalCode.PageInvalid, "which Domains are behind is asked of one lineage");
         if (query.After is null)
             return (0, 0);
         if (query.Below is null)

@@ -11,13 +11,16 @@ namespace VaultGrid.Silo.Gateways;
 /// </summary>
 internal sealed class RemoteGateways(IClusterGateways own, Func<ClusterId, IVaultGrid?> remote) : IClusterGateways
 {
+    /// <summary>The lines to those clusters that are at sites.</summary>
+    public Dictionary<ClusterId, SiteLine> Lines { get; init; } = [];
+
     /// <inheritdoc/>
     public IClusterGateway To(IGrainFactory grains, ClusterId cluster) =>
-        remote(cluster) is { } grid ? new RemoteGateway(grid.Doors, cluster) : own.To(grains, cluster);
+        remote(cluster) is { } grid ? new RemoteGateway(grid.Doors, cluster, Lines.GetValueOrDefault(cluster)) : own.To(grains, cluster);
 }
 
 /// <summary>A cluster of another grid. What it answers is believed as little as what a bridge of this grid does.</summary>
-internal sealed class RemoteGateway(IClusterDoors doors, ClusterId cluster) : IClusterGateway
+internal sealed class RemoteGateway(IClusterDoors doors, ClusterId cluster, SiteLine? line) : IClusterGateway
 {
     /// <inheritdoc/>
     public async Task<Outcome<KeyReport>> FindKeyAsync(Hash256 key, CancellationToken cancellationToken) =>
@@ -30,7 +33,7 @@ internal sealed class RemoteGateway(IClusterDoors doors, ClusterId cluster) : IC
         );
 
     /// <inheritdoc/>
-    public IEnclavePort Enclave(NodeId node) => new Port(doors, node);
+    public IEnclavePort Enclave(NodeId node) => line is null ? new Port(doors, node) : new SitePort(line, node);
 
     /// <inheritdoc/>
     public async Task<Outcome<PerformedApproved>> PerformAsync(PerformApproved command, CancellationToken cancellationToken)
@@ -44,6 +47,15 @@ internal sealed class RemoteGateway(IClusterDoors doors, ClusterId cluster) : IC
         if (status.Cluster != cluster)
             return new Refusal(RefusalCode.JoinMismatch, $"the grid of cluster {cluster} answered for cluster {status.Cluster}");
         return RemoteMapping.ToReport(status);
+    }
+
+    private sealed class SitePort(SiteLine line, NodeId node) : IEnclavePort
+    {
+        public Task<Outcome<ReadOnlyMemory<byte>>> CallAsync(
+            EnclaveCallKind kind,
+            ReadOnlyMemory<byte> body,
+            CancellationToken cancellationToken
+        ) => line.CallAsync(node, new SessionCall((byte)kind, body), cancellationToken);
     }
 
     private sealed class Port(IClusterDoors doors, NodeId node) : IEnclavePort

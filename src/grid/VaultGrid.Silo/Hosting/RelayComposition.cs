@@ -1,4 +1,3 @@
-using VaultGrid.Grains.Signing;
 using VaultGrid.Relay;
 using VaultGrid.Silo.Gateways;
 
@@ -12,19 +11,22 @@ internal static class RelayComposition
 {
     public static bool TryAdd(WebApplicationBuilder builder, SiloOptions options)
     {
-        if (!builder.Configuration.GetSection(RelayOptions.Section).Exists())
+        var section = builder.Configuration.GetSection(RelayOptions.Section);
+        var settings = SiloHost.Bind<RelayOptions>(section);
+        SiteComposition.Add(builder.Services, settings.Remotes.Count > 0);
+        if (!section.Exists())
             return false;
+        builder.Services.AddSingleton<IVaultGridProvider, GrainGridProvider>();
+        if (settings.CallsOnly)
+        {
+            builder.AddVaultGridRelayIdentity();
+            return false;
+        }
+
         if (options.Health.Port is not null)
             throw new SiloStartException("VaultGrid:Health:Port is for a silo without a relay; with one, set VaultGrid:Relay:HealthPort");
-
         builder.WebHost.UseKestrelHttpsConfiguration();
         builder.AddVaultGridRelay();
-        builder.Services.AddSingleton<IVaultGridProvider, GrainGridProvider>();
-        if (builder.Configuration.GetSection($"{RelayOptions.Section}:{nameof(RelayOptions.Remotes)}").Exists())
-            builder.Services.AddSingleton<IClusterGateways>(provider => new RemoteGateways(
-                new BridgeGateways(),
-                provider.GetRequiredService<IRemoteGrids>().Of
-            ));
         return true;
     }
 

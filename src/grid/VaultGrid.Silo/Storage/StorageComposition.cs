@@ -30,6 +30,7 @@ internal static class StorageComposition
         else
             AddSqlite(services, storage.Directory!);
         services.AddSingleton<IRequestHistory, RequestHistory>();
+        services.AddSingleton<IExecutionRights, ExecutionRights>();
         services.AddSingleton<IEventStore>(provider => provider.GetRequiredService<EventStore>());
         services.AddSingleton<WalletAlarms>().AddHostedService(provider => provider.GetRequiredService<WalletAlarms>());
         services.AddSingleton<WatcherMetrics>().AddHostedService(provider => provider.GetRequiredService<WatcherMetrics>());

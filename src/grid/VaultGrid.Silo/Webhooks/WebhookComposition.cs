@@ -34,6 +34,8 @@ internal static class WebhookComposition
     {
         if (!options.PrivateNetworks.All(network => IPNetwork.TryParse(network, out _)))
             return $"{Section}:PrivateNetworks is a list of networks such as 10.20.0.0/16";
+        if (options.ConsoleUrl is not (null or { IsAbsoluteUri: true, Scheme: "https", UserInfo: "" }))
+            return $"{Section}:ConsoleUrl is an HTTPS URL without a password, such as https://vault.example.com:8443/console/";
         if (options.Timeout < TimeSpan.FromSeconds(1) || options.Timeout > TimeSpan.FromMinutes(1))
             return $"{Section}:Timeout is 1 to 60 seconds, such as 00:00:15";
         if (options.RetryDelays.Any(delay => delay <= TimeSpan.Zero || delay > RetrySchedule.Longest))

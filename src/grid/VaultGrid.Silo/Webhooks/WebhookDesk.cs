@@ -2,7 +2,6 @@ using VaultGrid.Client;
 using VaultGrid.Client.Grains;
 using VaultGrid.Grains;
 using VaultGrid.Grains.Events;
-using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Silo.Webhooks;
 
@@ -54,6 +53,8 @@ internal sealed partial class WebhookDesk(
     {
         var (started, number) = (time.GetUtcNow(), taken.Tries + 1);
         var found = await FeedOf(webhook).GetAsync(taken.Cursor, cancellationToken);
+        if (found.Is(out var bare, out _))
+            found = await RequestNotices.AddAsync(bare, GridOf(webhook), options.ConsoleUrl, cancellationToken);
         if (found.Refusal?.Code.IsRetriable() is true)
             return null;
         var result = found.Is(out var news, out var refusal)
@@ -74,12 +75,9 @@ internal sealed partial class WebhookDesk(
         return result;
     }
 
-    private IEventFeed FeedOf(Webhook webhook)
-    {
-        var (caller, relay, hops) = webhook.Owner;
-        var through = relay is null ? null : CertificateIdentity.Parse(relay).Value;
-        return _gate.For(CertificateIdentity.Parse(caller).Value, through, hops, relay is null ? caller : $"{caller} via {relay}").Events;
-    }
+    private IVaultGrid GridOf(Webhook webhook) => _gate.For(webhook.Owner);
+
+    private IEventFeed FeedOf(Webhook webhook) => GridOf(webhook).Events;
 
     // Its receiver must not take the feed for whole, so people have to enable it.
     private async Task SkipGapAsync(WebhookWork work, EventQuery query, CancellationToken cancellationToken)

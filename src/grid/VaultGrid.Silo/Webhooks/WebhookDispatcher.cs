@@ -1,3 +1,4 @@
+using System.Diagnostics.Metrics;
 using VaultGrid.Silo.Events;
 
 namespace VaultGrid.Silo.Webhooks;
@@ -12,6 +13,7 @@ internal sealed partial class WebhookDispatcher(
     DeliveryQueue queue,
     WebhookDesk desk,
     TimeProvider time,
+    IMeterFactory meters,
     ILogger<WebhookDispatcher> logger
 ) : BackgroundService
 {
@@ -22,10 +24,18 @@ internal sealed partial class WebhookDispatcher(
 
     // Set by a worker that has added deliveries, so that they don't wait for the next round.
     private volatile TaskCompletionSource _news = new();
+    private volatile int _disabled;
     private bool _isFailing;
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
+        meters
+            .Create("VaultGrid.Webhooks")
+            .CreateObservableGauge(
+                "vaultgrid.webhooks.disabled",
+                () => _disabled,
+                description: "Webhooks that get no events until they are enabled."
+            );
         while (!stoppingToken.IsCancellationRequested)
         {
             _news = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -41,7 +51,9 @@ internal sealed partial class WebhookDispatcher(
     {
         try
         {
-            var enabled = (await store.ListWorkAsync(time.GetUtcNow(), stoppingToken)).FindAll(work => work.Webhook.Disabled is null);
+            var all = await store.ListWorkAsync(time.GetUtcNow(), stoppingToken);
+            var enabled = all.FindAll(work => work.Webhook.Disabled is null);
+            _disabled = all.Count - enabled.Count;
             var head = enabled.Count > 0 ? await feed.Head.CatchUpAsync(stoppingToken) : 0;
             foreach (var (id, worker) in _workers.Where(known => !enabled.Exists(work => work.Webhook.Id == known.Key)).ToList())
             {

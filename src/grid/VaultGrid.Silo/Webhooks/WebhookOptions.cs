@@ -14,6 +14,10 @@ public sealed class WebhookOptions
     /// <value>The system's CAs.</value>
     public string? Authorities { get; set; }
 
+    /// <summary>Where approvers reach the web console, such as <c>https://vault.example.com:8443/console/</c>.</summary>
+    /// <value>None: notices have no link.</value>
+    public Uri? ConsoleUrl { get; set; }
+
     /// <summary>How long a try may take, from resolving the name to the answer's headers.</summary>
     /// <value>15 seconds.</value>
     public TimeSpan Timeout { get; set; } = TimeSpan.FromSeconds(15);

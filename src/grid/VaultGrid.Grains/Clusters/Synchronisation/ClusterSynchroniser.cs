@@ -1,4 +1,5 @@
 using VaultGrid.Enclave.Contracts;
+using VaultGrid.Grains.Approvals;
 using VaultGrid.Grains.Authorities;
 using VaultGrid.Grains.Enclaves;
 using VaultGrid.Model.Certificates;
@@ -8,7 +9,7 @@ namespace VaultGrid.Grains.Clusters.Synchronisation;
 /// <summary>
 /// One run: lists and Roots, then records, then keys, since each needs the one before. Carries sealed packages and public values only.
 /// </summary>
-internal sealed class ClusterSynchroniser(IGrainFactory grains, AuthoritiesView authorities, ClusterId cluster)
+internal sealed class ClusterSynchroniser(IGrainFactory grains, AuthoritiesView authorities, IRequestHistory history, ClusterId cluster)
 {
     private readonly SortedDictionary<uint, NodeProgress> _progress = [];
     private ImmutableArray<NodeReport> _reports = [];
@@ -37,6 +38,7 @@ internal sealed class ClusterSynchroniser(IGrainFactory grains, AuthoritiesView 
         if (SyncPlan.LacksRecords(_reports) || _others.Any(other => SyncPlan.NewerPolicies(other, _reports).Count > 0))
             await BringRecordsAsync(cancellationToken);
         await CopyKeysAsync(cancellationToken);
+        await BringRejectionsAsync(cancellationToken);
         await FindLacksAsync(found, cancellationToken);
         return new SynchronisationReport([.. _progress.Values.Select(progress => progress.ToReport())]);
     }
@@ -188,6 +190,22 @@ internal sealed class ClusterSynchroniser(IGrainFactory grains, AuthoritiesView 
         }
 
         return false;
+    }
+
+    // After the keys: a node verifies a rejection by the policy that came with its key.
+    private async Task BringRejectionsAsync(CancellationToken cancellationToken)
+    {
+        var rejected = await grains.GetGrain<IRejectionsGrain>(cluster.ToString()).ListAsync(cancellationToken);
+        var catchUp = new RejectionCatchUp(grains, history, rejected);
+        await Task.WhenAll(
+            _reports
+                .Where(SyncPlan.Takes)
+                .Select(async node =>
+                {
+                    var refusal = await catchUp.BringAsync(node, cancellationToken);
+                    Of(node.Node).Refusal ??= refusal;
+                })
+        );
     }
 
     // Measured against what nodes had when the run began: a change that is made meanwhile has a run of its own.

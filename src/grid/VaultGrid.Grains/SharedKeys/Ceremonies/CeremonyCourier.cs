@@ -115,8 +115,15 @@ internal sealed partial class CeremonyCourier(
         var enough = IsRepair
             ? refused.Count == 0
             : receivers >= Quorum && dealers >= DealerChoice.QuorumOf(plan.Dealers.Count, dealersFaulty);
-        return enough ? null : refused.GroupBy(member => member.Refusal!.Code).MaxBy(same => same.Count())?.First().Refusal;
+        if (enough)
+            return null;
+        return desk.IsAcrossSites(Members.Select(member => member.Node))
+            ? HolderRefusals.Credible(refused.Select(member => (member.Node, member.Refusal)), plan.Faulty, desk.Sites)
+            : refused.GroupBy(member => member.Refusal!.Code).MaxBy(same => same.Count())?.First().Refusal;
     }
+
+    /// <summary>Opens members with these approvals from now on: another site's administrators have approved since.</summary>
+    public void Approve(IReadOnlyList<Approval> approvals) => opening = opening with { Approvals = approvals };
 
     /// <summary>Has every member give it up.</summary>
     /// <returns>
@@ -136,7 +143,11 @@ internal sealed partial class CeremonyCourier(
             return false;
         if (plan.IsBirth || IsRepair)
             return true;
-        var free = plan.Dealers.Count(place => closed[place].Refusal is null || (_isNew && Members[place].Stage is null));
+
+        // Another site passes on no call about a ceremony that this one has not opened there.
+        var free = plan.Dealers.Count(place =>
+            closed[place].Refusal?.Code is null or RefusalCode.SessionUnknown || (_isNew && Members[place].Stage is null)
+        );
         return free >= DealerChoice.QuorumOf(plan.Dealers.Count, dealersFaulty);
     }
 
@@ -165,6 +176,8 @@ internal sealed partial class CeremonyCourier(
             (member.WasOpened, member.MayHaveVoted) = (!_isNew, !Proposed.Version.IsEmpty);
         Recall(CeremonyMinutes.Of(Proposed.Minutes.Span));
         await LearnKeysAsync(anew: !areKeysFresh, cancellationToken);
+        if (IsContended)
+            await AwaitTurnAsync(cancellationToken);
         var quiet = false;
         while (!cancellationToken.IsCancellationRequested)
         {
@@ -181,10 +194,21 @@ internal sealed partial class CeremonyCourier(
             quiet = await BecomesQuietAsync(cancellationToken);
             if (!quiet)
                 continue;
+            if (IsContended && Certified is null && IsOutdone())
+            {
+                await GiveWayAsync(cancellationToken);
+                continue;
+            }
+
+            var isStuck = IsContended && Certified is null && ++_stalls % StuckAfter == 0;
+            if (isStuck && IsBlocked())
+                return false;
             await LearnKeysAsync(anew: true, cancellationToken);
             if (CatchUp is not null && Members.Any(member => member.Refusal?.Code is RefusalCode.StateConflict or RefusalCode.KeyUnknown))
                 await CatchUp();
             Propose(cancellationToken);
+            if (isStuck)
+                OpenAgain();
             if (_proposals is not null && Remember is not null)
                 await Remember(_proposals.Now with { Minutes = new CeremonyMinutes([.. _keys.Values], _post.Public).ToBytes() });
             if (IsRepair && ++_quiet > RepairPatience)
@@ -311,13 +335,14 @@ internal sealed partial class CeremonyCourier(
             Blames.Add(member.Node, Malformed);
         Disbelieved(member, isQuiet: false);
         foreach (var fault in answer.Faults.Where(fault => fault.Place < Members.Length))
-            Blames.Add(Members[fault.Place].Node, fault.Check, member.Node, fault.Evidence.Count > 0);
+            Accuse(member.Node, fault);
 
         // A repair makes no version: what its receiver tells of is the one in force.
         if (plan.Kind == CeremonyKind.Repair || answer.Certified is not { } certified || Certified is not null)
             return news;
 
-        // Whoever tells of a version or of the key's evidence is believed as little as in everything else.
+        // Whoever tells of a version or of the key's evidence is believed as little as in everything else. The same holders have voted for
+        // other versions, also of other keys.
         var voted = VotedVersion.Of(
             certified,
             [.. plan.Receivers.Select(place => plan.Members[place])],
@@ -330,12 +355,20 @@ internal sealed partial class CeremonyCourier(
             voted is not null
             && answer.Evidence is { } evidence
             && Hash256.Of("birth-record", evidence.Birth.Document.Span) == certified.Version.Key
-            && (!plan.IsBirth || IsWitness(member, evidence));
+            && (plan.IsBirth ? IsWitness(member, evidence) : certified.Version.Ceremony == plan.Hash());
         if (isTrue)
             (Certified, Evidence) = (voted, answer.Evidence);
         else
             Blames.Add(member.Node, "version");
         return true;
+    }
+
+    // Another site's words would become labels of metrics, and nobody here has checked its evidence.
+    private void Accuse(NodeId accuser, CeremonyFault fault)
+    {
+        var isOwn = desk.Sites.IsLocal(accuser);
+        var why = isOwn ? fault.Check : RefusalCode.SessionAborted.Name();
+        Blames.Add(Members[fault.Place].Node, why, accuser, isProven: isOwn && fault.Evidence.Count > 0);
     }
 
     // Whoever lost its session key in a restart has another one, and others seal to that what they said before.

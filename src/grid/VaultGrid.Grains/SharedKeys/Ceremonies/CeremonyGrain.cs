@@ -63,6 +63,7 @@ internal sealed partial class CeremonyGrain([Kept("ceremony")] Kept<CeremonyStat
 
         if (!HasEnded)
         {
+            await TakeApprovalsAsync(order, cancellationToken);
             var driven = UnderWay.Share(ref _running, DriveAsync);
             await Task.WhenAny(driven, _isMade.Task, Task.Delay(desk.Options.CeremonyWait, desk.Time, cancellationToken));
         }
@@ -94,6 +95,15 @@ internal sealed partial class CeremonyGrain([Kept("ceremony")] Kept<CeremonyStat
 
     public void Dispose() => _stopping.Dispose();
 
+    // A site that approves late may have to stand in for one that is down. A new key's evidence has the approvals that it began with.
+    private async Task TakeApprovalsAsync(CeremonyOrder order, CancellationToken cancellationToken)
+    {
+        if (order.Key is null || order.Approvals.Length <= kept.State.Order!.Approvals.Length)
+            return;
+        await kept.WriteAsync(state => state with { Order = state.Order! with { Approvals = order.Approvals } }, cancellationToken);
+        _courier?.Approve(OpeningOf(order).Approvals);
+    }
+
     // A share can be lost twice; what failed may succeed once whoever was away is back. What was done stays done.
     private static bool MayRepeat(CeremonyReport ended, CeremonyOrder order) =>
         ended.State == CeremonyReport.Failed || order.Kind == CeremonyKinds.Repair;
@@ -107,10 +117,16 @@ internal sealed partial class CeremonyGrain([Kept("ceremony")] Kept<CeremonyStat
         && said.Certified.Version.Hash() == CeremonyPlan.Parse(kept.State.Plan.Span).Value.Version;
 
     // A plan that members are bound by is taken as they have it: any other would be refused.
-    private async Task<Outcome<(CeremonyPlan Plan, byte[] Document)>> PlanAsync(CeremonyOrder order, CancellationToken cancellationToken) =>
-        order.Plan.IsEmpty
-            ? await new CeremonyPlanning(desk, GrainFactory).PlanAsync(order, kept.State.Avoid, cancellationToken)
-            : CeremonyPlan.Parse(order.Plan.Span).Then<(CeremonyPlan, byte[])>(plan => (plan, order.Document.ToArray()));
+    private async Task<Outcome<(CeremonyPlan Plan, byte[] Document)>> PlanAsync(CeremonyOrder order, CancellationToken cancellationToken)
+    {
+        if (order.Plan.IsEmpty)
+            return await new CeremonyPlanning(desk, GrainFactory).PlanAsync(order, kept.State.Avoid, cancellationToken);
+        if (!CeremonyPlan.Parse(order.Plan.Span).Is(out var plan, out var refusal))
+            return refusal;
+        if (!desk.Sites.All.IsEmpty && !await new ToldPlan(desk, GrainFactory, plan, OpeningOf(order)).IsGenuineAsync(cancellationToken))
+            return new Refusal(RefusalCode.GridUnavailable, "too few holders confirm the ceremony that a member says it is bound by");
+        return (plan, order.Document.ToArray());
+    }
 
     private async Task<Refusal?> BeginAsync(CeremonyOrder order, CancellationToken cancellationToken)
     {
@@ -241,13 +257,15 @@ internal sealed partial class CeremonyGrain([Kept("ceremony")] Kept<CeremonyStat
         var (state, order) = (kept.State, kept.State.Order!);
         var plan = CeremonyPlan.Parse(state.Plan.Span).Value;
         var opening = OpeningOf(order with { Plan = state.Plan, Document = state.Document });
+        var isTakenOver = !order.Plan.IsEmpty && !plan.IsBirth && IsAcrossSites(plan);
+        var proposed = state.Proposed ?? (isTakenOver ? await CeremonyTurn.SealedAsync(desk, GrainFactory, plan, _stopping.Token) : null);
         var courier = _courier = new CeremonyCourier(desk, GrainFactory, plan, opening, DealersFaulty(plan, state.Document))
         {
-            Proposed = state.Proposed ?? ProposedDealers.None,
+            Proposed = proposed ?? ProposedDealers.None,
             CatchUp = plan.Kind is CeremonyKind.Refresh or CeremonyKind.Reshare ? () => CatchUpAsync(order) : null,
-            Remember = proposed =>
+            Remember = now =>
                 kept.WriteAsync(
-                    known => proposed.IsSame(known.Proposed ?? ProposedDealers.None) ? known : known with { Proposed = proposed },
+                    known => now.IsSame(known.Proposed ?? ProposedDealers.None) ? known : known with { Proposed = now },
                     CancellationToken.None
                 ),
         };
@@ -276,10 +294,12 @@ internal sealed partial class CeremonyGrain([Kept("ceremony")] Kept<CeremonyStat
             return;
 
         if (done)
-            await DoneAsync(courier, plan, order);
+            await DoneAsync(courier, plan, kept.State.Order!);
         else
             await FailAsync(courier, plan);
     }
+
+    private bool IsAcrossSites(CeremonyPlan plan) => desk.IsAcrossSites(plan.Members.Select(member => member.Node));
 
     // Holders that vote in one and deal their old shares in another are bound by both for good, and neither ends.
     private async Task<CeremonyOrder?> OtherInTurnAsync(CeremonyOrder order)
@@ -376,7 +396,13 @@ internal sealed partial class CeremonyGrain([Kept("ceremony")] Kept<CeremonyStat
             plan.Kind is CeremonyKind.Refresh or CeremonyKind.Reshare && courier.WhyNot() is null
                 ? await CeremonyWithdrawal.IsDividedAsync(desk, GrainFactory, opening, courier.Sealers, CancellationToken.None)
                 : !before.IsEmpty;
-        foreach (var other in before.Where(order => isDivided && !PublicBytes.Equal(order.Request.Span, opening.Request.Span)))
+        var others = before.Where(order => isDivided && !PublicBytes.Equal(order.Request.Span, opening.Request.Span)).ToList();
+
+        // Two sites must not each end the other's: the request with the lesser hash stays, unless the other can't be ended.
+        var isTied =
+            IsAcrossSites(plan) && desk.Time.GetUtcNow() - state.Report!.Started < (2 * desk.SiteOptions.WithdrawAfter) + ReminderPeriod;
+        var outranks = others.Count > 0 && others.TrueForAll(other => Outranks(state.Order!, other));
+        foreach (var other in isTied && !outranks ? [] : others)
         {
             if (!await CeremonyWithdrawal.EndAsync(desk, GrainFactory, OpeningOf(other), CancellationToken.None))
                 continue;
@@ -384,11 +410,14 @@ internal sealed partial class CeremonyGrain([Kept("ceremony")] Kept<CeremonyStat
             return false;
         }
 
-        if (isDivided && await CeremonyWithdrawal.EndAsync(desk, GrainFactory, opening, CancellationToken.None))
+        if (isDivided && !(isTied && outranks) && await CeremonyWithdrawal.EndAsync(desk, GrainFactory, opening, CancellationToken.None))
             return true;
         await ResumeLaterAsync();
         return false;
     }
+
+    private static bool Outranks(CeremonyOrder one, CeremonyOrder other) =>
+        string.CompareOrdinal(Hash256.Sha256(one.Request.Span).ToString(), Hash256.Sha256(other.Request.Span).ToString()) < 0;
 
     private static OpenCeremonyCall OpeningOf(CeremonyOrder order) =>
         new(

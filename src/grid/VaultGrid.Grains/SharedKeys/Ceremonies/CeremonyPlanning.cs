@@ -96,7 +96,7 @@ internal sealed class CeremonyPlanning(SharedKeyDesk desk, IGrainFactory grains)
             return refusal;
         if (document.Request is not GenerateKeyRequest generate)
             return new Refusal(RefusalCode.RequestAction, "this request asks for no shared key");
-        if (!(await HoldersAsync(generate.Holders, cancellationToken)).Is(out var holders, out refusal))
+        if (!(await HoldersAsync(generate.Holders, generate.Devices, cancellationToken)).Is(out var holders, out refusal))
             return refusal;
         var places = Places(holders);
         return (
@@ -134,7 +134,7 @@ internal sealed class CeremonyPlanning(SharedKeyDesk desk, IGrainFactory grains)
                 RefusalCode.StateConflict,
                 $"the request replaces another version than {certified.Version.Number}, which is in force: make a new one"
             );
-        if (!(await HoldersAsync(reshare.Holders, cancellationToken)).Is(out var receivers, out refusal))
+        if (!(await HoldersAsync(reshare.Holders, reshare.Devices, cancellationToken)).Is(out var receivers, out refusal))
             return refusal;
         List<KeyHolder> members = [.. old, .. receivers.Where(receiver => !old.Contains(receiver))];
         var plan = Plan(
@@ -187,19 +187,27 @@ internal sealed class CeremonyPlanning(SharedKeyDesk desk, IGrainFactory grains)
                 [0],
                 version.Faulty
             ),
-            []
+            order.Document.ToArray()
         );
     }
 
     // A holder is a node and its D key, as its certificate says it; a node that does not answer is taken by the certificate that it had.
-    private async Task<Outcome<IReadOnlyList<KeyHolder>>> HoldersAsync(HolderSet holders, CancellationToken cancellationToken)
+    // Another site is not asked what the request says.
+    private async Task<Outcome<IReadOnlyList<KeyHolder>>> HoldersAsync(
+        HolderSet holders,
+        NamedDevices? devices,
+        CancellationToken cancellationToken
+    )
     {
         var found = await Task.WhenAll(
             holders.Nodes.Select(async node =>
             {
+                if (devices is not null && !desk.Sites.IsLocal(node))
+                    return new KeyHolder(node, devices.Keys[holders.Nodes.IndexOf(node)]);
                 var said = await desk.SessionKeyAsync(grains, node, cancellationToken);
-                ReadOnlyMemory<byte> certificate = said.Is(out var statement, out _)
-                    ? statement.Certificate
+                ReadOnlyMemory<byte> certificate =
+                    said.Is(out var statement, out _) ? statement.Certificate
+                    : !desk.Sites.IsLocal(node) ? default
                     : (await grains.GetGrain<INodeGrain>(node.ToString()).GetAsync(cancellationToken)).Certificate;
                 return certificate.IsEmpty ? null
                     : desk.Authorities.Certificates.Parse(certificate.Span).Is(out var parsed, out _)

@@ -59,15 +59,54 @@ internal static class CeremonyTurn
     )
     {
         var call = new BindingCeremonyCall(plan.Key, NewNameIn(request));
-        var told = await Task.WhenAll(members.Select(node => desk.AskAsync(grains, node, call, CancellationToken.None)));
+        var told = await Task.WhenAll(
+            members.OrderByDescending(desk.Sites.IsLocal).Select(node => desk.AskAsync(grains, node, call, CancellationToken.None))
+        );
         return
         [
-            .. told.Select(answer => answer.Is(out var opening, out _) ? OrderOf(opening, plan, call.Name) : null)
+            .. told.Select(answer => answer.Is(out var opening, out _) ? OrderOf(opening, call, plan.Version) : null)
                 .OfType<CeremonyOrder>()
                 .GroupBy(order => Hash256.Sha256(order.Plan.Span))
                 .OrderByDescending(same => same.Count())
                 .Select(same => same.First()),
         ];
+    }
+
+    /// <summary>Carries on the refresh or resharing of a version that binds a holder, whoever began it.</summary>
+    public static async Task FinishAsync(
+        SharedKeyDesk desk,
+        IGrainFactory grains,
+        KeyVersion version,
+        NodeId holder,
+        CancellationToken cancellationToken
+    )
+    {
+        var call = new BindingCeremonyCall(version.Key, null);
+        if (
+            (await desk.AskAsync(grains, holder, call, cancellationToken)).Is(out var opening, out _)
+            && OrderOf(opening, call, version.Hash()) is { } order
+        )
+            _ = await EndsAsync(grains, [order], cancellationToken);
+    }
+
+    /// <summary>The dealers that most members have sealed a version of, under another site's courier: the others have to follow.</summary>
+    public static async Task<ProposedDealers> SealedAsync(
+        SharedKeyDesk desk,
+        IGrainFactory grains,
+        CeremonyPlan plan,
+        CancellationToken cancellationToken
+    )
+    {
+        var told = await desk.AskHoldersAsync(grains, plan.Members, plan.Faulty, new DescribeHoldingCall(plan.Key), cancellationToken);
+        var commonest = told.Select(answer =>
+                answer.Then(signed => HoldingStatement.Parse(signed.Statement.Span)).Is(out var said, out _) ? said : null
+            )
+            .OfType<HoldingStatement>()
+            .Where(said => said.Ceremony == plan.Hash() && !said.Dealers.IsEmpty && said.Dealers.ToArray().All(plan.Dealers.Contains))
+            .OrderByDescending(said => desk.Sites.IsLocal(said.Node))
+            .GroupBy(said => Hash256.Sha256(said.Dealers.Span))
+            .MaxBy(same => same.Count());
+        return new ProposedDealers(default, commonest?.First().Dealers ?? default);
     }
 
     private static async Task<bool> EndsAsync(
@@ -90,13 +129,15 @@ internal static class CeremonyTurn
     public static KeyId? NewNameIn(ReadOnlyMemory<byte> request) =>
         RequestDocument.Parse(request.Span).Is(out var document, out _) && document.Request is ISharedKeyBirth birth ? birth.KeyId : null;
 
-    private static CeremonyOrder? OrderOf(OpenCeremonyCall opening, CeremonyPlan refused, KeyId? name)
+    private static CeremonyOrder? OrderOf(OpenCeremonyCall opening, BindingCeremonyCall asked, Hash256 version)
     {
         if (
             !CeremonyPlan.Parse(opening.Plan.Span).Is(out var plan, out _)
-            || plan.Key != refused.Key
-            || plan.Version != refused.Version
-            || NewNameIn(opening.Request) != name
+            || plan.Key != asked.Key
+            || plan.Version != version
+            || plan.Request != (opening.Request.IsEmpty ? default : Hash256.Sha256(opening.Request.Span))
+            || plan.Dealers.Concat(plan.Receivers).Any(place => place >= plan.Members.Count)
+            || NewNameIn(opening.Request) != asked.Name
         )
             return null;
         var kind = plan.Kind switch

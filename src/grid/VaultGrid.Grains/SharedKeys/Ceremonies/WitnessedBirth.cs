@@ -28,6 +28,8 @@ internal static class WitnessedBirth
     {
         var birth = evidence.Birth;
         return birth.Request.Span.SequenceEqual(opening.Request.Span)
+            && BirthRecord.Parse(birth.Document.Span).Is(out var record, out _)
+            && record.Request == Hash256.Sha256(opening.Request.Span)
             && evidence.FirstPolicy.Span.SequenceEqual(opening.Document.Span)
             && evidence.Changes.Count == 0
             && birth.Approvals.Count == opening.Approvals.Count

@@ -27,7 +27,7 @@ internal sealed class DealtKeys(IClusterGateways gateways, HolderBook holders, I
     {
         if (_reports.TryGetValue(key, out var known))
             return known;
-        var best = new Refusal(RefusalCode.KeyUnknown, $"no cluster has a key with the birth record {key}");
+        var best = new Refusal(RefusalCode.KeyUnknown, $"no cluster has a key with the hash {key}");
         foreach (var cluster in clusters)
         {
             if ((await gateways.To(grains, cluster).FindKeyAsync(key, cancellationToken)).Is(out var found, out var refusal))

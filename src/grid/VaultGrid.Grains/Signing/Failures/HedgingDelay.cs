@@ -12,6 +12,7 @@ internal sealed class HedgingDelay(TimeSpan least, TimeSpan most)
     private const int Places = 8;
 
     private TimeSpan _usual;
+    private TimeSpan _previous = TimeSpan.MaxValue;
     private int _taken;
 
     public TimeSpan Delay =>
@@ -20,7 +21,14 @@ internal sealed class HedgingDelay(TimeSpan least, TimeSpan most)
         : Factor * _usual;
 
     /// <summary>Takes the duration of a try that succeeded.</summary>
-    public void Observe(TimeSpan elapsed) => _usual += Weight * (elapsed - _usual);
+    /// <remarks>
+    /// The shorter of two in a row counts. Holders take turns, so one that always answers at the last moment can't raise the delay.
+    /// </remarks>
+    public void Observe(TimeSpan elapsed)
+    {
+        _usual += Weight * ((elapsed < _previous ? elapsed : _previous) - _usual);
+        _previous = elapsed;
+    }
 
     /// <summary>Takes a place among the signatures that hedge; false where none is free.</summary>
     public bool TryEnter()

@@ -7,6 +7,27 @@ internal static class RefusalChoice
     public static Refusal? Agreed(IReadOnlyList<SessionMishap> failures, int threshold) =>
         Commonest(failures) is { } same && same.Count >= threshold ? same[0].ToRefusal() : null;
 
+    /// <summary>
+    /// The failures as far as they are believed: what only other sites' nodes say, and fewer than <paramref name="threshold"/> of them,
+    /// means no more than that those don't take part.
+    /// </summary>
+    public static List<SessionMishap> Credible(List<SessionMishap> failures, int threshold, Func<NodeId, bool> isAtOtherSite)
+    {
+        var witnesses = failures.ToLookup(failure => failure.Code, failure => failure.Node);
+        return failures.ConvertAll(failure =>
+            failure.KnownCode() is { } code
+            && !code.IsRetriable()
+            && witnesses[failure.Code].All(isAtOtherSite)
+            && witnesses[failure.Code].Distinct().Count() < threshold
+                ? failure with
+                {
+                    Code = RefusalCode.GridUnavailable.Name(),
+                    Why = $"it says {failure.Code}, {failure.Why}",
+                }
+                : failure
+        );
+    }
+
     /// <summary>The refusal that tells most, where the nodes don't agree.</summary>
     /// <param name="failures">In the order in which they came.</param>
     /// <param name="otherwise">The reason why no further try is made.</param>

@@ -17,7 +17,7 @@ internal sealed class SessionFailures(int threshold, NodePenalties penalties, bo
     private readonly List<SessionMishap> _all = [];
     private readonly List<(ImmutableArray<NodeId> Signers, bool IsBlocked)> _failedSets = [];
     private readonly List<ImmutableArray<NodeId>> _barred = [];
-    private readonly HashSet<(NodeId Node, NodeId Peer)> _relinked = [];
+    private readonly Dictionary<(NodeId Node, NodeId Peer), int> _missed = [];
     private readonly Dictionary<NodeId, Standing> _nodes = [];
 
     // The signers of each try in which a certificate was refused, and whether a few signers' own would explain them all.
@@ -26,6 +26,12 @@ internal sealed class SessionFailures(int threshold, NodePenalties penalties, bo
 
     /// <summary>How many signers' own certificates may be bad at once.</summary>
     public int Faulty { get; init; } = 1;
+
+    /// <summary>How often a pair may lack its link without anybody's fault.</summary>
+    public int ExcusedMisses { get; init; } = 1;
+
+    /// <summary>True for the nodes of other sites, whose refusal alone is never final.</summary>
+    public Func<NodeId, bool> IsAtOtherSite { get; init; } = _ => false;
 
     /// <summary>The nodes that failed their part.</summary>
     public Blames Blames { get; } = new();
@@ -42,7 +48,8 @@ internal sealed class SessionFailures(int threshold, NodePenalties penalties, bo
         );
 
     /// <summary>The refusal that tells most about why there is no signature.</summary>
-    public Refusal BestRefusal(Refusal otherwise) => Agreed ?? RefusalChoice.Best(_all, otherwise);
+    public Refusal BestRefusal(Refusal otherwise) =>
+        Agreed ?? RefusalChoice.Best(RefusalChoice.Credible(_all, threshold, IsAtOtherSite), otherwise);
 
     /// <summary>True for a node that isn't asked again for this signature.</summary>
     public bool IsExcluded(NodeId node) => _nodes.TryGetValue(node, out var standing) && (standing.IsOut || standing.IsAbsent);
@@ -64,15 +71,15 @@ internal sealed class SessionFailures(int threshold, NodePenalties penalties, bo
     public void Bar(ImmutableArray<NodeId> signers) => _barred.Add(signers);
 
     /// <summary>
-    /// Takes the links that a try has missed. True unless one of them was made anew for this signature already: a restart explains the
-    /// first loss, and only a lie the second.
+    /// Takes the links that a try has missed. True unless one of them was missed too often for this signature: a restart or another
+    /// coordinator explains the first losses, and only a lie the later ones.
     /// </summary>
     public bool MayRelink(IReadOnlyList<SessionMishap> missed)
     {
-        var isFirst = missed.All(link => !_relinked.Contains((link.Node, link.Culprits[0])));
-        foreach (var link in missed)
-            _relinked.UnionWith([(link.Node, link.Culprits[0]), (link.Culprits[0], link.Node)]);
-        return isFirst;
+        var pairs = missed.SelectMany(link => new[] { (link.Node, link.Culprits[0]), (link.Culprits[0], link.Node) }).Distinct().ToList();
+        foreach (var pair in pairs)
+            _missed[pair] = _missed.GetValueOrDefault(pair) + 1;
+        return pairs.TrueForAll(pair => _missed[pair] <= ExcusedMisses);
     }
 
     /// <summary>Takes a try that failed.</summary>

@@ -34,8 +34,13 @@ internal sealed class LinkMaker(SessionCoordination coordination, Action<Immutab
         foreach (var outdated in _links.Keys.Where(link => link.Version < version).ToList())
             _links.Remove(outdated);
 
-        linking(pair);
         var drive = new SessionDrive(coordination, group with { Flow = LinkFlow.Instance, Links = null }, pair);
-        return _links[(version, pair[0], pair[1])] = new LinkSession(drive, coordination.Stopping);
+        var link = (version, pair[0], pair[1]);
+
+        // Another site may have made it, or replaced ours. A new one would end that site's sessions, and have it link again in turn.
+        if (group.Candidates.Home is not null && _links.GetValueOrDefault(link) is not { IsAssumed: true })
+            return _links[link] = new LinkSession(drive);
+        linking(pair);
+        return _links[link] = new LinkSession(drive, coordination.Stopping);
     }
 }

@@ -8,6 +8,12 @@ internal sealed class LinkSession
     /// <summary>Begins. No caller's deadline applies, since others may wait for it too; each step has its timeout.</summary>
     public LinkSession(SessionDrive drive, CancellationToken stopping) => (Drive, Made) = (drive, MakeAsync(drive, stopping));
 
+    /// <summary>Takes the link for made, until a try misses it.</summary>
+    public LinkSession(SessionDrive unused) => (Drive, Made, IsAssumed) = (unused, Task.CompletedTask, true);
+
+    /// <summary>True where this coordinator made no link, and relies on another's.</summary>
+    public bool IsAssumed { get; }
+
     /// <summary>Has the pair, and the failures once <see cref="Made"/> has ended.</summary>
     public SessionDrive Drive { get; }
 

@@ -57,6 +57,13 @@ internal sealed class BatchSigning(RequestDesk desk, AccountLedger ledger, Payme
             return;
         }
 
+        if (record.Report.IsRejected())
+        {
+            foreach (var some in Waiting(batch).Chunk(WalletLimits.Questions))
+                await Task.WhenAll(some.Select(payout => signing.EndItemAsync(payout, record.Report, cancellationToken)));
+            return;
+        }
+
         var now = desk.Time.GetUtcNow();
         if (record.Approvals.IsEmpty || (_open[batch] is { } last && last.Version == record.Version && now.IsWithin(Pause, last.At)))
             return;

@@ -25,9 +25,21 @@ internal sealed partial class PaymentSigning
         }
 
         var isLost = answer.Refusal!.ToRefusal().Code.IsRetriable();
-        if (isLost)
+        if (MayBeSignedDespite(answer.Refusal, version))
             await MarkPerhapsSignedAsync(payout, version);
         await NoteAsync(payout, version, answer.Refusal.Detail);
         return !isLost;
+    }
+
+    /// <summary>Drops a payout of a rejected batch, unless its item was signed before.</summary>
+    public async Task EndItemAsync(Payment payout, RequestReport rejected, CancellationToken cancellationToken)
+    {
+        var version = payout.Versions[0];
+        var id = version.RequestId!.Value;
+        using var turn = await _turns.TakeAsync(id, cancellationToken);
+        var item = (await desk.Records.FindAsync(id, cancellationToken)).Report;
+        if (item is { State: RequestState.Open })
+            item = (await desk.GrainOf(id).WithdrawAsync(SubmissionOf(payout, version), "its batch was rejected", cancellationToken)).Value;
+        await CloseAsync(payout, version, item is { State: RequestState.Done } ? item : rejected);
     }
 }

@@ -1,4 +1,5 @@
 using System.Text;
+using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Model.Json;
 using VaultGrid.Model.Wire;
 
@@ -112,10 +113,18 @@ internal sealed partial class PaymentWriter
         var drafted = await evm.DraftAllAsync([.. lines.Select(line => (line.Order.Id, line.Transfer))], cancellationToken);
         if (!drafted.Is(out var place, out var refusal))
             return refusal;
-        return new Func<Outcome<WrittenBatch>>(() => place().Then(drafts => WriteEach(batch, terms, lines, drafts)));
+        if (!(await FillerFeeAsync(batch.FillGaps, terms, cancellationToken)).Is(out var fillerFee, out refusal))
+            return refusal;
+        return new Func<Outcome<WrittenBatch>>(() => place().Then(drafts => WriteEach(batch, terms, lines, drafts, fillerFee)));
     }
 
-    private Outcome<WrittenBatch> WriteEach(OrderBatch batch, PaymentTerms terms, List<PayoutLine> lines, List<Draft> drafts)
+    private Outcome<WrittenBatch> WriteEach(
+        OrderBatch batch,
+        PaymentTerms terms,
+        List<PayoutLine> lines,
+        List<Draft> drafts,
+        UInt256 fillerFee
+    )
     {
         var payments = new List<Payment>();
         foreach (var (line, draft) in lines.Zip(drafts))
@@ -128,7 +137,8 @@ internal sealed partial class PaymentWriter
         var (first, expires) = (payments[0], payments[0].Versions[0].Expires);
         var items = new BatchDocument(payments.Select(one => new BatchItem(one.Versions[0].Transaction, one.Versions[0].FeeCeiling)));
         var subject = items.SubjectFor(SigningAlgorithm.EthereumTransaction);
-        var request = terms.RequestFor(subject, batch.Purpose!, expires, feeCeiling: null, first.Ordered);
+        var gaps = GapsFor(payments, fillerFee, terms);
+        var request = terms.RequestFor(subject, batch.Purpose!, expires, feeCeiling: null, gaps, first.Ordered);
         var record = RecordOf(batch, first, request.Request.Id) with { Request = request.Utf8, Document = items.ToBytes() };
         return new WrittenBatch(record, [.. payments.Select(AsItem)]);
 
@@ -137,6 +147,7 @@ internal sealed partial class PaymentWriter
             {
                 Number = first.Number + index,
                 Detail = "waits for approvals",
+                NamesGaps = gaps is not null,
                 Batch = new BatchPlace(batch.Id, record.RequestId, Carrier: null),
                 Versions =
                 [

@@ -22,6 +22,7 @@ internal static class Payouts
             Versions = [.. carrier.WithoutBytes().Versions.Select(version => version with { MaxFee = 0, FeeCeiling = 0 })],
             Receipt = carrier.Receipt is { } receipt ? receipt with { Fee = 0 } : null,
             FreesId = carrier.FreesId,
+            IsRejected = carrier.IsRejected,
             Changed = carrier.Changed,
         };
 

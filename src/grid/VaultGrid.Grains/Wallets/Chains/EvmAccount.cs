@@ -134,6 +134,17 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
             : new Draft(next.EncodeUnsigned(), fee);
     }
 
+    /// <summary>The most that a transfer of nothing to the account itself costs at today's prices.</summary>
+    public async Task<Outcome<UInt256>> FillerFeeAsync(CancellationToken cancellationToken)
+    {
+        var prepared = await chain.PrepareAsync(
+            EvmCall.Transfer(_address, _address, Coin, 0),
+            _mined,
+            cancellationToken: cancellationToken
+        );
+        return prepared.Then<UInt256>(filler => filler.MostFee);
+    }
+
     public async Task<bool> IsUnderpricedAsync(PaymentVersion version, CancellationToken cancellationToken)
     {
         if (!(await chain.FeesAsync(cancellationToken: cancellationToken)).Is(out var asked, out _))
@@ -202,7 +213,7 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
         return chain.PrepareAsync(call, nonce, cancellationToken: cancellationToken);
     }
 
-    private static IEnumerable<ulong> NoncesOf(Payment payment) =>
+    public static IEnumerable<ulong> NoncesOf(Payment payment) =>
         Enumerable.Range(0, 1 + payment.FurtherNonces).Select(step => payment.Nonce!.Value + (ulong)step);
 
     // A payment that is in a block holds none: where it was cancelled, its further nonces are free again.

@@ -1,0 +1,80 @@
+namespace VaultGrid.Grains.Approvals;
+
+/// <content>
+/// Executes a request whose filer asked for that. A timer does it right after an approval; a reminder does it after a crash, and tries
+/// again where time may help.
+/// </content>
+internal sealed partial class ApprovalRequestGrain : IRemindable
+{
+    private const string Executing = "execute";
+    private static readonly TimeSpan ReminderPeriod = TimeSpan.FromMinutes(1);
+
+    private IGrainTimer? _executing;
+
+    // The approvers at this activation's last look, unless only time has to pass. Each try is a line of the audit log.
+    private ImmutableArray<string> _tried = [];
+
+    public async Task<Answer<RequestReport>> ExecuteWhenApprovedAsync(ExecutionWish wish, CancellationToken cancellationToken)
+    {
+        // Before the wish is stored, so that no crash leaves it without its reminder.
+        await this.RegisterOrUpdateReminder(Executing, ReminderPeriod, ReminderPeriod, cancellationToken);
+        return await HandleAsync(handling => handling.KeepAsync(wish), cancellationToken);
+    }
+
+    public async Task ReceiveReminder(string reminderName, TickStatus status)
+    {
+        if (
+            (await desk.OpenAsync(Id, CancellationToken.None)).Get().Value is
+            { State: RequestState.Open, ExecutesWhenApproved: true } report
+        )
+            ExecuteSoon(report);
+        else if (await this.GetReminder(Executing) is { } reminder)
+            await this.UnregisterReminder(reminder);
+    }
+
+    private void ExecuteSoon(RequestReport? report)
+    {
+        if (
+            _executing is null
+            && report is { State: RequestState.Open, ExecutesWhenApproved: true }
+            && !report.Approvers.SequenceEqual(_tried)
+        )
+            _executing = this.RegisterGrainTimer(
+                ExecuteIfApprovedAsync,
+                new GrainTimerCreationOptions(TimeSpan.Zero, Timeout.InfiniteTimeSpan)
+            );
+    }
+
+    private async Task ExecuteIfApprovedAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            ImmutableArray<string> approvers = [];
+            var answer = await HandleAsync(
+                handling =>
+                {
+                    approvers = handling.Report?.Approvers ?? [];
+                    return handling.ExecuteIfApprovedAsync(rights, cancellationToken);
+                },
+                cancellationToken
+            );
+            _tried = answer.Refusal?.ToRefusal().Code is { } code && MayPassWithTime(code) ? [] : approvers;
+        }
+        catch (Exception exception) when (exception.MayPass())
+        {
+            LogNotExecuted(desk.Logger, exception, Id);
+        }
+        finally
+        {
+            _executing?.Dispose();
+            _executing = null;
+        }
+    }
+
+    // A delay of the rules ends, a limit gets room, rights come back.
+    private static bool MayPassWithTime(RefusalCode code) =>
+        code.IsRetriable() || code is RefusalCode.PolicyWaiting or RefusalCode.PolicyRules or RefusalCode.CallerRefused;
+
+    [LoggerMessage(EventId = 4640, Level = LogLevel.Warning, Message = "Request {Request} could not be executed; it will be tried again")]
+    private static partial void LogNotExecuted(ILogger logger, Exception exception, RequestId request);
+}

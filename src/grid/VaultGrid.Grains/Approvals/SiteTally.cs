@@ -1,0 +1,96 @@
+using VaultGrid.Grains.SharedKeys;
+
+namespace VaultGrid.Grains.Approvals;
+
+/// <summary>
+/// Counts the approvals of a request across sites, each by its own site's policy. It keeps a request from being begun by too few sites;
+/// only the holders decide.
+/// </summary>
+/// <param name="request">The request.</param>
+/// <param name="holders">The key's holders; for a creation, the new ones.</param>
+/// <param name="sites">Its sites, each with its policy; null for one that this site has not seen.</param>
+internal sealed class SiteTally(Request request, HolderSet holders, IReadOnlyList<(RequestSite Site, KeyPolicy? Policy)> sites)
+{
+    /// <summary>Null for a request that the administrators of other sites have no say in, or whose key is unknown.</summary>
+    public static async Task<SiteTally?> OfAsync(RequestDesk desk, Request request, CancellationToken cancellationToken)
+    {
+        if (
+            request is not (GenerateKeyRequest or RefreshKeyRequest or ReshareKeyRequest or RepairShareRequest or DeleteKeyRequest)
+            && request.Policies is null
+        )
+            return null;
+        if (request.Policies is null && !desk.SharedKeys.IsAcrossSites(request))
+            return null;
+        return await HoldersAsync(desk.Grains, request, cancellationToken) is { } holders
+            ? new SiteTally(request, holders, await desk.Policies.OfSitesAsync(desk.Grains, request, cancellationToken))
+            : null;
+    }
+
+    /// <summary>True where the sites that have their quorum are enough.</summary>
+    public bool AreEnough(ImmutableArray<PolicyAdmin> approvers) => AreEnoughWithout(Lacking(approvers).Select(part => part.Cluster));
+
+    /// <summary>True where the request could be carried out without the approval of these clusters.</summary>
+    public bool AreEnoughWithout(IEnumerable<ClusterId> clusters)
+    {
+        var without = clusters.ToHashSet();
+        return SiteApprovals.AreEnough(request, holders, cluster => !without.Contains(cluster));
+    }
+
+    /// <summary>The clusters whose site lacks its quorum.</summary>
+    public ImmutableArray<ClusterPart> Lacking(ImmutableArray<PolicyAdmin> approvers) =>
+        [
+            .. Shortfalls(approvers)
+                .SelectMany(
+                    one => one.Site.Clusters,
+                    (one, cluster) => new ClusterPart(cluster, null, Refused.Of(new Refusal(RefusalCode.ApprovalQuorum, one.Words)))
+                ),
+        ];
+
+    /// <summary>The refusal of too few approvals, which names each site that lacks its quorum.</summary>
+    public Refusal Refuse(ImmutableArray<PolicyAdmin> approvers) =>
+        new(
+            RefusalCode.ApprovalQuorum,
+            $"too few sites have approved ({Needed()}): {string.Join("; ", Shortfalls(approvers).Select(one => $"{one.Site}: {one.Words}"))}"
+        );
+
+    private string Needed()
+    {
+        return request switch
+        {
+            RestoreShareRequest restore => $"it takes the site of node {restore.Node}",
+            ReshareKeyRequest reshare => $"it takes the sites of {Of(holders)} old holders and of {Of(reshare.Holders)} new ones",
+            _ => $"it takes the sites of {Of(holders)} holders",
+        };
+
+        string Of(HolderSet set) =>
+            SiteApprovals.HoldersNeeded(request, set) is var needed && needed < set.Nodes.Length
+                ? $"{needed} of the {set.Nodes.Length}"
+                : $"all {needed}";
+    }
+
+    private static async Task<HolderSet?> HoldersAsync(IGrainFactory grains, Request request, CancellationToken cancellationToken)
+    {
+        if (request is ISharedKeyBirth creation)
+            return creation.Holders;
+        var known = await grains.GetGrain<ISharedKeyGrain>(request.ExistingKey()!.Value.ToString()).GetAsync(cancellationToken);
+        if (!known.ToOutcome().Then(report => EnclaveDocuments.Certified(report.Certified.Span)).Is(out var certified, out _))
+            return null;
+        return HolderSet.Of(certified.Version.Holders.Select(holder => holder.Node), certified.Version.Faulty).Value;
+    }
+
+    // Approvers whom no known policy lists may be the quorum of a site whose policy is not known.
+    private IEnumerable<(RequestSite Site, string Words)> Shortfalls(ImmutableArray<PolicyAdmin> approvers)
+    {
+        var hasOthers = approvers.Any(admin => !sites.Any(one => PolicyView.Lists(one.Policy, admin)));
+        foreach (var (site, policy) in sites)
+        {
+            if (policy is null && !hasOthers)
+                yield return (site, "no approvals");
+            if (policy is null)
+                continue;
+            var given = ApprovalCheck.WhoCounts([.. approvers.Where(admin => PolicyView.Lists(policy, admin))], policy).Length;
+            if (given < policy.Quorum)
+                yield return (site, $"{given} of {policy.Quorum} approvals");
+        }
+    }
+}

@@ -1,0 +1,63 @@
+using VaultGrid.Enclave.Contracts;
+using VaultGrid.Model.Certificates;
+using VaultGrid.Model.Wire;
+
+namespace VaultGrid.Grains.SharedKeys;
+
+/// <summary>A key's evidence as one holder tells it.</summary>
+internal sealed record ToldEvidence(NodeId Node, KeyEvidence Evidence)
+{
+    /// <summary>
+    /// Fetches the evidence for a policy that holders agree on. Only an enclave can verify all of it, so this site's own comes first, and
+    /// then what most of them tell.
+    /// </summary>
+    /// <param name="desk">Asks them.</param>
+    /// <param name="grains">The enclaves.</param>
+    /// <param name="agreed">The statements of those holders.</param>
+    /// <param name="turn">Chooses among equals: another one after evidence that no enclave took.</param>
+    /// <param name="cancellationToken">Gives up.</param>
+    /// <returns>Null where none tells evidence that fits.</returns>
+    public static async Task<ToldEvidence?> AskAsync(
+        SharedKeyDesk desk,
+        IGrainFactory grains,
+        IReadOnlyList<HoldingStatement> agreed,
+        int turn,
+        CancellationToken cancellationToken
+    )
+    {
+        var asked = await Task.WhenAll(
+            agreed.Select(async said =>
+                (await desk.AskAsync(grains, said.Node, new DescribeKeyCall(said.Key), cancellationToken)).Is(out var evidence, out _)
+                && Fits(evidence, said, desk.Authorities.Certificates)
+                    ? new ToldEvidence(said.Node, evidence)
+                    : null
+            )
+        );
+        var best = asked
+            .OfType<ToldEvidence>()
+            .GroupBy(told => (IsOwn: desk.Sites.IsLocal(told.Node), Outline: OutlineOf(told.Evidence)))
+            .GroupBy(same => (same.Key.IsOwn, Tellers: same.Key.IsOwn ? same.Count() : 0))
+            .MaxBy(alike => alike.Key)
+            ?.SelectMany(alike => alike)
+            .ToList();
+        return best?[turn % best.Count];
+    }
+
+    // The key hash binds the creation record, and that the request and the first policy.
+    private static bool Fits(KeyEvidence evidence, HoldingStatement said, CertificateCache certificates) =>
+        Hash256.Of("birth-record", evidence.Birth.Document.Span) == said.Key
+        && BirthRecord.Parse(evidence.Birth.Document.Span).Is(out var birth, out _)
+        && Hash256.Sha256(evidence.Birth.Request.Span) == birth.Request
+        && Hash256.Of("policy", evidence.FirstPolicy.Span) == birth.Policy
+        && Hash256.Of("policy", (evidence.Changes is [.., var last] ? last.Document : evidence.FirstPolicy).Span) == said.Policy
+        && evidence.Changes.Prepend(evidence.Birth).All(record => record.IsSigned(certificates));
+
+    // All but what each witness adds of its own.
+    private static Hash256 OutlineOf(KeyEvidence evidence)
+    {
+        var writer = new WireWriter();
+        foreach (var record in evidence.Changes.Prepend(evidence.Birth))
+            writer.Bytes(record.Request.Span).List(record.Approvals, Approval.Write);
+        return Hash256.Sha256(writer.Written);
+    }
+}

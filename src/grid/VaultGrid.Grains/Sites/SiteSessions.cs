@@ -1,0 +1,131 @@
+using VaultGrid.Enclave.Contracts;
+using VaultGrid.Grains.Signing;
+using static VaultGrid.Grains.Sites.GuardedEnclave;
+
+namespace VaultGrid.Grains.Sites;
+
+/// <summary>
+/// The sessions that other sites have open at one enclave. Each site reaches only its own, and has only its part of the enclave's room.
+/// Used on the turns of the bridge.
+/// </summary>
+internal sealed class SiteSessions(GuardedEnclave enclave, SiteHoldings holdings, int sites)
+{
+    /// <summary>The time for which an enclave keeps a prepared session.</summary>
+    public static readonly TimeSpan PreparedLife = TimeSpan.FromHours(1);
+
+    // Of an enclave's 1,024 sessions, a quarter stays with its own site however many others there are.
+    private const int RoomForOthers = 768;
+
+    // A new link ends every site's presignatures of its pair. An honest site makes one after a restart or a refresh.
+    private const int LinksPerMinute = 4;
+
+    private static readonly TimeSpan Life = TimeSpan.FromMinutes(2);
+
+    private readonly Dictionary<string, Dictionary<Hash256, Opened>> _open = [];
+    private readonly List<Link> _links = [];
+
+    private SiteOptions Limits => enclave.Options.Sites;
+
+    public async Task<Outcome<ReadOnlyMemory<byte>>> OpenAsync(OtherSite site, EnclaveMessage message, CancellationToken cancellationToken)
+    {
+        if (!TryOpen(message.Body, OpenSessionCall.Read, out var call))
+            return Malformed(message);
+        var plan = call.Plan;
+        if (await holdings.CheckHoldsAsync(site, plan.Key, cancellationToken) is { } refusal)
+            return refusal;
+        if (!IsCoordinator(site, plan.Session) && !(holdings.IsDealt(plan.Key) && SiteSessionId.CoordinatorOf(plan.Session) is null))
+            return new Refusal(RefusalCode.CallerRefused, "the session's id names no cluster of the calling site");
+
+        var open = OpenOf(site);
+        var isNew = !open.ContainsKey(plan.Session);
+        var link = plan.Protocol == LinkFlow.Instance.Protocol ? LinkOf(site, plan) : null;
+        if ((CheckLink(site, link) ?? (isNew ? TakePlace(site, plan) : null)) is { } full)
+            return full;
+        if (link is not null)
+            _links.Add(link);
+        var outcome = await enclave.SendAsync(message, cancellationToken);
+        if (link is not null && outcome.Refusal is not null)
+            _links.Remove(link);
+
+        // An enclave that didn't answer may have opened it.
+        if (HasEnded(outcome) || (isNew && outcome.Refusal is { Code: not RefusalCode.EnclaveDetached }))
+            open.Remove(plan.Session);
+        return outcome;
+    }
+
+    public async Task<Outcome<ReadOnlyMemory<byte>>> ContinueAsync(
+        OtherSite site,
+        EnclaveMessage message,
+        CancellationToken cancellationToken
+    )
+    {
+        var (session, open) = (SubjectOf(message), OpenOf(site));
+        if (!IsCoordinator(site, session) && !open.ContainsKey(session))
+            return new Refusal(RefusalCode.SessionUnknown, $"the calling site has no session {session} here");
+        var outcome = await enclave.SendAsync(message, cancellationToken);
+        var isClosed = (EnclaveCallKind)message.Kind == EnclaveCallKind.CloseSession && outcome.Refusal is null;
+        if (isClosed || HasEnded(outcome))
+            open.Remove(session);
+        return outcome;
+    }
+
+    private static bool IsCoordinator(OtherSite site, Hash256 session) =>
+        SiteSessionId.CoordinatorOf(session) is { } number && site.Clusters.Any(cluster => cluster.Number == number);
+
+    private static bool HasEnded(Outcome<ReadOnlyMemory<byte>> outcome) =>
+        outcome.Is(out var body, out _) && TryOpen(body, SessionAnswer.Read, out var answer) && answer.HasEnded;
+
+    private static string NodeOf(SignedStatement participant) =>
+        SessionKeyStatement.Parse(participant.Statement.Span, participant.Signature).Is(out var key, out _) ? key.Node.ToString() : "";
+
+    private Dictionary<Hash256, Opened> OpenOf(OtherSite site) => _open.TryGetValue(site.Name, out var open) ? open : _open[site.Name] = [];
+
+    private Link LinkOf(OtherSite site, SessionPlan plan)
+    {
+        var pair = string.Join(' ', plan.Participants.Select(NodeOf).Order(StringComparer.Ordinal));
+        return new Link(site.Name, plan.Key, plan.ShareVersion, pair, enclave.Time.GetUtcNow());
+    }
+
+    private Refusal? CheckLink(OtherSite site, Link? link)
+    {
+        if (link is null)
+            return null;
+        _links.RemoveAll(earlier => !link.At.IsWithin(TimeSpan.FromMinutes(1), earlier.At));
+        if (_links.Count(link.Repeats) < LinksPerMinute)
+            return null;
+        _ = enclave.Instruments.OnLimit(site, "Links", LinksPerMinute);
+        return new Refusal(RefusalCode.EnclaveBusy, $"site '{site.Name}' has linked {link.Pair} {LinksPerMinute} times in a minute");
+    }
+
+    private Refusal? TakePlace(OtherSite site, SessionPlan plan)
+    {
+        var (open, now, isPrepared) = (OpenOf(site), enclave.Time.GetUtcNow(), plan.Purpose == SessionPurpose.Presign);
+        foreach (var (expired, _) in open.Where(entry => entry.Value.Until < now).ToList())
+            open.Remove(expired);
+
+        var alike = open.Where(entry => entry.Value.IsPrepared == isPrepared).ToList();
+        var most = PartOf(isPrepared ? Limits.PreparedSessions : Limits.Sessions);
+        if (alike.Count >= most)
+        {
+            var refusal = enclave.Instruments.OnLimit(site, isPrepared ? nameof(Limits.PreparedSessions) : nameof(Limits.Sessions), most);
+            if (!isPrepared)
+                return refusal;
+            // A refusal would keep a site out for an hour whose silo has restarted and lost its pool.
+            var oldest = alike.MinBy(entry => entry.Value.Until).Key;
+            open.Remove(oldest);
+            enclave.Port.AskAsync(new CloseSessionCall(oldest), CancellationToken.None).Ignore();
+        }
+
+        open[plan.Session] = new Opened(isPrepared, now + (isPrepared ? PreparedLife : Life));
+        return null;
+    }
+
+    private int PartOf(int limit) => Math.Clamp(limit * RoomForOthers / (sites * (Limits.Sessions + Limits.PreparedSessions)), 1, limit);
+
+    private sealed record Opened(bool IsPrepared, DateTimeOffset Until);
+
+    private sealed record Link(string Site, Hash256 Key, uint Version, string Pair, DateTimeOffset At)
+    {
+        public bool Repeats(Link other) => (Site, Key, Version, Pair) == (other.Site, other.Key, other.Version, other.Pair);
+    }
+}
