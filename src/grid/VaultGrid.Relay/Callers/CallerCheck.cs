@@ -36,39 +36,49 @@ internal sealed class CallerCheck(KnownAuthorities authorities, TimeProvider tim
     /// <param name="forwarded">What the headers say of whom it is for.</param>
     /// <param name="isOpenToRelays">True where relays may ask for themselves.</param>
     /// <param name="overdue">Whether a caller counts whose only fault is that the revocation lists have run out.</param>
-    public Outcome<Caller> Check(X509Certificate2? presented, Forwarded forwarded, bool isOpenToRelays, OverdueLists overdue)
+    /// <param name="isOpenToAdmins">True where administrators may call with their own certificates.</param>
+    public Outcome<Caller> Check(
+        X509Certificate2? presented,
+        Forwarded forwarded,
+        bool isOpenToRelays,
+        OverdueLists overdue,
+        bool isOpenToAdmins = false
+    )
     {
         if (presented is null)
             return Unauthenticated("a client certificate is needed");
         if (!Parse(presented).Is(out var certificate, out var refusal))
             return Unauthenticated(refusal.ToString());
-        if (certificate.Role is not (CertificateRole.Client or CertificateRole.Operator or CertificateRole.Relay))
+        if (certificate.Role != CertificateRole.Relay && !MayCall(certificate.Role, isOpenToAdmins))
             return Refused(
-                $"{certificate.Identity} has the role {certificate.Role.Name()}: callers have a client's or an operator's certificate"
+                $"{certificate.Identity} has the role {certificate.Role.Name()}: callers have a client's or a Trust operator's certificate"
             );
         if (!authorities.Verify(certificate, certificate.Role, time.GetUtcNow(), overdue).Is(out _, out refusal))
             return Unauthenticated(refusal.ToString());
 
         return certificate.Role == CertificateRole.Relay
-            ? OfRelay(certificate.Identity, forwarded, isOpenToRelays)
+            ? OfRelay(certificate.Identity, forwarded, isOpenToRelays, isOpenToAdmins)
             : OfClient(certificate.Identity, forwarded);
     }
+
+    private static bool MayCall(CertificateRole role, bool isOpenToAdmins) =>
+        role is CertificateRole.Client or CertificateRole.Operator || (role == CertificateRole.Admin && isOpenToAdmins);
 
     private static Outcome<Caller> OfClient(CertificateIdentity client, Forwarded forwarded) =>
         forwarded.IsAbsent
             ? new Caller(client, Relay: null)
             : Refused($"only a relay may speak for somebody else: {GridHeaders.Caller} is refused");
 
-    private static Outcome<Caller> OfRelay(CertificateIdentity relay, Forwarded forwarded, bool isOpenToRelays)
+    private static Outcome<Caller> OfRelay(CertificateIdentity relay, Forwarded forwarded, bool isOpenToRelays, bool isOpenToAdmins)
     {
         if (forwarded.IsAbsent)
             return isOpenToRelays ? new Caller(relay, Relay: null) : Refused($"a relay names its caller in {GridHeaders.Caller}");
         if (
             forwarded.Caller.Count != 1
             || !CertificateIdentity.Parse(forwarded.Caller[0] ?? "").Is(out var caller, out _)
-            || caller.Role is not (CertificateRole.Client or CertificateRole.Operator)
+            || !MayCall(caller.Role, isOpenToAdmins)
         )
-            return Refused($"{GridHeaders.Caller} names one client or operator by its identity");
+            return Refused($"{GridHeaders.Caller} names one client or Trust operator by its identity");
 
         return forwarded.Number is { } hops
             ? new Caller(caller, relay, hops)

@@ -24,7 +24,13 @@ internal sealed class CallerMiddleware(
 
         var who = local.Serves(http)
             ? local.Check(http.Request)
-            : check.Check(http.Connection.ClientCertificate, Forwarded.Of(http.Request.Headers), Has<OpenToRelays>(http), Overdue(http));
+            : check.Check(
+                http.Connection.ClientCertificate,
+                Forwarded.Of(http.Request.Headers),
+                Has<OpenToRelays>(http),
+                Overdue(http),
+                Has<OpenToAdmins>(http)
+            );
         if (!who.Is(out var caller, out var refusal))
         {
             // A renewed certificate comes with a new connection, and this one would be refused for ever.
@@ -126,4 +132,10 @@ internal sealed class OpenToRelays
 internal sealed class BringsLists
 {
     public static BringsLists Instance { get; } = new();
+}
+
+/// <summary>Marks an endpoint that administrators may call with their own certificates.</summary>
+internal sealed class OpenToAdmins
+{
+    public static OpenToAdmins Instance { get; } = new();
 }

@@ -36,6 +36,7 @@ internal sealed class GrpcMethod
         new(RequestOperations.GetRequest),
         new(RequestOperations.SubmitRequest),
         new(RequestOperations.ApproveRequest),
+        new(RequestOperations.RejectRequest),
         new(RequestOperations.ExecuteRequest),
         new(RequestOperations.ExecuteApproved),
         new(SharedKeyOperations.SignMessage),

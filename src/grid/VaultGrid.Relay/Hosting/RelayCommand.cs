@@ -42,6 +42,7 @@ internal static class RelayCommand
                 CheckDatabaseAsync
             ),
             Platform.PlatformCommands.Group(),
+            Platform.WatchNodeCommand.Create(),
         };
     }
 

@@ -24,6 +24,27 @@ public static class RelayHosting
     /// <exception cref="RelayStartException">The section holds something that is no option.</exception>
     public static WebApplicationBuilder AddVaultGridRelay(this WebApplicationBuilder builder, Action<RelayOptions>? configure = null)
     {
+        var services = builder.AddVaultGridRelayIdentity(configure).Services;
+        services.AddSingleton<IDeviceRegistrar, KeyManagerSocket>();
+        services.AddSingleton<CallerCheck>();
+        services.AddSingleton<LocalConsoleDoor>();
+        services.AddSingleton<CallerLimits>();
+        services.AddSingleton<CallerConnections>();
+        services.AddHostedService<RelayDrain>();
+        services.AddSingleton<IConfigureOptions<KestrelServerOptions>, RelayListener>();
+        services.AddVaultGridOpenApi();
+        return builder;
+    }
+
+    /// <summary>
+    /// Adds what a relay needs to call other grids: its options, certificate and authorities, which are kept fresh. Nothing listens.
+    /// </summary>
+    /// <exception cref="RelayStartException">The section holds something that is no option.</exception>
+    public static WebApplicationBuilder AddVaultGridRelayIdentity(
+        this WebApplicationBuilder builder,
+        Action<RelayOptions>? configure = null
+    )
+    {
         ArgumentNullException.ThrowIfNull(builder);
         _ = ReadOptions(builder.Configuration);
         var services = builder.Services;
@@ -43,21 +64,13 @@ public static class RelayHosting
             RelayTls.Load(provider.GetRequiredService<RelayOptions>(), provider.GetRequiredService<TimeProvider>())
         );
         services.AddSingleton(provider => provider.GetRequiredService<RelayTls>().Authorities);
-        services.AddSingleton<IDeviceRegistrar, KeyManagerSocket>();
         services.AddSingleton<IRemoteGrids, RemoteGrids>();
-        services.AddSingleton<CallerCheck>();
-        services.AddSingleton<LocalConsoleDoor>();
-        services.AddSingleton<CallerLimits>();
-        services.AddSingleton<CallerConnections>();
         services.AddSingleton<IdentityRenewal>();
         services.AddSingleton<AuthorityIntake>();
         services.AddSingleton<Readiness>();
         services.AddMetrics();
         services.AddHostedService<RelayLasting>();
         services.AddHostedService<AuthorityRefresh>();
-        services.AddHostedService<RelayDrain>();
-        services.AddSingleton<IConfigureOptions<KestrelServerOptions>, RelayListener>();
-        services.AddVaultGridOpenApi();
         return builder;
     }
 

@@ -74,10 +74,16 @@ public sealed class RelayOptions
     public RelayChannel? Channel { get; set; }
 
     /// <summary>
-    /// Clusters of keys of this grid that are in other grids: the coordinator of a silo that serves this relay itself reaches them there.
+    /// Clusters of keys of this grid that are in other grids: a silo's coordinator reaches them there.
     /// </summary>
     [ValidateEnumeratedItems]
     public IList<RelayRemote> Remotes { get; } = [];
+
+    /// <summary>
+    /// For a silo behind separate relays: it calls <see cref="Remotes"/> with this section's certificate, and serves no relay itself.
+    /// </summary>
+    /// <value>False.</value>
+    public bool CallsOnly { get; set; }
 
     /// <summary>How a relay on its own reaches the silos of a grid on Orleans, where it has no upstream.</summary>
     public RelayMembership? Membership { get; set; }

@@ -22,7 +22,9 @@ internal sealed class RelayOptionsValidator : IValidateOptions<RelayOptions>
             return Wrong("Limits:BurstPerCaller is at least Limits:RequestsPerSecondPerCaller");
         if (options.Channel is { } channel && Fault(channel, options.Limits) is { } fault)
             return Wrong($"Channel: {fault}");
-        if (Fault(options.Remotes, options.Limits) is { } remote)
+        if (options is { CallsOnly: true, Remotes.Count: 0 })
+            return Wrong("CallsOnly is for a silo with Remotes");
+        if ((Fault(options.Remotes, options.Limits) ?? SiteFault(options.Remotes)) is { } remote)
             return Wrong($"Remotes: {remote}");
         return options.Upstream is { } upstream && new VaultGridClientOptions { Address = upstream }.Check() is { } refusal
             ? Wrong($"Upstream: {refusal.Detail}")
@@ -31,7 +33,7 @@ internal sealed class RelayOptionsValidator : IValidateOptions<RelayOptions>
 
     private static string? Fault(RelayChannel channel, RelayLimits limits)
     {
-        if (!CertificateIdentity.Parse(channel.Peer).Is(out var peer, out _) || peer.Role != CertificateRole.Relay)
+        if (!IsRelay(channel.Peer))
             return "Peer is a relay's identity, such as vaultgrid://relay/inner";
         return channel.Patience >= limits.RequestTimeout ? "Patience is to be shorter than Limits:RequestTimeout" : null;
     }
@@ -59,6 +61,28 @@ internal sealed class RelayOptionsValidator : IValidateOptions<RelayOptions>
                 )
                 .FirstOrDefault(fault => fault is not null);
     }
+
+    private static string? SiteFault(IList<RelayRemote> remotes)
+    {
+        if (remotes.Any(remote => remote.Name is null != (remote.Relays.Count == 0)))
+            return "a site has both a Name and Relays";
+        var (names, relays) = (
+            remotes.Select(remote => remote.Name).OfType<string>().ToList(),
+            remotes.SelectMany(remote => remote.Relays).ToList()
+        );
+        if (names.Find(name => name.Length is 0 or > 32 || !name.All(IsOfName)) is { } misnamed)
+            return $"the Name '{misnamed}' is not 1 to 32 small letters, digits and hyphens";
+        if (relays.Find(relay => !IsRelay(relay)) is { } stranger)
+            return $"'{stranger}' in Relays is not a relay's identity, such as vaultgrid://relay/north";
+        return names.Concat(relays).CountBy(text => text).FirstOrDefault(named => named.Value > 1).Key is { } twice
+            ? $"'{twice}' is named twice"
+            : null;
+    }
+
+    private static bool IsOfName(char letter) => char.IsAsciiLetterLower(letter) || char.IsAsciiDigit(letter) || letter == '-';
+
+    private static bool IsRelay(string identity) =>
+        CertificateIdentity.Parse(identity).Is(out var parsed, out _) && parsed.Role == CertificateRole.Relay;
 
     private static ValidateOptionsResult Wrong(string why) => ValidateOptionsResult.Fail($"{RelayOptions.Section}: {why}");
 }

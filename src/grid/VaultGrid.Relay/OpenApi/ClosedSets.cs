@@ -34,6 +34,7 @@ internal static class ClosedSets
         [(typeof(RewrapStatus), "state")] = ["idle", "running", "waiting", "done"],
         [(typeof(SharedKeyStatus), "state")] = ["in-use", "deleted"],
         [(typeof(ShareStatus), "state")] = ["held", "missing", "behind", "destroyed", "silent"],
+        [(typeof(SiteStatus), "state")] = ["reachable", "unreachable", "unknown"],
     };
 
     public static void Describe(OpenApiSchema schema, JsonPropertyInfo? member)

@@ -60,7 +60,8 @@ internal static class OpenApiDocumentation
         var scheme = new OpenApiSecurityScheme
         {
             Type = SecuritySchemeType.MutualTLS,
-            Description = "A client's or an operator's certificate of the grid's CAs, over TLS 1.3. Its holder's rights decide each call.",
+            Description =
+                "A client's or a Trust operator's certificate of the grid's CAs, over TLS 1.3. Its holder's rights decide each call.",
         };
         document.AddComponent<IOpenApiSecurityScheme>(Name, scheme);
         document.Security = [new() { [new OpenApiSecuritySchemeReference(Name, document)] = [] }];

@@ -19,7 +19,7 @@ internal static class TextForms
         [typeof(NodeId)] = new("^[1-9][0-9]*/[1-9][0-9]*$", "A node: cluster/node.", "1/2"),
         [typeof(KeyId)] = new("^[a-z][a-z0-9-]{0,63}$", "A key id.", "treasury"),
         [typeof(RequestId)] = new(Uuid, "A request id.", SomeUuid),
-        [typeof(TrustId)] = new(Uuid, "A chain's id.", SomeUuid),
+        [typeof(TrustId)] = new(Uuid, "A lineage's id.", SomeUuid),
         [typeof(DomainId)] = new(Uuid, "A Domain's id.", SomeUuid),
         [typeof(DateTimeOffset)] = new(
             @"^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9:]{8}(\.[0-9]{1,7})?Z$",

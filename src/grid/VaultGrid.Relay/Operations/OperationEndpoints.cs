@@ -32,6 +32,8 @@ internal static class OperationEndpoints
     {
         if (operation.Audience != Audience.Clients)
             endpoint.WithMetadata(OpenToRelays.Instance);
+        if (operation.IsOpenToAdmins)
+            endpoint.WithMetadata(OpenToAdmins.Instance);
         if (operation.CarriesRevocationLists)
             endpoint.WithMetadata(BringsLists.Instance);
         if (operation.Route.Method == HttpMethod.Get)

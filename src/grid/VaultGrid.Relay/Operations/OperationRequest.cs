@@ -17,7 +17,7 @@ internal abstract class OperationRequest(HttpContext http) : IOperationVisitor<I
     {
         if (operation.Audience == Audience.Relays && http.Features.Get<Caller>() is not { Identity.Role: CertificateRole.Relay })
             return new ProblemResult(
-                new Refusal(RefusalCode.CallerRefused, "this door is for relays of other grids, which ask for themselves")
+                new Refusal(RefusalCode.CallerRefused, "this route is for relays of other grids, which ask for themselves")
             );
         if (WalletNames.Check(PathValue("account"), PathValue("payment")) is { } misnamed)
             return new ProblemResult(misnamed);
@@ -27,6 +27,8 @@ internal abstract class OperationRequest(HttpContext http) : IOperationVisitor<I
             return new ProblemResult(unexpected);
         if (arguments is EventQuery events)
             return await AnswerEventsAsync(events);
+        if (ReferenceEquals(operation, AuthorityOperations.GetAuthorities) && OwnLists() is { } lists)
+            return Answer(lists, OperationJson.Answer<AuthorityFile>());
         if (!(await operation.Call(http.Grid(), arguments, http.RequestAborted)).Is(out var answer, out refusal))
             return new ProblemResult(refusal);
 
@@ -52,4 +54,11 @@ internal abstract class OperationRequest(HttpContext http) : IOperationVisitor<I
 
     protected abstract IResult Answer<T>(T answer, JsonTypeInfo<T> type)
         where T : notnull;
+
+    // Clients refresh often. A relay that forwards has the grid's lists already, and an air gap may lie behind it.
+    private AuthorityFile? OwnLists() =>
+        http.Request.GetTypedHeaders().CacheControl is { MaxStale: true }
+        && http.RequestServices.GetRequiredService<IVaultGridProvider>() is ChannelRelay or UpstreamRelay
+            ? new AuthorityFile(http.RequestServices.GetRequiredService<KnownAuthorities>().Current.ToBundle().ToPem())
+            : null;
 }

@@ -63,6 +63,7 @@ internal static class ProblemStatus
             RefusalCode.InputTimeout => StatusCodes.Status408RequestTimeout,
 
             RefusalCode.RequestConflict
+            or RefusalCode.RequestRejected
             or RefusalCode.ApprovalDuplicate
             or RefusalCode.PolicySuperseded
             or RefusalCode.PolicyWaiting

@@ -42,6 +42,7 @@ internal sealed class RemoteGrids : IRemoteGrids, IDisposable
             Address = remote.Address ?? Somewhere,
             Timeout = options.Limits.RequestTimeout,
             Retries = 0,
+            OnNotice = null,
         };
         var made = remote.Channel is { } channel
             ? VaultGridClient.Over(

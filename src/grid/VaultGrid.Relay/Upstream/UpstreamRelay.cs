@@ -16,6 +16,7 @@ internal sealed class UpstreamRelay : IVaultGridProvider, IDisposable
             Address = address,
             Timeout = options.Limits.RequestTimeout,
             Retries = 1,
+            OnNotice = null,
         };
         if (!VaultGridClient.Create(reach, tls.Identity, tls.Authorities, time).Is(out var client, out var refusal))
             throw new RelayStartException($"{RelayOptions.Section}:Upstream is refused ({refusal})");

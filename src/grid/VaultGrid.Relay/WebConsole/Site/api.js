@@ -1,6 +1,6 @@
 // Calls to the relay that served the page.
 
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 const PAGE = 500;
 
 /** A refusal, with its stable code. */
@@ -21,10 +21,19 @@ export function takeToken() {
 
 async function call(method, path, body) {
   const token = localStorage.getItem('token');
-  const headers = { ...(token && { Authorization: `Bearer ${token}` }), ...(body && { 'Content-Type': 'application/json' }) };
+  const headers = {
+    ...(token && { Authorization: `Bearer ${token}` }),
+    ...(body && { 'Content-Type': 'application/json' }),
+  };
   let response, answer;
   try {
-    response = await fetch(path, { method, headers, body: JSON.stringify(body), cache: 'no-store', signal: AbortSignal.timeout(PATIENCE_MS) });
+    response = await fetch(path, {
+      method,
+      headers,
+      body: JSON.stringify(body),
+      cache: 'no-store',
+      signal: AbortSignal.timeout(TIMEOUT_MS),
+    });
     answer = await response.json();
   } catch {
     throw new Problem('grid.unavailable', 'The relay does not answer.');
@@ -48,15 +57,20 @@ export async function all(path, query = {}) {
   for (let pages = 0, after; pages < 10; pages++) {
     const page = await get(path, { ...query, limit: PAGE, after });
     items.push(...page.items);
-    if (!(after = page.next)) break;
+    after = page.next;
+    if (!after) break;
   }
   return items;
 }
 
 /** Undefined for what isn't there, or isn't the caller's to see. */
-export const optional = asked => asked.catch(problem => {
-  if (problem.status !== 403 && problem.status !== 404) throw problem;
-});
+export const optional = asked =>
+  asked.catch(problem => {
+    if (problem.status !== 403 && problem.status !== 404) throw problem;
+  });
+
+/** `{ problem }` in place of an answer, for a part of a page that may fail alone. */
+export const orProblem = asked => asked.catch(problem => ({ problem }));
 
 /** The clusters that the caller sees, with their nodes. */
 export async function clustersOf(grid) {

@@ -4,7 +4,8 @@ const FILE_LIMIT = 64 * 1024;
 
 export const utf8 = text => new TextEncoder().encode(text);
 export const concat = (...parts) => Uint8Array.from(parts.flatMap(part => [...new Uint8Array(part)]));
-export const toHex = bytes => '0x' + Array.from(new Uint8Array(bytes), byte => byte.toString(16).padStart(2, '0')).join('');
+export const toHex = bytes =>
+  '0x' + Array.from(new Uint8Array(bytes), byte => byte.toString(16).padStart(2, '0')).join('');
 export const fromHex = hex => Uint8Array.from(hex.slice(2).match(/../g) ?? [], pair => parseInt(pair, 16));
 export const jsonOf = hex => JSON.parse(new TextDecoder().decode(fromHex(hex)));
 export const sha256 = async bytes => toHex(await crypto.subtle.digest('SHA-256', bytes));
@@ -22,7 +23,7 @@ export function certificateIn(text) {
 
 /** A small file's text. Windows PowerShell saves UTF-16. */
 export async function textOf(file) {
-  if (file.size > FILE_LIMIT) throw new Error(`${file.name} is too large to be a certificate or an approval.`);
+  if (file.size > FILE_LIMIT) throw new Error(`The file ${file.name} is too large to be a certificate or an approval.`);
   const bytes = new Uint8Array(await file.arrayBuffer());
   return new TextDecoder({ 0xff: 'utf-16le', 0xfe: 'utf-16be' }[bytes[0]] ?? 'utf-8').decode(bytes);
 }

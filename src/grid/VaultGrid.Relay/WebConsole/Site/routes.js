@@ -1,13 +1,16 @@
-// The pages, by the first part of the address behind '#/'. Those with an icon stand in the menu; the others name the entry that they belong under.
+// The pages, by the first part of the address behind '#/'. Those with an icon stand in the menu, if `isFor` the user's rights.
+// The others name the entry that they belong under.
 export const routes = [
-  { path: '', title: 'Overview', icon: 'grid', load: () => import('./pages/overview.js') },
-  { path: 'requests', title: 'Requests', icon: 'check', load: () => import('./pages/requests.js') },
-  { path: 'request', title: 'Request', under: 'requests', load: () => import('./pages/request.js') },
-  { path: 'wallet', title: 'Wallet', icon: 'wallet', load: () => import('./pages/wallet.js') },
-  { path: 'keys', title: 'Keys', icon: 'key', load: () => import('./pages/keys.js') },
-  { path: 'clusters', title: 'Clusters', icon: 'node', load: () => import('./pages/clusters.js') },
-  { path: 'sessions', title: 'Sessions', icon: 'pulse', load: () => import('./pages/sessions.js') },
-  { path: 'devices', title: 'Devices', icon: 'chip', load: () => import('./pages/devices.js') },
-  { path: 'audit', title: 'Audit log', icon: 'log', load: () => import('./pages/audit.js') },
-  { path: 'passkeys', title: 'Passkeys', icon: 'shield', load: () => import('./pages/passkeys.js') },
+  { path: '', title: 'Overview', icon: 'grid', page: 'overview' },
+  { path: 'requests', title: 'Requests', icon: 'check', page: 'requests' },
+  { path: 'request', title: 'Request', under: 'requests', page: 'request' },
+  { path: 'wallet', title: 'Wallet', icon: 'wallet', page: 'wallet' },
+  { path: 'pay', title: 'Pay', under: 'wallet', page: 'pay' },
+  { path: 'payment', title: 'Payment', under: 'wallet', page: 'payment' },
+  { path: 'keys', title: 'Keys', icon: 'key', page: 'keys' },
+  { path: 'clusters', title: 'Clusters', icon: 'node', page: 'clusters' },
+  { path: 'sessions', title: 'Sessions', icon: 'pulse', page: 'sessions' },
+  { path: 'devices', title: 'Devices', icon: 'chip', page: 'devices', isFor: rights => rights.has('operate') },
+  { path: 'audit', title: 'Audit log', icon: 'log', page: 'audit', isFor: rights => rights.hasAnywhere('audit') },
+  { path: 'passkeys', title: 'Passkeys', icon: 'shield', page: 'passkeys' },
 ];

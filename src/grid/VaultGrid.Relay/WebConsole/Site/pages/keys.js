@@ -1,29 +1,70 @@
 import { all, get, optional, post } from '../api.js';
 import { jsonOf } from '../bytes.js';
-import { badge, card, code, count, facts, hash, heading, link, row, summary, table, time, unverified } from '../parts.js';
+import { summary } from '../requests/brief.js';
+import { hash } from '../ui/copy.js';
+import { badge, card, facts, heading, link, row, unverified } from '../ui/layout.js';
+import { table } from '../ui/table.js';
+import { address, count, said } from '../ui/text.js';
+import { time } from '../ui/time.js';
 
 function approvals(key) {
   if (key.policyDocument === '0x') return null;
   const policy = jsonOf(key.policyDocument);
-  return row(`${policy.quorum} of ${policy.admins.length}`, policy.rules && badge(count(policy.rules.length, 'rule')), policy.passkeys && badge(count(policy.passkeys.length, 'passkey')));
+  return row(
+    `${policy.quorum} of ${policy.admins.length}`,
+    policy.rules && badge(count(policy.rules.length, 'rule')),
+    policy.passkeys && badge(count(policy.passkeys.length, 'passkey')),
+  );
 }
 
-const kindOf = key => key.threshold ? `${key.kind}, ${key.threshold.needed} of ${key.threshold.clusters.length} clusters` : key.kind;
-const holders = key => row(key.holders.map(holder => holder.state ? badge(`${holder.node} ${holder.state}`, holder.state === 'held' ? 'good' : 'warn') : badge(holder)));
+const kindOf = key =>
+  key.threshold ? `${key.kind}, ${key.threshold.needed} of ${key.threshold.clusters.length} clusters` : key.kind;
+const holders = key =>
+  row(
+    key.holders.map(holder =>
+      holder.state ? badge(`${holder.node} ${holder.state}`, holder.state === 'held' ? 'good' : 'warn') : badge(holder),
+    ),
+  );
 
 async function list() {
   const { clusters } = await get('/v1/grid');
   const paths = ['/v1/shared-keys', ...clusters.map(({ cluster }) => `/v1/clusters/${cluster}/keys`)];
-  const [shared, ...held] = await Promise.all(paths.map(async path => await optional(all(path)) ?? []));
+  const [shared, ...held] = await Promise.all(paths.map(async path => (await optional(all(path))) ?? []));
   const common = { Kind: kindOf, Approvals: approvals, Holders: holders };
   return [
     heading('Keys', 'Who holds each key, and who approves its use.'),
-    card('Keys of clusters', table('Keys of clusters', held.flat().filter(({ key }) => !shared.some(other => other.key === key)), {
-      Key: key => link(`keys/${key.cluster}/${key.keyId}`, key.keyId), Cluster: key => key.cluster, ...common, Created: key => time(key.created),
-    }, 'No keys yet. ‘vaultgrid key create’ asks for one.')),
-    card('Shared keys', table('Shared keys', shared, {
-      Key: key => link(`keys/shared/${key.key}`, key.keyId), State: key => [badge(key.state), key.imported && badge('imported', 'warn'), key.isRefreshDue && badge('refresh due', 'warn')], ...common, Version: key => key.version,
-    }, 'No shared keys yet. ‘vaultgrid key create --custody shared’ asks for one.')),
+    card(
+      'Keys of clusters',
+      table(
+        'Keys of clusters',
+        held.flat().filter(({ key }) => !shared.some(other => other.key === key)),
+        {
+          Key: key => link(`keys/${key.cluster}/${key.keyId}`, said(key.keyId)),
+          Cluster: key => key.cluster,
+          ...common,
+          Created: key => time(key.created),
+        },
+        'No keys yet. ‘vaultgrid key create’ asks for one.',
+      ),
+    ),
+    card(
+      'Shared keys',
+      table(
+        'Shared keys',
+        shared,
+        {
+          Key: key => link(`keys/shared/${key.key}`, said(key.keyId)),
+          State: key => [
+            badge(key.state),
+            key.imported && badge('imported', 'warn'),
+            key.isRefreshDue && badge('refresh due', 'warn'),
+          ],
+          ...common,
+          Version: key => key.version,
+        },
+        'No shared keys yet. ‘vaultgrid key create --custody shared’ asks for one.',
+      ),
+    ),
   ];
 }
 
@@ -32,17 +73,32 @@ async function one(place, name) {
   const publicKey = key.publicKey ?? key.threshold?.publicKey;
   const check = unverified(place === 'shared' ? `hsm getpk ${key.keyId}` : `key show ${place}/${key.keyId}`);
   return [
-    heading(key.keyId, kindOf(key)),
-    card('Key', facts({ Hash: code(key.key), 'Public key': publicKey && [code(publicKey), check], Origin: key.imported && [badge('imported', 'warn'), ' It was whole before it was shared.'], Holders: holders(key), Blamed: key.blamed?.map(blame => `${blame.node} (${blame.why})`).join(', '), Created: time(key.created) })),
-    key.state !== 'deleted' && card('Policy in force', summary(await post('/console/api/policy', { document: key.policyDocument }))),
-    key.history && card('Versions of its shares', table('Versions', key.history, {
-      Version: version => version.number,
-      'Made by': version => version.made,
-      Holders: version => `${version.parties}, of which ${version.faulty} may fail`,
-      Hash: version => hash(version.hash),
-      Seen: version => time(version.seen),
-    })),
+    heading(said(key.keyId), kindOf(key)),
+    card(
+      'Key',
+      facts({
+        Hash: address(key.key),
+        'Public key': publicKey && [address(publicKey), check],
+        Origin: key.imported && [badge('imported', 'warn'), ' It was whole before it was shared.'],
+        Holders: holders(key),
+        Blamed: key.blamed?.map(blame => `${blame.node} (${blame.why})`).join(', '),
+        Created: time(key.created),
+      }),
+    ),
+    key.state !== 'deleted' &&
+      card('Policy in force', summary(await post('/console/api/policy', { document: key.policyDocument }))),
+    key.history &&
+      card(
+        'Versions of its shares',
+        table('Versions', key.history, {
+          Version: version => version.number,
+          'Made by': version => version.made,
+          Holders: version => `${version.parties}, of which ${version.faulty} may fail`,
+          Hash: version => hash(version.hash),
+          Seen: version => time(version.seen),
+        }),
+      ),
   ];
 }
 
-export default ({ args }) => args.length > 0 ? one(...args) : list();
+export default ({ args }) => (args.length > 0 ? one(...args) : list());

@@ -1,51 +1,89 @@
+// The desk's first page: what needs somebody, what is held, and then how the grid is doing.
 import { clustersOf, get, optional } from '../api.js';
-import { timeline } from '../charts.js';
-import { h } from '../dom.js';
-import { aside, badge, card, columns, count, heading, link, notice, row, table, time, toneOf } from '../parts.js';
-import { described, requestTable } from '../readings.js';
+import { gridNeeds } from '../needs/grid.js';
+import { needList } from '../needs/list.js';
+import { askOpenRequests, requestNeeds } from '../needs/requests.js';
+import { askAccounts, blockedPayments, walletNeeds } from '../needs/wallet.js';
+import { stateOf } from '../requests/readings.js';
+import { timeline } from '../ui/charts.js';
+import { h } from '../ui/dom.js';
+import { aside, badge, card, columns, heading, link, linkButton, notice, row, spread, toneOf } from '../ui/layout.js';
+import { later } from '../ui/live.js';
+import { right, table } from '../ui/table.js';
+import { count, said } from '../ui/text.js';
+import { canPayFrom, chainNames, listAccounts, withBalances } from '../wallet/accounts.js';
+import { balanceTiles, isIncomplete, totals } from '../wallet/balances.js';
 
-const RECENT = 200, WAITING_SHOWN = 8;
-const SOON_MS = 2 * 24 * 3600_000;
+const RECENT = 200;
+const NEEDS_EVERY_MS = 10_000;
+const OTHERS_EVERY_MS = 20_000;
 
-async function ask() {
-  const requests = async state => await optional(get('/v1/requests', { state, limit: RECENT })) ?? { items: [] };
+async function askGrid() {
   const grid = await get('/v1/grid');
-  const [clusters, recent, open] = await Promise.all([clustersOf(grid), requests(), requests('open')]);
-  return { grid, clusters, recent: recent.items, open: `${open.items.length}${open.next ? '+' : ''}`, waiting: await described(open.items.slice(0, WAITING_SHOWN)) };
+  return { grid, clusters: await clustersOf(grid) };
 }
 
-const figure = (path, label, value, about) => h('a', { class: 'card figure', href: `#/${path}` }, label, h('strong', {}, value), aside(about));
+const askNeeds = () => Promise.all([askGrid(), askOpenRequests(), askAccounts()]);
 
-function troubles(grid, nodes) {
-  const named = (some, what) => some.length > 0 && notice('bad', `${what}: ${some.map(node => node.node).join(', ')}. `, link('clusters', 'See the clusters'));
-  const [due] = nodes.flatMap(node => node.revocationLists ?? []).map(list => list.nextUpdate).sort();
-  return [
-    named(nodes.filter(node => node.phase === 'detached'), 'Nodes that do not answer'),
-    named(nodes.filter(node => node.alarms?.length > 0), 'Nodes that raised an alarm'),
-    Date.parse(due) - Date.now() < SOON_MS && notice('warn', 'A revocation list is good until ', time(due), '. Enclaves use no key after that: publish new lists.'),
-    grid.rights === 'open' && notice('warn', 'This grid has no approved rights: every client may ask for everything.'),
-  ];
-}
-
-function draw({ grid, clusters, recent, open, waiting }) {
+function drawNeeds([{ grid, clusters }, open, wallet]) {
   const nodes = clusters.flatMap(cluster => cluster.nodes);
-  const sum = member => grid.clusters.reduce((total, cluster) => total + cluster[member], 0);
+  return needList([...gridNeeds(grid, nodes), ...requestNeeds(open, blockedPayments(wallet)), ...walletNeeds(wallet)]);
+}
+
+function drawBalances({ items: accounts, next }, chainName) {
+  const lacking = accounts.filter(isIncomplete).map(account => account.name);
   return [
-    troubles(grid, nodes),
-    h('div', { class: 'figures' },
-      figure('requests?state=open', 'Open requests', open, 'not carried out yet'),
-      figure('clusters', 'Nodes serving', `${sum('serving')} of ${sum('nodes')}`, `in ${count(grid.clusters.length, 'cluster')}`),
-      figure('keys', 'Keys', new Set(nodes.flatMap(node => node.keys ?? []).map(key => key.key)).size, 'held in enclaves'),
-      figure('requests?state=refused', 'Refused', recent.filter(request => request.state === 'refused').length, `of the last ${count(recent.length, 'request')}`)),
-    card('Open requests', requestTable('Open requests', waiting, 'Nothing waits for approval.')),
-    columns(
-      card('Recent requests', timeline('Requests', recent.map(({ filed, state }) => ({ at: filed, state })))),
-      card('Clusters', table('Clusters', clusters, {
-        Cluster: cluster => [link(`clusters/${cluster.cluster}`, `Cluster ${cluster.cluster}`), aside(cluster.assignment?.customer)],
-        Nodes: cluster => row(cluster.nodes.map(({ node, phase }) => badge(`node ${node}: ${phase}`, toneOf(phase)))),
-        Keys: cluster => cluster.keys,
-      }))),
+    balanceTiles(totals(accounts, chainName)),
+    lacking.length > 0 &&
+      notice('warn', 'These sums are too low: the nodes don’t tell all balances of ', said(lacking.join(', ')), '.'),
+    next && aside(`These are the sums of the first ${count(accounts.length, 'account')}.`),
   ];
 }
 
-export default async ({ live }) => [heading('Overview', 'What needs you, and how the grid is doing.'), await live(ask, draw)];
+async function balancesCard(rights, live) {
+  const [first, chainName] = await Promise.all([listAccounts(), chainNames()]);
+  if (first.items.length === 0) return null;
+  const paying = first.items.filter(account => canPayFrom(account, rights));
+  const actions = row(
+    link('wallet', 'All accounts'),
+    paying.length === 1 && linkButton(`pay/${paying[0].name}`, 'Pay', 'primary'),
+  );
+  const balances = live(
+    async () => withBalances(await listAccounts()),
+    page => drawBalances(page, chainName),
+    OTHERS_EVERY_MS,
+  );
+  return h('section', { class: 'card' }, spread(h('h2', {}, 'Balances'), actions), later(balances));
+}
+
+const askActivity = () => Promise.all([askGrid(), optional(get('/v1/requests', { limit: RECENT }))]);
+
+function drawActivity([{ clusters }, recent]) {
+  const events = (recent?.items ?? []).map(request => ({ at: request.filed, state: stateOf(request) }));
+  const nodeBadge = ({ node, phase }) => badge(`${node} ${phase}`, toneOf(phase));
+  return columns(
+    card('Recent requests', timeline('Requests', events)),
+    card(
+      'Clusters',
+      table('Clusters', clusters, {
+        Cluster: ({ cluster, assignment }) => [
+          link(`clusters/${cluster}`, `Cluster\u00a0${cluster}`),
+          assignment && aside(said(assignment.customer)),
+        ],
+        Nodes: cluster => row(cluster.nodes.map(nodeBadge)),
+        Keys: right(cluster => cluster.keys),
+      }),
+    ),
+  );
+}
+
+export default async function ({ rights, live }) {
+  const needs = later(live(askNeeds, drawNeeds, NEEDS_EVERY_MS));
+  const activity = later(live(askActivity, drawActivity, OTHERS_EVERY_MS));
+  return [
+    heading('Overview'),
+    card('What needs you', needs),
+    await balancesCard(rights, live).catch(problem => notice('warn', problem.message)),
+    activity,
+  ];
+}

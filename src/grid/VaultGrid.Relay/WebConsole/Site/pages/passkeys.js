@@ -1,21 +1,24 @@
-import { post } from '../api.js';
 import { certificateIn, fromHex, textOf, toHex, toPem } from '../bytes.js';
-import { download, h } from '../dom.js';
-import { aside, badge, card, columns, command, dropZone, facts, failure, field, form, hash, heading, notice, row, time, who } from '../parts.js';
-import { create, forget, known, remember } from '../webauthn.js';
+import { button, dropZone, field, form } from '../ui/controls.js';
+import { command, hash } from '../ui/copy.js';
+import { download, h } from '../ui/dom.js';
+import { aside, badge, card, columns, facts, failure, heading, notice, row } from '../ui/layout.js';
+import { who } from '../ui/text.js';
+import { time } from '../ui/time.js';
+import { checkCertificate, checked, create, forget, remember } from '../webauthn.js';
 
-const check = certificate => post('/console/api/certificate', { document: certificate });
-const button = (label, onclick) => h('button', { type: 'button', onclick }, label);
+const EVERY_MS = 30_000;
 
-async function standing(passkey) {
-  if (!passkey.certificate) return passkey;
-  return { ...passkey, ...await check(passkey.certificate).catch(({ code, message }) => ({ problem: { code, message } })) };
+function stateOf(passkey) {
+  if (passkey.problem) return badge('not usable', 'bad');
+  return passkey.certificate ? badge('certified', 'good') : badge('needs its certificate', 'warn');
 }
 
 async function takeCertificate(file) {
   const der = certificateIn(await textOf(file));
-  if (!der) throw new Error(`${file.name} holds no certificate in PEM. ‘vaultgrid ca issue --out FILE’ writes one.`);
-  const { identity, key } = await check(toHex(der));
+  if (!der)
+    throw new Error(`The file ${file.name} holds no certificate in PEM. ‘vaultgrid ca issue --out FILE’ writes one.`);
+  const { identity, key } = await checkCertificate(toHex(der));
   remember({ identity, key, certificate: toHex(der) });
   return notice('good', `This browser now has the certificate of ${who(identity)}.`);
 }
@@ -23,40 +26,73 @@ async function takeCertificate(file) {
 function passkeyCard(passkey, refresh) {
   const number = passkey.identity.split('/').at(-1);
   const file = `passkey-${passkey.key.slice(2, 10)}`;
-  const state = passkey.problem ? badge('not usable', 'bad') : passkey.certificate ? badge('certified', 'good') : badge('needs its certificate', 'warn');
   function remove() {
     if (confirm('Forget this passkey in this browser? That does not revoke it.')) forget(passkey.key);
     refresh();
   }
-  return card([`Passkey of ${who(passkey.identity)} `, state],
+  return card(
+    [`Passkey of ${who(passkey.identity)} `, stateOf(passkey)],
     passkey.problem && failure(passkey.problem),
     facts({ 'Key hash': hash(passkey.key), 'Certified until': time(passkey.notAfter) }),
-    passkey.certificate ? [
-      h('p', {}, 'It approves for the keys whose policy lists it. Ask for that with your key’s name and cluster. The key’s quorum then finds it under Requests.'),
-      command(`vaultgrid key passkeys treasury --cluster 1 --add ${file}.pem --origin ${location.origin} --purpose 'a passkey for admin ${number}' --out ${file}.json`),
-      command(`vaultgrid request submit ${file}.json`),
-    ] : [
-      h('p', {}, 'Download the public key and hand it to whoever keeps the Admin CA. They run:'),
-      command(`vaultgrid ca issue ca admin ${number} --public-key ${file}.pub --out ${file}.pem`),
-    ],
-    row(passkey.publicKey && button('Download public key', () => download(`${file}.pub`, toPem('PUBLIC KEY', fromHex(passkey.publicKey)))), button('Forget', remove)));
+    passkey.certificate
+      ? [
+          h(
+            'p',
+            {},
+            'It approves for the keys whose policy lists it. Ask for that with your key’s name and cluster. The key’s quorum then finds it under Requests.',
+          ),
+          command(
+            `vaultgrid key passkeys treasury --cluster 1 --add ${file}.pem --origin ${location.origin} --purpose 'a passkey for admin ${number}' --out ${file}.json`,
+          ),
+          command(`vaultgrid request submit ${file}.json`),
+        ]
+      : [
+          h('p', {}, 'Download the public key and hand it to whoever keeps the Admin CA. They run:'),
+          command(`vaultgrid ca issue ca admin ${number} --public-key ${file}.pub --out ${file}.pem`),
+        ],
+    row(
+      passkey.publicKey &&
+        button('Download public key', () => download(`${file}.pub`, toPem('PUBLIC KEY', fromHex(passkey.publicKey)))),
+      button('Forget', remove),
+    ),
+  );
 }
 
 export default async function ({ live }) {
-  const list = await live(() => Promise.all(known().map(standing)), passkeys => passkeys.map(passkey => passkeyCard(passkey, () => list.refresh())), 30_000);
+  const list = await live(
+    checked,
+    (passkeys, refresh) => passkeys.map(passkey => passkeyCard(passkey, refresh)),
+    EVERY_MS,
+  );
   async function make({ number }) {
     await create(Number(number));
     await list.refresh();
     return notice('good', 'Your device made a passkey. Have it certified as shown below.');
   }
   return [
-    heading('Passkeys', 'Approve in the browser with a passkey or a security key. The relay never has its private key.'),
+    heading(
+      'Passkeys',
+      'Approve and reject in the browser with a passkey or a security key. The relay never has its private key.',
+    ),
     notice('warn', 'Enrol on a relay that you trust. A hostile one could hand you a public key of its own to certify.'),
     columns(
-      card('1. Make a passkey', form('Make a passkey', make, field('Your number as an administrator', h('input', { name: 'number', type: 'number', min: 1, max: 2 ** 32 - 1, required: true })))),
-      card('2. Bring its certificate',
+      card(
+        '1. Make a passkey',
+        form(
+          'Make a passkey',
+          make,
+          field(
+            'Your number as an administrator',
+            h('input', { name: 'number', type: 'number', min: 1, max: 2 ** 32 - 1, required: true }),
+          ),
+        ),
+      ),
+      card(
+        '2. Bring its certificate',
         aside('Do this in each browser that you approve in.'),
-        dropZone('Drop the certificate here, or choose its file', file => takeCertificate(file).finally(list.refresh)))),
+        dropZone('Drop the certificate here, or choose its file', file => takeCertificate(file).finally(list.refresh)),
+      ),
+    ),
     list,
   ];
 }

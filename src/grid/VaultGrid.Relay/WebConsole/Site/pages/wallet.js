@@ -1,49 +1,110 @@
-import { all, get } from '../api.js';
-import { timeline } from '../charts.js';
-import { aside, badge, capital, card, code, columns, failure, hash, heading, link, pager, table, time, unverified } from '../parts.js';
+// The accounts with their balances, and one account with its payments and deposits.
+import { get } from '../api.js';
+import { command } from '../ui/copy.js';
+import { h } from '../ui/dom.js';
+import {
+  aside,
+  badge,
+  card,
+  empty,
+  heading,
+  link,
+  linkButton,
+  notice,
+  pager,
+  spread,
+  stack,
+  tabs,
+  unverified,
+} from '../ui/layout.js';
+import { later } from '../ui/live.js';
+import { address, said, sentence } from '../ui/text.js';
+import {
+  accountOf,
+  accountPath,
+  balancesOf,
+  canPayFrom,
+  chainNames,
+  listAccounts,
+  watchOf,
+  withBalances,
+} from '../wallet/accounts.js';
+import { balanceTiles } from '../wallet/balances.js';
+import { depositTable, watcherState } from '../wallet/deposits.js';
+import { paymentTable } from '../wallet/payments.js';
 
-const list = async () => [
-  heading('Wallet', 'Accounts, their balances and their payments.'),
-  card('Accounts', table('Accounts', await all('/v1/wallet/accounts'), {
-    Account: account => [link(`wallet/${account.name}`, account.name), account.alarm && aside(`Alarm: ${account.alarm}`)],
-    Chain: account => account.chain,
-    Address: account => [code(account.address), unverified(`wallet show ${account.name}`)],
-    Key: account => account.keyId ?? 'the user’s own',
-    Payments: account => account.payments,
-  }, 'No accounts yet. ‘vaultgrid wallet open’ opens one.')),
-];
+const BALANCES_EVERY_MS = 15_000;
+const ROWS = 25;
 
-function what(payment) {
-  const amount = `${payment.amount} ${payment.asset}`;
-  return [payment.requestId ? link(`request/${payment.requestId}`, amount) : amount, aside(code(payment.id)), aside(`“${payment.purpose}”`)];
+const about = (account, chainName) =>
+  `On ${chainName(account.chain)} (${account.chain}), ${account.keyId ? `with key ${account.keyId}` : 'with its owner’s own key'}`;
+const payButton = (account, rights, kind) =>
+  canPayFrom(account, rights) && linkButton(`pay/${account.name}`, 'Pay', kind);
+const ownAddress = account => h('div', {}, address(account.address), unverified(`wallet show ${account.name}`));
+
+function accountCard(account, chainName, rights) {
+  const name = h(
+    'h2',
+    {},
+    link(`wallet/${account.name}`, said(account.name)),
+    ' ',
+    account.alarm && badge('alarm', 'bad'),
+  );
+  const top = spread(h('div', {}, name, aside(about(account, chainName))), payButton(account, rights));
+  return h('section', { class: 'card' }, top, balanceTiles(account.balances), ownAddress(account));
 }
 
-async function one(name, query, live) {
-  const path = `/v1/wallet/accounts/${name}`;
-  const account = await get(path);
-
-  // Payments are shown while the chain's nodes are down, too.
-  const ask = () => Promise.all([
-    get(`${path}/balances`).catch(({ code, message }) => ({ code, message })),
-    get(`${path}/payments`, { after: query.get('after') }),
-  ]);
-  const draw = ([balances, payments]) => [
-    columns(
-      card('Payments over time', timeline('Payments', payments.items.map(({ ordered, state }) => ({ at: ordered, state })))),
-      card('Balances', balances.code ? failure(balances) : table('Balances', balances.items, {
-        Asset: balance => balance.asset,
-        Balance: balance => [balance.amount, balance.problem && aside(capital(balance.problem))],
-        Available: balance => balance.available,
-      }))),
-    card('Payments', table('Payments', payments.items, {
-      Payment: what,
-      To: payment => [code(payment.to), aside(payment.payee)],
-      State: payment => [badge(payment.state), payment.detail && aside(capital(payment.detail))],
-      Transaction: payment => hash(payment.hash),
-      Ordered: payment => time(payment.ordered),
-    }, 'No payments yet. ‘vaultgrid wallet send’ orders one.'), pager(`wallet/${name}`, query, payments.next)),
+async function list({ query, rights, live }) {
+  const chainName = await chainNames();
+  const ask = async () => withBalances(await listAccounts(query.get('after')));
+  const draw = page => [
+    page.items.map(account => accountCard(account, chainName, rights)),
+    page.items.length === 0 && empty('No accounts yet. ‘vaultgrid wallet open’ opens one.'),
+    pager('wallet', query, page.next, ['First', 'More accounts']),
   ];
-  return [heading(account.name, code(account.address), ` on ${account.chain}`), unverified(`wallet show ${account.name}`), await live(ask, draw, 10_000)];
+  return [heading('Wallet', 'Accounts and what they hold.'), later(live(ask, draw, BALANCES_EVERY_MS))];
 }
 
-export default ({ args: [name], query, live }) => name ? one(name, query, live) : list();
+function payments(account, { query, live }) {
+  const ask = () => get(`${accountPath(account.name)}/payments`, { after: query.get('after'), limit: ROWS });
+  return live(ask, page =>
+    card('Payments', paymentTable(page.items), pager(`wallet/${account.name}`, query, page.next)),
+  );
+}
+
+function deposits(account, { query, live }) {
+  const page = () => get(`${accountPath(account.name)}/deposits`, { after: query.get('after'), limit: ROWS });
+  const draw = ([watch, { items, next }]) =>
+    card(
+      'Deposits',
+      watcherState(watch),
+      watch.isWatched && depositTable(items),
+      pager(`wallet/${account.name}/deposits`, query, next),
+    );
+  return live(() => Promise.all([watchOf(account), page()]), draw);
+}
+
+const alarm = account =>
+  stack(notice('bad', sentence(account.alarm)), command(`vaultgrid wallet repair ${account.name}`));
+
+async function one(visit) {
+  const [name, tab] = visit.args;
+  const showsDeposits = tab === 'deposits';
+  const [account, chainName] = await Promise.all([accountOf(name), chainNames()]);
+  return [
+    spread(heading(said(name), about(account, chainName)), payButton(account, visit.rights, 'primary')),
+    account.alarm && alarm(account),
+    card(
+      'Balances',
+      later(visit.live(() => balancesOf(account), balanceTiles, BALANCES_EVERY_MS)),
+      ownAddress(account),
+    ),
+    tabs('History', [
+      ['Payments', `wallet/${name}`, !showsDeposits],
+      ['Deposits', `wallet/${name}/deposits`, showsDeposits],
+    ]),
+    await (showsDeposits ? deposits : payments)(account, visit),
+  ];
+}
+
+export default visit => (visit.args.length > 0 ? one(visit) : list(visit));

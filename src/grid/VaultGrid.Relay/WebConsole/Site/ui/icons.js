@@ -11,7 +11,13 @@ const shapes = {
   log: 'M5 3h14v18H5zM9 8h6M9 12h6M9 16h3',
   shield: 'M12 3l8 3v6c0 4-3 7-8 9-5-2-8-5-8-9V6zM12 9v5',
   copy: 'M9 9h11v11H9zM5 15H4V4h11v1',
+  cross: 'M6 6l12 12M18 6L6 18',
+  clock: 'M21 12a9 9 0 1 1-18 0 9 9 0 0 1 18 0M12 7v5l3 2',
+  alert: 'M12 4l9 16H3zM12 10v4M12 17v.1',
+  pause: 'M21 12a9 9 0 1 1-18 0 9 9 0 0 1 18 0M10 9v6M14 9v6',
+  pen: 'M4 20l1-5L16 4l4 4L9 19zM13 7l4 4',
   tick: 'M5 13l4 4L19 7',
 };
 
-export const icon = name => svg('svg', { class: 'icon', viewBox: '0 0 24 24', 'aria-hidden': 'true' }, svg('path', { d: shapes[name] }));
+export const icon = name =>
+  svg('svg', { class: 'icon', viewBox: '0 0 24 24', 'aria-hidden': 'true' }, svg('path', { d: shapes[name] }));

@@ -1,0 +1,94 @@
+// Payments that don't get on, and deposits that aren't seen.
+import { orProblem } from '../api.js';
+import { badge } from '../ui/layout.js';
+import { count, said, sentence } from '../ui/text.js';
+import { HOUR, msUntil, relative } from '../ui/time.js';
+import { listAccounts, openPaymentsOf, watchOf } from '../wallet/accounts.js';
+import { inShort, paymentPage } from '../wallet/payments.js';
+
+const ACCOUNTS_LOOKED_AT = 100;
+const PAYMENTS_SHOWN = 5;
+const SLOW_MS = HOUR;
+
+// What a signed payment says when nothing is wrong with it.
+const ON_ITS_WAY = ['waits to be sent', 'waits for a block'];
+
+async function lookAt(account) {
+  const [watch, payments] = await Promise.all([watchOf(account), openPaymentsOf(account)]);
+  return { watch, payments };
+}
+
+export async function askAccounts() {
+  const page = await listAccounts(undefined, ACCOUNTS_LOOKED_AT);
+  const accounts = [];
+
+  // One after the other, so that a desk with many accounts stays within a caller's limits at the relay.
+  for (const account of page.items) accounts.push({ payments: [], ...account, ...(await orProblem(lookAt(account))) });
+  return { accounts, hasMore: Boolean(page.next) };
+}
+
+function troubleOf(payment) {
+  if (payment.state === 'unknown') return ['bad', 'may have been paid'];
+  if (payment.state === 'unsigned') return null;
+  if (payment.blockedBy) return ['warn', 'blocked'];
+  if (payment.detail && !ON_ITS_WAY.includes(payment.detail)) return ['warn', 'held up'];
+  return -msUntil(payment.changed) > SLOW_MS && ['warn', ['sent ', relative(payment.changed)]];
+}
+
+function paymentNeed(payment) {
+  const [tone, words] = troubleOf(payment);
+  const about = [said(payment.account), ': ', sentence(payment.detail ?? 'in no block yet'), '.'];
+  return {
+    tone,
+    icon: 'pause',
+    path: paymentPage(payment),
+    title: inShort(payment),
+    about,
+    badges: badge(words, tone),
+  };
+}
+
+function accountNeeds({ name, alarm, problem, payments }) {
+  const troubled = payments.filter(troubleOf).sort((one, other) => Date.parse(one.ordered) - Date.parse(other.ordered));
+  const others = troubled.length - PAYMENTS_SHOWN;
+  const need = (tone, title, about) => ({ tone, icon: 'alert', path: `wallet/${name}`, title, about: sentence(about) });
+  return [
+    alarm && need('bad', ['The chain has lost a final payment of ', said(name)], alarm),
+    problem && need('warn', ['Nothing is known of ', said(name), ' now'], problem.message),
+    ...troubled.slice(0, PAYMENTS_SHOWN).map(paymentNeed),
+    others > 0 && need('warn', [`${count(others, 'more payment')} held up in `, said(name)]),
+  ];
+}
+
+function watcherNeed(watch) {
+  const tone = watch.alarm ? 'bad' : 'warn';
+  return {
+    tone,
+    icon: 'alert',
+    path: `wallet/${watch.account}/deposits`,
+    title: `The watcher of ${watch.chain} has stopped`,
+    about: sentence(watch.alarm ?? watch.problem),
+    badges: badge('no deposits are credited', tone),
+  };
+}
+
+export function walletNeeds({ accounts, hasMore }) {
+  // One watcher serves all accounts of a chain.
+  const stopped = accounts
+    .map(account => account.watch)
+    .filter(watch => watch?.isWatched && (watch.alarm || watch.problem));
+  const watchers = new Map(stopped.map(watch => [watch.chain, watch]));
+  return [
+    ...[...watchers.values()].map(watcherNeed),
+    ...accounts.flatMap(accountNeeds),
+    hasMore && {
+      tone: 'busy',
+      icon: 'wallet',
+      path: 'wallet',
+      title: `Only the first ${ACCOUNTS_LOOKED_AT} accounts were looked at`,
+    },
+  ];
+}
+
+export const blockedPayments = ({ accounts }) =>
+  accounts.flatMap(account => account.payments).filter(payment => payment.blockedBy);

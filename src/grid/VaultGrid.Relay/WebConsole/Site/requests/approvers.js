@@ -1,0 +1,52 @@
+// Who has approved, who has rejected, and who is still awaited.
+import { h } from '../ui/dom.js';
+import { icon } from '../ui/icons.js';
+import { aside, card } from '../ui/layout.js';
+import { count, quoted, said, who } from '../ui/text.js';
+
+const MARKS = { approved: ['good', 'tick'], rejected: ['bad', 'cross'], 'not yet': ['plain', 'clock'] };
+
+/** An administrator's name in the request's policy, always beside their number. */
+export function nameOf(identity, { policy }) {
+  const name = policy?.names?.find(line => line.startsWith(`${identity} `))?.slice(identity.length + 1);
+  return name ? `${name} (${who(identity)})` : who(identity);
+}
+
+function person(name, answer, reason) {
+  const [tone, shape] = MARKS[answer];
+  return h(
+    'li',
+    { class: tone },
+    icon(shape),
+    h('p', {}, said(name), ' ', h('span', { class: 'answer' }, answer)),
+    reason && aside(quoted(reason)),
+  );
+}
+
+function missing(progress) {
+  if (!progress) return aside('The policy of this request is not at hand, so it is unknown how many it takes.');
+  return h(
+    'p',
+    { class: 'tally' },
+    progress.missing === 0 ? 'No more needed' : `${count(progress.missing, 'more approval')} needed`,
+  );
+}
+
+export function approvers(status, reading) {
+  const isOpen = status.state === 'open';
+  const rejections = status.rejections ?? [];
+  const hasRejected = admin => rejections.some(({ by }) => by === admin.identity);
+  const awaited = isOpen ? (reading.approvals?.waiting ?? []).filter(admin => !hasRejected(admin)) : [];
+  const people = [
+    ...rejections.map(({ by, reason }) => person(nameOf(by, reading), 'rejected', reason)),
+    ...status.approvers.map(identity => person(nameOf(identity, reading), 'approved')),
+    ...awaited.map(admin => person(admin.label, 'not yet')),
+  ];
+  return card(
+    'Approvals',
+    isOpen && missing(reading.approvals),
+    people.length > 0 ? h('ul', { class: 'people' }, people) : aside('Nobody has approved it.'),
+    isOpen && rejections.length > 0 && aside('It stays open until so many have rejected it that no quorum remains.'),
+    aside('That is how it stands, says the grid. Enclaves count for themselves.'),
+  );
+}

@@ -1,0 +1,43 @@
+// Requests in lists.
+import { exact } from '../ui/amounts.js';
+import { aside, badge, link, row } from '../ui/layout.js';
+import { table } from '../ui/table.js';
+import { address, capital, count, quoted, said, sentence, who } from '../ui/text.js';
+import { time } from '../ui/time.js';
+import { stateOf } from './readings.js';
+
+export function headline({ action, reading }) {
+  if (!reading) return capital(action.replaceAll('-', ' '));
+  const { pays } = reading;
+  if (!pays) return sentence(reading.headline);
+  return ['Pay ', exact(pays.value, pays.asset), ' to ', pays.name ? said(pays.name) : address(pays.address)];
+}
+
+export function approvalsInShort({ state, approvals, reading }) {
+  const progress = state === 'open' && reading?.approvals;
+  if (!progress) return count(approvals, 'approval');
+  const given = progress.approved.length;
+  return progress.missing === 0 ? 'Has its approvals' : `${given} of ${count(given + progress.missing, 'approval')}`;
+}
+
+export function warningBadge({ state, reading }) {
+  if (state !== 'open') return null;
+  if (!reading) return badge('not read', 'warn');
+  return reading.warnings.length > 0 && badge(count(reading.warnings.length, 'warning'), 'warn');
+}
+
+export const requestTable = requests =>
+  table(
+    'Requests',
+    requests,
+    {
+      Request: request => [
+        link(`request/${request.requestId}`, headline(request)),
+        request.reading?.purpose && aside(quoted(request.reading.purpose)),
+      ],
+      State: request => [row(badge(stateOf(request)), warningBadge(request)), aside(approvalsInShort(request))],
+      Cluster: request => request.clusters?.join(', ') ?? request.cluster,
+      Filed: request => [time(request.filed), aside(said(who(request.caller)))],
+    },
+    'No such requests here.',
+  );

@@ -1,0 +1,54 @@
+// What has become of a request, and of the payment that it was filed for.
+import { hash } from '../ui/copy.js';
+import { h } from '../ui/dom.js';
+import { badge, card, facts, failure, link, notice, row } from '../ui/layout.js';
+import { said, sentence } from '../ui/text.js';
+import { relative, time } from '../ui/time.js';
+import { paymentPage, progress } from '../wallet/payments.js';
+import { stateOf } from './readings.js';
+
+function refusal(status) {
+  if (!status.refusal || stateOf(status) === 'rejected') return null;
+  return status.state === 'open'
+    ? notice('busy', 'At the last attempt: ', sentence(status.refusal.detail))
+    : failure(status.refusal);
+}
+
+const clusterPart = part =>
+  h('p', {}, `${part.cluster}: `, said(part.refusal?.detail) ?? (part.node ? 'done' : 'not yet'));
+
+export function requestCard(status, reading) {
+  const isOpen = status.state === 'open';
+  const signers = status.message?.signers ?? status.signature?.participants;
+  const blamed = status.blamed ?? status.message?.blamed;
+  return card(
+    ['Request ', badge(stateOf(status))],
+    refusal(status),
+    facts({
+      Filed: time(status.filed),
+      Expires: isOpen && relative(reading.expires),
+      Ended: !isOpen && time(status.changed),
+      'Carried out by': status.node && `node ${status.node}`,
+      Clusters: status.parts?.map(clusterPart),
+      'Signed by': signers && `nodes ${signers.join(', ')}`,
+      'Who failed': blamed?.map(blame => `${blame.node} (${blame.why})`).join(', '),
+      Signature: hash((status.signature ?? status.message)?.signature),
+      Signed: hash(status.signature?.rawTransaction ?? status.signedBitcoin?.transaction),
+      Session: status.session && link(`sessions/session/${status.session}`, 'Who signed'),
+      Ceremony: status.ceremony && link(`sessions/ceremony/${status.ceremony}`, 'Who took part'),
+    }),
+  );
+}
+
+export function paymentCard(payment) {
+  if (payment.batch)
+    return card(
+      'Batch',
+      facts({ Account: link(`wallet/${payment.account}`, said(payment.account)), Id: said(payment.batch) }),
+    );
+  return card(
+    ['Payment ', badge(payment.state)],
+    progress(payment),
+    row(link(paymentPage(payment), 'Payment ', said(payment.id))),
+  );
+}

@@ -1,0 +1,52 @@
+// Requests in plain words, as the relay reads them from their bytes (RequestReading.cs).
+import { get } from '../api.js';
+import { jsonOf } from '../bytes.js';
+
+const READINGS_KEPT = 500;
+const EFFECTS = ['transfer', 'allowance', 'revocation', 'delegation', 'ownership', 'deployment', 'message', 'call'];
+const AMOUNT = /^(?<value>\S+) (?<asset>.+)$/;
+const PAYEE = /^(?:(?<name>[^()]+) \((?<named>\w+)\)|(?<bare>\w+)), (?<standing>.+)$/;
+
+const kept = new Map();
+
+export const isEffect = line => EFFECTS.includes(line.label);
+
+/** Amount and payee of a request that pays one payee and does nothing else. */
+function plainPayment(facts) {
+  const [first, second] = facts;
+  if (first?.label !== 'amount' || second?.label !== 'payee') return null;
+  const amount = AMOUNT.exec(first.value)?.groups;
+  const payee = PAYEE.exec(second.value)?.groups;
+  return (
+    amount && payee && { ...amount, name: payee.name, address: payee.named ?? payee.bare, standing: payee.standing }
+  );
+}
+
+async function ask(id) {
+  const reading = await get(`/console/api/requests/${id}`);
+  const pays = plainPayment(reading.facts);
+  return {
+    ...reading,
+    pays,
+    facts: pays ? reading.facts.slice(2) : reading.facts,
+    policy: reading.policy && jsonOf(reading.policy),
+  };
+}
+
+/** The reading of a request in this status. It costs the relay many calls, so it is asked again only when the status changes. */
+export async function read(status) {
+  const key = [status.requestId, status.hash, status.state, status.changed, status.approvers].join();
+  if (kept.size > READINGS_KEPT) kept.clear();
+  if (kept.has(key)) return kept.get(key);
+  const reading = await ask(status.requestId);
+  kept.set(key, reading);
+  return reading;
+}
+
+/** The requests of a listing, each with its `reading` where that can be had: one that fails must not hide the others. */
+export const withReadings = requests =>
+  Promise.all(requests.map(async status => ({ ...status, reading: await read(status).catch(() => null) })));
+
+/** A rejected request is one of the refused ones in the API. */
+export const stateOf = status =>
+  status.refusal?.code === 'request.rejected' && status.state === 'refused' ? 'rejected' : status.state;

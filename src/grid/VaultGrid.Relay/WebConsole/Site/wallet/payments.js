@@ -1,0 +1,53 @@
+// Payments, and where they stand.
+import { amount, exact } from '../ui/amounts.js';
+import { stages } from '../ui/charts.js';
+import { hash } from '../ui/copy.js';
+import { h } from '../ui/dom.js';
+import { aside, badge, facts, link } from '../ui/layout.js';
+import { right, table } from '../ui/table.js';
+import { address, quoted, said, sentence } from '../ui/text.js';
+import { time } from '../ui/time.js';
+
+const STAGES = { unsigned: 'Ordered', signed: 'Signed', sent: 'Sent', included: 'In a block', final: 'Final' };
+
+export const paymentPage = payment => `payment/${payment.account}/${payment.id}`;
+
+export const payeeOf = payment => [
+  payment.payee && h('strong', { class: 'payee' }, said(payment.payee)),
+  address(payment.to),
+];
+
+/** Such as "2 ETH to acme". */
+export const inShort = payment => [
+  exact(payment.amount, payment.asset),
+  ' to ',
+  payment.payee ? said(payment.payee) : address(payment.to),
+];
+
+export const paymentTable = payments =>
+  table(
+    'Payments',
+    payments,
+    {
+      Payment: payment => [
+        link(paymentPage(payment), said(payment.id)),
+        payment.purpose && aside(quoted(payment.purpose)),
+      ],
+      Amount: right(payment => amount(payment.amount, payment.asset)),
+      To: payeeOf,
+      State: payment => [badge(payment.state), payment.detail && aside(sentence(payment.detail))],
+      Ordered: payment => time(payment.ordered),
+    },
+    'No payments yet.',
+  );
+
+/** How far a payment has come on its chain. */
+export const progress = payment => [
+  payment.state in STAGES && stages(Object.values(STAGES), Object.keys(STAGES).indexOf(payment.state) + 1),
+  payment.detail && h('p', {}, sentence(payment.detail), '.'),
+  facts({
+    Transaction: hash(payment.hash),
+    Block: payment.block?.number.toLocaleString('en'),
+    'Fee paid': payment.fee && amount(payment.fee, payment.coin),
+  }),
+];
