@@ -27,6 +27,9 @@ public sealed class GrainVaultGrid : IVaultGrid
     /// <inheritdoc/>
     public IClusterDoors Doors => new GrainDoors(_grains);
 
+    /// <summary>The caller as rights know it; null for one inside the grid.</summary>
+    private WebhookOwner? Owner { get; init; }
+
     private IGridBridgeGrain Grid => _grains.GetGrain<IGridBridgeGrain>(IGridGrain.Key);
 
     /// <inheritdoc/>
@@ -41,6 +44,9 @@ public sealed class GrainVaultGrid : IVaultGrid
         ArgumentException.ThrowIfNullOrEmpty(caller);
         return new GrainVaultGrid(grains, caller);
     }
+
+    /// <summary>The same for a caller whose rights are checked.</summary>
+    internal static GrainVaultGrid For(IGrainFactory grains, string caller, WebhookOwner owner) => new(grains, caller) { Owner = owner };
 
     /// <inheritdoc/>
     public Task<Outcome<GridStatus>> GetGridAsync(CancellationToken cancellationToken) =>
@@ -106,11 +112,19 @@ public sealed class GrainVaultGrid : IVaultGrid
 
     /// <inheritdoc/>
     public Task<Outcome<RequestStatus>> SubmitAsync(RequestSubmission submission, CancellationToken cancellationToken) =>
-        WithRequestAsync(submission, (request, command) =>
-            request.Clusters is null
+        WithRequestAsync(submission, async (request, command) =>
+        {
+            var filing = request.Clusters is null
                 ? Cluster(request.Cluster).SubmitAsync(request.Id, command, cancellationToken)
-                : Grid.SubmitAsync(request.Id, command, cancellationToken)
-        );
+                : Grid.SubmitAsync(request.Id, command, cancellationToken);
+            var filed = await filing.ConfigureAwait(false);
+            if (submission.ExecuteWhenApproved is not true || filed.Value is not { State: RequestState.Open })
+                return filed;
+            return await _grains
+                .GetGrain<IApprovalRequestGrain>(request.Id.ToString())
+                .ExecuteWhenApprovedAsync(new ExecutionWish(Owner), cancellationToken)
+                .ConfigureAwait(false);
+        });
 
     /// <inheritdoc/>
     public Task<Outcome<RequestStatus>> ApproveAsync(RequestId request, RequestApproval approval, CancellationToken cancellationToken)
@@ -118,6 +132,20 @@ public sealed class GrainVaultGrid : IVaultGrid
         ArgumentNullException.ThrowIfNull(approval);
         return GrainDoor.AskAsync(() => Grid.ApproveAsync(request, Mapping.ToCommand(approval), cancellationToken), Mapping.ToStatus);
     }
+
+    /// <inheritdoc/>
+    public Task<Outcome<RequestStatus>> RejectAsync(RequestId request, RequestRejection rejection, CancellationToken cancellationToken)
+    {
+        ArgumentNullException.ThrowIfNull(rejection);
+        return GrainDoor.AskAsync(
+            () => Grid.RejectAsync(request, Mapping.ToCommand(rejection, _caller), cancellationToken),
+            Mapping.ToStatus
+        );
+    }
+
+    /// <summary>A request, if the administrator decides on it.</summary>
+    internal Task<Outcome<RequestStatus>> GetRequestForAdminAsync(RequestId request, string admin, CancellationToken cancellationToken) =>
+        GrainDoor.AskAsync(() => Grid.GetRequestForAdminAsync(request, admin, cancellationToken), Mapping.ToStatus);
 
     /// <inheritdoc/>
     public Task<Outcome<RequestStatus>> ExecuteAsync(RequestId request, CancellationToken cancellationToken) =>

@@ -55,7 +55,12 @@ internal sealed partial class GrainWallet(IGrainFactory grains, string caller) :
         CancellationToken cancellationToken
     ) =>
         GrainDoor.AskAsync(
-            () => Door.SubmitAsync(account, new SubmitSignature(payment, signature.Transaction), cancellationToken),
+            () =>
+                Door.SubmitAsync(
+                    account,
+                    new SubmitSignature(payment, signature.Transaction) { Call = signature.Call ?? default },
+                    cancellationToken
+                ),
             Mapping.ToStatus
         );
 

@@ -12,9 +12,11 @@ internal sealed class GridConnection : IDisposable
     {
         var options = configured.Value;
         var pins = string.IsNullOrEmpty(options.PinsFile) ? null : Opened(GridPins.Open(options.PinsFile));
-        Authorities = Opened(ClientFiles.OpenAuthorities(options, time.GetUtcNow()));
-        Identity = Opened(ClientFiles.OpenIdentity(options));
-        _client = Opened(VaultGridClient.Create(options.ForClient(), Identity, Authorities, time));
+        var hint = $"set {VaultGridOptions.Section}:{nameof(options.PassphraseFile)}";
+        Authorities = Opened(KnownAuthorities.FromFile(options.AuthoritiesFile!, time.GetUtcNow()));
+        Identity = Opened(new ClientFiles(options.CertificateFile!, options.KeyFile!, options.PassphraseFile, hint).Follow(time));
+        var reach = Opened(options.ForClient()) with { OnNotice = notice => Log.Notice(logger, notice) };
+        _client = Opened(VaultGridClient.Create(reach, Identity, Authorities, time));
 
         IOperationTransport transport = new LoggingTransport(_client.Transport, time, logger);
         Unverified = new VaultGridClient(transport);
@@ -35,6 +37,9 @@ internal sealed class GridConnection : IDisposable
 
     /// <summary>The grid's word, for those who verify it themselves.</summary>
     public IVaultGrid Unverified { get; }
+
+    /// <inheritdoc cref="VaultGridClient.RefreshAsync"/>
+    public Task RefreshAsync(CancellationToken cancellationToken) => _client.RefreshAsync(cancellationToken);
 
     public void Dispose()
     {

@@ -14,9 +14,18 @@ internal static partial class Log
     [LoggerMessage(EventId = 7004, Level = LogLevel.Warning, Message = "There are no pins: addresses are the grid's word")]
     public static partial void NoPins(ILogger logger);
 
-    [LoggerMessage(EventId = 7005, Level = LogLevel.Information, Message = "Took the renewed certificate, valid to {NotAfter:u}")]
-    public static partial void Renewed(ILogger logger, DateTimeOffset notAfter);
+    public static void Notice(ILogger logger, ClientNotice notice)
+    {
+        var sentence = char.ToUpperInvariant(notice.Text[0]) + notice.Text[1..];
+        if (notice.IsWarning)
+            Warning(logger, sentence);
+        else
+            Information(logger, sentence);
+    }
 
-    [LoggerMessage(EventId = 7006, Level = LogLevel.Warning, Message = "The {Subject} could not be refreshed: {Refusal}")]
-    public static partial void NotRefreshed(ILogger logger, string subject, Refusal refusal);
+    [LoggerMessage(EventId = 7005, Level = LogLevel.Information, Message = "{Notice}")]
+    private static partial void Information(ILogger logger, string notice);
+
+    [LoggerMessage(EventId = 7006, Level = LogLevel.Warning, Message = "{Notice}")]
+    private static partial void Warning(ILogger logger, string notice);
 }

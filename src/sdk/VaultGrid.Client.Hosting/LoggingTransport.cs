@@ -5,6 +5,8 @@ namespace VaultGrid.Client.Hosting;
 /// <summary>Logs each call with its time and its refusal, but no argument and no answer.</summary>
 internal sealed class LoggingTransport(IOperationTransport next, TimeProvider time, ILogger logger) : IOperationTransport
 {
+    public GridSites Sites => next.Sites;
+
     public async Task<Outcome<TAnswer>> SendAsync<TArguments, TAnswer>(
         Operation<TArguments, TAnswer> operation,
         TArguments arguments,

@@ -8,7 +8,7 @@ public sealed class VaultGridOptions
     /// <summary>The section of the configuration.</summary>
     public const string Section = "VaultGrid:Client";
 
-    /// <summary>The relay, <c>https://host:port</c>.</summary>
+    /// <summary>The relay, <c>https://host:port</c>; or those of several sites with commas between them, the home site first.</summary>
     /// <value><c>VAULTGRID_GRID</c>.</value>
     public string? Address { get; set; }
 
@@ -39,6 +39,9 @@ public sealed class VaultGridOptions
     /// <inheritdoc cref="VaultGridClientOptions.Timeout"/>
     public TimeSpan Timeout { get; set; } = TimeSpan.FromSeconds(40);
 
+    /// <inheritdoc cref="VaultGridClientOptions.SiteTimeout"/>
+    public TimeSpan SiteTimeout { get; set; } = TimeSpan.FromSeconds(5);
+
     /// <inheritdoc cref="VaultGridClientOptions.Retries"/>
     public int Retries { get; set; } = 3;
 
@@ -49,12 +52,17 @@ public sealed class VaultGridOptions
     /// <value>5 minutes; at most a day.</value>
     public TimeSpan RefreshEvery { get; set; } = TimeSpan.FromMinutes(5);
 
-    internal VaultGridClientOptions ForClient() =>
-        new()
-        {
-            Address = new Uri(Address!),
-            Timeout = Timeout,
-            Retries = Retries,
-            Connections = Connections,
-        };
+    internal Outcome<VaultGridClientOptions> ForClient() =>
+        VaultGridClientOptions
+            .Of(Address!)
+            .Then<VaultGridClientOptions>(sites =>
+                sites with
+                {
+                    Timeout = Timeout,
+                    SiteTimeout = SiteTimeout,
+                    Retries = Retries,
+                    Connections = Connections,
+                    RefreshEvery = RefreshEvery,
+                }
+            );
 }

@@ -48,8 +48,8 @@ internal sealed class VaultGridOptionsSetup(IConfiguration? configuration = null
 
     private static string? ClientFault(VaultGridOptions options)
     {
-        if (!Uri.TryCreate(options.Address, UriKind.Absolute, out _))
-            return $"{VaultGridOptions.Section}:{nameof(options.Address)} is https://host:port";
-        return options.ForClient().Check() is { } refusal ? $"{VaultGridOptions.Section}: {refusal.Detail}" : null;
+        if (!options.ForClient().Is(out var client, out var unfit))
+            return $"{VaultGridOptions.Section}:{nameof(options.Address)}: {unfit.Detail}";
+        return client.Check() is { } refusal ? $"{VaultGridOptions.Section}: {refusal.Detail}" : null;
     }
 }

@@ -6,6 +6,8 @@ namespace VaultGrid.Client.Hosting;
 /// <summary>Verifies each address at which the wallet says it is paid, so that no program can forget to.</summary>
 internal sealed class VerifyingTransport(IOperationTransport next, GridVerifier verifier, ILogger logger) : IOperationTransport
 {
+    public GridSites Sites => next.Sites;
+
     public async Task<Outcome<TAnswer>> SendAsync<TArguments, TAnswer>(
         Operation<TArguments, TAnswer> operation,
         TArguments arguments,

@@ -78,6 +78,9 @@ public sealed class InMemoryGrid
     /// <summary>Administrators approve the request of a payment or a batch. It is signed, and sent once those before it are.</summary>
     public void Approve(RequestId request) => Change(wallet => wallet.Approve(request));
 
+    /// <summary>Rejects the request of a payment or a batch as <c>admin/1</c>. What is unsigned of it is dropped.</summary>
+    public void Reject(RequestId request, string reason) => Change(wallet => wallet.Reject(request, reason));
+
     /// <summary>A payment that is in no block yet will end as <c>reverted</c>.</summary>
     public void Revert(string account, string payment) =>
         Change(wallet => wallet.Find(account).Then(found => found.Payments.Revert(payment)));

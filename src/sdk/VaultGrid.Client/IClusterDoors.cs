@@ -7,12 +7,12 @@ namespace VaultGrid.Client;
 /// </summary>
 public interface IClusterDoors
 {
-    /// <summary>A key by the hash of its birth record; <c>key.unknown</c>.</summary>
+    /// <summary>A key by the hash of its creation record; <c>key.unknown</c>.</summary>
     Task<Outcome<KeyStatus>> FindKeyAsync(ClusterId cluster, Hash256 key, CancellationToken cancellationToken);
 
     /// <summary>The nodes that may serve with a key, in the order in which the cluster would have them serve.</summary>
     /// <param name="cluster">The cluster.</param>
-    /// <param name="key">The hash of the key's birth record.</param>
+    /// <param name="key">The hash of the key's creation record.</param>
     /// <param name="fresh">Whether every node is asked now.</param>
     /// <param name="cancellationToken">Gives up waiting.</param>
     Task<Outcome<ServingNodes>> GetHoldersAsync(ClusterId cluster, Hash256 key, bool fresh, CancellationToken cancellationToken);

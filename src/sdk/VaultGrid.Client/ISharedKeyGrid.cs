@@ -6,7 +6,7 @@ namespace VaultGrid.Client;
 /// Creation, refresh ahead of time, resharing, deletion and restoring are requests, filed and approved as all others are.
 /// </summary>
 /// <remarks>
-/// Whoever answers is believed nothing: holders check calls and approvals themselves, versions carry a quorum of D keys' signatures,
+/// Whoever answers is believed nothing: holders check calls and approvals themselves, versions carry a quorum of device keys' signatures,
 /// signatures verify under the public key, and evaluations are sealed to the caller and carry proofs. VaultGrid.Client.Secrets checks all
 /// of it.
 /// </remarks>
@@ -15,7 +15,7 @@ public interface ISharedKeyGrid
     /// <summary>Keys by page, in order of name.</summary>
     Task<Outcome<Page<SharedKeyStatus>>> ListAsync(SharedKeyQuery query, CancellationToken cancellationToken);
 
-    /// <summary>One key by the hash of its birth record, its holders asked now.</summary>
+    /// <summary>One key by the hash of its creation record, its holders asked now.</summary>
     Task<Outcome<SharedKeyStatus>> GetAsync(Hash256 key, CancellationToken cancellationToken);
 
     /// <summary>What proves a key and its version in force to whoever believes no silo.</summary>

@@ -73,7 +73,7 @@ public interface ITrustGrid
     /// <summary>Domains by page, in the order in which they came: of a chain, of an owner, or behind the newest Trust.</summary>
     Task<Outcome<Page<DomainStatus>>> ListDomainsAsync(DomainQuery query, CancellationToken cancellationToken);
 
-    /// <summary>A node's session key, signed by its D key: secrets in calls are sealed to it.</summary>
+    /// <summary>A node's session key, signed by its device key: secrets in calls are sealed to it.</summary>
     Task<Outcome<SessionKeyStatus>> GetSessionKeyAsync(NodeId node, CancellationToken cancellationToken);
 
     /// <summary>

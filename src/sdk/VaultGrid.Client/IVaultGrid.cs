@@ -15,7 +15,7 @@ public interface IVaultGrid
 
     /// <summary>Who may see and do what; <c>resource.unknown</c> through a door that enforces no rights.</summary>
     Task<Outcome<RightsStatus>> GetRightsAsync(CancellationToken cancellationToken) =>
-        Task.FromResult<Outcome<RightsStatus>>(new Refusal(RefusalCode.ResourceUnknown, "this door enforces no rights"));
+        Task.FromResult<Outcome<RightsStatus>>(new Refusal(RefusalCode.ResourceUnknown, "this grid enforces no rights"));
 
     /// <summary>One cluster: its nodes and keys in short.</summary>
     Task<Outcome<ClusterStatus>> GetClusterAsync(ClusterId cluster, CancellationToken cancellationToken);
@@ -23,7 +23,7 @@ public interface IVaultGrid
     /// <summary>One node, asked now.</summary>
     Task<Outcome<NodeStatus>> GetNodeAsync(NodeId node, CancellationToken cancellationToken);
 
-    /// <summary>Gives a fresh node its identity and pins; it answers a certificate request for its own new D key.</summary>
+    /// <summary>Gives a fresh node its identity and pins; it answers a certificate request for its own new device key.</summary>
     Task<Outcome<CertificateRequest>> ProvisionNodeAsync(NodeId node, NodeProvisioning provisioning, CancellationToken cancellationToken);
 
     /// <summary>Installs or renews a node's device certificate.</summary>
@@ -45,6 +45,15 @@ public interface IVaultGrid
 
     /// <summary>Adds an approval to a filed request.</summary>
     Task<Outcome<RequestStatus>> ApproveAsync(RequestId request, RequestApproval approval, CancellationToken cancellationToken);
+
+    /// <summary>
+    /// Adds a rejection. One closes a request to sign; any other takes so many that no quorum remains. The answer's
+    /// <see cref="RequestStatus.Behind"/> lists the nodes that haven't stored it. Safe to repeat.
+    /// </summary>
+    Task<Outcome<RequestStatus>> RejectAsync(RequestId request, RequestRejection rejection, CancellationToken cancellationToken) =>
+        Task.FromResult<Outcome<RequestStatus>>(
+            new Refusal(RefusalCode.InputUnsupported, "this implementation of IVaultGrid takes no rejections")
+        );
 
     /// <summary>Has an approved request carried out by an enclave. Idempotent: once done, it answers what came of it.</summary>
     Task<Outcome<RequestStatus>> ExecuteAsync(RequestId request, CancellationToken cancellationToken);
@@ -76,7 +85,7 @@ public interface IVaultGrid
 
     /// <summary>Accounts on chains, and their payments. Every door of this SDK has them.</summary>
     /// <exception cref="NotSupportedException">The door is somebody else's, written before there was a wallet.</exception>
-    IWallet Wallet => throw new NotSupportedException("This door has no wallet.");
+    IWallet Wallet => throw new NotSupportedException("This grid has no wallet.");
 
     /// <summary>The feed of events.</summary>
     IEventFeed Events => throw new NotSupportedException("This implementation of IVaultGrid has no events.");
@@ -105,7 +114,7 @@ public interface IVaultGrid
 
     /// <inheritdoc cref="IDeviceRegistrar.RegisterDeviceAsync"/>
     Task<Outcome<DeviceRegistrationStatus>> RegisterDeviceAsync(DeviceRegistration registration, CancellationToken cancellationToken) =>
-        Task.FromResult<Outcome<DeviceRegistrationStatus>>(new Refusal(RefusalCode.ResourceUnknown, "this door has no key manager"));
+        Task.FromResult<Outcome<DeviceRegistrationStatus>>(new Refusal(RefusalCode.ResourceUnknown, "this grid has no key manager"));
 
     /// <summary>Begins an audit of a cluster's keys, or joins the one under way; it goes on by itself.</summary>
     Task<Outcome<KeyAuditStatus>> StartKeyAuditAsync(ClusterId cluster, KeyAuditOrder order, CancellationToken cancellationToken);

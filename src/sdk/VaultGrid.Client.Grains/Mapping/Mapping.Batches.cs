@@ -15,7 +15,10 @@ internal static partial class Mapping
             order.Expires,
             order.Unlisted is true,
             order.RaiseFees is true
-        );
+        )
+        {
+            FillGaps = order.FillGaps is true,
+        };
 
     public static BatchStatus ToStatus(BatchReport report)
     {

@@ -36,6 +36,7 @@ internal static partial class Mapping
 
     // The rights check adds the state of the rights.
     [MapperIgnoreTarget(nameof(GridStatus.Rights))]
+    [MapProperty(nameof(GridReport.Sites), nameof(GridStatus.Sites), Use = nameof(SitesOrNull))]
     private static partial GridStatus ToStatus(GridReport report, string engine, string version);
 
     [MapProperty(nameof(ClusterReport.Deleted), nameof(ClusterStatus.DeletedKeys), Use = nameof(KeysOrNull))]
@@ -44,6 +45,11 @@ internal static partial class Mapping
 
     [MapperIgnoreSource(nameof(NodeSynchronisation.Lacks))]
     private static partial NodeSync ToStatus(NodeSynchronisation node);
+
+    private static partial SiteStatus ToStatus(SiteReport site);
+
+    private static IReadOnlyList<SiteStatus>? SitesOrNull(ImmutableArray<SiteReport> sites) =>
+        sites.IsDefaultOrEmpty ? null : [.. sites.Select(ToStatus)];
 
     private static IReadOnlyList<KeyId>? KeysOrNull(ImmutableArray<KeyId> keys) => keys.IsDefaultOrEmpty ? null : [.. keys];
 }

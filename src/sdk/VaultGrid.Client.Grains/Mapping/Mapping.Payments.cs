@@ -30,7 +30,13 @@ internal static partial class Mapping
             hash: payment.Receipt?.Hash ?? payment.LastSigned()?.Hash,
             block: payment.Receipt is { } receipt ? BlockOf(receipt) : null,
             transactions: [.. payment.Versions.Select(version => TransactionOf(version, payment.Coin))],
+            blockedBy: payment is { State: PaymentState.AwaitsNode, BlockedBy: { } by }
+                ? new((long)by.Nonce, by.Payment, by.RequestId)
+                : null,
+            gaps: payment is { State: PaymentState.AwaitsSignature, OfferedGaps: { } offered } ? GapsOf(offered, payment.Coin) : null,
+            fillsGap: payment.Order is null ? true : null,
             idIsFree: payment.FreesId ? true : null,
+            rejected: payment.IsRejected ? true : null,
             lostEnds: payment.LostEnds.IsEmpty ? null : [.. payment.LostEnds.Select(lost => LostEndOf(lost, payment.Coin))]
         );
 
@@ -54,7 +60,11 @@ internal static partial class Mapping
         string? hash,
         PaymentBlock? block,
         IReadOnlyList<PaymentTransaction> transactions,
+        PaymentBlockage? blockedBy,
+        PaymentGaps? gaps,
+        bool? fillsGap,
         bool? idIsFree,
+        bool? rejected,
         IReadOnlyList<LostPaymentEnd>? lostEnds
     );
 
@@ -82,6 +92,9 @@ internal static partial class Mapping
                     _ => null,
                 },
         };
+
+    private static PaymentGaps GapsOf(OfferedGaps gaps, AssetUnit coin) =>
+        new([.. gaps.Nonces.Select(nonce => (long)nonce)], Whole(gaps.Fee, coin), gaps.Until);
 
     private static PaymentBlock BlockOf(PaymentReceipt receipt) => new((long)receipt.BlockNumber, receipt.BlockHash);
 

@@ -4,6 +4,14 @@ internal static partial class Mapping
 {
     public static partial GivenApproval ToCommand(RequestApproval approval);
 
+    public static RejectRequest ToCommand(RequestRejection rejection, string caller) =>
+        new(
+            rejection.Certificate,
+            rejection.Signature,
+            rejection.Reason,
+            rejection.Request is { } request ? new SubmitRequest(request, rejection.Document ?? default, caller) : null
+        );
+
     [MapValue(nameof(PerformApproved.First), null)]
     public static partial PerformApproved ToCommand(ApprovedSubmission submission);
 
@@ -15,8 +23,14 @@ internal static partial class Mapping
     [MapProperty(nameof(RequestReport.Behind), nameof(RequestStatus.Behind), Use = nameof(NodesOrNull))]
     [MapProperty(nameof(RequestReport.Signatures), nameof(RequestStatus.Signatures), Use = nameof(SignaturesOrNull))]
     [MapProperty(nameof(RequestReport.Blamed), nameof(RequestStatus.Blamed), Use = nameof(BlamesOrNull))]
-    [MapperIgnoreSource(nameof(RequestReport.Customers))]
+    [MapProperty(nameof(RequestReport.ExecutesWhenApproved), nameof(RequestStatus.ExecutesWhenApproved), Use = nameof(TrueOrNull))]
+    [MapProperty(nameof(RequestReport.Rejections), nameof(RequestStatus.Rejections), Use = nameof(RejectionsOrNull))]
+    [MapperIgnoreTarget(nameof(RequestStatus.InForce))]
+    [MapperIgnoreTarget(nameof(RequestStatus.Payer))]
+    [MapperIgnoreSource(nameof(RequestReport.Customers)), MapperIgnoreSource(nameof(RequestReport.Executor))]
     public static partial RequestStatus ToStatus(RequestReport report);
+
+    private static bool? TrueOrNull(bool flag) => flag ? true : null;
 
     [MapProperty(nameof(HistoryPage.Requests), nameof(Page<>.Items))]
     public static partial Page<RequestStatus> ToPage(HistoryPage page);
@@ -57,4 +71,7 @@ internal static partial class Mapping
 
     private static IReadOnlyList<PartSignatureStatus>? SignaturesOrNull(ImmutableArray<PartSignatureReport> signatures) =>
         signatures.IsDefaultOrEmpty ? null : [.. signatures.Select(ToStatus)];
+
+    private static IReadOnlyList<RejectionStatus>? RejectionsOrNull(ImmutableArray<RejectionReport>? rejections) =>
+        rejections is { } all ? [.. all.Select(rejection => new RejectionStatus(rejection.By, rejection.Reason, rejection.Time))] : null;
 }

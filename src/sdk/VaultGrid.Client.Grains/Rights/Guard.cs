@@ -8,6 +8,7 @@ internal sealed class Guard(
     IGrainFactory grains,
     RightsView view,
     KeyRegister keys,
+    SiteRegister sites,
     IDeviceRegistrar? devices,
     CertificateIdentity caller,
     CertificateIdentity? relay,
@@ -15,7 +16,7 @@ internal sealed class Guard(
     string name
 ) : IOperationTransport
 {
-    private readonly GrainVaultGrid _grid = GrainVaultGrid.For(grains, name);
+    private readonly GrainVaultGrid _grid = GrainVaultGrid.For(grains, name, new WebhookOwner(caller.Uri, relay?.Uri, hops));
 
     public IGrainFactory Grains => grains;
 
@@ -30,6 +31,26 @@ internal sealed class Guard(
         where TAnswer : notnull
     {
         var needs = operation.Needs(arguments);
+        if (needs is not Requirement.Public && (caller.Role == CertificateRole.Relay || relay is not null))
+        {
+            if (!(await sites.ListAsync(cancellationToken).ConfigureAwait(false)).Is(out var others, out var unlisted))
+                return unlisted;
+            if (SiteRegister.Find(others, relay) is { } forwarding)
+                return new Refusal(RefusalCode.CallerRefused, $"the relay of site '{forwarding.Name}' may not call for anybody else");
+            // Only the last relay is known, and one before it may be a site's.
+            if (hops > 1 && !others.Sites.IsEmpty)
+                return new Refusal(RefusalCode.CallerRefused, $"a grid with other sites takes calls through one relay, not through {hops}");
+            if (SiteRegister.Find(others, caller) is { } site)
+                return await new SiteRules(site, sites.Bridge, _grid, cancellationToken)
+                    .SendAsync(operation, arguments)
+                    .ConfigureAwait(false);
+            if (arguments is ValueTuple<NodeId, SessionCall>(_, var session) && SiteRules.CheckUnnamed(session) is { } unnamed)
+                return unnamed;
+        }
+
+        if (caller.Role == CertificateRole.Admin)
+            return await new AdminRules(_grid, caller, cancellationToken).SendAsync(operation, arguments).ConfigureAwait(false);
+
         if (needs is Requirement.Public)
             return await operation.Call(_grid, arguments, cancellationToken).ConfigureAwait(false);
 
@@ -57,7 +78,10 @@ internal sealed class Guard(
         }
 
         var answer = rule is null ? operation.Call(_grid, arguments, cancellationToken) : rule(call, arguments);
-        return await answer.ConfigureAwait(false);
+        var outcome = await answer.ConfigureAwait(false);
+        return outcome.Refusal is { } why && access.SeesAll
+            ? await sites.NameSiteAsync(why, cancellationToken).ConfigureAwait(false)
+            : outcome;
     }
 
     private async Task<Refusal?> FoundIfClosedAsync(CancellationToken cancellationToken)

@@ -20,7 +20,7 @@ internal static class RequirementCheck
             OnFiledRequest(var right, var id) => FiledRequestAsync(call, right, id),
             OnAccount(var right, var account) => AccountCheck.RefusalAsync(call, right, account),
             AsRelay(var right, var cluster) when call.Caller.Role == CertificateRole.Relay => RefusalAsync(call, On(right, cluster)),
-            AsRelay(var right, _) => new(rights.Lacks(right, "the doors of other grids' relays")),
+            AsRelay(var right, _) => new(rights.Lacks(right, "the routes for other grids' relays")),
             SeeInto(var cluster) => rights.SeesInto(cluster) ? default : RefusalAsync(call, On(Right.See, cluster)),
             SeeNodes(var cluster) => access.SeesNodes(cluster) ? default : RefusalAsync(call, On(Right.See, cluster)),
             SeeAnything(var subject) => new(access.SeesAll || rights.Clusters.Any() ? null : rights.Lacks(Right.See, subject)),

@@ -9,6 +9,7 @@ public sealed class RightsGate(IGrainFactory grains, TimeProvider time)
 {
     private readonly RightsView _rights = new(grains, time);
     private readonly KeyRegister _keys = new(grains, time);
+    private readonly SiteRegister _sites = new(grains, time);
 
     /// <summary>The key manager of DPK, where there is one.</summary>
     public IDeviceRegistrar? Devices { get; init; }
@@ -19,5 +20,23 @@ public sealed class RightsGate(IGrainFactory grains, TimeProvider time)
     /// <param name="hops">How many relays the call has passed.</param>
     /// <param name="name">What the request history calls the two.</param>
     public IVaultGrid For(CertificateIdentity caller, CertificateIdentity? relay, int hops, string name) =>
-        new VaultGridClient(new Guard(grains, _rights, _keys, Devices, caller, relay, hops, name));
+        new VaultGridClient(new Guard(grains, _rights, _keys, _sites, Devices, caller, relay, hops, name));
+
+    /// <summary>The grid for a caller who left work to it.</summary>
+    public IVaultGrid For(WebhookOwner owner) => new VaultGridClient(GuardOf(owner));
+
+    /// <summary>Why such a caller may not execute a request now; null where it may.</summary>
+    public async Task<Refusal?> CheckExecuteAsync(WebhookOwner owner, ReadOnlyMemory<byte> request, CancellationToken cancellationToken) =>
+        (await GuardOf(owner).AccessAsync(cancellationToken).ConfigureAwait(false)).Is(out var access, out var refusal)
+            ? await access.RequestAsync(Right.Execute, request, cancellationToken).ConfigureAwait(false)
+            : refusal;
+
+    private Guard GuardOf(WebhookOwner owner)
+    {
+        ArgumentNullException.ThrowIfNull(owner);
+        var (caller, relay, hops) = owner;
+        var through = relay is null ? null : CertificateIdentity.Parse(relay).Value;
+        var name = relay is null ? caller : $"{caller} via {relay}";
+        return new Guard(grains, _rights, _keys, _sites, Devices, CertificateIdentity.Parse(caller).Value, through, hops, name);
+    }
 }

@@ -7,7 +7,8 @@ namespace VaultGrid.Client.Secrets;
 
 /// <summary>
 /// Uses shared keys under one client's certificate, where their policies permit it. Believes nobody: keys are verified by their holders'
-/// signatures, signatures under the key that was asked for, evaluations by their proofs. Safe from any thread.
+/// signatures, signatures under the key that was asked for, evaluations by their proofs. A client with several addresses goes
+/// to the next site where one fails that. Safe from any thread.
 /// </summary>
 /// <param name="grid">The grid.</param>
 /// <param name="identity">Who calls; its certificate signs.</param>
@@ -17,15 +18,19 @@ public sealed class SharedKeyCaller(ISharedKeyGrid grid, TlsIdentity identity, K
 {
     private const int Tries = 3;
 
+    private readonly GridSites _sites = GridSites.Of(grid);
+
     /// <summary>Asks for a key's evidence and verifies it.</summary>
-    /// <param name="key">The hash of its birth record.</param>
+    /// <param name="key">The hash of its creation record.</param>
     /// <param name="cancellationToken">Gives up waiting.</param>
-    public async Task<Outcome<VerifiedKey>> VerifyAsync(Hash256 key, CancellationToken cancellationToken)
-    {
-        if (!(await grid.GetEvidenceAsync(key, cancellationToken).ConfigureAwait(false)).Is(out var evidence, out var refusal))
-            return refusal;
-        return VerifiedKey.Verify(key, evidence, authorities.Current, time.GetUtcNow());
-    }
+    public Task<Outcome<VerifiedKey>> VerifyAsync(Hash256 key, CancellationToken cancellationToken) =>
+        AgreedAsync(
+            async cancel =>
+                (await grid.GetEvidenceAsync(key, cancel).ConfigureAwait(false)).Then(evidence =>
+                    VerifiedKey.Verify(key, evidence, authorities.Current, time.GetUtcNow())
+                ),
+            cancellationToken
+        );
 
     /// <summary>Has a message signed, and verifies the signature under the account or output that was asked for.</summary>
     /// <returns>The signature; <c>enclave.fault</c> for one that does not verify, and what the grid refuses.</returns>
@@ -40,35 +45,72 @@ public sealed class SharedKeyCaller(ISharedKeyGrid grid, TlsIdentity identity, K
         if (!key.PublicKeyOf(parameters.Path, parameters.Subject.Tweak).Is(out var account, out var refusal))
             return refusal;
         var awaited = new AwaitedSignature(parameters.Subject.Algorithm, account, parameters.Subject.Bytes);
-        var answer = await CallAgain
-            .AskAsync(
-                time,
-                async () =>
-                {
-                    using var pen = new CallPen(identity, key, isAnswerSecret: false);
-                    return await grid.SignAsync(
-                            key.Key,
-                            pen.Sign(SignParameters.Action, parameters.ToBytes(), time.GetUtcNow()),
-                            cancellationToken
-                        )
-                        .ConfigureAwait(false);
-                },
+        return await CallAgain.AskAsync(time, CallOnceAsync, cancellationToken).ConfigureAwait(false);
+
+        // Every site gets the same call, so that holders see a repetition and no second use.
+        Task<Outcome<MessageSignatureStatus>> CallOnceAsync()
+        {
+            using var pen = new CallPen(identity, key, isAnswerSecret: false);
+            var call = pen.Sign(SignParameters.Action, parameters.ToBytes(), time.GetUtcNow());
+            return _sites.AnyAsync(
+                async cancel => (await grid.SignAsync(key.Key, call, cancel).ConfigureAwait(false)).Then(Verify),
                 cancellationToken
-            )
-            .ConfigureAwait(false);
-        if (!answer.Is(out var signed, out refusal))
-            return refusal;
-        return PublicBytes.Equal(account, signed.PublicKey.Span) && awaited.Accepts(signed.Signature.Span)
-            ? signed
-            : new Refusal(RefusalCode.EnclaveFault, "what came is no signature of this key over this message");
+            );
+        }
+
+        Outcome<MessageSignatureStatus> Verify(MessageSignatureStatus signed) =>
+            PublicBytes.Equal(account, signed.PublicKey.Span) && awaited.Accepts(signed.Signature.Span)
+                ? signed
+                : new Refusal(RefusalCode.EnclaveFault, "what came is no signature of this key over this message");
     }
 
     /// <summary>Encrypts a message of at most <see cref="DiseCiphertext.MaximumMessage"/> bytes under this client's identity.</summary>
     public async Task<Outcome<Evaluated<byte[]>>> EncryptAsync(VerifiedKey key, SecretBytes message, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(key);
+        return CheckEncrypts(key)
+            ?? await _sites.AnyAsync(cancel => EncryptAtSiteAsync(key, message, cancel), cancellationToken).ConfigureAwait(false);
+    }
+
+    /// <summary>Decrypts what some client encrypted under the key.</summary>
+    /// <returns>The message, which the caller disposes of; <c>input.malformed</c> for a ciphertext that was changed.</returns>
+    public async Task<Outcome<Evaluated<SecretBytes>>> DecryptAsync(
+        VerifiedKey key,
+        ReadOnlyMemory<byte> ciphertext,
+        CancellationToken cancellationToken
+    )
+    {
+        ArgumentNullException.ThrowIfNull(key);
         if (CheckEncrypts(key) is { } wrong)
             return wrong;
+        if (!DiseCiphertext.Parse(ciphertext.Span).Is(out var parsed, out var refusal))
+            return refusal;
+        var opened = await _sites.AnyAsync(cancel => DecryptAtSiteAsync(key, parsed, cancel), cancellationToken).ConfigureAwait(false);
+        return opened.Then<Evaluated<SecretBytes>>(plain => new Evaluated<SecretBytes>(plain.Message, plain.Blamed));
+    }
+
+    /// <summary>Reads a key at all sites: one alone could give the last version for some minutes, and any policy.</summary>
+    internal Task<Outcome<VerifiedKey>> AgreedAsync(
+        Func<CancellationToken, Task<Outcome<VerifiedKey>>> read,
+        CancellationToken cancellationToken
+    ) => _sites.AgreedAsync(read, key => (key.Certified.Version.Hash(), key.Policy.Hash()), cancellationToken);
+
+    private static Refusal? CheckEncrypts(VerifiedKey key) =>
+        key.Birth.Kind.Operations().HasFlag(KeyOperations.Encrypt)
+            ? null
+            : new Refusal(RefusalCode.InputUnsupported, $"a key of kind '{key.Birth.Kind.Name()}' encrypts nothing");
+
+    private static Refusal Missing(ProtocolFault fault) =>
+        fault is ProtocolFault.Refused { Refusal: var refusal }
+            ? refusal
+            : new Refusal(RefusalCode.GridUnavailable, "too few holders gave a good evaluation");
+
+    private async Task<Outcome<Evaluated<byte[]>>> EncryptAtSiteAsync(
+        VerifiedKey key,
+        SecretBytes message,
+        CancellationToken cancellationToken
+    )
+    {
         var who = Encoding.UTF8.GetBytes(identity.Certificate.Identity.Uri);
         if (!DiseEncryption.Start(key.Shared, who, message).Is(out var encryption, out var refusal))
             return refusal;
@@ -87,39 +129,18 @@ public sealed class SharedKeyCaller(ISharedKeyGrid grid, TlsIdentity identity, K
         }
     }
 
-    /// <summary>Decrypts what some client encrypted under the key.</summary>
-    /// <returns>The message, which the caller disposes of; <c>input.malformed</c> for a ciphertext that was changed.</returns>
-    public async Task<Outcome<Evaluated<SecretBytes>>> DecryptAsync(
-        VerifiedKey key,
-        ReadOnlyMemory<byte> ciphertext,
-        CancellationToken cancellationToken
-    )
+    private async Task<Outcome<Plaintext>> DecryptAtSiteAsync(VerifiedKey key, DiseCiphertext parsed, CancellationToken cancellationToken)
     {
-        ArgumentNullException.ThrowIfNull(key);
-        if (CheckEncrypts(key) is { } wrong)
-            return wrong;
-        if (!DiseCiphertext.Parse(ciphertext.Span).Is(out var parsed, out var refusal))
-            return refusal;
         using var decryption = new DiseDecryption(key.Shared, parsed);
         if (
             !(await CollectAsync(key, KeyCallRules.Decrypt, decryption.Combiner, cancellationToken).ConfigureAwait(false)).Is(
                 out var blamed,
-                out refusal
+                out var refusal
             )
         )
             return refusal;
-        return decryption.Finish().Is(out var message, out var fault) ? new Evaluated<SecretBytes>(message, blamed) : Missing(fault);
+        return decryption.Finish().Is(out var message, out var fault) ? new Plaintext(message, blamed) : Missing(fault);
     }
-
-    private static Refusal? CheckEncrypts(VerifiedKey key) =>
-        key.Birth.Kind.Operations().HasFlag(KeyOperations.Encrypt)
-            ? null
-            : new Refusal(RefusalCode.InputUnsupported, $"a key of kind '{key.Birth.Kind.Name()}' encrypts nothing");
-
-    private static Refusal Missing(ProtocolFault fault) =>
-        fault is ProtocolFault.Refused { Refusal: var refusal }
-            ? refusal
-            : new Refusal(RefusalCode.GridUnavailable, "too few holders gave a good evaluation");
 
     // Bad evaluations name their holder; others are asked with a fresh call, since a holder answers a call once.
     private async Task<Outcome<IReadOnlyList<Blame>>> CollectAsync(
@@ -142,6 +163,10 @@ public sealed class SharedKeyCaller(ISharedKeyGrid grid, TlsIdentity identity, K
                 await CallAgain.PauseAsync(time, cancellationToken).ConfigureAwait(false);
                 continue;
             }
+
+            // Asking again doesn't help, here or at a silent site: the caller must read the key anew.
+            if (_sites.AreSeveral && answers.Evaluations.Count(evaluation => evaluation.Version != version.Hash()) > version.Faulty)
+                return new Refusal(RefusalCode.StateConflict, $"the holders have another version of the key than number {version.Number}");
 
             blamed.AddRange(answers.Blamed.Where(blame => blamed.TrueForAll(known => known.Node != blame.Node)));
 
@@ -177,6 +202,12 @@ public sealed class SharedKeyCaller(ISharedKeyGrid grid, TlsIdentity identity, K
             && DiseEvaluation.From(opened).Is(out var read, out _)
             && read.Party.Value == evaluation.Share
             && combiner.Add(read).Is(out _, out _);
+    }
+
+    // Disposable, so that the one that a slower site brings is wiped.
+    private sealed record Plaintext(SecretBytes Message, IReadOnlyList<Blame> Blamed) : IDisposable
+    {
+        public void Dispose() => Message.Dispose();
     }
 }
 

@@ -9,6 +9,8 @@ internal sealed class SharedKeyHandle(GridCaller caller, SharedKeySource source,
     // Evaluations are checked against one version of the shares; signatures hold across versions.
     protected override string Route => Description.Type == KeyType.Symmetric ? _key.Certified.Version.Hash().ToString() : base.Route;
 
+    protected override GridSites Sites => Caller.Sites;
+
     protected override async Task<Outcome<PolicyKeyState>> ReadAsync(CancellationToken cancellationToken) =>
         (await source.ReadAsync(State.Hash, cancellationToken).ConfigureAwait(false)).Then<PolicyKeyState>(key => StateOf(_key = key));
 

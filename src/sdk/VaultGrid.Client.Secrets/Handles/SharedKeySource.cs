@@ -46,7 +46,10 @@ internal sealed class SharedKeySource(GridCaller caller, SharedKeyCaller keys) :
     }
 
     /// <summary>The version in force, verified; <c>key.unknown</c> if the key was deleted.</summary>
-    public async Task<Outcome<VerifiedKey>> ReadAsync(Hash256 hash, CancellationToken cancellationToken)
+    public Task<Outcome<VerifiedKey>> ReadAsync(Hash256 hash, CancellationToken cancellationToken) =>
+        keys.AgreedAsync(cancel => ReadAtSiteAsync(hash, cancel), cancellationToken);
+
+    private async Task<Outcome<VerifiedKey>> ReadAtSiteAsync(Hash256 hash, CancellationToken cancellationToken)
     {
         if (!(await caller.Grid.SharedKeys.GetAsync(hash, cancellationToken).ConfigureAwait(false)).Is(out var status, out var refusal))
             return refusal;

@@ -4,7 +4,7 @@ using VaultGrid.Protocols.Frost;
 
 namespace VaultGrid.Client.Secrets;
 
-/// <summary>The public side of a shared key in its version in force, as enough of its holders' D keys sign it.</summary>
+/// <summary>The public side of a shared key in its version in force, as enough of its holders' device keys sign it.</summary>
 public sealed class VerifiedKey
 {
     private VerifiedKey(
@@ -16,7 +16,7 @@ public sealed class VerifiedKey
         SharedKey shared
     ) => (Birth, Policy, Clusters, Cluster, Certified, Shared) = (birth, policy, clusters, cluster, certified, shared);
 
-    /// <summary>The birth record.</summary>
+    /// <summary>The creation record.</summary>
     public BirthRecord Birth { get; }
 
     /// <summary>The hash that calls and requests name the key by.</summary>
@@ -41,12 +41,12 @@ public sealed class VerifiedKey
     public ReadOnlyMemory<byte> PublicKey => Certified.Version.PublicKey;
 
     /// <summary>
-    /// Checks the evidence: the birth record has the hash that was asked for; f + 1 holders state the version now, under certificates that
-    /// chain to the root and are not revoked; a quorum of its holders voted for it; its public side is that of the key whose fingerprint
-    /// the birth record has, of this version, and for these holders.
+    /// Checks the evidence: the creation record has the hash that was asked for; f + 1 holders state the version now, under certificates
+    /// that chain to the root and are not revoked; a quorum of its holders voted for it; its public side is that of the key whose
+    /// fingerprint the creation record has, of this version, and for these holders.
     /// </summary>
     /// <param name="key">
-    /// The hash of the birth record that is wanted: whoever has it from a trusted source needs to trust nobody else.
+    /// The hash of the creation record that is wanted: whoever has it from a trusted source needs to trust nobody else.
     /// </param>
     /// <param name="evidence">What the grid answered.</param>
     /// <param name="authorities">CAs and lists to go by.</param>

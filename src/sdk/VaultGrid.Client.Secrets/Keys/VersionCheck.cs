@@ -2,7 +2,7 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Client.Secrets;
 
-/// <summary>Checks that a version is in force by what its holders' D keys signed; pure.</summary>
+/// <summary>Checks that a version is in force by what its holders' device keys signed; pure.</summary>
 internal static class VersionCheck
 {
     private static readonly TimeSpan Fresh = TimeSpan.FromMinutes(10);
@@ -62,8 +62,9 @@ internal static class VersionCheck
         return devices;
     }
 
-    // A vote outlives its voter's certificate: it counts by the D key, which the same device states now, or which a certificate that still
-    // counts has. Up to f more may be of lost devices, revoked or expired since, which stand for the faulty holders.
+    // A vote outlives its voter's certificate: it counts by the device key, which the same device states now, or which a certificate that
+    // still counts has. Up to f more may be of lost devices, revoked or expired since, or of a site whose list is overdue. They
+    // stand for the faulty holders.
     private static int Voters(CertifiedVersion certified, HashSet<Hash256> stated, TrustedAuthorities authorities, DateTimeOffset now)
     {
         HashSet<byte> standing = [];
@@ -73,7 +74,13 @@ internal static class VersionCheck
             var refusal = Device(vote.Certificate.Span, authorities, now).Refusal;
             if (refusal is null || stated.Contains(certified.Version.Holders[vote.Share - 1].Device))
                 standing.Add(vote.Share);
-            else if (refusal.Code is RefusalCode.CertificateRevoked or RefusalCode.CertificateExpired)
+            else if (
+                refusal.Code
+                is RefusalCode.CertificateRevoked
+                    or RefusalCode.CertificateExpired
+                    or RefusalCode.RevocationsOverdue
+                    or RefusalCode.RevocationsMissing
+            )
                 lapsed.Add(vote.Share);
         }
 

@@ -85,6 +85,7 @@ internal sealed class MemoryBatches(MemoryAccount account)
             Purpose = payout.Purpose ?? batch.Purpose,
             FeeCeiling = batch.Order.FeeCeiling,
             Expires = batch.Order.Expires,
+            FillGaps = batch.Order.FillGaps,
         };
         if (!Payments.Drafts.Draft(order, batch.Payouts).Is(out var payment, out var refusal))
             return refusal;

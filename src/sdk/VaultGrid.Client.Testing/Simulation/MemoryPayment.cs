@@ -19,8 +19,8 @@ internal sealed class MemoryPayment
 
     public required DateTimeOffset Expires { get; init; }
 
-    /// <summary>True for a transfer of nothing that the wallet ordered, to use up a nonce.</summary>
-    public bool IsFiller { get; set; }
+    /// <summary>The lower nonces that its approval lets the wallet fill.</summary>
+    public required IReadOnlySet<long> Gaps { get; init; }
 
     public bool Reverts { get; set; }
 

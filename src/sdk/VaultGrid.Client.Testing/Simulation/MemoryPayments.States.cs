@@ -13,6 +13,9 @@ internal sealed partial class MemoryPayments
         return Enumerable.Range(0, taken.Count + 1).First(nonce => !taken.Contains(nonce));
     }
 
+    public HashSet<long> UnsignedNonces(IEnumerable<MemoryPayment> more) =>
+        [.. _all.Concat(more).Where(payment => payment.Status.State == Unsigned).Select(payment => payment.Status.Nonce!.Value)];
+
     public void DropExpired()
     {
         foreach (var payment in _all.FindAll(payment => payment.Status.State == Unsigned && payment.Expires <= Now))
@@ -49,7 +52,7 @@ internal sealed partial class MemoryPayments
         }
     }
 
-    private static bool IsOpenFiller(MemoryPayment payment) => payment is { IsFiller: true, Status.State: Unsigned };
+    private static bool IsOpenFiller(MemoryPayment payment) => payment is { Status: { FillsGap: true, State: Unsigned } };
 
     private List<MemoryPayment> InState(string state) =>
         [.. _all.Where(payment => payment.Status.State == state).OrderBy(payment => payment.Status.Nonce)];
@@ -94,6 +97,7 @@ internal sealed partial class MemoryPayments
             if (payment.Status.Nonce != next)
             {
                 Fill(next);
+                Block(next);
                 return;
             }
 
@@ -110,15 +114,33 @@ internal sealed partial class MemoryPayments
             To = account.Address,
             Amount = "0",
         };
-        var isTaken = _all.Exists(payment => payment.Status.State == Unsigned && payment.Status.Nonce == nonce);
-        if (!isTaken && Drafts.Draft(order, []).Is(out var filler, out _))
-            Add(filler, NewRequest()).IsFiller = true;
+        var holder = UnsignedAt(nonce);
+        if (holder is null && Drafts.Draft(order, []).Is(out var filler, out _))
+        {
+            filler.Status = filler.Status with { FillsGap = true };
+            holder = Add(filler, NewRequest());
+        }
+
+        var isPermitted = InState(Signed).Exists(later => later.Status.Nonce > nonce && later.Gaps.Contains(nonce));
+        if (isPermitted && holder is { Status.FillsGap: true })
+            Sign(holder);
     }
+
+    private void Block(long nonce)
+    {
+        if (UnsignedAt(nonce)?.Status is not { } holder)
+            return;
+        foreach (var payment in InState(Signed))
+            payment.Status = payment.Status with { BlockedBy = new PaymentBlockage(nonce, holder.Id, holder.RequestId) };
+    }
+
+    private MemoryPayment? UnsignedAt(long nonce) =>
+        _all.Find(payment => payment.Status.State == Unsigned && payment.Status.Nonce == nonce);
 
     private void Move(MemoryPayment payment, string state, string? detail)
     {
         var unsigned = state == Unsigned ? payment.Status.Unsigned : null;
-        payment.Status = payment.Status with { State = state, Detail = detail, Unsigned = unsigned, Changed = Now };
+        payment.Status = payment.Status with { State = state, Detail = detail, Unsigned = unsigned, BlockedBy = null, Changed = Now };
         account.Wallet.Feed.Add($"payment.{state}", account.Name, new EventData { Payment = payment.Status with { Unsigned = null } });
     }
 }

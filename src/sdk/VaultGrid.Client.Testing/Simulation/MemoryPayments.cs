@@ -70,6 +70,18 @@ internal sealed partial class MemoryPayments(MemoryAccount account)
         return waiting is [] ? Refusals.Conflict($"request {request} waits for no approvals") : default(Done);
     }
 
+    public Outcome<Done> Reject(RequestId request, string reason)
+    {
+        var waiting = _all.FindAll(payment => payment.Status.RequestId == request && payment.Status.State == Unsigned);
+        foreach (var payment in waiting)
+        {
+            payment.Status = payment.Status with { Rejected = true };
+            Drop(payment, $"rejected by admin/1: {reason}", freesId: false);
+        }
+
+        return waiting is [] ? Refusals.Conflict($"request {request} waits for no approvals") : default(Done);
+    }
+
     public Outcome<PaymentStatus> SpeedUp(string id, ReplacementOrder order) =>
         Find(id)
             .Then(payment =>

@@ -67,6 +67,12 @@ internal sealed class MemoryWallet(TimeProvider time)
     public Outcome<Done> Approve(RequestId request) =>
         FindPayment(request).Then(payment => _accounts[payment.Account].Payments.Approve(request));
 
+    public Outcome<Done> Reject(RequestId request, string reason) =>
+        Rejection
+            .CheckReason(reason)
+            .Then(_ => FindPayment(request))
+            .Then(payment => _accounts[payment.Account].Payments.Reject(request, reason));
+
     public Outcome<Done> Fund(string name, string amount, string? symbol)
     {
         if (

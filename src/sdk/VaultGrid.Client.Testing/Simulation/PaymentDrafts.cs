@@ -63,6 +63,7 @@ internal sealed class PaymentDrafts(MemoryAccount account)
             Transfer = transfer,
             IsSweep = IsSweep(order),
             Reading = reading,
+            Gaps = order.FillGaps is true ? account.Payments.UnsignedNonces(before) : [],
             Expires = order.Expires ?? Now + Life,
             Status = StatusOf(order, transfer, reading, ceiling) with { Nonce = nonce, Unsigned = bytes },
         };

@@ -8,7 +8,7 @@ public sealed record AuditEntryStatus
     /// <summary>Its place in the merged log, from 0.</summary>
     public required ulong Position { get; init; }
 
-    /// <summary>Its chain: SHA-256 of the enclave's D key.</summary>
+    /// <summary>Its chain: SHA-256 of the enclave's device key.</summary>
     public required Hash256 Chain { get; init; }
 
     /// <summary>The enclave's node.</summary>
@@ -32,7 +32,7 @@ public sealed record AuditEntryStatus
     /// <summary><c>done</c>, or the refusal's code.</summary>
     public required string Outcome { get; init; }
 
-    /// <summary>The hash of the key's birth record.</summary>
+    /// <summary>The hash of the key's creation record.</summary>
     public Hash256? Key { get; init; }
 
     /// <summary>The hash of the approved request.</summary>
@@ -44,7 +44,7 @@ public sealed record AuditEntryStatus
     /// <summary>What else there is to say.</summary>
     public required string Subject { get; init; }
 
-    /// <summary>The D key's signature over the chain up to here, where the entry ends a batch.</summary>
+    /// <summary>The device key's signature over the chain up to here, where the entry ends a batch.</summary>
     public ReadOnlyMemory<byte>? Signature { get; init; }
 
     /// <summary>Tells an entry.</summary>

@@ -9,7 +9,7 @@ public sealed record AuditLogStatus(ClusterId Cluster, ulong Size, Hash256 Root,
 
 /// <summary>One enclave's own log, as far as it is merged.</summary>
 /// <param name="Node">The enclave's node.</param>
-/// <param name="Chain">SHA-256 of its D key; a node that was replaced begins another chain.</param>
+/// <param name="Chain">SHA-256 of its device key; a node that was replaced begins another chain.</param>
 /// <param name="Certificate">Its device certificate, DER.</param>
 /// <param name="Number">The last entry that is merged.</param>
 /// <param name="Hash">That entry's hash.</param>

@@ -48,7 +48,7 @@ public sealed record AuditSource(
     public async Task<Outcome<AuditVerdict>> VerifyAsync(TrustedAuthorities trusted)
     {
         if (Log.Chains.Count == 0)
-            return new Refusal(RefusalCode.AuditTruncated, $"the log has no chain of any node of cluster {Log.Cluster}");
+            return new Refusal(RefusalCode.AuditTruncated, $"the log has no entries of any node of cluster {Log.Cluster}");
         var verifier = new AuditLogVerifier();
         foreach (var chain in Log.Chains)
         {
@@ -61,7 +61,7 @@ public sealed record AuditSource(
             if ((device.Value.Identity.Node, device.Value.Key.Hash) != (chain.Node, chain.Chain) || chain.Node.Cluster != Log.Cluster)
                 return new Refusal(
                     RefusalCode.AuditTampered,
-                    $"the chain {chain.Chain} of node {chain.Node} in cluster {Log.Cluster} has another certificate, of {device.Value.Identity}"
+                    $"the log {chain.Chain} of node {chain.Node} in cluster {Log.Cluster} has another certificate, of {device.Value.Identity}"
                 );
         }
 

@@ -19,7 +19,7 @@ public static class OwnCall
     /// costs nothing of any limit.
     /// </summary>
     /// <param name="identity">Who calls.</param>
-    /// <param name="key">The hash of the key's birth record.</param>
+    /// <param name="key">The hash of the key's creation record.</param>
     /// <param name="clusters">The key's cluster, or all that hold it together.</param>
     /// <param name="asked">The document, by its hash, and the account that signs.</param>
     /// <param name="document">The document.</param>

@@ -21,7 +21,7 @@ public static class DomainAssurance
             return refusal;
         var (trust, body) = (domain.Trust, domain.Trust.Body);
         if (trust.Seal is not { } seal)
-            return new Refusal(RefusalCode.TrustSignature, "no HSM has sealed the Domain's Trust");
+            return new Refusal(RefusalCode.TrustSignature, "no node has sealed the Domain's Trust");
         if (
             body.IndexOf(seal.Signatory) < 0
             || !seal.Certificate.Key.VerifiesStatement(HsmSeal.ForTrust(trust.Hash, seal.Time), seal.Signature.Span)
@@ -35,7 +35,7 @@ public static class DomainAssurance
             if (!hsm.IsSigned(body.Id))
                 return new Refusal(
                     RefusalCode.TrustSignature,
-                    $"the wrap key of {hsm.Signatory} is not signed by its D key for this chain"
+                    $"the wrap key of {hsm.Signatory} is not signed by its device key for this lineage"
                 );
         }
 

@@ -27,9 +27,9 @@ public sealed record DomainAnswer(NodeId Node, uint Master, ReadOnlyMemory<byte>
 
 /// <summary>A node's session key.</summary>
 /// <param name="Node">The node.</param>
-/// <param name="Statement">What its D key signed: tag, node, point, from, to.</param>
+/// <param name="Statement">What its device key signed: tag, node, point, from, to.</param>
 /// <param name="Certificate">Its device certificate, DER.</param>
-/// <param name="Signature">The D key's signature.</param>
+/// <param name="Signature">The device key's signature.</param>
 public sealed record SessionKeyStatus(
     NodeId Node,
     ReadOnlyMemory<byte> Statement,

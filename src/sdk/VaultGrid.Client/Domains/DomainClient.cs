@@ -64,7 +64,7 @@ public sealed class DomainClient(ITrustGrid grid, TlsIdentity identity, KnownAut
             return refusal;
         var (status, trust) = newest;
         if (trust.Body.Id != chain)
-            return new Refusal(RefusalCode.TrustChain, $"the grid answered with a Trust of chain {trust.Body.Id}, not of {chain}");
+            return new Refusal(RefusalCode.TrustChain, $"the grid answered with a Trust of lineage {trust.Body.Id}, not of {chain}");
         if (
             Verifier is not null
             && !(await Verifier.VerifyTrustAsync(trust, status.First, cancellationToken).ConfigureAwait(false)).Is(out _, out refusal)

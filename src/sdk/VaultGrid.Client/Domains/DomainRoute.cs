@@ -5,7 +5,7 @@ internal static class DomainRoute
 {
     private static uint _turn;
 
-    public static Refusal Nobody => new(RefusalCode.DomainForeign, "the Domain's Trust names no HSM of this grid");
+    public static Refusal Nobody => new(RefusalCode.DomainForeign, "the Domain's Trust names no node of this grid");
 
     /// <summary>The HSMs of a Trust; neighbouring calls begin at neighbouring nodes.</summary>
     public static IReadOnlyList<NodeId> Nodes(TrustBody trust)

@@ -60,6 +60,9 @@ public static class EventTypes
     /// <summary>A request was refused for good, or withdrawn.</summary>
     public const string RequestFailed = "request.failed";
 
+    /// <summary>Administrators have rejected a request, which closed it.</summary>
+    public const string RequestRejected = "request.rejected";
+
     /// <summary>People must look into something.</summary>
     public const string AlarmRaised = "alarm.raised";
 
@@ -91,6 +94,7 @@ public static class EventTypes
         RequestExecuted,
         RequestExpired,
         RequestFailed,
+        RequestRejected,
         AlarmRaised,
         AlarmCleared,
         ReconciliationFinished,

@@ -34,6 +34,9 @@ public sealed record EventData
     /// <summary>A request, without its bytes and signatures.</summary>
     public RequestStatus? Request { get; init; }
 
+    /// <summary>Beside a request that people approve, in a webhook's delivery of any of its events but <c>request.executed</c>.</summary>
+    public RequestNotice? Notice { get; init; }
+
     /// <summary>An alarm.</summary>
     public AlarmStatus? Alarm { get; init; }
 

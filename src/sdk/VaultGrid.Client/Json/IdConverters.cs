@@ -35,7 +35,7 @@ internal sealed class HashConverter() : TextConverter<Hash256>("a hash: 0x and 6
     protected override string Format(Hash256 value) => value.ToString();
 }
 
-internal sealed class TrustIdConverter() : TextConverter<TrustId>("a chain's id: a lower-case UUID")
+internal sealed class TrustIdConverter() : TextConverter<TrustId>("a lineage's id: a lower-case UUID")
 {
     protected override bool TryParse(string text, out TrustId value) => TrustId.TryParse(text, out value);
 

@@ -40,6 +40,7 @@ namespace VaultGrid.Client.Json;
 [JsonSerializable(typeof(AuthoritiesPublished))]
 [JsonSerializable(typeof(RequestSubmission))]
 [JsonSerializable(typeof(RequestApproval))]
+[JsonSerializable(typeof(RequestRejection))]
 [JsonSerializable(typeof(ApprovedSubmission))]
 [JsonSerializable(typeof(RequestStatus))]
 [JsonSerializable(typeof(Page<RequestStatus>), TypeInfoPropertyName = "RequestPage")]

@@ -18,7 +18,7 @@ public sealed record KeyAuditStatus(
 
 /// <summary>One key in an audit.</summary>
 /// <param name="KeyId">Its name.</param>
-/// <param name="Key">The hash of its birth record.</param>
+/// <param name="Key">The hash of its creation record.</param>
 /// <param name="Kind">Its kind.</param>
 /// <param name="Checks">How many checks were made.</param>
 /// <param name="Failures">Those that failed.</param>

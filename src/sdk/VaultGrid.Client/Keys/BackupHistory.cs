@@ -1,7 +1,7 @@
 namespace VaultGrid.Client;
 
 /// <summary>When a key was last backed up, and a backup last tested. It is the grid's word: no enclave signs it.</summary>
-/// <param name="Key">The hash of the key's birth record.</param>
+/// <param name="Key">The hash of the key's creation record.</param>
 /// <param name="Made">The last backup of each part.</param>
 /// <param name="Tested">The last successful test of each part.</param>
 public sealed record BackupHistory(Hash256 Key, IReadOnlyList<BackupEvent> Made, IReadOnlyList<BackupEvent> Tested);

@@ -24,7 +24,7 @@ public sealed record KeyDescription
     /// <summary>The policy in force; null for Domains and isolated keys. It is a copy: enclaves go by their own.</summary>
     public KeyPolicy? Policy { get; init; }
 
-    /// <summary>The hash of its birth record, which tells it from an earlier key of its name; null where it has no policy.</summary>
+    /// <summary>The hash of its creation record, which tells it from an earlier key of its name; null where it has no policy.</summary>
     public Hash256? Birth { get; init; }
 
     /// <summary>The clusters that hold it, ascending; none where it has no policy.</summary>

@@ -46,6 +46,9 @@ public sealed class KeyDirectory
     /// <summary>The verifier of its pins, for the grid's other answers; null without pins.</summary>
     public GridVerifier? Verifier => Caller?.Verifier;
 
+    /// <summary>The sites at which it looks for shared keys.</summary>
+    public GridSites Sites => Caller is not null && Custodies.Contains(KeyCustody.Shared) ? Caller.Sites : GridSites.One;
+
     internal GridCaller? Caller { get; }
 
     /// <summary>The copied and dealt keys alone, for a caller that has no CA bundle at hand and signs only by its own calls.</summary>
@@ -60,43 +63,49 @@ public sealed class KeyDirectory
     }
 
     /// <summary>All keys in use, each once, as the grid reports them: only opening a key verifies it.</summary>
+    /// <remarks>
+    /// With several addresses: the home site's keys, and the shared keys that the pins or more sites than may lie have. While the home
+    /// site is away, the keys that it alone has are missing.
+    /// </remarks>
     /// <param name="custody">Only the keys of this custody; null for all.</param>
     /// <param name="cancellationToken">Gives up waiting.</param>
     /// <returns>The keys that the caller may see; <c>caller.refused</c> if it may list no custody at all.</returns>
     public async Task<Outcome<IReadOnlyList<KeyDescription>>> ListAsync(KeyCustody? custody, CancellationToken cancellationToken)
     {
         cancellationToken.ThrowIfCancellationRequested();
-        var asked = _sources.Where(source => custody is null || source.Custodies.Contains(custody.Value));
-        var lists = await Task.WhenAll(asked.Select(source => source.ListAsync(cancellationToken))).ConfigureAwait(false);
-        if (lists.Length == 0)
-            return new Refusal(RefusalCode.InputUnsupported, $"this directory has no {custody?.Name()} keys{Omitted()}");
-        var isAnyListed = lists.Any(list => list.Refusal is null);
-        if (
-            lists.Select(list => list.Refusal).FirstOrDefault(refusal => refusal is not null && !(isAnyListed && IsHidden(refusal))) is
-            { } failure
-        )
-            return failure;
-        return lists
-            .Where(list => list.Refusal is null)
-            .SelectMany(list => list.Value)
-            .Where(key => custody is null || key.Custody == custody)
-            .ToList();
+        if (!Sites.AreSeveral || custody is not (null or KeyCustody.Shared))
+            return (await ListAtSiteAsync(custody, cancellationToken).ConfigureAwait(false)).Then<IReadOnlyList<KeyDescription>>(all =>
+                all
+            );
+        var listed = await Sites.EachAsync(cancel => ListAtSiteAsync(custody, cancel), IsSettled, cancellationToken).ConfigureAwait(false);
+        return listed.Then<IReadOnlyList<KeyDescription>>(answers => SiteNames.Believed(answers, Verifier?.Pins));
+
+        // The home site has keys of its own. Another site's list matters only where its vote could decide.
+        static bool IsSettled(SiteAnswers<List<KeyDescription>> answers) =>
+            !answers.AwaitsHome
+            && answers.Awaited <= answers.Faulty
+            && answers
+                .Votes(keys => keys, key => key.Reference)
+                .TrueForAll(same => same.Count > answers.Faulty || same[0].Site == GridSites.Home);
     }
 
     /// <summary>
     /// Opens a key. A shared key is verified by its holders' signatures, and a Domain by its seals. With pins, a member of the key's
-    /// cluster must state its name and policy too; else <c>grid.unverified</c>.
+    /// cluster must state its name and policy too; else <c>grid.unverified</c>. Among several sites, <see cref="SiteNames"/> says
+    /// which key a name means.
     /// </summary>
     /// <returns>The key; <c>key.unknown</c> if none is in use, <c>input.malformed</c> for a name that several keys have.</returns>
     public async Task<Outcome<IKey>> OpenAsync(KeyReference reference, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(reference);
         cancellationToken.ThrowIfCancellationRequested();
+        if (!(await ResolveAsync(reference, cancellationToken).ConfigureAwait(false)).Is(out var resolved, out var refusal))
+            return refusal;
         var found = new List<KeyHandle>();
         Refusal? hidden = null;
         foreach (var source in _sources)
         {
-            if ((await source.FindAsync(reference, cancellationToken).ConfigureAwait(false)).Is(out var keys, out var refusal))
+            if ((await source.FindAsync(resolved, cancellationToken).ConfigureAwait(false)).Is(out var keys, out refusal))
                 found.AddRange(keys);
             else if (IsHidden(refusal))
                 hidden ??= refusal;
@@ -104,7 +113,7 @@ public sealed class KeyDirectory
                 return refusal;
 
             // Only a bare name can be in use in several custodies.
-            if (found.Count > 0 && reference is not KeyReference.Named { Cluster: null })
+            if (found.Count > 0 && resolved is not KeyReference.Named { Cluster: null })
                 break;
         }
 
@@ -125,6 +134,33 @@ public sealed class KeyDirectory
         KeyReference.Parse(reference).Is(out var parsed, out var refusal)
             ? await OpenAsync(parsed, cancellationToken).ConfigureAwait(false)
             : refusal;
+
+    // Of other sites only shared keys are asked: their copied key of the same name is another key.
+    private async Task<Outcome<List<KeyDescription>>> ListAtSiteAsync(KeyCustody? custody, CancellationToken cancellationToken)
+    {
+        var asked = _sources
+            .Where(source => Sites.IsAtHome || source.Custodies.Contains(KeyCustody.Shared))
+            .Where(source => custody is null || source.Custodies.Contains(custody.Value));
+        var lists = await Task.WhenAll(asked.Select(source => source.ListAsync(cancellationToken))).ConfigureAwait(false);
+        if (lists.Length == 0)
+            return new Refusal(RefusalCode.InputUnsupported, $"this directory has no {custody?.Name()} keys{Omitted()}");
+        var isAnyListed = lists.Any(list => list.Refusal is null);
+        if (
+            lists.Select(list => list.Refusal).FirstOrDefault(refusal => refusal is not null && !(isAnyListed && IsHidden(refusal))) is
+            { } failure
+        )
+            return failure;
+        return lists
+            .Where(list => list.Refusal is null)
+            .SelectMany(list => list.Value)
+            .Where(key => custody is null || key.Custody == custody)
+            .ToList();
+    }
+
+    private async Task<Outcome<KeyReference>> ResolveAsync(KeyReference reference, CancellationToken cancellationToken) =>
+        reference is KeyReference.Named named && Sites.AreSeveral
+            ? await SiteNames.ResolveAsync(Caller!.Grid, named, Verifier?.Pins, cancellationToken).ConfigureAwait(false)
+            : reference;
 
     private static bool IsHidden(Refusal refusal) => refusal.Code == RefusalCode.CallerRefused;
 

@@ -37,7 +37,7 @@ public abstract record KeyReference
         public override string ToString() => Cluster is { } cluster ? $"{cluster}/{Name}" : Name.ToString();
     }
 
-    /// <summary>A shared key by the hash of its birth record. A grid can't substitute another key for it.</summary>
+    /// <summary>A shared key by the hash of its creation record. A grid can't substitute another key for it.</summary>
     /// <param name="Hash">The hash.</param>
     public sealed record Shared(Hash256 Hash) : KeyReference
     {

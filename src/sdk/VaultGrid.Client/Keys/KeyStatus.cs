@@ -12,7 +12,7 @@ public sealed record KeyStatus
     /// <summary>Its kind: <c>bip32</c>, or <c>threshold-ecdsa</c> where several clusters hold it.</summary>
     public required string Kind { get; init; }
 
-    /// <summary>The hash of its birth record: how requests name it.</summary>
+    /// <summary>The hash of its creation record: how requests name it.</summary>
     public required Hash256 Key { get; init; }
 
     /// <summary>The hash of its public part.</summary>

@@ -1,7 +1,7 @@
 namespace VaultGrid.Client;
 
 /// <summary>What a fresh node is told.</summary>
-/// <param name="DeviceKey">How its D key is made: <c>p256</c> or <c>rsa3072</c>.</param>
+/// <param name="DeviceKey">How its device key is made: <c>p256</c> or <c>rsa3072</c>.</param>
 /// <param name="Root">The Root CA's certificate, DER.</param>
 /// <param name="Admins">The administrators' policies, canonical bytes, from the first to the one in force.</param>
 /// <param name="Adapter">
@@ -16,7 +16,7 @@ public sealed record NodeProvisioning(
 );
 
 /// <summary>What a provisioned node answers.</summary>
-/// <param name="Request">The PKCS#10 request of its D key, DER.</param>
+/// <param name="Request">The PKCS#10 request of its device key, DER.</param>
 /// <param name="Admins">The hash of the administrators' policy that it has pinned; the request carries it too.</param>
 public sealed record CertificateRequest(ReadOnlyMemory<byte> Request, Hash256 Admins);
 

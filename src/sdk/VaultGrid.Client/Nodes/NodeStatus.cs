@@ -63,7 +63,7 @@ public sealed record RevocationListStatus(string Issuer, ulong Number, DateTimeO
 
 /// <summary>A key that a node holds.</summary>
 /// <param name="KeyId">Its name.</param>
-/// <param name="Key">The hash of its birth record.</param>
+/// <param name="Key">The hash of its creation record.</param>
 /// <param name="Fingerprint">The hash of its public part.</param>
 /// <param name="Policy">The hash of the policy in force.</param>
 /// <param name="PolicyNumber">The number of that policy.</param>
@@ -72,7 +72,7 @@ public sealed record NodeKey(KeyId KeyId, Hash256 Key, Hash256 Fingerprint, Hash
 /// <summary>
 /// How often checks of what other nodes sent have failed in sessions of a key. From 3 on the node refuses sessions with the whole set.
 /// </summary>
-/// <param name="Key">The hash of the key's birth record.</param>
+/// <param name="Key">The hash of the key's creation record.</param>
 /// <param name="Nodes">The nodes that it is about.</param>
 /// <param name="Count">How often.</param>
 public sealed record NodeAlarm(Hash256 Key, IReadOnlyList<NodeId> Nodes, uint Count);

@@ -18,6 +18,9 @@ internal interface IOperation
     /// <summary>True where the operation works under overdue revocation lists, because newer ones arrive by it.</summary>
     bool CarriesRevocationLists { get; }
 
+    /// <summary>True where an administrator's certificate may call it, for the requests on which they decide.</summary>
+    bool IsOpenToAdmins { get; }
+
     /// <summary>Hands the operation to a visitor with its types.</summary>
     Task<TResult> AcceptAsync<TResult>(IOperationVisitor<TResult> visitor);
 }

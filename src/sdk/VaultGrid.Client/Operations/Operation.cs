@@ -39,6 +39,9 @@ internal sealed class Operation<TArguments, TAnswer> : IOperation
 
     public bool CarriesRevocationLists { get; init; }
 
+    /// <inheritdoc/>
+    public bool IsOpenToAdmins { get; init; }
+
     /// <summary>True where setting up a grid may begin with this operation: in a closed grid, the caller becomes its founder.</summary>
     public bool FoundsGrid { get; init; }
 

@@ -41,6 +41,13 @@ public sealed partial record PinSet
     /// <summary>The hash of the policy from which a cluster's administrators must descend.</summary>
     public Hash256 AdminsOf(ClusterId cluster) => For(cluster).Admins?.Hash ?? FirstAdmins;
 
+    /// <summary>How many sites these clusters are of. Clusters that began under the same administrators are one site.</summary>
+    public int CountSites(IEnumerable<ClusterId> clusters) => clusters.Select(SiteOf).Distinct().Count();
+
+    /// <summary>True if some cluster began under other administrators than <see cref="FirstAdmins"/>.</summary>
+    [JsonIgnore]
+    public bool HasSeveralSites => Clusters.Any(pins => SiteOf(pins.Cluster) != FirstAdmins);
+
     /// <summary>These pins with those of one cluster replaced.</summary>
     public PinSet With(ClusterPins cluster)
     {
@@ -50,6 +57,17 @@ public sealed partial record PinSet
         var others = Clusters.Where(pins => pins.Cluster != cluster.Cluster);
         return this with { Clusters = [.. others.Append(cluster).OrderBy(pins => pins.Cluster.Number)] };
     }
+
+    /// <summary>The clusters in which a key was seen.</summary>
+    internal IEnumerable<ClusterId> ClustersOf(Hash256 key) =>
+        Clusters.Where(pins => pins.Find(key) is not null).Select(pins => pins.Cluster);
+
+    /// <summary>These pins with a key as it was stated, in each of some clusters.</summary>
+    internal PinSet With(StatedKey seen, IEnumerable<ClusterId> clusters) =>
+        clusters.Aggregate(this, (pins, cluster) => pins.With(pins.For(cluster).Advance(seen)));
+
+    // Not by the policy in force: a site could give two of its clusters different ones, and pass for two.
+    private Hash256 SiteOf(ClusterId cluster) => For(cluster).Origin ?? FirstAdmins;
 
     /// <summary>These pins with an account, unless they have one of its name.</summary>
     internal PinSet With(AccountPin account) =>
@@ -82,11 +100,17 @@ public sealed record ClusterPins(
     /// <summary>The clauses of that record's demand, for checks without a grid; null if it demands nothing.</summary>
     public IReadOnlyList<string>? Tee { get; init; }
 
+    /// <summary>The hash of the administrators' policy that it was first pinned under, if that was given for this cluster.</summary>
+    public Hash256? FirstAdmins { get; init; }
+
+    // Until a member has spoken, only the user can have set the policy.
+    internal Hash256? Origin => Membership is null ? Admins?.Hash : FirstAdmins;
+
     internal KeyPin? Find(Hash256 key) => Keys.FirstOrDefault(pin => pin.Key == key);
 
     internal ClusterPins Advance(VerifiedCluster seen)
     {
-        var next = this with { Admins = DocumentPin.Newer(Admins, new(seen.Admins.Number, seen.Admins.Hash())) };
+        var next = this with { Admins = DocumentPin.Newer(Admins, new(seen.Admins.Number, seen.Admins.Hash())), FirstAdmins = Origin };
         var inForce = seen.Membership!;
         if (Membership?.Number >= inForce.Number)
             return next;
@@ -134,7 +158,7 @@ public sealed record DevicePin(NodeId Node, Hash256 Key, bool Member);
 /// <summary>A key that a client has verified.</summary>
 /// <param name="Name">Its name.</param>
 /// <param name="Kind">Its kind, such as <c>bip32</c>.</param>
-/// <param name="Key">The hash of its birth record.</param>
+/// <param name="Key">The hash of its creation record.</param>
 /// <param name="Policy">Its newest policy.</param>
 /// <param name="Deleted">True once a member has stated its deletion.</param>
 public sealed record KeyPin(KeyId Name, string Kind, Hash256 Key, DocumentPin? Policy = null, bool Deleted = false);

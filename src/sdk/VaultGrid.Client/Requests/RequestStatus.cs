@@ -45,6 +45,9 @@ public sealed record RequestStatus
     /// <summary>The identities that the approvals' certificates claim.</summary>
     public IReadOnlyList<string> Approvers { get; init; } = [];
 
+    /// <summary>True where the grid executes it once it has its approvals.</summary>
+    public bool? ExecutesWhenApproved { get; init; }
+
     /// <summary>The node that carried it out.</summary>
     public NodeId? Node { get; init; }
 
@@ -80,6 +83,20 @@ public sealed record RequestStatus
     /// <see cref="Message"/> has them.
     /// </summary>
     public IReadOnlyList<Blame>? Blamed { get; init; }
+
+    /// <summary>Its rejections; null for none. With enough of them it is <c>refused</c>, with the code <c>request.rejected</c>.</summary>
+    public IReadOnlyList<RejectionStatus>? Rejections { get; init; }
+
+    /// <summary>
+    /// The documents in force that it names, such as its policy, where an administrator asks with their own certificate. Each counts only
+    /// if the request has its hash.
+    /// </summary>
+    public IReadOnlyList<ReadOnlyMemory<byte>>? InForce { get; init; }
+
+    /// <summary>
+    /// The wallet's account that would pay, where an administrator asks about an open request with their own certificate.
+    /// </summary>
+    public PayerStatus? Payer { get; init; }
 
     /// <summary>The ceremony that was last held for it, where it changes the shares of a key.</summary>
     public Hash256? Ceremony { get; init; }
@@ -148,4 +165,9 @@ public sealed record RequestQuery : PageQuery
 
     /// <summary>Only those of clusters that were assigned to this customer when they were filed.</summary>
     public string? Customer { get; init; }
+
+    /// <summary>
+    /// An administrator's identity: only open requests on which they have yet to decide. Follow <c>Next</c> past empty pages.
+    /// </summary>
+    public string? Awaits { get; init; }
 }

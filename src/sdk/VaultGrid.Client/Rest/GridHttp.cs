@@ -12,6 +12,15 @@ internal sealed class GridHttp(HttpClient http, VaultGridClientOptions options, 
     private readonly RetryPlan _plan = new(options);
     private readonly Restraint _restraint = new(time);
 
+    /// <summary>Keeps the lists current by which the relay is verified; null where nothing does.</summary>
+    public ClientUpkeep? Upkeep { get; init; }
+
+    /// <summary>The relay's place among the client's addresses.</summary>
+    public int Site { get; init; }
+
+    /// <summary>True where a relay may answer from what it knows, and spare the way to the grid behind it.</summary>
+    public bool AcceptsStale { get; init; }
+
     public async Task<Outcome<T>> SendAsync<T>(
         HttpMethod method,
         string route,
@@ -43,7 +52,19 @@ internal sealed class GridHttp(HttpClient http, VaultGridClientOptions options, 
             await Task.Delay(wait, time, cancellationToken);
         }
 
-        Task<Attempt<T>> AttemptAsync() => TryAsync(method, route, bytes ??= body?.Invoke(), answer, forwarding, cancellationToken);
+        async Task<Attempt<T>> AttemptAsync()
+        {
+            if (Upkeep is null)
+                return await OnceAsync();
+            await Upkeep.BeforeCallAsync(Site, cancellationToken);
+            var first = await OnceAsync();
+            if (first is not { NothingDone: true, Outcome.Refusal: { } handshake } || !ClientUpkeep.MayLift(handshake))
+                return first;
+            await Upkeep.AfterRefusalAsync(Site, cancellationToken);
+            return await OnceAsync();
+        }
+
+        Task<Attempt<T>> OnceAsync() => TryAsync(method, route, bytes ??= body?.Invoke(), answer, forwarding, cancellationToken);
     }
 
     private async Task<Attempt<T>> TryAsync<T>(
@@ -65,6 +86,8 @@ internal sealed class GridHttp(HttpClient http, VaultGridClientOptions options, 
         };
         if (forwarding is not null)
             AddHeaders(request.Headers, forwarding);
+        if (AcceptsStale)
+            request.Headers.CacheControl = new CacheControlHeaderValue { MaxStale = true };
         if (body is not null)
             request.Content = new ByteArrayContent(body) { Headers = { ContentType = new MediaTypeHeaderValue("application/json") } };
 

@@ -5,24 +5,30 @@ namespace VaultGrid.Client;
 
 /// <summary>
 /// A grid over REST with mutual TLS 1.3. The relay's certificate counts by VaultGrid's rules alone (chain to the pinned root, role, host
-/// name, revocation lists); calls that may be made twice are repeated when the grid is busy or a connection is lost. Safe from any thread;
-/// keep one.
+/// name, revocation lists); calls that may be made twice are repeated when the grid is busy or a connection is lost. It keeps its lists
+/// current by itself. Safe from any thread; keep one.
 /// </summary>
 public sealed partial class VaultGridClient : IVaultGrid, IDisposable
 {
+    private static readonly TimeSpan PingAfter = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan PingTimeout = TimeSpan.FromSeconds(10);
+
     private readonly HttpClient[] _owned;
 
     /// <summary>Makes a client over any transport; the rights check is one.</summary>
     internal VaultGridClient(IOperationTransport transport, params HttpClient[] owned) => (Transport, _owned) = (transport, owned);
 
+    /// <summary>The sites that it may ask. A plain call goes to the home site.</summary>
+    public GridSites Sites => Transport.Sites;
+
     internal IOperationTransport Transport { get; }
+
+    private ClientUpkeep? Upkeep { get; init; }
 
     /// <summary>Makes a client; connects at the first call.</summary>
     /// <param name="options">Where and how.</param>
     /// <param name="identity">Who calls: a certificate of the client role (or relay, for relays). Not disposed with the client.</param>
-    /// <param name="authorities">
-    /// What servers are verified by; <see cref="KnownAuthorities.Take"/> newer lists before the old ones are overdue.
-    /// </param>
+    /// <param name="authorities">What servers are verified by. The client adds the newer CAs and lists that the grid has.</param>
     /// <param name="time">The clock.</param>
     /// <returns>The client, or <c>input.malformed</c> where an option makes no sense.</returns>
     public static Outcome<VaultGridClient> Create(
@@ -38,11 +44,20 @@ public sealed partial class VaultGridClient : IVaultGrid, IDisposable
         if (options.Check() is { } refusal)
             return refusal;
 
-        // Revocation lists prove themselves, whoever brings them: they alone may come from, and go to, a server whose own lists have run
-        // out.
-        var http = Http(options, Handler(options, identity, authorities, time, OverdueLists.Refused));
-        var news = Http(options, Handler(options, identity, authorities, time, OverdueLists.Tolerated));
-        return new VaultGridClient(new RestTransport(new GridHttp(http, options, time), new GridHttp(news, options, time)), http, news);
+        var once = options with { Retries = 0 };
+        var relays = options.Addresses.Select(address => RelayConnections.To(address, options, identity, authorities, time)).ToList();
+        var upkeep = new ClientUpkeep(options, identity, authorities, [.. relays.Select(relay => relay.ForLists(once, time))], time);
+        var byItself = options.RefreshEvery == Timeout.InfiniteTimeSpan ? null : upkeep;
+        var home = relays[GridSites.Home].Transport(options, time, byItself, GridSites.Home);
+        IOperationTransport transport =
+            relays.Count == 1
+                ? home
+                : new SiteTransport(
+                    new GridSites(options, time),
+                    home,
+                    [.. relays.Select((relay, site) => relay.Transport(once, time, byItself, site))]
+                );
+        return new VaultGridClient(transport, [.. relays.SelectMany(relay => new[] { relay.Strict, relay.Tolerant })]) { Upkeep = upkeep };
     }
 
     /// <summary>
@@ -57,32 +72,46 @@ public sealed partial class VaultGridClient : IVaultGrid, IDisposable
         ArgumentNullException.ThrowIfNull(handler);
         if (options.Check() is { } refusal)
             return refusal;
-        var http = Http(options, handler);
+        var http = RelayConnections.Http(options.Address, handler);
         var calls = new GridHttp(http, options, time);
         return new VaultGridClient(new RestTransport(calls, calls), http);
     }
 
     /// <summary>What carries calls over verified TLS; for those who carry HTTP calls of others on.</summary>
-    internal static SocketsHttpHandler Handler(
+    internal static HttpMessageHandler Handler(
         VaultGridClientOptions options,
         TlsIdentity identity,
         KnownAuthorities authorities,
         TimeProvider time,
         OverdueLists overdue
-    ) =>
-        new()
-        {
-            ConnectCallback = new GridConnector(identity, authorities, time, overdue).ConnectAsync,
-            ConnectTimeout = options.ConnectTimeout,
-            MaxConnectionsPerServer = options.Connections,
-            EnableMultipleHttp2Connections = true,
+    )
+    {
+        return new RenewedConnections(Open, identity, authorities, time);
 
-            // Connections are renewed, so that a revoked server or a new certificate of one's own is noticed.
-            PooledConnectionLifetime = TimeSpan.FromMinutes(10),
-            AllowAutoRedirect = false,
-            UseCookies = false,
-            UseProxy = false,
-        };
+        SocketsHttpHandler Open() =>
+            new()
+            {
+                ConnectCallback = new GridConnector(identity, authorities, time, overdue).ConnectAsync,
+                ConnectTimeout = options.ConnectTimeout,
+                MaxConnectionsPerServer = options.Connections,
+                EnableMultipleHttp2Connections = true,
+                PooledConnectionLifetime = TimeSpan.FromMinutes(10),
+
+                // A paused process keeps its connections open. With other sites to ask, nobody should wait for it.
+                KeepAlivePingDelay = options.OtherSites.Count > 0 ? PingAfter : Timeout.InfiniteTimeSpan,
+                KeepAlivePingTimeout = PingTimeout,
+                KeepAlivePingPolicy = HttpKeepAlivePingPolicy.WithActiveRequests,
+                AllowAutoRedirect = false,
+                UseCookies = false,
+                UseProxy = false,
+            };
+    }
+
+    /// <summary>
+    /// Takes a renewed certificate and a later Root from their files, and every site's newer CAs and lists. Calls do that by themselves;
+    /// this is for who verifies others' certificates while making none.
+    /// </summary>
+    public Task RefreshAsync(CancellationToken cancellationToken) => Upkeep?.RefreshAsync(cancellationToken) ?? Task.CompletedTask;
 
     /// <summary>The same grid on somebody's behalf: believed where this side's certificate is a relay's. Shares the connections.</summary>
     /// <param name="caller">Who calls in truth.</param>
@@ -91,7 +120,7 @@ public sealed partial class VaultGridClient : IVaultGrid, IDisposable
     {
         ArgumentNullException.ThrowIfNull(caller);
         ArgumentOutOfRangeException.ThrowIfLessThan(hops, 1);
-        return Transport is RestTransport rest
+        return ((Transport as SiteTransport)?.Home ?? Transport) is RestTransport rest
             ? new VaultGridClient(rest with { Forwarding = new Forwarding(caller.Uri, hops) })
             : throw new InvalidOperationException("Only a client that calls over HTTP can name another caller.");
     }
@@ -102,7 +131,4 @@ public sealed partial class VaultGridClient : IVaultGrid, IDisposable
         foreach (var http in _owned)
             http.Dispose();
     }
-
-    private static HttpClient Http(VaultGridClientOptions options, HttpMessageHandler handler) =>
-        new(handler, disposeHandler: true) { BaseAddress = options.Address, Timeout = Timeout.InfiniteTimeSpan };
 }

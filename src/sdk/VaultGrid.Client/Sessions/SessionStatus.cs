@@ -6,7 +6,7 @@ public sealed record SessionStatus
     /// <summary>Its id.</summary>
     public required Hash256 Session { get; init; }
 
-    /// <summary>The hash of the key's birth record.</summary>
+    /// <summary>The hash of the key's creation record.</summary>
     public required Hash256 Key { get; init; }
 
     /// <summary>The protocol, such as <c>threshold-ecdsa</c>; empty where the key was not found.</summary>
@@ -34,7 +34,7 @@ public sealed record SessionStatus
     public Problem? Refusal { get; init; }
 
     /// <summary>
-    /// The last participant's message with its D key's signature, each behind its length (32 bits); left out where none came.
+    /// The last participant's message with its device key's signature, each behind its length (32 bits); left out where none came.
     /// </summary>
     public ReadOnlyMemory<byte>? Message { get; init; }
 }

@@ -6,7 +6,7 @@ public sealed record SharedKeyStatus
     /// <summary>Its name.</summary>
     public required KeyId KeyId { get; init; }
 
-    /// <summary>The hash of its birth record: how requests and calls name it.</summary>
+    /// <summary>The hash of its creation record: how requests and calls name it.</summary>
     public required Hash256 Key { get; init; }
 
     /// <summary>

@@ -1,4 +1,3 @@
-using System.Globalization;
 using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Model.Effects;
 
@@ -9,9 +8,6 @@ namespace VaultGrid.Client;
 /// </summary>
 internal static class BatchSummary
 {
-    private const int EtherDecimals = 18,
-        BitcoinDecimals = 8;
-
     /// <summary>The lines; <c>request.malformed</c> for other items than the request names.</summary>
     public static Outcome<List<(string Label, string Value)>> Lines(SignRequest request, byte[]? document, KnownNames names)
     {
@@ -22,7 +18,7 @@ internal static class BatchSummary
             return Transactions(request, batch, names);
         List<(string, string)> digests =
         [
-            ("batch", Count(named.Count, "digest")),
+            ("batch", BriefText.Count(named.Count, "digest")),
             .. batch.Items.Select(item => ("digest", Hex.Encode(item.Bytes.Span))),
             (SummaryLine.WarningLabel, "raw digests: nobody can see what their signatures do"),
         ];
@@ -36,9 +32,9 @@ internal static class BatchSummary
             .GroupBy(effect => (effect.Chain, Asset: effect.Asset!))
             .Select(group =>
             {
-                var sum = Words(Sum(group.Select(effect => effect.Amount)), group.Key.Chain, group.Key.Asset, tokens);
+                var sum = BriefText.Amount(BriefText.Sum(group.Select(effect => effect.Amount)), group.Key.Chain, group.Key.Asset, tokens);
                 var payees = group.DistinctBy(effect => effect.Beneficiary).Count();
-                return ("total", $"{sum} in {Count(group.Count(), "payout")} to {Count(payees, "payee")}");
+                return ("total", $"{sum} in {BriefText.Count(group.Count(), "payout")} to {BriefText.Count(payees, "payee")}");
             });
 
     private static Outcome<List<(string Label, string Value)>> Transactions(SignRequest request, BatchDocument batch, KnownNames names)
@@ -55,10 +51,12 @@ internal static class BatchSummary
 
         List<(string, string)> lines =
         [
-            ("batch", Count(items.Count, "transaction")),
+            ("batch", BriefText.Count(items.Count, "transaction")),
             .. Totals(items.SelectMany(item => item.Reading.Effects), names.Book),
             .. items.GroupBy(item => item.Reading.Chain).SelectMany(chain => Terms(chain.Key, [.. chain], names.Book)),
-            .. items.SelectMany(item => item.Reading.Effects.Select(effect => (effect.Kind.Name(), $"{effect.Text} (nonce {item.Nonce})"))),
+            .. items.SelectMany(item =>
+                item.Reading.Effects.Select(effect => (effect.Kind.Name(), $"{names.Told(effect)} (nonce {item.Nonce})"))
+            ),
             .. Warnings(items).Select(warning => (SummaryLine.WarningLabel, warning)),
         ];
         return lines;
@@ -66,15 +64,15 @@ internal static class BatchSummary
 
     private static IEnumerable<(string, string)> Terms(string chain, List<ReadItem> items, TokenBook tokens)
     {
-        yield return ("chain", NumberOf(chain) is { } number ? EthereumChain.Label(number) : chain);
-        yield return ("fees", $"at most {Coins(Sum(items.Select(item => (UInt256?)item.Reading.Fee)))} together");
+        yield return ("chain", BriefText.Chain(chain));
+        yield return ("fees", $"at most {Coins(BriefText.Sum(items.Select(item => (UInt256?)item.Reading.Fee)))} together");
         yield return (
             "fee ceilings",
-            $"{Coins(Sum(items.Select(item => (UInt256?)item.MostFee)))} together, the highest {Coins(items.Max(item => item.MostFee))}: "
+            $"{Coins(BriefText.Sum(items.Select(item => (UInt256?)item.MostFee)))} together, the highest {Coins(items.Max(item => item.MostFee))}: "
                 + "up to its own, each may be sped up or cancelled without new approvals"
         );
 
-        string Coins(UInt256? amount) => Words(amount, chain, Effect.Coin, tokens);
+        string Coins(UInt256? amount) => BriefText.Amount(amount, chain, Effect.Coin, tokens);
     }
 
     // One item that is no plain payout must not hide among a thousand that are.
@@ -82,7 +80,7 @@ internal static class BatchSummary
     {
         foreach (var item in items)
         {
-            foreach (var effect in item.Reading.Effects.Where(effect => effect.Kind != EffectKind.Transfer || !effect.Via.IsEmpty))
+            foreach (var effect in item.Reading.Effects.Where(effect => ListedPayee.Of(effect, rules: null) is null))
                 yield return $"nonce {item.Nonce} is no plain payout, and the totals may not show all that it moves: {effect.Text}";
         }
 
@@ -95,36 +93,6 @@ internal static class BatchSummary
         foreach (var same in warned.GroupBy(one => one.Warning, one => one.Nonce))
             yield return same.Count() == 1 ? $"nonce {same.First()}: {same.Key}" : $"{same.Count()} transactions: {same.Key}";
     }
-
-    // Null where an amount is unlimited, or the sum is beyond any balance.
-    private static UInt256? Sum(IEnumerable<UInt256?> amounts) =>
-        amounts.Aggregate((UInt256?)UInt256.Zero, (sum, amount) =>
-            sum is { } before && amount is { } more && before.TryAdd(more, out var after) ? after : default(UInt256?)
-        );
-
-    private static string Words(UInt256? amount, string chain, string asset, TokenBook tokens)
-    {
-        var (decimals, unit) = UnitOf(chain, asset, tokens);
-        return $"{(amount is { } known ? EtherAmount.Scale(known, decimals) : "unlimited")} {unit}";
-    }
-
-    private static (int Decimals, string Unit) UnitOf(string chain, string asset, TokenBook tokens)
-    {
-        if (chain.StartsWith("bitcoin:", StringComparison.Ordinal))
-            return (BitcoinDecimals, "BTC");
-        if (asset == Effect.Coin)
-            return (EtherDecimals, EthereumChain.CoinOf(NumberOf(chain)));
-        return EthereumAddress.Parse(asset).Is(out var contract, out _) && tokens.Find(NumberOf(chain), contract) is { } token
-            ? (token.Decimals, token.Symbol)
-            : (0, $"smallest units of the token {asset}");
-    }
-
-    private static ulong? NumberOf(string chain) =>
-        ulong.TryParse(chain.AsSpan(chain.IndexOf(':', StringComparison.Ordinal) + 1), CultureInfo.InvariantCulture, out var number)
-            ? number
-            : null;
-
-    private static string Count(int count, string what) => count == 1 ? $"1 {what}" : $"{count} {what}s";
 
     private sealed record ReadItem(SigningReading Reading, ulong Nonce, UInt256 MostFee);
 }

@@ -30,7 +30,7 @@ internal static class ImportSummary
         if (request.Exporters.Count > 1)
             add("helped by", string.Join(", ", request.Exporters.SkipLast(1).Select(exporter => exporter.Node)));
         foreach (var (node, device) in holders.Nodes.Zip(request.Devices.Keys).Union(request.Exporters))
-            add($"device of {node}", device);
+            add($"device key of {node}", device);
         add(
             "warning",
             $"this hands over the private key: any {holders.Signers} of the holders together have it, and every key below it, hardened "

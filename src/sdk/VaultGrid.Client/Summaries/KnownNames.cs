@@ -11,9 +11,25 @@ public sealed record KnownNames(TokenBook Book, IReadOnlyCollection<Model.Rules.
     /// <summary>The names that everybody knows.</summary>
     public static readonly KnownNames Usual = new(TokenBook.BuiltIn, [], []);
 
-    /// <summary>Those, and what a policy's rules name.</summary>
+    /// <summary>Those, and what a policy names.</summary>
     public static KnownNames Of(KeyPolicy? policy) =>
-        policy?.Rules is { } rules ? new(rules.Book, rules.Addresses, [.. rules.Tokens.Select(token => token.Chain).Distinct()]) : Usual;
+        policy is null
+            ? Usual
+            : new(policy.Book, policy.Rules?.Addresses ?? [], [.. (policy.Rules?.Tokens ?? []).Select(token => token.Chain).Distinct()])
+            {
+                Rules = policy.Rules,
+            };
+
+    private Model.Rules.PolicyRules? Rules { get; init; }
+
+    /// <summary>One effect among many, with its payee's name. A payee whom the address book lacks stands out.</summary>
+    internal string Told(Effect effect) =>
+        ListedPayee.Of(effect, Rules) switch
+        {
+            { Name: { } name } => $"{effect.Text}, {name} in the address book",
+            { Lists.Count: 0 } when Addresses.Count > 0 => $"{effect.Text}, who is in none of the policy's lists",
+            _ => effect.Text,
+        };
 
     /// <summary>Reads what is signed, and looks whether somebody is taken for a known one.</summary>
     internal Outcome<SigningReading> Read(SignRequest request, byte[]? document) =>

@@ -16,7 +16,7 @@ public static class PolicySummary
             new("policy hash", policy.Hash().ToString()),
             new("approvals", $"{policy.Quorum} of {policy.Admins.Length}"),
         };
-        lines.AddRange(policy.Admins.Select(admin => new SummaryLine("admin", admin.ToString())));
+        lines.AddRange(policy.Admins.Select(admin => new SummaryLine("admin", Described(admin))));
         if (policy.KeyId == KeyId.Provisioning)
             return lines;
         lines.Add(
@@ -50,6 +50,7 @@ public static class PolicySummary
             lines.AddRange(rules.Descriptors.Select(descriptor => new SummaryLine("descriptor", descriptor.ToString())));
         }
 
+        lines.AddRange(policy.TokenNames.Select(token => new SummaryLine("token's name", token.ToString())));
         if (policy.Passkeys is { } passkeys)
         {
             lines.AddRange(passkeys.Keys.Select(passkey => new SummaryLine("passkey", passkey.ToString())));
@@ -71,5 +72,7 @@ public static class PolicySummary
         if (policy.Algorithms.Any(SigningAlgorithms.SignsDigest))
             lines.Add(new SummaryLine("warning", "raw digests are allowed: nobody can see what such a signature does"));
         return lines;
+
+        string Described(PolicyAdmin admin) => policy.Named(admin.Identity).Name is { } name ? $"{admin} {name}" : admin.ToString();
     }
 }

@@ -46,7 +46,7 @@ public static class SubjectText
         return
         [
             .. BatchSummary.Totals(isBatch ? reading.Effects : [], names.Book),
-            .. reading.Effects.Select(effect => (effect.Kind.Name(), effect.Text)),
+            .. reading.Effects.Select(effect => (effect.Kind.Name(), isBatch ? names.Told(effect) : effect.Text)),
             .. Carriers(reading).Select(contract => ("by way of", contract)),
             .. Terms(request, document, reading),
             .. Warnings(request, reading).Select(warning => (SummaryLine.WarningLabel, warning)),

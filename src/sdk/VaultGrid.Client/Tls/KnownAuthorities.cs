@@ -13,6 +13,18 @@ public sealed class KnownAuthorities(TrustedAuthorities start)
     /// <summary>What is known now, an immutable snapshot.</summary>
     public TrustedAuthorities Current => Volatile.Read(ref _current);
 
+    /// <summary>The trusted bundle in which clients look for later Roots and lists; null for none. It is only read.</summary>
+    public string? File { get; init; }
+
+    /// <summary>Takes a bundle with its root from a file that you trust, and makes it the <see cref="File"/>.</summary>
+    /// <param name="path">CA certificates, the root among them, and revocation lists, which may be overdue.</param>
+    /// <param name="time">Now.</param>
+    public static Outcome<KnownAuthorities> FromFile(string path, DateTimeOffset time) =>
+        ClientFiles
+            .BundleIn(path)
+            .Then(bundle => TrustedAuthorities.Of(bundle, time))
+            .Then<KnownAuthorities>(known => new KnownAuthorities(known) { File = Path.GetFullPath(path) });
+
     /// <summary>Pins a root and takes a bundle: PEM texts, as <c>vaultgrid ca</c> writes them.</summary>
     /// <param name="rootPem">
     /// The Root CA's certificate; where it was rotated, a <c>CERTIFICATE</c> block for each Root, oldest first.
@@ -54,12 +66,20 @@ public sealed class KnownAuthorities(TrustedAuthorities start)
     public Outcome<TrustedAuthorities> Take(AuthorityBundle bundle, DateTimeOffset time) =>
         Update(known =>
         {
-            var latest = time + AuthorityBundle.LargestLead;
+            var lead = time + AuthorityBundle.LargestLead;
+            var latest = lead > known.HighestSignedTime ? lead : known.HighestSignedTime;
+
+            // One site's Cluster CA must not be able to keep out everybody's lists.
             return known
-                .WithoutOtherRoots(bundle)
-                .CheckDates(latest > known.HighestSignedTime ? latest : known.HighestSignedTime)
+                .WithoutUnfitClusterLists(known.WithoutOtherRoots(bundle), latest, own: null)
+                .CheckDates(latest)
                 .Then(taken => known.TryAdd(taken, time));
         });
+
+    /// <summary>
+    /// Takes the lists that a client has kept in its <see cref="VaultGridClientOptions.LearnedDirectory"/>, if they verify.
+    /// </summary>
+    public void TakeLearned(string directory, DateTimeOffset time) => new LearnedFolder(directory).Teach(this, time);
 
     /// <summary>Pins the successors of the newest Root that is known.</summary>
     /// <param name="trusted">Roots, oldest first, that came by a way you trust: never the grid's bundle.</param>
@@ -80,6 +100,17 @@ public sealed class KnownAuthorities(TrustedAuthorities start)
     {
         var known = Current;
         return ChainVerifier.Verify(certificate, role, known, time > known.HighestSignedTime ? time : known.HighestSignedTime, overdue);
+    }
+
+    /// <summary>Takes what is new in the <see cref="File"/>. Its lists may be older than those that the grid gave.</summary>
+    internal Refusal? TakeFile(DateTimeOffset time)
+    {
+        if (File is null)
+            return null;
+        if (!ClientFiles.BundleIn(File).Is(out var bundle, out var refusal) || !PinLaterRoots(bundle).Is(out _, out refusal))
+            return refusal;
+        _ = Take(bundle, time);
+        return null;
     }
 
     private Outcome<TrustedAuthorities> Update(Func<TrustedAuthorities, Outcome<TrustedAuthorities>> change)

@@ -10,6 +10,7 @@ namespace VaultGrid.Client;
 public sealed class TlsIdentity : IDisposable
 {
     private Held _held;
+    private (Func<RoleCertificate, Outcome<TlsIdentity>?> Open, TimeProvider Time)? _renewal;
 
     // Offline: nothing is looked up or downloaded to complete the chain. Nor are the system's roots read, which takes longer than a call.
     private TlsIdentity(X509Certificate2 certificate, X509Certificate2Collection authorities, RoleCertificate parsed, string? warning) =>
@@ -41,6 +42,15 @@ public sealed class TlsIdentity : IDisposable
         ArgumentNullException.ThrowIfNull(key);
         return Assemble(certificate, leaf => Join(leaf, key), key.Warning);
     }
+
+    /// <summary>Takes a certificate and its key from files, and follows them: a renewed certificate needs no restart.</summary>
+    /// <param name="certificateFile">The certificate and the CAs under the root that issued it, in PEM, DER or PKCS#12.</param>
+    /// <param name="keyFile">The private key; it may be the same file.</param>
+    /// <param name="passphraseFile">A file whose first line is the key's passphrase; null if it has none.</param>
+    /// <param name="time">The clock.</param>
+    /// <returns>What <see cref="Open"/> returns.</returns>
+    public static Outcome<TlsIdentity> FromFiles(string certificateFile, string keyFile, string? passphraseFile, TimeProvider time) =>
+        new ClientFiles(certificateFile, keyFile, passphraseFile, "give the file with its passphrase").Follow(time);
 
     /// <summary>Takes a certificate from a file; its key stays on a PKCS#11 token, and signs there. P-256 keys on Linux only.</summary>
     /// <param name="certificate">The certificate and the CAs under the root that issued it, in any order.</param>
@@ -110,6 +120,11 @@ public sealed class TlsIdentity : IDisposable
         return null;
     }
 
+    /// <summary>Says where a renewed certificate comes from. A client looks there whenever it refreshes its lists.</summary>
+    /// <param name="open">Is given the certificate in use, and opens its successor; null where there is none.</param>
+    /// <param name="time">The clock.</param>
+    public void Follow(Func<RoleCertificate, Outcome<TlsIdentity>?> open, TimeProvider time) => _renewal = (open, time);
+
     /// <summary>
     /// Signs a tagged statement with the certificate's key: ECDSA P-256/SHA-256 as DER, or RSA-PSS/SHA-256 with a salt of 32 bytes.
     /// </summary>
@@ -120,6 +135,9 @@ public sealed class TlsIdentity : IDisposable
     /// <param name="signer">The certificate of the key that signed.</param>
     public byte[] SignStatement(ReadOnlySpan<byte> statement, out RoleCertificate signer)
     {
+        // A call is signed before it is sent, so after a long sleep no refresh has come first.
+        if (_renewal?.Time.GetUtcNow() > Certificate.NotAfter)
+            _ = TakeRenewal();
         var held = Volatile.Read(ref _held);
         signer = held.Parsed;
         using var ecdsa = held.Certificate.GetECDsaPrivateKey();
@@ -131,6 +149,20 @@ public sealed class TlsIdentity : IDisposable
 
     /// <inheritdoc/>
     public void Dispose() => _held.Certificate.Dispose();
+
+    /// <summary>Takes a renewed certificate, if there is one. Files that don't fit, half-written perhaps, change nothing.</summary>
+    internal Refusal? TakeRenewal()
+    {
+        if (_renewal?.Open(Certificate) is not { } opened)
+            return null;
+        if (!opened.Is(out var found, out var refusal))
+            return refusal;
+        var isNew = !found.Certificate.Equals(Certificate);
+        refusal = isNew ? Renew(found) : null;
+        if (!isNew || refusal is not null)
+            found.Dispose();
+        return refusal;
+    }
 
     private static Outcome<X509Certificate2Collection> Load(IEnumerable<ReadOnlyMemory<byte>> authorities)
     {

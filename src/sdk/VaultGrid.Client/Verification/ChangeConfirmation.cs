@@ -10,6 +10,9 @@ public sealed record ChangeConfirmation(IReadOnlyList<NodeId> Confirmed, IReadOn
 
     /// <summary>Clusters that a confirmation of lists left out: they name no devices, and the pins have never seen them.</summary>
     public IReadOnlyList<ClusterId> Skipped { get; init; } = [];
+
+    /// <summary>Clusters that a confirmation of lists left out because the pins know them as other sites'.</summary>
+    public IReadOnlyList<ClusterId> Elsewhere { get; init; } = [];
 }
 
 /// <summary>A member that has not confirmed a change.</summary>

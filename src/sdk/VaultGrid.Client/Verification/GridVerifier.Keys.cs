@@ -1,11 +1,11 @@
 namespace VaultGrid.Client;
 
-// Keys and addresses: the statement of one member is enough.
+// Keys and addresses: within one site, the statement of one member is enough.
 public sealed partial class GridVerifier
 {
     /// <summary>Checks that the pins have no other key in use under a name. It asks nobody.</summary>
     /// <param name="name">The name that the user gave.</param>
-    /// <param name="key">The hash of the birth record that the grid answered.</param>
+    /// <param name="key">The hash of the creation record that the grid answered.</param>
     /// <param name="custody">The only custody that the name can mean; null for any.</param>
     public Outcome<Done> CheckName(KeyReference.Named name, Hash256 key, KeyCustody? custody)
     {
@@ -50,7 +50,7 @@ public sealed partial class GridVerifier
     }
 
     /// <summary>Verifies that these clusters hold a key under this policy.</summary>
-    /// <param name="key">The hash of its birth record.</param>
+    /// <param name="key">The hash of its creation record.</param>
     /// <param name="clusters">All clusters that hold it. The one that the user named comes first.</param>
     /// <param name="policy">The policy that is said to be in force. It has the key's name.</param>
     /// <param name="cancellationToken">Gives up waiting.</param>
@@ -71,7 +71,7 @@ public sealed partial class GridVerifier
     }
 
     /// <summary>The extended public key at a path, as a member signs it.</summary>
-    /// <param name="key">The hash of the key's birth record.</param>
+    /// <param name="key">The hash of the key's creation record.</param>
     /// <param name="clusters">Clusters that hold it. The one that the user named comes first.</param>
     /// <param name="path">A path that the key's policy leads to; else <c>policy.path</c>.</param>
     /// <param name="cancellationToken">Gives up waiting.</param>
@@ -89,7 +89,7 @@ public sealed partial class GridVerifier
 
     private static Outcome<StatedKey> KeyOf(Outcome<StateStatement> stated) => stated.Then<StatedKey>(state => state.Key!);
 
-    // No single member has a dealt or shared key, so none is believed about its addresses: they must follow from the birth record.
+    // No single member has a dealt or shared key, so none is believed about its addresses: they must follow from the creation record.
     private async Task<Outcome<ExtendedPublicKey>> ExtendedKeyAsync(
         Hash256 hash,
         DerivationPath path,
@@ -112,10 +112,11 @@ public sealed partial class GridVerifier
             return refusal;
         return KeyChecks.Descends(account, path, root.Account!, birth)
             ? account
-            : Unverified.Because($"the public key that node {state.Node} states for '{birth.KeyId}' doesn't follow from its birth record");
+            : Unverified.Because(
+                $"the public key that node {state.Node} states for '{birth.KeyId}' doesn't follow from its creation record"
+            );
     }
 
-    // A key of several clusters must stay usable while the first is down. Another one speaks for it only under the same administrators.
     private async Task<Outcome<StateStatement>> StateAsync(
         Hash256 hash,
         DerivationPath? path,
@@ -127,15 +128,33 @@ public sealed partial class GridVerifier
         if (clusters is not [var home, ..])
             return Unverified.Because($"the grid names no cluster that holds the key {hash}");
         var question = new Question(Pins.Current, hash, path);
+        return question.Pins.HasSeveralSites
+            ? await AmongSitesAsync(question, clusters, check, cancellationToken).ConfigureAwait(false)
+            : Pinned(await OneMemberAsync(question, clusters, check, cancellationToken).ConfigureAwait(false), home);
+    }
+
+    private Outcome<StateStatement> Pinned(Outcome<StateStatement> stated, ClusterId home)
+    {
+        if (stated.Is(out var state, out _))
+            Pins.Update(pins => pins.With(state.Key!, [home]));
+        return stated;
+    }
+
+    // A key of several clusters must stay usable while the first is down. Another one speaks for it only under the same administrators.
+    private async Task<Outcome<StateStatement>> OneMemberAsync(
+        Question question,
+        IReadOnlyList<ClusterId> clusters,
+        Func<StatedKey, Refusal?> check,
+        CancellationToken cancellationToken
+    )
+    {
+        var (hash, path, home) = (question.Key!.Value, question.Path, clusters[0]);
         Refusal? first = null;
         foreach (var cluster in clusters.Distinct())
         {
             var answer = await _members.AnyAsync(cluster, question, member => Check(member.State), cancellationToken).ConfigureAwait(false);
             if (answer.Is(out var found, out var refusal))
-            {
-                Pins.Update(pins => pins.With(pins.For(home).Advance(found.State.Key!)));
                 return found.State;
-            }
 
             if (MemberQueries.IsFinal(refusal))
                 return refusal;

@@ -87,6 +87,15 @@ public sealed partial class GridVerifier
             chains.Follow(admins, membership, Pins.Current)
         );
 
+    /// <summary>
+    /// The same for the newest documents that the grid shows. For a cluster of another site, whose members state nothing but keys that
+    /// both sites hold.
+    /// </summary>
+    public async Task<Outcome<VerifiedCluster>> VerifyNewestRecordsAsync(ClusterId cluster, CancellationToken cancellationToken) =>
+        (await _members.ReadChainsAsync(cluster, cancellationToken).ConfigureAwait(false)).Then(chains =>
+            chains.Follow(chains.NewestAdmins ?? Pins.Current.AdminsOf(cluster), chains.Newest?.Hash(), Pins.Current)
+        );
+
     private static Refusal? Compare(StateStatement state, Hash256? admins, Hash256? membership)
     {
         if (admins is not null && state.Admins != admins)

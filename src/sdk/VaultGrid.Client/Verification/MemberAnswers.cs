@@ -37,10 +37,18 @@ internal sealed class MemberAnswers
         foreach (var node in newest?.Members ?? [.. answers.Keys])
         {
             var isReplaced = answers[node].Is(out var member, out _) && !newest!.Names(member.Device);
-            _answers.Add((node, isReplaced ? Unverified.Because("a device that was replaced signed for it") : answers[node]));
+            _answers.Add((node, isReplaced ? Unverified.Because("a device key that was replaced signed for it") : answers[node]));
         }
 
         return null;
+    }
+
+    /// <summary>Notes a cluster of which nothing is shown, under the members that the pins know, or under its first node.</summary>
+    public void AddSilent(ClusterId cluster, PinSet pins, Refusal why)
+    {
+        var members = pins.For(cluster).Devices.Where(device => device.Member).Select(device => device.Node);
+        foreach (var node in members.DefaultIfEmpty(new NodeId(cluster, 1)))
+            _answers.Add((node, why));
     }
 
     public ChangeConfirmation Judge(ExpectedChange change)

@@ -165,7 +165,7 @@ internal sealed class MemberQueries(IVaultGrid grid, GridPins pins, KnownAuthori
 
 /// <summary>A question to members.</summary>
 /// <param name="Pins">The pins as they were before anybody was asked: no honest answer is older, while later pins may be newer.</param>
-/// <param name="Key">The hash of a key's birth record.</param>
+/// <param name="Key">The hash of a key's creation record.</param>
 /// <param name="Path">A path of that key.</param>
 internal sealed record Question(PinSet Pins, Hash256? Key = null, DerivationPath? Path = null)
 {

@@ -25,12 +25,14 @@ internal sealed record MemberStatement(StateStatement State, VerifiedCluster Clu
             return Unverified.Because($"the statement that came for node {node} is of another node");
         if (!state.Query.Equals(query))
             return Unverified.Because($"the statement of node {node} answers another question, or has another nonce");
+        if (state.Key is { } key && key.Birth.Hash() != query.Key)
+            return Unverified.Because($"the statement of node {node} is of another key than {query.Key}");
         if (!chains.Follow(state.Admins, state.Membership, pins).Is(out var cluster, out var refusal))
             return refusal;
         if (cluster.Membership!.Devices is null)
-            return Unverified.Because($"the membership record of cluster {node.Cluster} names no devices ('vaultgrid cluster pin')");
+            return Unverified.Because($"the membership record of cluster {node.Cluster} names no device keys ('vaultgrid cluster pin')");
         return cluster.Names(device)
             ? new MemberStatement(state, cluster, device)
-            : Unverified.Because($"membership record {cluster.Membership.Number} doesn't name the device that signed for node {node}");
+            : Unverified.Because($"membership record {cluster.Membership.Number} doesn't name the device key that signed for node {node}");
     }
 }

@@ -30,6 +30,6 @@ public static class NodeAttestation
             return refusal;
         return (said.Node, said.DeviceKey) == (node, deviceKey) && PublicBytes.Equal(said.Nonce.Span, nonce)
             ? said
-            : new Refusal(RefusalCode.NodeUnattested, $"the attestation of node {node} is of another device or question");
+            : new Refusal(RefusalCode.NodeUnattested, $"the attestation of node {node} is of another device key or question");
     }
 }

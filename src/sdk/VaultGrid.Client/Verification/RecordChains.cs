@@ -42,6 +42,9 @@ internal sealed class RecordChains
     /// <summary>The membership record with the highest number, unverified: it says which nodes are worth asking.</summary>
     public MembershipRecord? Newest { get; }
 
+    /// <summary>The hash of the administrators' policy with the highest number, unverified; null if the grid shows none.</summary>
+    public Hash256? NewestAdmins => _policies.Values.MaxBy(policy => policy.Number)?.Hash();
+
     public IEnumerable<NodeId> Candidates => (Newest?.Nodes ?? []).Select(index => new NodeId(Cluster, index));
 
     /// <summary>Verifies that both documents are the pinned ones, or approved successors of them.</summary>

@@ -18,18 +18,18 @@ internal sealed class TrustChains(IVaultGrid grid, GridVerifier verifier, KnownA
         var id = trust.Body.Id;
         var pinned = verifier.Pins.Current.Chains.FirstOrDefault(pin => pin.Chain == id);
         if (pinned is not null && pinned.First != first)
-            return Unverified.Because($"the grid's chain {id} begins with Trust {first}, not with the pinned {pinned.First}");
+            return Unverified.Because($"the grid's lineage {id} begins with Trust {first}, not with the pinned {pinned.First}");
         if (pinned is not null && _verified.ContainsKey((trust.Hash, first)))
             return default(Done);
 
         if (!(await FetchAsync(trust, cancellationToken).ConfigureAwait(false)).Is(out var trusts, out var refusal))
             return refusal;
         if (trusts[0].Hash != first)
-            return Unverified.Because($"the grid's chain {id} begins with Trust {trusts[0].Hash}, not with {first}");
+            return Unverified.Because($"the grid's lineage {id} begins with Trust {trusts[0].Hash}, not with {first}");
         if (pinned is null && await CheckUnpinnedAsync(trusts[0], cancellationToken).ConfigureAwait(false) is { } unpinned)
             return unpinned;
         if (trusts.Zip(trusts.Skip(1), CheckSuccessor).FirstOrDefault(fault => fault is not null) is { } broken)
-            return Unverified.Because($"Trust {trust.Body.Number} of chain {id} doesn't descend from Trust {first}: {broken.Detail}");
+            return Unverified.Because($"Trust {trust.Body.Number} of lineage {id} doesn't descend from Trust {first}: {broken.Detail}");
 
         if (pinned is null)
             verifier.Pins.Update(pins => pins.WithChain(id, first));
@@ -63,7 +63,7 @@ internal sealed class TrustChains(IVaultGrid grid, GridVerifier verifier, KnownA
                 return null;
         }
 
-        return Unverified.Because($"chain {first.Body.Id} is not pinned: pin the file of its first Trust ('vaultgrid pins add --trust')");
+        return Unverified.Because($"lineage {first.Body.Id} is not pinned: pin the file of its first Trust ('vaultgrid pins add --trust')");
     }
 
     // Administrators approve a Bootstrap Trust's successor, and users of Domains may not see their policy. An HSM of the Bootstrap Trust
@@ -74,7 +74,7 @@ internal sealed class TrustChains(IVaultGrid grid, GridVerifier verifier, KnownA
             return Rules([]).Check(next, before).Refusal;
         return next.Seal is { } seal && before.Body.IndexOf(seal.Signatory) >= 0
             ? Rules([]).CheckSeal(next).Refusal
-            : new Refusal(RefusalCode.TrustStranger, "no HSM of the Bootstrap Trust has sealed its successor");
+            : new Refusal(RefusalCode.TrustStranger, "no node of the Bootstrap Trust has sealed its successor");
     }
 
     private TrustVerifier Rules(IReadOnlyList<KeyPolicy> admins) =>

@@ -177,22 +177,25 @@ public sealed class OwnCallPayer
             return payment;
         if (!PaymentCheck.Check(from, payment, order, Tokens).Is(out var asked, out var refusal))
             return refusal;
-        asked = asked with { Subject = asked.Subject with { PayeePath = payeePath } };
+        var gaps = order is { FillGaps: true } && payeePath is null ? PaymentCheck.GapsOf(payment, order) : null;
+        asked = asked with { Subject = asked.Subject with { PayeePath = payeePath }, Gaps = gaps };
+        RequestSubmission? call = null;
         var executed = await CallAgain
             .AskAsync(
                 _time,
                 () =>
-                    _grid.ExecuteApprovedAsync(
-                        OwnCall.ToSign(_identity, _account.Key!.Value, _account.Clusters, asked, transaction, _time.GetUtcNow()),
-                        [],
-                        cancellationToken
-                    ),
+                {
+                    call = OwnCall.ToSign(_identity, _account.Key!.Value, _account.Clusters, asked, transaction, _time.GetUtcNow());
+                    return _grid.ExecuteApprovedAsync(call, [], cancellationToken);
+                },
                 cancellationToken
             )
             .ConfigureAwait(false);
         if (!executed.Is(out var status, out refusal))
             return refusal;
         var signed = new SignedPayment(status.SignedBitcoin?.Transaction ?? status.Signature?.RawTransaction ?? default);
+        if (gaps is not null)
+            signed = signed with { Call = call!.Request };
         return await _grid.Wallet.SubmitSignedAsync(from.Name, payment.Id, signed, cancellationToken).ConfigureAwait(false);
     }
 }

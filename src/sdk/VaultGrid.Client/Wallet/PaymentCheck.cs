@@ -80,6 +80,16 @@ internal static class PaymentCheck
             );
     }
 
+    /// <summary>The gaps that the silo offers, with no more for each than the payment's fee ceiling; null where they are none.</summary>
+    public static NonceGaps? GapsOf(PaymentStatus payment, PaymentOrder order)
+    {
+        if (payment.Gaps is not { Nonces.Count: > 0 and <= NonceGaps.Limit } gaps || gaps.Until < DateTimeOffset.UnixEpoch)
+            return null;
+        return UnitsOf(gaps.Fee, EtherDecimals) is { } fee && UnitsOf(order.FeeCeiling ?? payment.FeeCeiling, EtherDecimals) is { } ceiling
+            ? new NonceGaps(gaps.Nonces.Select(nonce => (ulong)nonce), fee < ceiling ? fee : ceiling, gaps.Until)
+            : null;
+    }
+
     // The silo says what the coin is called: it must not get ether for an order of dollars.
     private static bool IsCoin(string asset, PaymentStatus payment, TokenBook tokens) =>
         PastedText.Trim(asset).Equals(payment.Coin, StringComparison.OrdinalIgnoreCase)

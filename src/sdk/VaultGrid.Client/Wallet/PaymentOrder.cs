@@ -39,6 +39,12 @@ public sealed record PaymentOrder
     /// </summary>
     public bool? RaiseFees { get; init; }
 
+    /// <summary>
+    /// True lets its approvals, or an <see cref="OwnCallPayer"/>'s call, also fill the nonces of earlier EVM payments that end unsigned.
+    /// Approvers' tools and enclaves of version 0.2.0 refuse such a request, which is why it has to be asked for.
+    /// </summary>
+    public bool? FillGaps { get; init; }
+
     /// <summary>When it is dropped unless it has been signed. Left out, that is a day after the longest delay of the key's rules.</summary>
     public DateTimeOffset? Expires { get; init; }
 
@@ -84,4 +90,8 @@ public sealed record ReplacementOrder
 
 /// <summary>A signature that the caller brings.</summary>
 /// <param name="Transaction">The signed Ethereum transaction as nodes take it; in Bitcoin the signed PSBT or the whole transaction.</param>
-public sealed record SignedPayment(ReadOnlyMemory<byte> Transaction);
+public sealed record SignedPayment(ReadOnlyMemory<byte> Transaction)
+{
+    /// <summary>The own call that had it signed, if that names <see cref="PaymentStatus.Gaps"/>. The wallet fills them under it.</summary>
+    public ReadOnlyMemory<byte>? Call { get; init; }
+}

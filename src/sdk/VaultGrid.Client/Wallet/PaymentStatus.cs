@@ -60,6 +60,15 @@ public sealed record PaymentStatus
     /// <summary>Its nonce on an EVM chain, which never changes.</summary>
     public long? Nonce { get; init; }
 
+    /// <summary>What it waits for, where it is signed and an earlier nonce is not.</summary>
+    public PaymentBlockage? BlockedBy { get; init; }
+
+    /// <summary>The gaps that an own call for it may name, while it waits for that and its order has asked to fill gaps.</summary>
+    public PaymentGaps? Gaps { get; init; }
+
+    /// <summary>True for a transfer of nothing that the wallet ordered itself, to use up a nonce.</summary>
+    public bool? FillsGap { get; init; }
+
     /// <summary>The id of the batch that it is a payout of. In Bitcoin all its payouts have one hash, and the first has the fee.</summary>
     public string? Batch { get; init; }
 
@@ -89,6 +98,9 @@ public sealed record PaymentStatus
 
     /// <summary>True where it was dropped before anything was signed, and its id may be ordered again.</summary>
     public bool? IdIsFree { get; init; }
+
+    /// <summary>True where it is <c>dropped</c> because an administrator rejected it; <see cref="Detail"/> says who and why.</summary>
+    public bool? Rejected { get; init; }
 
     /// <summary>The tokens that its transaction moved beside <see cref="Amount"/>; where that was not paid, all that it moved.</summary>
     public IReadOnlyList<PaymentMove>? Moves { get; init; }

@@ -51,7 +51,7 @@ public sealed record WalletAccountStatus
     /// <summary>The name of its key; left out for a user's own.</summary>
     public KeyId? KeyId { get; init; }
 
-    /// <summary>The hash of that key's birth record.</summary>
+    /// <summary>The hash of that key's creation record.</summary>
     public Hash256? Key { get; init; }
 
     /// <summary>The extended public key of a Bitcoin account.</summary>

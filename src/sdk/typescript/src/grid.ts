@@ -45,7 +45,9 @@ export async function connect(options: VaultGridOptions = {}): Promise<VaultGrid
         if (!value) throw malformed(`set the option ${name} or ${variable}`);
         return value;
     };
-    const address = setting('address', 'VAULTGRID_GRID');
+
+    // Of several sites only the first is called: the wallet and its events stay with the home site.
+    const address = setting('address', 'VAULTGRID_GRID').replace(/\s*,.*/, '');
     if (!/^https:\/\/[^/?#@]+\/?$/.test(address)) throw malformed('the address of a grid is https://host:port and nothing more');
     const authorities = new Authorities(await readFile(setting('authoritiesFile', 'VAULTGRID_AUTHORITIES'), 'utf8'));
     const pins = new Pins(await readFile(setting('pinsFile', 'VAULTGRID_PINS'), 'utf8'));

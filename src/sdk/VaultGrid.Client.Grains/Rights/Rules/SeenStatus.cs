@@ -5,12 +5,13 @@ namespace VaultGrid.Client.Grains;
 /// <summary>Removes from a status what the caller doesn't see.</summary>
 internal static class SeenStatus
 {
-    /// <summary>The grid without the clusters that the caller doesn't see, and with the state of its rights.</summary>
+    /// <summary>The grid without the clusters and sites that the caller doesn't see, and with the state of its rights.</summary>
     public static GridStatus Seen(this Access access, GridStatus grid) =>
         grid with
         {
             Clusters = [.. grid.Clusters.Where(line => access.SeesNodes(line.Cluster))],
             Rights = RightsMapping.State(access.InForce),
+            Sites = access.SeesAll ? grid.Sites : null,
         };
 
     /// <summary>A node without the keys that the caller doesn't see.</summary>

@@ -17,6 +17,9 @@ internal abstract class PolicyKey(GridCaller caller, PolicyKeyState opened) : Ke
 
     protected PolicyKeyState State => _state;
 
+    /// <summary>The sites that serve the key. A request is filed at the first that takes it.</summary>
+    protected virtual GridSites Sites => GridSites.One;
+
     /// <summary>The key's clusters, the one that it was opened in first.</summary>
     protected IReadOnlyList<ClusterId> ClustersToAsk => ClustersOf(_state);
 
@@ -29,26 +32,25 @@ internal abstract class PolicyKey(GridCaller caller, PolicyKeyState opened) : Ke
             return refusal;
         if (document.Request is not SignRequest sign || sign.Key != State.Hash)
             return ForeignRequest;
-        if (!(await caller.Grid.GetRequestAsync(sign.Id, cancellationToken).ConfigureAwait(false)).Is(out var filed, out refusal))
-            return refusal;
-        if (!SigningRequests.InputOf(document, filed).Is(out var input, out refusal))
-            return refusal;
-        if (filed.State == "open" && LacksApprovals(sign, filed.Approvals))
-            return Awaiting(document, filed.Approvals, null);
-        if (!(await ExpectAsync(input, cancellationToken).ConfigureAwait(false)).Is(out var expected, out refusal))
+        if (
+            !(await FiledCopy.FindAsync(caller.Grid, Sites, sign.Id, cancellationToken).ConfigureAwait(false)).Is(
+                out var copies,
+                out refusal
+            )
+        )
             return refusal;
 
-        var executed =
-            filed.State == "done"
-                ? filed
-                : await PsbtSigning
-                    .FinishAsync(caller.Grid, sign, () => caller.Grid.ExecuteAsync(sign.Id, cancellationToken), null, cancellationToken)
-                    .ConfigureAwait(false);
+        // Any site may claim to have it, so only a signature ends the search.
+        var outcomes = new List<Outcome<SignResult>>();
+        foreach (var copy in copies.OrderByDescending(copy => copy.Status.Approvals))
+        {
+            var outcome = await ResumeAtAsync(copy, document, cancellationToken).ConfigureAwait(false);
+            if (outcome.Is(out var result, out _) && result is SignResult.Signed)
+                return outcome;
+            outcomes.Add(outcome);
+        }
 
-        // Rules don't say what they miss. They were judged before filing, so it is approvers, or room in a limit.
-        if (executed.Refusal is { Code: RefusalCode.ApprovalQuorum or RefusalCode.PolicyWaiting or RefusalCode.PolicyRules } reason)
-            return Awaiting(document, filed.Approvals, reason);
-        return executed.Then(status => Verify(expected, status));
+        return outcomes.FirstOrDefault(outcome => outcome.Refusal is null, outcomes[0]);
     }
 
     /// <summary>With pins, checks that the key which the grid found is the one that was meant. Null if it is, or without pins.</summary>
@@ -93,21 +95,23 @@ internal abstract class PolicyKey(GridCaller caller, PolicyKeyState opened) : Ke
                 RefusalCode.CallDenied,
                 $"'{Description.Name}' signs with {expected.Input.Algorithm} only under approvals: no rule can read what such a signature does"
             );
-        var executed = await CallAgain.AskAsync(caller.Time, CallOnceAsync, cancellationToken).ConfigureAwait(false);
-        return executed.Then(status => Verify(expected, status));
+        return await CallAgain.AskAsync(caller.Time, CallOnceAsync, cancellationToken).ConfigureAwait(false);
 
-        Task<Outcome<RequestStatus>> CallOnceAsync()
+        // Every site gets the same call, which holders count against a limit once.
+        Task<Outcome<SignResult>> CallOnceAsync()
         {
             var asked = new SubjectParameters(subject, expected.Input.Path);
             var call = OwnCall.ToSign(caller.Identity, State.Hash, State.Clusters, asked, expected.Input.Data, caller.Time.GetUtcNow());
+            return Sites.AnyAsync(cancel => ExecuteAsync(call, cancel), cancellationToken);
+        }
+
+        async Task<Outcome<SignResult>> ExecuteAsync(RequestSubmission call, CancellationToken cancel)
+        {
             var request = (SignRequest)RequestDocument.ParseAsked(call.Request.Span).Value.Request;
-            return PsbtSigning.FinishAsync(
-                caller.Grid,
-                request,
-                () => caller.Grid.ExecuteApprovedAsync(call, [], cancellationToken),
-                null,
-                cancellationToken
-            );
+            var executed = await PsbtSigning
+                .FinishAsync(caller.Grid, request, () => caller.Grid.ExecuteApprovedAsync(call, [], cancel), null, cancel)
+                .ConfigureAwait(false);
+            return executed.Then(status => Verify(expected, status));
         }
     }
 
@@ -125,9 +129,8 @@ internal abstract class PolicyKey(GridCaller caller, PolicyKeyState opened) : Ke
         var hasDocument = request.Request is SignRequest { Subject: SigningSubject.Document };
         var submission = new RequestSubmission(request.Utf8, hasDocument ? expected.Input.Data : default(ReadOnlyMemory<byte>?));
         approvals.BeforeFiling?.Invoke(Awaiting(request, 0, null));
-        return (await caller.Grid.SubmitAsync(submission, cancellationToken).ConfigureAwait(false)).Then<SignResult>(filed =>
-            Awaiting(request, filed.Approvals, null)
-        );
+        var filed = await Sites.AnyAsync(cancel => caller.Grid.SubmitAsync(submission, cancel), cancellationToken).ConfigureAwait(false);
+        return filed.Then<SignResult>(status => Awaiting(request, status.Approvals, null));
     }
 
     private static SignResult.AwaitingApproval Awaiting(RequestDocument request, int approvals, Refusal? reason) =>
@@ -146,11 +149,34 @@ internal abstract class PolicyKey(GridCaller caller, PolicyKeyState opened) : Ke
             _ => new Refusal(RefusalCode.EnclaveFault, $"request {status.RequestId} is {status.State}, and has no signature"),
         };
 
+    private async Task<Outcome<SignResult>> ResumeAtAsync(FiledCopy copy, RequestDocument document, CancellationToken cancellationToken)
+    {
+        var (sign, filed) = ((SignRequest)document.Request, copy.Status);
+        if (!SigningRequests.InputOf(document, filed).Is(out var input, out var refusal))
+            return refusal;
+        if (filed.State == "open" && LacksApprovals(sign, filed.Approvals))
+            return Awaiting(document, filed.Approvals, null);
+        if (!(await ExpectAsync(input, cancellationToken).ConfigureAwait(false)).Is(out var expected, out refusal))
+            return refusal;
+
+        var executed = filed.State == "done" ? filed : await Sites.AtAsync(copy.Site, ExecuteAsync).ConfigureAwait(false);
+
+        // Rules don't say what they miss. They were judged before filing, so it is approvers, or room in a limit.
+        if (executed.Refusal is { Code: RefusalCode.ApprovalQuorum or RefusalCode.PolicyWaiting or RefusalCode.PolicyRules } reason)
+            return Awaiting(document, filed.Approvals, reason);
+        return executed.Then(status => Verify(expected, status));
+
+        Task<Outcome<RequestStatus>> ExecuteAsync() =>
+            PsbtSigning.FinishAsync(caller.Grid, sign, () => caller.Grid.ExecuteAsync(sign.Id, cancellationToken), null, cancellationToken);
+    }
+
     private async Task<Refusal?> VerifyAsync(PolicyKeyState state, CancellationToken cancellationToken)
     {
         if (caller.Verifier is not { } verifier)
             return null;
-        var stated = await verifier.VerifyPolicyAsync(state.Hash, ClustersOf(state), state.Policy, cancellationToken).ConfigureAwait(false);
+        var stated = await Sites
+            .AnyAsync(cancel => verifier.VerifyPolicyAsync(state.Hash, ClustersOf(state), state.Policy, cancel), cancellationToken)
+            .ConfigureAwait(false);
         return stated.Refusal ?? KeyChecks.Differs(stated.Value, ("kind", stated.Value.Birth.Kind == state.Kind));
     }
 

@@ -2,7 +2,7 @@ namespace VaultGrid.Client;
 
 /// <summary>The facts about a copied, dealt or shared key that requests and calls name.</summary>
 /// <param name="Reference">Opens it.</param>
-/// <param name="Hash">The hash of its birth record.</param>
+/// <param name="Hash">The hash of its creation record.</param>
 /// <param name="Kind">Its kind.</param>
 /// <param name="Policy">The policy in force.</param>
 /// <param name="Clusters">The clusters that hold it, ascending.</param>

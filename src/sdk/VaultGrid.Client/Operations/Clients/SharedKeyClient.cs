@@ -3,6 +3,8 @@ namespace VaultGrid.Client.Operations;
 /// <summary>Sends each method of <see cref="ISharedKeyGrid"/> as its operation.</summary>
 internal sealed class SharedKeyClient(IOperationTransport transport) : ISharedKeyGrid
 {
+    public GridSites Sites => transport.Sites;
+
     public Task<Outcome<Page<SharedKeyStatus>>> ListAsync(SharedKeyQuery query, CancellationToken cancellationToken) =>
         transport.SendAsync(SharedKeyOperations.ListSharedKeys, query, cancellationToken);
 

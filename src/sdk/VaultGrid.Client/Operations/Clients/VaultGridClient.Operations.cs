@@ -71,6 +71,10 @@ public sealed partial class VaultGridClient
         Transport.SendAsync(RequestOperations.ApproveRequest, (request, approval), cancellationToken);
 
     /// <inheritdoc/>
+    public Task<Outcome<RequestStatus>> RejectAsync(RequestId request, RequestRejection rejection, CancellationToken cancellationToken) =>
+        Transport.SendAsync(RequestOperations.RejectRequest, (request, rejection), cancellationToken);
+
+    /// <inheritdoc/>
     public Task<Outcome<RequestStatus>> ExecuteAsync(RequestId request, CancellationToken cancellationToken) =>
         Transport.SendAsync(RequestOperations.ExecuteRequest, request, cancellationToken);
 

@@ -34,7 +34,7 @@ internal static class Ids
     public static readonly Parameters<Hash256> Trust = Hash("trust", "a Trust's hash");
 
     public static readonly Parameters<TrustId> Chain = Id<TrustId>("chain", text =>
-        TrustId.TryParse(text, out var id) ? id : Malformed("a chain's id is a lower-case UUID")
+        TrustId.TryParse(text, out var id) ? id : Malformed("a lineage's id is a lower-case UUID")
     );
 
     public static readonly Parameters<DomainId> Domain = Id<DomainId>("domain", text =>

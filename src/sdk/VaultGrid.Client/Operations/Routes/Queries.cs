@@ -43,6 +43,17 @@ internal static class Queries
             "customer",
             query => query.Customer,
             (query, text) => CustomerId.TryParse(text, out _) ? query with { Customer = text } : Invalid("customer is a customer's name")
+        )
+        .WithOptional(
+            "awaits",
+            query => query.Awaits,
+            (query, text) =>
+                CertificateIdentity.Parse(text).Is(out var identity, out _) && identity.Role == CertificateRole.Admin
+                    ? query with
+                    {
+                        Awaits = text,
+                    }
+                    : Invalid("awaits is an administrator's identity, such as vaultgrid://admin/1")
         );
 
     // The grid checks states, types and names, for callers of its grains too.
@@ -143,7 +154,7 @@ internal static class Queries
         .WithOptional(
             "key",
             query => query.Key?.ToString(),
-            (query, text) => Hash256.TryParse(text, out var key) ? query with { Key = key } : Invalid("key is the hash of a birth record")
+            (query, text) => Hash256.TryParse(text, out var key) ? query with { Key = key } : Invalid("key is a key hash")
         )
         .WithOptional(
             "path",

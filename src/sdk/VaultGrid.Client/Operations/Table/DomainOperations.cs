@@ -12,7 +12,7 @@ internal static class DomainOperations
 
     public static readonly Operation<DomainQuery, Page<DomainStatus>> ListDomains = new(Group)
     {
-        Summary = "Domains by page, in the order in which they came: of a chain, of an owner, or under a Trust below a number.",
+        Summary = "Domains by page, in the order in which they came: of a lineage, of an owner, or under a Trust below a number.",
         Route = Get("/domains", Queries.Domains),
         Needs = _ => On(Right.See, RightsScope.Domains),
         Call = (grid, query, cancel) => grid.Trusts.ListDomainsAsync(query, cancel),
@@ -28,7 +28,7 @@ internal static class DomainOperations
 
     public static readonly Operation<DocumentSubmission, DocumentVerdict> VerifyDomain = new(Group)
     {
-        Summary = "Verifies a Domain's signatures: its seal, its Trust, and the chain before that.",
+        Summary = "Verifies a Domain's signatures: its seal, its Trust, and the lineage before that.",
         Route = IdempotentPost("/domains/verify", Body<DocumentSubmission>()),
         Needs = _ => OnDomainsOrUse(Right.See),
         Call = (grid, body, cancel) => grid.Trusts.VerifyDomainAsync(body, cancel),
@@ -45,7 +45,7 @@ internal static class DomainOperations
     // Not repeated: an HSM answers a call once, and its caller signs a new one.
     public static readonly Operation<(DomainId Domain, DomainCall Body), DomainAnswer> CallDomain = new(Group)
     {
-        Summary = "Carries a caller's signed call to an HSM; new revisions are stored before they are answered.",
+        Summary = "Carries a caller's signed call to a node; new revisions are stored before they are answered.",
         Route = Post("/domains/{domain}/calls", Ids.Domain.And(Body<DomainCall>())),
         Needs = call => IsCreation(call.Body) ? OnDomainsOrUse(Right.Operate) : On(Right.Execute, RightsScope.Domains),
         Call = (grid, call, cancel) => grid.Trusts.CallDomainAsync(call.Domain, call.Body, cancel),

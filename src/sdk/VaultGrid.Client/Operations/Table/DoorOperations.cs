@@ -12,7 +12,7 @@ internal static class DoorOperations
 
     public static readonly Operation<(ClusterId Cluster, Hash256 Key), KeyStatus> FindKeyByHash = new(Group)
     {
-        Summary = "A key by the hash of its birth record. For relays of other grids.",
+        Summary = "A key by its hash. For relays of other grids.",
         Route = Get("/clusters/{cluster}/door/keys/{key}", Ids.Cluster.And(Ids.KeyHash)),
         Needs = call => new AsRelay(Right.See, call.Cluster),
         Call = (grid, call, cancel) => grid.Doors.FindKeyAsync(call.Cluster, call.Key, cancel),

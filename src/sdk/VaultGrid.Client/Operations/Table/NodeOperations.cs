@@ -29,7 +29,7 @@ internal static class NodeOperations
 
     public static readonly Operation<(NodeId Node, NodeCertification Body), NodeStatus> CertifyNode = new(Group)
     {
-        Summary = "Installs or renews a node's device certificate.",
+        Summary = "Installs or renews a node's certificate.",
         Route = IdempotentPost("/clusters/{cluster}/nodes/{node}/certificate", Ids.Node.And(Body<NodeCertification>())),
         Needs = call => On(Right.Operate, call.Node.Cluster).AndRule(),
         Call = (grid, call, cancel) => grid.CertifyNodeAsync(call.Node, call.Body, cancel),

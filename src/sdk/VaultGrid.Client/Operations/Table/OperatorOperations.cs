@@ -12,7 +12,7 @@ internal static class OperatorOperations
 
     public static readonly Operation<PageQuery, Page<OperatorStatus>> ListOperators = new(Group)
     {
-        Summary = "Operators' public keys by page, in order of identity.",
+        Summary = "Trust operators' public keys by page, in order of identity.",
         Route = Get("/operators", Queries.Page),
         Needs = _ => On(Right.See, RightsScope.Trusts),
         Call = (grid, page, cancel) => grid.Trusts.ListOperatorsAsync(page, cancel),
@@ -20,7 +20,7 @@ internal static class OperatorOperations
 
     public static readonly Operation<OperatorRegistration, OperatorStatus> RegisterOperator = new(Group)
     {
-        Summary = "Makes an operator's certificate known, so that others can name them in a Trust.",
+        Summary = "Makes a Trust operator's certificate known, so that others can name them in a Trust.",
         Route = IdempotentPost("/operators", Body<OperatorRegistration>()),
         Needs = _ => On(Right.Operate, RightsScope.Trusts),
         Call = (grid, body, cancel) => grid.Trusts.RegisterOperatorAsync(body, cancel),

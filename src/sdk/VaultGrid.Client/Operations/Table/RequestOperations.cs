@@ -16,13 +16,14 @@ internal static class RequestOperations
         Route = Get("/requests", Queries.Requests),
         Needs = _ => SeeOnAnswer,
         Call = (grid, query, cancel) => grid.ListRequestsAsync(query, cancel),
+        IsOpenToAdmins = true,
     };
 
     public static readonly Operation<RequestSubmission, RequestStatus> SubmitRequest = new(Group)
     {
         Summary = "Files a request for approval. The same bytes again answer the same; other bytes under its id are refused.",
         Route = IdempotentPost("/requests", Body<RequestSubmission>()),
-        Needs = body => new OnRequest(Right.File, body.Request),
+        Needs = body => new OnRequest(body.ExecuteWhenApproved is true ? Right.File | Right.Execute : Right.File, body.Request),
         Call = (grid, body, cancel) => grid.SubmitAsync(body, cancel),
     };
 
@@ -41,6 +42,7 @@ internal static class RequestOperations
         Route = Get("/requests/{request}", Ids.Request),
         Needs = _ => SeeOnAnswer,
         Call = (grid, request, cancel) => grid.GetRequestAsync(request, cancel),
+        IsOpenToAdmins = true,
     };
 
     public static readonly Operation<(RequestId Request, RequestApproval Body), RequestStatus> ApproveRequest = new(Group)
@@ -49,6 +51,16 @@ internal static class RequestOperations
         Route = Post("/requests/{request}/approvals", Ids.Request.And(Body<RequestApproval>())),
         Needs = call => new OnFiledRequest(Right.File, call.Request),
         Call = (grid, call, cancel) => grid.ApproveAsync(call.Request, call.Body, cancel),
+        IsOpenToAdmins = true,
+    };
+
+    public static readonly Operation<(RequestId Request, RequestRejection Body), RequestStatus> RejectRequest = new(Group)
+    {
+        Summary = "Adds a rejection to a request. With enough of them it is closed, and enclaves refuse it.",
+        Route = IdempotentPost("/requests/{request}/rejections", Ids.Request.And(Body<RequestRejection>())),
+        Needs = call => call.Body.Request is { } bytes ? new OnRequest(Right.File, bytes) : new OnFiledRequest(Right.File, call.Request),
+        Call = (grid, call, cancel) => grid.RejectAsync(call.Request, call.Body, cancel),
+        IsOpenToAdmins = true,
     };
 
     public static readonly Operation<RequestId, RequestStatus> ExecuteRequest = new(Group)

@@ -20,7 +20,7 @@ internal static class SharedKeyOperations
 
     public static readonly Operation<Hash256, SharedKeyStatus> GetSharedKey = new(Group)
     {
-        Summary = "One key by the hash of its birth record, its holders asked now.",
+        Summary = "One key by its hash, its holders asked now.",
         Route = Get("/shared-keys/{key}", Ids.SharedKey),
         Needs = key => new OnSharedKey(Right.See, key),
         Call = (grid, key, cancel) => grid.SharedKeys.GetAsync(key, cancel),

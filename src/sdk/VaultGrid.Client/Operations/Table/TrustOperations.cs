@@ -12,7 +12,7 @@ internal static class TrustOperations
 
     public static readonly Operation<TrustQuery, Page<TrustStatus>> ListTrusts = new(Group)
     {
-        Summary = "Trusts by page, newest first: unsigned, signed, of a chain, of an operator.",
+        Summary = "Trusts by page, newest first: unsigned, signed, of a lineage, of a Trust operator.",
         Route = Get("/trusts", Queries.Trusts),
         Needs = _ => On(Right.See, RightsScope.Trusts),
         Call = (grid, query, cancel) => grid.Trusts.ListTrustsAsync(query, cancel),
@@ -28,7 +28,7 @@ internal static class TrustOperations
 
     public static readonly Operation<DocumentSubmission, DocumentVerdict> VerifyTrust = new(Group)
     {
-        Summary = "Verifies a Trust's signatures, with the chain that the grid knows before it.",
+        Summary = "Verifies a Trust's signatures, with the lineage that the grid knows before it.",
         Route = IdempotentPost("/trusts/verify", Body<DocumentSubmission>()),
         Needs = _ => OnDomainsOrUse(Right.See),
         Call = (grid, body, cancel) => grid.Trusts.VerifyTrustAsync(body, cancel),
@@ -44,7 +44,7 @@ internal static class TrustOperations
 
     public static readonly Operation<(Hash256 Trust, TrustSignature Body), TrustStatus> SignTrust = new(Group)
     {
-        Summary = "Adds an operator's signature to an unsigned Trust.",
+        Summary = "Adds a Trust operator's signature to an unsigned Trust.",
         Route = IdempotentPost("/trusts/{trust}/signatures", Ids.Trust.And(Body<TrustSignature>())),
         Needs = _ => On(Right.Operate, RightsScope.Trusts),
         Call = (grid, call, cancel) => grid.Trusts.SignTrustAsync(call.Trust, call.Body, cancel),
@@ -60,7 +60,7 @@ internal static class TrustOperations
 
     public static readonly Operation<(Hash256 Trust, TrustSealing Body), TrustStatus> SealTrust = new(Group)
     {
-        Summary = "Has an HSM sign the Trust. One follows another; once it is signed, it answers the signed Trust.",
+        Summary = "Has a node sign the Trust. One follows another; once it is signed, it answers the signed Trust.",
         Route = IdempotentPost("/trusts/{trust}/seal", Ids.Trust.And(Body<TrustSealing>())),
         Needs = _ => On(Right.Operate, RightsScope.Trusts),
         Call = (grid, call, cancel) => grid.Trusts.SealTrustAsync(call.Trust, call.Body, cancel),

@@ -25,6 +25,9 @@ public sealed record BatchOrder
 
     /// <summary>True has the wallet speed up transactions that offer too little, up to their fee ceilings.</summary>
     public bool? RaiseFees { get; init; }
+
+    /// <summary>As <see cref="PaymentOrder.FillGaps"/>. It also covers the batch's own payouts.</summary>
+    public bool? FillGaps { get; init; }
 }
 
 /// <summary>One payment of a batch.</summary>

@@ -35,7 +35,8 @@ interface PinsFile {
 const fileMembers = ['v', 'firstAdmins', 'clusters', 'accounts', 'chains', 'domains'];
 
 // A cluster's own `tee` binds those who seal keys to its members, which this package never does.
-const clusterMembers = ['cluster', 'devices', 'keys', 'admins', 'membership', 'tee'];
+// Its `firstAdmins` tells sites apart. No site is believed about a shared key's addresses in any case.
+const clusterMembers = ['cluster', 'devices', 'keys', 'admins', 'membership', 'tee', 'firstAdmins'];
 
 const newer = (pinned: DocumentPin | undefined, seen: DocumentPin): DocumentPin => (pinned && pinned.number >= seen.number ? pinned : seen);
 

@@ -1,0 +1,63 @@
+using VaultGrid.Client.Operations;
+using VaultGrid.Model.Certificates;
+
+namespace VaultGrid.Client.Grains;
+
+/// <summary>
+/// What a caller with an administrator's certificate may do: read, approve and reject the requests whose policy lists them. The grid's
+/// rights document has no part in it, so that no change of rights can keep administrators from deciding.
+/// </summary>
+internal sealed class AdminRules(GrainVaultGrid grid, CertificateIdentity admin, CancellationToken cancellation)
+{
+    public async Task<Outcome<TAnswer>> SendAsync<TArguments, TAnswer>(Operation<TArguments, TAnswer> operation, TArguments arguments)
+        where TArguments : notnull
+        where TAnswer : notnull
+    {
+        if (!operation.IsOpenToAdmins)
+            return Refused();
+        if (await RefusalAsync(arguments).ConfigureAwait(false) is { } denied)
+            return denied;
+        return arguments is RequestId id
+            ? (await ReadAsync(id).ConfigureAwait(false)).Then<TAnswer>(status => (TAnswer)(object)status)
+            : await operation.Call(grid, arguments, cancellation).ConfigureAwait(false);
+    }
+
+    private async Task<Refusal?> RefusalAsync(object arguments) =>
+        arguments switch
+        {
+            RequestQuery query when query.Awaits == admin.Uri => null,
+
+            // Reading it is the check.
+            RequestId => null,
+
+            // The caller has the request already, and nothing is stored or answered unless its policy lists who signed.
+            ValueTuple<RequestId, RequestRejection>(_, { Request: not null }) => null,
+            ValueTuple<RequestId, RequestRejection>(var id, _) => (await FindAsync(id).ConfigureAwait(false)).Refusal,
+            ValueTuple<RequestId, RequestApproval>(var id, _) => (await FindAsync(id).ConfigureAwait(false)).Refusal,
+            _ => Refused(),
+        };
+
+    // They can ask for neither keys, records nor accounts, so what helps to read the request comes with it.
+    private async Task<Outcome<RequestStatus>> ReadAsync(RequestId id)
+    {
+        if (!(await FindAsync(id).ConfigureAwait(false)).Is(out var status, out var refusal))
+            return refusal;
+        var request = RequestDocument.Parse(status.Request!.Value.Span).Value.Request;
+        var context = await ReadingContext.AskAsync(grid, request, cancellation).ConfigureAwait(false);
+        if (status.State == "open")
+            context = await context.WithWalletAsync(grid, request, cancellation).ConfigureAwait(false);
+        return status with
+        {
+            InForce = context.InForce,
+            Payer = context is { Account: { } account, Paid: { } paid } ? new(account, [.. paid.Addresses], paid.IsComplete) : null,
+        };
+    }
+
+    private Task<Outcome<RequestStatus>> FindAsync(RequestId id) => grid.GetRequestForAdminAsync(id, admin.Uri, cancellation);
+
+    private Refusal Refused() =>
+        new(
+            RefusalCode.CallerRefused,
+            $"the certificate of {admin.Uri} only lists (awaits), reads, approves and rejects their own requests"
+        );
+}

@@ -1,0 +1,81 @@
+using VaultGrid.Model.Rights;
+
+namespace VaultGrid.Client;
+
+/// <summary>What helps to read a request, beside its own bytes.</summary>
+/// <remarks>
+/// <see cref="InForce"/> may come from anybody: a document counts only if the request names its hash. All other members but
+/// <see cref="Descriptors"/> are the grid's word, and are shown as such.
+/// </remarks>
+public sealed record ReadingContext
+{
+    /// <summary>Policies, membership records and rights, among which may be those that the request is approved under or replaces.</summary>
+    public IReadOnlyList<ReadOnlyMemory<byte>> InForce { get; init; } = [];
+
+    /// <summary>Names for contracts' functions (ERC-7730). The caller has checked that the policy approves them.</summary>
+    public IReadOnlyList<Crypto.Ethereum.ContractDescriptor> Descriptors { get; init; } = [];
+
+    /// <summary>Who filed the request, and who has approved it.</summary>
+    public RequestStatus? Status { get; init; }
+
+    /// <summary>The wallet's account that pays.</summary>
+    public WalletAccountStatus? Account { get; init; }
+
+    /// <summary>Whom that account has paid; null where the grid didn't tell.</summary>
+    public PaidPayees? Paid { get; init; }
+
+    /// <summary>Asks a grid for the documents that a request names. What the caller may not see is left out.</summary>
+    public static async Task<ReadingContext> AskAsync(IVaultGrid grid, Request request, CancellationToken cancellationToken)
+    {
+        ArgumentNullException.ThrowIfNull(grid);
+        ArgumentNullException.ThrowIfNull(request);
+        return new ReadingContext { InForce = await ContextQueries.InForceAsync(grid, request, cancellationToken).ConfigureAwait(false) };
+    }
+
+    /// <summary>The same with the paying account and its earlier payees, where the wallet filed the request.</summary>
+    public async Task<ReadingContext> WithWalletAsync(IVaultGrid grid, Request request, CancellationToken cancellationToken)
+    {
+        ArgumentNullException.ThrowIfNull(grid);
+        if (request is not SignRequest sign || !SignRequest.HasFee(sign.Algorithm))
+            return this;
+        if (await ContextQueries.AccountAsync(grid, sign, cancellationToken).ConfigureAwait(false) is not { } account)
+            return this;
+        return this with
+        {
+            Account = account,
+            Paid = await ContextQueries.PaidAsync(grid, account.Name, sign.Id, cancellationToken).ConfigureAwait(false),
+        };
+    }
+
+    /// <summary>The policy under which a request is approved; null where it isn't at hand.</summary>
+    public KeyPolicy? PolicyOf(Request request)
+    {
+        ArgumentNullException.ThrowIfNull(request);
+        return Policy(request.Policy);
+    }
+
+    /// <summary>The policy's names, with <see cref="Descriptors"/>.</summary>
+    public KnownNames NamesFor(Request request)
+    {
+        var names = KnownNames.Of(PolicyOf(request));
+        return names with { Book = names.Book.With(Descriptors) };
+    }
+
+    internal KeyPolicy? Policy(Hash256 hash) => Find("policy", hash, utf8 => KeyPolicy.Parse(utf8.Span));
+
+    internal MembershipRecord? Membership(Hash256 hash) => Find("membership", hash, utf8 => MembershipRecord.Parse(utf8.Span));
+
+    internal GridRights? Rights(Hash256 hash) => Find("rights", hash, utf8 => GridRights.Parse(utf8.Span));
+
+    private T? Find<T>(string kind, Hash256 hash, Func<ReadOnlyMemory<byte>, Outcome<T>> parse)
+        where T : class =>
+        InForce
+            .Where(utf8 => Hash256.Of(kind, utf8.Span) == hash)
+            .Select(utf8 => parse(utf8).Is(out var document, out _) ? document : null)
+            .FirstOrDefault();
+}
+
+/// <summary>The payees of an account's final payments, as the grid tells them.</summary>
+/// <param name="Addresses">Their addresses.</param>
+/// <param name="IsComplete">False where only the newest payments were looked at.</param>
+public sealed record PaidPayees(IReadOnlySet<string> Addresses, bool IsComplete);
