@@ -1,5 +1,4 @@
 using VaultGrid.Client;
-using VaultGrid.Crypto;
 
 namespace VaultGrid.Samples;
 
@@ -11,13 +10,13 @@ public static class SampleProgram
     {
         try
         {
-            if (!Uri.TryCreate(Setting("VAULTGRID_GRID"), UriKind.Absolute, out var address))
-                throw new SampleException("VAULTGRID_GRID is an address such as https://127.0.0.1:8443");
-            var authorities = KnownAuthorities
-                .Open(await File.ReadAllTextAsync(Setting("VAULTGRID_AUTHORITIES")), DateTimeOffset.UtcNow)
+            var (sites, time) = (VaultGridClientOptions.Of(Setting("VAULTGRID_GRID")).OrThrow(), TimeProvider.System);
+            var authorities = KnownAuthorities.FromFile(Setting("VAULTGRID_AUTHORITIES"), time.GetUtcNow()).OrThrow();
+            var passphrase = Environment.GetEnvironmentVariable("VAULTGRID_PASSPHRASE_FILE");
+            using var identity = TlsIdentity
+                .FromFiles(Setting("VAULTGRID_CLIENT_CERT"), Setting("VAULTGRID_CLIENT_KEY"), passphrase, time)
                 .OrThrow();
-            using var identity = OpenIdentity();
-            using var grid = VaultGridClient.Create(new() { Address = address }, identity, authorities, TimeProvider.System).OrThrow();
+            using var grid = VaultGridClient.Create(sites, identity, authorities, time).OrThrow();
             await work(grid, identity, authorities);
             return 0;
         }
@@ -47,22 +46,6 @@ public static class SampleProgram
     /// <summary>The SDK's refusals are values. This is for those that end the program.</summary>
     public static T OrThrow<T>(this Outcome<T> outcome)
         where T : notnull => outcome.Is(out var value, out var refusal) ? value : throw new SampleException(refusal.ToString());
-
-    private static TlsIdentity OpenIdentity()
-    {
-        using var certificate = CredentialFile.Load(Setting("VAULTGRID_CLIENT_CERT")).OrThrow();
-        using var key = CredentialFile.Load(Setting("VAULTGRID_CLIENT_KEY")).OrThrow();
-        if (key.IsEncrypted)
-        {
-            var file = File.ReadAllBytes(Setting("VAULTGRID_PASSPHRASE_FILE"));
-            using var passphrase = SavedText.Secret(file) ?? throw new SampleException("the file in VAULTGRID_PASSPHRASE_FILE is empty");
-            System.Security.Cryptography.CryptographicOperations.ZeroMemory(file);
-            certificate.UsePassphrase(passphrase);
-            key.UsePassphrase(passphrase);
-        }
-
-        return TlsIdentity.Open(certificate, key).OrThrow();
-    }
 
     private static string Setting(string name) =>
         Environment.GetEnvironmentVariable(name) is { Length: > 0 } value

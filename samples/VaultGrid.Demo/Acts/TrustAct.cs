@@ -61,7 +61,9 @@ internal sealed class TrustAct(Stage stage) : IDisposable
         var hsms = new List<TrustHsm>();
         foreach (var node in Hsms)
             hsms.Add(await stage.Grid.Trusts.HsmAsync(_chain, node, stage.Cancellation));
-        stage.Narrator.Done($"nodes {string.Join(", ", Hsms)} made a wrap key each for chain {_chain} and signed it with their D keys");
+        stage.Narrator.Done(
+            $"nodes {string.Join(", ", Hsms)} made a wrap key each for lineage {_chain} and signed it with their device keys"
+        );
 
         var body = LocalTrusts.Write(null, _chain, hsms, [], 0);
         var status = await ApprovedAsync(body);

@@ -51,7 +51,7 @@ internal static class CommandLine
 
     public static RootCommand Root()
     {
-        var root = new RootCommand("VaultGrid: a virtual distributed HSM for custody");
+        var root = new RootCommand("VaultGrid: keys for custody, held by enclaves and used only as approved");
         foreach (var option in CommonOptions.All)
             root.Options.Add(option);
         foreach (var option in root.Options.OfType<HelpOption>())
@@ -78,6 +78,7 @@ internal static class CommandLine
             ThresholdCommands.Group(),
             AuditCommands.Group(),
             new ApproveCommand(),
+            new RejectCommand(),
             new SignCommand(),
             VerifyCommands.Group(),
             TrustCommands.Group(),

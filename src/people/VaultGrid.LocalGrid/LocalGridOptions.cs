@@ -87,6 +87,13 @@ public sealed record LocalGridOptions
     /// <value>No.</value>
     public bool OneCallerForMany { get; init; }
 
+    /// <summary>
+    /// Whether the policies of a new grid name its administrators by their roles, and its chain's token. Programs of 0.2.0 can't read such
+    /// policies.
+    /// </summary>
+    /// <value>No.</value>
+    public bool HasNames { get; init; }
+
     /// <summary>A chain of the grid's own, with a token called USDC, for the wallet; null for none.</summary>
     /// <value>None.</value>
     public LocalChainOptions? Chain { get; init; }
@@ -112,4 +119,7 @@ public sealed record LocalGridOptions
 
     /// <summary>Told what happens, in one line each.</summary>
     public IProgress<string>? Progress { get; init; }
+
+    /// <summary>The grid's place among <see cref="LocalSites"/>; null for a grid on its own.</summary>
+    internal SitePlace? Site { get; init; }
 }

@@ -11,15 +11,8 @@ public sealed partial class LocalVaultGrid
     /// A process dies at once whenever it is started; the message says which, and how its log ends.
     /// </exception>
     /// <exception cref="OperationCanceledException">It was told to stop.</exception>
-    public async Task KeepUpAsync(CancellationToken cancellationToken)
-    {
-        using var end = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        List<Task> tasks = [.. Keepers().Select(keeper => keeper.KeepAsync(end.Token)), KeepListsAsync(end.Token)];
-        var first = await Task.WhenAny(tasks).ConfigureAwait(false);
-        await end.CancelAsync().ConfigureAwait(false);
-        await Task.WhenAll(tasks).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        await first.ConfigureAwait(false);
-    }
+    public Task KeepUpAsync(CancellationToken cancellationToken) =>
+        Together.UntilFirstEndsAsync(end => [.. Keepers().Select(keeper => keeper.KeepAsync(end)), KeepListsAsync(end)], cancellationToken);
 
     /// <summary>The keys of the first cluster, the oldest first.</summary>
     public async Task<IReadOnlyList<KeyId>> KeysAsync(CancellationToken cancellationToken)

@@ -9,11 +9,20 @@ public sealed partial class LocalVaultGrid
     private readonly Dictionary<LocalProcess, int> _healthPorts = [];
     private LocalPostgres? _ownDatabase;
 
+    /// <summary>Where the only silo has its SQLite files.</summary>
+    internal string StateDirectory => Path.Combine(Directory, "silo", "state");
+
     private bool IsOneProcess => _options is { Silos: 1, Database: null, Postgres: false };
 
     private string Connection =>
         _options.Database
         ?? (_ownDatabase ??= new LocalPostgres(Path.Combine(Directory, "database.log"), _options.SafeDatabase)).Connection;
+
+    /// <summary>Kills the first silo, or stops the one that runs in this process.</summary>
+    internal Task KillSiloAsync() => _options.Inside?.DisposeAsync().AsTask() ?? Silo.KillAsync();
+
+    /// <summary>From its next start on, the local client may do everything in a grid that has lost its rights.</summary>
+    internal void NameFounder() => SetForSilos([new("VaultGrid:Grains:Rights:Founder", LocalCeremony.ClientName)]);
 
     private (List<LocalProcess> Silos, LocalProcess Relay) MakeProcesses(int port)
     {
@@ -29,8 +38,7 @@ public sealed partial class LocalVaultGrid
             );
         }
 
-        var state = Path.Combine(Directory, "silo", "state");
-        var silo = MakeProcess("silo", LocalProgram.Silo, SiloConfiguration.Alone(Ceremony, Nodes, state, port, _options));
+        var silo = MakeProcess("silo", LocalProgram.Silo, SiloConfiguration.Alone(Ceremony, Nodes, StateDirectory, port, _options));
         return ([silo], silo);
     }
 

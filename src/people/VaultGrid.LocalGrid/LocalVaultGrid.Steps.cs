@@ -70,8 +70,8 @@ public sealed partial class LocalVaultGrid
     public async Task CreateKeysAsync(KeyId key, CancellationToken cancellationToken)
     {
         Say($"making the key '{key}' in each cluster and duplicating it to every node");
-        await Task.WhenAll(Clusters.Select(cluster => CreateKeyAsync(cluster, DefaultPolicy(key), cancellationToken)))
-            .ConfigureAwait(false);
+        var policy = DefaultPolicy(key) with { TokenNames = _options.HasNames ? [PlayToken] : [] };
+        await Task.WhenAll(Clusters.Select(cluster => CreateKeyAsync(cluster, policy, cancellationToken))).ConfigureAwait(false);
     }
 
     /// <summary>Has node 1 of a cluster make a key under a policy, and duplicates it to every other node.</summary>

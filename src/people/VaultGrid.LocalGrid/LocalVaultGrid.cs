@@ -30,11 +30,12 @@ public sealed partial class LocalVaultGrid : IAsyncDisposable
                 ConsolePort = ConsoleAccess.ChoosePort(asked, IsLeft ? LeftGrid.ConsolePortIn(Directory) : null, port),
             };
         var ceremony = Path.Combine(Directory, "ceremony");
-        Ceremony = IsLeft ? LocalCeremony.Reopen(ceremony, time) : LocalCeremony.Hold(ceremony, options, time);
+        Ceremony = IsLeft ? LocalCeremony.Reopen(ceremony, options.Site, time) : LocalCeremony.Hold(ceremony, options, time);
         Nodes =
         [
-            .. from cluster in Enumerable.Range(1, options.Clusters + options.SmallClusters)
-            from node in Enumerable.Range(1, cluster <= options.Clusters ? options.Nodes : 1)
+            .. from place in Enumerable.Range(0, options.Clusters + options.SmallClusters)
+            from node in Enumerable.Range(1, place < options.Clusters ? options.Nodes : 1)
+            let cluster = (options.Site?.Number ?? 1) + place
             let id = new NodeId(new ClusterId((uint)cluster), (uint)node)
             select new LocalNode(
                 id,
@@ -57,6 +58,9 @@ public sealed partial class LocalVaultGrid : IAsyncDisposable
 
     /// <summary>True where it goes on with what an earlier one left in its directory.</summary>
     public bool IsLeft => _directory.Left is not null;
+
+    /// <summary>Its name among <see cref="LocalSites"/>, such as <c>site-2</c>; null for a grid on its own.</summary>
+    public string? SiteName => _options.Site?.Name;
 
     /// <summary>The relay's address.</summary>
     public Uri Address { get; }
@@ -144,18 +148,7 @@ public sealed partial class LocalVaultGrid : IAsyncDisposable
         var grid = Prepare(options, time);
         try
         {
-            if (grid.IsLeft)
-            {
-                // The start checks the grid's own client, which would fail under lists that have run out.
-                grid.Ceremony.RequireValidCertificates();
-                grid.Ceremony.RenewLists();
-            }
-
-            await grid.StartAsync(cancellationToken).ConfigureAwait(false);
-            if (grid.IsLeft)
-                await grid.GoOnAsync(key, cancellationToken).ConfigureAwait(false);
-            else
-                await grid.MakeAsync(key, cancellationToken).ConfigureAwait(false);
+            await grid.BringUpAsync(key, cancellationToken).ConfigureAwait(false);
             return grid;
         }
         catch
@@ -184,6 +177,22 @@ public sealed partial class LocalVaultGrid : IAsyncDisposable
         await Task.WhenAll(Nodes.Select(node => node.StopAsync().AsTask())).ConfigureAwait(false);
         Ceremony.Dispose();
         _directory.Dispose();
+    }
+
+    internal async Task BringUpAsync(KeyId? key, CancellationToken cancellationToken)
+    {
+        if (IsLeft)
+        {
+            // The start checks the grid's own client, which would fail under lists that have run out.
+            Ceremony.RequireValidCertificates();
+            Ceremony.RenewLists();
+        }
+
+        await StartAsync(cancellationToken).ConfigureAwait(false);
+        if (IsLeft)
+            await GoOnAsync(key, cancellationToken).ConfigureAwait(false);
+        else
+            await MakeAsync(key, cancellationToken).ConfigureAwait(false);
     }
 
     private int ChoosePort()

@@ -27,9 +27,16 @@ internal sealed class KeyCache(KeyDirectory directory, KeyNames names, TimeProvi
         var updated = new CachedKey[listed.Count];
         var options = new ParallelOptions { MaxDegreeOfParallelism = OpenedAtOnce, CancellationToken = stopping };
         await Parallel.ForAsync(0, listed.Count, options, async (at, cancel) => updated[at] = await UpdateAsync(listed[at], cancel));
+
+        // The home site's own keys are not gone because other sites alone have answered.
+        if (directory.Sites.Standings is [var home, ..] && home.AvoidedUntil > time.GetUtcNow())
+            updated = [.. updated, .. _keys.Values.Where(key => !listed.Exists(other => Displaces(other, key.Listed)))];
         _keys = updated.ToDictionary(key => key.Listed.Reference);
         return updated;
     }
+
+    private static bool Displaces(KeyDescription now, KeyDescription before) =>
+        now.Reference == before.Reference || now.Name == before.Name;
 
     private static ulong VersionOf(KeyDescription key) => key.Policy?.Number ?? key.Revision;
 

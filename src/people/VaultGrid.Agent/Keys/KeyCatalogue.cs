@@ -24,7 +24,7 @@ public sealed class KeyCatalogue : IAsyncDisposable
 
     internal KeyCatalogue(KeyDirectory directory, AgentSettings settings, TimeProvider time, Action<string> log)
     {
-        _names = new KeyNames(settings.Offers, directory.Verifier);
+        _names = new KeyNames(settings.Offers, directory.Verifier) { Sites = directory.Sites };
         _cache = new KeyCache(directory, _names, time);
         _builder = new KeyListBuilder(_names, new CertificateFolder(settings.CertificatesDirectory), log);
         _log = log;

@@ -3,6 +3,9 @@ namespace VaultGrid.Agent;
 /// <summary>Decides which keys a reference means, and which label a key gets.</summary>
 internal sealed class KeyNames(IReadOnlyList<KeyOffer> offers, GridVerifier? verifier)
 {
+    /// <summary>The sites through which clusters can confirm a shared key; null for the home site alone.</summary>
+    public GridSites? Sites { get; init; }
+
     /// <summary>True if the reference fits the key, and the cluster that it names has confirmed the key.</summary>
     public bool Means(KeyReference reference, KeyDescription key) =>
         Fits(reference, key) && !(reference is KeyReference.Named { Cluster: { } cluster } && UnconfirmedBy(key).Contains(cluster));
@@ -30,8 +33,19 @@ internal sealed class KeyNames(IReadOnlyList<KeyOffer> offers, GridVerifier? ver
     {
         // Nothing is lost if one doesn't answer, but for its name of the key. The next listing asks again.
         foreach (var cluster in UnconfirmedBy(key))
-            _ = await verifier!.VerifyPolicyAsync(key.Birth!.Value, [cluster, .. key.Clusters], key.Policy!, cancellationToken);
+        {
+            _ =
+                Sites is not null && key.Custody == KeyCustody.Shared
+                    ? await Sites.AnyAsync(cancel => AskAsync(cluster, cancel), cancellationToken)
+                    : await AskAsync(cluster, cancellationToken);
+        }
+
         return default(Done);
+
+        async Task<Outcome<Done>> AskAsync(ClusterId cluster, CancellationToken cancel) =>
+            (await verifier!.VerifyPolicyAsync(key.Birth!.Value, [cluster, .. key.Clusters], key.Policy!, cancel)).Then<Done>(_ =>
+                default(Done)
+            );
     }
 
     /// <summary>The labels of the keys to offer. A name that could mean two keys goes to neither.</summary>

@@ -5,8 +5,7 @@ using VaultGrid.Model.Certificates;
 namespace VaultGrid.Ceremony.Approvals;
 
 /// <summary>
-/// Makes an admin's approval on the admin's own machine; whoever has but OpenSSL makes the same one (docs/signing.md, "Approving with
-/// OpenSSL alone").
+/// Signs approvals and rejections on an administrator's own machine. OpenSSL makes the same (docs/approving.md, "With OpenSSL alone").
 /// </summary>
 public static class Approver
 {
@@ -21,6 +20,22 @@ public static class Approver
     public static Outcome<Approval> Approve(RequestDocument request, RoleCertificate certificate, SigningKey key)
     {
         ArgumentNullException.ThrowIfNull(request);
+        return Sign(ApprovalStatement.For(request.Hash), certificate, key)
+            .Then<Approval>(signature => new Approval(certificate.Der, signature));
+    }
+
+    /// <summary>Signs a rejection of a request. Its reason has 1 to 200 characters of visible text.</summary>
+    public static Outcome<Rejection> Reject(RequestDocument request, string reason, RoleCertificate certificate, SigningKey key)
+    {
+        ArgumentNullException.ThrowIfNull(request);
+        return Rejection
+            .CheckReason(reason)
+            .Then(_ => Sign(RejectionStatement.For(request.Hash, reason), certificate, key))
+            .Then<Rejection>(signature => new Rejection(certificate.Der, signature, reason));
+    }
+
+    private static Outcome<byte[]> Sign(byte[] statement, RoleCertificate certificate, SigningKey key)
+    {
         ArgumentNullException.ThrowIfNull(certificate);
         ArgumentNullException.ThrowIfNull(key);
         if (certificate.Role != CertificateRole.Admin)
@@ -28,6 +43,6 @@ public static class Approver
         if (!key.Public.Equals(certificate.Key))
             return new Refusal(RefusalCode.CertificateKey, $"the key is not the key of {certificate}");
 
-        return new Approval(certificate.Der, key.SignStatement(ApprovalStatement.For(request.Hash)));
+        return key.SignStatement(statement);
     }
 }

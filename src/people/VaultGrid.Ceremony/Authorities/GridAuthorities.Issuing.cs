@@ -43,7 +43,7 @@ public sealed partial class GridAuthorities
         if (identity.Role.IsAuthority() || identity.Role == CertificateRole.Device)
             return new Refusal(
                 RefusalCode.CertificateRole,
-                $"{identity} is certified in its own way: CAs when they are made, devices from their request"
+                $"{identity} is certified in its own way: CAs when they are made, nodes from their request"
             );
         if (claims is not null && identity.Role != CertificateRole.Client)
             return new Refusal(RefusalCode.CertificateRole, $"claims to Domains are for clients, not for {identity}");

@@ -22,7 +22,10 @@ public static class TrustSigner
         ArgumentNullException.ThrowIfNull(certificate);
         ArgumentNullException.ThrowIfNull(key);
         if (certificate.Role != CertificateRole.Operator)
-            return new Refusal(RefusalCode.CertificateRole, $"{certificate} is a {certificate.Role.Name()}: operators alone sign Trusts");
+            return new Refusal(
+                RefusalCode.CertificateRole,
+                $"{certificate} is a {certificate.Role.Name()}: Trust operators alone sign Trusts"
+            );
         if (!key.Public.Equals(certificate.Key))
             return new Refusal(RefusalCode.CertificateKey, $"the key is not the key of {certificate}");
 
@@ -38,7 +41,10 @@ public static class TrustSigner
         ArgumentNullException.ThrowIfNull(trust);
         ArgumentNullException.ThrowIfNull(certificate);
         if (certificate.Role != CertificateRole.Operator)
-            return new Refusal(RefusalCode.CertificateRole, $"{certificate} is a {certificate.Role.Name()}: operators alone sign Trusts");
+            return new Refusal(
+                RefusalCode.CertificateRole,
+                $"{certificate} is a {certificate.Role.Name()}: Trust operators alone sign Trusts"
+            );
         return certificate.Key.VerifiesStatement(OperatorSignature.Statement(trust.Hash), signature.Span)
             ? new OperatorSignature(certificate, signature)
             : new Refusal(RefusalCode.TrustSignature, $"the signature is not one of {certificate.Identity} over this Trust");

@@ -7,144 +7,101 @@ using VaultGrid.Cli.Requests;
 namespace VaultGrid.Cli.Approvals;
 
 /// <summary>
-/// Approves a request on an administrator's own device, or takes in an approval that was made with OpenSSL alone. The administrator sees
-/// what the request asks as decoded here, and confirms it.
+/// Approves requests on an administrator's own device, or takes in an approval that was made with OpenSSL alone. The administrator sees
+/// what a request asks as decoded here, and confirms it. Without a request it lists what waits.
 /// </summary>
-internal sealed class ApproveCommand : LeafCommand
+internal sealed class ApproveCommand : DecisionCommand
 {
-    private readonly RequestFileInput _input = new();
-    private readonly NamesInput _names = new();
-    private readonly Option<string?> _adminCertificate = new("--admin-cert")
+    private readonly Option<string[]> _hashes = new("--hash")
     {
-        Description = "Your administrator's certificate",
-        HelpName = "FILE",
+        Description = "Approve only a request with this hash; --yes needs it for an id; may be given again",
+        HelpName = "HASH",
+        DefaultValueFactory = _ => [],
     };
-    private readonly Option<string?> _adminKey = new("--admin-key")
-    {
-        Description = "Its private key: a file or a PKCS#11 URI",
-        HelpName = "FILE",
-    };
-    private readonly Option<string?> _adminPassphrase = new("--admin-passphrase-file")
-    {
-        Description = "File with that key's passphrase (else asked for)",
-        HelpName = "FILE",
-    };
-    private readonly Option<string?> _signature = new("--signature")
-    {
-        Description = "A signature made with openssl, instead of a key",
-        HelpName = "FILE",
-    };
-    private readonly Option<string?> _certificate = new("--cert")
-    {
-        Description = "The certificate of who made --signature",
-        HelpName = "FILE",
-    };
-    private readonly Option<string?> _out = new("--out") { Description = "Where the approval goes", HelpName = "FILE" };
-    private readonly Option<bool> _submit = new("--submit") { Description = "Add the approval to the filed request" };
-    private readonly Option<bool> _yes = new("--yes") { Description = "Don't ask: for scripts" };
 
     public ApproveCommand()
         : base(
             "approve",
-            "Approve a request after showing what it asks",
+            "approval",
+            "Approve requests after showing what they ask, or list those that wait for you",
             "vaultgrid approve request.json --admin-cert admin-1.pem --admin-key admin-1.key --out admin-1.approval\n"
+                + "what waits for you, and one of those:\n"
+                + "  vaultgrid approve --admin-cert admin-1.pem --admin-key admin-1.key\n"
+                + "  vaultgrid approve 0b0e7c1e-6a0f-4f36-9d0c-6f1f1d1c2f10 --admin-cert admin-1.pem --admin-key admin-1.key\n"
                 + "with openssl alone (RSA: add -sigopt rsa_padding_mode:pss -sigopt rsa_pss_saltlen:32):\n"
                 + "  { printf 'VaultGrid/v1/approve\\0'; openssl dgst -sha256 -binary request.json; } \\\n"
                 + "    | openssl dgst -sha256 -sign admin-1.key -out admin-1.sig\n"
                 + "  vaultgrid approve request.json --signature admin-1.sig --cert admin-1.pem --out admin-1.approval"
-        )
-    {
-        Arguments.Add(_input.File);
-        foreach (
-            var option in new Option[]
-            {
-                _input.Document,
-                _adminCertificate,
-                _adminKey,
-                _adminPassphrase,
-                _signature,
-                _certificate,
-                _out,
-                _submit,
-                _yes,
-            }.Concat(_names.All)
-        )
-            Options.Add(option);
-    }
+        ) => Options.Add(_hashes);
 
-    protected override async Task<Report> RunAsync(Invocation run)
-    {
-        if (run.Get(_out) is null && !run.Get(_submit))
-            throw CommandEndedException.Usage("give --out FILE or --submit");
-        if (run.Get(_out) is { } path)
-            _ = OutputFiles.Check(path);
-        var file = _input.Read(run);
-        _ = file.Request.CheckTime(run.Now).OrEnd(run.Get(_input.File));
+    // A script whose variable for the file is empty must not take a listing for an approval.
+    protected override Task<Report> RunWithoutRequestsAsync(Invocation run, Sitting sitting) =>
+        Array.Find<Option>([Out, Submit, Admin.Signature, _hashes], run.IsGiven) is { } option
+            ? throw CommandEndedException.Usage($"{option.Name} needs a request: give its file or its id")
+            : Inbox.ListAsync(run, sitting.Certificate);
 
-        var (approval, isSignOnly) = run.Get(_signature) is not null ? (TakeIn(run, file.Request), false) : Make(run, file);
+    protected override async Task<Report> DecideAsync(Invocation run, Sitting sitting, PendingRequest request, bool submits)
+    {
+        CheckHash(run, request);
+        if (request.Status is { State: not "open" } closed && !(request.TakesLateApprovals && closed.State is "done" or "expired"))
+            throw CommandEndedException.Refused(
+                new Refusal(
+                    RefusalCode.StateConflict,
+                    $"request {request.Id} is {closed.State}{(closed.Refusal is { } why ? $": {why.Detail}" : "")}"
+                )
+            );
+
+        var (approval, isSignOnly) = run.IsGiven(Admin.Signature) ? (TakeIn(run, request), false) : await SignAsync(run, sitting, request);
         var identity = ApprovalFile.CertificateOf(approval).Identity;
-        if (run.Get(_out) is { } target)
-            new OutputFiles().Add(target, ApprovalFile.ToText(approval, isSignOnly)).Write();
-
-        var json = new JsonObject
-        {
-            ["request"] = file.Request.Request.Id.ToString(),
-            ["hash"] = file.Request.Hash.ToString(),
-            ["approver"] = identity.Uri,
-        };
-        var report = new Report(json).Line($"{identity} approved request {file.Request.Request.Id}").Field("hash", file.Request.Hash);
-        json["approval"] = ApprovalFile.ToJson(approval);
-        if (run.Get(_out) is { } written)
-        {
-            json["file"] = written;
-            report.Field("approval", written);
-        }
-
-        if (!run.Get(_submit))
+        var json = new JsonObject { ["approver"] = identity.Uri, ["approval"] = ApprovalFile.ToJson(approval) };
+        var report = Decided(run, request, json, $"{identity} approved request {request.Id}", ApprovalFile.ToText(approval, isSignOnly));
+        if (!submits)
             return report;
-        var status = await run.Grid.ApproveAsync(file.Request.Request.Id, ApprovalFile.ForGrid(approval), run.Cancellation).OrEnd();
+
+        var status = await FiledRequests.SendAsync(run, request.File, () =>
+            run.Grid.ApproveAsync(request.Id, ApprovalFile.ForGrid(approval), run.Cancellation).OrEnd()
+        );
         json["status"] = StatusText.Json(status);
         return report.Field("the request has", status.Approvals == 1 ? "1 approval" : $"{status.Approvals} approvals");
     }
 
-    private (Approval Approval, bool IsSignOnly) Make(Invocation run, RequestFile file)
+    // An id is the requester's choice and binds no bytes: a relay can answer with any request under it. Only a reader or a hash notices.
+    private void CheckHash(Invocation run, PendingRequest request)
     {
-        using var own = new OwnKey(
-            run,
-            run.Need(_adminCertificate, "it says who approves"),
-            run.Need(_adminKey, "it signs the approval"),
-            run.Get(_adminPassphrase)
-        );
-        var certificate = own.Certificate;
-        Confirmation.Ask(
-            run,
-            new Report(new JsonObject()).AddAll(RequestText.Lines(file, run.Now, _names.Read(run, file.Request))),
-            run.Get(_yes),
-            $"approve as {certificate.Identity}?"
-        );
+        var hashes = run.Get(_hashes)
+            .Select(text =>
+                Hash256.TryParse(text, out var hash) ? hash : throw CommandEndedException.Usage($"--hash '{text}' is not a request's hash")
+            )
+            .ToList();
+        if (hashes.Count == 0 && request.Status is not null && run.Get(Yes))
+            throw CommandEndedException.Usage(
+                "--yes with an id would approve whatever the grid sends under that id",
+                "give the hash of the request that you have checked by --hash, or leave --yes out and read it"
+            );
+        if (hashes.Count > 0 && !hashes.Contains(request.Hash))
+            throw CommandEndedException.Refused(
+                new Refusal(RefusalCode.RequestConflict, $"request {request.Id} has the hash {request.Hash}, which no --hash names")
+            );
+    }
 
-        using var key = own.ForSigning();
-        var approval = Approver.Approve(file.Request, certificate, key).OrEnd();
+    private async Task<(Approval Approval, bool IsSignOnly)> SignAsync(Invocation run, Sitting sitting, PendingRequest request)
+    {
+        var certificate = sitting.Signer;
+        Confirmation.Ask(run, await DescribeAsync(run, request), run.Get(Yes), $"approve as {certificate.Identity}?");
+        var (document, key) = (request.File.Request, sitting.Key);
+        var approval = Approver.Approve(document, certificate, key).OrEnd();
 
         // Only here is the key at hand, so here it is tried: a certificate doesn't tell whether its key decrypts.
-        var getsPiece =
-            file.Request.Request is BackupKeyRequest backup && backup.RecipientFor(PolicyAdmin.Of(certificate)) == key.Public.Hash;
+        var getsPiece = document.Request is BackupKeyRequest backup && backup.RecipientFor(PolicyAdmin.Of(certificate)) == key.Public.Hash;
         var unable = getsPiece && key.Token is not null ? key.TryOpening() : null;
         if (unable is not null)
             run.Screen.Progress($"warning: your piece of this backup needs a recovery key: {unable.Detail}");
         return (approval, unable is not null);
     }
 
-    private Approval TakeIn(Invocation run, RequestDocument request)
+    private Approval TakeIn(Invocation run, PendingRequest request)
     {
-        var certificate = CertificateFile.Read(run.Need(_certificate, "it says who made the signature"));
-        if (certificate.Role != Model.Certificates.CertificateRole.Admin)
-            throw CommandEndedException.Refused(new Refusal(RefusalCode.CertificateRole, $"{certificate.Identity} is no administrator"));
-        var signature = InputFile.Bytes(run.Get(_signature)!, Approval.SignatureLimit);
-        return certificate.Key.VerifiesStatement(ApprovalStatement.For(request.Hash), signature)
-            ? new Approval(certificate.Der, signature)
-            : throw CommandEndedException.Refused(
-                new Refusal(RefusalCode.ApprovalInvalid, $"the signature is not one of {certificate.Identity} over this request")
-            );
+        var (certificate, signature) = Admin.TakeIn(run, ApprovalStatement.For(request.Hash), "this request");
+        return new Approval(certificate.Der, signature);
     }
 }

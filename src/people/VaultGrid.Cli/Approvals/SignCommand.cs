@@ -60,21 +60,16 @@ internal sealed class SignCommand : LeafCommand
             : run.Get(_replace) is { } replacement ? SigningOrder.Replacing(run, file, replacement)
             : SigningOrder.Of(file);
         var sign = order.Request;
-        var executed = await Client.PsbtSigning.FinishAsync(
-            run.Grid,
-            sign,
-            () => run.Grid.ExecuteApprovedAsync(order.Submission, approvals, run.Cancellation),
-            signed => run.Screen.Progress($"{signed} inputs are signed"),
-            run.Cancellation
-        );
-        var status = RequestExecuteCommand.Done(executed.OrEnd());
+        var (status, isVerified) = await RequestSites.ExecuteAsync(run, sign, order.Document, ExecuteAsync);
         if (sign.Subject is SigningSubject.Message)
         {
             var message = status.Message ?? throw Unsigned();
 
             // Hardened accounts are a cluster's own: nobody can derive those of a key that several nodes share.
             return HsmText.Signature(
-                sign.Path.HasHardenedSteps ? MessageMatches.CheckAlone(sign, message) : await MessageMatches.CheckAsync(run, sign, message)
+                isVerified || sign.Path.HasHardenedSteps
+                    ? MessageMatches.CheckAlone(sign, message)
+                    : await MessageMatches.CheckAsync(run, sign, message)
             );
         }
 
@@ -85,6 +80,18 @@ internal sealed class SignCommand : LeafCommand
         return WithBlame(SignatureText.Report(answer, sign.Algorithm));
 
         Report WithBlame(Report report) => HsmText.Blamed(report, status.Blamed ?? []);
+
+        async Task<Client.RequestStatus> ExecuteAsync()
+        {
+            var executed = await Client.PsbtSigning.FinishAsync(
+                run.Grid,
+                sign,
+                () => run.Grid.ExecuteApprovedAsync(order.Submission, approvals, run.Cancellation),
+                signed => run.Screen.Progress($"{signed} inputs are signed"),
+                run.Cancellation
+            );
+            return RequestExecuteCommand.Done(executed.OrEnd());
+        }
     }
 
     private static CommandEndedException Unsigned() =>

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
-using VaultGrid.Cli.Files;
 using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Audit;
@@ -32,7 +31,7 @@ internal sealed class AuditVerifyCommand : LeafCommand
     public AuditVerifyCommand()
         : base(
             "verify",
-            "Verify a merged audit log: chains, signatures, Merkle root, checkpoints, and the ends that enclaves sign",
+            "Verify a merged audit log: each node's entries, signatures, Merkle root, checkpoints, and the ends that enclaves sign",
             "vaultgrid audit verify 1 --authorities authorities.pem"
         )
     {
@@ -49,9 +48,8 @@ internal sealed class AuditVerifyCommand : LeafCommand
         var bundle = run.Get(_authorities)
             ?? Grids.GridSettings.Of(run).Authorities
             ?? throw CommandEndedException.Usage("the CA bundle is not given", "give it by --authorities or --grid-authorities");
-        var trusted = CertificateFile.ReadTrusted(bundle, run.Now);
         var source = export is not null ? AuditFile.Read(export) : await CoverageText.AskAsync(run, cluster!.Value);
-        var report = Told(await source.VerifyAsync(trusted).OrEnd());
+        var report = Told(await source.VerifyAsync(run.ReadTrusted(bundle, run.IsGiven(_authorities))).OrEnd());
         if (run.Pins is { } pins)
             NameFormerDevices(report, source, pins.Current);
         return export is not null ? CoverageText.OfExport(run, source, report) : CoverageText.OfGrid(run, source, report);
@@ -63,7 +61,7 @@ internal sealed class AuditVerifyCommand : LeafCommand
         foreach (var device in pins.For(source.Log.Cluster).Devices.Where(device => !device.Member))
         {
             if (source.Log.Chains.Any(chain => chain.Chain == device.Key) && source.Ends.All(end => end.Chain != device.Key))
-                report.Line($"{device.Key} is a former device of node {device.Node}, so its end stays unconfirmed");
+                report.Line($"{device.Key} is a former device key of node {device.Node}, so its end stays unconfirmed");
         }
     }
 

@@ -29,7 +29,7 @@ internal static class CoverageText
         foreach (var device in coverage.Missing)
             run.Screen.Progress($"error: the log has no entry of node {device.Node} with the device key {device.Key}");
         foreach (var device in coverage.Silent)
-            run.Screen.Progress($"error: node {device.Node} didn't sign the end of its chain: its newest entries may be missing");
+            run.Screen.Progress($"error: node {device.Node} didn't sign the end of its log: its newest entries may be missing");
         return Add(run, new Report(answer.Json) { Exit = exit }.AddAll(answer.Parts), coverage);
     }
 
@@ -51,7 +51,7 @@ internal static class CoverageText
         report.Json["missing"] = new JsonArray([.. coverage.Missing.Select(device => Json(device.Node, device.Key))]);
         report.Json["unnamed"] = new JsonArray([.. coverage.Unnamed.Select(chain => Json(chain.Node, chain.Chain))]);
         foreach (var chain in coverage.Unnamed)
-            run.Screen.Progress($"warning: the pins name no device {chain.Chain} as node {chain.Node}: its entries prove nothing");
+            run.Screen.Progress($"warning: the pins name no device key {chain.Chain} as node {chain.Node}: its entries prove nothing");
         return report;
     }
 

@@ -9,6 +9,7 @@ internal sealed class CaAdminsCommand : LeafCommand
 {
     private readonly Option<int> _quorum = PolicyInputs.Quorum();
     private readonly Option<string[]> _admins = PolicyInputs.Admins();
+    private readonly Option<string[]> _names = AdminNames.Option();
     private readonly Option<string> _out = new("--out")
     {
         Description = "Where the policy goes",
@@ -23,12 +24,13 @@ internal sealed class CaAdminsCommand : LeafCommand
             "vaultgrid ca admins --quorum 2 --admin admin-1.pem --admin admin-2.pem --admin admin-3.pem --out admins.json"
         )
     {
-        foreach (var option in new Option[] { _quorum, _admins, _out })
+        foreach (var option in new Option[] { _quorum, _admins, _names, _out })
             Options.Add(option);
     }
 
     protected override Task<Report> RunAsync(Invocation run)
     {
+        var admins = PolicyInputs.ReadAdmins(run.Get(_admins));
         var policy = PolicyInputs.Checked(
             new KeyPolicy
             {
@@ -36,7 +38,8 @@ internal sealed class CaAdminsCommand : LeafCommand
                 Number = 1,
                 Predecessor = null,
                 Quorum = run.Get(_quorum),
-                Admins = PolicyInputs.ReadAdmins(run.Get(_admins)),
+                Admins = admins,
+                Names = AdminNames.Read(run.Get(_names), admins, before: null),
                 Algorithms = [],
                 Paths = [],
             }

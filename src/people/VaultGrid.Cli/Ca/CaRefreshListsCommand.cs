@@ -1,4 +1,5 @@
 using System.CommandLine;
+using VaultGrid.Ceremony.Authorities;
 using VaultGrid.Model.Certificates;
 using VaultGrid.Model.Json;
 
@@ -16,6 +17,12 @@ internal sealed class CaRefreshListsCommand : LeafCommand
         Description = "Keep the Root's present list, so that its key isn't needed",
     };
 
+    private readonly Option<string?> _only = new("--only")
+    {
+        Description = "Only these CAs, with commas between them: root, admin-ca, operator-ca, relay-ca, device-ca or cluster-N",
+        HelpName = "CAS",
+    };
+
     public CaRefreshListsCommand()
         : base(
             "refresh-lists",
@@ -24,7 +31,7 @@ internal sealed class CaRefreshListsCommand : LeafCommand
         )
     {
         Arguments.Add(_directory);
-        foreach (var option in new Option[] { _withoutRoot, _lifetimes.Others, _lifetimes.Root })
+        foreach (var option in new Option[] { _withoutRoot, _only, _lifetimes.Others, _lifetimes.Root })
             Options.Add(option);
     }
 
@@ -33,8 +40,16 @@ internal sealed class CaRefreshListsCommand : LeafCommand
         var withoutRoot = run.Get(_withoutRoot);
         if (withoutRoot && run.IsGiven(_lifetimes.Root))
             throw CommandEndedException.Usage("give either --without-root or --root-list-lifetime");
+        if (withoutRoot && run.IsGiven(_only))
+            throw CommandEndedException.Usage("give either --without-root or --only");
         using var authorities = CaDirectory.Open(run, _directory, _lifetimes.Read(run));
         using var passphrase = CaDirectory.Passphrase(run);
+        if (run.Get(_only) is { } only)
+        {
+            var written = Named(only, authorities).Select(ca => authorities.RefreshList(ca, passphrase).OrEnd()).ToList();
+            return Task.FromResult(Lists.Report(run, written, authorities));
+        }
+
         if (!withoutRoot)
             return Task.FromResult(Lists.Report(run, OrEnd(authorities.RefreshLists(passphrase)), authorities));
 
@@ -53,6 +68,16 @@ internal sealed class CaRefreshListsCommand : LeafCommand
         if (rootDue < lists.Min(list => list.NextUpdate) + Notice)
             run.Screen.Progress($"warning: {due}: before then, {wayOut}");
         return Task.FromResult(Lists.Report(run, lists, authorities));
+    }
+
+    // All names are checked before any list is written.
+    private static List<CertificateIdentity> Named(string names, GridAuthorities authorities)
+    {
+        var known = TokenKeyOptions.Names(authorities.Authorities.Select(ca => ca.Cluster).OfType<ClusterId>());
+        return [.. names.Split(',').Distinct().Select(name => known.GetValueOrDefault(name) ?? throw Unknown(name))];
+
+        CommandEndedException Unknown(string name) =>
+            CommandEndedException.Usage($"'{name}' is no CA here: --only takes {string.Join(", ", known.Keys.Take(8))}");
     }
 
     private static IReadOnlyList<RevocationList> OrEnd(Outcome<IReadOnlyList<RevocationList>> lists) =>

@@ -34,7 +34,7 @@ internal sealed class CaSignDeviceCommand : LeafCommand
     public CaSignDeviceCommand()
         : base(
             "sign-device",
-            "Certify a node's D key, if its enclave obeys the administrators that are meant",
+            "Certify a node's device key, if its enclave obeys the administrators that are meant",
             "vaultgrid ca sign-device ca 1/2 --request node-1-2.csr --admins admins.json --device-key 0x… --out node-1-2.pem --passphrase-file ca.pass"
         )
     {

@@ -21,7 +21,7 @@ internal sealed class ChangeMembershipCommand : LeafCommand
     public ChangeMembershipCommand()
         : base(
             "change-membership",
-            "Write the request that sets which nodes a cluster has, or replaces a node's device",
+            "Write the request that sets which nodes a cluster has, or replaces a node's device key",
             "vaultgrid request new change-membership --cluster 1 --nodes 1,2,4 --device 4=0x… --purpose 'node 4 replaces node 3' --out members.json"
         )
     {
@@ -34,7 +34,8 @@ internal sealed class ChangeMembershipCommand : LeafCommand
         RequestOptions options,
         Option<string?> admins,
         MembershipRecord record,
-        IReadOnlyDictionary<NodeId, Hash256> given
+        IReadOnlyDictionary<NodeId, Hash256> given,
+        MembershipRecord? inForce = null
     )
     {
         var terms = await options.ReadAsync(run);
@@ -50,14 +51,14 @@ internal sealed class ChangeMembershipCommand : LeafCommand
             Replaces = record.Predecessor,
         };
         await DeviceOption.CompareWithGridAsync(run, given);
-        return options.Write(run, request, record.ToUtf8());
+        return options.Write(run, request, record.ToUtf8(), inForce?.ToUtf8());
     }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
         var cluster = run.Get(_cluster);
         var (number, predecessor, inForce) = await InForceAsync(run, cluster);
-        var record = _membership.Next(run, cluster, number + 1, predecessor);
+        var record = _membership.Next(run, cluster, number + 1, predecessor, inForce);
         var given = _membership.Devices(run, record);
         if (inForce?.Devices is not null || (predecessor is null && given.Count > 0))
         {
@@ -72,7 +73,7 @@ internal sealed class ChangeMembershipCommand : LeafCommand
         }
 
         record = await _membership.WithDemandAsync(run, record, inForce?.Tee);
-        var report = await WriteAsync(run, _request, _admins, record, given);
+        var report = await WriteAsync(run, _request, _admins, record, given, inForce);
         if (record.Devices is null)
             MembershipInForce.WarnUnpinned(run, cluster, "run 'vaultgrid cluster pin'");
         return report;

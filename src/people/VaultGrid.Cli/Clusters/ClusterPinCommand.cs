@@ -13,7 +13,7 @@ internal sealed class ClusterPinCommand : LeafCommand
     private readonly DeviceOption _devices = new("A member's device key, as its own host shows it; given once for each");
     private readonly Option<string?> _ca = new("--ca")
     {
-        Description = "The CA directory, or a copy without its keys: its device certificates are searched for strangers",
+        Description = "The CA directory, or a copy without its keys: its nodes' certificates are searched for strangers",
         HelpName = "DIR",
     };
     private readonly Option<bool> _despiteFindings = new("--despite-findings")
@@ -27,7 +27,7 @@ internal sealed class ClusterPinCommand : LeafCommand
         : base(
             "pin",
             "Write the request that names the device keys of a cluster's members, after looking for strangers",
-            "vaultgrid cluster pin 1 --device 1=0x… --device 2=0x… --device 3=0x… --ca ca --purpose 'name the devices' --out pin.json"
+            "vaultgrid cluster pin 1 --device 1=0x… --device 2=0x… --device 3=0x… --ca ca --purpose 'name the device keys' --out pin.json"
         )
     {
         Arguments.Add(_cluster);
@@ -59,7 +59,7 @@ internal sealed class ClusterPinCommand : LeafCommand
                 $"a stranger may have had the keys of cluster {record.Cluster}",
                 "pin it with --despite-findings; then, unless you can explain every warning, move the funds to new keys"
             );
-        return await ChangeMembershipCommand.WriteAsync(run, _request, _admins, record, given);
+        return await ChangeMembershipCommand.WriteAsync(run, _request, _admins, record, given, inForce);
     }
 
     private static async Task<MembershipRecord> InForceAsync(Invocation run, ClusterId cluster)
@@ -74,7 +74,10 @@ internal sealed class ClusterPinCommand : LeafCommand
             );
         return record.Devices is null
             ? record
-            : throw Refused(RefusalCode.StateConflict, $"cluster {cluster} is pinned already: record {record.Number} names its devices");
+            : throw Refused(
+                RefusalCode.StateConflict,
+                $"cluster {cluster} is pinned already: record {record.Number} names its device keys"
+            );
     }
 
     // A member that can't take the record would be left behind for good, and may be the witness that the others wait for.
@@ -84,7 +87,10 @@ internal sealed class ClusterPinCommand : LeafCommand
         if (!(await run.Grid.GetNodeStateAsync(node, query, run.Cancellation)).Is(out var said, out var refusal))
         {
             throw refusal.Code == RefusalCode.InputUnsupported
-                ? Refused(refusal.Code, $"node {node} runs an old program, which can't read a record that names devices: upgrade it first")
+                ? Refused(
+                    refusal.Code,
+                    $"node {node} runs an old program, which can't read a record that names device keys: upgrade it first"
+                )
                 : Refused(refusal.Code, $"every member must answer, and node {node} doesn't: {refusal.Detail}");
         }
 

@@ -16,23 +16,25 @@ internal sealed class MembershipOptions
     };
     private readonly Option<int?> _write = new("--write-witnesses")
     {
-        Description = "w: how many other members record a step before it takes effect [default: 1]",
+        Description =
+            "w: how many other members record a step before it takes effect [default: 1; as in force if the number of members stays]",
         HelpName = "W",
     };
     private readonly Option<int?> _read = new("--read-witnesses")
     {
-        Description = "r: how many other members a starting node asks [default: all but one of n, at least 1]",
+        Description = "r: how many other members a starting node asks [default: all but one of n, at least 1; as in force if n stays]",
         HelpName = "R",
     };
 
     private readonly Option<string?> _adapters = new("--adapters")
     {
-        Description = "Only nodes that rest on one of these get keys, such as pkcs11,tpm [default: any]",
+        Description = "Only nodes that rest on one of these get keys, such as pkcs11,tpm, or any [default: as in force, at first any]",
         HelpName = "LIST",
     };
     private readonly Option<string?> _measurements = new("--measurements")
     {
-        Description = "Only nodes that run one of these programs get keys (node attest tells the measurement) [default: any]",
+        Description =
+            "Only nodes that run one of these programs get keys (node attest tells the measurement), or any [default: as in force]",
         HelpName = "LIST",
     };
 
@@ -76,11 +78,14 @@ internal sealed class MembershipOptions
     /// <summary>The device keys that were given for members of a record.</summary>
     public Dictionary<NodeId, Hash256> Devices(Invocation run, MembershipRecord record) => _devices.Read(run, record.Members());
 
-    /// <summary>The record, still without device keys.</summary>
-    public MembershipRecord Next(Invocation run, ClusterId cluster, ulong number, Hash256? predecessor)
+    /// <summary>The record, still without device keys. What the options don't say stays as it is in force.</summary>
+    public MembershipRecord Next(Invocation run, ClusterId cluster, ulong number, Hash256? predecessor, MembershipRecord? inForce = null)
     {
         var nodes = Inputs.Items(run.Get(_nodes)).Select(Parse).Order().ToList();
-        var (write, read) = MembershipRecord.Witnesses(nodes.Count);
+        var (write, read) =
+            inForce?.Nodes.Length == nodes.Count
+                ? (inForce.WriteWitnesses, inForce.ReadWitnesses)
+                : MembershipRecord.Witnesses(nodes.Count);
         var record = new MembershipRecord
         {
             Cluster = cluster,
@@ -89,11 +94,15 @@ internal sealed class MembershipOptions
             Nodes = [.. nodes],
             WriteWitnesses = run.Get(_write) ?? write,
             ReadWitnesses = run.Get(_read) ?? read,
-            Adapters = [.. Inputs.Items(run.Get(_adapters)).Select(Adapter).Order(StringComparer.Ordinal)],
-            Measurements = [.. Inputs.Items(run.Get(_measurements)?.ToLowerInvariant()).Order(StringComparer.Ordinal).Select(Measurement)],
+            Adapters = run.Get(_adapters) is { } adapters ? [.. Demanded(adapters).Select(Adapter)] : inForce?.Adapters ?? [],
+            Measurements = run.Get(_measurements) is { } programs
+                ? [.. Demanded(programs.ToLowerInvariant()).Select(Measurement)]
+                : inForce?.Measurements ?? [],
         };
         return MembershipRecord.Parse(record.ToUtf8()).OrEnd();
     }
+
+    private static IEnumerable<string> Demanded(string list) => list == "any" ? [] : Inputs.Items(list).Order(StringComparer.Ordinal);
 
     private static string Adapter(string text) =>
         AuditActions.IsName(text)

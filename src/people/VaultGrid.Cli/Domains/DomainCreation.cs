@@ -9,7 +9,7 @@ namespace VaultGrid.Cli.Domains;
 /// <summary>Has an HSM make a Domain, for an operator of the Trust or a client that claims <c>create</c> for its id.</summary>
 internal sealed class DomainCreation
 {
-    private readonly Option<TrustId?> _chain = Inputs.Chain("Id of the chain of Trusts that it stands under");
+    private readonly Option<TrustId?> _chain = Inputs.Chain("Id of the lineage of Trusts that it stands under");
     private readonly Option<string> _kind = new Option<string>("--kind")
     {
         Description = $"What its master key is: {string.Join(", ", MasterKeyKinds.Names)}",
@@ -18,7 +18,7 @@ internal sealed class DomainCreation
 
     private readonly Option<string?> _owner = new("--owner")
     {
-        Description = "The operator whose signing key it will be: a number or an identity",
+        Description = "The Trust operator whose signing key it will be: a number or an identity",
         HelpName = "N|URI",
     };
 

@@ -9,10 +9,10 @@ namespace VaultGrid.Cli.Domains;
 /// <summary>A page of Domains, and the options that choose them.</summary>
 internal sealed class DomainListing(PageOptions paging)
 {
-    private readonly Option<TrustId?> _chain = Inputs.Chain("Only this chain's");
+    private readonly Option<TrustId?> _chain = Inputs.Chain("Only this lineage's");
     private readonly Option<string?> _owner = new("--owner")
     {
-        Description = "Only this operator's: a number or an identity",
+        Description = "Only this Trust operator's: a number or an identity",
         HelpName = "N|URI",
     };
     private readonly Option<bool> _behind = new("--behind")

@@ -10,7 +10,7 @@ internal sealed class DomainRotateCommand : LeafCommand
     private readonly Argument<string> _domain = new("DOMAIN") { Description = DomainInput.Description };
     private readonly Option<bool> _newMaster = new("--new-master")
     {
-        Description = "Draw a new master key for new data: what an HSM knew that was removed opens none of it",
+        Description = "Draw a new master key for new data: what a node knew that was removed opens none of it",
     };
     private readonly Option<uint> _oldest = new("--drop-below")
     {
@@ -27,7 +27,7 @@ internal sealed class DomainRotateCommand : LeafCommand
     public DomainRotateCommand()
         : base(
             "rotate",
-            "Re-wrap a Domain for the HSMs of the newest Trust, or replace its list of users; data stay readable",
+            "Re-wrap a Domain for the nodes of the newest Trust, or replace its list of users; data stay readable",
             "vaultgrid domain rotate 7d9b1c4e-… --out d-2.json\nvaultgrid domain rotate 7d9b1c4e-… --new-master   then 'vaultgrid domain rewrap-file' for each file"
         )
     {

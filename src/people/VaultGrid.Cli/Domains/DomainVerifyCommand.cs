@@ -13,7 +13,7 @@ internal sealed class DomainVerifyCommand : LeafCommand
     public DomainVerifyCommand()
         : base(
             "verify",
-            "Verify all signatures of a Domain and of its chain of Trusts, by your own copy of the root",
+            "Verify all signatures of a Domain and of its lineage of Trusts, by your own copy of the root",
             "vaultgrid domain verify d.json --before trust-1.json --authorities authorities.pem"
         )
     {

@@ -12,7 +12,7 @@ internal static class UserOption
         new("--user")
         {
             Description =
-                "Certificate of a client or operator that may use the Domain, with =encrypt,decrypt,sign,rotate for those alone; "
+                "Certificate of a client or Trust operator that may use the Domain, with =encrypt,decrypt,sign,rotate for those alone; "
                 + "give it once for each user; claims then count for nothing",
             HelpName = "FILE[=OPERATIONS]",
             DefaultValueFactory = _ => [],
@@ -27,7 +27,7 @@ internal static class UserOption
         var (file, operations) = end < 0 || File.Exists(given) ? (given, DomainOperations.All) : (given[..end], Operations(given, end));
         var certificate = CertificateFile.Read(file);
         if (certificate.Role is not (CertificateRole.Client or CertificateRole.Operator))
-            throw CommandEndedException.Usage($"'{file}' in --user is of {certificate.Identity}: expected a client or an operator");
+            throw CommandEndedException.Usage($"'{file}' in --user is of {certificate.Identity}: expected a client or a Trust operator");
         return new DomainUser(certificate.Key.Hash, operations == DomainOperations.All ? DomainUsers.AllOperations : operations);
     }
 

@@ -22,17 +22,24 @@ internal static class ApprovalFile
             RefusalCode.ApprovalMalformed,
             $"{path} is not an approval: expected {{\"certificate\": PEM, \"signature\": \"0x…\"}} and nothing else"
         );
-        JsonObject? json;
+        return ReadSigned(path, "an approval", fault, (json, approval) =>
+        {
+            var isSignOnly = json[SignOnly]?.GetValueKind() == JsonValueKind.True;
+            return json.Count == (isSignOnly ? 3 : 2) ? (approval, isSignOnly) : throw CommandEndedException.Refused(fault);
+        });
+    }
+
+    /// <summary>Reads a file with a certificate and a signature. <paramref name="finish"/> sees to its other members.</summary>
+    public static T ReadSigned<T>(string path, string what, Refusal fault, Func<JsonObject, Approval, T> finish)
+    {
         try
         {
-            json = JsonNode.Parse(InputFile.Json(path, "an approval", fault.Code, Limit)) as JsonObject;
-            var isSignOnly = json?[SignOnly]?.GetValueKind() == JsonValueKind.True;
-            if (json is null || json.Count != (isSignOnly ? 3 : 2))
+            if (JsonNode.Parse(InputFile.Json(path, what, fault.Code, Limit)) is not JsonObject json)
                 throw CommandEndedException.Refused(fault);
             if (Text(json, "certificate") is not { } pem || !Hex.TryDecode(Text(json, "signature"), out var signature))
                 throw CommandEndedException.Refused(fault);
             using var certificate = CredentialFile.OfPem(pem, path).OrEnd();
-            return (new Approval(CertificateFile.In(certificate).Der, signature), isSignOnly);
+            return finish(json, new Approval(CertificateFile.In(certificate).Der, signature));
         }
         catch (Exception malformed) when (malformed is JsonException or ArgumentException)
         {
@@ -55,6 +62,6 @@ internal static class ApprovalFile
 
     public static RoleCertificate CertificateOf(Approval approval) => RoleCertificate.Parse(approval.Certificate.Span).OrEnd();
 
-    private static string? Text(JsonObject json, string member) =>
+    public static string? Text(JsonObject json, string member) =>
         json[member] is JsonValue value && value.TryGetValue(out string? text) ? text : null;
 }

@@ -16,7 +16,7 @@ internal sealed class OwnKey(Invocation run, string certificatePath, string keyP
     private CredentialFile? _key;
     private SecretBytes? _passphrase;
 
-    public RoleCertificate Certificate => field ??= CertificateFile.In(Certificates);
+    public RoleCertificate Certificate => field ??= WarnedOfEnd(CertificateFile.In(Certificates));
 
     /// <summary>True where nobody has to type anything.</summary>
     public bool OpensUnattended =>
@@ -56,6 +56,13 @@ internal sealed class OwnKey(Invocation run, string certificatePath, string keyP
         if (file.IsEncrypted)
             file.UsePassphrase(_passphrase ??= PassphraseSource.Read(passphraseFile, file.Name));
         return file;
+    }
+
+    private RoleCertificate WarnedOfEnd(RoleCertificate certificate)
+    {
+        if (ClientNotice.OfEnding(certificate, run.Now) is { } notice)
+            run.Tell(notice);
+        return certificate;
     }
 
     private T Warned<T>(T opened)

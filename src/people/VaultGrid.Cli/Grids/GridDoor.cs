@@ -1,3 +1,4 @@
+using System.Globalization;
 using VaultGrid.Cli.Files;
 using VaultGrid.Client;
 using VaultGrid.Client.Secrets;
@@ -8,21 +9,13 @@ namespace VaultGrid.Cli.Grids;
 /// <summary>The way into a grid: REST over mutual TLS under the caller's client certificate.</summary>
 internal sealed class GridDoor : IDisposable
 {
+    private const string SiteTimeoutVariable = "VAULTGRID_SITE_TIMEOUT";
+
     private readonly VaultGridClient _client;
 
-    // As it was named at the start: 'grid use' may since have named another grid's.
-    private readonly string _bundleFile;
-
-    private GridDoor(
-        VaultGridClient client,
-        Uri address,
-        TlsIdentity identity,
-        KnownAuthorities authorities,
-        string bundleFile,
-        TimeProvider time
-    )
+    private GridDoor(VaultGridClient client, Uri address, TlsIdentity identity, KnownAuthorities authorities, TimeProvider time)
     {
-        (_client, Address, Identity, Authorities, _bundleFile) = (client, address, identity, authorities, bundleFile);
+        (_client, Address, Identity, Authorities) = (client, address, identity, authorities);
         SharedKeys = new SharedKeyCaller(client.SharedKeys, identity, authorities, time);
     }
 
@@ -30,6 +23,7 @@ internal sealed class GridDoor : IDisposable
 
     public SharedKeyCaller SharedKeys { get; }
 
+    /// <summary>The home site.</summary>
     public Uri Address { get; }
 
     /// <summary>Who calls.</summary>
@@ -38,42 +32,36 @@ internal sealed class GridDoor : IDisposable
     /// <summary>What the relay is recognised by.</summary>
     public KnownAuthorities Authorities { get; }
 
+    /// <summary>Where lists and the sites' failures are kept for the next command.</summary>
+    public static string LearnedDirectory => Path.Combine(Path.GetDirectoryName(Path.GetFullPath(GridSettings.ContextPath))!, "learned");
+
     public static GridDoor Open(Invocation run)
     {
         var settings = GridSettings.Of(run);
-        var address = settings.Address ?? throw Missing("the grid's address", "--grid URL or VAULTGRID_GRID");
-        if (!Uri.TryCreate(address, UriKind.Absolute, out var uri) || uri.Scheme != Uri.UriSchemeHttps)
-            throw CommandEndedException.Usage($"'{address}' is not the address of a grid: expected https://host:port");
-
-        var bundleFile = settings.Authorities ?? throw Missing("the CA bundle", "--grid-authorities or VAULTGRID_AUTHORITIES");
-        var trusted = CertificateFile.ReadTrusted(bundleFile, run.Now);
-        using var own = Own(run, settings);
-        var identity = own.ForTls();
-        var authorities = new KnownAuthorities(trusted);
-        var options = new VaultGridClientOptions
+        var sites = SitesOf(settings.Address ?? throw Missing("the grid's address", "--grid URL or VAULTGRID_GRID"));
+        var options = sites with
         {
-            Address = uri,
             Retries = 1,
             ConnectTimeout = TimeSpan.FromSeconds(5),
+            SiteTimeout = SiteTimeout() ?? sites.SiteTimeout,
+            LearnedDirectory = LearnedDirectory,
+            OnNotice = run.Tell,
         };
+
+        // The files are those that were named at the start: 'grid use' may since have named another grid's.
+        var bundleFile = settings.Authorities ?? throw Missing("the CA bundle", "--grid-authorities or VAULTGRID_AUTHORITIES");
+        var authorities = new KnownAuthorities(CertificateFile.ReadTrusted(bundleFile, run.Now)) { File = bundleFile };
+        var identity = OpenIdentity(run, settings);
         var client = VaultGridClient.Create(options, identity, authorities, run.Time).OrEnd();
-        return new GridDoor(client, uri, identity, authorities, bundleFile, run.Time);
+        return new GridDoor(client, options.Address, identity, authorities, run.Time);
     }
 
-    /// <summary>
-    /// For commands that run for months: takes a renewed certificate and a new Root from its files, and the grid's newest revocation
-    /// lists. A certificate whose passphrase was typed stays as it is.
-    /// </summary>
-    public async Task RefreshAsync(Invocation run)
-    {
-        TryTake(run, "the CA bundle in the file", TakeLaterRoots);
-        TryTake(run, "the certificate in the files", Renew);
-        if (
-            (await Grid.GetAuthoritiesAsync(run.Cancellation)).Is(out var file, out _)
-            && AuthorityBundle.ParsePem(file.Pem).Is(out var bundle, out _)
-        )
-            _ = Authorities.Take(bundle, run.Now);
-    }
+    /// <summary>Reads one address, or several with commas between them.</summary>
+    public static VaultGridClientOptions SitesOf(string addresses) =>
+        VaultGridClientOptions.Of(addresses).Is(out var sites, out var refusal) ? sites : throw CommandEndedException.Usage(refusal.Detail);
+
+    /// <summary>For commands that verify others' certificates for months, also while they make no call.</summary>
+    public Task RefreshAsync(Invocation run) => _client.RefreshAsync(run.Cancellation);
 
     public void Dispose()
     {
@@ -81,40 +69,37 @@ internal sealed class GridDoor : IDisposable
         Identity.Dispose();
     }
 
-    private static void TryTake(Invocation run, string what, Action<Invocation> take)
+    private static TimeSpan? SiteTimeout()
+    {
+        if (Environment.GetEnvironmentVariable(SiteTimeoutVariable) is not { Length: > 0 } text)
+            return null;
+        return double.TryParse(text, CultureInfo.InvariantCulture, out var seconds) && seconds is >= 0.001 and <= 3600
+            ? TimeSpan.FromSeconds(seconds)
+            : throw CommandEndedException.Usage($"{SiteTimeoutVariable} is '{text}': expected seconds, more than 0 and at most 3600");
+    }
+
+    // A certificate whose passphrase was typed stays as it is.
+    private static Outcome<TlsIdentity>? OpenRenewed(Invocation run, GridSettings settings, RoleCertificate held)
     {
         try
         {
-            take(run);
+            using var own = Own(run, settings);
+            return own.OpensUnattended && !own.Certificate.Equals(held) ? (Outcome<TlsIdentity>?)own.ForTls() : null;
         }
         catch (Exception unfit) when (unfit is CommandEndedException or IOException or UnauthorizedAccessException)
         {
-            run.Screen.Progress($"{what} is not taken: {unfit.Message}");
+            return (Outcome<TlsIdentity>)new Refusal(RefusalCode.InputMalformed, unfit.Message);
         }
     }
 
-    // The grid's bundle can't bring a Root, and a relay that is certified under it can't be reached without.
-    private void TakeLaterRoots(Invocation run)
+    private static TlsIdentity OpenIdentity(Invocation run, GridSettings settings)
     {
-        var (bundle, known) = (CertificateFile.ReadBundle(_bundleFile), Authorities.Current.Roots.Length);
-        var roots = Authorities.PinLaterRoots(bundle).OrEnd(_bundleFile).Roots.Length;
-
-        // Its lists may be older than those that the grid gave.
-        _ = Authorities.Take(bundle, run.Now);
-        if (roots > known)
-            run.Screen.Progress($"trusting the new Root in {_bundleFile}");
-    }
-
-    private void Renew(Invocation run)
-    {
-        using var own = Own(run, GridSettings.Of(run));
-        if (!own.OpensUnattended || own.Certificate.Equals(Identity.Certificate))
-            return;
-        var renewed = own.ForTls();
-        if (Identity.Renew(renewed) is not { } refusal)
-            return;
-        renewed.Dispose();
-        throw CommandEndedException.Refused(refusal);
+        if (string.IsNullOrEmpty(settings.ClientCertificate) && run.AdminIdentity is { } admin)
+            return admin();
+        using var own = Own(run, settings);
+        var identity = own.ForTls();
+        identity.Follow(held => OpenRenewed(run, settings, held), run.Time);
+        return identity;
     }
 
     private static OwnKey Own(Invocation run, GridSettings settings) =>

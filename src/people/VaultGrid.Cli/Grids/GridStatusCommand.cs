@@ -9,13 +9,13 @@ namespace VaultGrid.Cli.Grids;
 internal sealed class GridStatusCommand : LeafCommand
 {
     public GridStatusCommand()
-        : base("status", "Show the grid: its engine and its clusters", "vaultgrid grid status --json") { }
+        : base("status", "Show the grid: its engine, its clusters and the other sites", "vaultgrid grid status --json") { }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
         var status = await run.Grid.GetGridAsync(run.Cancellation).OrEnd();
         await WarnAsync(run, [.. status.Clusters.Where(cluster => cluster.Serving > 0).Select(cluster => cluster.Cluster)]);
-        return new Report(JsonSerializer.SerializeToNode(status, VaultGridJson.Answers.GridStatus)!)
+        var report = new Report(JsonSerializer.SerializeToNode(status, VaultGridJson.Answers.GridStatus)!)
             .Field("engine", status.Engine)
             .Field("version", status.Version)
             .Field("rights", RightsCommands.Words(status.Rights))
@@ -29,6 +29,12 @@ internal sealed class GridStatusCommand : LeafCommand
                         cluster.Serving.ToString(CultureInfo.InvariantCulture),
                     }
                 )
+            );
+        return status.Sites is not { } sites
+            ? report
+            : report.Table(
+                ["other site", "clusters", "state", "problem"],
+                sites.Select(site => new[] { site.Name, string.Join(',', site.Clusters), site.State, site.Problem ?? "" })
             );
     }
 

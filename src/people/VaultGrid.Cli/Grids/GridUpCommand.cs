@@ -11,6 +11,11 @@ internal sealed class GridUpCommand : LeafCommand
 {
     private readonly Option<int> _clusters = new("--clusters") { Description = "How many clusters", DefaultValueFactory = _ => 1 };
     private readonly Option<int> _nodes = new("--nodes") { Description = "How many nodes in each", DefaultValueFactory = _ => 3 };
+    private readonly Option<int> _sites = new("--sites")
+    {
+        Description = "Bring up this many whole grids under one Root, each with its own administrators and one node, and no key",
+        HelpName = "N",
+    };
     private readonly Option<int> _port = new("--port")
     {
         Description = "Port of the relay; 0 takes a free one",
@@ -61,7 +66,7 @@ internal sealed class GridUpCommand : LeafCommand
     private readonly Option<KeyId> _key = Inputs.KeyOption("--key", "Name of the key made in each cluster", "treasury");
     private readonly Option<bool> _bootstrap = new("--bootstrap-trust")
     {
-        Description = "Make the Bootstrap Trust for operators' own keys, of the nodes of cluster 1, unless there is one",
+        Description = "Make the Bootstrap Trust for Trust operators' own keys, of the nodes of cluster 1, unless there is one",
     };
     private readonly Option<bool> _chain = new("--chain")
     {
@@ -85,6 +90,7 @@ internal sealed class GridUpCommand : LeafCommand
             {
                 _clusters,
                 _nodes,
+                _sites,
                 _port,
                 _consolePort,
                 _directory,
@@ -116,18 +122,22 @@ internal sealed class GridUpCommand : LeafCommand
             throw CommandEndedException.Usage("--chain-port is 0 to 65535");
         try
         {
-            var options = Asked(run, out var isLeft);
-            KeyId? key = isLeft && !run.IsGiven(_key) ? null : run.Get(_key);
+            var leftSites = run.Get(_directory) is { } directory ? LeftSites.Find(directory) : null;
+            if (leftSites is not null || run.IsGiven(_sites))
+                return await RunSitesAsync(run, leftSites);
+            var left = run.Get(_directory) is { } place ? LeftGrid.Find(place) : null;
+            var options = Asked(run, left ?? new LocalGridOptions { Directory = run.Get(_directory), Port = port });
+            KeyId? key = left is not null && !run.IsGiven(_key) ? null : run.Get(_key);
             await using var grid = await LocalVaultGrid.BringUpAsync(options, key, run.Time, run.Cancellation);
             TrustId? chain = run.Get(_bootstrap) ? await LocalTrusts.BootstrapAsync(grid, run.Cancellation) : null;
-            await PinAsync(run, grid, chain);
+            await PinAsync(run, grid, grid.Ceremony.PinsFile, chain);
             key ??= await FirstKeyAsync(grid, run.Cancellation);
             if (grid.Chain is not null)
                 await OpenAccountAsync(run, grid, key.Value);
 
             // Shown now, because the command's end is the grid's.
             run.Screen.Show(Ready(grid, key.Value, chain));
-            await StayAsync(run, grid);
+            await StayAsync(run, grid.KeepUpAsync(run.Cancellation));
             return Report.ShownAlready;
         }
         catch (LocalGridException failed)
@@ -136,11 +146,31 @@ internal sealed class GridUpCommand : LeafCommand
         }
     }
 
-    // A grid that goes on is what it was: only what is said expressly can contradict that.
-    // Operators and users of Domains may not see a cluster, so they can't learn these pins themselves.
-    private static async Task PinAsync(Invocation run, LocalVaultGrid grid, TrustId? bootstrap)
+    private async Task<Report> RunSitesAsync(Invocation run, LocalSitesOptions? left)
     {
-        if (!GridPins.Open(grid.Ceremony.PinsFile).Is(out var pins, out _))
+        if (Array.Find<Option>([_clusters, _key, _bootstrap, _chain, _chainPort, _image], run.IsGiven) is { } other)
+            throw CommandEndedException.Usage($"{other.Name} is for a grid on its own, not for sites: leave it out");
+        if (run.IsGiven(_sites) && run.Get(_sites) is < 2 or > LocalSites.Most)
+            throw CommandEndedException.Usage($"--sites is 2 to {LocalSites.Most}");
+        var each = left?.Each ?? new LocalGridOptions { Nodes = 1, Port = run.Get(_port) };
+        var options = new LocalSitesOptions
+        {
+            Sites = run.IsGiven(_sites) ? run.Get(_sites) : left!.Sites,
+            Directory = run.Get(_directory),
+            Each = Asked(run, each),
+        };
+        await using var sites = await LocalSites.BringUpAsync(options, run.Time, run.Cancellation);
+        foreach (var site in sites.All)
+            await PinAsync(run, site, sites.PinsFile, null);
+        run.Screen.Show(SitesReport.Ready(sites));
+        await StayAsync(run, sites.KeepUpAsync(run.Cancellation));
+        return Report.ShownAlready;
+    }
+
+    // Operators and users of Domains may not see a cluster, so they can't learn these pins themselves.
+    private static async Task PinAsync(Invocation run, LocalVaultGrid grid, string file, TrustId? bootstrap)
+    {
+        if (!GridPins.Open(file).Is(out var pins, out _))
             return;
         var verifier = new GridVerifier(grid.Client, pins, new KnownAuthorities(grid.Ceremony.Trusted()), run.Time);
         foreach (var cluster in grid.IsLeft ? [] : grid.Clusters)
@@ -151,19 +181,16 @@ internal sealed class GridUpCommand : LeafCommand
         pins.Update(current => current.WithChain(chain, status.First));
     }
 
-    private LocalGridOptions Asked(Invocation run, out bool isLeft)
-    {
-        var directory = run.Get(_directory);
-        var left = directory is null ? null : LeftGrid.Find(directory);
-        isLeft = left is not null;
-        var grid = left ?? new LocalGridOptions { Directory = directory, Port = run.Get(_port) };
-        return grid with
+    // A grid that goes on is what it was: only what is said expressly can contradict that.
+    private LocalGridOptions Asked(Invocation run, LocalGridOptions grid) =>
+        grid with
         {
             Clusters = run.IsGiven(_clusters) ? run.Get(_clusters) : grid.Clusters,
             Nodes = run.IsGiven(_nodes) ? run.Get(_nodes) : grid.Nodes,
             Adapter = run.IsGiven(_adapter) ? Enum.Parse<LocalAdapter>(run.Get(_adapter), ignoreCase: true) : grid.Adapter,
             Image = run.Get(_image) ?? grid.Image,
             Port = run.IsGiven(_port) ? run.Get(_port) : grid.Port,
+            HasNames = true,
             ConsolePort = run.Get(_consolePort),
             MetricsPort = run.Get(_metricsPort),
             Collector = run.Get(_collector),
@@ -173,12 +200,11 @@ internal sealed class GridUpCommand : LeafCommand
                     {
                         Port = run.Get(_chainPort),
                         BlockTime = TimeSpan.FromSeconds(1),
-                        KeepsState = directory is not null,
+                        KeepsState = run.Get(_directory) is not null,
                     }
                     : null,
             Progress = new Lines(run.Screen),
         };
-    }
 
     private static async Task<KeyId> FirstKeyAsync(LocalVaultGrid grid, CancellationToken cancellationToken) =>
         await grid.KeysAsync(cancellationToken) is [var first, ..]
@@ -198,11 +224,11 @@ internal sealed class GridUpCommand : LeafCommand
         }
     }
 
-    private static async Task StayAsync(Invocation run, LocalVaultGrid grid)
+    private static async Task StayAsync(Invocation run, Task keptUp)
     {
         try
         {
-            await grid.KeepUpAsync(run.Cancellation);
+            await keptUp;
         }
         catch (OperationCanceledException) when (run.Cancellation.IsCancellationRequested)
         {
@@ -213,18 +239,7 @@ internal sealed class GridUpCommand : LeafCommand
     private static Report Ready(LocalVaultGrid grid, KeyId key, TrustId? chain)
     {
         var ceremony = grid.Ceremony;
-        var settings = new JsonObject
-        {
-            ["VAULTGRID_GRID"] = grid.Address.GetLeftPart(UriPartial.Authority),
-            ["VAULTGRID_AUTHORITIES"] = ceremony.AuthoritiesFile,
-            ["VAULTGRID_CLIENT_CERT"] = ceremony.ClientCertificateFile,
-            ["VAULTGRID_CLIENT_KEY"] = ceremony.ClientKeyFile,
-            ["VAULTGRID_PASSPHRASE_FILE"] = ceremony.PassphraseFile,
-        };
-
-        // A grid that an earlier version left has none, and goes on as it is.
-        if (File.Exists(ceremony.PinsFile))
-            settings[GridPins.Variable] = ceremony.PinsFile;
+        var settings = LocalVariables.Of(ceremony, [grid.Address]);
         var json = new JsonObject
         {
             ["grid"] = grid.Address.GetLeftPart(UriPartial.Authority),

@@ -15,11 +15,8 @@ internal sealed class GridUseCommand : LeafCommand
     protected override Task<Report> RunAsync(Invocation run)
     {
         var settings = GridSettings.Of(run);
-        if (
-            run.Get(CommonOptions.Grid) is { } address
-            && (!Uri.TryCreate(address, UriKind.Absolute, out var uri) || uri.Scheme != Uri.UriSchemeHttps)
-        )
-            throw CommandEndedException.Usage($"'{address}' is not the address of a grid: expected https://host:port");
+        if (run.Get(CommonOptions.Grid) is { } addresses)
+            _ = GridDoor.SitesOf(addresses);
         var token = Pkcs11Uri.IsMeant(settings.ClientKey) ? Pkcs11Uri.Parse(settings.ClientKey!).OrEnd() : null;
         if (token?.PinFile is { } pin && !File.Exists(pin))
             throw CommandEndedException.Usage("the file that pin-source names is not there");

@@ -19,9 +19,9 @@ internal static class Overview
     private static readonly (string Heading, string[] Commands)[] Audiences =
     [
         ("For those who pay, sign and encrypt", ["wallet", "key", "device", "request", "sign", "encrypt", "decrypt", "domain", "agent"]),
-        ("For administrators, who approve", ["approve", "policy", "rights", "hsm", "threshold"]),
+        ("For administrators, who approve", ["approve", "reject", "policy", "rights", "hsm", "threshold"]),
         ("For those who run the grid", ["grid", "ca", "node", "cluster", "relay"]),
-        ("For operators of Trusts", ["trust", "operator"]),
+        ("For Trust operators", ["trust", "operator"]),
         ("For those who connect devices", ["dpk"]),
         ("For auditors", ["audit", "verify"]),
     ];

@@ -98,9 +98,21 @@ internal sealed class HolderOptions
     }
 
     private static async Task<MembershipRecord?> MembershipAsync(Invocation run, ClusterId cluster) =>
-        run.VerifierOrWarn() is { } verifier
-            ? (await verifier.GetClusterAsync(cluster, run.Cancellation).OrEnd()).Membership
-            : await MembershipInForce.FindAsync(run, cluster);
+        run.VerifierOrWarn() switch
+        {
+            null => await MembershipInForce.FindAsync(run, cluster),
+            { Pins.Current.HasSeveralSites: true } => (await SiteRecords.VerifiedAsync(run, cluster)).Membership,
+            var verifier => (await verifier.GetClusterAsync(cluster, run.Cancellation).OrEnd()).Membership,
+        };
+
+    /// <summary>Ends the command if a request across sites gives out shares and names no devices.</summary>
+    public static Request CheckDevices(Request request) =>
+        request is { Policies: not null } and (GenerateKeyRequest { Devices: null } or ReshareKeyRequest { Devices: null })
+            ? throw CommandEndedException.Usage(
+                "a key across sites needs its holders' device keys",
+                "have each site pin its cluster, or give --device for each holder"
+            )
+            : request;
 
     /// <summary>The clusters as a request names them.</summary>
     public static (ClusterId First, ClusterSet? Several) Scope(IEnumerable<ClusterId> clusters)

@@ -32,7 +32,7 @@ internal sealed class HsmKeysCommand : LeafCommand
                 : throw CommandEndedException.Usage("--mine lists all of your keys: it takes no KEY, --limit or --after");
         if (Hash256.TryParse(run.Get(_key), out var hash))
         {
-            var key = await run.Grid.SharedKeys.GetAsync(new KeyReference.Shared(hash), run.Cancellation).OrEnd();
+            var key = await SharedKeyLookup.ReadAsync(run, new KeyReference.Shared(hash));
             return HsmText.Key(await SharedKeyLookup.VerifiedAsync(run, key));
         }
 

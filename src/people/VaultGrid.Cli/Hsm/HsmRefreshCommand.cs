@@ -14,7 +14,7 @@ internal sealed class HsmRefreshCommand(string name)
         "vaultgrid hsm refresh vault --purpose 'a laptop was lost' --out refresh.json"
     )
 {
-    protected override async Task<Request> MakeAsync(Invocation run, SharedKeyStatus key, RequestTerms terms, Hash256 admins)
+    protected override async Task<Request> MakeAsync(Invocation run, SharedKeyStatus key, RequestTerms terms)
     {
         var (cluster, clusters) = HolderOptions.Scope(ClustersOf(key));
         return new RefreshKeyRequest
@@ -22,7 +22,7 @@ internal sealed class HsmRefreshCommand(string name)
             Id = terms.Id,
             Cluster = cluster,
             Clusters = clusters,
-            Policy = admins,
+            Policy = default,
             Revocations = terms.Revocations,
             Expires = terms.Expires,
             Purpose = terms.Purpose,

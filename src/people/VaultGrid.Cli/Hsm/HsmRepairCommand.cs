@@ -28,6 +28,8 @@ internal sealed class HsmRepairCommand : LeafCommand
         var key = await _key.ReadAsync(run);
         if (key.Holders.Any(holder => holder.Node == node && holder.State == "held"))
             run.Screen.Progress($"note: node {node} says that it has its share: there is nothing to repair");
-        return HsmText.Ceremony(await run.Grid.SharedKeys.RepairAsync(key.Key, node, run.Cancellation).OrEnd());
+        return HsmText.Ceremony(await run.Sites.AnyAsync(RepairAsync, Requests.RequestSites.CeremonyTimeout));
+
+        Task<Client.CeremonyStatus> RepairAsync() => run.Grid.SharedKeys.RepairAsync(key.Key, node, run.Cancellation).OrEnd();
     }
 }

@@ -18,7 +18,7 @@ internal sealed class HsmReplaceCommand : SharedKeyRequestCommand
             path,
             new Option<NodeId>("--node")
             {
-                Description = "The holder whose device was lost, as cluster/node",
+                Description = "The holder that was lost, as cluster/node",
                 HelpName = "NODE",
                 Required = true,
                 CustomParser = Inputs.Node,
@@ -26,7 +26,7 @@ internal sealed class HsmReplaceCommand : SharedKeyRequestCommand
             new Option<string?>("--certificate")
             {
                 Description =
-                    "The node's new certificate (else its D key is the one that the members' record names; without pins, the grid's word)",
+                    "The node's new certificate (else its device key is the one that the members' record names; without pins, the grid's word)",
                 HelpName = "FILE",
             },
             new Option<string?>("--backup")
@@ -39,14 +39,14 @@ internal sealed class HsmReplaceCommand : SharedKeyRequestCommand
     private HsmReplaceCommand(string path, Option<NodeId> node, Option<string?> certificate, Option<string?> backup)
         : base(
             path.Split(' ')[^1],
-            "Write the request that a holder's fresh device gets the share of the lost one, which f + 1 others repair",
+            "Write the request that a replaced holder gets the lost one's share, which f + 1 others repair",
             $"{path} vault --node 1/3 --certificate node-1-3.pem --purpose 'the disk of 1/3 was lost' --out replace.json",
             node,
             certificate,
             backup
         ) => (_node, _certificate, _backup) = (node, certificate, backup);
 
-    protected override async Task<Request> MakeAsync(Invocation run, SharedKeyStatus key, RequestTerms terms, Hash256 admins)
+    protected override async Task<Request> MakeAsync(Invocation run, SharedKeyStatus key, RequestTerms terms)
     {
         var node = run.Get(_node);
         var lost = (await VersionAsync(run, key)).Holders.FirstOrDefault(holder => holder.Node == node)
@@ -56,7 +56,7 @@ internal sealed class HsmReplaceCommand : SharedKeyRequestCommand
             throw CommandEndedException.Refused(
                 new Refusal(
                     RefusalCode.StateConflict,
-                    $"node {node} has the D key that it was given its share with: 'vaultgrid hsm repair' brings the share back"
+                    $"node {node} has the device key that it was given its share with: 'vaultgrid hsm repair' brings the share back"
                 )
             );
         var (cluster, clusters) = HolderOptions.Scope(ClustersOf(key));
@@ -65,7 +65,7 @@ internal sealed class HsmReplaceCommand : SharedKeyRequestCommand
             Id = terms.Id,
             Cluster = cluster,
             Clusters = clusters,
-            Policy = admins,
+            Policy = default,
             Revocations = terms.Revocations,
             Expires = terms.Expires,
             Purpose = terms.Purpose,
@@ -93,11 +93,14 @@ internal sealed class HsmReplaceCommand : SharedKeyRequestCommand
     {
         if (run.VerifierOrWarn() is not { } verifier)
             return await ClaimedDeviceAsync(run, node);
-        var record = (await verifier.GetClusterAsync(node, run.Cancellation).OrEnd()).Membership!;
-        var named = record.DeviceOf(node)!.Value;
+        var cluster = verifier.Pins.Current.HasSeveralSites
+            ? await Clusters.SiteRecords.VerifiedAsync(run, node.Cluster)
+            : await verifier.GetClusterAsync(node, run.Cancellation).OrEnd();
+        if (cluster.Membership is not { } record || record.DeviceOf(node) is not { } named)
+            throw CommandEndedException.Unverified($"no membership record names a device key for node {node}");
         return run.Get(_certificate) is not { } path || await ClaimedDeviceAsync(run, node) == named
             ? named
-            : throw CommandEndedException.Unverified($"membership record {record.Number} doesn't name the device of {path}");
+            : throw CommandEndedException.Unverified($"membership record {record.Number} doesn't name the device key of {path}");
     }
 
     private async Task<Hash256> ClaimedDeviceAsync(Invocation run, NodeId node)
@@ -113,7 +116,7 @@ internal sealed class HsmReplaceCommand : SharedKeyRequestCommand
         var status = await run.Grid.GetNodeAsync(node, run.Cancellation).OrEnd();
         return status.DeviceKey
             ?? throw CommandEndedException.Refused(
-                new Refusal(RefusalCode.PhaseRefused, $"node {node} is {status.Phase}: it has no D key")
+                new Refusal(RefusalCode.PhaseRefused, $"node {node} is {status.Phase}: it has no device key")
             );
     }
 }

@@ -20,7 +20,7 @@ internal sealed class HsmReshareCommand : SharedKeyRequestCommand
             holders.All
         ) => _holders = holders;
 
-    protected override async Task<Request> MakeAsync(Invocation run, SharedKeyStatus key, RequestTerms terms, Hash256 admins)
+    protected override async Task<Request> MakeAsync(Invocation run, SharedKeyStatus key, RequestTerms terms)
     {
         var holders = _holders.Read(run);
         await FreeName.CheckAsync(run, key.KeyId, holders.Nodes, key.Key);
@@ -30,7 +30,7 @@ internal sealed class HsmReshareCommand : SharedKeyRequestCommand
             Id = terms.Id,
             Cluster = cluster,
             Clusters = clusters,
-            Policy = admins,
+            Policy = default,
             Revocations = terms.Revocations,
             Expires = terms.Expires,
             Purpose = terms.Purpose,

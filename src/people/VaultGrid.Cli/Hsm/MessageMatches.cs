@@ -18,7 +18,7 @@ internal static class MessageMatches
     /// </summary>
     public static MessageSignatureStatus CheckAlone(SignRequest request, MessageSignatureStatus answer) => Check(request, answer, null);
 
-    private static MessageSignatureStatus Check(SignRequest request, MessageSignatureStatus answer, VerifiedKey? key)
+    public static MessageSignatureStatus Check(SignRequest request, MessageSignatureStatus answer, VerifiedKey? key)
     {
         if (request.Subject is not SigningSubject.Message subject)
             throw Wrong();

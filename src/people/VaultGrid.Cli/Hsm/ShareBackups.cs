@@ -47,6 +47,8 @@ internal static class ShareBackups
         var report = new Report(new JsonObject { ["backups"] = written }).Line(
             $"wrote {written.Count} backups of version {key.Version} into {folder}; they count as long as that version is in force"
         );
+        if (written.Count < key.Holders.Count)
+            report.Line($"these are {written.Count} of the key's {key.Holders.Count} shares; a site backs up only those of its own nodes");
         return HsmText.Blamed(report, backup.Blamed);
     }
 }

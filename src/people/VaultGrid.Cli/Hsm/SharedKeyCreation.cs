@@ -9,15 +9,17 @@ internal sealed class SharedKeyCreation
 {
     private readonly Option<string?> _scheme = SchemeOption.Option(required: true);
     private readonly HolderOptions _holders = new();
+    private readonly SiteAdminsOption _sites;
 
-    public SharedKeyCreation(bool needsScheme)
+    public SharedKeyCreation(bool needsScheme, Option<string?> admins)
     {
+        _sites = new SiteAdminsOption(admins);
         _scheme.Required = needsScheme;
         if (!needsScheme)
             _scheme.Description += " [default: the one that signs with --algorithm, else ecdsa]";
     }
 
-    public IEnumerable<Option> Options => _holders.All.Prepend(_scheme);
+    public IEnumerable<Option> Options => _holders.All.Prepend(_scheme).Append(_sites.Option);
 
     public async Task<Report> RunAsync(Invocation run, KeyId name, NewKeyOptions options)
     {
@@ -39,7 +41,7 @@ internal sealed class SharedKeyCreation
             Id = terms.Id,
             Cluster = cluster,
             Clusters = clusters,
-            Policy = await AdminsInForce.HashAsync(run, options.Admins, cluster),
+            Policy = default,
             Revocations = terms.Revocations,
             Expires = terms.Expires,
             Purpose = terms.Purpose,
@@ -48,8 +50,9 @@ internal sealed class SharedKeyCreation
             Holders = holders,
             FirstPolicy = policy.Hash(),
         };
+        var (approved, context) = await _sites.ApplyAsync(run, request);
         await FreeName.CheckAsync(run, policy.KeyId, holders.Nodes);
-        request = request with { Devices = await _holders.DevicesAsync(run, holders, spansClusters: clusters is not null) };
-        return options.Request.Write(run, request, policy.ToUtf8());
+        var devices = await _holders.DevicesAsync(run, holders, spansClusters: clusters is not null);
+        return options.Request.Write(run, HolderOptions.CheckDevices(approved with { Devices = devices }), policy.ToUtf8(), context);
     }
 }

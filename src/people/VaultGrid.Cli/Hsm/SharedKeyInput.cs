@@ -10,7 +10,7 @@ namespace VaultGrid.Cli.Hsm;
 /// </summary>
 internal sealed class SharedKeyInput
 {
-    public Argument<string> Key { get; } = new("KEY") { Description = "Name of the key, or the hash of its birth record" };
+    public Argument<string> Key { get; } = new("KEY") { Description = "Name of the key, or its key hash" };
 
     public Option<string?> Scheme { get; } = SchemeOption.Option(required: false);
 
@@ -18,7 +18,7 @@ internal sealed class SharedKeyInput
     public async Task<SharedKeyStatus> ReadAsync(Invocation run)
     {
         var status = Hash256.TryParse(run.Get(Key), out var hash)
-            ? await run.Grid.SharedKeys.GetAsync(new KeyReference.Shared(hash), run.Cancellation).OrEnd()
+            ? await SharedKeyLookup.ReadAsync(run, new KeyReference.Shared(hash))
             : await FindAsync(run, run.Get(Key));
         if (SchemeOption.Read(run.Get(Scheme)) is { } kind && kind.Name() != status.Kind)
             throw CommandEndedException.Refused(
@@ -39,16 +39,19 @@ internal sealed class SharedKeyInput
         if (!KeyId.TryParse(text, out var name))
             throw CommandEndedException.Usage($"'{text}' is neither a key's name nor a hash");
         var named = new KeyReference.Named(name);
-        var key = await run.Grid.SharedKeys.InUseAsync(named, run.Cancellation).OrEnd() switch
-        {
-            [var one] => one,
-            [] => throw CommandEndedException.Refused(new Refusal(RefusalCode.KeyUnknown, $"the grid has no shared key '{name}' in use")),
-            _ => throw CommandEndedException.Usage(
-                $"several keys have the name '{name}'",
-                "name it by the hash of its birth record: 'vaultgrid key list'"
-            ),
-        };
+        var key = await SharedKeyLookup.AmongSitesAsync(run, named) ?? await AtHomeAsync(run, named);
         await SharedKeyLookup.VerifyNameAsync(run, named, key, KeyCustody.Shared);
         return key;
     }
+
+    private static async Task<SharedKeyStatus> AtHomeAsync(Invocation run, KeyReference.Named named) =>
+        await run.Grid.SharedKeys.InUseAsync(named, run.Cancellation).OrEnd() switch
+        {
+            [var one] => one,
+            [] => throw CommandEndedException.Refused(new Refusal(RefusalCode.KeyUnknown, $"the grid has no shared key '{named}' in use")),
+            _ => throw CommandEndedException.Usage(
+                $"several keys have the name '{named}'",
+                "name it by its key hash: 'vaultgrid key list'"
+            ),
+        };
 }

@@ -19,7 +19,7 @@ internal sealed class SharedKeyListing(PageOptions paging)
                 {
                     key.KeyId.ToString(),
                     SchemeOption.NameOf(key.Kind),
-                    key.Imported is true ? $"{key.State}, imported" : key.State,
+                    StateOf(key),
                     $"({key.Holders.Count}, {key.Faulty})",
                     key.Version.ToString(CultureInfo.InvariantCulture),
                     key.Key.ToString(),
@@ -36,6 +36,14 @@ internal sealed class SharedKeyListing(PageOptions paging)
             return await MineAsync(run, cluster);
         var listed = await run.Grid.SharedKeys.ListAsync(Query(run), run.Cancellation);
         return listed.Then<Report>(page => Table(page with { Items = [.. page.Items.Where(key => IsIn(key, cluster))] }));
+    }
+
+    // A holder whose site has not approved a deletion keeps its share.
+    private static string StateOf(SharedKeyStatus key)
+    {
+        var state = key.Imported is true ? $"{key.State}, imported" : key.State;
+        var keepers = key.Holders.Where(holder => holder.State == "held").Select(holder => holder.Node).ToList();
+        return key.State == "deleted" && keepers.Count > 0 ? $"{state}, still held by {string.Join(" and ", keepers)}" : state;
     }
 
     private static bool IsIn(SharedKeyStatus key, ClusterId? cluster) =>

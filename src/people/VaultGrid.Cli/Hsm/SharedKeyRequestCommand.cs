@@ -9,27 +9,28 @@ internal abstract class SharedKeyRequestCommand : LeafCommand
 {
     private readonly SharedKeyInput _key = new();
     private readonly Option<string?> _admins = AdminsInForce.Option();
+    private readonly SiteAdminsOption _sites;
     private readonly RequestOptions _request = new();
 
     protected SharedKeyRequestCommand(string name, string description, string example, params IEnumerable<Option> options)
         : base(name, description, example)
     {
+        _sites = new SiteAdminsOption(_admins);
         Arguments.Add(_key.Key);
         foreach (
             var option in new Option[] { _key.Scheme }
                 .Concat(options)
-                .Concat([_admins])
+                .Concat([_admins, _sites.Option])
                 .Concat(_request.All)
         )
             Options.Add(option);
     }
 
-    /// <summary>The request.</summary>
+    /// <summary>The request, but for its administrators' policies.</summary>
     /// <param name="run">The run.</param>
     /// <param name="key">The key.</param>
     /// <param name="terms">What all requests have.</param>
-    /// <param name="admins">The hash of the administrators' policy in force.</param>
-    protected abstract Task<Request> MakeAsync(Invocation run, SharedKeyStatus key, RequestTerms terms, Hash256 admins);
+    protected abstract Task<Request> MakeAsync(Invocation run, SharedKeyStatus key, RequestTerms terms);
 
     protected static IEnumerable<ClusterId> ClustersOf(SharedKeyStatus key) => key.Holders.Select(holder => holder.Node.Cluster);
 
@@ -37,7 +38,7 @@ internal abstract class SharedKeyRequestCommand : LeafCommand
     {
         var key = await _key.ReadAsync(run);
         var terms = await _request.ReadAsync(run);
-        var admins = await AdminsInForce.HashAsync(run, _admins, [.. ClustersOf(key).Distinct()]);
-        return _request.Write(run, await MakeAsync(run, key, terms, admins), document: null);
+        var (request, context) = await _sites.ApplyAsync(run, await MakeAsync(run, key, terms));
+        return _request.Write(run, HolderOptions.CheckDevices(request), document: null, context);
     }
 }

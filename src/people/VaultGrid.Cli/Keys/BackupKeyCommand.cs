@@ -44,6 +44,6 @@ internal sealed class BackupKeyCommand : LeafCommand
             Replaces = key.Policy.Hash(),
             Recovery = [.. _recovery.Read(run, key.Policy).Select(recovery => recovery.Named)],
         };
-        return _request.Write(run, request, document: null);
+        return _request.Write(run, request, document: null, key.Policy.ToUtf8());
     }
 }

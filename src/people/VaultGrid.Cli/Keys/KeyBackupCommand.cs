@@ -55,7 +55,7 @@ internal sealed class KeyBackupCommand : KeyVerb
         {
             { Custody: KeyCustody.Domain } => DomainText
                 .Saved(await _key.ReadDomainAsync(run), run.Get(_out))
-                .Line("only the HSMs of its Trust open this document: it doesn't help if all of them are lost"),
+                .Line("only the nodes of its Trust open this document: it doesn't help if all of them are lost"),
             { Shared: { } shared } => await ShareBackups.FetchAsync(run, shared, _recipients, run.Get(_out)),
             _ => await FetchApprovedAsync(run, key.Cluster, key.Name),
         };

@@ -12,7 +12,7 @@ internal sealed class KeyCreateCommand : KeyVerb
     private readonly Argument<string> _key = new("KEY") { Description = "Name of the key; for a Domain its id, from 'domain new-id'" };
     private readonly Option<string?> _custody = CustodyOption(
         "Who holds it: every node of a cluster a copy, clusters a dealer's shares, nodes the shares that they generate, "
-            + "or the HSMs of a Trust a Domain [default: copied]"
+            + "or the nodes of a Trust a Domain [default: copied]"
     );
     private readonly NewKeyOptions _new = new(new PolicyOptions(isFirst: true), AdminsInForce.Option(), new RequestOptions());
     private readonly CopiedKeyCreation _copied = new();
@@ -24,7 +24,7 @@ internal sealed class KeyCreateCommand : KeyVerb
         : base(name, "Write the request for a new key and its first policy, or have a Domain made", example, only)
     {
         var (policy, admins, request) = _new;
-        _shared = new SharedKeyCreation(needsScheme: only is not null);
+        _shared = new SharedKeyCreation(needsScheme: only is not null, admins);
         Arguments.Add(_key);
         if (only is null)
             Options.Add(_custody);

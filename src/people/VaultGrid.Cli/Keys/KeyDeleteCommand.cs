@@ -11,6 +11,7 @@ internal sealed class KeyDeleteCommand : KeyVerb
 {
     private readonly KeyInput _key;
     private readonly Option<string?> _admins = AdminsInForce.Option();
+    private readonly SiteAdminsOption _sites;
     private readonly KeyInForce _inForce = new();
     private readonly RequestOptions _request = new();
 
@@ -18,9 +19,11 @@ internal sealed class KeyDeleteCommand : KeyVerb
         : base(name, "Write the request to destroy a key on all its nodes, for good. A Domain is retired at once", example, only)
     {
         _key = new KeyInput(only);
+        _sites = new SiteAdminsOption(_admins);
         _key.AddTo(this);
         Offer(ForClusters, _inForce.All);
         Offer(ForPolicies, _request.All.Prepend(_admins));
+        Offer([KeyCustody.Shared], [_sites.Option]);
     }
 
     /// <summary>True under <c>request new</c>, where nobody expects a command to act at once.</summary>
@@ -43,14 +46,21 @@ internal sealed class KeyDeleteCommand : KeyVerb
             Id = terms.Id,
             Cluster = key.Clusters?.All[0] ?? located.Cluster,
             Clusters = key.Clusters,
-            Policy = await AdminsInForce.HashAsync(run, _admins, [.. (key.Clusters?.All ?? []).Prepend(located.Cluster).Distinct()]),
+            Policy = default,
             Revocations = terms.Revocations,
             Expires = terms.Expires,
             Purpose = terms.Purpose,
             Key = key.Key,
             Replaces = key.Policy.Hash(),
         };
-        return _request.Write(run, request, document: null);
+        if (located.Shared is not null)
+        {
+            var (approved, context) = await _sites.ApplyAsync(run, request);
+            return _request.Write(run, approved, document: null, context with { InForce = [key.Policy.ToUtf8(), .. context.InForce] });
+        }
+
+        var admins = await AdminsInForce.HashAsync(run, _admins, [.. (key.Clusters?.All ?? []).Prepend(located.Cluster).Distinct()]);
+        return _request.Write(run, request with { Policy = admins }, document: null, key.Policy.ToUtf8());
     }
 
     // As the grid reports it: too few holders may be left to vouch for a key that is to go.
@@ -68,7 +78,7 @@ internal sealed class KeyDeleteCommand : KeyVerb
         return new Report(DomainText.Json(status))
             .Line($"the grid serves Domain {status.Domain} no more")
             .Line(
-                "whoever kept its document can still store it in another grid with the same HSMs: those stop with the chain's next Trust"
+                "whoever kept its document can still store it in another grid with the same nodes: those stop with the lineage's next Trust"
             );
     }
 }

@@ -7,7 +7,7 @@ namespace VaultGrid.Cli.Keys;
 /// <summary>The hash of a key's birth record and its policy in force: from options, which need no grid, or asked of the grid.</summary>
 internal sealed class KeyInForce
 {
-    private readonly Option<Hash256?> _hash = Inputs.Hash("--key-hash", "Hash of the key's birth record (else asked of the grid)");
+    private readonly Option<Hash256?> _hash = Inputs.Hash("--key-hash", "The key hash (else asked of the grid)");
     private readonly Option<string?> _policy = new("--policy")
     {
         Description = "The key's policy in force (else asked of the grid)",

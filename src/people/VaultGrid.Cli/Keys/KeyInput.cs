@@ -57,7 +57,7 @@ internal sealed class KeyInput(KeyCustody? only = null)
         return (only == KeyCustody.Domain ? null : Reference(run)) switch
         {
             KeyReference.Named named => await FindAsync(run, named),
-            KeyReference.Shared shared => LocatedKey.Of(await run.Grid.SharedKeys.GetAsync(shared, run.Cancellation).OrEnd()),
+            KeyReference.Shared shared => LocatedKey.Of(await SharedKeyLookup.ReadAsync(run, shared)),
             _ => new LocatedKey(KeyCustody.Domain),
         };
     }
@@ -79,6 +79,8 @@ internal sealed class KeyInput(KeyCustody? only = null)
 
     private static async Task<LocatedKey> FindAsync(Invocation run, KeyReference.Named named)
     {
+        if (await SharedKeyLookup.AmongSitesAsync(run, named) is { } agreed)
+            return await VerifyNameAsync(run, named, LocatedKey.Of(agreed));
         var opened = await KeyDirectory.ForOwnCalls(run.Grid, run.Identity, run.Time).OpenAsync(named, run.Cancellation);
         var found = new List<(LocatedKey Key, KeyReference Reference)>();
         if (opened.Refusal?.Code != RefusalCode.KeyUnknown)

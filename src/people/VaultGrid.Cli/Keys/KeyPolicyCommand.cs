@@ -47,7 +47,7 @@ internal sealed class KeyPolicyCommand : KeyVerb
         var key = await _inForce.ReadAsync(run, located.Cluster, located.Name, located.Shared);
         CheckOptions(run, key.Kind.Custody());
 
-        var given = _policy.WithUsablePaths(run, _policy.Over(run, Unchanged(run, key), key.Kind), key.Kind);
+        var given = _policy.WithUsablePaths(run, _policy.Over(run, Unchanged(run, key.Policy), key.Kind), key.Kind);
         var next = PolicyInputs.Checked(key.KnownKind is { } kind ? _policy.WithUsableAlgorithms(run, given, kind) : given);
         _ = next.CheckFollows(key.Policy).OrEnd();
         NewRules.Check(run, next, run.Get(_policy.Rules), key.Policy);
@@ -62,10 +62,8 @@ internal sealed class KeyPolicyCommand : KeyVerb
     }
 
     // The next policy before the options that set something.
-    private KeyPolicy Unchanged(Invocation run, KeyTerms key)
-    {
-        var before = key.Policy;
-        var next = before with
+    private KeyPolicy Unchanged(Invocation run, KeyPolicy before) =>
+        before with
         {
             Number = before.Number + 1,
             Predecessor = before.Hash(),
@@ -73,19 +71,6 @@ internal sealed class KeyPolicyCommand : KeyVerb
             Rules = run.Get(_noRules) ? null : before.Rules,
             Refresh = run.Get(_never) ? null : before.Refresh,
         };
-
-        // Up to 0.2.0 these three options were required and meant a whole policy. Scripts that rely on that must not keep more.
-        // A dealt key can't derive the default paths, so a script for one gave its own.
-        var hadDefaults = key.Kind.Custody() == KeyCustody.Copied || (key.Kind.Custody() == KeyCustody.Dealt && _policy.NamesPaths(run));
-        var isWhole = hadDefaults && _key.HasClusterOption(run) && _policy.NamesApprovers(run);
-        return isWhole
-            ? next with
-            {
-                Algorithms = [SigningAlgorithm.EthereumTransaction],
-                Paths = PolicyInputs.ReadPaths([PolicyInputs.EthereumPaths]),
-            }
-            : next;
-    }
 
     // A policy is replaced as a whole: who only wanted to add an account would lock all others.
     private static void NoteLost(Invocation run, KeyPolicy inForce, KeyPolicy next)

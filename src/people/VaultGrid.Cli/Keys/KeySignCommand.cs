@@ -52,7 +52,12 @@ internal sealed class KeySignCommand : LeafCommand
         var approvals = new Authorisation.Approvals(Model.Json.PlainText.Tidy(run.Get(_request.Purpose)), run.Get(_request.Expires));
         var pending = (SignResult.AwaitingApproval)await key.SignAsync(input, approvals, run.Cancellation).OrEnd();
         var filed = RequestDocument.Parse(pending.Request.Span).Value.Request;
-        var report = _request.Write(run, filed, RequestFile.NamedDocument(filed) is null ? null : input.Data.ToArray());
+        var document = RequestFile.NamedDocument(filed) is null ? null : input.Data.ToArray();
+        var report = _request.Write(run, filed, document, key.Description.Policy?.ToUtf8());
+
+        // Says where it went: approvers' lists show only their home site's requests.
+        if (run.Sites.AreSeveral && key.Description.Reference is KeyReference.Shared)
+            _ = await FiledRequests.AllAsync(run, filed.Id);
         report.Json["state"] = SignResultText.Awaiting;
         return report.Line(
             $"next: 'vaultgrid approve {file} --submit' by the administrators, then 'vaultgrid key sign {key.Description.Reference} --resume {file}'"

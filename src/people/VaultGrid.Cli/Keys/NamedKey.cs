@@ -15,6 +15,8 @@ internal sealed record NamedKey(Hash256 Key, string Kind, KeyPolicy Policy, Clus
 {
     public static async Task<NamedKey> FindAsync(Invocation run, ClusterId cluster, KeyId name)
     {
+        if (await SharedKeyLookup.AmongSitesAsync(run, new KeyReference.Named(name, cluster)) is { } agreed)
+            return await VerifyAsync(run, agreed, cluster);
         if (!(await run.Grid.GetKeyAsync(cluster, name, run.Cancellation)).Is(out var status, out var refusal))
             return (refusal.Code == RefusalCode.KeyUnknown ? await FindSharedAsync(run, cluster, name) : null)
                 ?? throw CommandEndedException.Refused(refusal);

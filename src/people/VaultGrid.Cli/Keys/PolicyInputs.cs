@@ -2,6 +2,8 @@ using System.Collections.Immutable;
 using System.CommandLine;
 using VaultGrid.Cli.Files;
 using VaultGrid.Model.Certificates;
+using VaultGrid.Model.Effects;
+using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Cli.Keys;
 
@@ -35,6 +37,27 @@ internal static class PolicyInputs
             Description = "What the key may do with what it signs: a file of rules, one a line (docs/policies.md)",
             HelpName = "FILE",
         };
+
+    public static Option<string[]> TokenNames() =>
+        new("--token-name")
+        {
+            Description = "A token that approvers see by name, as 'eip155:1/0x… SYMBOL DECIMALS'; given once for each, or 'none'",
+            HelpName = "TOKEN",
+            DefaultValueFactory = _ => [],
+        };
+
+    public static ImmutableArray<Token> ReadTokenNames(string[] texts) =>
+        texts is ["none"]
+            ? []
+            :
+            [
+                .. texts
+                    .Select(text =>
+                        PolicyToken.Understand(text).OrEnd("--token-name").Token
+                        ?? throw CommandEndedException.Usage("--token-name names a token's contract: a chain's coin needs no name")
+                    )
+                    .OrderBy(token => token.ToString(), StringComparer.Ordinal),
+            ];
 
     public static ImmutableArray<PolicyAdmin> ReadAdmins(string[] files) =>
         [

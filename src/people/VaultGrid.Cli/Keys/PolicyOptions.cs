@@ -8,17 +8,17 @@ namespace VaultGrid.Cli.Keys;
 /// <summary>The options that write a key's first policy, or change the one in force.</summary>
 internal sealed class PolicyOptions
 {
-    private const string Kept = "as before; but Ethereum's if --cluster, --quorum and --admin are all given (docs/cli.md)";
-
     private readonly Option<int> _quorum = PolicyInputs.Quorum();
     private readonly Option<string[]> _admins = PolicyInputs.Admins();
+    private readonly Option<string[]> _names = AdminNames.Option();
+    private readonly Option<string[]> _tokens = PolicyInputs.TokenNames();
     private readonly Option<string[]> _clients = PermitOption.Option();
     private readonly Option<string[]> _algorithms;
     private readonly Option<string[]> _paths;
 
     public PolicyOptions(bool isFirst)
     {
-        string Default(string first) => $"[default: {(isFirst ? first : Kept)}]";
+        string Default(string first) => $"[default: {(isFirst ? first : "as before")}]";
         (_quorum.Required, _admins.Required) = (isFirst, isFirst);
         _algorithms = new("--algorithm")
         {
@@ -49,13 +49,9 @@ internal sealed class PolicyOptions
     public Option Clients => _clients;
 
     /// <summary>Those that every key with a policy takes.</summary>
-    public IEnumerable<Option> Common => [_quorum, _admins, _algorithms, _paths, _clients];
+    public IEnumerable<Option> Common => [_quorum, _admins, _names, _algorithms, _paths, _clients, _tokens];
 
     public ImmutableArray<SigningAlgorithm> GivenAlgorithms(Invocation run) => PolicyInputs.ReadAlgorithms(run.Get(_algorithms));
-
-    public bool NamesApprovers(Invocation run) => run.IsGiven(_quorum) && run.IsGiven(_admins);
-
-    public bool NamesPaths(Invocation run) => run.IsGiven(_paths);
 
     /// <summary>A key's first policy, checked.</summary>
     public KeyPolicy First(Invocation run, KeyId name, KeyKind kind, params string[] defaultPaths)
@@ -89,6 +85,8 @@ internal sealed class PolicyOptions
         {
             Quorum = run.IsGiven(_quorum) ? run.Get(_quorum) : policy.Quorum,
             Admins = admins,
+            Names = AdminNames.Read(run.Get(_names), admins, policy),
+            TokenNames = run.IsGiven(_tokens) ? PolicyInputs.ReadTokenNames(run.Get(_tokens)) : policy.TokenNames,
             Passkeys = PolicyInputs.KeptPasskeys(policy, admins),
             Algorithms = algorithms.IsEmpty ? policy.Algorithms : algorithms,
             Paths = run.IsGiven(_paths) ? PolicyInputs.ReadPaths(run.Get(_paths)) : policy.Paths,
@@ -104,5 +102,5 @@ internal sealed class PolicyOptions
 
     /// <summary>The same for paths.</summary>
     public KeyPolicy WithUsablePaths(Invocation run, KeyPolicy policy, KeyKind kind) =>
-        NamesPaths(run) && !kind.Algorithms().IsEmpty ? policy with { Paths = KindLimits.Usable(run, kind, policy.Paths) } : policy;
+        run.IsGiven(_paths) && !kind.Algorithms().IsEmpty ? policy with { Paths = KindLimits.Usable(run, kind, policy.Paths) } : policy;
 }

@@ -18,6 +18,23 @@ internal static class SharedKeyLookup
             : answer;
     }
 
+    /// <summary>The report of a key by its hash; among several sites, one that enough of them give.</summary>
+    public static Task<SharedKeyStatus> ReadAsync(Invocation run, KeyReference.Shared key) =>
+        run.Sites.AgreedAsync(() => run.Grid.SharedKeys.GetAsync(key, run.Cancellation).OrEnd(), Gist);
+
+    /// <summary>The key that a name means among several sites; null where the home site is to say.</summary>
+    public static async Task<SharedKeyStatus?> AmongSitesAsync(Invocation run, KeyReference.Named named)
+    {
+        if (!run.Sites.AreSeveral)
+            return null;
+        if (await SiteNames.ResolveAsync(run.Grid, named, run.Pins, run.Cancellation).OrEnd() is not KeyReference.Shared shared)
+            return null;
+        var key = await ReadAsync(run, shared);
+        return key.KeyId == named.Name && key.State == "in-use"
+            ? key
+            : throw CommandEndedException.Refused(new Refusal(RefusalCode.KeyUnknown, $"there is no key '{named}' in use"));
+    }
+
     /// <summary>The keys in use that a name fits. Names are unique on a node only, so even one cluster can have several.</summary>
     public static async Task<Outcome<List<SharedKeyStatus>>> InUseAsync(
         this ISharedKeyGrid grid,
@@ -42,7 +59,7 @@ internal static class SharedKeyLookup
         _ = verifier.CheckName(named, key.Key, only).OrEnd();
         var pinned = verifier.Pins.Current.Clusters.Where(pins => named.Cluster is null || pins.Cluster == named.Cluster);
         if (!pinned.Any(pins => pins.Keys.Any(pin => pin.Key == key.Key && pin.Name == named.Name)))
-            _ = await verifier.VerifyKeyAsync(key, named.Cluster, run.Cancellation).OrEnd();
+            _ = await run.Sites.AnyAsync(() => verifier.VerifyKeyAsync(key, named.Cluster, run.Cancellation).OrEnd());
     }
 
     /// <summary>Has a member state the key and its policy: holders' certificates alone may all come from one stolen CA.</summary>
@@ -50,14 +67,14 @@ internal static class SharedKeyLookup
     {
         IReadOnlyList<ClusterId> clusters = [named ?? key.Cluster, .. key.Clusters?.All ?? [key.Cluster]];
         if (run.VerifierOrWarn() is { } verifier)
-            _ = await verifier.VerifyPolicyAsync(key.Key, clusters, key.Policy, run.Cancellation).OrEnd();
+            _ = await run.Sites.AnyAsync(() => verifier.VerifyPolicyAsync(key.Key, clusters, key.Policy, run.Cancellation).OrEnd());
     }
 
     /// <summary>The report of a key that will be shown, verified if there are pins.</summary>
     public static async Task<SharedKeyStatus> VerifiedAsync(Invocation run, SharedKeyStatus key)
     {
         if (run.VerifierOrWarn() is { } verifier)
-            _ = await verifier.VerifyKeyAsync(key, null, run.Cancellation).OrEnd();
+            _ = await run.Sites.AnyAsync(() => verifier.VerifyKeyAsync(key, null, run.Cancellation).OrEnd());
         return key;
     }
 
@@ -65,4 +82,10 @@ internal static class SharedKeyLookup
         CommandEndedException.Refused(
             new Refusal(RefusalCode.InputMalformed, $"several keys are named '{named}': give one of {string.Join(", ", choices)}")
         );
+
+    // All that commands rely on. History, times and the states of shares are each site's own view.
+    private static string Gist(SharedKeyStatus key) =>
+        $"{key.KeyId} {key.Kind} {key.State} {key.Version} {key.VersionHash} {key.Faulty} {key.Imported} {key.Policy} "
+        + $"{Hex.Encode(key.PublicKey.Span)} {Hex.Encode(key.PolicyDocument.Span)} {string.Join(',', key.Clusters)} "
+        + string.Join(',', key.Holders.Select(holder => (holder.Node, holder.Share)));
 }

@@ -2,7 +2,6 @@ using System.CommandLine;
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Clusters;
-using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Pins;
 using VaultGrid.Model.Certificates;
 using VaultGrid.Model.Json;
@@ -35,7 +34,7 @@ internal sealed class NodeAttestCommand : LeafCommand
     public NodeAttestCommand()
         : base(
             "attest",
-            "Ask an enclave what it is: adapter, program, D key; signed with a fresh nonce, with the evidence of its TPM or TEE",
+            "Ask an enclave what it is: adapter, program, device key; signed with a fresh nonce, with the evidence of its TPM or TEE",
             "vaultgrid node attest 1/2 --adapter tpm"
         )
     {
@@ -53,10 +52,10 @@ internal sealed class NodeAttestCommand : LeafCommand
             ?? throw CommandEndedException.Usage("the CA bundle is not given", "give it by --authorities or --grid-authorities");
         var answer = await run.Grid.AttestNodeAsync(node, nonce, run.Cancellation).OrEnd();
         var certificate = RoleCertificate.Parse(answer.Certificate.Span).OrEnd();
-        _ = ChainVerifier.Verify(certificate, CertificateRole.Device, CertificateFile.ReadTrusted(bundle, run.Now), run.Now).OrEnd();
+        _ = ChainVerifier.Verify(certificate, CertificateRole.Device, run.ReadTrusted(bundle, run.IsGiven(_authorities)), run.Now).OrEnd();
         var said = Attestation.Parse(answer.Statement.Span).OrEnd();
         if (!certificate.Key.VerifiesStatement(answer.Statement.Span, answer.Signature.Span))
-            throw Wrong("the signature of the D key is not over it");
+            throw Wrong("the signature of the device key is not over it");
         if (certificate.Identity.Node != node || said.Node != node || said.DeviceKey != new Hash256(certificate.Key.SpkiHash.Span))
             throw Wrong("it is of another node");
         if (!CryptographicOperations.FixedTimeEquals(said.Nonce.Span, nonce))
@@ -103,7 +102,7 @@ internal sealed class NodeAttestCommand : LeafCommand
             .Line($"node {said.Node} says, and signed, that it")
             .Field("rests on", said.Adapter)
             .Field("runs", $"{said.Software}, measurement {said.Measurement}")
-            .Field("has the D key", said.DeviceKey)
+            .Field("has the device key", said.DeviceKey)
             .Field(
                 "TPM quote by",
                 said.Quote is { } signed ? Hash256.Sha256(signed.Key.Span)

@@ -9,7 +9,7 @@ internal sealed class NodeCertifyCommand : LeafCommand
     private readonly Argument<NodeId> _node = Inputs.NodeArgument();
     private readonly Option<string> _certificate = new("--certificate")
     {
-        Description = "The device certificate, from 'ca sign-device'",
+        Description = "The node's certificate, from 'ca sign-device'",
         HelpName = "FILE",
         Required = true,
     };
@@ -23,7 +23,7 @@ internal sealed class NodeCertifyCommand : LeafCommand
     public NodeCertifyCommand()
         : base(
             "certify",
-            "Install or renew a node's device certificate",
+            "Install or renew a node's certificate",
             "vaultgrid node certify 1/2 --certificate node-1-2.pem --authorities authorities.pem"
         )
     {

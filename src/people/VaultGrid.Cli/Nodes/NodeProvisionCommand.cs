@@ -26,7 +26,7 @@ internal sealed class NodeProvisionCommand : LeafCommand
 
     private readonly Option<string> _deviceKey = new Option<string>("--device-key")
     {
-        Description = "Kind of D key",
+        Description = "Kind of device key",
         DefaultValueFactory = _ => "p256",
     }.Among("p256", "rsa3072");
     private readonly Option<string?> _adapter = new Option<string?>("--adapter")
@@ -44,7 +44,7 @@ internal sealed class NodeProvisionCommand : LeafCommand
     public NodeProvisionCommand()
         : base(
             "provision",
-            "Give a fresh node its identity and pins; it makes its D key and asks for a certificate",
+            "Give a fresh node its identity and pins; it makes its device key and asks for a certificate",
             "vaultgrid node provision 1/2 --adapter tpm --root authorities.pem --admins admins.json --out node-1-2.csr"
         )
     {
@@ -88,6 +88,6 @@ internal sealed class NodeProvisionCommand : LeafCommand
                 ["deviceKey"] = Hex.Encode(request.Key.SpkiHash.Span),
                 ["file"] = path,
             }
-        ).Line($"node {request.Node} is provisioned; its certificate request is {path}").Field("D key, SHA-256", Hex.Encode(request.Key.SpkiHash.Span)).Field("admins", answer.Admins).Line("next: read the device key on the node's own host, give it to 'vaultgrid ca sign-device --device-key', then 'vaultgrid node certify'");
+        ).Line($"node {request.Node} is provisioned; its certificate request is {path}").Field("device key, SHA-256", Hex.Encode(request.Key.SpkiHash.Span)).Field("admins", answer.Admins).Line("next: read the device key on the node's own host, give it to 'vaultgrid ca sign-device --device-key', then 'vaultgrid node certify'");
     }
 }

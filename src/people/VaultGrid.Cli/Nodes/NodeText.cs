@@ -17,7 +17,7 @@ internal static class NodeText
             .Field("phase", status.Phase)
             .Field("last seen", status.LastSeen is { } seen ? UtcTime.Format(seen) : "never")
             .Field("enclave", $"{status.Adapter ?? "-"} adapter, version {status.SoftwareVersion ?? "-"}")
-            .Field("D key, SHA-256", status.DeviceKey)
+            .Field("device key, SHA-256", status.DeviceKey)
             .Field("certificate", Certificate(status))
             .Field("admins", status.Admins)
             .Field("membership", status.Membership is { } record ? $"{record}, number {Number(status.MembershipNumber)}" : "none")

@@ -7,7 +7,7 @@ internal static class OperatorCommands
     public static Command Group() =>
         new GroupCommand(
             "operator",
-            "Operators: whose keys sign Trusts, and what they sign",
+            "Trust operators: whose keys sign Trusts, and what they sign",
             new OperatorListCommand(),
             new OperatorRegisterCommand(),
             new OperatorHsmsCommand(),

@@ -8,11 +8,11 @@ namespace VaultGrid.Cli.Operators;
 
 internal sealed class OperatorHsmsCommand : LeafCommand
 {
-    private readonly Option<TrustId?> _chain = Inputs.Chain("Only this chain's");
+    private readonly Option<TrustId?> _chain = Inputs.Chain("Only this lineage's");
     private readonly PageOptions _page = new();
 
     public OperatorHsmsCommand()
-        : base("hsms", "List HSMs' public keys by page", "vaultgrid operator hsms --chain 3f0c…")
+        : base("hsms", "List nodes' public keys by page", "vaultgrid operator hsms --chain 3f0c…")
     {
         foreach (var option in new Option[] { _chain }.Concat(_page.All))
             Options.Add(option);

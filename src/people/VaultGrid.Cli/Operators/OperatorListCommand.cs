@@ -11,7 +11,7 @@ internal sealed class OperatorListCommand : LeafCommand
     private readonly PageOptions _page = new();
 
     public OperatorListCommand()
-        : base("list", "List operators' public keys by page", "vaultgrid operator list")
+        : base("list", "List Trust operators' public keys by page", "vaultgrid operator list")
     {
         foreach (var option in _page.All)
             Options.Add(option);

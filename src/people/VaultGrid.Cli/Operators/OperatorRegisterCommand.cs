@@ -8,10 +8,10 @@ namespace VaultGrid.Cli.Operators;
 
 internal sealed class OperatorRegisterCommand : LeafCommand
 {
-    private readonly Argument<string> _certificate = new("CERT") { Description = "The operator's certificate" };
+    private readonly Argument<string> _certificate = new("CERT") { Description = "The Trust operator's certificate" };
 
     public OperatorRegisterCommand()
-        : base("register", "Make an operator's certificate known to the grid", "vaultgrid operator register operator-1.pem") =>
+        : base("register", "Make a Trust operator's certificate known to the grid", "vaultgrid operator register operator-1.pem") =>
         Arguments.Add(_certificate);
 
     protected override async Task<Report> RunAsync(Invocation run)

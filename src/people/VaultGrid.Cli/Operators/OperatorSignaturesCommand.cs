@@ -9,7 +9,7 @@ internal sealed class OperatorSignaturesCommand : LeafCommand
     private readonly TrustInput _trust = new();
 
     public OperatorSignaturesCommand()
-        : base("signatures", "Show the operators' signatures under a Trust, each checked", "vaultgrid operator signatures 0x…") =>
+        : base("signatures", "Show the Trust operators' signatures under a Trust, each checked", "vaultgrid operator signatures 0x…") =>
         Arguments.Add(_trust.Argument);
 
     protected override async Task<Report> RunAsync(Invocation run)

@@ -17,11 +17,18 @@ internal static class ConfirmationText
         report.AddAll(answer.Parts).Field("confirmed by", confirmed.Count == 0 ? "no member" : string.Join(", ", confirmed));
         foreach (var each in unconfirmed)
             report.Field("unconfirmed", $"node {each.Node}: {each.Reason}");
+        if (confirmation.Elsewhere is { Count: > 0 } elsewhere)
+        {
+            report.Json["notAsked"] = new JsonArray([.. elsewhere.Select(cluster => (JsonNode)cluster.Number)]);
+            report.Field("not asked", $"the clusters of other sites: {string.Join(", ", elsewhere)}");
+        }
 
         foreach (var cluster in confirmation.Skipped)
-            run.Screen.Progress($"warning: not verified in cluster {cluster}: the grid shows no membership record that names its devices");
+            run.Screen.Progress(
+                $"warning: not verified in cluster {cluster}: the grid shows no membership record that names its device keys"
+            );
         foreach (var node in confirmation.Removed)
-            run.Screen.Progress($"note: the removed device of node {node} was not asked, and may go on signing: revoke its certificate");
+            run.Screen.Progress($"note: the removed node {node} was not asked, and may go on signing: revoke its certificate");
         if (unconfirmed.Count > 0)
         {
             var nodes = string.Join(", ", unconfirmed.Select(each => each.Node));

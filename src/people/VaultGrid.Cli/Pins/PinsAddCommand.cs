@@ -7,14 +7,14 @@ namespace VaultGrid.Cli.Pins;
 /// <summary>Chains, Domains and a demand of one's own descend from no administrator's approval, so the user brings them.</summary>
 internal sealed class PinsAddCommand : LeafCommand
 {
-    private readonly Option<string?> _trust = new("--trust") { Description = "The first Trust of a chain", HelpName = "FILE" };
-    private readonly Option<string?> _domain = new("--domain") { Description = "A Domain, with its chain", HelpName = "FILE" };
+    private readonly Option<string?> _trust = new("--trust") { Description = "The first Trust of a lineage", HelpName = "FILE" };
+    private readonly Option<string?> _domain = new("--domain") { Description = "A Domain, with its lineage", HelpName = "FILE" };
     private readonly TeeOption _tee = new("Believe only members whose evidence meets these clauses; replaces earlier ones");
 
     public PinsAddCommand()
         : base(
             "add",
-            "Pin a chain of Trusts or a Domain, by a file from somebody you trust; or demand a TEE",
+            "Pin a lineage of Trusts or a Domain, by a file from somebody you trust; or demand a TEE",
             "vaultgrid pins add --domain salaries.json"
         )
     {
@@ -36,7 +36,7 @@ internal sealed class PinsAddCommand : LeafCommand
         {
             var first = TrustFile.Read(file).Body;
             if (first.Number != 1)
-                throw CommandEndedException.Usage($"{file} is Trust {first.Number} of its chain: expected the first");
+                throw CommandEndedException.Usage($"{file} is Trust {first.Number} of its lineage: expected the first");
             pins.Update(current => current.WithChain(first.Id, first.Hash));
         }
         else

@@ -17,7 +17,7 @@ internal sealed class PinsNewCommand : LeafCommand
 
     private readonly Option<string[]> _own = new("--cluster-admins")
     {
-        Description = "The policy that a cluster began under, if it is another; once for each such cluster",
+        Description = "The policy that a cluster began under, if it is another, as at another site; once for each such cluster",
         HelpName = "CLUSTER=FILE",
     };
 

@@ -30,7 +30,7 @@ internal static class PinsText
         foreach (var account in pins.Accounts)
             report.Field($"account {account.Name}", $"{account.Address} on {account.Chain}");
         foreach (var chain in pins.Chains)
-            report.Field($"chain {chain.Chain}", chain.First);
+            report.Field($"lineage {chain.Chain}", chain.First);
         foreach (var domain in pins.Domains)
             report.Field($"Domain {domain.Domain}", $"revision {domain.Revision}, origin {domain.Origin}");
         return report;

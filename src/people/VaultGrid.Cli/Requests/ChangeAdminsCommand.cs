@@ -15,32 +15,33 @@ internal sealed class ChangeAdminsCommand : LeafCommand
     };
     private readonly Option<int> _quorum = PolicyInputs.Quorum();
     private readonly Option<string[]> _next = PolicyInputs.Admins();
+    private readonly Option<string[]> _names = AdminNames.Option();
     private readonly RequestOptions _request = new();
 
     public ChangeAdminsCommand()
         : base(
             "change-admins",
-            "Write the request to replace the administrators of a cluster's nodes",
+            "Write the request to change the administrators of a cluster's nodes; what isn't given stays",
             "vaultgrid request new change-admins --cluster 1 --admins admins.json --quorum 2 --admin admin-1.pem --admin admin-4.pem --purpose 'admin 2 left' --out admins-2.json"
         )
     {
-        foreach (var option in new Option[] { _cluster, _inForce, _quorum, _next }.Concat(_request.All))
+        (_quorum.Required, _next.Required) = (false, false);
+        foreach (var option in new Option[] { _cluster, _inForce, _quorum, _next, _names }.Concat(_request.All))
             Options.Add(option);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
         var inForce = AdminsInForce.Read(run.Get(_inForce));
+        var admins = run.IsGiven(_next) ? PolicyInputs.ReadAdmins(run.Get(_next)) : inForce.Admins;
         var next = PolicyInputs.Checked(
-            new KeyPolicy
+            inForce with
             {
-                KeyId = KeyId.Provisioning,
                 Number = inForce.Number + 1,
                 Predecessor = inForce.Hash(),
-                Quorum = run.Get(_quorum),
-                Admins = PolicyInputs.ReadAdmins(run.Get(_next)),
-                Algorithms = [],
-                Paths = [],
+                Quorum = run.IsGiven(_quorum) ? run.Get(_quorum) : inForce.Quorum,
+                Admins = admins,
+                Names = AdminNames.Read(run.Get(_names), admins, inForce),
             }
         );
         var terms = await _request.ReadAsync(run);
@@ -55,6 +56,6 @@ internal sealed class ChangeAdminsCommand : LeafCommand
             NextPolicy = next.Hash(),
             Replaces = inForce.Hash(),
         };
-        return _request.Write(run, request, next.ToUtf8());
+        return _request.Write(run, request, next.ToUtf8(), inForce.ToUtf8());
     }
 }

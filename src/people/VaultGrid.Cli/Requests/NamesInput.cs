@@ -5,14 +5,20 @@ using VaultGrid.Client;
 namespace VaultGrid.Cli.Requests;
 
 /// <summary>
-/// What names things for who reads a request: the policy that it is for, and what owners call their contracts' functions (ERC-7730), as far
-/// as the policy has approved that by hash.
+/// The options of those who read a request: the documents in force, what owners call their contracts' functions (ERC-7730) as far as the
+/// policy has approved that by hash, and how much is shown.
 /// </summary>
 internal sealed class NamesInput
 {
     private readonly Option<string?> _policy = new("--policy")
     {
-        Description = "The key's policy: its tokens and lists name what is paid, and to whom",
+        Description = "The policy in force: it names tokens, payees and people, and a new policy is compared with it",
+        HelpName = "FILE",
+    };
+
+    private readonly Option<string?> _replaces = new("--replaces")
+    {
+        Description = "The membership record or the rights in force, to compare the new ones with",
         HelpName = "FILE",
     };
 
@@ -23,23 +29,62 @@ internal sealed class NamesInput
         DefaultValueFactory = _ => [],
     };
 
-    public IEnumerable<Option> All => [_policy, _descriptors];
+    private readonly Option<bool> _details = new("--details") { Description = "Show the technical lines too [default: in a pipe]" };
+    private readonly Option<bool> _brief = new("--brief") { Description = "Fold the technical lines away [default: on a terminal]" };
 
-    /// <summary>The names; those that everybody knows where no policy is given.</summary>
-    public KnownNames Read(Invocation run, RequestDocument request)
+    public IEnumerable<Option> All => [_policy, _replaces, _descriptors, _details, _brief];
+
+    /// <summary>From the options and from the file beside the request, without a grid.</summary>
+    public RequestView Read(Invocation run, RequestDocument request, string? path = null) =>
+        With(run, request.Request, new ReadingContext { InForce = path is null ? [] : InForceFile.Read(path) });
+
+    /// <summary>The same, and what the grid tells of a filed request.</summary>
+    public async Task<RequestView> AskAsync(Invocation run, RequestDocument request, RequestStatus status, string? path = null)
     {
-        var files = run.Get(_descriptors);
-        if (run.Get(_policy) is not { } path)
-            return files.Length == 0
-                ? KnownNames.Usual
-                : throw CommandEndedException.Usage("--descriptor needs --policy: it says which descriptors are approved");
-        var policy = PolicyFile.Read(path);
-        if (policy.Hash() != request.Request.Policy)
-            throw CommandEndedException.Refused(
-                new Refusal(RefusalCode.PolicySuperseded, $"{path} is not the policy that the request is for ({request.Request.Policy})")
+        var told = await RequestView.AskAsync(run, request.Request, status);
+        return With(run, request.Request, path is null ? told : told with { InForce = [.. told.InForce, .. InForceFile.Read(path)] });
+    }
+
+    private RequestView With(Invocation run, Request request, ReadingContext context)
+    {
+        if (run.Get(_details) && run.Get(_brief))
+            throw CommandEndedException.Usage("give --details or --brief, not both");
+        if (run.Get(_policy) is { } path)
+        {
+            var policy = PolicyFile.Read(path);
+            if (!SiteApprovals.SitesOf(request).Any(site => site.Policy == policy.Hash()))
+                throw CommandEndedException.Refused(
+                    new Refusal(RefusalCode.PolicySuperseded, $"{path} is not the policy that the request is for ({request.Policy})")
+                );
+            context = context with { InForce = [.. context.InForce, policy.ToUtf8()] };
+        }
+
+        if (run.Get(_replaces) is { } replaced)
+            context = context with { InForce = [.. context.InForce, Replaced(request, replaced)] };
+        if (run.Get(_descriptors) is { Length: > 0 } files)
+        {
+            var policy = context.PolicyOf(request)
+                ?? throw CommandEndedException.Usage("--descriptor needs --policy: it says which descriptors are approved");
+            context = context with { Descriptors = [.. new DescriptorFiles(files, policy.Rules?.Descriptors ?? []).Read()] };
+        }
+
+        var view = new RequestView(context) { Warnings = PinnedSites.Warnings(run, request) };
+        return run.Get(_details) || run.Get(_brief) ? view with { ShowsDetails = run.Get(_details) } : view;
+    }
+
+    private static byte[] Replaced(Request request, string path)
+    {
+        var utf8 = InputFile.Utf8(path);
+        var isNamed = request switch
+        {
+            ChangeMembershipRequest change => MembershipRecord.Parse(utf8).OrEnd(path).Hash() == change.Replaces,
+            ChangeRightsRequest change => Model.Rights.GridRights.Parse(utf8).OrEnd(path).Hash() == change.Replaces,
+            _ => throw CommandEndedException.Usage("--replaces is for a change of members or of rights", "give a policy with --policy"),
+        };
+        return isNamed
+            ? utf8
+            : throw CommandEndedException.Refused(
+                new Refusal(RefusalCode.StateConflict, $"{path} is not the document that the request replaces")
             );
-        var approved = policy.Rules?.Descriptors ?? [];
-        var names = KnownNames.Of(policy);
-        return names with { Book = names.Book.With(new DescriptorFiles(files, approved).Read()) };
     }
 }

@@ -38,16 +38,20 @@ internal sealed class RequestExecuteCommand : LeafCommand
 
         var (file, approvals) = (_input.Read(run), _input.ReadApprovals(run));
         var given = approvals.Select(ApprovalFile.ForGrid).ToList();
-        var status = Done(
-            await CeremonyPatience
-                .WaitAsync(run, file.Request.Hash, file.Request.Request.Action, () =>
-                    run.Grid.ExecuteApprovedAsync(file.ForGrid, given, run.Cancellation)
-                )
-                .OrEnd()
-        );
-        if (status.Message is { } message && file.Request.Request is SignRequest sign)
+        var request = file.Request.Request;
+        var (status, isAtAnySite) = await RequestSites.ExecuteAsync(run, request, file.Document, ExecuteAsync);
+        if (!isAtAnySite && status.Message is { } message && request is SignRequest sign)
             _ = await MessageMatches.CheckAsync(run, sign, message);
-        return await RequestResult.ReportAsync(run, file, status, isExecuted: true);
+        return await RequestResult.ReportAsync(run, file, status, isExecuted: true, isAtAnySite);
+
+        async Task<Client.RequestStatus> ExecuteAsync() =>
+            Done(
+                await CeremonyPatience
+                    .WaitAsync(run, file.Request.Hash, request.Action, () =>
+                        run.Grid.ExecuteApprovedAsync(file.ForGrid, given, run.Cancellation)
+                    )
+                    .OrEnd()
+            );
     }
 
     /// <summary>A status whose request was refused ends the command as a refusal does.</summary>

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using VaultGrid.Cli.Files;
+using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Requests;
 
@@ -27,7 +28,15 @@ internal sealed class RequestFetchCommand : LeafCommand
     {
         if (!RequestId.TryParse(run.Get(_id), out var id))
             throw CommandEndedException.Usage($"'{run.Get(_id)}' is not a request's id");
-        var status = await run.Grid.GetRequestAsync(id, run.Cancellation).OrEnd();
+        var (file, status) = await FetchAsync(run, id);
+        var request = file.Request.Request;
+        return _request.Write(run, request, file.Document, await RequestView.AskAsync(run, request, status));
+    }
+
+    /// <summary>A filed request with the document that it names, both checked against the id.</summary>
+    public static async Task<(RequestFile File, RequestStatus Status)> FetchAsync(Invocation run, RequestId id)
+    {
+        var status = (await FiledRequests.FirstAsync(run, id)).Status;
         var request = RequestDocument.Parse((status.Request ?? default).Span).OrEnd($"request {id}").Request;
         var named = RequestFile.NamedDocument(request);
         var document = named is null ? null : (status.Document ?? default).ToArray();
@@ -35,6 +44,6 @@ internal sealed class RequestFetchCommand : LeafCommand
             throw CommandEndedException.Refused(
                 new Refusal(RefusalCode.RequestMalformed, $"the grid answered with another request or document than that of {id}")
             );
-        return _request.Write(run, request, document);
+        return (new RequestFile(RequestDocument.Of(request), document), status);
     }
 }

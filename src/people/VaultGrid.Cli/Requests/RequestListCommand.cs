@@ -52,23 +52,42 @@ internal sealed class RequestListCommand : LeafCommand
             After = run.Get(_after),
         };
         var page = await run.Grid.ListRequestsAsync(query, run.Cancellation).OrEnd();
+        var waiting = await WaitingAsync(run, page.Items);
         var report = new Report(
             new JsonObject { ["requests"] = new JsonArray([.. page.Items.Select(StatusText.Json)]), ["next"] = page.Next }
         ).Table(
-            ["filed", "request", "action", "cluster", "state", "approvals", "by"],
-            page.Items.Select(item =>
-                new[]
-                {
-                    UtcTime.Format(item.Filed),
-                    item.RequestId.ToString(),
-                    item.Action,
-                    item.Cluster.ToString(),
-                    item.State,
-                    item.Approvals.ToString(CultureInfo.InvariantCulture),
-                    item.Caller,
-                }
+            ["filed", "request", "action", "cluster", "state", "approvals", "by", "waits for", "summary"],
+            page.Items.Select(
+                (item, place) =>
+                    new[]
+                    {
+                        UtcTime.Format(item.Filed),
+                        item.RequestId.ToString(),
+                        item.Action,
+                        item.Cluster.ToString(),
+                        item.State,
+                        item.Approvals.ToString(CultureInfo.InvariantCulture),
+                        item.Caller,
+                        waiting[place].For,
+                        waiting[place].Headline,
+                    }
             )
         );
         return page.Next is null ? report : report.Line($"more: --after {page.Next}");
+    }
+
+    private static async Task<List<(string For, string Headline)>> WaitingAsync(Invocation run, IEnumerable<RequestStatus> requests)
+    {
+        var (text, cells) = (new OpenRequestText(run), new List<(string, string)>());
+        foreach (var request in requests)
+        {
+            var open = run.Screen.Json ? null : await text.OfAsync(request);
+            var missing = open?.Progress is { Missing: > 0 } progress
+                ? $"{progress.Missing} of {string.Join(", ", progress.Waiting)}"
+                : "-";
+            cells.Add((missing, open?.Headline ?? "-"));
+        }
+
+        return cells;
     }
 }

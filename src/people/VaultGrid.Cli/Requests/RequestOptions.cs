@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Security.Cryptography;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Keys;
+using VaultGrid.Client;
 using VaultGrid.Model.Certificates;
 using VaultGrid.Model.Json;
 using VaultGrid.Model.Rules;
@@ -68,7 +69,14 @@ internal sealed class RequestOptions
     }
 
     /// <summary>Writes the request and its document, and shows both as an approver will see them.</summary>
-    public Report Write(Invocation run, Request request, byte[]? document)
+    public Report Write(Invocation run, Request request, byte[]? document) => Write(run, request, document, new ReadingContext());
+
+    /// <summary>The same with the document in force that the request is approved under, or replaces.</summary>
+    public Report Write(Invocation run, Request request, byte[]? document, byte[]? inForce) =>
+        Write(run, request, document, new ReadingContext { InForce = inForce is null ? [] : [inForce] });
+
+    /// <summary>The same with all that is known of it.</summary>
+    public Report Write(Invocation run, Request request, byte[]? document, ReadingContext context)
     {
         var file = new RequestFile(RequestDocument.Of(request), document);
         var path = run.Get(Out);
@@ -79,14 +87,16 @@ internal sealed class RequestOptions
         if (document is not null)
             files.Add(documentPath, file.DocumentFileBytes());
         files.Write();
+        InForceFile.Write(run, path, context.InForce);
 
-        var json = RequestText.Json(file, run.Now);
+        var view = new RequestView(context);
+        var json = RequestText.Json(file, run.Now, view);
         json["file"] = path;
         if (document is not null)
             json["documentFile"] = documentPath;
         var report = new Report(json)
             .Line(document is null ? $"wrote {path}" : $"wrote {path} and {documentPath}")
-            .AddAll(RequestText.Lines(file, run.Now));
+            .AddAll(RequestText.Lines(file, run.Now, view));
         return report;
     }
 
@@ -107,7 +117,7 @@ internal sealed class RequestOptions
             NextPolicy = next.Hash(),
             Replaces = key.Policy.Hash(),
         };
-        return Write(run, request, next.ToUtf8());
+        return Write(run, request, next.ToUtf8(), key.Policy.ToUtf8());
     }
 
     private async Task<ulong> RevocationsAsync(Invocation run)
@@ -126,9 +136,16 @@ internal sealed class RequestOptions
                 "neither --authorities nor --grid is given",
                 "a request names the Admin CA's revocation list by number; give the CA bundle that has it"
             );
-        var file = await run.Grid.GetAuthoritiesAsync(run.Cancellation).OrEnd();
-        return AuthorityBundle.ParsePem(file.Pem).Then(bundle => TrustedAuthorities.Of(bundle, run.Now)).OrEnd("the grid's CA bundle");
+        if (!run.Sites.AreSeveral)
+            return TrustedAuthorities.Of(await BundleAsync(run), run.Now).OrEnd("the grid's CA bundle");
+
+        // The newest lists of more sites than may hold theirs back.
+        _ = await run.Sites.AgreedAsync(async () => run.GridAuthorities.Take(await BundleAsync(run), run.Now).Refusal is null, _ => true);
+        return run.GridAuthorities.Current;
     }
+
+    private static async Task<AuthorityBundle> BundleAsync(Invocation run) =>
+        AuthorityBundle.ParsePem((await run.Grid.GetAuthoritiesAsync(run.Cancellation).OrEnd()).Pem).OrEnd("the grid's CA bundle");
 }
 
 /// <summary>What requests for all actions have in common.</summary>

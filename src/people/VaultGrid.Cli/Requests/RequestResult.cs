@@ -12,8 +12,13 @@ internal static class RequestResult
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(500);
 
     /// <summary>For the user's own copy of the request.</summary>
-    public static Task<Report> ReportAsync(Invocation run, RequestFile file, RequestStatus status, bool isExecuted) =>
-        ConfirmAsync(run, file.Request, status, file.ForGrid.Document, isExecuted);
+    public static Task<Report> ReportAsync(
+        Invocation run,
+        RequestFile file,
+        RequestStatus status,
+        bool isExecuted,
+        bool isAtAnySite = false
+    ) => ConfirmAsync(run, file.Request, status, file.ForGrid.Document, isExecuted, isAtAnySite);
 
     /// <summary>For a filed request. Its bytes come from the grid, so only its hash shows that it is the one that was approved.</summary>
     public static Task<Report> ReportAsync(Invocation run, RequestId id, RequestStatus status, bool isExecuted)
@@ -22,7 +27,7 @@ internal static class RequestResult
             RequestDocument.ParseAsked((status.Request ?? default).Span).Is(out var filed, out _)
             && (filed.Hash, filed.Request.Id, filed.Request.Action) == (status.Hash, id, status.Action)
         )
-            return ConfirmAsync(run, filed, status, status.Document, isExecuted);
+            return ConfirmAsync(run, filed, status, status.Document, isExecuted, isAtAnySite: false);
         return run.Verifier is null
             ? Task.FromResult(StatusText.Report(status))
             : throw CommandEndedException.Unverified($"the grid answered for another request than {id}");
@@ -34,7 +39,8 @@ internal static class RequestResult
         RequestDocument request,
         RequestStatus status,
         ReadOnlyMemory<byte>? document,
-        bool isExecuted
+        bool isExecuted,
+        bool isAtAnySite
     )
     {
         if (
@@ -53,7 +59,11 @@ internal static class RequestResult
 
         return ConfirmationText.Add(run, StatusText.Report(status, isUnconfirmed: confirmation.Unconfirmed.Count > 0), confirmation);
 
+        // One site could hold back members' statements.
         Task<ChangeConfirmation> AskAsync() =>
+            isAtAnySite ? run.Sites.AgreedAsync(AskSiteAsync, told => told.Confirmed.Count) : AskSiteAsync();
+
+        Task<ChangeConfirmation> AskSiteAsync() =>
             verifier.ConfirmAsync(request, status with { Document = document }, run.Cancellation).OrEnd();
     }
 }

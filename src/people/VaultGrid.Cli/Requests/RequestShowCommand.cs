@@ -8,16 +8,23 @@ internal sealed class RequestShowCommand : LeafCommand
     public RequestShowCommand()
         : base("show", "Show what a request asks, decoded here from its own bytes", "vaultgrid request show request.json")
     {
+        _input.File.Description = "The request, or the id of a filed one";
         Arguments.Add(_input.File);
         Options.Add(_input.Document);
         foreach (var option in _names.All)
             Options.Add(option);
     }
 
-    protected override Task<Report> RunAsync(Invocation run)
+    protected override async Task<Report> RunAsync(Invocation run)
     {
+        var path = run.Get(_input.File);
+        if (!File.Exists(path) && RequestId.TryParse(path, out var id))
+        {
+            var (filed, status) = await RequestFetchCommand.FetchAsync(run, id);
+            return RequestText.Report(filed, run.Now, await _names.AskAsync(run, filed.Request, status));
+        }
+
         var file = _input.Read(run);
-        var names = _names.Read(run, file.Request);
-        return Task.FromResult(new Report(RequestText.Json(file, run.Now, names)).AddAll(RequestText.Lines(file, run.Now, names)));
+        return RequestText.Report(file, run.Now, _names.Read(run, file.Request, path));
     }
 }

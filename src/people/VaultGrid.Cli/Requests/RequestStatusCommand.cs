@@ -14,6 +14,16 @@ internal sealed class RequestStatusCommand : LeafCommand
     {
         if (!RequestId.TryParse(run.Get(_id), out var id))
             throw CommandEndedException.Usage($"'{run.Get(_id)}' is not a request's id");
-        return await RequestResult.ReportAsync(run, id, await run.Grid.GetRequestAsync(id, run.Cancellation).OrEnd(), isExecuted: false);
+        var filed = (await FiledRequests.AllAsync(run, id).OrEnd())[0];
+        return await FiledRequests.AtAsync(run, filed.Site, () => ReportAsync(run, id, filed.Status));
+    }
+
+    private static async Task<Report> ReportAsync(Invocation run, RequestId id, Client.RequestStatus status)
+    {
+        var report = await RequestResult.ReportAsync(run, id, status, isExecuted: false);
+        if (run.Screen.Json || await new OpenRequestText(run).OfAsync(status) is not { } open)
+            return report;
+        report.Field("summary", open.Headline);
+        return open.Progress is { } progress ? report.Field("progress", progress.Text) : report;
     }
 }

@@ -1,3 +1,4 @@
+using System.CommandLine;
 using VaultGrid.Cli.Files;
 
 namespace VaultGrid.Cli.Requests;
@@ -6,24 +7,53 @@ internal sealed class RequestSubmitCommand : LeafCommand
 {
     private readonly RequestFileInput _input = new();
 
+    private readonly Option<string[]> _rejections = new("--rejection")
+    {
+        Description = "A rejection; may be given again",
+        HelpName = "FILE",
+        DefaultValueFactory = _ => [],
+    };
+
+    private readonly Option<bool> _execute = new("--execute-when-approved")
+    {
+        Description = "Have the grid execute it once it has its approvals; takes the right to execute",
+    };
+
     public RequestSubmitCommand()
         : base(
             "submit",
-            "File a request with the grid, and approvals that are at hand",
+            "File a request with the grid, and approvals or rejections that are at hand",
             "vaultgrid request submit request.json --approval admin-1.approval"
         )
     {
         Arguments.Add(_input.File);
         Options.Add(_input.Document);
         Options.Add(_input.Approvals);
+        Options.Add(_execute);
+        Options.Add(_rejections);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
         var (file, approvals) = (_input.Read(run), _input.ReadApprovals(run));
-        var status = await run.Grid.SubmitAsync(file.ForGrid, run.Cancellation).OrEnd();
-        foreach (var approval in approvals)
-            status = await run.Grid.ApproveAsync(file.Request.Request.Id, ApprovalFile.ForGrid(approval), run.Cancellation).OrEnd();
-        return await RequestResult.ReportAsync(run, file, status, isExecuted: false);
+        var rejections = run.Get(_rejections).Select(RejectionFile.Read).ToList();
+        var submission = file.ForGrid with { ExecuteWhenApproved = run.Get(_execute) ? true : null };
+        var sites = await FiledRequests.SitesAsync(run, file);
+        if (sites.Count == 0 && await RequestSites.FileAsync(run, file.Request.Request, submission) is { } first)
+            sites.Add(first);
+        var filed = await FiledRequests.SendAsync(run, sites, SubmitAsync);
+        return await FiledRequests.AtAsync(run, filed.Site, () => RequestResult.ReportAsync(run, file, filed.Status, isExecuted: false));
+
+        async Task<Client.RequestStatus> SubmitAsync()
+        {
+            var status = await run.Grid.SubmitAsync(submission, run.Cancellation).OrEnd();
+
+            // Before the approvals, which may have it carried out at once.
+            foreach (var rejection in rejections)
+                status = await RejectionFile.SubmitAsync(run, file, rejection);
+            foreach (var approval in approvals)
+                status = await run.Grid.ApproveAsync(file.Request.Request.Id, ApprovalFile.ForGrid(approval), run.Cancellation).OrEnd();
+            return status;
+        }
     }
 }

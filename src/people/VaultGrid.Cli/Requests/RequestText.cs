@@ -4,6 +4,7 @@ using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Keys;
 using VaultGrid.Cli.Threshold;
 using VaultGrid.Client;
+using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Dealing;
 using VaultGrid.Enclave.Contracts;
 using VaultGrid.Model.Json;
@@ -11,24 +12,33 @@ using VaultGrid.Model.Json;
 namespace VaultGrid.Cli.Requests;
 
 /// <summary>
-/// What a request asks, computed here from its own bytes and never from what a silo or the requester says of it. The requester's words
-/// stand last and are marked as such.
+/// What a request asks, computed here from its own bytes and from documents that it names by hash. The requester's words and the grid's are
+/// marked as such. Warnings stand last, next to the question that follows them.
 /// </summary>
 internal static class RequestText
 {
-    public static JsonObject Json(RequestFile file, DateTimeOffset now, KnownNames? names = null)
+    public static Report Report(RequestFile file, DateTimeOffset now, RequestView view) =>
+        new Report(Json(file, now, view)).AddAll(Lines(file, now, view));
+
+    public static JsonObject Json(RequestFile file, DateTimeOffset now, RequestView? view = null)
     {
+        var (request, context) = (file.Request.Request, view?.Context ?? new ReadingContext());
+        List<SummaryLine> lines = [.. Subject(file, context), .. view?.Warnings ?? []];
+        var brief = RequestBrief.Of(request, file.Document, context, lines);
         var json = new JsonObject
         {
             ["hash"] = file.Request.Hash.ToString(),
             ["request"] = JsonNode.Parse(file.Request.Utf8.Span),
-            ["expired"] = now > file.Request.Request.Expires,
-            ["summary"] = new JsonArray([
-                .. Subject(file, names).Select(line => (JsonNode)new JsonObject { ["label"] = line.Label, ["value"] = line.Value }),
-            ]),
+            ["expired"] = now > request.Expires,
+            ["summary"] = new JsonArray([.. lines.Select(line => new JsonObject { ["label"] = line.Label, ["value"] = line.Value })]),
+            ["headline"] = brief.Headline,
         };
-        if (file.Request.Request is SignRequest { Subject: not SigningSubject.Batch } sign)
-            SubjectText.AddTo(json, sign, file.Document, names ?? KnownNames.Usual);
+        if (brief.Changes.Count > 0)
+            json["changes"] = new JsonArray([.. brief.Changes.Select(Json)]);
+        if (brief.Approvals is { } approvals)
+            json["progress"] = Json(approvals);
+        if (request is SignRequest { Subject: not SigningSubject.Batch } sign)
+            SubjectText.AddTo(json, sign, file.Document, context.NamesFor(request));
         if (file.Policy is { } document)
             json["document"] = JsonNode.Parse(document);
         if (Manifest(file) is { } manifest)
@@ -36,41 +46,67 @@ internal static class RequestText
         return json;
     }
 
-    public static IReadOnlyList<Report.Part> Lines(RequestFile file, DateTimeOffset now, KnownNames? names = null)
+    public static IReadOnlyList<Report.Part> Lines(RequestFile file, DateTimeOffset now, RequestView? view = null)
     {
+        view ??= new RequestView(new ReadingContext());
         var request = file.Request.Request;
-        var lines = new List<Report.Part>
-        {
-            new Report.Part.Field("request", request.Id.ToString()),
-            new Report.Part.Field("hash", file.Request.Hash.ToString()),
-            new Report.Part.Field(
-                "action",
-                $"{request.Action} in {(request.Clusters is { } clusters ? $"clusters {clusters}" : $"cluster {request.Cluster}")}"
-            ),
-        };
-        lines.AddRange(Subject(file, names).Select(line => new Report.Part.Field(line.Label, line.Value)));
-        lines.Add(
-            new Report.Part.Field(
-                "approved under",
-                $"policy {request.Policy}, revocation list {request.Revocations.ToString(CultureInfo.InvariantCulture)}"
-            )
-        );
-        lines.Add(new Report.Part.Field(now > request.Expires ? "EXPIRED" : "expires", UtcTime.Format(request.Expires)));
-        lines.Add(new Report.Part.Field("requester's words", $"\"{request.Purpose}\" (nobody checked them)"));
-        return lines;
+        var brief = RequestBrief.Of(request, file.Document, view.Context, [.. Subject(file, view.Context), .. view.Warnings]);
+        var report = new Report(new JsonObject()).Field("summary", brief.Headline);
+        foreach (var change in brief.Changes)
+            report.Field($"{change.Kind} {change.Label}", change.Value);
+        foreach (var fact in brief.Facts)
+            report.Field(fact.Label, fact.Value);
+        report.Field("requester's words", $"\"{request.Purpose}\" (nobody checked them)");
+        if (brief.Approvals is { } approvals)
+            report.Field("progress", $"{approvals.Text}, says the grid");
+        report
+            .AddAll(StatusText.Rejections(view.Context.Status))
+            .Field(now > request.Expires ? "EXPIRED" : "expires", UtcTime.Format(request.Expires))
+            .Field("request", request.Id)
+            .Field("hash", file.Request.Hash);
+        foreach (var warning in brief.Warnings)
+            report.Field(SummaryLine.WarningLabel, warning);
+        if (!view.ShowsDetails)
+            return report.Line("(technical lines are folded: 'request show --details' prints them)").Parts;
+
+        var clusters = request.Clusters is { } several ? $"clusters {several}" : $"cluster {request.Cluster}";
+        report.Line("-- details --").Field("action", $"{request.Action} in {clusters}");
+        foreach (var detail in brief.Details)
+            report.Field(detail.Label, detail.Value);
+        var list = request.Revocations.ToString(CultureInfo.InvariantCulture);
+        return report.Field("approved under", $"policy {request.Policy}, revocation list {list}").Parts;
     }
 
-    private static List<Report.Part.Field> Subject(RequestFile file, KnownNames? names)
+    private static JsonObject Json(Difference change) =>
+        new()
+        {
+            ["kind"] = change.Kind,
+            ["label"] = change.Label,
+            ["value"] = change.Value,
+        };
+
+    private static JsonObject Json(ApprovalProgress progress) =>
+        new()
+        {
+            ["approved"] = new JsonArray([.. progress.Approved.Select(Json)]),
+            ["waiting"] = new JsonArray([.. progress.Waiting.Select(Json)]),
+            ["missing"] = progress.Missing,
+        };
+
+    private static JsonObject Json(NamedAdmin admin) => new() { ["identity"] = admin.Identity, ["name"] = admin.Name };
+
+    private static List<SummaryLine> Subject(RequestFile file, ReadingContext context)
     {
-        var lines = new List<Report.Part.Field>();
-        void Add(string label, object? value) => lines.Add(new Report.Part.Field(label, value?.ToString() ?? "none"));
+        var lines = new List<SummaryLine>();
+        void Add(string label, object? value) => lines.Add(new SummaryLine(label, value?.ToString() ?? "none"));
 
         switch (file.Request.Request)
         {
             case DealKeyRequest deal:
                 Add("new key", $"{deal.KeyId} ({deal.Kind.Name()}), dealt to clusters {deal.Clusters}");
                 Add("manifest", deal.Manifest);
-                lines.AddRange(DealText.Lines(Manifest(file)!, KeyPolicy.Parse(file.Policy!).OrEnd()).Cast<Report.Part.Field>());
+                foreach (var field in DealText.Lines(Manifest(file)!, KeyPolicy.Parse(file.Policy!).OrEnd()).Cast<Report.Part.Field>())
+                    Add(field.Label, field.Value);
                 AddPolicy(file.Policy, lines);
                 break;
             case RestoreKeyRequest restore:
@@ -82,8 +118,7 @@ internal static class RequestText
                 Add("warning", "this policy is in force then, whatever came after the backup: approve only if all nodes have lost the key");
                 break;
             default:
-                foreach (var (label, value) in RequestSummary.Of(file.Request.Request, file.Document, names ?? KnownNames.Usual).OrEnd())
-                    Add(label, value);
+                lines.AddRange(RequestSummary.Of(file.Request.Request, file.Document, context.NamesFor(file.Request.Request)).OrEnd());
                 break;
         }
 
@@ -95,6 +130,6 @@ internal static class RequestText
             ? ManifestCheck.Check(DealPackage.ParseFor(deal, file.Document).OrEnd().Manifest.Span, []).OrEnd("the manifest")
             : null;
 
-    private static void AddPolicy(byte[]? document, List<Report.Part.Field> lines) =>
-        lines.AddRange(PolicyText.Lines(KeyPolicy.Parse(document!).OrEnd()).Cast<Report.Part.Field>());
+    private static void AddPolicy(byte[]? document, List<SummaryLine> lines) =>
+        lines.AddRange(PolicySummary.Of(KeyPolicy.Parse(document!).OrEnd()));
 }

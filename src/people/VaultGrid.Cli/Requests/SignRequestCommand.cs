@@ -79,6 +79,6 @@ internal abstract class SignRequestCommand : LeafCommand
             run.Screen.Progress($"note: the {what} was made for {from}, and {signer} signs it: check --key and --path, and the nonce");
         }
 
-        return _request.Write(run, request, input.Document);
+        return _request.Write(run, request, input.Document, policy.ToUtf8());
     }
 }

@@ -34,11 +34,7 @@ internal static class StatusText
             );
         if (status.Node is { } node)
             report.Field("done by", $"node {node}");
-        if (status.Behind is { } lacking)
-            report.Field(
-                "behind",
-                $"the old one still counts on {Nodes(lacking)}; 'vaultgrid cluster sync {lacking[0].Cluster}' tells why"
-            );
+        report.AddAll(Rejections(status)).AddAll(Behind(status));
         foreach (var part in status.Parts ?? [])
             report.Field(
                 $"cluster {part.Cluster}",
@@ -60,6 +56,22 @@ internal static class StatusText
         if (status.Refusal is { } refusal)
             report.Field("last refusal", $"{refusal.Code}: {refusal.Detail}");
         return report;
+    }
+
+    /// <summary>A line for each rejection, by the grid's word.</summary>
+    public static IEnumerable<Running.Report.Part> Rejections(RequestStatus? status) =>
+        (status?.Rejections ?? []).Select(rejection => new Running.Report.Part.Field(
+            "rejected",
+            $"by {rejection.By}: \"{rejection.Reason}\""
+        ));
+
+    /// <summary>A line for the nodes that lack a change or a rejection, if any do.</summary>
+    public static IEnumerable<Running.Report.Part> Behind(RequestStatus status)
+    {
+        if (status.Behind is not [var first, ..] lacking)
+            return [];
+        var lack = status.State == "done" ? "the old one still counts" : "the rejection is not stored yet";
+        return [new Running.Report.Part.Field("behind", $"{lack} on {Nodes(lacking)}; 'vaultgrid cluster sync {first.Cluster}' tells why")];
     }
 
     private static string StateOf(RequestStatus status, bool isUnconfirmed) =>

@@ -44,6 +44,6 @@ internal sealed class RightsChange
             Rights = next.Hash(),
             Replaces = inForce.Rights,
         };
-        return Request.Write(run, request, next.ToUtf8());
+        return Request.Write(run, request, next.ToUtf8(), inForce.Document?.ToArray());
     }
 }

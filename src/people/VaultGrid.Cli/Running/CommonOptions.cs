@@ -9,7 +9,7 @@ internal static class CommonOptions
 
     public static readonly Option<string?> Grid = new("--grid")
     {
-        Description = "Address of the grid's relay (else VAULTGRID_GRID, else 'grid use')",
+        Description = "The grid's relay, or several sites' with commas, home first (else VAULTGRID_GRID, else 'grid use')",
         HelpName = "URL",
         Recursive = true,
     };
@@ -30,7 +30,7 @@ internal static class CommonOptions
 
     public static readonly Option<string?> ClientCertificate = new("--client-cert")
     {
-        Description = "Your certificate, as a client, an operator or a relay: PEM, DER or PKCS#12 (else VAULTGRID_CLIENT_CERT)",
+        Description = "Your certificate, as a client, a Trust operator or a relay: PEM, DER or PKCS#12 (else VAULTGRID_CLIENT_CERT)",
         HelpName = "FILE",
         Recursive = true,
     };

@@ -28,7 +28,14 @@ internal static class Hints
             RefusalCode.CertificateUntrusted when Says("chain to the pinned root") =>
                 $"{For(code)}; if a CA was rotated, get the newest bundle",
             RefusalCode.ResourceUnknown when Says("there is no key file") && Says("/key.pem") =>
-                $"if this CA's key is in the safe, fetch it for this command; otherwise {For(code)}",
+                $"if this CA's key is in the safe, fetch it for this command; if another site or officer has it, 'vaultgrid ca refresh-lists --only' names your own CAs; otherwise {For(code)}",
+            RefusalCode.GridUnavailable or RefusalCode.RequestUnknown when Says("(at the home site, ") =>
+                $"--grid with another site's address asks that one; otherwise {For(code)}",
+            RefusalCode.ClusterUnknown or RefusalCode.EnclaveDetached when Says("ask that site") => "give that site's address with --grid",
+            RefusalCode.StateStale when Says("site '") && Says("Admin CA") =>
+                "that site must publish the newest bundle: 'vaultgrid ca bundle FILE --publish'",
+            RefusalCode.GridUnverified when Says("the administrators' policy") && Says("doesn't descend from the pinned") =>
+                $"check that 'vaultgrid pins new' was given this cluster's own admins.json; if it was, {For(code)}",
             RefusalCode.SessionMismatch when Says("holders state it now") =>
                 $"check that this machine's clock is within 10 minutes of the holders', then {For(code)}",
             RefusalCode.StateConflict when Says("the backup is of another version") =>
@@ -120,6 +127,7 @@ internal static class Hints
                 "the request changed after it was approved, or another request was approved; compare their hashes with 'vaultgrid request show'",
             RefusalCode.ApprovalStranger =>
                 "the policy lists its administrators by identity and key; see 'vaultgrid request show' and 'vaultgrid key show'",
+            RefusalCode.RequestRejected => "settle it with who rejected it, then make a new request",
             RefusalCode.RequestExpired => "make a new request with 'vaultgrid request new' and have it approved",
             RefusalCode.RequestMalformed => "a request is approved byte by byte: never edit one, make a new one",
             RefusalCode.RequestConflict => "another request was filed under this id; make a new request",
@@ -141,7 +149,7 @@ internal static class Hints
             RefusalCode.StateConflict =>
                 "look at the state in force with 'vaultgrid cluster status' (or 'rights show') and make the request anew",
             RefusalCode.RevocationsOverdue =>
-                "replace your copy of the CA bundle (--grid-authorities) with the newest; if that is overdue too, run 'vaultgrid ca refresh-lists DIR' and 'vaultgrid ca bundle DIR --out FILE' on the CA machine, then 'vaultgrid ca bundle FILE --publish', which the grid still accepts",
+                "run 'vaultgrid ca refresh-lists DIR' and 'vaultgrid ca bundle DIR --out FILE' on the CA machine, then 'vaultgrid ca bundle FILE --publish', which the grid still accepts; where no grid is called, replace your copy of the CA bundle with the newest",
             RefusalCode.RevocationsMissing => "publish the CA bundle with 'vaultgrid ca bundle FILE --publish'",
             RefusalCode.StoreSealed =>
                 "check the passphrase file; one newline at its end is not part of the passphrase; for a key on a token, check its URI and PIN",
@@ -171,17 +179,17 @@ internal static class Hints
             RefusalCode.WebhookConflict => "'vaultgrid webhook list' shows your webhooks; choose another name, or remove one",
             RefusalCode.WebhookSignature => "verify the body's exact bytes with the webhook's newest secret, and compare the clocks",
             RefusalCode.TrustSignature => "somebody changed the Trust, or signed another; compare hashes with 'vaultgrid trust show'",
-            RefusalCode.TrustDuplicate => "each operator and each key counts once; take the second one out",
+            RefusalCode.TrustDuplicate => "each Trust operator and each key counts once; take the second one out",
             RefusalCode.TrustStranger =>
-                "'vaultgrid trust show' lists who is named: the operators and HSMs of this Trust and of the one before",
+                "'vaultgrid trust show' lists who is named: the Trust operators and nodes of this Trust and of the one before",
             RefusalCode.TrustQuorum =>
                 "collect more signatures with 'vaultgrid trust sign', of this Trust's operators and of the one before's",
-            RefusalCode.TrustChain => "give the whole chain, from its first Trust; 'vaultgrid trust list --chain' has it",
-            RefusalCode.TrustForked => "two Trusts were signed in one place: find out who signed both, then begin a new chain",
-            RefusalCode.TrustSuperseded => "ask an HSM that the newest Trust names ('vaultgrid trust chain')",
-            RefusalCode.TrustBootstrap => "a Bootstrap Trust serves the operators' own keys alone; make Domains under its successor",
-            RefusalCode.TrustRetired => "an HSM that retired from a chain comes back with a new node, never with its old key",
-            RefusalCode.TrustUnknown => "file the chain's Trusts with 'vaultgrid trust submit', from the first",
+            RefusalCode.TrustChain => "give the whole lineage, from its first Trust; 'vaultgrid trust list --chain' has it",
+            RefusalCode.TrustForked => "two Trusts were signed in one place: find out who signed both, then begin a new lineage",
+            RefusalCode.TrustSuperseded => "ask a node that the newest Trust names ('vaultgrid trust chain')",
+            RefusalCode.TrustBootstrap => "a Bootstrap Trust serves the Trust operators' own keys alone; make Domains under its successor",
+            RefusalCode.TrustRetired => "a node that retired from a lineage comes back only once it is replaced",
+            RefusalCode.TrustUnknown => "file the lineage's Trusts with 'vaultgrid trust submit', from the first",
             RefusalCode.DomainInvalid =>
                 "the Domain was changed or put together from several; take the grid's with 'vaultgrid key show ID --out'",
             RefusalCode.DomainForeign => "have the Domain re-wrapped for the newest Trust: 'vaultgrid domain rotate'",

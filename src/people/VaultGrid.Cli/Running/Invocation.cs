@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.CommandLine;
 using VaultGrid.Cli.Files;
 using VaultGrid.Client;
@@ -11,13 +12,15 @@ internal sealed class Invocation : IDisposable
     private readonly ParseResult _parsed;
     private readonly Lazy<Grids.GridDoor> _door;
     private readonly Lazy<GridPins?> _pins;
+    private readonly CancellationToken _cancellation;
+    private readonly ConcurrentDictionary<string, bool> _toldOfEnd = new();
     private GridVerifier? _verifier;
     private DomainClient? _domains;
     private bool _hasWarned;
 
     public Invocation(ParseResult parsed, CancellationToken cancellation)
     {
-        (_parsed, Cancellation) = (parsed, cancellation);
+        (_parsed, _cancellation, Sites) = (parsed, cancellation, new Grids.SiteCalls(this));
         var terminal = !Console.IsOutputRedirected;
 
         // Where a file's bytes go to standard output, the words about them go to the other.
@@ -37,9 +40,13 @@ internal sealed class Invocation : IDisposable
 
     public Screen Screen { get; }
 
-    public CancellationToken Cancellation { get; }
+    /// <summary>Ends with the command; inside <see cref="Sites"/> also when another site has served.</summary>
+    public CancellationToken Cancellation => Sites.Cancellation ?? _cancellation;
 
     public TypedPins TypedPins { get; } = new();
+
+    /// <summary>Opens an administrator's own identity, which calls the grid where no client certificate is set up.</summary>
+    public Func<TlsIdentity>? AdminIdentity { get; set; }
 
     public TimeProvider Time { get; } = TimeProvider.System;
 
@@ -64,8 +71,14 @@ internal sealed class Invocation : IDisposable
     /// <summary>The use of Domains, under the caller's certificate.</summary>
     public DomainClient Domains => _domains ??= new DomainClient(Trusts, Identity, _door.Value.Authorities, Time) { Verifier = Verifier };
 
-    /// <summary>The CAs that the user goes by; no grid is asked for them.</summary>
-    public KnownAuthorities Authorities => new(OwnAuthorities());
+    /// <summary>The CAs that the user goes by, with the lists that commands have learned; no grid is asked for them.</summary>
+    public KnownAuthorities Authorities => new(WithNewerLists(OwnAuthorities()));
+
+    /// <summary>The way to other sites than the first.</summary>
+    public Grids.SiteCalls Sites { get; }
+
+    /// <summary>The CAs and lists of the connection, which only ever learn.</summary>
+    public KnownAuthorities GridAuthorities => _door.Value.Authorities;
 
     /// <summary>The use of shared keys, under the caller's certificate.</summary>
     public SharedKeyCaller SharedKeys => _door.Value.SharedKeys;
@@ -78,6 +91,19 @@ internal sealed class Invocation : IDisposable
 
     /// <summary>True once the command has gone to the grid: one that was given all it needs stays away from it.</summary>
     public bool HasAskedGrid => _door.IsValueCreated;
+
+    /// <summary>Reads the bundle that a command's own option names, as it is; else the connection's, with the newer lists.</summary>
+    public Model.Certificates.TrustedAuthorities ReadTrusted(string path, bool isNamed) =>
+        isNamed ? CertificateFile.ReadTrusted(path, Now) : WithNewerLists(CertificateFile.ReadTrusted(path, Now));
+
+    private Model.Certificates.TrustedAuthorities WithNewerLists(Model.Certificates.TrustedAuthorities trusted)
+    {
+        var known = new KnownAuthorities(trusted);
+        known.TakeLearned(Grids.GridDoor.LearnedDirectory, Now);
+        if (HasAskedGrid)
+            _ = known.Take(GridAuthorities.Current.ToBundle(), Now);
+        return known.Current;
+    }
 
     private Model.Certificates.TrustedAuthorities OwnAuthorities() =>
         Grids.GridSettings.Of(this).Authorities is { } path
@@ -109,6 +135,18 @@ internal sealed class Invocation : IDisposable
             Screen.Progress($"warning: not verified: without --pins or {GridPins.Variable}, this is only the grid's word");
         _hasWarned = true;
         return Pins;
+    }
+
+    /// <summary>Shows what the client does or finds by itself.</summary>
+    public void Tell(ClientNotice notice)
+    {
+        // Lists that can't be had are no news until they run out, and then the command's error says so.
+        if (notice.Kind == ClientNoticeKind.ListsNotRefreshed)
+            return;
+
+        // One certificate may both sign and call.
+        if (notice.Kind != ClientNoticeKind.CertificateEnds || _toldOfEnd.TryAdd($"{Now:yyyy-MM-dd} {notice.Text}", true))
+            Screen.Progress(notice.IsWarning ? $"warning: {notice.Text}" : notice.Text);
     }
 
     public T Get<T>(Option<T> option) => _parsed.GetValue(option)!;

@@ -45,7 +45,7 @@ internal sealed class BootstrapTrustCommand : LeafCommand
             throw CommandEndedException.Refused(
                 new Refusal(
                     RefusalCode.RequestCluster,
-                    $"the Trust names no HSM of cluster {cluster}: name the cluster of the HSM that is to seal it"
+                    $"the Trust names no node of cluster {cluster}: name the cluster of the node that is to seal it"
                 )
             );
 
@@ -74,7 +74,7 @@ internal sealed class BootstrapTrustCommand : LeafCommand
             throw new CommandEndedException(
                 ExitCode.Refused,
                 RefusalCode.TrustBootstrap.Name(),
-                $"the grid has its Bootstrap Trust, in chain {begun.Chain}: there is never a second"
+                $"the grid has its Bootstrap Trust, in lineage {begun.Chain}: there is never a second"
             );
 
         var chain = TrustId.FromRandom(RandomNumberGenerator.GetBytes(16));

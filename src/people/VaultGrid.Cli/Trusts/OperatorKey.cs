@@ -13,7 +13,7 @@ internal sealed class OperatorKey
 {
     private readonly Option<string> _certificate = new("--operator-cert")
     {
-        Description = "Your operator's certificate",
+        Description = "Your Trust operator's certificate",
         HelpName = "FILE",
         Required = true,
     };

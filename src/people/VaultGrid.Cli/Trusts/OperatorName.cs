@@ -14,6 +14,6 @@ internal static class OperatorName
             : $"{CertificateIdentity.Scheme}operator/{text}";
         return CertificateIdentity.Parse(uri).Is(out var identity, out _) && identity.Role == CertificateRole.Operator
             ? identity.Uri
-            : throw CommandEndedException.Usage($"'{text}' is no operator: expected a number or vaultgrid://operator/N");
+            : throw CommandEndedException.Usage($"'{text}' is no Trust operator: expected a number or vaultgrid://operator/N");
     }
 }

@@ -8,7 +8,7 @@ internal sealed class TrustAddHsmCommand : LeafCommand
     private readonly TrustInput _trust = new();
     private readonly Option<string[]> _hsms = new("--hsm")
     {
-        Description = "File of the HSM's public keys ('trust hsm-key'); may be given again",
+        Description = "File of the node's public keys ('trust hsm-key'); may be given again",
         HelpName = "FILE",
         Required = true,
     };
@@ -22,7 +22,7 @@ internal sealed class TrustAddHsmCommand : LeafCommand
     public TrustAddHsmCommand()
         : base(
             "add-hsm",
-            "Write the unsigned successor of a Trust with one more HSM, all else the same",
+            "Write the unsigned successor of a Trust with one more node, all else the same",
             "vaultgrid trust add-hsm trust.json --hsm hsm-4.json --out trust-2.json"
         )
     {
@@ -40,7 +40,7 @@ internal sealed class TrustAddHsmCommand : LeafCommand
             throw CommandEndedException.Refused(
                 new Refusal(
                     RefusalCode.TrustChain,
-                    $"the wrap key of {foreign.Hsm.Signatory} was made for chain {foreign.Chain}, not for {before.Id}"
+                    $"the wrap key of {foreign.Hsm.Signatory} was made for lineage {foreign.Chain}, not for {before.Id}"
                 )
             );
         var next = TrustBody

@@ -11,7 +11,7 @@ internal sealed class TrustChainCommand : LeafCommand
     public TrustChainCommand()
         : base(
             "chain",
-            "Show a chain: its newest Trust, its HSMs, and how many Domains wait to be re-wrapped",
+            "Show a lineage: its newest Trust, its nodes, and how many Domains wait to be re-wrapped",
             "vaultgrid trust chain 3f0c…"
         ) => Arguments.Add(_chain);
 

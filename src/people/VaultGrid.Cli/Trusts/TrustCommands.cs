@@ -7,7 +7,7 @@ internal static class TrustCommands
     public static Command Group() =>
         new GroupCommand(
             "trust",
-            "Trusts: which HSMs serve Domains, by the word of a quorum of operators",
+            "Trusts: which nodes serve Domains, by the word of a quorum of Trust operators",
             new BootstrapTrustCommand("bootstrap", "vaultgrid trust bootstrap --cluster 1 --purpose 'first start' --out first.json"),
             new TrustNewCommand(),
             new TrustAddHsmCommand(),

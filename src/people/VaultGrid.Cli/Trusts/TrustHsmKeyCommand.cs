@@ -12,7 +12,7 @@ namespace VaultGrid.Cli.Trusts;
 internal sealed class TrustHsmKeyCommand : LeafCommand
 {
     private readonly Argument<NodeId> _node = Inputs.NodeArgument();
-    private readonly Option<TrustId?> _chain = Inputs.Chain("Id of the chain; without it a new one is drawn and shown");
+    private readonly Option<TrustId?> _chain = Inputs.Chain("Id of the lineage; without it a new one is drawn and shown");
     private readonly Option<string> _kind = new Option<string>("--kind")
     {
         Description = "Kind of the wrap key",
@@ -20,7 +20,7 @@ internal sealed class TrustHsmKeyCommand : LeafCommand
     }.Among("p256", "rsa3072");
     private readonly Option<string> _out = new("--out")
     {
-        Description = "Where the HSM's public keys go",
+        Description = "Where the node's public keys go",
         HelpName = "FILE",
         Required = true,
     };
@@ -28,7 +28,7 @@ internal sealed class TrustHsmKeyCommand : LeafCommand
     public TrustHsmKeyCommand()
         : base(
             "hsm-key",
-            "Have a node become an HSM of a chain: it makes its wrap key, once, and shows its public keys",
+            "Have a node join a lineage: it makes its wrap key, once, and shows its public keys",
             "vaultgrid trust hsm-key 1/1 --chain 3f0c… --out hsm-1-1.json"
         )
     {
@@ -44,7 +44,7 @@ internal sealed class TrustHsmKeyCommand : LeafCommand
         var key = HsmKey.Parse(status.Document.Span, new CertificateCache()).OrEnd("the grid's answer");
         if (key.Chain != chain || key.Hsm.Certificate.Identity != CertificateIdentity.Device(node) || !key.Hsm.IsSigned(chain))
             throw CommandEndedException.Refused(
-                new Refusal(RefusalCode.TrustSignature, "the grid's answer is not this node's key for this chain")
+                new Refusal(RefusalCode.TrustSignature, "the grid's answer is not this node's key for this lineage")
             );
         await NamedDevice.CheckPinnedAsync(run, node, key.Hsm.Certificate);
         return key;

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Grids;
 using VaultGrid.Model.Certificates;
 
@@ -49,7 +48,7 @@ internal sealed class TrustInput
 
     public static TrustedAuthorities Trusted(Invocation run, Option<string?> option) =>
         (run.Get(option) ?? GridSettings.Of(run).Authorities) is { } path
-            ? CertificateFile.ReadTrusted(path, run.Now)
+            ? run.ReadTrusted(path, run.IsGiven(option))
             : throw CommandEndedException.Usage(
                 "no CA bundle is given",
                 "give --authorities FILE: certificates are verified under your own copy of the root"

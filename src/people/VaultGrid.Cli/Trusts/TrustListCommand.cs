@@ -9,7 +9,7 @@ namespace VaultGrid.Cli.Trusts;
 
 internal sealed class TrustListCommand : LeafCommand
 {
-    private readonly Option<TrustId?> _chain = Inputs.Chain("Only this chain's");
+    private readonly Option<TrustId?> _chain = Inputs.Chain("Only this lineage's");
     private readonly Option<string> _state = new Option<string>("--state")
     {
         Description = "Only those in this state: unsigned, signed or passed",
@@ -18,7 +18,7 @@ internal sealed class TrustListCommand : LeafCommand
 
     private readonly Option<string?> _operator = new("--operator")
     {
-        Description = "Only those that name this operator: a number or an identity",
+        Description = "Only those that name this Trust operator: a number or an identity",
         HelpName = "N|URI",
     };
     private readonly PageOptions _page = new();
@@ -26,7 +26,7 @@ internal sealed class TrustListCommand : LeafCommand
     public TrustListCommand()
         : base(
             "list",
-            "List Trusts by page, newest first: unsigned ones, signed ones, an operator's own",
+            "List Trusts by page, newest first: unsigned ones, signed ones, a Trust operator's own",
             "vaultgrid trust list --state unsigned --operator 3"
         )
     {

@@ -8,28 +8,28 @@ internal sealed class TrustNewCommand : LeafCommand
 {
     private readonly Option<string[]> _hsms = new("--hsm")
     {
-        Description = "File of an HSM's public keys ('trust hsm-key'); may be given again",
+        Description = "File of a node's public keys ('trust hsm-key'); may be given again",
         HelpName = "FILE",
         Required = true,
     };
     private readonly Option<string[]> _operators = new("--operator")
     {
-        Description = "Certificate of an operator; may be given again",
+        Description = "Certificate of a Trust operator; may be given again",
         HelpName = "FILE",
         DefaultValueFactory = _ => [],
     };
     private readonly Option<int> _quorum = new("--quorum")
     {
-        Description = "How many operators must sign: more than half of them",
+        Description = "How many Trust operators must sign: more than half of them",
         HelpName = "N",
     };
     private readonly Option<bool> _bootstrap = new("--bootstrap")
     {
-        Description = "A Bootstrap Trust: no operators, approved by the administrators, for the operators' own keys",
+        Description = "A Bootstrap Trust: no Trust operators, approved by the administrators, for the Trust operators' own keys",
     };
     private readonly Option<string?> _after = new("--after")
     {
-        Description = "File of the Trust that it follows; without it, it begins a chain",
+        Description = "File of the Trust that it follows; without it, it begins a lineage",
         HelpName = "FILE",
     };
     private readonly Option<string> _out = new("--out")
@@ -56,9 +56,9 @@ internal sealed class TrustNewCommand : LeafCommand
         var hsms = run.Get(_hsms).Select(TrustFile.ReadHsmKey).ToList();
         var operators = run.Get(_operators).Select(CertificateFile.Read).ToList();
         if (run.Get(_bootstrap) != (operators.Count == 0))
-            throw CommandEndedException.Usage("give --operator for each operator, or --bootstrap for a Trust without any");
+            throw CommandEndedException.Usage("give --operator for each Trust operator, or --bootstrap for a Trust without any");
         if (operators.FirstOrDefault(certificate => certificate.Role != CertificateRole.Operator) is { } other)
-            throw CommandEndedException.Refused(new Refusal(RefusalCode.CertificateRole, $"{other} is no operator"));
+            throw CommandEndedException.Refused(new Refusal(RefusalCode.CertificateRole, $"{other} is no Trust operator"));
 
         var before = run.Get(_after) is { } after ? TrustFile.Read(after).Body : null;
         var chain = before?.Id ?? hsms[0].Chain;
@@ -66,7 +66,7 @@ internal sealed class TrustNewCommand : LeafCommand
             throw CommandEndedException.Refused(
                 new Refusal(
                     RefusalCode.TrustChain,
-                    $"the wrap key of {foreign.Hsm.Signatory} was made for chain {foreign.Chain}, not for {chain}"
+                    $"the wrap key of {foreign.Hsm.Signatory} was made for lineage {foreign.Chain}, not for {chain}"
                 )
             );
 

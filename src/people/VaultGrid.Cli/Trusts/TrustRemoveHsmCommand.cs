@@ -9,7 +9,7 @@ internal sealed class TrustRemoveHsmCommand : LeafCommand
     private readonly TrustInput _trust = new();
     private readonly Option<NodeId> _node = new("--node")
     {
-        Description = "The HSM, as cluster/node",
+        Description = "The node, as cluster/node",
         HelpName = "NODE",
         Required = true,
         CustomParser = Inputs.Node,
@@ -24,7 +24,7 @@ internal sealed class TrustRemoveHsmCommand : LeafCommand
     public TrustRemoveHsmCommand()
         : base(
             "remove-hsm",
-            "Write the unsigned successor of a Trust without one of its HSMs, all else the same",
+            "Write the unsigned successor of a Trust without one of its nodes, all else the same",
             "vaultgrid trust remove-hsm trust.json --node 1/3 --out trust-2.json"
         )
     {

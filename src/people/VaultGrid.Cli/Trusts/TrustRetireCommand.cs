@@ -15,7 +15,7 @@ internal sealed class TrustRetireCommand : LeafCommand
     public TrustRetireCommand()
         : base(
             "retire",
-            "Have an HSM that the newest Trust doesn't name any more wipe its wrap key of the chain, for good",
+            "Have a node that the newest Trust doesn't name any more wipe its wrap key of the lineage, for good",
             "vaultgrid trust retire 3f0c… 1/3 --out retirement.json"
         )
     {
@@ -33,7 +33,7 @@ internal sealed class TrustRetireCommand : LeafCommand
         var retirement = Retirement.Parse(answer.Document.Span, new CertificateCache()).OrEnd("the grid's answer");
         if (retirement.Chain != chain || retirement.Seal.Certificate.Identity != CertificateIdentity.Device(node))
             throw CommandEndedException.Refused(
-                new Refusal(RefusalCode.TrustStranger, "the grid's answer is not this node's retirement from this chain")
+                new Refusal(RefusalCode.TrustStranger, "the grid's answer is not this node's retirement from this lineage")
             );
 
         if (run.Get(_out) is { } target)
@@ -46,6 +46,6 @@ internal sealed class TrustRetireCommand : LeafCommand
                 ["wrapKey"] = retirement.WrapKey.ToString(),
                 ["time"] = UtcTime.Format(retirement.Seal.Time),
             }
-        ).Line($"{retirement.Seal.Signatory} has retired from chain {chain}").Field("wiped wrap key", retirement.WrapKey).Field("at", UtcTime.Format(retirement.Seal.Time));
+        ).Line($"{retirement.Seal.Signatory} has retired from lineage {chain}").Field("wiped wrap key", retirement.WrapKey).Field("at", UtcTime.Format(retirement.Seal.Time));
     }
 }

@@ -15,7 +15,7 @@ internal sealed class TrustRewrapCommand : LeafCommand
     public TrustRewrapCommand()
         : base(
             "rewrap",
-            "Show how far the Domains of a chain are on their way under its newest Trust",
+            "Show how far the Domains of a lineage are on their way under its newest Trust",
             "vaultgrid trust rewrap 3f0c…\nvaultgrid trust rewrap 3f0c… --start"
         )
     {

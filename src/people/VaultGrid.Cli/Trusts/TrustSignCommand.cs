@@ -20,7 +20,7 @@ internal sealed class TrustSignCommand : LeafCommand
     public TrustSignCommand()
         : base(
             "sign",
-            "Sign a Trust as an operator, after what it says was verified and shown",
+            "Sign a Trust as a Trust operator, after what it says was verified and shown",
             "vaultgrid trust sign trust.json --operator-cert operator-1.pem --operator-key operator-1.key --out trust-signed.json\n"
                 + "with openssl alone, HASH being 'trust show --json' without 0x (a PIV token: add -provider pkcs11 or -engine pkcs11):\n"
                 + "  { printf 'VaultGrid/v1/trust\\0'; printf HASH | xxd -r -p; } | openssl dgst -sha256 -sign operator-1.key -out operator-1.sig\n"
@@ -47,7 +47,7 @@ internal sealed class TrustSignCommand : LeafCommand
         var trust = await _trust.ReadAsync(run);
         if (trust.Seal is not null)
             throw CommandEndedException.Refused(
-                new Refusal(RefusalCode.StateConflict, "an HSM has sealed this Trust: it takes no more signatures")
+                new Refusal(RefusalCode.StateConflict, "a node has sealed this Trust: it takes no more signatures")
             );
         var before = (await _trust.PredecessorAsync(run, trust.Body))?.Body;
         _ = TrustReview.Check(trust.Body, before, _trust.Trusted(run), run.Now).OrEnd("don't sign this Trust");

@@ -10,7 +10,7 @@ internal sealed class TrustSubmitCommand : LeafCommand
     public TrustSubmitCommand()
         : base(
             "submit",
-            "File an unsigned Trust with the grid, where operators find and sign it; again adds new signatures",
+            "File an unsigned Trust with the grid, where Trust operators find and sign it; again adds new signatures",
             "vaultgrid trust submit trust.json"
         ) => Arguments.Add(_file);
 

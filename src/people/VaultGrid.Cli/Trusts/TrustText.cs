@@ -16,12 +16,12 @@ internal static class TrustText
             .Line($"{(trust.Seal is null ? "unsigned" : "signed")} Trust {trust.Hash}")
             .Field("chain", body.Id)
             .Field("number", Number(body.Number))
-            .Field("follows", body.Predecessor?.ToString() ?? "nothing: the first of its chain")
+            .Field("follows", body.Predecessor?.ToString() ?? "nothing: the first of its lineage")
             .Field(
                 "quorum",
                 body.IsBootstrap
                     ? "none: a Bootstrap Trust, approved by the administrators"
-                    : $"{body.Quorum} of {body.Operators.Length} operators"
+                    : $"{body.Quorum} of {body.Operators.Length} Trust operators"
             )
             .Table(
                 ["HSM", "", "device key", "wrap key"],

@@ -13,7 +13,7 @@ internal sealed class TrustVerifyCommand : LeafCommand
     public TrustVerifyCommand()
         : base(
             "verify",
-            "Verify all signatures of a Trust and of the chain before it, by your own copy of the root",
+            "Verify all signatures of a Trust and of the lineage before it, by your own copy of the root",
             "vaultgrid trust verify trust-2.json --before trust-1.json --authorities authorities.pem"
         )
     {
@@ -34,7 +34,7 @@ internal sealed class TrustVerifyCommand : LeafCommand
                 trust,
                 null
             )
-            .Field("the chain begins with", chain.First);
+            .Field("the lineage begins with", chain.First);
     }
 }
 
@@ -51,7 +51,7 @@ internal sealed class ChainInput
     };
     private readonly Option<string[]> _admins = new("--admins")
     {
-        Description = "The administrators' policy, where the chain begins with a Bootstrap Trust; may be given again",
+        Description = "The administrators' policy, where the lineage begins with a Bootstrap Trust; may be given again",
         HelpName = "FILE",
         DefaultValueFactory = _ => [],
     };

@@ -31,6 +31,8 @@ internal sealed class DeviceApproversCommand : InstructingCommand
         var (nodes, removed) = (NodesOf(run, device), run.Get(_remove));
         var added = run.Get(_add).Select(file => Card.FromText<DeviceCard>(InputFile.Text(file)).OrEnd(file)).ToList();
         var views = await Task.WhenAll(nodes.Select(node => device.ListAsync(node, run.Cancellation).OrEnd()));
+        var unjoined = await AccountNotices.UnjoinedAsync(run, device, nodes);
+        var approved = await AccountNotices.StandingAsync(run, device, views, reached: nodes);
         if (added.Count + removed.Length == 0 && !run.IsGiven(_quorum))
             return DeviceText.Accounts(device, views);
 
@@ -39,7 +41,14 @@ internal sealed class DeviceApproversCommand : InstructingCommand
             { } unknown
         )
             throw CommandEndedException.Usage($"none of your devices is called '{unknown}'");
-        var set = new DeviceChange(added, removed, run.Get(_quorum)).ApplyTo(views).OrEnd();
+
+        // There the change would go to an empty account, and the removed device would keep its place in the real one.
+        if (removed.Length > 0 && unjoined is [var missed, ..])
+            throw CommandEndedException.Usage(
+                $"'{removed[0]}' would stay an approver on '{missed}', where this device has not joined its account",
+                "run 'vaultgrid device join' as shown above; if that account isn't yours, name the other nodes with --node"
+            );
+        var set = new DeviceChange(added, removed, run.Get(_quorum)).ApplyTo(approved).OrEnd();
         return await InstructAsync(run, device, new UserCommand.ChangeDevices(set), nodes);
     }
 }

@@ -68,7 +68,8 @@ internal abstract class DeviceCommand : LeafCommand
             RefusalCode.KeyUnknown or RefusalCode.KeyExists => "'vaultgrid device keys' lists your keys and their nodes",
             RefusalCode.ApprovalQuorum =>
                 "add --propose FILE, run 'vaultgrid device approve FILE' on your other devices, then 'vaultgrid device send FILE'",
-            RefusalCode.ApprovalStranger => "a device of the account adds this one with 'vaultgrid device approvers --add'",
+            RefusalCode.ApprovalStranger =>
+                "'vaultgrid device accounts' lists those that have this device; another adds it with 'vaultgrid device approvers --add'",
             RefusalCode.StateStale or RefusalCode.RequestExpired => "ask for it anew",
             RefusalCode.PolicyRules => "'vaultgrid device rules KEY' shows them; where they ask for more devices, use --propose",
             RefusalCode.PolicyWaiting =>

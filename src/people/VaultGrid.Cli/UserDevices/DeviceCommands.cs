@@ -8,6 +8,8 @@ internal static class DeviceCommands
         new GroupCommand(
             "device",
             "Keys of your own on isolated nodes: make, use and destroy them from this device",
+            new DeviceInstallCommand(),
+            new DeviceUninstallCommand(),
             new DeviceInitCommand(),
             new DeviceEnrolCommand(),
             new DeviceAddCommand(),
@@ -18,12 +20,21 @@ internal static class DeviceCommands
             new DeviceSignCommand(),
             new DeviceRecordCommand(),
             new DeviceRulesCommand(),
+            new DeviceCopyCommand(),
+            new DeviceCopiesCommand(),
+            new DeviceDivideCommand(),
+            new DeviceRecoveryKeyCommand(),
+            new DeviceExportCommand(),
+            new DeviceImportCommand(),
+            new DeviceRepairCommand(),
             new DeviceDestroyCommand(),
             new DeviceApproversCommand(),
+            new DeviceAccountsCommand(),
             new DeviceJoinCommand(),
             new DeviceApproveCommand(),
             new DeviceSendCommand(),
             new DeviceHistoryCommand(),
+            new DeviceLogCommand(),
             new DeviceStatementCommand()
         );
 

@@ -9,8 +9,8 @@ internal sealed class DeviceDestroyCommand : InstructingCommand
     private readonly Argument<string> _key = DeviceCommands.Key();
 
     public DeviceDestroyCommand()
-        : base("destroy", "Destroy your key, or its shares, for good", "vaultgrid device destroy savings") => Takes(_key);
+        : base("destroy", "Destroy your key with its copies or shares, for good", "vaultgrid device destroy savings") => Takes(_key);
 
     protected override async Task<Report> WorkAsync(Invocation run, UserDevice device) =>
-        await InstructAsync(run, device, new UserCommand.DestroyKey(run.Get(_key)), (await FindAsync(run, device, _key)).Nodes);
+        await InstructAsync(run, device, new UserCommand.DestroyKey(run.Get(_key)), (await FindAllAsync(run, device, _key)).Nodes);
 }

@@ -13,7 +13,7 @@ internal static class DeviceDisplay
     public static Report Of(UserDevice device, Instruction instruction)
     {
         var report = new Report(new JsonObject());
-        foreach (var (label, value) in Lines(instruction.Command))
+        foreach (var (label, value) in StoringDisplay.Lines(device, instruction) ?? Lines(instruction.Command))
             report.Field(label, value);
         foreach (var (node, target) in device.NodesOf(instruction).OrEnd().Zip(instruction.Targets))
             report.Field(
@@ -24,6 +24,9 @@ internal static class DeviceDisplay
             );
         return report.Field("holds until", UtcTime.Format(instruction.Expires));
     }
+
+    public static IEnumerable<(string Label, string Value)> Lines(KeyRules? rules) =>
+        rules is null ? [("rules", "none")] : RuleFile.Write(rules.Rules).TrimEnd().Split('\n').Select(line => ("rule", line));
 
     private static IEnumerable<(string Label, string Value)> Lines(UserCommand command) =>
         command switch
@@ -44,18 +47,17 @@ internal static class DeviceDisplay
             UserCommand.DestroyKey destroy =>
             [
                 ("DESTROY key", destroy.Key),
-                ("warning", "nobody can bring it back; what its addresses hold is lost"),
+                ("warning", "without another copy or an export nobody can bring it back; what its addresses hold is lost"),
             ],
-            UserCommand.ChangeRules { Rules: { } rules } change =>
-            [
-                ("set rules of", change.Key),
-                .. RuleFile.Write(rules.Rules).TrimEnd().Split('\n').Select(line => ("rule", line)),
-            ],
+            UserCommand.ChangeRules { Rules: { } rules } change => [("set rules of", change.Key), .. Lines(rules)],
             UserCommand.ChangeRules change => [("lift rules of", change.Key)],
             UserCommand.ChangeDevices change =>
             [
                 ("set approvers", DeviceText.Quorum(change.Devices)),
                 .. DeviceText.Members(change.Devices),
+                .. change.Devices.Quorum < change.Devices.Members.Count
+                    ? []
+                    : new[] { ("warning", "if one of these devices is lost, all keys are: add one more than the quorum") },
             ],
             _ => throw CommandEndedException.Usage("this asks for nothing that is approved"),
         };

@@ -5,10 +5,7 @@ namespace VaultGrid.Cli.UserDevices;
 
 internal sealed class DeviceJoinCommand : UnlockedCommand
 {
-    private readonly Argument<string> _account = new("ACCOUNT")
-    {
-        Description = "The account, as 'device approvers' shows it on the device that added this one",
-    };
+    private readonly Argument<string> _account = new("ACCOUNT") { Description = "The account, as 'device accounts' shows it" };
 
     public DeviceJoinCommand()
         : base("join", "Use the account to which another device of yours has added this one", "vaultgrid device join 0x4f1c…") =>

@@ -21,15 +21,21 @@ internal sealed class DeviceRulesCommand : InstructingCommand
         : base("rules", "Show or set what your key may sign", "vaultgrid device rules savings --set savings.rules") =>
         Takes(_key, _set, _lift);
 
+    public static KeyRules RulesIn(string file, bool isLifted, string option)
+    {
+        var rules = RuleFile.Read(file);
+        if (isLifted)
+            throw CommandEndedException.Usage($"give {option} or --lift, not both");
+        return rules.Descriptors.IsEmpty
+            ? new KeyRules(rules)
+            : throw CommandEndedException.Usage("the rules of a user's key have no descriptors");
+    }
+
     protected override async Task<Report> WorkAsync(Invocation run, UserDevice device)
     {
         var file = run.Get(_set);
-        var rules = file is null ? null : new KeyRules(RuleFile.Read(file));
-        if (rules is not null && run.Get(_lift))
-            throw CommandEndedException.Usage("give --set or --lift, not both");
-        if (rules is { Rules.Descriptors.Length: > 0 })
-            throw CommandEndedException.Usage("the rules of a user's key have no descriptors");
-        var key = await FindAsync(run, device, _key);
+        var rules = file is null ? null : RulesIn(file, isLifted: run.Get(_lift), "--set");
+        var key = await (rules is not null || run.Get(_lift) ? FindAllAsync(run, device, _key) : FindAsync(run, device, _key));
         if (rules is not null && RuleReview.Mistakes(rules.Rules, run.Now).Count > 0)
             NewRules.Check(run, rules.Rules, file!, await InForceAsync(run, device, key));
         if (rules is not null || run.Get(_lift))

@@ -58,16 +58,19 @@ internal static class DeviceText
         };
 
     public static Report Accounts(UserDevice device, IEnumerable<AccountView> views) =>
-        Table(
-            "accounts",
-            views.Select(view => new JsonObject
-            {
-                ["node"] = device.Nodes.First(node => node.Identity.Id == view.Target.Node).Name,
-                ["approvers"] = Quorum(view.Devices),
-                ["devices"] = string.Join(", ", view.Devices.Members.Select(member => $"{member.Number} {member.Card.Name}")),
-                ["account"] = view.Target.Account.ToString(),
-            })
-        );
+        Table("accounts", views.Select(view => Account(device, view)));
+
+    public static JsonObject Account(UserDevice device, AccountView view) =>
+        new()
+        {
+            ["node"] = device.Nodes.First(node => node.Identity.Id == view.Target.Node).Name,
+            ["approvers"] = Quorum(view.Devices),
+            ["devices"] = Names(view.Devices.Members),
+            ["account"] = view.Target.Account.ToString(),
+        };
+
+    public static string Names(IEnumerable<DeviceMember> members) =>
+        string.Join(", ", members.Select(member => $"{member.Number} {member.Card.Name}"));
 
     public static JsonObject With(JsonObject json, ChainReceipt receipt, string? platform)
     {

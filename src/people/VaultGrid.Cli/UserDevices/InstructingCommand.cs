@@ -26,16 +26,23 @@ internal abstract class InstructingCommand : UnlockedCommand
 
     protected override TimeSpan? LifeOf(Invocation run) => run.Get(_expires) ?? (IsProposed(run) ? TimeSpan.FromDays(1) : null);
 
-    protected async Task<Report> InstructAsync(
+    protected Task<Report> InstructAsync(
         Invocation run,
         UserDevice device,
         UserCommand command,
         IReadOnlyList<NodeCard> nodes,
         SignatureOutput? output = null
+    ) => InstructAsync(run, device, () => device.ProposeAsync(command, nodes, run.Cancellation), output);
+
+    protected async Task<Report> InstructAsync(
+        Invocation run,
+        UserDevice device,
+        Func<Task<Outcome<Proposal>>> propose,
+        SignatureOutput? output = null
     )
     {
         var file = run.Get(_propose) is { } named ? OutputFiles.Check(named) : null;
-        var proposal = await device.ProposeAsync(command, nodes, run.Cancellation).OrEnd();
+        var proposal = await propose().OrEnd();
         await DeviceButton.AskAsync(run, DirectoryOf(run), DeviceDisplay.Of(device, proposal.Instruction), run.Get(_yes));
         proposal = device.Approve(proposal);
         if (file is null)

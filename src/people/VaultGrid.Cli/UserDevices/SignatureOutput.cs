@@ -6,16 +6,12 @@ using VaultGrid.Tunnels;
 
 namespace VaultGrid.Cli.UserDevices;
 
-/// <summary>Where a signature goes: to the screen, into a file, onto the chain.</summary>
-internal sealed class SignatureOutput
+/// <summary>Where a signature goes: to the screen, into a file, onto the chain. An export goes into the file.</summary>
+internal sealed class SignatureOutput(string what = "Write the signed transaction (hex), else the PSBT or the signature")
 {
     private const byte EthereumV = 27;
 
-    private readonly Option<string?> _out = new("--out")
-    {
-        Description = "Write the signed transaction (hex), else the PSBT or the signature",
-        HelpName = "FILE",
-    };
+    private readonly Option<string?> _out = new("--out") { Description = what, HelpName = "FILE" };
     private readonly Option<bool> _record = new("--record")
     {
         Description = "Have the platform bring the transaction to its chain; it then sees the transaction",
@@ -23,13 +19,34 @@ internal sealed class SignatureOutput
 
     public Option[] Options => [_out, _record];
 
+    public Option<string?> Out => _out;
+
     /// <summary>Before anything is signed.</summary>
     public void Check(Invocation run, UserCommand command)
     {
         if (run.Get(_out) is { } file)
-            OutputFiles.Check(command is UserCommand.Sign ? file : throw CommandEndedException.Usage("--out is for signatures"));
+            OutputFiles.Check(
+                command is UserCommand.Sign or UserCommand.ExportKey
+                    ? file
+                    : throw CommandEndedException.Usage("--out is for signatures and exports")
+            );
+        else if (command is UserCommand.ExportKey)
+            throw CommandEndedException.Usage("an export needs --out FILE");
         if (run.Get(_record) && !(command is UserCommand.Sign sign && SignRequest.HasFee(sign.Subject.Algorithm)))
             throw CommandEndedException.Usage("--record is for transactions");
+    }
+
+    public Report Give(Invocation run, KeyExport export)
+    {
+        new OutputFiles().Add(run.Get(_out)!, export.ToText()).Write();
+        return DeviceText.Fields(
+            new()
+            {
+                ["exported"] = export.Key.Name,
+                ["to"] = export.Recipient.Name,
+                ["file"] = run.Get(_out),
+            }
+        );
     }
 
     public async Task<Report> GiveAsync(Invocation run, UserDevice device, Signable subject, RemoteSignature signed)

@@ -30,6 +30,28 @@ internal abstract class UnlockedCommand : DeviceCommand
     protected Task<RemoteKey> FindAsync(Invocation run, UserDevice device, Argument<string> key) =>
         device.FindAsync(run.Get(key), NodesOf(run, device), run.Cancellation).OrEnd();
 
+    /// <summary>The key with every copy that its nodes know of, also one that another device had made.</summary>
+    protected async Task<RemoteKey> FindAllAsync(Invocation run, UserDevice device, Argument<string> key)
+    {
+        await KeyCopies.FollowAsync(run, device, await FindAsync(run, device, key), NodesOf(run, device));
+        return await FindAsync(run, device, key);
+    }
+
+    /// <summary>Asks the nodes for the user's keys, and names those that don't answer.</summary>
+    protected async Task<List<NodeCard>> AnsweringAsync(Invocation run, UserDevice device)
+    {
+        var nodes = NodesOf(run, device);
+        var answers = await Task.WhenAll(nodes.Select(node => device.ListAsync(node, run.Cancellation)));
+        var silent = nodes.Zip(answers, (node, answer) => (Node: node, answer.Refusal)).Where(asked => asked.Refusal is not null).ToList();
+        if (silent.Count == nodes.Count)
+            throw CommandEndedException.Refused(silent[0].Refusal!);
+        foreach (var (node, refusal) in silent)
+            run.Screen.Progress($"the keys on '{node.Name}' are missing: {refusal!.Detail}");
+        return [.. nodes.Except(silent.Select(asked => asked.Node))];
+    }
+
+    protected static NodeCard NodeNamed(UserDevice device, string name) => Named(device.Nodes, name, "node");
+
     protected virtual TimeSpan? LifeOf(Invocation run) => null;
 
     protected abstract Task<Report> WorkAsync(Invocation run, UserDevice device);

@@ -12,7 +12,7 @@ internal sealed class VerifyApprovalsCommand : LeafCommand
     private readonly RequestFileInput _input = new();
     private readonly Option<string> _policy = new("--policy")
     {
-        Description = "The policy under which the request is approved",
+        Description = "The policy under which the request is approved; across sites, one site's",
         HelpName = "FILE",
         Required = true,
     };
@@ -41,7 +41,7 @@ internal sealed class VerifyApprovalsCommand : LeafCommand
         var approvals = _input.ReadApprovals(run);
         var policy = KeyPolicy.Parse(InputFile.Utf8(run.Get(_policy))).OrEnd(run.Get(_policy));
         var trusted = CertificateFile.ReadTrusted(run.Get(_authorities), run.Now);
-        if (file.Request.Request.Policy != policy.Hash())
+        if (!SiteApprovals.SitesOf(file.Request.Request).Any(site => site.Policy == policy.Hash()))
             throw CommandEndedException.Refused(
                 new Refusal(
                     RefusalCode.PolicySuperseded,
@@ -52,9 +52,14 @@ internal sealed class VerifyApprovalsCommand : LeafCommand
         _ = file.Request.CheckTime(run.Now).OrEnd();
         if (file.Request.Request is SignRequest sign)
             _ = policy.CheckUse(sign).OrEnd();
+        var certificates = new CertificateCache();
         var admins = ApprovalCheck
-            .Check(file.Request, approvals, policy, new CertificateCache(), certificate =>
-                ChainVerifier.Verify(certificate, CertificateRole.Admin, trusted, run.Now)
+            .Check(
+                file.Request,
+                SiteApprovals.Own(file.Request.Request, approvals, policy, certificates),
+                policy,
+                certificates,
+                certificate => ChainVerifier.Verify(certificate, CertificateRole.Admin, trusted, run.Now)
             )
             .OrEnd();
         return Task.FromResult(new Report(

@@ -14,7 +14,7 @@ namespace VaultGrid.Cli.Wallets;
 /// </summary>
 internal sealed class BookChangeCommand : LeafCommand
 {
-    public const string Book = "book";
+    public const string Book = ListedPayee.Book;
     private const string FirstRule = "permit transfer to book, self";
 
     private readonly Argument<string> _account = WalletCommands.Account();
@@ -70,7 +70,7 @@ internal sealed class BookChangeCommand : LeafCommand
     {
         if (inForce.Rules is { } rules)
         {
-            if (!IsNamedByRule(rules, Book))
+            if (!ListedPayee.IsNamedByRule(rules, Book))
                 run.Screen.Progress($"note: no rule of the key names the list '{Book}', so enclaves don't enforce it; '{FirstRule}' would");
             return inForce with
             {
@@ -79,12 +79,14 @@ internal sealed class BookChangeCommand : LeafCommand
         }
 
         run.Screen.Progress($"note: the key gets its first rule, '{FirstRule}': none of its accounts signs anything else afterwards");
+
+        // Raw digests would void the rule, so they give way to all that they included and enclaves can read.
         return inForce with
         {
             Algorithms =
             [
                 .. Enum.GetValues<SigningAlgorithm>()
-                    .Where(algorithm => SignRequest.HasFee(algorithm) && inForce.Allows(algorithm))
+                    .Where(algorithm => !algorithm.IsRaw() && inForce.Allows(algorithm))
                     .OrderBy(algorithm => algorithm.Name(), StringComparer.Ordinal),
             ],
             Rules = PolicyRules.Create([PolicyRule.Understand(FirstRule).Value], [], addresses, []).OrEnd(),
@@ -108,7 +110,7 @@ internal sealed class BookChangeCommand : LeafCommand
             throw CommandEndedException.Usage("--name is a lower-case letter, then up to 23 letters, digits and hyphens");
         if (
             name == Book
-            || IsNamedByRule(rules, name)
+            || ListedPayee.IsNamedByRule(rules, name)
             || listed.Any(other => other.List == name && other != named && Spelled(other.Address, account) is not null)
         )
             throw CommandEndedException.Usage($"'{name}' is the name of another payee, or of a list that rules use");
@@ -124,14 +126,8 @@ internal sealed class BookChangeCommand : LeafCommand
             return [.. listed];
         return [.. listed.Where(named => Spelled(named.Address, account) != address || IsKept(named.List))];
 
-        bool IsKept(string list) => list != Book && IsNamedByRule(rules, list);
+        bool IsKept(string list) => list != Book && ListedPayee.IsNamedByRule(rules, list);
     }
-
-    private static bool IsNamedByRule(PolicyRules? rules, string list) =>
-        rules is not null
-        && rules.Rules.Any(rule =>
-            rule.Beneficiaries.Contains(list) || rule.Contracts.Contains(list) || rule.Tests.Any(test => test.Value == list)
-        );
 
     // As enclaves read it: to them every test network of Bitcoin is testnet.
     private static string? Spelled(string address, WalletAccountStatus account)

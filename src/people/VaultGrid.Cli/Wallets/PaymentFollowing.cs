@@ -84,6 +84,7 @@ internal sealed class PaymentFollowing(string wait)
         if (status.Document is { IsEmpty: false } document)
             files.AddUnlessWritten(RequestFile.DocumentPath(path, request.Request), document.Span);
         files.Write();
+        InForceFile.Write(run, path, (await ReadingContext.AskAsync(run.Grid, request.Request, run.Cancellation)).InForce);
         run.Screen.Progress($"each administrator runs: vaultgrid approve {path} --admin-cert FILE --admin-key FILE --submit");
     }
 

@@ -58,6 +58,7 @@ internal sealed class WalletSendCommand : LeafCommand
         Description = "Pay an address that the address book lacks, where the key's rules allow that",
     };
     private readonly Option<bool> _dryRun = new("--dry-run") { Description = "Build and explain it, and order nothing" };
+    private readonly GapOption _gaps = new();
     private readonly PaymentFollowing _following = new(PaymentStates.Final);
     private readonly bool _sweeps;
 
@@ -67,7 +68,10 @@ internal sealed class WalletSendCommand : LeafCommand
         _sweeps = sweeps;
         Arguments.Add(_account);
         Option[] what = sweeps ? [_to, _asset] : [_to, _amount, _asset, _data];
-        foreach (var option in what.Concat([_id, _purpose, _ceiling, _raiseFees, _expires, _unlisted, _dryRun]).Concat(_following.All))
+        foreach (
+            var option in what.Concat([_id, _purpose, _ceiling, _raiseFees, _gaps.Option, _expires, _unlisted, _dryRun])
+                .Concat(_following.All)
+        )
             Options.Add(option);
     }
 
@@ -124,6 +128,7 @@ internal sealed class WalletSendCommand : LeafCommand
             Purpose = run.Get(_purpose),
             FeeCeiling = run.Get(_ceiling),
             RaiseFees = run.Get(_raiseFees) ? true : null,
+            FillGaps = _gaps.FillGaps(run),
             Expires = run.Now + run.Get(_expires),
             Unlisted = run.Get(_unlisted),
         };

@@ -35,7 +35,7 @@ public sealed class VerifiedWrapKey
                 $"the wrap key names node {statement.Node}, its certificate is that of {device.Identity}"
             );
         if (!device.Key.VerifiesStatement(said.Statement.Span, said.Signature.Span))
-            return new Refusal(RefusalCode.CertificateKey, $"the wrap key is not signed by the D key of {device.Identity}");
+            return new Refusal(RefusalCode.CertificateKey, $"the wrap key is not signed by the device key of {device.Identity}");
         if (statement.KeyId != keyId)
             return new Refusal(
                 RefusalCode.KeyForeign,

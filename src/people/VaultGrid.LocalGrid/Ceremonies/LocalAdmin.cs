@@ -27,6 +27,9 @@ public sealed class LocalAdmin : IDisposable
     /// <summary>Approves a request.</summary>
     public Approval Approve(RequestDocument request) => Approver.Approve(request, Certificate, _key).Value;
 
+    /// <summary>Rejects a request.</summary>
+    public Rejection Reject(RequestDocument request, string reason) => Approver.Reject(request, reason, Certificate, _key).Value;
+
     /// <inheritdoc/>
     public void Dispose() => _key.Dispose();
 }

@@ -8,12 +8,9 @@ namespace VaultGrid.LocalGrid;
 /// <content>The ceremony of a grid that goes on: everybody is who they were.</content>
 public sealed partial class LocalCeremony
 {
-    internal static LocalCeremony Reopen(string directory, TimeProvider time)
+    internal static LocalCeremony Reopen(string directory, SitePlace? site, TimeProvider time)
     {
-        var passphrase = ReadPassphrase(PassphraseIn(directory));
-        LocalCeremony ceremony;
-        using (var authorities = Steps.Done(GridAuthorities.Open(Path.Combine(directory, "ca"), Terms, time), "opening the CAs"))
-            ceremony = new LocalCeremony(directory, authorities, time, passphrase);
+        var ceremony = Open(directory, site, time);
         ceremony.Admins = [.. Enumerable.Range(1, AdminsIn(directory)).Select(number => ceremony.ReadAdmin((uint)number))];
         ceremony.AdminsPolicy = ReadPolicy(directory);
         return ceremony;
@@ -40,12 +37,28 @@ public sealed partial class LocalCeremony
     /// <summary>Writes the next revocation lists where the present ones have lived half their life.</summary>
     internal void RenewLists()
     {
-        var trusted = Trusted();
-        var soon = _time.GetUtcNow() + (Terms.ListValidity / 2);
-        if (trusted.Authorities.All(authority => trusted.EndedSince(authority) is not null || trusted.ListOf(authority)?.NextUpdate > soon))
+        if (!AreDue(Trusted()))
             return;
-        _ = Steps.Done(With(authorities => authorities.RefreshLists(_passphrase)), "renewing the revocation lists");
+        _ = With(authorities =>
+        {
+            // Another site may have renewed them since.
+            if (AreDue(authorities.Trusted().Value))
+                _ = Steps.Done(authorities.RefreshLists(_passphrase), "renewing the revocation lists");
+            return default(Done);
+        });
         WriteBundle();
+    }
+
+    private bool AreDue(TrustedAuthorities trusted)
+    {
+        var soon = _time.GetUtcNow() + (Terms.ListValidity / 2);
+        return !trusted.Authorities.All(ca => trusted.EndedSince(ca) is not null || trusted.ListOf(ca)?.NextUpdate > soon);
+    }
+
+    private static LocalCeremony Open(string directory, SitePlace? site, TimeProvider time)
+    {
+        using var authorities = Steps.Done(GridAuthorities.Open(Path.Combine(directory, "ca"), Terms, time), "opening the CAs");
+        return new LocalCeremony(directory, authorities, time, ReadPassphrase(PassphraseIn(directory)), site);
     }
 
     private static string PassphraseIn(string directory) => Path.Combine(directory, "passphrase");

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Net;
 using System.Security.Cryptography;
 using System.Text;
@@ -19,13 +20,15 @@ public sealed partial class LocalCeremony : IDisposable
 
     private readonly TimeProvider _time;
     private readonly SecretBytes _passphrase;
-    private readonly Lock _gate = new();
+    private readonly Lock _gate;
 
     private AuthorityBundle _bundle;
     private TrustedAuthorities _trusted;
 
-    private LocalCeremony(string directory, GridAuthorities authorities, TimeProvider time, SecretBytes passphrase)
+    private LocalCeremony(string directory, GridAuthorities authorities, TimeProvider time, SecretBytes passphrase, SitePlace? site)
     {
+        // Sites have one directory of CAs, which one ceremony at a time may open.
+        _gate = site?.First?._gate ?? new Lock();
         (Directory, _time, _passphrase, Root) = (directory, time, passphrase, authorities.Root);
         (_bundle, _trusted) = (authorities.Bundle(), authorities.Trusted().Value);
         PassphraseFile = PassphraseIn(directory);
@@ -73,17 +76,14 @@ public sealed partial class LocalCeremony : IDisposable
     internal static LocalCeremony Hold(string directory, LocalGridOptions options, TimeProvider time)
     {
         DurableFile.CreateDirectory(directory);
-        var text = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(16));
-        DurableFile.Write(PassphraseIn(directory), text + "\n");
-        var passphrase = SecretBytes.Take(Encoding.UTF8.GetBytes(text));
-
-        var clusters = Enumerable.Range(1, options.Clusters + options.SmallClusters).Select(number => new ClusterId((uint)number)).ToList();
-        LocalCeremony ceremony;
-        using (var authorities = GridAuthorities.Create(Path.Combine(directory, "ca"), clusters, Terms, passphrase, time).Value)
-            ceremony = new LocalCeremony(directory, authorities, time, passphrase);
-        ceremony.Admins = [.. Enumerable.Range(1, options.Admins).Select(number => ceremony.MakeAdmin((uint)number))];
-        ceremony.AdminsPolicy = ceremony.Policy(KeyId.Provisioning, options.Quorum, [], []);
-        ceremony.MakeTls();
+        var site = options.Site;
+        var ceremony = site?.First is { } first ? first.Join(directory, site) : Found(directory, options, time);
+        ceremony.Admins = [.. Enumerable.Range(1, options.Admins).Select(number => ceremony.MakeAdmin((uint)number, site))];
+        ceremony.AdminsPolicy = ceremony.Policy(KeyId.Provisioning, options.Quorum, [], []) with
+        {
+            Names = options.HasNames ? RolesOf(ceremony.Admins) : [],
+        };
+        ceremony.MakeRelay(site?.Name ?? "local");
         DurableFile.Write(ceremony.AdminsPolicyFile, Encoding.UTF8.GetString(ceremony.AdminsPolicy.ToUtf8()));
         DurableFile.Write(ceremony.PinsFile, GridPins.ToUtf8(PinSet.Of(ceremony.AdminsPolicy.Hash())));
         DurableFile.Write(ceremony.RootFile, PemEncoding.WriteString("CERTIFICATE", ceremony.Root.Der.Span) + "\n");
@@ -168,6 +168,7 @@ public sealed partial class LocalCeremony : IDisposable
             [
                 .. Admins.Select(admin => PolicyAdmin.Of(admin.Certificate)).OrderBy(admin => admin.Identity, StringComparer.Ordinal),
             ],
+            Names = AdminsPolicy?.Names ?? [],
             Algorithms = [.. algorithms],
             Paths = [.. paths],
         };
@@ -179,6 +180,39 @@ public sealed partial class LocalCeremony : IDisposable
             admin.Dispose();
         _passphrase.Dispose();
     }
+
+    /// <summary>Makes the passphrase, the CAs and the client.</summary>
+    private static LocalCeremony Found(string directory, LocalGridOptions options, TimeProvider time)
+    {
+        var text = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(16));
+        DurableFile.Write(PassphraseIn(directory), text + "\n");
+        var passphrase = SecretBytes.Take(Encoding.UTF8.GetBytes(text));
+
+        var count = options.Site?.Count ?? (options.Clusters + options.SmallClusters);
+        var clusters = Enumerable.Range(1, count).Select(number => new ClusterId((uint)number)).ToList();
+        LocalCeremony ceremony;
+        using (var authorities = GridAuthorities.Create(Path.Combine(directory, "ca"), clusters, Terms, passphrase, time).Value)
+            ceremony = new LocalCeremony(directory, authorities, time, passphrase, options.Site);
+        ceremony.MakeClient();
+        return ceremony;
+    }
+
+    /// <summary>The ceremony of a further site, with this one's passphrase, CAs and client.</summary>
+    private LocalCeremony Join(string directory, SitePlace site)
+    {
+        foreach (var file in (string[])[PassphraseFile, ClientCertificateFile, ClientKeyFile])
+            File.Copy(file, Path.Combine(directory, Path.GetFileName(file)));
+        var authorities = Path.GetRelativePath(directory, Path.Combine(Directory, "ca"));
+        _ = System.IO.Directory.CreateSymbolicLink(Path.Combine(directory, "ca"), authorities);
+        return Open(directory, site, _time);
+    }
+
+    private static ImmutableArray<AdminName> RolesOf(IEnumerable<LocalAdmin> admins) =>
+        [
+            .. admins
+                .Zip(["Treasurer", "Controller", "Risk officer", "Security officer", "Director"])
+                .Select(pair => new AdminName(pair.First.Certificate.Identity.Uri, pair.Second)),
+        ];
 
     internal TlsIdentity Identity(string certificateFile, string keyFile)
     {
@@ -209,21 +243,26 @@ public sealed partial class LocalCeremony : IDisposable
         }
     }
 
-    private LocalAdmin MakeAdmin(uint number)
+    private LocalAdmin MakeAdmin(uint number, SitePlace? site)
     {
         var (certificateFile, keyFile) = AdminIn(Directory, number);
         var key = SigningKey.Generate(SigningKeyKind.P256);
-        var certificate = Issue(CertificateIdentity.Admin(number), key, ServerNames.None, certificateFile, keyFile);
+        var identity = CertificateIdentity.Admin(site?.Admin(number) ?? number);
+        var certificate = Issue(identity, key, ServerNames.None, certificateFile, keyFile);
         return new LocalAdmin(certificate, key, certificateFile, keyFile);
     }
 
-    private void MakeTls()
+    private void MakeClient()
     {
         using var client = SigningKey.Generate(SigningKeyKind.P256);
         _ = Issue(CertificateIdentity.Client(ClientName).Value, client, ServerNames.None, ClientCertificateFile, ClientKeyFile);
+    }
+
+    private void MakeRelay(string name)
+    {
         using var relay = SigningKey.Generate(SigningKeyKind.P256);
         _ = Issue(
-            CertificateIdentity.Relay("local").Value,
+            CertificateIdentity.Relay(name).Value,
             relay,
             new ServerNames(["localhost"], [IPAddress.Loopback]),
             RelayCertificateFile,

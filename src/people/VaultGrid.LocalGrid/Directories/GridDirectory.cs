@@ -26,12 +26,15 @@ internal sealed class GridDirectory : IDisposable
 
     /// <param name="path">Null for a temporary one.</param>
     /// <exception cref="LocalGridException">Another process holds it, or it has other things in it than a grid.</exception>
-    public static GridDirectory Take(string? path)
+    public static GridDirectory Take(string? path) => Take(path, LeftGrid.Find);
+
+    /// <summary>The same for whatever <paramref name="find"/> recognises as left in a directory.</summary>
+    public static GridDirectory Take(string? path, Func<string, LocalGridOptions?> find)
     {
         if (path is not null)
             path = System.IO.Path.GetFullPath(path);
         if (path is not null)
-            Check(path);
+            Check(path, find);
         var sockets = SocketDirectory.Make();
         path ??= System.IO.Path.Combine(sockets, "grid");
         var wasThere = Directory.Exists(path);
@@ -40,7 +43,7 @@ internal sealed class GridDirectory : IDisposable
         {
             DurableFile.CreateDirectory(path);
             held = Hold(path);
-            if (LeftGrid.Find(path) is { } left)
+            if (find(path) is { } left)
                 return new GridDirectory(path, sockets, held, wasThere, left);
 
             // What a start that was killed has left is of no use to anybody.
@@ -77,7 +80,7 @@ internal sealed class GridDirectory : IDisposable
         Directory.Delete(Sockets, recursive: true);
     }
 
-    private static void Check(string path)
+    private static void Check(string path, Func<string, LocalGridOptions?> find)
     {
         var parent = System.IO.Path.GetDirectoryName(path);
         if (parent is not null && !Directory.Exists(parent))
@@ -88,7 +91,7 @@ internal sealed class GridDirectory : IDisposable
             Directory.Exists(path)
             && Directory.EnumerateFileSystemEntries(path).Any()
             && !File.Exists(System.IO.Path.Combine(path, Lock))
-            && LeftGrid.Find(path) is null
+            && find(path) is null
         )
             throw new LocalGridException($"{path} has files in it, but no grid: name a new directory or an empty one");
     }

@@ -16,32 +16,27 @@ public static class LeftGrid
     public static LocalGridOptions? Find(string directory)
     {
         ArgumentNullException.ThrowIfNull(directory);
+        if (LeftSites.CountIn(directory) is > 0 and var sites)
+            throw new LocalGridException($"{directory} holds {sites} sites, not one grid: name another directory");
         var ceremony = Path.Combine(directory, "ceremony");
-        if (
-            !File.Exists(ConfigurationOf(directory))
-            || !File.Exists(LocalCeremony.PolicyIn(ceremony))
-            || File.Exists(Path.Combine(directory, Unfinished))
-        )
+        if (!File.Exists(ConfigurationOf(directory)) || !File.Exists(LocalCeremony.PolicyIn(ceremony)) || IsUnfinished(directory))
             return null;
         if (Setting(directory, "Storage", "Kind")?.ToString() != "sqlite")
             throw new LocalGridException(
                 $"the grid in {directory} had its state in a PostgreSQL that went with it, and can't go on: name another directory"
             );
 
-        var clusters = Directory
-            .GetDirectories(directory, "node-*")
-            .Select(NodeIn)
-            .CountBy(node => node.Cluster)
-            .OrderBy(cluster => cluster.Key.Number)
-            .Select(cluster => cluster.Value)
-            .ToList();
+        var nodes = Directory.GetDirectories(directory, "node-*").Select(NodeIn).ToList();
+        var clusters = nodes.CountBy(node => node.Cluster).OrderBy(cluster => cluster.Key.Number).Select(cluster => cluster.Value).ToList();
         if (clusters.Count == 0)
             return null;
-        var large = clusters.TakeWhile(nodes => nodes == clusters[0]).Count();
-        var node = Path.Combine(directory, "node-1-1");
+        var large = clusters.TakeWhile(size => size == clusters[0]).Count();
+        var first = (int)nodes.Min(each => each.Cluster.Number);
+        var node = Path.Combine(directory, $"node-{first}-1");
         return new LocalGridOptions
         {
             Directory = directory,
+            Site = first == 1 ? null : new SitePlace(first, first, null),
             Clusters = large,
             Nodes = clusters[0],
             SmallClusters = clusters.Count - large,
@@ -64,6 +59,9 @@ public static class LeftGrid
     /// <summary>Marks a directory as one where a grid is being made.</summary>
     internal static void Begin(string directory) => DurableFile.Write(Path.Combine(directory, Unfinished), "");
 
+    /// <summary>Whether a directory has that mark.</summary>
+    internal static bool IsUnfinished(string directory) => File.Exists(Path.Combine(directory, Unfinished));
+
     /// <summary>Takes the mark away, for good.</summary>
     internal static void Finish(string directory) => DurableFile.Delete(Path.Combine(directory, Unfinished));
 
@@ -79,6 +77,7 @@ public static class LeftGrid
     private static bool IsPart(string name) =>
         name is "ceremony" or "relay" or ChainPart
         || name.StartsWith("node-", StringComparison.Ordinal)
+        || name.StartsWith(SitePlace.Prefix, StringComparison.Ordinal)
         || name.StartsWith("silo", StringComparison.Ordinal);
 
     private static string ConfigurationOf(string directory) => Path.Combine(directory, "silo", "silo.json");

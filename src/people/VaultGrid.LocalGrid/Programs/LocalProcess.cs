@@ -69,6 +69,20 @@ public sealed class LocalProcess : IAsyncDisposable
         await running.WaitForExitAsync().ConfigureAwait(false);
     }
 
+    /// <summary>Freezes it: its connections stay open, and it answers nothing.</summary>
+    public void Pause()
+    {
+        if (_process is { HasExited: false } running)
+            Signals.Pause(running.Id);
+    }
+
+    /// <summary>Ends a <see cref="Pause"/>.</summary>
+    public void Resume()
+    {
+        if (_process is { HasExited: false } running)
+            Signals.Resume(running.Id);
+    }
+
     /// <summary>Asks it to stop, and kills it if it doesn't.</summary>
     public async ValueTask DisposeAsync()
     {

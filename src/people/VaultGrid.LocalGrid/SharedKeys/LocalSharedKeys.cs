@@ -162,7 +162,7 @@ public sealed class LocalSharedKeys
                 Policy = _grid.Ceremony.AdminsPolicy.Hash(),
                 Revocations = _requests.Revocations,
                 Expires = _requests.Expires,
-                Purpose = $"fresh device of {node} for {key.Birth.KeyId}",
+                Purpose = $"new device key of {node} for {key.Birth.KeyId}",
                 Key = key.Key,
                 Node = node,
                 Device = status.DeviceKey ?? throw new LocalGridException($"node {node} has no device key"),

@@ -11,9 +11,9 @@ internal sealed class DpkServeCommand : DeviceCommand
 {
     private readonly Option<string?> _listen = new("--listen")
     {
-        Description = "Where other devices' modules are answered",
+        Description = "Where other devices' modules are answered; [::] is every IPv4 and IPv6 address",
         HelpName = "IP:PORT",
-        DefaultValueFactory = _ => $"0.0.0.0:{Endpoints.DevicePort}",
+        DefaultValueFactory = _ => $"[::]:{Endpoints.DevicePort}",
     };
     private readonly Option<string?> _socket = new("--socket")
     {
@@ -35,7 +35,7 @@ internal sealed class DpkServeCommand : DeviceCommand
         : base(
             "serve",
             "Run the device's module: answer other devices, and serve the API to applications",
-            "vaultgrid dpk serve --listen 0.0.0.0:7461"
+            "vaultgrid dpk serve --http-port 7462"
         )
     {
         foreach (var option in (Option[])[_listen, _socket, _http, _gateway])

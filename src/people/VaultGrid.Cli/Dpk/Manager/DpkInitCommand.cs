@@ -25,6 +25,11 @@ internal sealed class DpkInitCommand : LeafCommand
     {
         Description = "The node is your own and is believed; otherwise lookups are proven, which takes two nodes",
     };
+    private readonly Option<int?> _confirmations = new("--confirmations")
+    {
+        Description = "For how many blocks a transaction is waited for, its own included [default: 1]",
+        HelpName = "N",
+    };
     private readonly Option<string> _manager = new("--manager")
     {
         Description = "Where devices will reach the key manager",
@@ -52,7 +57,7 @@ internal sealed class DpkInitCommand : LeafCommand
         )
     {
         Arguments.Add(_directory);
-        foreach (var option in (Option[])[_chain, _nodes, _full, _manager, _permit, _grant, _daily])
+        foreach (var option in (Option[])[_chain, _nodes, _full, _confirmations, _manager, _permit, _grant, _daily])
             Options.Add(option);
     }
 
@@ -74,6 +79,7 @@ internal sealed class DpkInitCommand : LeafCommand
                     ),
             ],
             Reading = run.Get(_full) ? RegistryReading.Full : RegistryReading.Light,
+            Confirmations = run.Get(_confirmations),
             Manager = run.Get(_manager),
         }
             .Checked()

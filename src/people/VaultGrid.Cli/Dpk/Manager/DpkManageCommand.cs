@@ -6,6 +6,7 @@ using VaultGrid.Client;
 using VaultGrid.Client.Json;
 using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Dpk;
+using VaultGrid.Telemetry;
 
 namespace VaultGrid.Cli.Dpk;
 
@@ -14,9 +15,9 @@ internal sealed class DpkManageCommand : LeafCommand
     private readonly Argument<string> _directory = new("DIR") { Description = "A directory with the registry's network.json" };
     private readonly Option<string?> _listen = new("--listen")
     {
-        Description = "Where devices are answered",
+        Description = "Where devices are answered; [::] is every IPv4 and IPv6 address",
         HelpName = "IP:PORT",
-        DefaultValueFactory = _ => "0.0.0.0:7460",
+        DefaultValueFactory = _ => "[::]:7460",
     };
     private readonly Option<string> _socket = new("--socket")
     {
@@ -48,10 +49,15 @@ internal sealed class DpkManageCommand : LeafCommand
     };
     private readonly Option<string[]> _reinstate = new("--reinstate")
     {
-        Description = "Let this new wallet register a UUID that was revoked",
-        HelpName = "UUID=WALLET",
+        Description = "Let this new wallet register a revoked UUID, or the devices of a revoked gateway",
+        HelpName = "IDENTITY=WALLET",
+    };
+    private readonly Option<bool> _direct = new("--direct")
+    {
+        Description = "Send to the network file's nodes, although the grid's wallet has a chain with this id",
     };
     private readonly OwnerOptions _owner;
+    private readonly MonitorFlags _monitor;
 
     public DpkManageCommand()
         : base(
@@ -62,8 +68,9 @@ internal sealed class DpkManageCommand : LeafCommand
     {
         Arguments.Add(_directory);
         _owner = new OwnerOptions(this);
-        foreach (var option in (Option[])[_listen, _socket, _fee, _grant, _resolver, _port, _private, _reinstate])
+        foreach (var option in (Option[])[_listen, _socket, _fee, _grant, _resolver, _port, _private, _reinstate, _direct])
             Options.Add(option);
+        _monitor = new MonitorFlags(this);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)
@@ -86,7 +93,8 @@ internal sealed class DpkManageCommand : LeafCommand
         };
         var socket = await JsonServer.FreeSocketAsync(run.Get(_socket));
         var owner = await _owner.OpenAsync(run);
-        var started = await KeyManager.StartAsync(network, owner, options, run.Cancellation);
+        var wallet = run.Get(_direct) ? null : await FindWalletAsync(run, network, owner);
+        var started = await KeyManager.StartAsync(network, owner, options with { Wallet = wallet }, run.Cancellation);
         using var manager = started.Refusal is { Code: RefusalCode.StateConflict } foreign
             ? throw new CommandEndedException(
                 ExitCode.Refused,
@@ -96,21 +104,33 @@ internal sealed class DpkManageCommand : LeafCommand
             )
             : started.OrEnd();
         await using var devices = manager.Listen(endpoint);
+        await using var watch = new ManagerWatch(run, network, owner.Address);
+        await watch.StartAsync(options, new MonitorOptions(run.Get(_monitor.Listen), run.Get(_monitor.Collector)));
         var ready = new JsonObject
         {
             ["contract"] = network.Contract.ToString(),
             ["owner"] = owner.Address.ToString(),
+            ["account"] = wallet?.Account,
             ["listening"] = endpoint.ToString(),
             ["socket"] = socket,
         };
         return await JsonServer.RunAsync(run, socket, _ => { }, request => AnswerAsync(manager, request), DpkText.Fields(ready));
     }
 
+    private async Task<OwnerWallet?> FindWalletAsync(Invocation run, DpkNetwork network, VaultAccount owner)
+    {
+        var opened = await _owner.OpenWalletAsync(run, network, owner);
+        if (opened.Refusal is not { } refusal || refusal.Code.IsRetriable())
+            return opened.OrEnd();
+        run.Screen.Progress($"note: sending without the grid's wallet ({refusal.Detail})");
+        return null;
+    }
+
     private (DeviceId, EthereumAddress) HeirOf(string text) =>
         text.Split('=') is [var id, var wallet]
             ? (DeviceId.Parse(id).OrUsage(_reinstate), WrittenAddress.ReadEthereum(wallet).OrUsage(_reinstate))
             : throw CommandEndedException.Usage(
-                "--reinstate takes UUID=WALLET, with the wallet that 'vaultgrid dpk show' prints on the new device"
+                "--reinstate takes IDENTITY=WALLET, with the wallet that 'vaultgrid dpk show' prints on the new device"
             );
 
     private static IPNetwork NetworkOf(string text) =>

@@ -2,30 +2,41 @@ using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Chain.Evm;
 using VaultGrid.Cli.Files;
+using VaultGrid.Cli.Wallets;
 using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Dpk;
 
 namespace VaultGrid.Cli.Dpk;
 
-/// <summary>Writes a transaction that the rules keep from the key manager, for <c>request new sign-ethereum</c>.</summary>
+/// <summary>
+/// A call that the rules keep from the key manager. The wallet orders it where a key is named; otherwise it is written out for
+/// <c>request new sign-ethereum</c>.
+/// </summary>
 internal abstract class OwnerCommand : LeafCommand
 {
-    protected const string Files = "--network registry/network.json --out transaction.json",
+    protected const string Files = "--network registry/network.json --cluster 1 --key dpk --out request.json",
         Address = "0x70997970C51812dc3A010C7d01b50e0d17dc79C8";
 
     private readonly Option<string> _network = DpkInputs.Network();
-    private readonly Option<string> _out = new("--out")
+    private readonly Option<string?> _out = new("--out")
     {
-        Description = "The transaction, to be approved and signed",
+        Description = "With --cluster, the request to approve; otherwise the transaction, to be approved and signed",
         HelpName = "FILE",
-        Required = true,
     };
+    private readonly Option<string?> _purpose = new("--purpose")
+    {
+        Description = "With --cluster: why; approvers and the wallet's statement show it",
+        HelpName = "TEXT",
+    };
+    private readonly OwnerOptions _owner;
 
     protected OwnerCommand(string name, string description, string example, Argument<string> subject)
         : base(name, description, example)
     {
         Arguments.Add(Subject = subject);
         Options.Add(_network);
+        _owner = new OwnerOptions(this, required: false);
+        Options.Add(_purpose);
         Options.Add(_out);
     }
 
@@ -43,16 +54,40 @@ internal abstract class OwnerCommand : LeafCommand
         using var registry = new KeyRegistry(DpkInputs.ReadNetwork(run.Get(_network)));
         var call = CallOf(run, registry.Contract);
         var from = call.From ?? await registry.OwnerAsync(run.Cancellation).OrEnd();
+        return await (_owner.AreGiven(run) ? OrderAsync(run, registry.Network, call, from) : WriteAsync(run, registry, call, from));
+    }
+
+    private async Task<Report> OrderAsync(Invocation run, DpkNetwork network, EvmCall call, EthereumAddress from)
+    {
+        var account = await _owner.OpenAsync(run);
+        if (account.Address != from)
+            throw CommandEndedException.Usage(
+                $"this call must come from {from}, and the key's account is {account.Address}",
+                "name that account with --key and --path"
+            );
+        var wallet = await _owner.OpenWalletAsync(run, network, account).OrEnd();
+        var payment = await wallet.OrderAsync(call, run.Get(_purpose) ?? $"{Name} in the key registry", run.Cancellation).OrEnd();
+        if (run.Get(_out) is { } path && payment.RequestId is { } request)
+            await PaymentFollowing.WriteRequestAsync(run, request, path);
+        return WalletText
+            .Report(payment)
+            .Line($"next: administrators approve, and the wallet sends it: 'vaultgrid wallet status {payment.Account} {payment.Id}'");
+    }
+
+    private async Task<Report> WriteAsync(Invocation run, KeyRegistry registry, EvmCall call, EthereumAddress from)
+    {
+        var path = run.Get(_out)
+            ?? throw CommandEndedException.Usage("give --cluster to order it from the wallet, or --out to write it to a file");
         var nonce = await registry.Chain.NonceAsync(from, BlockTag.Pending, run.Cancellation).OrEnd();
         var prepared = await registry.Chain.PrepareAsync(call with { From = from }, nonce, Chain.Urgency.Fast, run.Cancellation).OrEnd();
-        new OutputFiles().Add(run.Get(_out), TransactionJson.Write(prepared.Transaction)).Write();
+        new OutputFiles().Add(path, TransactionJson.Write(prepared.Transaction)).Write();
         return DpkText
             .Fields(
                 new JsonObject
                 {
                     ["from"] = from.ToString(),
                     ["nonce"] = nonce,
-                    ["transaction"] = run.Get(_out),
+                    ["transaction"] = path,
                 }
             )
             .Line(
@@ -64,7 +99,7 @@ internal abstract class OwnerCommand : LeafCommand
 internal sealed class OwnerRevokeCommand()
     : OwnerCommand(
         "revoke",
-        "Write the transaction that revokes a lost device",
+        "Revoke a lost device or gateway",
         $"vaultgrid dpk owner revoke pump.example.com {Files}",
         DpkInputs.Identity()
     )
@@ -73,12 +108,7 @@ internal sealed class OwnerRevokeCommand()
 }
 
 internal sealed class OwnerHandOverCommand()
-    : OwnerCommand(
-        "hand-over",
-        "Write the transaction that names the owner's successor",
-        $"vaultgrid dpk owner hand-over {Address} {Files}",
-        SuccessorArgument()
-    )
+    : OwnerCommand("hand-over", "Name the owner's successor", $"vaultgrid dpk owner hand-over {Address} {Files}", SuccessorArgument())
 {
     protected override EvmCall CallOf(Invocation run, RegistryContract contract) => contract.TransferOwnership(Successor(run));
 }
@@ -86,7 +116,7 @@ internal sealed class OwnerHandOverCommand()
 internal sealed class OwnerAcceptCommand()
     : OwnerCommand(
         "accept",
-        "Write the transaction with which the successor takes over",
+        "Take the registry over as the successor",
         $"vaultgrid dpk owner accept {Address} {Files}",
         SuccessorArgument()
     )

@@ -10,11 +10,21 @@ internal sealed class OwnerOptions
     private readonly Option<KeyId> _key = Inputs.KeyOption("--key", "The key that owns the registry", "dpk");
     private readonly Option<DerivationPath?> _path = Inputs.Path("Its account; the first Ethereum account unless given");
 
-    public OwnerOptions(Command command)
+    public OwnerOptions(Command command, bool required = true)
     {
+        _cluster.Required = required;
         foreach (var option in (Option[])[_cluster, _key, _path])
             command.Options.Add(option);
     }
+
+    /// <summary>True where a key is named. One that is named without its cluster ends the command.</summary>
+    public bool AreGiven(Invocation run) =>
+        !run.IsGiven(_cluster) && (run.IsGiven(_key) || run.IsGiven(_path))
+            ? throw CommandEndedException.Usage("--key and --path go with --cluster")
+            : run.IsGiven(_cluster);
+
+    public Task<Outcome<OwnerWallet>> OpenWalletAsync(Invocation run, DpkNetwork network, VaultAccount account) =>
+        OwnerWallet.OpenAsync(run.Grid, run.Identity, run.Get(_cluster), run.Get(_key), account, network, run.Cancellation);
 
     public Task<VaultAccount> OpenAsync(Invocation run) =>
         VaultAccount.OpenAsync(run.Grid, run.Identity, run.Get(_cluster), run.Get(_key), run.Get(_path), run.Cancellation).OrEnd();

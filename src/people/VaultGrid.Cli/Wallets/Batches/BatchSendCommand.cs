@@ -50,6 +50,7 @@ internal sealed class BatchSendCommand : LeafCommand
         Description = "Speed up transactions that offer too little, up to their fee ceilings",
     };
     private readonly Option<bool> _dryRun = new("--dry-run") { Description = "Build and check it, and order nothing" };
+    private readonly GapOption _gaps = new();
     private readonly BatchFollowing _following = new(PaymentStates.Final);
 
     public BatchSendCommand()
@@ -61,11 +62,8 @@ internal sealed class BatchSendCommand : LeafCommand
     {
         Arguments.Add(_account);
         Arguments.Add(_file);
-        foreach (
-            var option in new Option[] { _id, _asset, _decimal, _purpose, _ceiling, _expires, _unlisted, _raiseFees, _dryRun }.Concat(
-                _following.All
-            )
-        )
+        Option[] own = [_id, _asset, _decimal, _purpose, _ceiling, _expires, _unlisted, _raiseFees, _gaps.Option, _dryRun];
+        foreach (var option in own.Concat(_following.All))
             Options.Add(option);
     }
 
@@ -85,6 +83,7 @@ internal sealed class BatchSendCommand : LeafCommand
             Expires = run.Now + run.Get(_expires),
             Unlisted = run.Get(_unlisted),
             RaiseFees = run.Get(_raiseFees),
+            FillGaps = _gaps.FillGaps(run),
         };
         if (run.Get(_dryRun))
             return BatchText.Report(Taken(await run.Grid.Wallet.PreviewBatchAsync(account, order, run.Cancellation)), isPreview: true);

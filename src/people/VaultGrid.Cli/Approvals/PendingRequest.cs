@@ -1,0 +1,30 @@
+using VaultGrid.Cli.Files;
+using VaultGrid.Cli.Requests;
+using VaultGrid.Client;
+
+namespace VaultGrid.Cli.Approvals;
+
+/// <summary>A request on which an administrator is to decide.</summary>
+/// <param name="File">Its bytes and its document. All that is shown and signed comes from these.</param>
+/// <param name="Status">What the grid says of it; null for one that was read from a file.</param>
+internal sealed record PendingRequest(RequestFile File, RequestStatus? Status)
+{
+    /// <summary>Where it was read from; null for a fetched one.</summary>
+    public string? Path { get; init; }
+
+    public RequestId Id => File.Request.Request.Id;
+
+    public Hash256 Hash => File.Request.Hash;
+
+    /// <summary>True for a deletion or replacement across sites, which a site may approve after the others have carried it out.</summary>
+    public bool TakesLateApprovals => File.Request.Request is (DeleteKeyRequest or RepairShareRequest) and { Policies: not null };
+
+    /// <summary>
+    /// Fetches a filed request. Its bytes must hold the id that was asked for, and name the document that came with them.
+    /// </summary>
+    public static async Task<PendingRequest> FetchAsync(Invocation run, RequestId id)
+    {
+        var (file, status) = await RequestFetchCommand.FetchAsync(run, id);
+        return new PendingRequest(file, status);
+    }
+}

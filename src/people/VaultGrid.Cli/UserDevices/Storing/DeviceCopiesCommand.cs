@@ -1,0 +1,22 @@
+using System.CommandLine;
+using VaultGrid.Client.Device;
+
+namespace VaultGrid.Cli.UserDevices;
+
+internal sealed class DeviceCopiesCommand : UnlockedCommand
+{
+    private readonly Argument<string> _key = DeviceCommands.Key();
+
+    public DeviceCopiesCommand()
+        : base("copies", "Show where your key is stored, and each node's part of its totals", "vaultgrid device copies savings") =>
+        Takes(_key, Node);
+
+    protected override async Task<Report> WorkAsync(Invocation run, UserDevice device)
+    {
+        var (name, nodes) = (run.Get(_key), await AnsweringAsync(run, device));
+        var key = RemoteKey.All(device.Home, nodes).FirstOrDefault(held => held.View.Name == name)
+            ?? throw CommandEndedException.Refused(new Refusal(RefusalCode.KeyUnknown, $"you have no key '{name}'"));
+        await KeyCopies.FollowAsync(run, device, key, nodes);
+        return await KeyCopies.ShowAsync(run, device, name, nodes);
+    }
+}

@@ -1,0 +1,30 @@
+using System.CommandLine;
+using VaultGrid.Client.Device;
+
+namespace VaultGrid.Cli.UserDevices;
+
+internal sealed class DeviceCopyCommand : InstructingCommand
+{
+    private readonly Argument<string> _key = DeviceCommands.Key();
+    private readonly Option<string> _to = new("--to")
+    {
+        Description = "The pinned node that gets the copy",
+        HelpName = "NODE",
+        Required = true,
+    };
+
+    public DeviceCopyCommand()
+        : base(
+            "copy",
+            "Copy your key to another node, with its approvers, its rules and half of its totals",
+            "vaultgrid device copy savings --to andes"
+        ) => Takes(_key, _to);
+
+    protected override async Task<Report> WorkAsync(Invocation run, UserDevice device)
+    {
+        var to = NodeNamed(device, run.Get(_to));
+        var others = NodesOf(run, device).Where(node => node != to).ToList();
+        var key = await device.FindAsync(run.Get(_key), others, run.Cancellation).OrEnd();
+        return await InstructAsync(run, device, () => device.ProposeCopyAsync(key.View.Name, key.Nodes[0], to, run.Cancellation));
+    }
+}

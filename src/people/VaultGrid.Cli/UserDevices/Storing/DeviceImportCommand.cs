@@ -1,0 +1,75 @@
+using System.CommandLine;
+using VaultGrid.Cli.Files;
+using VaultGrid.Cli.Policies;
+using VaultGrid.Client.Device;
+using VaultGrid.Model.Json;
+using VaultGrid.Tunnels;
+
+namespace VaultGrid.Cli.UserDevices;
+
+internal sealed class DeviceImportCommand : InstructingCommand
+{
+    private readonly Argument<string> _file = new("EXPORT") { Description = "What 'device export' wrote" };
+    private readonly Option<string> _recovery = new("--recovery-key")
+    {
+        Description = "The recovery key's directory",
+        HelpName = "DIR",
+        Required = true,
+    };
+    private readonly Option<string?> _passphrase = RecoveryKey.PassphraseFile();
+    private readonly Option<string?> _name = new("--name")
+    {
+        Description = "The key's name [default: the one that it had]",
+        HelpName = "NAME",
+    };
+    private readonly Option<string?> _rules = new("--rules")
+    {
+        Description = "The key's rules [default: those that it had]",
+        HelpName = "FILE",
+    };
+    private readonly Option<bool> _lift = new("--lift") { Description = "Give it no rules" };
+    private readonly Option<bool> _check = new("--check") { Description = "Only check that the export opens; needs no network" };
+
+    public DeviceImportCommand()
+        : base(
+            "import",
+            "Bring an exported key to a node",
+            "vaultgrid device import savings.export --recovery-key /media/stick/recovery --node andes"
+        ) => Takes(_file, _recovery, _passphrase, _name, _rules, _lift, _check);
+
+    protected override async Task<Report> WorkAsync(Invocation run, UserDevice device)
+    {
+        var export = KeyExport.FromText(InputFile.Text(run.Get(_file))).OrEnd(run.Get(_file));
+        var rules = run.Get(_rules) is { } file ? DeviceRulesCommand.RulesIn(file, isLifted: run.Get(_lift), "--rules") : null;
+        if (rules is not null)
+            NewRules.Check(run, rules.Rules, run.Get(_rules)!, export.Rules?.Rules);
+        using var recovery = RecoveryKey.Open(run.Get(_recovery), run.Get(_passphrase));
+        export.Open(recovery).OrEnd(run.Get(_file)).Dispose();
+
+        // Anyone who has the recovery key's card can seal a key of their own to it.
+        var origin = device.Nodes.FirstOrDefault(node => node.Identity == export.Node)?.Name
+            ?? $"{export.Node}, which this device has not pinned";
+        var approvers = $"{DeviceText.Quorum(export.Devices)} ({DeviceText.Names(export.Devices.Members)})";
+        if (run.Get(_check))
+            return DeviceText.Fields(
+                new()
+                {
+                    ["opens"] = export.Key.Name,
+                    ["publicKey"] = Hex.Encode(export.Key.Public),
+                    ["exported"] = UtcTime.Format(export.Time),
+                    ["node"] = origin,
+                    ["approvers"] = approvers,
+                }
+            );
+        if (NodesOf(run, device) is not [var to])
+            throw CommandEndedException.Usage("choose one node with --node");
+        run.Screen.Progress($"exported at {UtcTime.Format(export.Time)} by the node {origin}; its approvers were {approvers}");
+        var terms = new ImportTerms
+        {
+            Name = run.Get(_name),
+            Rules = rules,
+            ReplacesRules = rules is not null || run.Get(_lift),
+        };
+        return await InstructAsync(run, device, () => device.ProposeImportAsync(export, recovery, to, terms, run.Cancellation));
+    }
+}

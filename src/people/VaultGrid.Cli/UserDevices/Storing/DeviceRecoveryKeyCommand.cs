@@ -1,0 +1,50 @@
+using System.CommandLine;
+
+namespace VaultGrid.Cli.UserDevices;
+
+internal sealed class DeviceRecoveryKeyCommand : LeafCommand
+{
+    private readonly Argument<string> _directory = new("DIR")
+    {
+        Description = "A new directory, on a medium that you keep apart from your devices",
+    };
+    private readonly Option<string> _name = new("--name")
+    {
+        Description = "What you call it",
+        HelpName = "NAME",
+        DefaultValueFactory = _ => "recovery",
+    };
+    private readonly Option<string?> _passphrase = RecoveryKey.PassphraseFile();
+    private readonly Option<bool> _fast = new("--unsafe-fast-passphrase")
+    {
+        Description = "For trying things out: guessing the passphrase costs next to nothing",
+    };
+
+    public DeviceRecoveryKeyCommand()
+        : base(
+            "recovery-key",
+            "Make a key to export your keys to; needs no device and no network",
+            "vaultgrid device recovery-key /media/stick/recovery"
+        )
+    {
+        Arguments.Add(_directory);
+        Options.Add(_name);
+        Options.Add(_passphrase);
+        Options.Add(_fast);
+    }
+
+    protected override Task<Report> RunAsync(Invocation run)
+    {
+        var card = RecoveryKey.Create(run.Get(_directory), run.Get(_name), run.Get(_passphrase), run.Get(_fast));
+        return Task.FromResult(
+            DeviceText.Fields(
+                new()
+                {
+                    ["recovery"] = card.Name,
+                    ["fingerprint"] = card.Fingerprint.ToString(),
+                    ["card"] = RecoveryKey.CardIn(run.Get(_directory)),
+                }
+            )
+        );
+    }
+}

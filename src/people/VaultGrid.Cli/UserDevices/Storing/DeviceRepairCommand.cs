@@ -1,0 +1,32 @@
+using System.CommandLine;
+using VaultGrid.Client.Device;
+
+namespace VaultGrid.Cli.UserDevices;
+
+internal sealed class DeviceRepairCommand : InstructingCommand
+{
+    private readonly Argument<string> _key = DeviceCommands.Key();
+    private readonly Option<string> _to = new("--to")
+    {
+        Description = "The node that lost its share, or a pinned node that never had one",
+        HelpName = "NODE",
+        Required = true,
+    };
+    private readonly Option<int?> _share = new("--share")
+    {
+        Description = "Which share, if several are lost [default: the first]",
+        HelpName = "N",
+    };
+
+    public DeviceRepairCommand()
+        : base("repair", "Have the other holders rebuild a lost share of your key", "vaultgrid device repair reserve --to jura") =>
+        Takes(_key, _to, _share);
+
+    protected override async Task<Report> WorkAsync(Invocation run, UserDevice device)
+    {
+        var to = NodeNamed(device, run.Get(_to));
+        var holders = (await AnsweringAsync(run, device)).Where(node => node != to).ToList();
+        var key = await device.FindAsync(run.Get(_key), holders, run.Cancellation).OrEnd();
+        return await InstructAsync(run, device, () => device.ProposeRepairAsync(key, to, run.Get(_share), run.Cancellation));
+    }
+}
