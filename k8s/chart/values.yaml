@@ -5,6 +5,8 @@ part: workloads
 
 clusters: 3
 nodesPerCluster: 3
+# The clusters are numbered from here. No two sites have a number in common.
+firstCluster: 1
 
 # separate:    no two nodes of the grid share a host, so no host holds two shares of any key.
 # per-cluster: no two nodes of one cluster do. A key that is dealt or shared across clusters may have a threshold on one host.
@@ -103,12 +105,51 @@ relay:
     parentRefs: []
     hostnames: []
 
+# Other grids that hold shares of keys together with this one: docs/sites.md. Silos call them with the Secret site-tls.
+# [{ name: south, clusters: [4], address: "https://south.example:8443", relays: ["vaultgrid://relay/south"], cidrs: [192.0.2.0/28] }]
+sites: []
+
 # The sample backend of docs/exchange.md.
 exchange:
   enabled: false
   # Merged into its settings, such as { Exchange: { Accounts: … } }. Put no secret here.
   settings: {}
   ledgerSize: 1Gi
+  resources:
+    requests: { cpu: 100m, memory: 128Mi }
+    limits: { memory: 512Mi }
+
+# A platform for isolated nodes: docs/services.md.
+platform:
+  enabled: false
+  # What users call it, and the host:port at which devices and nodes reach it. Both are on its card.
+  name: ""
+  address: ""
+  # The cards of its nodes, by name: --set-file platform.nodes.alps=node.card
+  nodes: {}
+  # The rest of platform.json, such as { Prices: { Request: 0.01 } }. Put no secret here.
+  settings: {}
+  size: 1Gi
+  service: { type: ClusterIP, annotations: {}, loadBalancerSourceRanges: [] }
+  # More egress rules, such as to blockchain nodes outside Kubernetes.
+  egress: []
+  # Opening its key takes 256 MiB, at the start and for each invitation.
+  resources:
+    requests: { cpu: 100m, memory: 128Mi }
+    limits: { memory: 768Mi }
+
+# The key manager of a device registry: docs/services.md.
+dpk:
+  enabled: false
+  # The key that owns the registry.
+  cluster: 1
+  key: dpk
+  # More options of `vaultgrid dpk manage`, such as [--fee=0.02].
+  extraArgs: []
+  size: 64Mi
+  service: { type: ClusterIP, annotations: {}, loadBalancerSourceRanges: [] }
+  # More egress rules: to blockchain nodes outside Kubernetes, and to port 80 of devices that prove their address with a file.
+  egress: []
   resources:
     requests: { cpu: 100m, memory: 128Mi }
     limits: { memory: 512Mi }

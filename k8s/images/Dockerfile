@@ -53,7 +53,7 @@ USER 10003:10000
 ENTRYPOINT ["/usr/lib/vaultgrid/vaultgrid-relay"]
 
 FROM common AS cli
-RUN /usr/local/sbin/add-packages curl jq openssl && ln -s ../lib/vaultgrid/vaultgrid /usr/bin/vaultgrid
+RUN /usr/local/sbin/add-packages curl jq openssl socat && ln -s ../lib/vaultgrid/vaultgrid /usr/bin/vaultgrid
 COPY --from=programs /programs/cli /usr/lib/vaultgrid
 ENV HOME=/tmp
 USER 10004:10000

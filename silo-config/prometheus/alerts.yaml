@@ -32,6 +32,11 @@ groups:
         for: 5m
         labels: { severity: critical }
         annotations: { summary: "Node {{ $labels.node }} is held and may have been rolled back" }
+      - alert: VaultGridSiteUnreachable
+        expr: min by (site) (vaultgrid_site_reachable) == 0
+        for: 5m
+        labels: { severity: warning }
+        annotations: { summary: "Site {{ $labels.site }} is unreachable" }
       - alert: VaultGridRefusingWork
         expr: sum by (code) (rate(vaultgrid_relay_refusals_total{code=~"grid.unavailable|grid.overloaded"}[5m])) > 0
         for: 10m
@@ -46,6 +51,10 @@ groups:
         expr: max(vaultgrid_wallet_alarms) > 0
         labels: { severity: critical }
         annotations: { summary: "A reorganisation undid final payments of {{ $value }} accounts" }
+      - alert: VaultGridWebhookDisabled
+        expr: max(vaultgrid_webhooks_disabled) > 0
+        labels: { severity: warning }
+        annotations: { summary: "{{ $value }} webhooks are disabled, and get no events" }
       - alert: VaultGridDepositsStopped
         expr: max by (chain) (vaultgrid_deposits_alarms) > 0
         labels: { severity: critical }

@@ -19,10 +19,15 @@
   ports: [{ protocol: UDP, port: 53 }, { protocol: TCP, port: 53 }]
 {{- end }}
 
+{{/* The port of a URL. */}}
+{{- define "vaultgrid.portOf" -}}
+{{ regexFind ":[0-9]+$" (urlParse .).host | trimPrefix ":" | default (ternary 443 80 (hasPrefix "https" .)) }}
+{{- end }}
+
 {{- define "vaultgrid.toCollector" -}}
 {{- with .Values.monitoring.collector -}}
 - to: [{{ include "vaultgrid.neighbour" "monitoring" }}]
-  ports: [{ protocol: TCP, port: {{ regexFind ":[0-9]+$" (urlParse .).host | trimPrefix ":" | default (ternary 443 80 (hasPrefix "https" .)) }} }]
+  ports: [{ protocol: TCP, port: {{ include "vaultgrid.portOf" . }} }]
 {{- end }}
 {{- end }}
 

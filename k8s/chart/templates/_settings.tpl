@@ -24,12 +24,29 @@ Telemetry:
   {{- end }}
 {{- end }}
 
+{{- define "vaultgrid.relayFiles" -}}
+CertificateFile: /run/secrets/relay/relay.pem
+KeyFile: /run/secrets/relay/relay.key
+PassphraseFile: /run/secrets/relay/passphrase
+RootFile: /run/secrets/relay/root.pem
+AuthoritiesFile: /run/secrets/relay/authorities.pem
+{{- end }}
+
 {{- define "vaultgrid.siloDefaults" -}}
 Storage:
   Kind: postgres
   Connection: {{ include "vaultgrid.connection" (list . .Values.database.siloRole (include "vaultgrid.siloPool" .)) | quote }}
   RelayRole: {{ .Values.database.relayRole }}
 Health: { Listen: 0.0.0.0, Port: 8080 }
+{{- with .Values.sites }}
+Relay:
+  CallsOnly: true
+  {{- include "vaultgrid.relayFiles" . | nindent 2 }}
+  Remotes:
+    {{- range . }}
+    - {{ dict "Name" .name "Clusters" .clusters "Address" .address "Relays" .relays | toJson }}
+    {{- end }}
+{{- end }}
 {{ include "vaultgrid.telemetry" . }}
 {{- end }}
 
@@ -39,11 +56,10 @@ Relay:
   Port: 8443
   HealthPort: 8080
   Drain: "00:00:05"
-  CertificateFile: /run/secrets/relay/relay.pem
-  KeyFile: /run/secrets/relay/relay.key
-  PassphraseFile: /run/secrets/relay/passphrase
-  RootFile: /run/secrets/relay/root.pem
-  AuthoritiesFile: /run/secrets/relay/authorities.pem
+  {{- include "vaultgrid.relayFiles" . | nindent 2 }}
+  {{- if .Values.dpk.enabled }}
+  DpkSocket: /run/dpk/dpk.sock
+  {{- end }}
   Membership:
     Connection: {{ include "vaultgrid.connection" (list . .Values.database.relayRole 2) | quote }}
 {{ include "vaultgrid.telemetry" . }}
@@ -56,25 +72,28 @@ Relay:
 {{- dict "VaultGrid" (mergeOverwrite $defaults (get $root.Values $program).settings) | toPrettyJson }}
 {{- end }}
 
-{{/* What a silo or relay reads and writes, given its name. */}}
+{{/* What a silo or relay reads and writes: (list $ "silo") */}}
 {{- define "vaultgrid.serverMounts" -}}
 - { name: config, mountPath: /etc/vaultgrid, readOnly: true }
 - { name: database, mountPath: /run/secrets/database, readOnly: true }
 - { name: tmp, mountPath: /tmp }
-{{- if eq . "relay" }}
+{{- if or (eq (last .) "relay") (first .).Values.sites }}
 - { name: tls, mountPath: /run/secrets/relay, readOnly: true }
 {{- end }}
 {{- end }}
 
 {{- define "vaultgrid.serverVolumes" -}}
 - name: config
-  configMap: { name: {{ . }} }
+  configMap: { name: {{ last . }} }
 - name: database
   secret: { secretName: database, defaultMode: 288 } # 0440
 - name: tmp
   emptyDir: { sizeLimit: 64Mi }
-{{- if eq . "relay" }}
+{{- if eq (last .) "relay" }}
 - name: tls
   secret: { secretName: relay-tls, defaultMode: 288 } # 0440
+{{- else if (first .).Values.sites }}
+- name: tls
+  secret: { secretName: site-tls, defaultMode: 288 } # 0440
 {{- end }}
 {{- end }}

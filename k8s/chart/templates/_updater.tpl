@@ -22,7 +22,7 @@ volumes:
 
 {{- define "vaultgrid.updaterFiles" -}}
 namespaces: |
-  {{- range untilStep 1 (add1 .Values.clusters | int) 1 }}
+  {{- range untilStep (int .Values.firstCluster) (add .Values.firstCluster .Values.clusters | int) 1 }}
   vaultgrid-cluster-{{ . }}
   {{- end }}
 updater: |

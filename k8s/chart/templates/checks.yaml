@@ -4,9 +4,17 @@
 {{- if and (ne .Values.images.pullPolicy "Never") (not (regexMatch "^(localhost|[^/]*[.:][^/]*)(/|$)" $registry)) }}
 {{- fail (printf "images.registry '%s' names no host, so Docker Hub would be asked; name one, or set images.pullPolicy to Never" $registry) }}
 {{- end }}
+{{- $own := untilStep (int .Values.firstCluster) (add .Values.firstCluster .Values.clusters | int) 1 }}
+{{- range $site := .Values.sites }}
+{{- range $site.clusters }}
+{{- if has (int .) $own }}
+{{- fail (printf "site '%s' has cluster %v, which is one of this grid's; set firstCluster" $site.name .) }}
+{{- end }}
+{{- end }}
+{{- end }}
 {{- range $id, $_ := .Values.nodes }}
 {{- $numbers := splitList "/" $id }}
-{{- if or (gt (first $numbers | int) (int $.Values.clusters)) (gt (last $numbers | int) (int $.Values.nodesPerCluster)) }}
+{{- if or (not (has (first $numbers | int) $own)) (gt (last $numbers | int) (int $.Values.nodesPerCluster)) }}
 {{- fail (printf "nodes has '%s', but there are %v clusters of %v nodes" $id $.Values.clusters $.Values.nodesPerCluster) }}
 {{- end }}
 {{- end }}
@@ -14,11 +22,11 @@
 {{- $labels := .metadata.labels | default dict }}
 {{- $cluster := get $labels "vaultgrid.io/cluster" | int }}{{ $number := get $labels "vaultgrid.io/node" | int }}
 {{- $isNode := and (eq .metadata.namespace (printf "vaultgrid-cluster-%d" $cluster)) (eq .metadata.name (printf "node-%d" $number)) }}
-{{- if and $isNode (or (gt $cluster (int $.Values.clusters)) (gt $number (int $.Values.nodesPerCluster))) }}
+{{- if and $isNode (or (not (has $cluster $own)) (gt $number (int $.Values.nodesPerCluster))) }}
 {{- fail (printf "%v clusters of %v nodes would stop node %d/%d; if you mean that, first delete the StatefulSet %s in %s" $.Values.clusters $.Values.nodesPerCluster $cluster $number .metadata.name .metadata.namespace) }}
 {{- end }}
 {{- end }}
-{{- range untilStep 1 (add1 .Values.clusters | int) 1 }}
+{{- range $own }}
 {{- $hosts := lookup "v1" "Namespace" "" (printf "vaultgrid-cluster-%d" .) | dig "metadata" "labels" "vaultgrid.io/hosts" "separate" }}
 {{- if and (eq $.Values.hosts "separate") (ne $hosts "separate") }}
 {{- fail (printf "hosts is separate, but the namespace vaultgrid-cluster-%d is labelled %s; apply part=kept with these values first" . $hosts) }}

@@ -1,5 +1,5 @@
 {{- if eq .Values.part "workloads" }}
-{{- range $cluster := untilStep 1 (add1 .Values.clusters | int) 1 }}
+{{- range $cluster := untilStep (int .Values.firstCluster) (add .Values.firstCluster .Values.clusters | int) 1 }}
 ---
 {{ include "vaultgrid.denyAll" (printf "vaultgrid-cluster-%d" $cluster) }}
 ---
@@ -28,6 +28,13 @@ spec:
       ports: [{ protocol: TCP, port: 8545 }, { protocol: TCP, port: 8332 }]
     {{- include "vaultgrid.toDatabase" $ | nindent 4 }}
     {{- include "vaultgrid.toCollector" $ | nindent 4 }}
+    {{- range $.Values.sites }}
+    - to:
+        {{- range .cidrs }}
+        - ipBlock: { cidr: {{ quote . }} }
+        {{- end }}
+      ports: [{ protocol: TCP, port: {{ include "vaultgrid.portOf" .address }} }]
+    {{- end }}
     {{- range $.Values.networkPolicy.siloEgress }}
     - {{ toJson . }}
     {{- end }}

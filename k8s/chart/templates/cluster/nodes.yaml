@@ -1,5 +1,5 @@
 {{- if eq .Values.part "workloads" }}
-{{- range $cluster := untilStep 1 (add1 .Values.clusters | int) 1 }}
+{{- range $cluster := untilStep (int .Values.firstCluster) (add .Values.firstCluster .Values.clusters | int) 1 }}
 {{- range $number := untilStep 1 (add1 $.Values.nodesPerCluster | int) 1 }}
 {{- $node := include "vaultgrid.node" (list $ $cluster $number) | fromJson }}
 {{- $enclave := $node.enclave }}
@@ -114,7 +114,7 @@ spec:
           resources: {{ toJson $.Values.silo.resources }}
           volumeMounts:
             - { name: run, mountPath: /run/vaultgrid }
-            {{- include "vaultgrid.serverMounts" "silo" | nindent 12 }}
+            {{- include "vaultgrid.serverMounts" (list $ "silo") | nindent 12 }}
       volumes:
         - name: store
           persistentVolumeClaim: { claimName: store-node-{{ $number }} }
@@ -139,7 +139,7 @@ spec:
                   optional: true
               {{- end }}
         {{- end }}
-        {{- include "vaultgrid.serverVolumes" "silo" | nindent 8 }}
+        {{- include "vaultgrid.serverVolumes" (list $ "silo") | nindent 8 }}
         {{- range $enclave.extraVolumes }}
         - {{ toJson . }}
         {{- end }}

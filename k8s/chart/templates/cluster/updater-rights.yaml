@@ -1,5 +1,5 @@
 {{- if eq .Values.part "workloads" }}
-{{- range $cluster := untilStep 1 (add1 .Values.clusters | int) 1 }}
+{{- range $cluster := untilStep (int .Values.firstCluster) (add .Values.firstCluster .Values.clusters | int) 1 }}
 ---
 # The admission policy vaultgrid-updater narrows `patch` to the silo's image.
 apiVersion: rbac.authorization.k8s.io/v1

@@ -20,7 +20,7 @@ spec:
       ports: [{ protocol: TCP, port: 8443 }]
     - to: [{ namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: kube-system } } }]
       ports: [{ protocol: UDP, port: 53 }, { protocol: TCP, port: 53 }]
-{{- range $cluster := untilStep 1 (add1 .Values.clusters | int) 1 }}
+{{- range $cluster := untilStep (int .Values.firstCluster) (add .Values.firstCluster .Values.clusters | int) 1 }}
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

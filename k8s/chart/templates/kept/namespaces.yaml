@@ -7,7 +7,7 @@ metadata:
     vaultgrid.io/part: relays
     pod-security.kubernetes.io/enforce: restricted
     pod-security.kubernetes.io/enforce-version: latest
-{{- range $cluster := untilStep 1 (add1 .Values.clusters | int) 1 }}
+{{- range $cluster := untilStep (int .Values.firstCluster) (add .Values.firstCluster .Values.clusters | int) 1 }}
 ---
 apiVersion: v1
 kind: Namespace

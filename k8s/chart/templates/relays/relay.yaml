@@ -58,9 +58,16 @@ spec:
           {{- include "vaultgrid.healthProbes" . | nindent 10 }}
           resources: {{ toJson .Values.relay.resources }}
           volumeMounts:
-            {{- include "vaultgrid.serverMounts" "relay" | nindent 12 }}
+            {{- include "vaultgrid.serverMounts" (list $ "relay") | nindent 12 }}
+        {{- if .Values.dpk.enabled }}
+            - { name: dpk-socket, mountPath: /run/dpk }
+        {{- include "vaultgrid.dpkLink" (list . 10006 "UNIX-LISTEN:/run/dpk/dpk.sock,fork,unlink-early,mode=660,max-children=32" "OPENSSL:link.vaultgrid-dpk.svc:7465,TLS") | nindent 8 }}
+        {{- end }}
       volumes:
-        {{- include "vaultgrid.serverVolumes" "relay" | nindent 8 }}
+        {{- include "vaultgrid.serverVolumes" (list $ "relay") | nindent 8 }}
+        {{- if .Values.dpk.enabled }}
+        {{- include "vaultgrid.dpkLinkVolumes" . | nindent 8 }}
+        {{- end }}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

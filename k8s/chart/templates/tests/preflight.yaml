@@ -13,9 +13,9 @@ containers:
       requests: { cpu: 50m, memory: 128Mi }
       limits: { memory: 512Mi }
     volumeMounts:
-      {{- include "vaultgrid.serverMounts" $program | nindent 6 }}
+      {{- include "vaultgrid.serverMounts" (list $root $program) | nindent 6 }}
 volumes:
-  {{- include "vaultgrid.serverVolumes" $program | nindent 2 }}
+  {{- include "vaultgrid.serverVolumes" (list $root $program) | nindent 2 }}
 {{- end }}
 
 {{/* Lets those pods reach the database while the test runs: (list $ NAMESPACE) */}}
@@ -50,7 +50,7 @@ metadata:
 spec:
   {{- include "vaultgrid.preflight" (list . "relay" 10003) | nindent 2 }}
   {{- include "vaultgrid.placement" .Values.relay | indent 2 }}
-{{- range $cluster := untilStep 1 (add1 .Values.clusters | int) 1 }}
+{{- range $cluster := untilStep (int .Values.firstCluster) (add .Values.firstCluster .Values.clusters | int) 1 }}
 ---
 {{ include "vaultgrid.preflightPolicy" (list $ (printf "vaultgrid-cluster-%d" $cluster)) }}
 {{- range $number := untilStep 1 (add1 $.Values.nodesPerCluster | int) 1 }}
