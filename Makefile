@@ -9,7 +9,7 @@ export CONFIGURATION
 # Analyzers take as long as the compiler. ANALYZE=1 runs them, as .ci/run does; so do editors and a plain `dotnet build`.
 export RunAnalyzers := $(if $(filter 1,$(ANALYZE)),true,false)
 
-.PHONY: help format build programs demo device enclave image test-image docs test-build test test-slow check chaos silos manifests kubernetes systemd fuzz mutate bench up install packages typescript clean setup
+.PHONY: help format build programs demo device enclave image test-image docs test-build test test-slow check chaos silos sites manifests kubernetes systemd fuzz mutate bench up install packages typescript clean setup
 .DEFAULT_GOAL := help
 
 help: ## say what there is
@@ -77,6 +77,15 @@ silos: ## kill, add and replace silos under load, into a version with other mess
 	@eng/setup test
 	@eng/build
 	@eng/silos
+
+FAULTS ?= all
+
+sites: ## four sites share keys under a stream of calls; each is killed, paused, wiped and lies (FAULTS=paused:2,lying:1 picks some)
+	@eng/setup test
+	@eng/build
+	@eng/precompile
+	@VAULTGRID_SITE_FAULTS=$(FAULTS) eng/only VaultGrid.Operations.Tests -class '*.SitesTests'
+	@cat artifacts/sites/counts.txt
 
 manifests: ## render k8s/overlays from the Helm chart
 	@eng/setup manifests

@@ -15,7 +15,7 @@ public sealed class ReferenceTests
         ["VaultGrid.Protocols"] = ["VaultGrid.Crypto"],
         ["VaultGrid.Tunnels"] = ["VaultGrid.Model"], // apart from Protocols, since platforms end the outer tunnel and must reach no share
         ["VaultGrid.Node"] = ["VaultGrid.Enclave", "VaultGrid.Tunnels"],
-        ["VaultGrid.Platform"] = ["VaultGrid.Tunnels", "VaultGrid.Chain"],
+        ["VaultGrid.Platform"] = ["VaultGrid.Tunnels", "VaultGrid.Chain", "VaultGrid.Telemetry"],
         ["VaultGrid.Client.Device"] = ["VaultGrid.Tunnels", "VaultGrid.Protocols", "VaultGrid.Client"], // for the key handle
         ["VaultGrid.Device"] = ["VaultGrid.Cli", "VaultGrid.Node"],
         ["VaultGrid.Ceremony"] = ["VaultGrid.Model"],
@@ -64,6 +64,7 @@ public sealed class ReferenceTests
         ["VaultGrid.Cli"] =
         [
             "VaultGrid.Agent",
+            "VaultGrid.Telemetry",
             "VaultGrid.Dpk",
             "VaultGrid.Client.Device",
             "VaultGrid.Ceremony",

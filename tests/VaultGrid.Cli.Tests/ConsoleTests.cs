@@ -1,28 +1,17 @@
 using System.Globalization;
-using VaultGrid.Client;
 using VaultGrid.Crypto;
-using VaultGrid.Crypto.Ethereum;
 using VaultGrid.LocalGrid;
 using VaultGrid.Model;
 
 namespace VaultGrid.Cli.Tests;
 
 /// <summary>The web console in Chromium: this sets up a grid, and tests/browser uses it as people do.</summary>
-public sealed class ConsoleTests(ITestOutputHelper output) : IDisposable
+public sealed class ConsoleTests(ITestOutputHelper output)
 {
-    private readonly DirectoryInfo _chainFiles = Directory.CreateTempSubdirectory("vaultgrid-chain-");
-
-    public void Dispose() => _chainFiles.Delete(recursive: true);
-
     [Fact]
     public async Task People_look_at_the_grid_and_approve_in_a_browser()
     {
         using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(8));
-        await using var chain = await LocalChain.StartAsync(
-            _chainFiles.FullName,
-            new LocalChainOptions { BlockTime = TimeSpan.FromSeconds(1) },
-            patience.Token
-        );
         var settings = new Dictionary<string, string>
         {
             ["VaultGrid:Grains:Sessions:Presign"] = "0",
@@ -36,17 +25,12 @@ public sealed class ConsoleTests(ITestOutputHelper output) : IDisposable
             SmallClusters = 3,
             ConsolePort = 0,
             Settings = settings,
-        }.WithChain("local", chain.Settings());
-        await using var grid = await LocalVaultGrid.BringUpAsync(options, KeyId.Parse("treasury"), TimeProvider.System, patience.Token);
-        var opening = new AccountOpening
-        {
-            Name = "payouts",
-            Chain = "local",
-            Cluster = new ClusterId(1),
-            KeyId = KeyId.Parse("treasury"),
+            HasNames = true,
+            Chain = new LocalChainOptions { BlockTime = TimeSpan.FromSeconds(1) },
         };
-        var account = (await grid.Client.Wallet.OpenAccountAsync(opening, patience.Token)).Value;
-        await chain.FundAsync(EthereumAddress.Parse(account.Address).Value, 10_000_000_000_000_000_000, patience.Token);
+        await using var grid = await LocalVaultGrid.BringUpAsync(options, KeyId.Parse("treasury"), TimeProvider.System, patience.Token);
+        var chain = grid.Chain!;
+        await grid.OpenFundedAccountAsync(new ClusterId(1), KeyId.Parse("treasury"), patience.Token);
         using var names = await ConsoleDevice.PrepareAsync(grid, chain, patience.Token);
         await WorkTogetherAndFailAsync(grid, patience.Token);
 
@@ -57,12 +41,14 @@ public sealed class ConsoleTests(ITestOutputHelper output) : IDisposable
             grid.Ceremony.Directory,
             grid.Address.Port.ToString(CultureInfo.InvariantCulture),
             grid.ConsoleAddress!.ToString(),
+            chain.Url.ToString(),
         ];
         var result = await Command.RunAsync("node", arguments, Repository.PathOf("tests", "browser")).WaitAsync(patience.Token);
         output.WriteLine(result.Output);
         Assert.True(result.ExitCode == 0, result.Error);
 
-        var paid = await chain.CallAsync("eth_getBalance", "0x52908400098527886E0F7030069857D2E4169EE7", "finalized");
+        // This payee got one payment, though it was ordered several times, and none of those that were rejected or cancelled.
+        var paid = await chain.CallAsync("eth_getBalance", "0x52908400098527886E0F7030069857D2E4169EE7", "latest");
         Assert.Equal($"0x{1_500_000_000_000_000_000:x}", paid.GetString());
     }
 

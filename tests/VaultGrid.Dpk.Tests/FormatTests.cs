@@ -41,6 +41,7 @@ public sealed class FormatTests
     [InlineData(", \"https://b.example\"", "", "at least two nodes")]
     [InlineData("\"https://b.example\"", "null", "a node is a URL")]
     [InlineData(":7460", "", "HOST:PORT")]
+    [InlineData("\"manager\"", "\"confirmations\": 0, \"manager\"", "confirmations is from 1")]
     [InlineData("manager", "manger", "$.manger")]
     [InlineData("79C8", "79c8", "$.contract")]
     public void A_mistake_in_a_network_file_is_named(string right, string wrong, string named) =>

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text;
+using System.Text.Json.Nodes;
 using VaultGrid.Relay.Tests.Grid;
 
 namespace VaultGrid.Relay.Tests;
@@ -115,9 +116,9 @@ public sealed class ConsoleTests(RelayFixture fixture) : IClassFixture<RelayFixt
     }
 
     [Theory]
-    [InlineData("good morning", "good morning")]
-    [InlineData("good night", "not the document that the request names")]
-    public async Task Words_and_hash_come_from_the_bytes_whatever_the_grid_says(string document, string told)
+    [InlineData("good morning", "good morning", true)]
+    [InlineData("good night", "not the document that the request names", false)]
+    public async Task Words_and_hash_come_from_the_bytes_whatever_the_grid_says(string document, string told, bool isRead)
     {
         var request = RequestDocument.Of(
             new SignRequest
@@ -138,6 +139,133 @@ public sealed class ConsoleTests(RelayFixture fixture) : IClassFixture<RelayFixt
         var reading = await TextAsync(relay.Raw(), Reading);
         Assert.Contains(request.Hash.ToString(), reading, StringComparison.Ordinal);
         Assert.Contains(told, reading, StringComparison.Ordinal);
+        var members = JsonNode.Parse(reading)!;
+        Assert.Equal(isRead, (bool?)members["isRead"]);
+        Assert.Equal(request.Request.Expires, (DateTimeOffset?)members["expires"]);
+    }
+
+    [Fact]
+    public async Task Payee_who_is_paid_in_another_way_does_not_hide_in_a_batch()
+    {
+        const string Dai = "0x6B175474E89094C44Da98b954EedeAC495271d0F";
+        static string Word(char digit) => new string(digit, 40).PadLeft(64, '0');
+        static BatchItem Item(ulong nonce, string call) =>
+            new(
+                new Crypto.Ethereum.Eip1559Transaction
+                {
+                    ChainId = 1,
+                    Nonce = nonce,
+                    To = Crypto.Ethereum.EthereumAddress.Parse(Dai).Value,
+                    Value = 0,
+                    Data = Convert.FromHexString($"{call}{1_500_000:x64}"),
+                    GasLimit = 60_000,
+                    MaxFeePerGas = 30_000_000_000,
+                    MaxPriorityFeePerGas = 1_000_000_000,
+                }.EncodeUnsigned()
+            );
+
+        // The second is transferFrom, by which an account can pay its own DAI without an allowance.
+        var items = new BatchDocument([Item(0, $"a9059cbb{Word('1')}"), Item(1, $"23b872dd{Word('2')}{Word('3')}")]);
+        var request = RequestDocument.Of(
+            new SignRequest
+            {
+                Id = Filled.Of<RequestId>(),
+                Cluster = new ClusterId(1),
+                Policy = default,
+                Revocations = 1,
+                Expires = DateTimeOffset.UnixEpoch.AddYears(60),
+                Purpose = "payouts",
+                Key = default,
+                Path = DerivationPath.Master,
+                Subject = items.SubjectFor(SigningAlgorithm.EthereumTransaction),
+            }
+        );
+        await using var relay = await TestRelay.StartAsync(fixture.Authorities);
+        relay.Grid.Prepared = [Filled.Of<RequestStatus>() with { Request = request.Utf8, Document = items.ToBytes() }];
+
+        var reading = JsonNode.Parse(await TextAsync(relay.Raw(), Reading))!;
+        var payees = reading["facts"]!.AsArray().Where(line => (string?)line!["label"] == "payees").Select(line => (string)line!["value"]!);
+        var warnings = reading["warnings"]!.AsArray().Select(warning => (string)warning!);
+        Assert.Multiple(
+            () => Assert.Contains("1 not looked up, since no plain transfer to an address pays them", payees),
+            () => Assert.StartsWith("nonce 1 is no plain payout", Assert.Single(warnings), StringComparison.Ordinal)
+        );
+    }
+
+    [Theory]
+    [InlineData(true, "Pay 1.5 PLAY to ", "approved by Treasurer (admin/1); no more needed")]
+    [InlineData(false, "Pay 1500000 smallest units of the token ", null)]
+    public async Task Names_count_only_from_the_policy_that_the_request_names(bool isNamed, string headline, string? progress)
+    {
+        const string Contract = "0x5FbDB2315678afecb367f032d93F642f64180aa3",
+            Payee = "0x8617E340B3D01FA5F11F306F4090FD50E238070D",
+            Admin = "vaultgrid://admin/1";
+        var policy = new KeyPolicy
+        {
+            KeyId = Filled.Of<KeyId>(),
+            Number = 1,
+            Predecessor = null,
+            Quorum = 1,
+            Admins = [new PolicyAdmin(Admin, default)],
+            Algorithms = [SigningAlgorithm.EthereumTransaction],
+            Paths = [],
+            Names = [new AdminName(Admin, "Treasurer")],
+            TokenNames = [Model.Effects.Token.Parse($"eip155:1/{Contract} PLAY 6").Value],
+        };
+        var transaction = new Crypto.Ethereum.Eip1559Transaction
+        {
+            ChainId = 1,
+            Nonce = 0,
+            To = Crypto.Ethereum.EthereumAddress.Parse(Contract).Value,
+            Value = 0,
+            Data = Convert.FromHexString($"a9059cbb{Payee[2..].PadLeft(64, '0')}{1_500_000:x64}"),
+            GasLimit = 60_000,
+            MaxFeePerGas = 30_000_000_000,
+            MaxPriorityFeePerGas = 1_000_000_000,
+        };
+        var account = Filled.Of<WalletAccountStatus>() with { Name = "<b>\u202Ehot", Key = Filled.Of<Hash256>(), Path = "m" };
+        var request = RequestDocument.Of(
+            new SignRequest
+            {
+                Id = Filled.Of<RequestId>(),
+                Cluster = new ClusterId(1),
+                Policy = isNamed ? policy.Hash() : default,
+                Revocations = 1,
+                Expires = DateTimeOffset.UnixEpoch.AddYears(60),
+                Purpose = "invoice",
+                Key = account.Key!.Value,
+                Path = DerivationPath.Master,
+                Subject = new SigningSubject.EthereumTransaction(transaction.EncodeUnsigned()),
+            }
+        );
+        await using var relay = await TestRelay.StartAsync(fixture.Authorities);
+        relay.Grid.Prepared =
+        [
+            Filled.Of<RequestStatus>() with
+            {
+                Request = request.Utf8,
+                State = "open",
+                Approvers = [Admin, "vaultgrid://admin/9"],
+            },
+            Filled.Of<KeyStatus>() with
+            {
+                PolicyDocument = policy.ToUtf8(),
+            },
+            Filled.Of<SharedKeyStatus>() with
+            {
+                PolicyDocument = policy.ToUtf8(),
+            },
+            account,
+            new Page<PaymentStatus>([], null),
+        ];
+
+        var reading = JsonNode.Parse(await TextAsync(relay.Raw(), Reading))!;
+        var facts = reading["facts"]!.AsArray().ToDictionary(line => (string)line!["label"]!, line => (string)line!["value"]!);
+        Assert.StartsWith(headline, (string)reading["headline"]!, StringComparison.Ordinal);
+        Assert.Equal(progress, (string?)reading["approvals"]?["text"]);
+        Assert.Equal(["amount", "payee", "from", "account", "chain", "fee at most", "asked by"], facts.Keys);
+        Assert.Matches($"^{Payee}, not .*; never paid before, says the grid$", facts["payee"]);
+        Assert.Matches(@"^<b>\\u\{202E\}hot .*, says the grid$", facts["account"]);
     }
 
     [Fact]

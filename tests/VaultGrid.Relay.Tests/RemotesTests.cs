@@ -29,6 +29,12 @@ public sealed class RemotesTests
                 "shorter than",
                 [new RelayRemote { Clusters = { 2 }, Channel = Channel("vaultgrid://relay/hand", TimeSpan.FromMinutes(1)) }]
             },
+            { "both a Name and Relays", [Site("north", 2)] },
+            { "both a Name and Relays", [Site(null, 2, "vaultgrid://relay/north")] },
+            { "small letters", [Site("North", 2, "vaultgrid://relay/north")] },
+            { "not a relay's identity", [Site("north", 2, "vaultgrid://client/north")] },
+            { "named twice", [Site("north", 2, "vaultgrid://relay/north"), Site("north", 3, "vaultgrid://relay/south")] },
+            { "named twice", [Site("north", 2, "vaultgrid://relay/north"), Site("south", 3, "vaultgrid://relay/north")] },
             { "https", [Remote(new Uri("http://there.example"), 2)] },
         };
 
@@ -45,6 +51,26 @@ public sealed class RemotesTests
         Assert.True(
             Judge(Remote(There, 2, 3), new RelayRemote { Clusters = { 4 }, Channel = Channel("vaultgrid://relay/hand") }).Succeeded
         );
+
+    [Fact]
+    public void A_site_has_a_name_and_relays() => Assert.True(Judge(Site("north-2", 2, "vaultgrid://relay/north")).Succeeded);
+
+    [Fact]
+    public void A_silo_that_only_calls_has_somebody_to_call() =>
+        Assert.Contains(
+            "with Remotes",
+            new RelayOptionsValidator().Validate(null, new RelayOptions { CallsOnly = true }).FailureMessage,
+            StringComparison.Ordinal
+        );
+
+    private static RelayRemote Site(string? name, uint cluster, params string[] relays)
+    {
+        var site = Remote(There, cluster);
+        site.Name = name;
+        foreach (var relay in relays)
+            site.Relays.Add(relay);
+        return site;
+    }
 
     private static Microsoft.Extensions.Options.ValidateOptionsResult Judge(params RelayRemote[] remotes)
     {

@@ -30,12 +30,15 @@ public sealed class RoundTripTests(RelayFixture fixture) : IClassFixture<RelayFi
             (await grid.SubmitAsync(Filled.Of<RequestSubmission>(), default).Value(), [Filled.Of<RequestSubmission>()]),
         [nameof(IVaultGrid.ApproveAsync)] = async grid =>
             (await grid.ApproveAsync(Request, Approvals[0], default).Value(), [Request, Approvals[0]]),
+        [nameof(IVaultGrid.RejectAsync)] = async grid =>
+            (await grid.RejectAsync(Request, Filled.Of<RequestRejection>(), default).Value(), [Request, Filled.Of<RequestRejection>()]),
         [nameof(IVaultGrid.ExecuteAsync)] = async grid => (await grid.ExecuteAsync(Request, default).Value(), [Request]),
         [nameof(IVaultGrid.ExecuteApprovedAsync)] = async grid =>
-            (
-                await grid.ExecuteApprovedAsync(Filled.Of<RequestSubmission>(), Approvals, default).Value(),
-                [Filled.Of<RequestSubmission>(), Approvals]
-            ),
+        {
+            // It is executed at once, so the wish for later doesn't travel.
+            var submission = Filled.Of<RequestSubmission>() with { ExecuteWhenApproved = null };
+            return (await grid.ExecuteApprovedAsync(submission, Approvals, default).Value(), [submission, Approvals]);
+        },
         [nameof(IVaultGrid.GetRequestAsync)] = async grid => (await grid.GetRequestAsync(Request, default).Value(), [Request]),
         [nameof(IVaultGrid.ListRequestsAsync)] = async grid => (await grid.ListRequestsAsync(Query, default).Value(), [Query]),
         [nameof(IVaultGrid.ListKeysAsync)] = async grid => (await grid.ListKeysAsync(Cluster, Page, default).Value(), [Cluster, Page]),

@@ -2,7 +2,7 @@ using Xunit.v3;
 
 namespace VaultGrid.Testing;
 
-/// <summary>Leaves these tests to <c>make test-slow</c>. CI runs them; <c>make test</c> doesn't.</summary>
+/// <summary>Leaves these tests to <c>make test-slow</c>.</summary>
 [AttributeUsage(AttributeTargets.Class | AttributeTargets.Method)]
 public sealed class SlowAttribute : Attribute, ITraitAttribute
 {

@@ -20,7 +20,13 @@ export async function openBrowser() {
   const browser = await chromium.launchPersistentContext('home/profile', {
     executablePath: shell('command -v chromium').trim(),
     env: { ...process.env, HOME: resolve('home') },
-    args: ['--disable-gpu', '--disable-quic', '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost'],
+    args: [
+      '--disable-background-networking',
+      '--disable-component-update',
+      '--disable-gpu',
+      '--disable-quic',
+      '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost',
+    ],
     viewport: { width: 1440, height: 900 },
   });
   browser.setDefaultTimeout(PATIENCE);
@@ -31,5 +37,13 @@ export async function openBrowser() {
 export async function plugInSecurityKey(page) {
   const tools = await page.context().newCDPSession(page);
   await tools.send('WebAuthn.enable');
-  await tools.send('WebAuthn.addVirtualAuthenticator', { options: { protocol: 'ctap2', transport: 'usb', hasResidentKey: true, hasUserVerification: true, isUserVerified: true } });
+  await tools.send('WebAuthn.addVirtualAuthenticator', {
+    options: {
+      protocol: 'ctap2',
+      transport: 'usb',
+      hasResidentKey: true,
+      hasUserVerification: true,
+      isUserVerified: true,
+    },
+  });
 }

@@ -1,11 +1,13 @@
 // The grid that ConsoleTests has set up, as its people reach it outside the browser.
+import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
 import { createHash, sign, X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
+import { setTimeout } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 
-const [directory, port, local] = process.argv.slice(2);
+const [directory, port, local, chainUrl] = process.argv.slice(2);
 const program = fileURLToPath(new URL('../../bin/vaultgrid', import.meta.url));
 process.chdir(directory);
 
@@ -15,11 +17,21 @@ export const localConsole = new URL(local);
 export const hex = bytes => `0x${bytes.toString('hex')}`;
 
 const env = {
-  ...process.env, VAULTGRID_GRID: `https://127.0.0.1:${port}`, VAULTGRID_AUTHORITIES: 'authorities.pem',
-  VAULTGRID_CLIENT_CERT: 'client.pem', VAULTGRID_CLIENT_KEY: 'client.key', VAULTGRID_PASSPHRASE_FILE: 'passphrase',
+  ...process.env,
+  VAULTGRID_GRID: `https://127.0.0.1:${port}`,
+  VAULTGRID_AUTHORITIES: 'authorities.pem',
+  VAULTGRID_CLIENT_CERT: 'client.pem',
+  VAULTGRID_CLIENT_KEY: 'client.key',
+  VAULTGRID_PASSPHRASE_FILE: 'passphrase',
 };
 
-export const shell = line => execFileSync('sh', ['-ec', `vaultgrid() { "$0" "$@"; }; ${line}`, program], { env, encoding: 'utf8', stdio: 'pipe', timeout: PATIENCE });
+export const shell = line =>
+  execFileSync('sh', ['-ec', `vaultgrid() { "$0" "$@"; }; ${line}`, program], {
+    env,
+    encoding: 'utf8',
+    stdio: 'pipe',
+    timeout: PATIENCE,
+  });
 
 /** Does some work while a command serves, from its first output on. */
 export async function serving(line, work) {
@@ -32,16 +44,63 @@ export async function serving(line, work) {
   }
 }
 
-/** The answer or the problem; POST where there is a body. */
+/** The answer or the problem; POST where a body is given, even null. */
 export async function rest(path, body) {
   const headers = { Authorization: `Bearer ${localConsole.hash.split('=')[1]}`, 'Content-Type': 'application/json' };
-  const response = await fetch(new URL(path, localConsole), { method: body ? 'POST' : 'GET', headers, body: JSON.stringify(body), signal: AbortSignal.timeout(PATIENCE) });
+  const response = await fetch(new URL(path, localConsole), {
+    method: body === undefined ? 'GET' : 'POST',
+    headers,
+    body: body && JSON.stringify(body),
+    signal: AbortSignal.timeout(PATIENCE),
+  });
   return response.json();
 }
 
 /** An administrator's approval by their own key. */
 export function approval(number, request) {
-  const statement = Buffer.concat([Buffer.from('VaultGrid/v1/approve\0'), createHash('sha256').update(request).digest()]);
+  const statement = Buffer.concat([
+    Buffer.from('VaultGrid/v1/approve\0'),
+    createHash('sha256').update(request).digest(),
+  ]);
   const key = { key: readFileSync(`admin-${number}.key`), passphrase: readFileSync('passphrase', 'utf8').trim() };
-  return { certificate: hex(new X509Certificate(readFileSync(`admin-${number}.pem`)).raw), signature: hex(sign('sha256', statement, key)) };
+  return {
+    certificate: hex(new X509Certificate(readFileSync(`admin-${number}.pem`)).raw),
+    signature: hex(sign('sha256', statement, key)),
+  };
+}
+
+/** Files an administrator's approval of a filed request. */
+export async function approveAs(number, id) {
+  const { request } = await rest(`/v1/requests/${id}`);
+  return rest(`/v1/requests/${id}/approvals`, approval(number, Buffer.from(request.slice(2), 'hex')));
+}
+
+/** Has the quorum approve the request NAME.json with its document, and the grid carry it out. */
+export async function enact(name) {
+  const request = readFileSync(`${name}.json`);
+  const document = hex(readFileSync(`${name}.document.json`));
+  const approvals = [1, 2].map(number => approval(number, request));
+  const done = await rest('/v1/requests/execute-approved', { request: hex(request), document, approvals });
+  assert.equal(done.state, 'done', done.detail);
+  return JSON.parse(request);
+}
+
+/** Calls the grid's local chain. */
+export async function chain(method, ...params) {
+  const body = JSON.stringify({ jsonrpc: '2.0', id: 1, method, params });
+  const response = await fetch(chainUrl, { method: 'POST', headers: { 'Content-Type': 'application/json' }, body });
+  const { result, error } = await response.json();
+  assert.ifError(error);
+  return result;
+}
+
+/** Asks until the answer will do, and returns that one. */
+export async function until(path, isReached) {
+  const end = Date.now() + PATIENCE;
+  for (;;) {
+    const answer = await rest(path);
+    if (isReached(answer)) return answer;
+    assert.ok(Date.now() < end, `${path} stays ${JSON.stringify(answer)}`);
+    await setTimeout(200);
+  }
 }

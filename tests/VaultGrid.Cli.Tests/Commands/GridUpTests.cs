@@ -72,5 +72,16 @@ public sealed class GridUpTests : IDisposable
         Assert.EndsWith("Silo local has stopped", File.ReadLines(Path.Combine(Grid, "silo", "silo.log")).Last(), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("--sites 1", "--sites is 2 to 9")]
+    [InlineData("--sites 4 --chain", "--chain is for a grid on its own")]
+    [InlineData("--sites 4 --clusters 2", "--clusters is for a grid on its own")]
+    public async Task Sites_that_can_not_be_are_refused_before_anything_is_made(string options, string message)
+    {
+        var run = await CommandRun.OfAsync(_directory, $"vaultgrid grid up --directory {Grid} {options}");
+        Assert.Contains(message, run.Error, StringComparison.Ordinal);
+        Assert.Equal((2, false), (run.ExitCode, Path.Exists(Grid)));
+    }
+
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 }

@@ -34,7 +34,7 @@ public sealed class AuditClaimTests(LyingGrid grid) : LyingGridTest(grid)
 
         // Nor by saying that the nodes are down.
         Relay.Withhold(Heads, RefusalCode.KeyUnknown);
-        Assert.Equal(4, (await User.FailAsync(Verify, "node 2/1 didn't sign the end of its chain")).ExitCode);
+        Assert.Equal(4, (await User.FailAsync(Verify, "node 2/1 didn't sign the end of its log")).ExitCode);
     }
 
     [Fact]
@@ -65,7 +65,7 @@ public sealed class AuditClaimTests(LyingGrid grid) : LyingGridTest(grid)
     {
         (await Log.OfAsync(Real, cluster: 2)).Without(_ => true).Serve(Relay);
 
-        await User.FailAsync($"unset VAULTGRID_PINS; {Verify}", "has no chain of any node");
+        await User.FailAsync($"unset VAULTGRID_PINS; {Verify}", "has no entries of any node");
     }
 
     [Fact]
@@ -96,7 +96,7 @@ public sealed class AuditClaimTests(LyingGrid grid) : LyingGridTest(grid)
         log.Serve(Relay);
         Relay.Withhold(Heads, RefusalCode.KeyUnknown);
 
-        await User.FailAsync(Verify, $"the pins name no device {key.Hash} as node 2/1");
+        await User.FailAsync(Verify, $"the pins name no device key {key.Hash} as node 2/1");
     }
 
     [Fact]
@@ -113,7 +113,7 @@ public sealed class AuditClaimTests(LyingGrid grid) : LyingGridTest(grid)
         await own.Real.ReplaceAsync(node.Id, Cancel);
 
         var verified = await user.RunAsync("vaultgrid audit verify 1");
-        Assert.Contains("is a former device of node 1/2", verified.Output, StringComparison.Ordinal);
+        Assert.Contains("is a former device key of node 1/2", verified.Output, StringComparison.Ordinal);
         var old = await user.RunAsync("vaultgrid audit verify --export before.jsonl");
         Assert.Contains($"{node.DeviceKey}: did it join later?", old.Error, StringComparison.Ordinal);
 

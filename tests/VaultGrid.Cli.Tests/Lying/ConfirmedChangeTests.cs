@@ -135,7 +135,7 @@ public sealed class ConfirmedChangeTests(LyingGrid grid) : LyingGridTest(grid)
 
         var members = await user.ApprovedAsync("vaultgrid request new change-membership --cluster 1 --nodes 1,2");
         var done = await WithheldThenDoneAsync(members, "it has membership record 1", ["1/1", "1/2", "1/3"]);
-        Assert.Contains("the removed device of node 1/3", done.Error, StringComparison.Ordinal);
+        Assert.Contains("the removed node 1/3", done.Error, StringComparison.Ordinal);
 
         // New pins follow both chains from the first policy. A named device counts until its certificate is revoked.
         await user.RunAsync("rm \"$VAULTGRID_PINS\" && vaultgrid pins new --admins \"$C/admins.json\" --out \"$VAULTGRID_PINS\"");

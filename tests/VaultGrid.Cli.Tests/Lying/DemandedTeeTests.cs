@@ -171,7 +171,7 @@ public sealed class DemandedTeeTests
             ("debug.json", "debug it"),
             ("behind.json", "was attested under record"),
             ("bare.json", "has no attestation"),
-            ("others.json", "the signature of the D key"),
+            ("others.json", "the signature of the device key"),
             ("earlier.json", "doesn't name the key"),
         ];
         foreach (var (file, why) in refused)

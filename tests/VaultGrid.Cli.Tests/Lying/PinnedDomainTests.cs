@@ -26,8 +26,8 @@ public sealed class PinnedDomainTests(LyingGrid grid) : LyingGridTest(grid)
         var body = LocalTrusts.Write(null, chain, [await Real.Trusts.HsmAsync(chain, node, Cancel)], [thief], quorum: 1);
         Serve(await ForgeAsync(await Real.Trusts.MakeAsync(body, [thief], Cancel), node, users: null));
 
-        await User.FailAsync(Encrypt, $"chain {chain} is not pinned");
-        await User.FailAsync($"vaultgrid domain verify {_id}", $"chain {chain} is not pinned");
+        await User.FailAsync(Encrypt, $"lineage {chain} is not pinned");
+        await User.FailAsync($"vaultgrid domain verify {_id}", $"lineage {chain} is not pinned");
         Assert.Contains(
             "not verified",
             (await User.RunAsync($"unset VAULTGRID_PINS; vaultgrid key show {_id}")).Error,

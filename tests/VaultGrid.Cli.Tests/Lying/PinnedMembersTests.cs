@@ -24,7 +24,7 @@ public sealed class PinnedMembersTests(LyingGrid grid) : LyingGridTest(grid)
         using var stranger = new CertifiedStranger(Real, Node(1, 1));
         SignAs(stranger, state => state);
 
-        await User.FailAsync(Show, "doesn't name the device that signed for node 1/1");
+        await User.FailAsync(Show, "doesn't name the device key that signed for node 1/1");
     }
 
     [Fact]
@@ -149,8 +149,8 @@ public sealed class PinnedMembersTests(LyingGrid grid) : LyingGridTest(grid)
         Relay.Change("GET /clusters/2/nodes/1", node => node["deviceKey"] = theirs);
         const string Write = "vaultgrid hsm replace repaired --node 2/1 --purpose test --out replace.json";
 
-        await User.FailAsync(Write, "has the D key that it was given its share with");
-        await User.FailAsync($"{Write} --certificate stranger.pem", "doesn't name the device of stranger.pem");
+        await User.FailAsync(Write, "has the device key that it was given its share with");
+        await User.FailAsync($"{Write} --certificate stranger.pem", "doesn't name the device key of stranger.pem");
         Assert.Contains(theirs, (await User.RunAsync($"unset VAULTGRID_PINS; {Write}")).Output, StringComparison.Ordinal);
     }
 
@@ -230,7 +230,7 @@ public sealed class PinnedMembersTests(LyingGrid grid) : LyingGridTest(grid)
                     Account = state.Query.Path!.Depth < shallowest ? state.Account : theirs.Derive([.. state.Query.Path.Steps]).Value,
                 }
             );
-            Assert.Contains("doesn't follow from its birth record", (await AskAsync()).Refusal?.Detail, StringComparison.Ordinal);
+            Assert.Contains("doesn't follow from its creation record", (await AskAsync()).Refusal?.Detail, StringComparison.Ordinal);
         }
 
         Task<Outcome<ExtendedPublicKey>> AskAsync()

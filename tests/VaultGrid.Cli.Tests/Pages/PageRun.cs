@@ -48,6 +48,17 @@ internal sealed class PageRun(Page first, Action<string>? transcript = null)
         return grid;
     }
 
+    private static Task<LocalSites> BringUpSitesAsync(string count) =>
+        LocalSites.BringUpAsync(
+            new LocalSitesOptions
+            {
+                Sites = int.Parse(count, CultureInfo.InvariantCulture),
+                OfSite = (_, each) => each with { Inside = new SiloInside() },
+            },
+            TimeProvider.System,
+            TestContext.Current.CancellationToken
+        );
+
     private static async Task<string?> FaultOfAsync(Block block, Shell shell)
     {
         if (block.Words.TryGetValue("file", out var file))
@@ -87,13 +98,18 @@ internal sealed class PageRun(Page first, Action<string>? transcript = null)
         if (grid is not null)
             blocks.InsertRange(0, Page.Named("development.md").Blocks().Where(block => block.Has("prelude")));
 
-        var home = grid?.Ceremony.Directory ?? folder.CreateSubdirectory("home").FullName;
+        await using var sites = pages[0].Needs("sites") is [var count] ? await BringUpSitesAsync(count) : null;
+        var home = grid?.Ceremony.Directory ?? sites?.Directory ?? folder.CreateSubdirectory("home").FullName;
         var clock = first.Needs("clock") is null ? null : await MovedClock.EnvironmentAsync(folder.FullName);
 
         // SoftHSM reads its variable once in a process, and sees only the tokens that are there then.
         var own = first.Needs("softhsm") is null ? clock : new(clock ?? []) { ["SOFTHSM2_CONF"] = Path.Combine(home, "softhsm2.conf") };
         var warm = own is null ? WarmProgram.Rent() : WarmProgram.Start(own);
-        var environment = new Dictionary<string, string>(grid is null ? clock ?? [] : GridEnvironment.Of(grid)) { ["WARM"] = warm.Pipes };
+        var exported =
+            grid is not null ? GridEnvironment.Of(grid)
+            : sites is not null ? GridEnvironment.Of(sites)
+            : clock ?? [];
+        var environment = new Dictionary<string, string>(exported) { ["WARM"] = warm.Pipes };
         var isReusable = false;
         try
         {

@@ -61,6 +61,7 @@ public sealed class ReferenceTests
     [InlineData(LocalProgram.Relay, "platform user --help")]
     [InlineData(LocalProgram.Relay, "platform statement --help")]
     [InlineData(LocalProgram.Relay, "platform run --help")]
+    [InlineData(LocalProgram.Relay, "watch-node --help")]
     public async Task Every_option_of_a_server_is_on_a_page(string program, string arguments)
     {
         var options = OptionsIn((await Command.RunAsync(LocalProgram.Find(program), arguments.Split(' '))).Output).ToList();

@@ -17,4 +17,10 @@ internal static class GridEnvironment
             ["C"] = grid.Ceremony.Directory,
             ["INDEPENDENT"] = Repository.PathOf("tests", "independent"),
         };
+
+    public static IReadOnlyDictionary<string, string> Of(LocalSites sites) =>
+        new Dictionary<string, string>(Of(sites[1]))
+        {
+            ["VAULTGRID_GRID"] = string.Join(',', sites.Addresses.Select(address => address.GetLeftPart(UriPartial.Authority))),
+        };
 }

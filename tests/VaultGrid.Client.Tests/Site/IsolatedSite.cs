@@ -27,7 +27,7 @@ public sealed class IsolatedSite : IAsyncLifetime
         Laptop = await _site.AddDeviceAsync("laptop", "bob");
         Phone = await _site.AddDeviceAsync("phone", null);
         var both = (await Laptop.ListAsync(Nodes[0]).Must()).Devices.With(Phone.Home.Card) with { Quorum = 2 };
-        _ = await RemoteSite.ChangeAsync(Laptop, new UserCommand.ChangeDevices(both), Nodes).Must();
+        await ChangeAsync(new UserCommand.ChangeDevices(both), Nodes, [Laptop, Phone]);
     }
 
     /// <summary>Has devices approve a change, and the first of them carry it out.</summary>

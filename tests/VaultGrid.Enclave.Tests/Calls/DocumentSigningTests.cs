@@ -244,6 +244,15 @@ public sealed class DocumentSigningTests : IAsyncLifetime
                 Request = new ReplacementDocument(withdrawal.Request, default, Hash256.Sha256(psbt)).ToBytes(),
             }
         );
+
+        await _node.AskAsync(_grid.Rejected(withdrawal.Request, 2));
+        await _node.RefusesAsync(
+            RefusalCode.RequestRejected,
+            withdrawal with
+            {
+                Request = new ReplacementDocument(withdrawal.Request, psbt, Hash256.Sha256(psbt)).ToBytes(),
+            }
+        );
     }
 
     private async Task<EcdsaAnswer> SignsAsync(SigningAlgorithm algorithm, byte[] document, Hash256 digest)

@@ -99,7 +99,7 @@ public sealed class DemandedCopyTests : IAsyncDisposable
     [Theory]
     [InlineData("it gave no attestation")]
     [InlineData("of another device")]
-    [InlineData("the signature of the D key")]
+    [InlineData("the signature of the device key")]
     [InlineData("an old challenge, or another enclave's")]
     public async Task Silo_cannot_stand_in_for_the_node(string why)
     {
@@ -109,7 +109,7 @@ public sealed class DemandedCopyTests : IAsyncDisposable
             {
                 "it gave no attestation" => null,
                 "of another device" => await _grid[Holder].AskAsync(call),
-                "the signature of the D key" => await node.AskAsync(call) with
+                "the signature of the device key" => await node.AskAsync(call) with
                 {
                     Signature = (await _grid[Holder].AskAsync(call)).Signature,
                 },

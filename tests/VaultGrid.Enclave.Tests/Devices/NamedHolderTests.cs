@@ -126,7 +126,7 @@ public sealed class NamedHolderTests
 
         await ImpersonateAsync(grid, "2/1");
 
-        await grid["1/1"].RefusesAsync(RefusalCode.SessionMismatch, await OpeningAsync(2), "another device of node 2/1");
+        await grid["1/1"].RefusesAsync(RefusalCode.SessionMismatch, await OpeningAsync(2), "another device key of node 2/1");
 
         async Task<OpenSessionCall> OpeningAsync(byte session)
         {

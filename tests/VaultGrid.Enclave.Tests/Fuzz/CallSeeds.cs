@@ -40,6 +40,8 @@ internal sealed class CallSeeds
         var (key, policy) = await one.CreateKeyAsync();
         _ = await two.CopyKeyAsync(one);
         _ = await one.AskAsync(grid.Approved(grid.Sign(key, policy)));
+        _ = await one.AskAsync(grid.Rejected(RequestDocument.Of(grid.Sign(key, policy)).Utf8, 0));
+        seeds.Add(new RejectedCall(), new CorePort(first.Core!).State.Rejected.ToBytes());
         var next = grid.KeyPolicy(after: policy);
         _ = await one.AskAsync(grid.Approved(grid.ChangePolicy(key, policy, next), next.ToUtf8()));
         await two.AskAsync(new LearnCall(await one.AskAsync(new RecordsCall())));
@@ -168,6 +170,7 @@ internal sealed class CallSeeds
             var said = await shared["2/2"]
                 .AskAsync(new BackupShareCall(made.Key, [.. shared.Grid.Admins.Select(admin => new ReadOnlyMemory<byte>(admin.Der))]));
             _ = await shared["2/2"].AskAsync(new DescribeShareCall(made.Key));
+            _ = await shared["2/2"].AskAsync(new DescribeHoldingCall(made.Key));
             var vouch = new VouchCall(made.Key, made.Certified.Version.Hash(), HolderSite.PolicyOf(made).Hash());
             var voucher = new PolicyVoucher(made.Certified.Version, vouch.Policy, [await shared["1/1"].AskAsync(vouch)]);
             await shared["2/2"].AskAsync(new LearnVersionCall(made.Certified, made.Routes.Evidence, default, []) { Voucher = voucher });

@@ -72,7 +72,7 @@ public sealed class AuditGuardTests : IAsyncLifetime
     public async Task No_head_is_signed_once_a_retirement_has_ended_the_log()
     {
         _node.Inside.Services.Vault.Trail.End();
-        Refused.With(RefusalCode.PhaseRefused, await _node.TryAsync(new AuditHeadCall(new byte[32])), "no D key");
+        Refused.With(RefusalCode.PhaseRefused, await _node.TryAsync(new AuditHeadCall(new byte[32])), "no device key");
     }
 
     [Theory, InlineData(false), InlineData(true)]

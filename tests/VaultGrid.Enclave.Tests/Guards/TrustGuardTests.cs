@@ -25,7 +25,7 @@ public sealed class TrustGuardTests : IAsyncLifetime
         ReadOnlyMemory<byte> cut = first.ToBytes().AsMemory()[..^1];
 
         await _grid[2].RefusesAsync(RefusalCode.TrustChain, DomainGrid.Learning(), "no Trust");
-        await _grid[2].RefusesAsync(RefusalCode.TrustChain, DomainGrid.Learning(first, await BareAsync(1, OtherChain)), "two chains");
+        await _grid[2].RefusesAsync(RefusalCode.TrustChain, DomainGrid.Learning(first, await BareAsync(1, OtherChain)), "two lineages");
         await _grid[1].RefusesAsync(RefusalCode.TrustMalformed, DomainGrid.Sealing(next) with { Before = [cut] });
         await _grid[1].RefusesAsync(RefusalCode.TrustMalformed, _grid.Bootstrapping(first) with { Document = cut });
         _grid.Restart(1);

@@ -12,15 +12,15 @@ public sealed class PhaseTableTests
             { EnclavePhase.Provisioned, "Status Ping Provision Certify AddAuthorities AuditHead AuditEntries Attest ClusterHistory" },
             {
                 EnclavePhase.Certified,
-                "Status Ping Certify AddAuthorities Perform Records RecordsFrom Learn AuditHead AuditEntries Attest ClusterHistory Witness Witnesses"
+                "Status Ping Certify AddAuthorities Perform Records RecordsFrom Learn AuditHead AuditEntries Attest ClusterHistory Witness Witnesses Reject Rejected"
             },
             {
                 EnclavePhase.Member,
-                "Status Ping Certify AddAuthorities Perform Records RecordsFrom Learn State PeerEvidence AuditSign DescribeKey DeriveAccount Join Release Accept WrapKey SessionKey OpenSession AnnounceRequest StepSession CloseSession ChainKey SealTrust LearnTrusts Chains RetireChain CreateDomain UseDomain RotateDomain RewrapDomains VerifyDomain DescribeThreshold CheckKey AuditHead AuditEntries Attest ClusterHistory Witness Witnesses AuditCheckpoint AuditMerged OpenCeremony StepCeremony CeremonyStatus CloseCeremony BindingCeremony WithdrawCeremony DescribeShare LearnVersion Vouch BackupShare VerifyBackup Aggregate Evaluate"
+                "Status Ping Certify AddAuthorities Perform Records RecordsFrom Learn State PeerEvidence AuditSign DescribeKey DeriveAccount Join Release Accept WrapKey SessionKey OpenSession AnnounceRequest StepSession CloseSession ChainKey SealTrust LearnTrusts Chains RetireChain CreateDomain UseDomain RotateDomain RewrapDomains VerifyDomain DescribeThreshold CheckKey AuditHead AuditEntries Attest ClusterHistory Witness Witnesses Reject Rejected AuditCheckpoint AuditMerged OpenCeremony StepCeremony CeremonyStatus CloseCeremony BindingCeremony WithdrawCeremony DescribeShare DescribeHolding LearnVersion Vouch BackupShare VerifyBackup Aggregate Evaluate"
             },
             {
                 EnclavePhase.Held,
-                "Status Ping Certify AddAuthorities Perform Records RecordsFrom Learn AuditHead AuditEntries Attest ClusterHistory Witness Witnesses"
+                "Status Ping Certify AddAuthorities Perform Records RecordsFrom Learn AuditHead AuditEntries Attest ClusterHistory Witness Witnesses Reject Rejected"
             },
             { EnclavePhase.Retired, "Status Ping Perform AuditEntries" },
         };

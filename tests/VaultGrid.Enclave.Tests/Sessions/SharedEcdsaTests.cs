@@ -138,7 +138,7 @@ public sealed class SharedEcdsaTests : IAsyncLifetime
         foreach (var protocol in (string[])[LinkProtocol.Name, DklsProtocol.Name])
         {
             var opening = new OpenSessionCall(await PlanAsync(protocol), default, []);
-            await Honest.RefusesAsync(RefusalCode.SessionMismatch, opening, "another device of node 2/2");
+            await Honest.RefusesAsync(RefusalCode.SessionMismatch, opening, "another device key of node 2/2");
         }
     }
 

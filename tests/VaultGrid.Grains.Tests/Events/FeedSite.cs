@@ -23,6 +23,7 @@ public sealed class FeedSite : IAsyncLifetime
             VaultSite.OnPostgres,
             ("VaultGrid:Webhooks:PrivateNetworks:0", "127.0.0.1/32"),
             ("VaultGrid:Webhooks:Authorities", Receiver.CertificateFile),
+            ("VaultGrid:Webhooks:ConsoleUrl", "https://vault.example/console/"),
             ("VaultGrid:Webhooks:RetryDelays:0", "00:00:00.05"),
             ("VaultGrid:Webhooks:RetryDelays:1", "00:00:00.05")
         );

@@ -1,3 +1,5 @@
+using System.Diagnostics.Metrics;
+using System.Text;
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
 using VaultGrid.Grains.Events;
@@ -173,10 +175,12 @@ public sealed class WebhookTests(FeedSite feed) : IAsyncLifetime
         await SignAsync();
         await UntilAsync(webhook => webhook.State == WebhookStates.Disabled);
         Assert.Equal("webhook", Assert.Single((await Site.Grid.Events.ListAsync(alarms, Cancellation)).Value.Items).Data.Alarm!.Kind);
+        await VaultSite.UntilAsync("monitoring knows", () => Task.FromResult(DisabledInMetric() == 1));
 
         await SignAsync();
         _inbox.Answers(200);
         await Ops.EnableAsync(Name, Cancellation);
+        await VaultSite.UntilAsync("monitoring is quiet", () => Task.FromResult(DisabledInMetric() == 0));
         Assert.Equal(2, (await _inbox.UntilAsync(3)).Skip(1).DistinctBy(delivery => delivery.Id).Count());
         Assert.Equal(EventTypes.AlarmCleared, (await Site.Grid.Events.ListAsync(alarms, Cancellation)).Value.Items[^1].Type);
     }
@@ -300,6 +304,40 @@ public sealed class WebhookTests(FeedSite feed) : IAsyncLifetime
         await Site.Service<DeliveryQueue>().RemoveAsync(DateTimeOffset.UtcNow.AddHours(1), Cancellation);
         Assert.Empty(await TriesAsync());
         Assert.Equal(0L, await Site.SqlAsync("SELECT count(*) FROM webhook_delivery"));
+    }
+
+    [Fact]
+    public async Task Notice_says_what_waits_for_whom_and_holds_nothing_unseen()
+    {
+        var secret = (await Ops.AddAsync(Ledger with { Types = [EventTypes.RequestApproved] }, Cancellation)).Value.Secret;
+        var written = Encoding.UTF8.GetString(RequestDocument.Of(Site.SignRequest() with { Purpose = "<b>@here</b> HIDDEN" }).Utf8.Span);
+        var request = RequestDocument.Parse(Encoding.UTF8.GetBytes(written.Replace("HIDDEN", "\u3164", StringComparison.Ordinal))).Value;
+        var client = Site.As("client/ops");
+        Assert.Null((await client.SubmitAsync(new(request.Utf8), Cancellation)).Refusal);
+        Assert.Null((await client.ApproveAsync(request.Request.Id, Site.Approve(request, 1), Cancellation)).Refusal);
+
+        var notice = (await _inbox.UntilAsync(1))[0].VerifiedBy(secret).Value.Data.Notice!;
+
+        Assert.Contains("treasury", notice.UnverifiedSummary, StringComparison.Ordinal);
+        Assert.Equal(("<b>@here</b> \uFFFD", request.Request.Expires, 1), (notice.Purpose, notice.Expires, notice.Missing));
+        Assert.Equal(["admin/2"], notice.Approved!.Select(admin => admin.Label));
+        Assert.Equal(["admin/1", "admin/3"], notice.WaitsFor!.Select(admin => admin.Label));
+        Assert.Equal($"https://vault.example/console/#/request/{request.Request.Id}", notice.Link);
+    }
+
+    private int DisabledInMetric()
+    {
+        var (count, meters) = (0, Site.Service<IMeterFactory>());
+        using var listener = new MeterListener();
+        listener.InstrumentPublished = (instrument, _) =>
+        {
+            if (instrument.Name == "vaultgrid.webhooks.disabled" && instrument.Meter.Scope == meters)
+                listener.EnableMeasurementEvents(instrument);
+        };
+        listener.SetMeasurementEventCallback<int>((_, measured, _, _) => count = measured);
+        listener.Start();
+        listener.RecordObservableInstruments();
+        return count;
     }
 
     private async Task<RequestId> SignAsync() => (await Site.DoAsync(Site.SignRequest())).RequestId;

@@ -28,7 +28,7 @@ public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : ICl
         "client/see",
         "GetCluster GetNode GetRequest ListRequests ListKeys GetKey GetAccount AttestNode GetClusterRecords GetNodeState GetBackups List Get GetEvidence GetCeremony GetSessionKey"
     )]
-    [InlineData("client/file", "GetWrapKey Submit Approve")]
+    [InlineData("client/file", "GetWrapKey Submit Approve Reject")]
     [InlineData("client/execute", "Execute BackupKey Sign Evaluate")]
     [InlineData("relay/far", "Execute BackupKey Sign Evaluate Call Perform")]
     [InlineData("client/audit", "StartKeyAudit GetKeyAudit AuditSign GetAuditLog ListAudit ProveAudit GetAuditHead")]
@@ -53,6 +53,36 @@ public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : ICl
         }
 
         Assert.Equal(open, string.Join(' ', passed));
+    }
+
+    [Fact]
+    public async Task Administrators_certificate_opens_only_their_own_requests()
+    {
+        async Task<string> OpenAsync(string admin, params RefusalCode[] closed)
+        {
+            var passed = new List<string>();
+            foreach (var (method, target) in CallsOf(Site.As(admin)))
+            {
+                if (await RefusalAsync(method, target) is not { } refusal || !closed.Contains(refusal.Code))
+                    passed.Add(method.Name[..^"Async".Length]);
+            }
+
+            return string.Join(' ', passed);
+        }
+
+        Assert.Equal("Approve Reject GetRequest", await OpenAsync("admin/1", RefusalCode.CallerRefused));
+        Assert.Equal("", await OpenAsync("admin/9", RefusalCode.CallerRefused, RefusalCode.RequestUnknown));
+        var read = await Site.As("admin/1")
+            .GetRequestAsync(RequestDocument.Parse(customers.Filed.Submission.Request.Span).Value.Request.Id, Cancellation);
+        Assert.Equal(Site.Policy.ToUtf8(), Assert.Single(read.Value.InForce!).ToArray());
+
+        var waiting = new RequestQuery { Awaits = "vaultgrid://admin/1" };
+        Assert.NotEmpty((await Site.As("admin/1").ListRequestsAsync(waiting, Cancellation)).Value.Items);
+        Assert.Equal(RefusalCode.CallerRefused, (await Site.As("admin/2").ListRequestsAsync(waiting, Cancellation)).Code());
+        Assert.Empty((await Site.As("admin/9").ListRequestsAsync(new() { Awaits = "vaultgrid://admin/9" }, Cancellation)).Value.Items);
+        Assert.DoesNotContain((await Site.As("client/nova").ListRequestsAsync(waiting, Cancellation)).Value.Items, one =>
+            one.Cluster == Acme
+        );
     }
 
     [Fact]
@@ -251,6 +281,7 @@ public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : ICl
             Cancellation,
             submission,
             new ApprovedSubmission(submission.Request, approvals),
+            new RequestRejection(default, default, "no"),
             RequestDocument.Parse(submission.Request.Span).Value.Request.Id,
             (parameter.Name == "ceremony" ? customers.Shared.Ceremony : customers.Shared.Key)!.Value,
         ];

@@ -126,7 +126,7 @@ public sealed class LeavingTests
             )
         );
         await VaultSite.UntilAsync("the ceremony is over", async () =>
-            (await site.AskAsync(Node(6), new BindingCeremonyCall(key, null))).Code() == RefusalCode.SessionUnknown
+            (await site.AskAsync(Node(6), new BindingCeremonyCall(key, null))).Refusal?.Code == RefusalCode.SessionUnknown
         );
     }
 

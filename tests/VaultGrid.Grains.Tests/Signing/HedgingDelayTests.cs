@@ -30,6 +30,15 @@ public sealed class HedgingDelayTests
     }
 
     [Fact]
+    public void One_holder_of_three_that_answers_at_the_last_moment_is_waited_for_no_longer()
+    {
+        var hedging = new HedgingDelay(Least, Most);
+        for (var i = 0; i < 100; i++)
+            hedging.Observe(i % 3 == 0 ? hedging.Delay : TimeSpan.FromMilliseconds(40));
+        Assert.Equal(Least, hedging.Delay);
+    }
+
+    [Fact]
     public void The_load_is_forgotten_once_it_is_over()
     {
         var hedging = new HedgingDelay(Least, Most);

@@ -1,4 +1,5 @@
 using VaultGrid.Grains.Signing;
+using VaultGrid.Grains.Sites;
 using static VaultGrid.Grains.Tests.Signing.SignerChoiceTests;
 
 namespace VaultGrid.Grains.Tests.Signing;
@@ -83,7 +84,13 @@ public sealed class SessionFailuresTests
     public void Refused_certificate_is_not_final_while_f_signers_own_would_explain_it(KeyKind kind, int finalAfter)
     {
         var (key, limits) = (new ThresholdKey(kind, default, 1, 3, default), new SessionLimits(default, default, 1));
-        var failures = new SigningGroup(key, new ShareHolders(null!, []), limits, _penalties, TimeProvider.System)
+        var failures = new SigningGroup(
+            key,
+            new ShareHolders(null!, new OtherSites([], new BridgeGateways()), []),
+            limits,
+            _penalties,
+            TimeProvider.System
+        )
         {
             Load = new SessionLoad(TimeProvider.System),
         }.NewFailures();

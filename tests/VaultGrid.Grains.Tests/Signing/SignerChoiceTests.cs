@@ -1,4 +1,5 @@
 using VaultGrid.Grains.Signing;
+using VaultGrid.Grains.Sites;
 
 namespace VaultGrid.Grains.Tests.Signing;
 
@@ -137,7 +138,7 @@ public sealed class SignerChoiceTests
         var key = new ThresholdKey(kind, default, 1, threshold, default);
         var group = new SigningGroup(
             key,
-            new ShareHolders(null!, []),
+            new ShareHolders(null!, new OtherSites([], new BridgeGateways()), []),
             new SessionLimits(default, default, 1),
             _penalties,
             TimeProvider.System

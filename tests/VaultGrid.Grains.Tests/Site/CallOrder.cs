@@ -46,6 +46,7 @@ internal sealed class CallOrder : IOutgoingGrainCallFilter, IIncomingGrainCallFi
         typeof(AuthoritiesGrain),
         typeof(SharedKeyListGrain),
         typeof(BackupHistoryGrain),
+        typeof(RejectionsGrain),
         typeof(AuditLogGrain),
         typeof(GridGrain),
     ];

@@ -30,6 +30,9 @@ internal sealed class EnclaveProcess : IAsyncDisposable
     /// </summary>
     public bool RecordsNonces { get; init; }
 
+    /// <summary>How it has ended by itself; null while it runs, or if a test killed it.</summary>
+    public string? Ending => _process is { HasExited: true } ended ? $"{Node} with code {ended.ExitCode}" : null;
+
     private string Nonces => _directory + ".nonces";
 
     /// <summary>The nonces that it has spent, in order, whatever killed it in between.</summary>

@@ -48,7 +48,11 @@ internal sealed partial class VaultSite
     public async Task<RequestStatus> DoAsync(Request request, byte[]? document = null)
     {
         Outcome<RequestStatus> done = default;
-        await UntilAsync(request.Purpose, async () => (done = await ExecuteAsync(request, document)).Refusal?.Code.IsRetriable() != true);
+        await UntilAsync(
+            () =>
+                $"{request.Purpose}: {done.Refusal}; ended enclaves: {string.Join(", ", Enclaves.Select(one => one.Ending).OfType<string>())}",
+            async () => (done = await ExecuteAsync(request, document)).Refusal?.Code.IsRetriable() != true
+        );
         return done.EnsureDone();
     }
 
@@ -152,12 +156,17 @@ internal sealed partial class VaultSite
     }
 
     /// <summary>Asks until it is so: the grid sees to it by itself.</summary>
-    public static async Task UntilAsync(string what, Func<Task<bool>> isSo)
+    public static Task UntilAsync(string what, Func<Task<bool>> isSo) => UntilAsync(() => what, isSo);
+
+    private static async Task UntilAsync(Func<string> what, Func<Task<bool>> isSo)
     {
         using var deadline = CancellationTokenSource.CreateLinkedTokenSource(Cancellation);
         deadline.CancelAfter(TimeSpan.FromSeconds(40));
         using var pace = new PeriodicTimer(TimeSpan.FromMilliseconds(20));
         while (!await isSo() && await pace.WaitForNextTickAsync(Cancellation))
-            Assert.False(deadline.IsCancellationRequested, $"not in time: {what}");
+        {
+            if (deadline.IsCancellationRequested)
+                Assert.Fail($"not in time: {what()}");
+        }
     }
 }

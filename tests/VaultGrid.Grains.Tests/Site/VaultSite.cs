@@ -174,7 +174,7 @@ internal sealed partial class VaultSite : IAsyncDisposable
     }
 
     public Task<Outcome<CertificateRequest>> ProvisionAsync(NodeId node) =>
-        Grid.ProvisionNodeAsync(node, new NodeProvisioning("p256", Admins.Root.Der, [Admins.AdminPolicy.ToUtf8()]), Cancellation);
+        Grid.ProvisionNodeAsync(node, new NodeProvisioning("p256", Admins.Root.Der, [AdminPolicyOf(node.Cluster).ToUtf8()]), Cancellation);
 
     public async Task MakeMembersAsync(params uint[] nodes)
     {
@@ -202,7 +202,7 @@ internal sealed partial class VaultSite : IAsyncDisposable
 
     public (RequestSubmission Submission, IReadOnlyList<RequestApproval> Approvals) Approved(Request request, byte[]? document = null)
     {
-        var call = Admins.Approved(request);
+        var call = Offices?.Approved(request) ?? Admins.Approved(request);
         return (
             new RequestSubmission(call.Request, document),
             [.. call.Approvals.Select(approval => new RequestApproval(approval.Certificate, approval.Signature))]
@@ -213,6 +213,13 @@ internal sealed partial class VaultSite : IAsyncDisposable
     {
         var approval = Admins.Approve(request, Admins.Admins[admin]);
         return new RequestApproval(approval.Certificate, approval.Signature);
+    }
+
+    /// <summary>Rejects a filed request as an administrator, counted from 0.</summary>
+    public async Task<Outcome<RequestStatus>> RejectAsync(RequestId request, int admin, string reason = Rejections.Reason)
+    {
+        var rejection = Admins.Admins[admin].Reject((await Grid.GetRequestAsync(request, Cancellation)).Value.Hash, reason);
+        return await Grid.RejectAsync(request, new RequestRejection(rejection.Certificate, rejection.Signature, reason), Cancellation);
     }
 
     public static AuthorityFile Pem(byte[] bundle) => new(AuthorityBundle.Parse(bundle).Value.ToPem());

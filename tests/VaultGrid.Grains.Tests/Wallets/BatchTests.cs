@@ -1,7 +1,6 @@
 using System.Globalization;
 using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Grains.Wallets;
-using VaultGrid.Model.Rules;
 using static VaultGrid.Client.PaymentStates;
 
 namespace VaultGrid.Grains.Tests.Wallets;
@@ -263,30 +262,5 @@ public sealed class BatchTests(WalletSite site) : WalletTests(site)
         }
 
         Assert.Equal("done", (await Site.Site.Grid.ExecuteApprovedAsync(submission, approvals, Cancellation)).Value.State);
-    }
-
-    private async Task<KeyId> KeyAsync(string name, string custody, params string[] rules)
-    {
-        var ruled =
-            rules.Length == 0
-                ? null
-                : PolicyRules
-                    .Create(rules.Select(rule => PolicyRule.Understand(rule).Value), [new("eip155:31337", "coin", "ETH", 18)], [], [])
-                    .Value;
-        var policy = Site.Policy(name, mark: custody == "copied" ? "'" : "", ruled);
-        if (custody == "copied")
-            await Site.MakeKeyAsync(policy);
-        else if (custody == "dealt")
-            await Site.Site.DealAsync(2, name, policy);
-        else
-            await Site.Site.DoAsync(
-                Site.Site.GenerateShared(name, KeyKind.Ecdsa).Request with
-                {
-                    FirstPolicy = policy.Hash(),
-                    Clusters = ClusterSet.Of(1, 2),
-                },
-                policy.ToUtf8()
-            );
-        return policy.KeyId;
     }
 }

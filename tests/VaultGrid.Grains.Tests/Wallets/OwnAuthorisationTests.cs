@@ -17,10 +17,12 @@ public sealed class OwnAuthorisationTests(WalletSite site) : WalletTests(site)
         var next = await account.SendAsync("next");
         Assert.Equal((0, 2), (delegation.Nonce, next.Nonce));
 
-        await account.SubmitAsync("next", Sign(key, next));
         await account.SubmitAsync("delegation", Sign(key, delegation));
-        await account.UntilAsync("next", Final);
         await account.UntilAsync("delegation", Final);
+
+        // Not sooner: anvil would queue it behind a transaction with nonce 1, and never look at the account again.
+        await account.SubmitAsync("next", Sign(key, next));
+        await account.UntilAsync("next", Final);
     }
 
     private PaymentOrder Delegation(TestAccount account, PrivateKey key, ulong nonce)

@@ -60,11 +60,39 @@ public sealed class PasskeyPaymentTests(WalletSite site) : WalletTests(site)
         await account.UntilAsync("touched", Cancelled);
     }
 
-    private static RequestApproval Touch(ForgedCertificate passkey, RequestDocument request)
+    [Fact]
+    public async Task Passkey_rejects_a_payment_without_an_own_key_beside_it_but_no_change()
+    {
+        var (grid, people) = (Site.Site.Grid, Site.Site.Admins);
+        var passkey = people.Leaf(people.AdminCa, CertificateIdentity.Admin(1));
+        var policy = Site.Policy("doubting") with
+        {
+            Passkeys = new PasskeyRules([new Passkey(PolicyAdmin.Of(passkey.Parsed), Origin)], Beside: 1, IsDeviceBound: false),
+        };
+        var (key, next) = (await Site.MakeKeyAsync(policy), Site.Policy("doubting", after: policy));
+        var account = await Site.OpenAsync(opening => opening with { KeyId = policy.KeyId });
+        var payment = (await grid.GetRequestAsync((await account.SendAsync("doubted")).RequestId!.Value, Cancellation)).Value;
+        var change = (
+            await grid.SubmitAsync(Site.Site.Approved(people.ChangePolicy(key, policy, next), next.ToUtf8()).Submission, Cancellation)
+        ).Value;
+        Task<Outcome<RequestStatus>> RejectAsync(RequestStatus request, byte[] statement) =>
+            grid.RejectAsync(request.RequestId, new(passkey.Der, Touch(passkey, statement).Signature, "no"), Cancellation);
+
+        Assert.Equal(RefusalCode.ApprovalStranger, (await RejectAsync(change, RejectionStatement.For(change.Hash, "no"))).Code());
+        Assert.Equal(RefusalCode.ApprovalInvalid, (await RejectAsync(payment, ApprovalStatement.For(payment.Hash))).Code());
+        Assert.Null((await RejectAsync(payment, RejectionStatement.For(payment.Hash, "no"))).Value.Behind);
+
+        Assert.True((await account.UntilAsync("doubted", Dropped)).Rejected);
+    }
+
+    private static RequestApproval Touch(ForgedCertificate passkey, RequestDocument request) =>
+        Touch(passkey, ApprovalStatement.For(request.Hash));
+
+    private static RequestApproval Touch(ForgedCertificate passkey, byte[] statement)
     {
         const byte PresentAndVerified = 0x05;
         var client = Encoding.UTF8.GetBytes(
-            $$"""{"type":"webauthn.get","challenge":"{{Base64Url.EncodeToString(ApprovalStatement.For(request.Hash))}}","origin":"{{Origin}}"}"""
+            $$"""{"type":"webauthn.get","challenge":"{{Base64Url.EncodeToString(statement)}}","origin":"{{Origin}}"}"""
         );
         byte[] data = [.. SHA256.HashData("vault.example"u8), PresentAndVerified, 0, 0, 0, 0];
         var signature = ((ECDsa)passkey.Key).SignData(

@@ -35,6 +35,23 @@ public sealed class ReconciliationTests(WalletSite site) : DepositTests(site)
     }
 
     [Fact]
+    public async Task The_fee_of_a_filled_gap_is_in_the_books()
+    {
+        var (account, _) = await OpenAsync();
+        await account.SendAsync("never");
+        await account.PayAsync(account.Order("behind") with { FillGaps = true }, PaymentStates.Signed);
+        await account.CancelAsync("never");
+        PaymentStatus[] payments =
+        [
+            await account.UntilAsync("behind", PaymentStates.Final),
+            await account.UntilAsync("gap-0-3", PaymentStates.Final),
+        ];
+
+        var fees = payments.Sum(payment => Number(payment.Fee!));
+        Assert.Equal([10, 0, 0, 1, fees, 0, 9 - fees], Figures(await ReconcileAsync(account), "ETH"));
+    }
+
+    [Fact]
     public async Task A_use_of_the_key_outside_the_wallet_is_booked_once_and_raises_the_alarm()
     {
         var (account, alice) = await OpenAsync();

@@ -1,4 +1,5 @@
 using VaultGrid.Crypto.Ethereum;
+using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Grains.Tests.Wallets;
 
@@ -27,4 +28,29 @@ public abstract class WalletTests(WalletSite site) : IAsyncLifetime
 
     private protected Task<TestAccount> OpenOwnAsync(PrivateKey key) =>
         site.OpenAsync(opening => opening with { KeyId = null, OwnKey = EthereumAddress.Of(key.PublicKey).ToString() });
+
+    private protected async Task<KeyId> KeyAsync(string name, string custody, params string[] rules)
+    {
+        var ruled =
+            rules.Length == 0
+                ? null
+                : PolicyRules
+                    .Create(rules.Select(rule => PolicyRule.Understand(rule).Value), [new("eip155:31337", "coin", "ETH", 18)], [], [])
+                    .Value;
+        var policy = Site.Policy(name, mark: custody == "copied" ? "'" : "", ruled);
+        if (custody == "copied")
+            await Site.MakeKeyAsync(policy);
+        else if (custody == "dealt")
+            await Site.Site.DealAsync(2, name, policy);
+        else
+            await Site.Site.DoAsync(
+                Site.Site.GenerateShared(name, KeyKind.Ecdsa).Request with
+                {
+                    FirstPolicy = policy.Hash(),
+                    Clusters = ClusterSet.Of(1, 2),
+                },
+                policy.ToUtf8()
+            );
+        return policy.KeyId;
+    }
 }

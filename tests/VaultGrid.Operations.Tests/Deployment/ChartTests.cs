@@ -11,6 +11,10 @@ public sealed class ChartTests
     private const string Endpoint = "enclave.pkcs11.endpoints[0].cidr=10.0.8.0/28,enclave.pkcs11.endpoints[0].port=1792";
     private const string Tpm = @"nodes.1/2.enclave.adapter=tpm,nodes.1/2.nodeSelector.kubernetes\.io/hostname=b";
 
+    private const string North =
+        "sites[0].name=north,sites[0].clusters={1},sites[0].address=https://north.example:8444,"
+        + "sites[0].relays={vaultgrid://relay/north},sites[0].cidrs={192.0.2.0/28}";
+
     [Theory]
     [InlineData("images.registry=", "images.registry is empty")]
     [InlineData("images.registry=vaultgrid", "names no host")]
@@ -27,12 +31,15 @@ public sealed class ChartTests
     [InlineData("enclave.extraArgs={--unsafe-no-sandbox}", "extraArgs")]
     [InlineData("database.maxConnections=53", "9 silos and 3 relays need at least 54")]
     [InlineData("nodes.4/1.nodeSelector.a=b", "nodes has '4/1'")]
+    [InlineData("firstCluster=2,nodes.1/1.nodeSelector.a=b", "nodes has '1/1'")]
+    [InlineData(North, "site 'north' has cluster 1")]
     [InlineData("enclave.adapter=pkcs11", "set enclave.pkcs11.module")]
     [InlineData($"{Pkcs11},{Endpoint}", "set enclave.seccompProfile")]
     [InlineData("enclave.adapter=tpm", "opens on one host only")]
     [InlineData(Tpm, "set enclave.tpm.resource")]
     [InlineData("relay.route.parentRefs[0].name=edge", "relay.route.hostnames is empty")]
     [InlineData("exchange.enabled=true", "exchange.settings.Exchange.Accounts is empty")]
+    [InlineData("platform.enabled=true,platform.name=north", "platform.address is empty")]
     public async Task Unsafe_or_incomplete_values_are_refused(string values, string says)
     {
         var (code, _, error) = await Manifests.HelmAsync(values);
@@ -66,6 +73,28 @@ public sealed class ChartTests
             Enumerable.Repeat(kind, count),
             after.Where(server => !before.Any(old => JsonNode.DeepEquals(old, server))).Select(Kind)
         );
+    }
+
+    [Fact]
+    public async Task Silos_of_a_site_call_the_other_sites_and_serve_nobody()
+    {
+        var objects = await Manifests.ChartAsync("firstCluster=4,clusters=1,nodesPerCluster=1", North);
+        var node = Assert.Single(objects.OfKind("StatefulSet"));
+        var (pod, relay) = (Pods(node).Single(), objects.Settings(node)["Relay"]!);
+
+        Assert.Contains("VaultGrid:Enclaves:0:Node=4/1", Arguments(Container(pod, "silo")));
+        Assert.DoesNotContain(objects, item => item.ToJsonString().Contains("vaultgrid-cluster-1", StringComparison.Ordinal));
+        Assert.True((bool)relay["CallsOnly"]!);
+        Assert.Equal(
+            """[{"Address":"https://north.example:8444","Clusters":[1],"Name":"north","Relays":["vaultgrid://relay/north"]}]""",
+            relay["Remotes"]!.ToJsonString()
+        );
+        Assert.Contains("site-tls", Secrets(pod));
+        Assert.Equal("silo", (string?)Assert.Single(Containers(pod), container => Mounts(container).Contains("tls"))["name"]);
+
+        var egress = objects.OfKind("NetworkPolicy").Single(policy => Name(policy) == "silos")["spec"]!["egress"]!.AsArray();
+        var outward = Assert.Single(egress, rule => rule!["to"]![0]!["ipBlock"] is not null)!;
+        Assert.Equal(("192.0.2.0/28", 8444), ((string?)outward["to"]![0]!["ipBlock"]!["cidr"], (int)outward["ports"]![0]!["port"]!));
     }
 
     [Fact]

@@ -7,6 +7,9 @@ public sealed class UnitTests : IDisposable
     private const string MostExposed = "10",
         MostExposedOfOthers = "20";
 
+    // An isolated node's switch confines its parts with namespaces, which systemd counts against it.
+    private const string MostExposedWithNamespaces = "25";
+
     private readonly string _folder = Directory.CreateTempSubdirectory("vg-units-").FullName;
 
     public UnitTests()
@@ -25,6 +28,10 @@ public sealed class UnitTests : IDisposable
     [InlineData("vaultgrid-silo.service", MostExposedOfOthers)]
     [InlineData("vaultgrid-relay.service", MostExposedOfOthers)]
     [InlineData("vaultgrid-agent@www-data.service", MostExposedOfOthers)]
+    [InlineData("vaultgrid-platform.service", MostExposedOfOthers)]
+    [InlineData("vaultgrid-dpk-manager.service", MostExposedOfOthers)]
+    [InlineData("vaultgrid-node-watcher@1-2.service", MostExposedOfOthers)]
+    [InlineData("vaultgrid-node@1-2.service", MostExposedWithNamespaces)]
     public async Task Systemd_understands_each_setting_and_calls_it_safe(string unit, string threshold)
     {
         if (!Tool.Has("systemd-analyze"))
@@ -59,6 +66,10 @@ public sealed class UnitTests : IDisposable
     [InlineData("vaultgrid-silo.service")]
     [InlineData("vaultgrid-relay.service")]
     [InlineData("vaultgrid-agent@www-data.service")]
+    [InlineData("vaultgrid-platform.service")]
+    [InlineData("vaultgrid-dpk-manager.service")]
+    [InlineData("vaultgrid-node-watcher@1-2.service")]
+    [InlineData("vaultgrid-node@1-2.service")]
     public void A_servers_filter_ends_by_allowing_what_the_runtime_needs(string unit) =>
         Assert.Equal(
             "SystemCallFilter=sched_setaffinity",

@@ -35,8 +35,8 @@ public sealed partial class MetricsTests(WatchedGrid watched)
         var rules = await File.ReadAllTextAsync(Repository.PathOf("silo-config", "prometheus", "alerts.yaml"), Token);
         var named = Metric().Matches(rules).Select(match => match.Value);
 
-        // A counter appears with its first count, and no session of this grid fails.
-        Assert.Equal(["vaultgrid_session_aborts_total"], named.Except(Names(await FetchAsync())));
+        // A counter appears with its first count, and no session of this grid fails. It has no other sites.
+        Assert.Equal(["vaultgrid_site_reachable", "vaultgrid_session_aborts_total"], named.Except(Names(await FetchAsync())));
     }
 
     [Fact]

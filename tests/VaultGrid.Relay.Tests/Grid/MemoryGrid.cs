@@ -127,6 +127,12 @@ internal sealed class MemoryGrid(string authorities) : IVaultGridProvider
         public Task<Outcome<RequestStatus>> SubmitAsync(RequestSubmission submission, CancellationToken cancellationToken) =>
             grid.ReplyAsync<RequestStatus>(caller, [submission], cancellationToken);
 
+        public Task<Outcome<RequestStatus>> RejectAsync(
+            RequestId request,
+            RequestRejection rejection,
+            CancellationToken cancellationToken
+        ) => grid.ReplyAsync<RequestStatus>(caller, [request, rejection], cancellationToken);
+
         public Task<Outcome<RequestStatus>> ApproveAsync(
             RequestId request,
             RequestApproval approval,

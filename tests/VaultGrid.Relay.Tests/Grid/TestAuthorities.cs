@@ -54,6 +54,14 @@ internal sealed class TestAuthorities : IDisposable
     /// <summary>Every CA writes its next list.</summary>
     public void RefreshLists() => Assert.NotEmpty(_grid.RefreshLists(_secret).Value);
 
+    /// <summary>Gives the Relay CA a successor, which relays that start from now on know.</summary>
+    public void RotateRelayCa()
+    {
+        var before = Known().Current.InForce(CertificateRole.RelayCa, null, Time.GetUtcNow())!;
+        Assert.Null(_grid.Rotate(before.Identity, _secret).Refusal);
+        File.WriteAllText(AuthoritiesFile, BundlePem);
+    }
+
     public void Dispose()
     {
         _grid.Dispose();

@@ -52,6 +52,13 @@ public sealed class GrpcRoundTripTests(RelayFixture fixture) : IClassFixture<Rel
             $"requests/{Id}/approvals",
             "{'certificate':'0x0102','signature':'0x03'}"
         ),
+        ("ListRequests", "{'awaits':'vaultgrid://admin/1'}", "requests?awaits=vaultgrid://admin/1", null),
+        (
+            "RejectRequest",
+            $"{{'request':'{Id}','rejection':{{'certificate':'AQI=','signature':'Aw==','reason':'no'}}}}",
+            $"requests/{Id}/rejections",
+            "{'certificate':'0x0102','signature':'0x03','reason':'no'}"
+        ),
         ("ExecuteRequest", $"{{'request':'{Id}'}}", $"requests/{Id}/execute", ""),
         ("ExecuteApproved", "{'request':'AQI='}", "requests/execute-approved", "{'request':'0x0102','approvals':[]}"),
         (

@@ -70,6 +70,26 @@ public sealed class FormatTests
         var digest = Hash256.Sha256([.. all]).ToString();
         Assert.True(digest == "0xe5ebcd20a6b8cc5688a942a5cc21e97edb9cb3ad05706667fcbbec9b4a12efb3", $"a format has changed: {digest}");
 
+        all.Clear();
+        var mark = NodeMark.Sign(Party(1), 7, 8);
+        var entry = new AuditEntry
+        {
+            Node = LogFile.Author,
+            Number = 2,
+            Previous = default,
+            Time = When,
+            Step = 1,
+            Action = "sign",
+        };
+        Check<PlatformCall>(new PlatformCall.Witness(mark));
+        Check<UserCommand>(new UserCommand.ShowLog(2));
+        Check(new Testimony(mark, When));
+        Check(new LogPage([entry], 1, IsCut: true));
+        Check(new CycleWork([new(default, true, [envelope])], [mark], TimeSpan.FromSeconds(-3)));
+        Check(new CycleResult("", 7, []) { Health = new NodeHealth(mark, 1, When, TimeSpan.FromDays(-2), 2, 3, When, IsStart: true) });
+        digest = Hash256.Sha256([.. all]).ToString();
+        Assert.True(digest == "0x182bf1af789a5411e63c70d6e82df5be41a52b53e3c2efd3db015b962791471d", $"a format has changed: {digest}");
+
         void Check<T>(params T[] values)
             where T : IWired<T>
         {

@@ -27,6 +27,54 @@ public sealed class NonceTests
     }
 
     [Fact]
+    public void Renewed_keys_verify_under_the_pinned_root_until_all_are_spent()
+    {
+        using var seed = Filled(1);
+        var signer = RenewingLamportSigner.From(LamportSigner.Create(seed, 1), seed);
+        var (key, numbers, all) = (signer.PublicKey, new List<uint>(), new List<byte>());
+        for (; signer.Left > 0; signer = Wired.Parse<RenewingLamportSigner>(signer.ToBytes()).Value)
+        {
+            var (number, digest) = (signer.Next, Hash256.Sha256([(byte)signer.Next]));
+            var signature = signer.Sign(seed, digest);
+            numbers.Add(number);
+            all.AddRange(signature);
+
+            Assert.True(key.Verifies(number, digest, signature));
+            Assert.False(key.Verifies(number + key.Capacity, digest, signature));
+            Assert.False(key.Verifies(number, default, signature));
+            Assert.False(key.Verifies(number, digest, Flipped(signature, ^1000)));
+        }
+
+        Assert.Equal([0u, 1, 2, 3, 8, 9, 10, 11, 12, 13, 14, 15], numbers);
+        var frozen = Hash256.Sha256([.. all]).ToString();
+        Assert.True(frozen == "0x940087ec13eb8e17aa6933a82a7f6a752b675aea39544519e07db0d3f0f1e5f2", $"the format has changed: {frozen}");
+        Assert.Throws<InvalidOperationException>(() => signer.Sign(seed, default));
+    }
+
+    // Trees of height 3 have 512 numbers, 64 under each top key, and renew with top keys 6 and 7.
+    [Theory]
+    [InlineData(0, 383, 383)]
+    [InlineData(0, 384, 512)]
+    [InlineData(100, 284 + 511, 1023)]
+    [InlineData(100, 284 + 600, 1112)]
+    [InlineData(384, 0, 512)]
+    [InlineData(385, 0, 1024)]
+    [InlineData(449, 2, 451)]
+    public void A_used_signer_renews_with_no_top_key_that_has_signed(uint used, uint skipped, uint next)
+    {
+        using var seed = Filled(1);
+        var first = LamportSigner.Create(seed, 3);
+        first.Skip(seed, used);
+        var signer = RenewingLamportSigner.From(first, seed);
+        Assert.Equal(skipped, signer.CountTo(next));
+
+        signer.Skip(seed, skipped);
+
+        Assert.True(signer.PublicKey.Verifies(next, default, signer.Sign(seed, default)));
+        Assert.True(signer.PublicKey.Verifies(signer.Next, default, signer.Sign(seed, default)));
+    }
+
+    [Fact]
     public void A_batch_needs_both_signatures_and_is_one_platforms()
     {
         using var seed = Filled(1);

@@ -175,8 +175,8 @@ public sealed class ExclusionTests
         Assert.False(gathering.Add(Of(1, 1000)));
         gathering.Add(Of(2, 5));
 
-        Assert.Equal([5, (Parcel.Room / 408) - 5], gathering.Pack(0).Select(parcel => parcel.Envelopes.Count).Order());
-        Assert.NotEqual(gathering.Pack(0)[0].Platform, gathering.Pack(1)[0].Platform);
+        Assert.Equal([5, (Parcel.Room / 408) - 5], gathering.Pack(0).Parcels.Select(parcel => parcel.Envelopes.Count).Order());
+        Assert.NotEqual(gathering.Pack(0).Parcels[0].Platform, gathering.Pack(1).Parcels[0].Platform);
     }
 
     [Theory]

@@ -59,7 +59,7 @@ public sealed class OrderTests : IDisposable
     public void Two_of_three_devices_approve_and_replace_a_lost_one()
     {
         Refused(RefusalCode.ApprovalStranger, _node.Ask(_node.Propose(Pay, Owner), sender: Phone));
-        _node.Change(new UserCommand.ChangeDevices(TwoOfThree));
+        _node.Change(new UserCommand.ChangeDevices(TwoOfThree), Owner, Phone);
 
         foreach (
             var command in (UserCommand[])
@@ -115,7 +115,7 @@ public sealed class OrderTests : IDisposable
     [Fact]
     public void Rules_limit_one_device_and_delay_two()
     {
-        _node.Change(new UserCommand.ChangeDevices(TwoOfThree));
+        _node.Change(new UserCommand.ChangeDevices(TwoOfThree), Owner, Phone);
         var rules = RulesOf(
             "mine 1 2",
             "permit transfer of ETH total 5 ETH in 1d with 1 of mine",
@@ -216,7 +216,7 @@ public sealed class OrderTests : IDisposable
     {
         using var node = new Workbench(lamportHeight: 1);
         var batch = node.Cycle().Value.Batch;
-        for (var cycle = 0; cycle < 8 && batch is { Number: var number }; cycle++)
+        for (var cycle = 0; cycle < 12 && batch is { Number: var number }; cycle++)
         {
             node.Post(
                 Enumerable
@@ -229,14 +229,14 @@ public sealed class OrderTests : IDisposable
         }
 
         using var mailbox = new Mailbox(node.Settings.Mailbox);
-        Assert.Equal(2u, mailbox.LastResult()!.Value.Result.LamportKeys);
+        Assert.Equal(3u, mailbox.LastResult()!.Value.Result.LamportKeys);
         Assert.Contains("running out", mailbox.LastResult()!.Value.Result.Fault, StringComparison.Ordinal);
     }
 
     [Fact]
     public void A_new_device_does_not_inherit_what_rules_permit_a_removed_one()
     {
-        _node.Change(new UserCommand.ChangeDevices(TwoOfThree));
+        _node.Change(new UserCommand.ChangeDevices(TwoOfThree), Owner, Phone);
         _node.Change(new UserCommand.ChangeRules("k", RulesOf("mine 3", "permit transfer with 1 of mine")), Owner, Phone);
         var two = _node
             .Change(new UserCommand.ChangeDevices(TwoOfThree with { Members = [.. TwoOfThree.Members.Take(2)] }), Owner, Phone)
@@ -268,7 +268,7 @@ public sealed class OrderTests : IDisposable
     [Fact]
     public void A_transaction_that_counted_under_one_limit_is_not_free_under_another()
     {
-        _node.Change(new UserCommand.ChangeDevices(TwoOfThree));
+        _node.Change(new UserCommand.ChangeDevices(TwoOfThree), Owner, Phone);
         var rules = RulesOf(
             "mine 1 2 3",
             "permit transfer of ETH total 5 ETH in 1d with 1 of mine",

@@ -116,7 +116,7 @@ public sealed class ShareTests
             first.Ask(sign, round: RoundPart.Join([SigningPackage.Of(Sighash(message).Content, commitments).ToBytes()]));
     }
 
-    private static Signable TwoInputs(ExtendedPublicKey root)
+    internal static Signable TwoInputs(ExtendedPublicKey root, ulong paid = 99_000)
     {
         var (account, address, psbt) = (new DerivationPath(86, 0, 0), new DerivationPath(86, 0, 0, 0, 0), new PsbtCreator());
         var key = root.Derive(address.Steps).Value.PublicKey;
@@ -128,7 +128,7 @@ public sealed class ShareTests
         };
         for (var index = 0u; index < 2; index++)
             psbt.Spend(funding, index, origin, 0);
-        psbt.Pay(new(99_000, LockingScript.P2wsh([0x51]).Bytes));
+        psbt.Pay(new(paid, LockingScript.P2wsh([0x51]).Bytes));
         return new Signable(SigningAlgorithm.BitcoinTransaction, account, psbt.Create().Value.ToBytes(), root.Derive(account.Steps).Value);
     }
 }

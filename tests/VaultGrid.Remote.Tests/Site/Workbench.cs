@@ -8,14 +8,15 @@ internal sealed class Workbench : IDisposable
 {
     public static readonly Hash256 Platform = Hash256.Sha256("platform"u8);
 
-    private readonly NonceCache _nonces = new();
+    private NonceCache _nonces = new();
     private ulong _cycle;
+    private NodeMark? _mark;
 
     public Workbench(string[]? options = null, int lamportHeight = 2)
     {
         var node = new IsolatedNode(Path.Combine(Folder, "node"));
         Card = node.Create("alps", options ?? ["--version-guard", Path.Combine(Folder, "guard")], lamportHeight: lamportHeight).Value;
-        Settings = node.Settings with { Time = Time };
+        Settings = node.Settings with { Time = new InnerClock(this) };
     }
 
     public string Folder { get; } = Directory.CreateTempSubdirectory("vg-node-").FullName;
@@ -26,11 +27,29 @@ internal sealed class Workbench : IDisposable
 
     public NodeCard Card { get; }
 
-    public NodeSettings Settings { get; }
+    public NodeSettings Settings { get; set; }
+
+    /// <summary>How far the node's clock is ahead of everybody else's.</summary>
+    public TimeSpan ClockSkew { get; set; }
+
+    /// <summary>True where the platform keeps marks and tells its time; those of 0.2.0 don't.</summary>
+    public bool IsWitnessed { get; init; }
+
+    public CycleResult Result
+    {
+        get
+        {
+            using var mailbox = new Mailbox(Settings.Mailbox);
+            return mailbox.LastResult()!.Value.Result;
+        }
+    }
 
     public uint Revision { get; private set; }
 
     public bool HasNonces => _nonces.Count(Time.GetUtcNow()) > 0;
+
+    /// <summary>As a platform does that starts again.</summary>
+    public void ForgetNonces() => _nonces = new();
 
     public Proposal Propose(UserCommand command, params SecretIdentity[] approvers) =>
         Approved(
@@ -69,9 +88,10 @@ internal sealed class Workbench : IDisposable
     public void Post(IEnumerable<Envelope> envelopes, Hash256? platform = null, bool? wantsNonces = null)
     {
         using var mailbox = new Mailbox(Settings.Mailbox);
+        Parcel[] parcels = [new(platform ?? Platform, wantsNonces ?? _nonces.IsLow(Time.GetUtcNow()), [.. envelopes])];
         mailbox.Work.Write(
             ++_cycle,
-            new Several<Parcel>([new(platform ?? Platform, wantsNonces ?? _nonces.IsLow(Time.GetUtcNow()), [.. envelopes])]).ToBytes()
+            IsWitnessed ? new CycleWork(parcels, _mark is null ? [] : [_mark], ClockSkew).ToBytes() : new Several<Parcel>(parcels).ToBytes()
         );
     }
 
@@ -87,6 +107,7 @@ internal sealed class Workbench : IDisposable
         using var mailbox = new Mailbox(Settings.Mailbox);
         if (mailbox.LastResult() is not { Result.Deliveries: [var delivery] } last || last.Number != _cycle)
             return null;
+        _mark = last.Result.Health!.Mark;
         if (delivery.Platform == Platform)
             _nonces.DropBefore(delivery.OldestBatch);
         if (delivery.Batch is { } batch)
@@ -133,5 +154,10 @@ internal sealed class Workbench : IDisposable
     {
         Owner.Dispose();
         Directory.Delete(Folder, recursive: true);
+    }
+
+    private sealed class InnerClock(Workbench node) : TimeProvider
+    {
+        public override DateTimeOffset GetUtcNow() => node.Time.GetUtcNow() + node.ClockSkew;
     }
 }

@@ -20,6 +20,8 @@ public sealed class InMemoryConformance : WalletConformance
 
     protected override Task ApproveAsync(RequestId request) => Do(() => _grid.Approve(request));
 
+    protected override Task RejectAsync(RequestId request, string reason) => Do(() => _grid.Reject(request, reason));
+
     protected override Task MineAsync() => Do(_grid.Mine);
 
     protected override Task SettleAsync() => Do(_grid.Settle);

@@ -95,6 +95,20 @@ public abstract partial class WalletConformance
     }
 
     [Fact]
+    public async Task A_payment_says_what_blocks_it_and_its_approvals_fill_that_gap()
+    {
+        var first = await Wallet.SendAsync(Account, Order("first"), Cancel).Must();
+        var second = await Wallet.SendAsync(Account, Order("second") with { FillGaps = true }, Cancel).Must();
+        await ApproveAsync(second.RequestId!.Value);
+        var blockage = await Samples.UntilAsync("what blocks it", async () => (await UntilAsync("second", Signed)).BlockedBy);
+        Assert.Equal(new PaymentBlockage(0, "first", first.RequestId), blockage);
+
+        await Wallet.CancelAsync(Account, "first", new(), Cancel).Must();
+        Assert.Equal(Final, (await SettledAsync("second")).State);
+        Assert.True((await Wallet.GetPaymentAsync(Account, "gap-0-3", Cancel).Must()).FillsGap);
+    }
+
+    [Fact]
     public async Task Payments_are_sent_in_the_order_of_their_nonces_and_a_gap_is_filled()
     {
         await Wallet.SendAsync(Account, Order("first"), Cancel).Must();
@@ -114,6 +128,17 @@ public abstract partial class WalletConformance
         Assert.Null(rest.Next);
         var dropped = await Wallet.ListPaymentsAsync(Account, new PaymentQuery { State = Dropped }, Cancel).Must();
         Assert.Equal("first", Assert.Single(dropped.Items).Id);
+    }
+
+    [Fact]
+    public async Task A_rejected_payment_is_dropped_and_says_by_whom_and_why()
+    {
+        var ordered = await Wallet.SendAsync(Account, Order("doubted"), Cancel).Must();
+
+        await RejectAsync(ordered.RequestId!.Value, "paid already");
+
+        var dropped = await UntilAsync("doubted", Dropped);
+        Assert.Equal((true, "rejected by admin/1: paid already", null), (dropped.Rejected, dropped.Detail, dropped.IdIsFree));
     }
 
     [Fact]
@@ -146,6 +171,8 @@ public abstract partial class WalletConformance
 
     /// <summary>Has a quorum approve a request.</summary>
     protected abstract Task ApproveAsync(RequestId request);
+
+    protected abstract Task RejectAsync(RequestId request, string reason);
 
     /// <summary>Mines one block.</summary>
     protected abstract Task MineAsync();

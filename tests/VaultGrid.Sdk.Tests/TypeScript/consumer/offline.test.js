@@ -72,6 +72,12 @@ test('pins with a demand that the package cannot check are refused', async () =>
     await assert.rejects(connect({ pinsFile: 'demanding.json' }), { code: 'input.unsupported' });
 });
 
+test('pins that tell sites apart are read', () => {
+    const admins = { number: 2, hash: `0x${'2'.repeat(64)}` };
+    const clusters = [{ cluster: '2', keys: [], admins, firstAdmins: `0x${'1'.repeat(64)}` }];
+    assert.deepEqual(new Pins(JSON.stringify({ ...JSON.parse(pins), clusters })).of('2').admins, admins);
+});
+
 test('wrong options are named', async () => {
     await assert.rejects(connect({ pinsFile: '' }), { detail: 'set the option pinsFile or VAULTGRID_PINS' });
     await assert.rejects(connect({ address: 'http://127.0.0.1:1' }), { code: 'input.malformed' });

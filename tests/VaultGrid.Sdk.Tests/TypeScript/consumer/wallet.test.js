@@ -4,7 +4,7 @@ import { after, test } from 'node:test';
 import { connect } from '@vaultgrid/client';
 
 const account = process.env.ACCOUNT;
-const { wallet, events } = await connect();
+const { wallet, events } = await connect({ address: `${process.env.VAULTGRID_GRID},https://other-site.invalid` });
 const newAddress = () => `0x${randomBytes(20).toString('hex')}`;
 
 async function rpc(method, ...params) {

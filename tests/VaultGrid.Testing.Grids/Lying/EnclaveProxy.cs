@@ -2,7 +2,7 @@ using System.Net.Sockets;
 using VaultGrid.Enclave.Contracts;
 using VaultGrid.Enclave.Contracts.Framing;
 
-namespace VaultGrid.Cli.Tests.Lying;
+namespace VaultGrid.Testing;
 
 /// <summary>The <see cref="LyingSilo"/>'s connections for one node: a socket that the real silo takes for the enclave's.</summary>
 internal sealed class EnclaveProxy : IAsyncDisposable

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 
-namespace VaultGrid.Cli.Tests.Lying;
+namespace VaultGrid.Testing;
 
 /// <summary>The lies that a relay or silo tells at present. The newest one that matches a call answers it.</summary>
 internal sealed class Lies<TCall, TAnswer>

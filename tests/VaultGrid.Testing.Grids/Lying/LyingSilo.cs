@@ -1,9 +1,8 @@
 using System.Collections.Concurrent;
 using VaultGrid.Enclave.Contracts;
-using VaultGrid.Model;
 using EnclaveAnswer = VaultGrid.Outcome<System.ReadOnlyMemory<byte>>;
 
-namespace VaultGrid.Cli.Tests.Lying;
+namespace VaultGrid.Testing;
 
 /// <summary>
 /// A silo in an attacker's hands: it stands between the real silo and every enclave, and passes on what no lie matches. Where a lie takes

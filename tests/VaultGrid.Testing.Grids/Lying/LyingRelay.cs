@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using VaultGrid.LocalGrid;
 
-namespace VaultGrid.Cli.Tests.Lying;
+namespace VaultGrid.Testing;
 
 /// <summary>
 /// A relay in an attacker's hands: it has the real relay's key, stands in front of it, and passes on what no lie matches. A route is a

@@ -1,8 +1,7 @@
 using VaultGrid.Enclave.Contracts;
-using VaultGrid.Model;
 using VaultGrid.Model.Wire;
 
-namespace VaultGrid.Cli.Tests.Lying;
+namespace VaultGrid.Testing;
 
 /// <summary>Reads a message, as <c>PerformCall.Read</c> does.</summary>
 internal delegate T MessageReader<out T>(ref WireReader reader);

@@ -5,11 +5,10 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Server.Kestrel.Https;
-using VaultGrid.Client;
 using VaultGrid.LocalGrid;
 using VaultGrid.Model.Certificates;
 
-namespace VaultGrid.Cli.Tests.Lying;
+namespace VaultGrid.Testing;
 
 /// <summary>The <see cref="LyingRelay"/>'s connections. Towards clients and the grid it shows the real relay's certificate.</summary>
 internal sealed class RelayProxy : IAsyncDisposable

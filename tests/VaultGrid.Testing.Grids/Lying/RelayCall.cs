@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 
-namespace VaultGrid.Cli.Tests.Lying;
+namespace VaultGrid.Testing;
 
 /// <summary>A client's REST call, in the hands of the <see cref="LyingRelay"/>. Change it with <c>with</c>.</summary>
 /// <param name="Method"><c>GET</c> or <c>POST</c>.</param>

@@ -1,0 +1,111 @@
+// The console when things go wrong, when the grid lies, and for a user with few rights.
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import { chain, enact, origin, rest, shell, until } from '../grid.mjs';
+import { inspect } from './inspect.mjs';
+import {
+  ACCOUNT,
+  day,
+  dialog,
+  faults,
+  follow,
+  main,
+  MARKUP,
+  offered,
+  open,
+  order,
+  page,
+  press,
+  sees,
+  step,
+} from './page.mjs';
+
+step('a stopped watcher needs somebody, and its page says what to do', async () => {
+  const { finalBlock } = await rest(`${ACCOUNT}/watch`);
+  await chain('evm_setIntervalMining', 0);
+  await chain('anvil_reorg', Number(await chain('eth_blockNumber')) - finalBlock + 1, []);
+  await chain('evm_setIntervalMining', 1);
+  await until(`${ACCOUNT}/watch`, watch => watch.alarm);
+  await open('');
+  await follow('The watcher of eip155:31337 has stopped');
+  await sees('vaultgrid wallet watch treasury --resume');
+});
+
+// An honest grid refuses such names, purposes and reasons, so here its answers are changed on their way.
+step('hostile names, purposes and reasons stay text', async () => {
+  const hostile = `${MARKUP}\u202e\u0007\u200f`;
+  const spelledOut = `${MARKUP}\\u{202e}\\u{7}\\u{200f}`;
+  const { requestId } = await rest(`${ACCOUNT}/payments/doubted`);
+  await page.evaluate(text => {
+    const members = ['purpose', 'reason', 'payee', 'caller', 'detail', 'reference', 'asset'];
+    const { json } = Response.prototype;
+    Response.prototype.json = async function () {
+      const answer = JSON.stringify(await json.call(this));
+      return JSON.parse(answer, (name, value) =>
+        members.includes(name) ? text : name === 'to' ? value + text : value,
+      );
+    };
+  }, hostile);
+
+  for (const path of [
+    `request/${requestId}`,
+    'wallet/treasury/deposits',
+    'payment/treasury/doubted',
+    'wallet/treasury',
+  ]) {
+    await open(path);
+    await sees(spelledOut);
+    assert.doesNotMatch(await main.textContent(), /[\p{Cc}\p{Cf}]/u);
+    assert.equal(await main.locator('img, b').count(), 0);
+  }
+  await page.reload();
+  await sees('Balances');
+});
+
+step('a user who may only look is offered nothing that the grid would refuse', async () => {
+  const { requestId } = await order('last', {});
+  writeFileSync(
+    'rights.txt',
+    'administrators of cluster 1\ngrant see to client/local on cluster 1\ngrant all to client/other on grid\n',
+  );
+  shell('vaultgrid rights change rights.txt --purpose looking --out rights.json');
+  await enact('rights');
+
+  await open('');
+  assert.deepEqual(await page.getByRole('link', { name: /^(Pay|Audit log|Devices)$/ }).allTextContents(), []);
+  await open('payment/treasury/last');
+  await sees('Payment unsigned');
+  assert.deepEqual(await offered(), []);
+  await open(`request/${requestId}`);
+  await press('Approve');
+  await sees(`vaultgrid approve ${requestId}`);
+  assert.equal(await dialog.locator('.drop').count(), 0);
+  await open('audit');
+  await sees('Your rights don’t cover this page');
+});
+
+step('the browser itself makes no markup of a string', async () => {
+  await Promise.all([
+    page.waitForEvent('console'),
+    assert.rejects(
+      page.evaluate(text => {
+        document.body.innerHTML = text;
+      }, MARKUP),
+      /TrustedHTML/,
+    ),
+  ]);
+  faults.length = 0;
+});
+
+step('a form of another site is refused, though the browser brings the certificate', async () => {
+  const form = `<!doctype html><form method="post" action="${origin}/v1/requests/${day.payment}/execute"><button>Send</button></form>`;
+  const site = createServer((_, response) => response.end(form))
+    .listen(0, '127.0.0.1')
+    .unref();
+  await once(site, 'listening');
+  await page.goto(`http://localhost:${site.address().port}`);
+  const [response] = await Promise.all([page.waitForResponse(/execute$/), press('Send')]);
+  assert.equal(response.status(), 403);
+});
