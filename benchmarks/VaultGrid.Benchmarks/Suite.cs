@@ -16,6 +16,7 @@ internal static class Suite
         ["domains"],
         ["threshold"],
         ["hsm"],
+        ["sites"],
         ["front-ends", "pkcs11"],
         ["remote"],
         ["native"],
@@ -111,6 +112,8 @@ internal static class Suite
                 await Pkcs11Rows.MeasureAsync(report, effort, site, cancellationToken);
         }
 
+        if (groups.Contains("sites"))
+            await SiteRows.MeasureAsync(report, effort, cancellationToken);
         if (groups.Contains("native"))
             await NativeEnclaveRows.MeasureAsync(report, effort, cancellationToken);
         if (groups.Contains("transit"))
