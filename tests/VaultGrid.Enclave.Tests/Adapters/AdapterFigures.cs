@@ -4,6 +4,7 @@ using VaultGrid.Testing.Hardware;
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>Measures adapters, when asked for (<c>-explicit only</c>): figures of docs/adapters.md, never a verdict.</summary>
+[Collection(nameof(OnSoftTpm))]
 public sealed class AdapterFigures(ITestOutputHelper output)
 {
     [Fact(Explicit = true)]

@@ -3,6 +3,7 @@ using VaultGrid.Testing.Hardware;
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>The TPM adapter on swtpm.</summary>
+[Collection(nameof(OnSoftTpm))]
 public sealed class TpmAdapterTests : AdapterConformance
 {
     private static readonly TpmPcrs Seven = TpmPcrs.Parse("7")!.Value;

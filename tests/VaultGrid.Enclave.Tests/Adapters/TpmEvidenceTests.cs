@@ -6,6 +6,7 @@ using VaultGrid.Testing.Tee;
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>A store on a TPM, in a machine that gives a TEE's evidence too.</summary>
+[Collection(nameof(OnSoftTpm))]
 public sealed class TpmEvidenceTests : TeeMachineTest
 {
     private static readonly Hash256 Asked = Hash256.Sha256("asked"u8);

@@ -3,6 +3,7 @@ using VaultGrid.Testing.Hardware;
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>An older store under a TPM's counter: noticed, held, restored only by an approved request.</summary>
+[Collection(nameof(OnSoftTpm))]
 public sealed class TpmRollbackTests : IAsyncLifetime
 {
     private readonly DirectoryInfo _root = Directory.CreateTempSubdirectory("vg-");

@@ -3,6 +3,7 @@ using VaultGrid.Testing.Hardware;
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>Handles and parameters of a TPM with one thing wrong.</summary>
+[Collection(nameof(OnSoftTpm))]
 public sealed class TpmGuardTests
 {
     public TpmGuardTests() => Assert.SkipUnless(SoftTpm.IsInstalled, "swtpm is not installed (packages swtpm and tpm2-tools)");

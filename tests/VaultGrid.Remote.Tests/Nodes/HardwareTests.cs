@@ -5,6 +5,9 @@ using VaultGrid.Tunnels;
 
 namespace VaultGrid.Remote.Tests;
 
+// The TSS opens its sockets without close-on-exec: a process that another test starts would keep swtpm waiting on one for good.
+[CollectionDefinition(nameof(HardwareTests), DisableParallelization = true)]
+[Collection(nameof(HardwareTests))]
 public sealed class HardwareTests
 {
     [Fact]
