@@ -2,44 +2,54 @@ using System.CommandLine;
 
 namespace VaultGrid.Cli.Help;
 
-/// <summary>What <c>vaultgrid</c> alone prints: the way to a first signature, then all commands by who uses them.</summary>
+/// <summary>The help of <c>vaultgrid</c> itself: the commands that a new reader needs first, then all by who uses them.</summary>
 internal static class Overview
 {
-    private const string FirstMinute = """
-        A first signature ('grid up' prints these commands in full):
-          vaultgrid grid up                       start a development grid
-          vaultgrid request new sign-ethereum …   ask for a signature
-          vaultgrid approve …                     the first administrator approves
-          vaultgrid approve …                     the second one approves
-          vaultgrid sign …                        get the signed transaction
-        """;
-
     private const string Everybody = "For everybody";
 
     private static readonly (string Heading, string[] Commands)[] Audiences =
     [
-        ("For those who pay, sign and encrypt", ["wallet", "key", "device", "request", "sign", "encrypt", "decrypt", "domain", "agent"]),
+        (
+            "For those who pay, sign and encrypt",
+            ["wallet", "events", "webhook", "key", "device", "request", "sign", "encrypt", "decrypt", "domain", "agent"]
+        ),
         ("For administrators, who approve", ["approve", "reject", "policy", "rights", "hsm", "threshold"]),
-        ("For those who run the grid", ["grid", "ca", "node", "cluster", "relay"]),
+        ("For those who run the grid", ["grid", "doctor", "ca", "node", "cluster", "relay"]),
         ("For Trust operators", ["trust", "operator"]),
         ("For those who connect devices", ["dpk"]),
         ("For auditors", ["audit", "verify"]),
     ];
 
+    /// <summary>In the order in which the README and its paths use them.</summary>
+    public static IReadOnlyList<(string Line, string Does)> FirstCommands { get; } =
+    [
+        ("vaultgrid grid up --chain", "start a development grid with a local chain"),
+        ("vaultgrid wallet send", "order a payment"),
+        ("vaultgrid approve", "read a request, and approve it as an administrator"),
+        ("vaultgrid wallet status", "follow the payment until it is final"),
+        ("vaultgrid wallet address", "give a customer a deposit address"),
+        ("vaultgrid events", "see deposits and payments as they happen"),
+        ("vaultgrid grid init", "set up a production grid from one file"),
+        ("vaultgrid ca routine", "renew lists and certificates, on the offline CA machine"),
+        ("vaultgrid grid routine", "bring them to the grid"),
+        ("vaultgrid doctor", "check a grid against the manual"),
+    ];
+
     public static string Of(Command root)
     {
         var width = root.Subcommands.Max(command => command.Name.Length);
-        var sections = ByAudience(root)
-            .Select(group =>
-                string.Join(
-                    '\n',
-                    group.Select(command => $"  {command.Name.PadRight(width)}  {command.Description}").Prepend($"{group.Key}:")
-                )
-            );
-        return string.Join(
-            "\n\n",
-            [root.Description, FirstMinute, .. sections, "'vaultgrid COMMAND --help' shows options and an example.\n"]
-        );
+        var audiences = ByAudience(root)
+            .Select(group => Section(group.Key, [.. group.Select(command => (command.Name.PadRight(width), command.Description ?? ""))]));
+        string[] parts =
+        [
+            root.Description ?? "",
+            Section("Start here", FirstCommands),
+            .. audiences,
+            Section("Options", [.. root.Parameters()]),
+            "Exit codes:\n  0 done, 1 refused, 2 usage, 3 unreachable, 4 not confirmed by every member, 5 doctor has warnings",
+            "'vaultgrid COMMAND --help' shows options and an example.\n",
+        ];
+        return string.Join("\n\n", parts);
     }
 
     public static IEnumerable<IGrouping<string, Command>> ByAudience(Command root)
@@ -52,5 +62,11 @@ internal static class Overview
         return placed
             .UnionBy(root.Subcommands.Select(command => (Heading: Everybody, Command: command)), each => each.Command)
             .GroupBy(each => each.Heading, each => each.Command);
+    }
+
+    private static string Section(string heading, IReadOnlyList<(string Name, string Meaning)> rows)
+    {
+        var width = rows.Max(row => row.Name.Length);
+        return string.Join('\n', rows.Select(row => $"  {row.Name.PadRight(width)}  {row.Meaning}").Prepend($"{heading}:"));
     }
 }

@@ -1,10 +1,11 @@
 using System.CommandLine;
 using System.CommandLine.Help;
 using System.CommandLine.Invocation;
+using VaultGrid.Cli.Help;
 
 namespace VaultGrid.Cli.Running;
 
-/// <summary>The help of a command, then its example and, at the root, the exit codes.</summary>
+/// <summary>The help of a command, then its example. At the root, the overview.</summary>
 internal sealed class HelpWithExamples(HelpAction help) : SynchronousCommandLineAction
 {
     public override bool ClearsParseErrors => true;
@@ -12,6 +13,11 @@ internal sealed class HelpWithExamples(HelpAction help) : SynchronousCommandLine
     public override int Invoke(ParseResult parseResult)
     {
         var (command, output) = (parseResult.CommandResult.Command, parseResult.InvocationConfiguration.Output);
+        if (command is RootCommand)
+        {
+            output.Write(Overview.Of(command));
+            return (int)ExitCode.Done;
+        }
 
         // A hidden command is only left out of listings. System.CommandLine would print no help for it at all.
         if (command.Hidden)
@@ -28,10 +34,6 @@ internal sealed class HelpWithExamples(HelpAction help) : SynchronousCommandLine
                 output.WriteLine("Example:");
                 foreach (var line in leaf.Example.Split('\n'))
                     output.WriteLine($"  {line}");
-                break;
-            case RootCommand:
-                output.WriteLine("Exit codes:");
-                output.WriteLine("  0 done, 1 refused, 2 usage, 3 unreachable, 4 not confirmed by every member");
                 break;
             case GroupCommand group when group.Subcommands.OfType<LeafCommand>().FirstOrDefault(below => !below.Hidden) is { } first:
                 output.WriteLine("Example:");
