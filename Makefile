@@ -9,7 +9,7 @@ export CONFIGURATION
 # Analyzers take as long as the compiler. ANALYZE=1 runs them, as .ci/run does; so do editors and a plain `dotnet build`.
 export RunAnalyzers := $(if $(filter 1,$(ANALYZE)),true,false)
 
-.PHONY: help format build programs demo device enclave image test-image docs test-build test test-slow check chaos silos sites manifests kubernetes systemd fuzz mutate bench up install packages typescript clean setup
+.PHONY: help format build programs demo device enclave image test-image docs picture test-build test test-slow check chaos silos sites manifests kubernetes systemd fuzz mutate bench up install packages typescript clean setup
 .DEFAULT_GOAL := help
 
 help: ## say what there is
@@ -63,6 +63,11 @@ test-slow: test-build ## run the slow tests: chaos, silo churn, installation
 
 docs: build ## write docs/commands.md and docs/codes.md from the code
 	@VAULTGRID_RECORD=docs eng/only VaultGrid.Cli.Tests -class '*.ReferenceTests'
+
+picture: ## photograph the console of a development grid, as docs/console.png
+	@eng/setup test
+	@eng/build eng/programs.slnf
+	@eng/picture docs/console.png
 
 ROUNDS ?= 200
 HOURS ?= 1

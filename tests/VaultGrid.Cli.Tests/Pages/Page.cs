@@ -13,7 +13,7 @@ internal sealed partial record Page(string Name, string Text)
             .GetFiles(Repository.PathOf("docs"), "*.md")
             .Order()
             .Prepend(Repository.PathOf("README.md"))
-            .Select(path => new Page(Path.GetFileName(path), File.ReadAllText(path))),
+            .Select(path => new Page(Path.GetRelativePath(Repository.PathOf("docs"), path), File.ReadAllText(path))),
     ];
 
     /// <summary>The text outside of code blocks.</summary>
