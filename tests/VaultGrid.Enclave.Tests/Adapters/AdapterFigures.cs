@@ -3,7 +3,7 @@ using VaultGrid.Testing.Hardware;
 
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>Measures adapters, when asked for (<c>-explicit only</c>): figures of docs/adapters.md, never a verdict.</summary>
+/// <summary>Measures adapters, when asked for (<c>-explicit only</c>): figures for whoever changes one, never a verdict.</summary>
 [Collection(nameof(OnSoftTpm))]
 public sealed class AdapterFigures(ITestOutputHelper output)
 {

@@ -1,7 +1,7 @@
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// How membership records follow each other, and when they make this enclave a member (Enclave/SPEC.md, "Named devices").
+/// How membership records follow each other, and when they make this enclave a member (Enclave/SPEC.md, "Named enclaves").
 /// </summary>
 /// <param name="requiresName">True if a record of version 1 doesn't make it one.</param>
 internal sealed class Memberships(bool requiresName)

@@ -2,7 +2,7 @@ namespace VaultGrid.Enclave;
 
 /// <summary>
 /// Checks that shares go to devices that administrators named: in the request, in the membership record, or as holders of the version
-/// before (Enclave/SPEC.md, "Named devices").
+/// before (Enclave/SPEC.md, "Named enclaves").
 /// </summary>
 internal static class NamedHolders
 {

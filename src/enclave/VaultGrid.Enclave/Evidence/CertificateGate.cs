@@ -63,7 +63,7 @@ internal sealed class CertificateGate(EnclaveClock clock)
     public Outcome<RoleCertificate> AnyDeviceAsOf(ReadOnlySpan<byte> der, VaultState state, DateTimeOffset time) =>
         Cache.Parse(der).Then(certificate => ChainVerifier.VerifyAsOf(certificate, CertificateRole.Device, state.Authorities!, time));
 
-    /// <summary>A device that the record in force admits (Enclave/SPEC.md, "Named devices").</summary>
+    /// <summary>A device that the record in force admits (Enclave/SPEC.md, "Named enclaves").</summary>
     public static Outcome<RoleCertificate> Member(RoleCertificate device, VaultState state) =>
         state.Admits(DeviceOf(device)) ? device : NotNamed(DeviceOf(device), state);
 

@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// Every device that a membership record of this cluster has named (Enclave/SPEC.md, "Named devices"). Derived from the records, and not
+/// Every device that a membership record of this cluster has named (Enclave/SPEC.md, "Named enclaves"). Derived from the records, and not
 /// stored. Immutable.
 /// </summary>
 internal sealed class DeviceHistory

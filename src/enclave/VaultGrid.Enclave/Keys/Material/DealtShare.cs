@@ -85,7 +85,7 @@ internal sealed class DealtShare : ClusterSecret
     }
 
     /// <summary>
-    /// A value of one session that only holders of the key can compute (Enclave/SPEC.md, "Named devices"). It comes from P, which all
+    /// A value of one session that only holders of the key can compute (Enclave/SPEC.md, "Named enclaves"). It comes from P, which all
     /// clusters of the key have, and only their named devices.
     /// </summary>
     public Outcome<byte[]> SessionProof(SessionHeader header)
