@@ -31,7 +31,7 @@ internal static class Demonstration
                 )
                 .Transaction;
             narrator.Say(
-                $"VaultGrid: {Clusters} clusters of {Nodes} vault nodes on this machine, and {SmallClusters} of one; each node an enclave process of its own"
+                $"VaultGrid: {Clusters} clusters of {Nodes} nodes on this machine, and {SmallClusters} of one; each node an enclave process of its own"
             );
             narrator.Act("Certificates: a Root CA, the CAs under it, three administrators of whom two must approve");
             var options = new LocalGridOptions

@@ -27,7 +27,7 @@ internal sealed class DomainAct(Stage stage, DomainClient domains, byte[] plaint
 
     private async Task EncryptAsync(DomainId id, Trust trust, string name)
     {
-        stage.Narrator.Act("A Domain: a master key that no machine but an HSM sees, and a file under it");
+        stage.Narrator.Act("A Domain: a master key that no machine but an enclave sees, and a file under it");
         _domain = Keep(
             Stage.Must(await domains.CreateAsync(id, MasterKeyKind.Aes256, "", trust.Body.Id, stage.Cancellation), "the Domain")
         );
@@ -57,7 +57,7 @@ internal sealed class DomainAct(Stage stage, DomainClient domains, byte[] plaint
 
     private async Task<Trust> RemoveAsync(TrustAct trusts, OwnKey fifth, Trust trust)
     {
-        stage.Narrator.Act("An HSM goes: the operators remove it, Domains are re-wrapped, data stay readable");
+        stage.Narrator.Act("A node goes: the Trust operators remove it, Domains are re-wrapped, data stay readable");
         var gone = TrustAct.Hsms[2];
         var body = Stage.Must(
             TrustBody.Create(
@@ -75,7 +75,7 @@ internal sealed class DomainAct(Stage stage, DomainClient domains, byte[] plaint
         _domain = Keep(await stage.RewrappedAsync(domains, _domain.Keys.Id, next));
         await DecryptAsync();
         stage.Narrator.Done(
-            $"the grid re-wrapped it by itself: revision {_domain.Keys.Revision} has tokens for {_domain.Keys.Tokens.Length} HSMs; the file of before decrypts"
+            $"the grid re-wrapped it by itself: revision {_domain.Keys.Revision} has tokens for {_domain.Keys.Tokens.Length} nodes; the file of before decrypts"
         );
         return next;
     }
@@ -89,7 +89,7 @@ internal sealed class DomainAct(Stage stage, DomainClient domains, byte[] plaint
             $"the retirement of node {gone}"
         );
         stage.Record.Keep(Stage.Must(Retirement.Parse(retired.Document.Span, new CertificateCache()), "the retirement"));
-        stage.Narrator.Done($"node {gone} wiped its wrap key of this chain, durably, and signed that");
+        stage.Narrator.Done($"node {gone} wiped its wrap key of this lineage, durably, and signed that");
         foreach (var node in staying)
             await stage.Grid.Node(node).Process.KillAsync();
         var header = Stage.Must(FileHeader.Parse(_file.AsSpan(0, FileHeader.Length)), "the file's header");
@@ -99,16 +99,16 @@ internal sealed class DomainAct(Stage stage, DomainClient domains, byte[] plaint
             RefusalCode.TrustSuperseded
         );
         var again = await stage.Grid.Client.Trusts.NewHsmKeyAsync(trust.Body.Id, new HsmKeyRequest(gone, "p256"), stage.Cancellation);
-        stage.Refused($"node {gone}'s key of this chain, which it has wiped for good", again, RefusalCode.TrustRetired);
+        stage.Refused($"node {gone}'s key of this lineage, which it has wiped for good", again, RefusalCode.TrustRetired);
         foreach (var node in staying)
             await stage.Grid.RestartAsync(node, stage.Cancellation);
     }
 
     private async Task NewMasterAsync()
     {
-        stage.Narrator.Act("What a compromised HSM could still open, and what ends that");
+        stage.Narrator.Act("What a compromised node could still open, and what ends that");
         stage.Narrator.Say(
-            "A removed HSM that was honest has wiped its key. One that was compromised may have kept a copy: with a Domain file from before its"
+            "A removed node that was honest has wiped its key. One that was compromised may have kept a copy: with a Domain file from before its"
         );
         stage.Narrator.Say(
             "removal it opens that Domain's master key, and with that every file under that master key which it gets hold of. Nothing takes that back."

@@ -32,7 +32,7 @@ internal sealed class OwnKey : IDisposable
         var domains = stage.Grid.Domains(client, identity);
         var domain = Stage.Must(
             await domains.CreateAsync(id, MasterKeyKind.EcdsaP256, CertificateIdentity.Operator(number).Uri, chain, stage.Cancellation),
-            "the operator's own Domain"
+            "the Trust operator's own Domain"
         );
         stage.Record.Keep(domain);
         var point = P256PublicKey.Parse(domain.Keys.Current.Public.Span).Value;
@@ -45,7 +45,7 @@ internal sealed class OwnKey : IDisposable
         var digest = Hash256.Sha256(OperatorSignature.Statement(trust.Hash));
         var answer = Stage.Must(
             await _domains.SignAsync(_domain, 0, digest.ToArray(), _stage.Cancellation),
-            "signing with the operator's Domain"
+            "signing with the Trust operator's Domain"
         );
         return new OperatorSignature(Certificate, answer.Result!.Value);
     }

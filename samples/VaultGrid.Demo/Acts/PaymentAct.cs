@@ -54,10 +54,10 @@ internal static class PaymentAct
             || transfer is not { } moved
             || (moved.To.ToString(), EtherAmount.Scale(moved.Amount, 6)) != (Invoice.To, Invoice.Amount)
         )
-            throw new DemonstrationFailedException("the node's receipt doesn't show the payment");
+            throw new DemonstrationFailedException("the blockchain node's receipt doesn't show the payment");
         stage.Record.Pay(payment);
         narrator.Done(
-            $"final in block {payment.Block.Number}, for a fee of {payment.Fee} {payment.Coin}; the node's own receipt shows the transfer"
+            $"final in block {payment.Block.Number}, for a fee of {payment.Fee} {payment.Coin}; the blockchain node's own receipt shows the transfer"
         );
     }
 

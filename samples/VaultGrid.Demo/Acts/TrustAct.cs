@@ -2,7 +2,7 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Demo;
 
-/// <summary>Five operators, of whom three decide which HSMs serve: two who lie and two who sulk win nothing.</summary>
+/// <summary>Five Trust operators, of whom three decide which HSMs serve: two who lie and two who sulk win nothing.</summary>
 internal sealed class TrustAct(Stage stage) : IDisposable
 {
     public const int Quorum = 3;
@@ -28,7 +28,9 @@ internal sealed class TrustAct(Stage stage) : IDisposable
         using var act = new TrustAct(stage);
         var first = await act.BootstrapAsync();
         using var fifth = await OwnKey.MakeAsync(stage, act._chain, act._ownDomain, 5);
-        stage.Narrator.Done($"operator 5's signing key was made inside an HSM: Domain {act._ownDomain}, certified like any other");
+        stage.Narrator.Done(
+            $"Trust operator 5's signing key was made inside an enclave: Domain {act._ownDomain}, certified like any other"
+        );
         var trust = await act.FirstOfOperatorsAsync(first, fifth);
         await act.FalseHsmAsync(trust);
         await DomainAct.PlayAsync(stage, act, fifth, trust);
@@ -41,7 +43,7 @@ internal sealed class TrustAct(Stage stage) : IDisposable
         var own = await fifth.SignAsync(body);
         _ = Stage.Must(
             await Grid.SignTrustAsync(body.Hash, new TrustSignature(own.Certificate.Der, own.Bytes), stage.Cancellation),
-            "operator 5's signature"
+            "Trust operator 5's signature"
         );
         var status = Stage.Must(await Grid.SealTrustAsync(body.Hash, new TrustSealing(), stage.Cancellation), $"Trust {body.Number}");
         var trust = Stage.Must(Trust.Parse(status.Document!.Value.Span, new CertificateCache()), $"Trust {body.Number}");
@@ -57,7 +59,7 @@ internal sealed class TrustAct(Stage stage) : IDisposable
 
     private async Task<Trust> BootstrapAsync()
     {
-        stage.Narrator.Act("Trusts: operators decide which HSMs serve data keys. First, a beginning");
+        stage.Narrator.Act("Trusts: Trust operators decide which nodes serve data keys. First, a beginning");
         var hsms = new List<TrustHsm>();
         foreach (var node in Hsms)
             hsms.Add(await stage.Grid.Trusts.HsmAsync(_chain, node, stage.Cancellation));
@@ -68,7 +70,7 @@ internal sealed class TrustAct(Stage stage) : IDisposable
         var body = LocalTrusts.Write(null, _chain, hsms, [], 0);
         var status = await ApprovedAsync(body);
         stage.Narrator.Done(
-            "a Bootstrap Trust without operators, approved by two administrators, once: it serves the operators' own keys alone"
+            "a Bootstrap Trust without Trust operators, approved by two administrators, once: it serves the Trust operators' own keys alone"
         );
         var trust = Stage.Must(Trust.Parse(status.Document!.Value.Span, new CertificateCache()), "the Bootstrap Trust");
         stage.Record.Keep(trust);
@@ -77,12 +79,12 @@ internal sealed class TrustAct(Stage stage) : IDisposable
 
     private async Task<Trust> FirstOfOperatorsAsync(Trust bootstrap, OwnKey fifth)
     {
-        stage.Narrator.Act("Five operators, quorum three; two of them won't sign, and win nothing by that");
+        stage.Narrator.Act("Five Trust operators, quorum three; two of them won't sign, and win nothing by that");
         var certificates = _keyed.Select(each => each.Certificate).Append(fifth.Certificate);
         var body = Stage.Must(TrustBody.Create(bootstrap.Body, _chain, bootstrap.Body.Hsms, certificates, Quorum), "Trust 2");
         _ = await stage.Grid.Trusts.FileAsync(body, Honest, stage.Cancellation);
         Refused(
-            "Trust 2 with the signatures of two operators and without the third",
+            "Trust 2 with the signatures of two Trust operators and without the third",
             await ApproveAsync(body, seal: true),
             RefusalCode.TrustQuorum
         );
@@ -90,17 +92,17 @@ internal sealed class TrustAct(Stage stage) : IDisposable
         var own = await fifth.SignAsync(body);
         _ = Stage.Must(
             await Grid.SignTrustAsync(body.Hash, new TrustSignature(own.Certificate.Der, own.Bytes), stage.Cancellation),
-            "operator 5's signature"
+            "Trust operator 5's signature"
         );
         var status = Stage.Must(await Grid.SealTrustAsync(body.Hash, new TrustSealing(), stage.Cancellation), "Trust 2");
         var trust = Stage.Must(Trust.Parse(status.Document!.Value.Span, new CertificateCache()), "Trust 2");
         stage.Record.Keep(trust);
         stage.Narrator.Done(
-            $"operators 1, 2 and 5 signed, the last with the key in the HSMs; node {status.SealedBy} sealed it. Operators 3 and 4 refused to sign: it didn't matter"
+            $"Trust operators 1, 2 and 5 signed, the last with the key in the enclaves; node {status.SealedBy} sealed it. Trust operators 3 and 4 refused to sign: it didn't matter"
         );
         await fifth.RewrappedAsync(trust);
         stage.Narrator.Done(
-            "from here on administrators approve no Trust; the grid re-wrapped operator 5's Domain for the new one by itself"
+            "from here on administrators approve no Trust; the grid re-wrapped Trust operator 5's Domain for the new one by itself"
         );
         return trust;
     }
@@ -109,7 +111,7 @@ internal sealed class TrustAct(Stage stage) : IDisposable
     // wants.
     private async Task FalseHsmAsync(Trust trust)
     {
-        stage.Narrator.Act("Operators 3 and 4 try to slip in a false HSM");
+        stage.Narrator.Act("Trust operators 3 and 4 try to slip in a false node");
         using var theirs = WrapKey.Generate(WrapKeyKind.P256);
         var body = trust.Body;
         var certificates = body.Operators.AsEnumerable();
@@ -123,12 +125,12 @@ internal sealed class TrustAct(Stage stage) : IDisposable
         );
         await using var enclave = new EnclaveConnection(stage.Grid.Node(Hsms[1]).Socket);
         Refused(
-            "the same brought to an HSM by a hostile silo",
+            "the same brought to a node by a hostile silo",
             await enclave.AskAsync(new SealTrustCall(signed.ToBytes(), [], []), stage.Cancellation),
             RefusalCode.TrustSignature
         );
         var review = LocalOperator.Review(lie, body, stage.Grid.Ceremony.Trusted(), TimeProvider.System.GetUtcNow());
-        Refused("the same shown to operator 1, whose own tool checks it", review, RefusalCode.TrustSignature);
+        Refused("the same shown to Trust operator 1, whose own tool checks it", review, RefusalCode.TrustSignature);
 
         var other = await stage.Grid.Trusts.HsmAsync(_chain, new NodeId(Stage.Cluster(1), 2), stage.Cancellation);
         var early = Stage.Must(TrustBody.Create(body, _chain, body.Hsms.Append(other), certificates, Quorum), "the early Trust");

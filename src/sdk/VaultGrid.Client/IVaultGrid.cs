@@ -2,18 +2,18 @@ namespace VaultGrid.Client;
 
 /// <summary>
 /// A vault grid as its users see it. The REST SDK, the grain transport and the relays all speak through this one interface, so that what
-/// works through one door works through every other.
+/// works through one transport works through every other.
 /// </summary>
 /// <remarks>Refusals are values with a stable <see cref="RefusalCode"/>; only broken infrastructure on this side throws.</remarks>
 public interface IVaultGrid
 {
-    /// <summary>Trusts, operators and Domains of the same grid.</summary>
+    /// <summary>Trusts, Trust operators and Domains of the same grid.</summary>
     ITrustGrid Trusts { get; }
 
     /// <summary>The grid: its engine, its clusters and whether they serve.</summary>
     Task<Outcome<GridStatus>> GetGridAsync(CancellationToken cancellationToken);
 
-    /// <summary>Who may see and do what; <c>resource.unknown</c> through a door that enforces no rights.</summary>
+    /// <summary>Who may see and do what; <c>resource.unknown</c> through a transport that enforces no rights.</summary>
     Task<Outcome<RightsStatus>> GetRightsAsync(CancellationToken cancellationToken) =>
         Task.FromResult<Outcome<RightsStatus>>(new Refusal(RefusalCode.ResourceUnknown, "this grid enforces no rights"));
 
@@ -83,8 +83,8 @@ public interface IVaultGrid
     /// <summary>Keys that nodes generated together.</summary>
     ISharedKeyGrid SharedKeys { get; }
 
-    /// <summary>Accounts on chains, and their payments. Every door of this SDK has them.</summary>
-    /// <exception cref="NotSupportedException">The door is somebody else's, written before there was a wallet.</exception>
+    /// <summary>Accounts on chains, and their payments. Every transport of this SDK has them.</summary>
+    /// <exception cref="NotSupportedException">The implementation is somebody else's, written before there was a wallet.</exception>
     IWallet Wallet => throw new NotSupportedException("This grid has no wallet.");
 
     /// <summary>The feed of events.</summary>

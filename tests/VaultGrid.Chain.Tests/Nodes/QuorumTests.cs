@@ -33,7 +33,7 @@ public sealed class QuorumTests(AnvilFixture anvil) : EvmTest(anvil)
         Assert.Equal(new Gas(21_000), await client.EstimateAsync(EvmCall.Transfer(Payer, Payee, Eth, 1)).Value());
         await alone.FeesAsync().Refused(RefusalCode.ChainFee, "MaxFeeRate of 500 gwei");
         Nodes[1].IsDown = true;
-        await client.HeightAsync().Refused(RefusalCode.ChainUnavailable, "2 nodes must agree");
+        await client.HeightAsync().Refused(RefusalCode.ChainUnavailable, "2 blockchain nodes must agree");
     }
 
     [Fact]

@@ -27,6 +27,7 @@ public sealed class ReferenceTests
     [InlineData("session.mismatch", "proves nothing: 0 holders state it now, and 2 must", "this machine's clock")]
     [InlineData("caller.unauthenticated", "certificate.revoked: vaultgrid://ca/relay is revoked", "the key stays")]
     [InlineData("certificate.untrusted", "vaultgrid://relay/main doesn't chain to the pinned root", "the newest bundle")]
+    [InlineData("certificate.untrusted", "vaultgrid://relay/main has no certificate path to the pinned root", "the newest bundle")]
     [InlineData("state.conflict", "the backup is of another version, or another share", "'vaultgrid key backup' again")]
     public void Hint_follows_the_cause_that_the_detail_names(string code, string detail, string says) =>
         Assert.Contains(says, Hints.For(code, detail), StringComparison.Ordinal);

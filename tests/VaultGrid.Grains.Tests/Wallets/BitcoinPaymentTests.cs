@@ -54,7 +54,7 @@ public sealed class BitcoinPaymentTests(WalletSite site) : WalletTests(site)
         var payment = await account.SendAsync("shared", "0.25");
         Site.BitcoinNode.IsDown = true;
         await account.ApproveAsync(payment);
-        await account.UntilItSaysAsync("shared", "no node answers");
+        await account.UntilItSaysAsync("shared", "no blockchain node answers");
         Site.BitcoinNode.IsDown = false;
         await account.UntilAsync("shared", Sent);
 

@@ -33,7 +33,7 @@ public sealed class PaymentFaultTests(WalletSite site) : WalletTests(site)
         Site.Node.IsDown = true;
         Assert.Equal(RefusalCode.ChainUnavailable, (await account.TryAsync(account.Order("new"))).Code());
         await account.ApproveAsync(payment);
-        var signed = await account.UntilItSaysAsync("patient", "no node answers");
+        var signed = await account.UntilItSaysAsync("patient", "no blockchain node answers");
 
         await Site.Site.StopSiloAsync();
         Site.Node.IsDown = false;

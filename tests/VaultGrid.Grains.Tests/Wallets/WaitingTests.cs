@@ -30,7 +30,7 @@ public sealed class WaitingTests(WalletSite site) : WalletTests(site)
         await Site.Chain.AutomineAsync(false);
         await account.PayAsync(account.Order("blind"), Sent);
         Site.Node.IsDown = true;
-        await account.UntilItSaysAsync("blind", "waits for the chain's nodes");
+        await account.UntilItSaysAsync("blind", "waits for the blockchain nodes");
         Site.Node.IsDown = false;
         await account.UntilItSaysAsync("blind", "waits for a block");
         await account.UntilAsync("blind", Final);

@@ -14,9 +14,9 @@ public sealed class IntelCheckTests
     private static readonly Dictionary<string, (Action<MadeTdx> Spoil, TeeFault? Fault, string Words)> Cases = new()
     {
         ["as made"] = (_ => { }, null, "UpToDate"),
-        ["a CA of another root"] = (tdx => tdx.CaCertificate = Stranger.Certify(PckCa, true), Untrusted, "PCK's chain"),
-        ["a CA that is none"] = (tdx => tdx.CaCertificate = IntelRoot.Certify(PckCa, false), Untrusted, "PCK's chain"),
-        ["a PCK of another CA"] = (tdx => tdx.PckIssuer = Stranger with { Name = PckCa.Name }, Untrusted, "PCK's chain"),
+        ["a CA of another root"] = (tdx => tdx.CaCertificate = Stranger.Certify(PckCa, true), Untrusted, "PCK's certificate path"),
+        ["a CA that is none"] = (tdx => tdx.CaCertificate = IntelRoot.Certify(PckCa, false), Untrusted, "PCK's certificate path"),
+        ["a PCK of another CA"] = (tdx => tdx.PckIssuer = Stranger with { Name = PckCa.Name }, Untrusted, "PCK's certificate path"),
         ["a QE's report that a stranger signed"] = (tdx => tdx.QeSigner = Stranger, Forged, "PCK didn't sign"),
         ["a QE's report of another key"] = (tdx => tdx.Qe[0x140]++, Forged, "another attestation key"),
         ["a QE's report with more data"] = (tdx => tdx.Qe[0x17F]++, Forged, "another attestation key"),

@@ -31,7 +31,7 @@ public sealed partial class BitcoinChain
             return refusal;
         var fees = Agreed(poll);
         if (Allowed(Higher(fees.Minimum, fees.Increment)).Refusal is { } tooHigh)
-            return tooHigh with { Detail = $"the least that the nodes take now, {tooHigh.Detail}: wait, or raise MaxFeeRate" };
+            return tooHigh with { Detail = $"the least that the blockchain nodes take now, {tooHigh.Detail}: wait, or raise MaxFeeRate" };
         return fees with { Rate = new FeeRate(Math.Min(fees.Rate.SatoshiPerKvB, MaxFeeRate.SatoshiPerKvB)) };
 
         async Task<FeeQuote> AskAsync(RpcNode node) =>

@@ -47,7 +47,10 @@ public sealed partial class EvmChain
         return (await CallAsync(new EvmCall(null, creation), at, cancellationToken)).Then<UInt256>(result =>
             result.Length == 2 * UInt256.Size
                 ? UInt256.FromBigEndian(result.AsSpan(UInt256.Size))
-                : new Refusal(RefusalCode.ChainRefused, "the nodes don't run an eth_call without a recipient, which sums the balances")
+                : new Refusal(
+                    RefusalCode.ChainRefused,
+                    "the blockchain nodes don't run an eth_call without a recipient, which sums the balances"
+                )
         );
     }
 }

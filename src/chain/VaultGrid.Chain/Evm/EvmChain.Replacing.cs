@@ -46,7 +46,10 @@ public sealed partial class EvmChain
         if (ForeignChain(last) is { } foreign)
             return foreign;
         if (last is Eip4844Transaction)
-            return new Refusal(RefusalCode.InputUnsupported, "nodes replace a transaction with blobs only by another with blobs");
+            return new Refusal(
+                RefusalCode.InputUnsupported,
+                "blockchain nodes replace a transaction with blobs only by another with blobs"
+            );
         if (!(await EstimateAsync(nothing, cancellationToken)).Is(out var estimate, out var refusal))
             return refusal;
         if (!(await MarketAsync(Urgency.Fast, cancellationToken)).Is(out var market, out refusal))

@@ -33,7 +33,9 @@ public sealed partial class EvmChain : IDisposable
         // Settings must name some chain. Nothing compares it here.
         using var nodes = new NodeSet(new ChainSettings { ChainId = 1, Nodes = [node] }, _ => Task.CompletedTask, time);
         return (await nodes.AnyAsync(async one => (await one.CallAsync("eth_chainId")).Count(), cancellationToken)).Then<ulong>(id =>
-            id is > 0 and <= EthereumChain.MaxNumber ? id : new Refusal(RefusalCode.ChainMismatch, $"the node names the chain id {id}")
+            id is > 0 and <= EthereumChain.MaxNumber
+                ? id
+                : new Refusal(RefusalCode.ChainMismatch, $"the blockchain node names the chain id {id}")
         );
     }
 
@@ -54,7 +56,8 @@ public sealed partial class EvmChain : IDisposable
             return refusal;
         return refusal with
         {
-            Detail = $"the nodes name no finalised block ({refusal.Detail}): if the chain has none, set Confirmations in its settings",
+            Detail =
+                $"the blockchain nodes name no finalised block ({refusal.Detail}): if the chain has none, set Confirmations in its settings",
         };
     }
 

@@ -85,7 +85,7 @@ internal sealed class NodeSet : IDisposable
                 return lowest;
         return new Refusal(
             RefusalCode.ChainDisputed,
-            $"the nodes are more than {_maxLag} blocks apart (MaxLag): at {string.Join(", ", heights)}"
+            $"the blockchain nodes are more than {_maxLag} blocks apart (MaxLag): at {string.Join(", ", heights)}"
         );
     }
 

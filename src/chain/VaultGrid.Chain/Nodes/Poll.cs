@@ -45,7 +45,7 @@ internal sealed class Poll<T>(int quorum)
             .GroupBy(answer => identity(answer.Value), answer => answer.Node)
             .Select((side, index) => $"{string.Join(", ", side.Order())}: {(index == 0 ? "one" : "another")} answer");
         var heard = string.Join("; ", sides.Concat(_refusals.Select(answer => $"{answer.Node}: {answer.Refusal.Detail}").Order()));
-        return new Refusal(Cause(), quorum == 1 ? heard : $"{quorum} nodes must agree ({heard})");
+        return new Refusal(Cause(), quorum == 1 ? heard : $"{quorum} blockchain nodes must agree ({heard})");
     }
 
     private static bool IsVerdict(Refusal refusal) => refusal.Code is RefusalCode.ChainReverted or RefusalCode.ChainFunds;

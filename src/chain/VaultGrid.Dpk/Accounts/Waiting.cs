@@ -39,7 +39,7 @@ internal static class Waiting
         if (found is null)
             return new Refusal(
                 RefusalCode.ChainUnavailable,
-                $"the nodes don't show {versions[^1]}: another transaction may have taken its place; try again"
+                $"the blockchain nodes don't show {versions[^1]}: another transaction may have taken its place; try again"
             );
         if (needed > 1 && !await IsDeepAsync(chain, found, needed, cancellationToken))
             return new Refusal(

@@ -166,7 +166,7 @@ public sealed class OwnEntry
             await Task.Delay(TimeSpan.FromSeconds(1), cancellationToken);
         }
 
-        return new Refusal(RefusalCode.ChainUnavailable, "the nodes don't show the last transaction yet; try again");
+        return new Refusal(RefusalCode.ChainUnavailable, "the blockchain nodes don't show the last transaction yet; try again");
     }
 
     private Task<Outcome<RegistryEntry>> SeenAsync(DeviceId id, Func<RegistryEntry, bool> isThere, CancellationToken cancellationToken) =>

@@ -100,7 +100,7 @@ public sealed record DpkNetwork
     public Outcome<DpkNetwork> Checked()
     {
         if (Nodes.Any(node => node is not { IsAbsoluteUri: true }))
-            return Wrong("a node is a URL such as https://rpc.example.com");
+            return Wrong("a blockchain node is a URL such as https://rpc.example.com");
         if (Confirmations is < 1 or > MostConfirmations)
             return Wrong($"confirmations is from 1 to {MostConfirmations}");
         if (ToChainSettings().Fault() is { } fault)
@@ -116,7 +116,7 @@ public sealed record DpkNetwork
         return Checkpoint is not null || (Nodes.Distinct().Count() > 1 && Quorum is not 1)
             ? this
             : Wrong(
-                "light reading needs at least two nodes that must agree, or a checkpoint; for a node of your own choose the reading 'full'"
+                "light reading needs at least two blockchain nodes that must agree, or a checkpoint; for a node of your own choose the reading 'full'"
             );
     }
 

@@ -60,7 +60,7 @@ internal sealed class LightReader(EvmChain chain, DpkNetwork network, TimeProvid
             ? refusal with
             {
                 Detail =
-                    $"{refusal.Detail}; if the chain has another header format or state trie, run a node of your own and choose the reading 'full'",
+                    $"{refusal.Detail}; if the chain has another header format or state trie, run a blockchain node of your own and choose the reading 'full'",
             }
             : refusal;
 
@@ -72,7 +72,10 @@ internal sealed class LightReader(EvmChain chain, DpkNetwork network, TimeProvid
             if (!(await chain.HeaderAsync(BlockTag.At(checkpoint.Number), cancellationToken)).Is(out header, out var unread))
                 return WithWayOut(unread);
             if (header.Hash != checkpoint.Hash)
-                return new Refusal(RefusalCode.ChainProof, $"the nodes' block {checkpoint.Number} is not the checkpoint {checkpoint.Hash}");
+                return new Refusal(
+                    RefusalCode.ChainProof,
+                    $"the blockchain nodes' block {checkpoint.Number} is not the checkpoint {checkpoint.Hash}"
+                );
         }
 
         if (!(await chain.ProveAsync(network.Contract, slots, header, cancellationToken)).Is(out var account, out var refusal))
@@ -88,7 +91,7 @@ internal sealed class LightReader(EvmChain chain, DpkNetwork network, TimeProvid
         && (time.GetUtcNow() - header.Time).TotalSeconds > network.MaxBlockAgeSeconds
             ? new Refusal(
                 RefusalCode.ChainUnavailable,
-                $"the newest block that the nodes agree on is of {header.Time:u}, older than maxBlockAgeSeconds allows: a node lags, or this clock is wrong"
+                $"the newest block that the blockchain nodes agree on is of {header.Time:u}, older than maxBlockAgeSeconds allows: a node lags, or this clock is wrong"
             )
             : null;
 }

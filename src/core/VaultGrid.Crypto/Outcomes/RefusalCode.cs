@@ -60,7 +60,7 @@ public enum RefusalCode
     /// <summary>A certificate, certificate request or identity can't be read, or isn't one of VaultGrid's.</summary>
     CertificateMalformed,
 
-    /// <summary>The certificate doesn't chain to the pinned Root CA, or doesn't name the relay's host.</summary>
+    /// <summary>The certificate has no path to the pinned Root CA, or doesn't name the relay's host.</summary>
     CertificateUntrusted,
 
     /// <summary>The certificate has the wrong role for this use.</summary>
@@ -210,28 +210,28 @@ public enum RefusalCode
     /// <summary>A signature in a Trust doesn't verify.</summary>
     TrustSignature,
 
-    /// <summary>A Trust has the same operator, HSM or key twice.</summary>
+    /// <summary>A Trust has the same Trust operator, node or key twice.</summary>
     TrustDuplicate,
 
-    /// <summary>The Trust doesn't name this operator or HSM.</summary>
+    /// <summary>The Trust doesn't name this Trust operator or node.</summary>
     TrustStranger,
 
-    /// <summary>Too few operators signed, or the quorum isn't a majority.</summary>
+    /// <summary>Too few Trust operators signed, or the quorum isn't a majority.</summary>
     TrustQuorum,
 
-    /// <summary>The document belongs to another chain of Trusts, or doesn't follow its predecessor.</summary>
+    /// <summary>The document belongs to another lineage of Trusts, or doesn't follow its predecessor.</summary>
     TrustChain,
 
-    /// <summary>Two successors of one Trust were sealed, which ends the chain.</summary>
+    /// <summary>Two successors of one Trust were sealed, which ends the lineage.</summary>
     TrustForked,
 
-    /// <summary>A newer Trust has replaced this one, or no longer names this HSM.</summary>
+    /// <summary>A newer Trust has replaced this one, or no longer names this node.</summary>
     TrustSuperseded,
 
     /// <summary>A Bootstrap Trust can't be used this way, or lacks the administrators' approval.</summary>
     TrustBootstrap,
 
-    /// <summary>The HSM has wiped its wrap key for this chain.</summary>
+    /// <summary>The node has wiped its wrap key for this lineage.</summary>
     TrustRetired,
 
     /// <summary>The grid or the enclave doesn't have this Trust.</summary>
@@ -243,7 +243,7 @@ public enum RefusalCode
     /// <summary>A Domain's seal or keys don't verify.</summary>
     DomainInvalid,
 
-    /// <summary>The Domain isn't wrapped for any HSM that can answer.</summary>
+    /// <summary>The Domain isn't wrapped for any node that can answer.</summary>
     DomainForeign,
 
     /// <summary>The Domain is retired, or has no master key of this kind or version.</summary>
@@ -312,22 +312,22 @@ public enum RefusalCode
     /// <summary>The request is approved, but a rule delays it.</summary>
     PolicyWaiting,
 
-    /// <summary>Too few of a chain's nodes answered, or a transaction isn't as far yet as was waited for.</summary>
+    /// <summary>Too few blockchain nodes answered, or a transaction isn't as far yet as was waited for.</summary>
     ChainUnavailable,
 
-    /// <summary>A chain's nodes gave different answers, and none has a quorum.</summary>
+    /// <summary>Blockchain nodes gave different answers, and none has a quorum.</summary>
     ChainDisputed,
 
-    /// <summary>A node, a token, an account or a transaction doesn't fit the chain's settings.</summary>
+    /// <summary>A blockchain node, a token, an account or a transaction doesn't fit the chain's settings.</summary>
     ChainMismatch,
 
-    /// <summary>A chain's nodes answered with an error of their own.</summary>
+    /// <summary>Blockchain nodes answered with an error of their own.</summary>
     ChainRefused,
 
     /// <summary>The call fails when it is simulated; the message has the contract's reason.</summary>
     ChainReverted,
 
-    /// <summary>A header, a state proof or a coin from a node doesn't verify.</summary>
+    /// <summary>A header, a state proof or a coin from a blockchain node doesn't verify.</summary>
     ChainProof,
 
     /// <summary>The account can't pay the amount and the fee.</summary>

@@ -60,7 +60,7 @@ internal sealed class AuthorityMerge
         if (_set.IssuerOf(certificate) is not { } issuer)
             return _leftOut.Contains(certificate.Fields.IssuerName)
                 ? LeaveOut(certificate)
-                : new(RefusalCode.CertificateUntrusted, $"{certificate} doesn't chain to the pinned root");
+                : new(RefusalCode.CertificateUntrusted, $"{certificate} has no certificate path to the pinned root");
         if (IssuingRules.Check(certificate, issuer) is { } broken)
             return broken;
 

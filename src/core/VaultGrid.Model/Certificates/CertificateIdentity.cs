@@ -74,7 +74,7 @@ public sealed record CertificateIdentity
             ? identity
             : new Refusal(
                 RefusalCode.CertificateMalformed,
-                "the identity isn't one of VaultGrid's, such as vaultgrid://client/desk: names of clients and relays have 1 to 64 of a-z, 0-9 and -, administrators and operators are numbered"
+                "the identity isn't one of VaultGrid's, such as vaultgrid://client/desk: names of clients and relays have 1 to 64 of a-z, 0-9 and -, administrators and Trust operators are numbered"
             );
     }
 

@@ -65,7 +65,10 @@ public static class ChainVerifier
         if (certificate.Role == CertificateRole.Root && authorities.Roots.Contains(certificate))
             return null;
         if (certificate.Role == CertificateRole.Root || authorities.IssuerOf(certificate) is not { } issuer)
-            return new(RefusalCode.CertificateUntrusted, $"{certificate} doesn't chain to the pinned root by the CAs that are known here");
+            return new(
+                RefusalCode.CertificateUntrusted,
+                $"{certificate} has no certificate path to the pinned root by the CAs that are known here"
+            );
         if (IssuingRules.Check(certificate, issuer) is { } broken)
             return broken;
 

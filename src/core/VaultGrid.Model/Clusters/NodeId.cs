@@ -2,7 +2,7 @@ using System.Diagnostics.CodeAnalysis;
 
 namespace VaultGrid.Model;
 
-/// <summary>A vault node: its cluster and its number there, from 1; written <c>cluster/node</c>.</summary>
+/// <summary>A node: its cluster and its number there, from 1; written <c>cluster/node</c>.</summary>
 public readonly record struct NodeId
 {
     /// <exception cref="ArgumentOutOfRangeException">The index is 0.</exception>

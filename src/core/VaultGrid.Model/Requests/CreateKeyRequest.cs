@@ -23,7 +23,7 @@ public sealed record CreateKeyRequest : Request
             reader.Fail("a node does not make a key of this kind by itself");
         // A birth replaces nothing, and says so.
         if (reader.HashOrNone("replaces") is not null)
-            reader.Fail("member 'replaces' of a birth is 'none'");
+            reader.Fail("member 'replaces' of a key's creation is 'none'");
     }
 
     /// <inheritdoc/>

@@ -24,7 +24,7 @@ public sealed record DealKeyRequest : Request
             reader.Fail("no dealer makes a key of this kind");
         // A birth replaces nothing, and says so.
         if (reader.HashOrNone("replaces") is not null)
-            reader.Fail("member 'replaces' of a birth is 'none'");
+            reader.Fail("member 'replaces' of a key's creation is 'none'");
     }
 
     /// <inheritdoc/>

@@ -29,7 +29,7 @@ public sealed record GenerateKeyRequest : Request, ISharedKeyBirth
             reader.Fail("the request is for the clusters of its nodes");
         // A birth replaces nothing, and says so.
         if (reader.HashOrNone("replaces") is not null)
-            reader.Fail("member 'replaces' of a birth is 'none'");
+            reader.Fail("member 'replaces' of a key's creation is 'none'");
     }
 
     /// <inheritdoc/>

@@ -32,7 +32,7 @@ public sealed record ImportKeyRequest : Request, ISharedKeyBirth
 
         // A birth replaces nothing, and says so.
         if (reader.HashOrNone("replaces") is not null)
-            reader.Fail("member 'replaces' of a birth is 'none'");
+            reader.Fail("member 'replaces' of a key's creation is 'none'");
         if (!reader.Failed && Fault() is { } fault)
             reader.Fail(fault);
     }

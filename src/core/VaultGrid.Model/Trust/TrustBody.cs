@@ -147,7 +147,7 @@ public sealed class TrustBody
     {
         if (Hsms.IsEmpty)
             return new(RefusalCode.TrustMalformed, "a Trust names at least one node");
-        if ((TrustParts.Disorder(HsmSignatories, "HSMs") ?? TrustParts.Disorder(OperatorSignatories, "operators")) is { } disorder)
+        if ((TrustParts.Disorder(HsmSignatories, "nodes") ?? TrustParts.Disorder(OperatorSignatories, "Trust operators")) is { } disorder)
             return new(RefusalCode.TrustDuplicate, disorder);
         if (Hsms.DistinctBy(hsm => hsm.WrapKey.Hash).Count() != Hsms.Length)
             return new(RefusalCode.TrustDuplicate, "two nodes share one wrap key");

@@ -2,7 +2,7 @@ using System.Diagnostics.CodeAnalysis;
 
 namespace VaultGrid.Model;
 
-/// <summary>The id of a chain of Trusts: a UUID in lower-case 8-4-4-4-12 form, 16 bytes big-endian in binary.</summary>
+/// <summary>The id of a lineage of Trusts: a UUID in lower-case 8-4-4-4-12 form, 16 bytes big-endian in binary.</summary>
 public readonly record struct TrustId(Guid Value)
 {
     /// <summary>Makes an id of 16 random bytes.</summary>

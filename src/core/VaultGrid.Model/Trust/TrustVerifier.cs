@@ -122,7 +122,7 @@ public sealed class TrustVerifier(TrustedAuthorities authorities, Func<Hash256, 
             if (!isOwn && !isBefore)
                 return new(
                     RefusalCode.TrustStranger,
-                    $"{signatory} with this key is an operator neither of this Trust nor of the one before"
+                    $"{signatory} with this key is a Trust operator neither of this Trust nor of the one before"
                 );
             if (!judge(signature.Certificate, CertificateRole.Operator).Is(out _, out var refusal))
                 return refusal;
@@ -186,5 +186,8 @@ public sealed class TrustVerifier(TrustedAuthorities authorities, Func<Hash256, 
     }
 
     private static Refusal Short(string whose, TrustBody body, int signed) =>
-        new(RefusalCode.TrustQuorum, $"{signed} operators of {whose} have signed; {body.Quorum} of {body.Operators.Length} are needed");
+        new(
+            RefusalCode.TrustQuorum,
+            $"{signed} Trust operators of {whose} have signed; {body.Quorum} of {body.Operators.Length} are needed"
+        );
 }

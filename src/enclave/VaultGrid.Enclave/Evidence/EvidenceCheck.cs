@@ -47,7 +47,7 @@ internal sealed class EvidenceCheck(RecordCheck records)
             _ => default,
         };
         if (asked == default)
-            return Mismatch("the birth's request is for another action");
+            return Mismatch("the request that created the key is for another action");
         if (asked != (birth.KeyId, birth.Kind, birth.Policy) || document.Hash != birth.Request)
             return Mismatch("the creation record isn't what its request asked for");
         if (!records.Verify(evidence.Birth, document, state.Admins!, state).Is(out var witness, out refusal))

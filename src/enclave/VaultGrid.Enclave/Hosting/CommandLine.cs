@@ -8,7 +8,7 @@ internal static class CommandLine
 {
     /// <summary>The help.</summary>
     public const string Help = """
-        vaultgrid-enclave: one vault node's enclave. It holds the node's keys and answers calls on a Unix socket, or over TLS.
+        vaultgrid-enclave: one node's enclave. It holds the node's keys and answers calls on a Unix socket, or over TLS.
 
         Usage:
           vaultgrid-enclave run --store DIR --socket PATH (--sealing-key-file FILE | --passphrase-file FILE) [options]
@@ -26,7 +26,7 @@ internal static class CommandLine
           --socket PATH             the Unix socket to listen on; at most 107 bytes
           --listen ADDRESS:PORT     a TCP port in place of the socket, for an enclave in a machine of its own: 0.0.0.0:7443
           --link-key-file FILE      32 random bytes that the silo has too: the key of their TLS on that port
-          --adapter KIND            what seals the store and holds the D key: software (the default), pkcs11, tpm or tee; a store stays with its own
+          --adapter KIND            what seals the store and holds the device key: software (the default), pkcs11, tpm or tee; a store stays with its own
 
         Software:
           --sealing-key-file FILE   32 random bytes that seal the store; mode 0600 (head -c 32 /dev/urandom > FILE)

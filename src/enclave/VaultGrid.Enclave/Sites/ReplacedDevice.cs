@@ -28,7 +28,7 @@ internal static class ReplacedDevice
             ? default(Done)
             : new Refusal(
                 RefusalCode.ApprovalQuorum,
-                $"{taken} holders show that their sites approved the new device of {device.Node}; it takes {needed}"
+                $"{taken} holders show that their sites approved the new device key of {device.Node}; it takes {needed}"
             );
     }
 

@@ -58,7 +58,7 @@ internal sealed class ChainKeys(EnclaveClock clock, Standing standing, MasterKey
         if (newest.IsNamed)
             return new Refusal(
                 RefusalCode.StateConflict,
-                $"Trust {held.Number}, the newest known of the lineage, names this enclave: its operators must remove it first"
+                $"Trust {held.Number}, the newest known of the lineage, names this enclave: its Trust operators must remove it first"
             );
         if (!standing.Certified(state).Is(out _, out var refusal))
             return refusal;

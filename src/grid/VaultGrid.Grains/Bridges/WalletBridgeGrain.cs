@@ -152,7 +152,7 @@ internal sealed partial class WalletBridgeGrain(BridgeAdmission admission, IWall
         !payment.HasEnded() && chains.Find(payment.Chain).Refusal is { } missing
             ? payment with
             {
-                Hindrance = $"waits for the chain's nodes ({missing.Detail})",
+                Hindrance = $"waits for the blockchain nodes ({missing.Detail})",
             }
             : payment;
 

@@ -98,7 +98,10 @@ internal static class TrustDecisions
     {
         var signatory = signature.Signatory;
         if (!Names(body, signatory) && (predecessor is null || !Names(predecessor, signatory)))
-            return new(RefusalCode.TrustStranger, $"{signatory} with this key is an operator neither of this Trust nor of the one before");
+            return new(
+                RefusalCode.TrustStranger,
+                $"{signatory} with this key is a Trust operator neither of this Trust nor of the one before"
+            );
         if (
             authorities is not null
             && !ChainVerifier

@@ -125,12 +125,12 @@ internal static class PaymentDecisions
                 ? payment
                 : payment with
                 {
-                    Detail = $"no node answers that it has it; the same transaction is sent again ({answer.Detail})",
+                    Detail = $"no blockchain node answers that it has it; the same transaction is sent again ({answer.Detail})",
                 },
             _ => payment with
             {
                 State = PaymentState.AwaitsNode,
-                Detail = $"the nodes don't take it now, and it is sent again: {answer.Detail}",
+                Detail = $"the blockchain nodes don't take it now, and it is sent again: {answer.Detail}",
             },
         };
     }
@@ -150,7 +150,7 @@ internal static class PaymentDecisions
             Sighting.Spent => payment.InDoubt(
                 payment.Pending() is { RequestId: null }
                     ? "its nonce or coins are spent; if its signer has sent it, it is paid: submit the signed transaction"
-                    : "its nonce or coins are spent, and the nodes show none of its transactions; "
+                    : "its nonce or coins are spent, and the blockchain nodes show none of its transactions; "
                         + "find out whether it was paid before you order it again"
             ),
             Sighting.Nowhere nowhere => (
@@ -171,7 +171,7 @@ internal static class PaymentDecisions
             },
             Sighting.Unanswered unanswered => payment with
             {
-                Hindrance = $"the nodes don't say where it stands ({unanswered.Refusal.Detail})",
+                Hindrance = $"the blockchain nodes don't say where it stands ({unanswered.Refusal.Detail})",
             },
             _ => throw new InvalidOperationException("An unlisted sighting."),
         };
@@ -198,7 +198,7 @@ internal static class PaymentDecisions
                 Detail = detail,
             }
             : payment.InDoubt(
-                "the chain has lost its final block, and the wallet has only its hash; have a node send it again, or give it up"
+                "the chain has lost its final block, and the wallet has only its hash; have a blockchain node send it again, or give it up"
             );
 
     private static PaymentState StateOf(Sighting.InBlock found) =>

@@ -33,7 +33,7 @@ internal sealed class PaymentLooking(
         _trouble = await LookAsync(isRound, cancellationToken);
         if (_trouble is not null)
         {
-            var hindrance = $"waits for the chain's nodes ({_trouble.Detail})";
+            var hindrance = $"waits for the blockchain nodes ({_trouble.Detail})";
             await ledger.ChangeAsync([.. Followed().Select(payment => (payment, payment with { Hindrance = hindrance }))]);
         }
 
@@ -60,7 +60,7 @@ internal sealed class PaymentLooking(
         if (trouble is not null)
             return trouble;
 
-        var hindrance = final.Refusal is { } unfinal ? $"the nodes don't say which blocks are final ({unfinal.Detail})" : null;
+        var hindrance = final.Refusal is { } unfinal ? $"the blockchain nodes don't say which blocks are final ({unfinal.Detail})" : null;
         var waiting = ledger.UnderWay.Where(payment => IsIncluded(payment) && !(payment.Receipt!.BlockNumber <= finalHeight));
         await ledger.ChangeAsync([.. waiting.Select(payment => (payment, payment with { Hindrance = hindrance }))]);
         return null;

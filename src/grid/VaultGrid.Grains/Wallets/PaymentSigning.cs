@@ -101,7 +101,7 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
         if (!(await onChain.LookAsync(cancellationToken)).Is(out var find, out var refusal))
             return refusal;
         if (await find(payment) is not ({ } sighting and not Sighting.Unanswered))
-            return new Refusal(RefusalCode.ChainUnavailable, "the nodes don't say whether its signer has sent it");
+            return new Refusal(RefusalCode.ChainUnavailable, "the blockchain nodes don't say whether its signer has sent it");
         return await ledger.ChangeAsync(payment.Id, current => current.Awaits(payment.Versions[0]) ? current.After(sighting) : current);
     }
 

@@ -133,7 +133,7 @@ internal sealed partial class WalletAccountGrain(
     [LoggerMessage(
         EventId = 7101,
         Level = LogLevel.Warning,
-        Message = "The payments of account {Account} wait for their chain's nodes: {Why}"
+        Message = "The payments of account {Account} wait for their blockchain nodes: {Why}"
     )]
     private static partial void LogBlind(ILogger logger, string account, string why);
 

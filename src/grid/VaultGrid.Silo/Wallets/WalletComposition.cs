@@ -29,7 +29,7 @@ internal static class WalletComposition
                 .FirstOrDefault(names => names.Count() > 1)
                 is { } same
             ? throw new SiloStartException(
-                $"{string.Join(" and ", same)} in {Section} are the same chain; list all its nodes under one name"
+                $"{string.Join(" and ", same)} in {Section} are the same chain; list all its blockchain nodes under one name"
             )
             : chains;
     }

@@ -39,7 +39,7 @@ internal sealed class WatcherMetrics(IMeterFactory meters, TimeProvider time) : 
         meter.CreateObservableGauge(
             "vaultgrid.deposits.untraced",
             () => Each(report => report is { WantsTraces: true, State.Untraced: var (from, through) } ? (long)(through - from + 1) : 0),
-            description: "The blocks from the first to the last that the nodes did not trace."
+            description: "The blocks from the first to the last that the blockchain nodes did not trace."
         );
         return Task.CompletedTask;
     }

@@ -20,7 +20,7 @@ public sealed class ServerCertificate
             ? context
             : throw new AgentStartException(
                 refusal.Detail,
-                "--tls-cert takes a certificate and its chain in PEM, --tls-key its unencrypted key"
+                "--tls-cert takes a certificate and those of its CAs in PEM, --tls-key its unencrypted key"
             );
     }
 

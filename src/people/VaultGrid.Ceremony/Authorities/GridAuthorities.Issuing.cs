@@ -193,7 +193,10 @@ public sealed partial class GridAuthorities
             if (!RoleCertificate.Parse(der).Is(out var certificate, out refusal))
                 return refusal;
             if (!certificate.IsIssuedBy(issuer))
-                return new Refusal(RefusalCode.CertificateUntrusted, $"the new certificate of {identity} doesn't chain to {issuer}");
+                return new Refusal(
+                    RefusalCode.CertificateUntrusted,
+                    $"the new certificate of {identity} has no certificate path to {issuer}"
+                );
             folder.Keep(certificate);
             return certificate;
         }

@@ -18,7 +18,7 @@ internal sealed class AgentOptions
     };
     private readonly Option<string?> _certificates = new("--certificates")
     {
-        Description = "PEM files, each with the certificate of a key and then its chain",
+        Description = "PEM files, each with the certificate of a key and then those of its CAs",
         HelpName = "DIR",
     };
     private readonly Option<string?> _token = new("--token-file")
@@ -28,7 +28,7 @@ internal sealed class AgentOptions
     };
     private readonly Option<string?> _tlsCertificate = new("--tls-cert")
     {
-        Description = "Serve all TCP ports with TLS, under this certificate and its chain (PEM); needed off loopback",
+        Description = "Serve all TCP ports with TLS, under this certificate and those of its CAs (PEM); needed off loopback",
         HelpName = "FILE",
     };
     private readonly Option<string?> _tlsKey = new("--tls-key") { Description = "The private key of --tls-cert (PEM)", HelpName = "FILE" };

@@ -26,7 +26,8 @@ internal sealed class JsonRpcOptions : IFrontEndOptions
     };
     private readonly Option<ulong?> _chain = new("--chain-id")
     {
-        Description = "The only chain that --ethereum signs transactions for [default: the one that the node names at first contact]",
+        Description =
+            "The only chain that --ethereum signs transactions for [default: the one that the blockchain node names at first contact]",
         HelpName = "N",
     };
     private readonly Option<string> _maxFee = DpkInputs.Ether(

@@ -16,7 +16,10 @@ internal sealed class CaIssueCommand : LeafCommand
         "client",
         "relay"
     );
-    private readonly Argument<string> _name = new("NAME") { Description = "Number of an admin or operator, name of a client or relay" };
+    private readonly Argument<string> _name = new("NAME")
+    {
+        Description = "Number of an admin or Trust operator, name of a client or relay",
+    };
     private readonly Option<string?> _publicKey = new("--public-key")
     {
         Description = "Certify this public key instead of making a key here: a file, or the PKCS#11 URI of a key on a token",
@@ -55,7 +58,7 @@ internal sealed class CaIssueCommand : LeafCommand
     public CaIssueCommand()
         : base(
             "issue",
-            "Certify an admin, operator, client or relay",
+            "Certify an admin, Trust operator, client or relay",
             "vaultgrid ca issue ca admin 1 --out admin-1.pem --key-out admin-1.key --key-passphrase-file admin-1.pass --passphrase-file ca.pass"
         )
     {

@@ -8,7 +8,7 @@ internal sealed class CaRenewCommand : LeafCommand
     private readonly Argument<string> _directory = CaDirectory.Argument();
     private readonly Option<string> _certificate = new("--certificate")
     {
-        Description = "The certificate of an admin, operator, client, relay or node; it may have expired",
+        Description = "The certificate of an admin, Trust operator, client, relay or node; it may have expired",
         HelpName = "FILE",
         Required = true,
     };

@@ -20,14 +20,14 @@ internal static class DomainText
         report
             .Field("Domain", keys.Id)
             .Field("revision", keys.Revision.ToString(CultureInfo.InvariantCulture))
-            .Field("chain", $"{body.Id}, Trust number {body.Number}")
+            .Field("lineage", $"{body.Id}, Trust number {body.Number}")
             .Field("Trust", keys.Trust)
             .Field("owner", keys.Owner.Length == 0 ? "nobody" : keys.Owner)
             .Field(
                 "master keys",
                 string.Join(", ", keys.Masters.Select(master => $"{MasterKeyKinds.Name(master.Kind)} version {master.Version}"))
             )
-            .Field("HSMs", string.Join(", ", body.Hsms.Select(hsm => hsm.Signatory.Identity)))
+            .Field("nodes", string.Join(", ", body.Hsms.Select(hsm => hsm.Signatory.Identity)))
             .Field("sealed by", $"{domain.Seal.Signatory} at {UtcTime.Format(domain.Seal.Time)}");
         foreach (var user in keys.Users?.All ?? [])
             report.Field("user", $"{user.Key} {ClaimOption.Text(user.Operations)}");

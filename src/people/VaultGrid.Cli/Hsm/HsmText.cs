@@ -21,7 +21,7 @@ internal static class HsmText
             .Field("public key", Hex.Encode(key.PublicKey.Span))
             .Field("version", $"{key.Version.ToString(CultureInfo.InvariantCulture)} ({key.VersionHash})")
             .Field("shared by", $"({key.Holders.Count}, {key.Faulty}): any {key.Faulty + 1} use it")
-            .Field("born", UtcTime.Format(key.Created))
+            .Field("created", UtcTime.Format(key.Created))
             .AddAll(KeyText.Origin(key.Imported is true));
         if (key.IsRefreshDue)
             report.Field("refresh", "due");

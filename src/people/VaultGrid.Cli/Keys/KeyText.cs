@@ -74,7 +74,7 @@ internal static class KeyText
             .Field("fingerprint", key.Fingerprint)
             .Field("held by", string.Join(", ", key.Holders))
             .AddAll(Together(key))
-            .Field("born", UtcTime.Format(key.Created))
+            .Field("created", UtcTime.Format(key.Created))
             .AddAll(Origin(key.Imported is true))
             .Field("signatures", key.Signatures);
         return KeyPolicy.Parse(key.PolicyDocument.Span).Is(out var policy, out var refusal)

@@ -8,7 +8,7 @@ internal static class NodeCommands
     public static Command Group() =>
         new GroupCommand(
             "node",
-            "Vault nodes: from a bare enclave to a certified member",
+            "Nodes: from a bare enclave to a certified member",
             new NodeProvisionCommand(),
             new NodeCertifyCommand(),
             new NodeStatusCommand(),

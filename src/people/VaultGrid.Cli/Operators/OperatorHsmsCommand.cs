@@ -36,7 +36,7 @@ internal sealed class OperatorHsmsCommand : LeafCommand
                 ["next"] = page.Next,
             }
         ).Table(
-            ["HSM", "chain", "kind", "wrap key", ""],
+            ["node", "lineage", "kind", "wrap key", ""],
             page.Items.Select(item =>
                 new[] { item.Node.ToString(), item.Chain.ToString(), item.Kind, item.WrapKey.ToString(), item.Retired ? "retired" : "" }
             )

@@ -30,7 +30,7 @@ internal sealed class OperatorListCommand : LeafCommand
                 ["next"] = page.Next,
             }
         ).Table(
-            ["operator", "key", "until"],
+            ["Trust operator", "key", "until"],
             page.Items.Select(item => new[] { item.Identity, item.Key.ToString(), UtcTime.Format(item.NotAfter) })
         );
         return _page.More(report, page.Next);

@@ -45,10 +45,10 @@ internal sealed class OperatorSignaturesCommand : LeafCommand
         };
         return new Report(json)
             .Line(
-                $"{signatures.Count(each => each is { Good: true, Own: true })} of {trust.Body.Operators.Length} operators of this Trust have signed; {trust.Body.Quorum} are needed"
+                $"{signatures.Count(each => each is { Good: true, Own: true })} of {trust.Body.Operators.Length} Trust operators that it names have signed; {trust.Body.Quorum} are needed"
             )
             .Table(
-                ["operator", "key", "signature", "as operator of"],
+                ["Trust operator", "key", "signature", "named by"],
                 signatures.Select(each =>
                     new[]
                     {

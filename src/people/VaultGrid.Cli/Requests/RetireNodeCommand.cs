@@ -7,7 +7,7 @@ internal sealed class RetireNodeCommand(string name, string example)
         name,
         "Write the request that has a node destroy its keys for good",
         example,
-        Inputs.Hash("--device-key", "SHA-256 of the node's D public key (else asked of the grid)")
+        Inputs.Hash("--device-key", "SHA-256 of the node's device key (else asked of the grid)")
     )
 {
     protected override Hash256? StateOf(NodeStatus status) => status.DeviceKey;

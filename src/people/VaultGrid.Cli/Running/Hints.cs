@@ -25,8 +25,7 @@ internal static class Hints
         {
             RefusalCode.CertificateRevoked =>
                 $"{For(code)}; if a CA was replaced, the key stays, and its new certificate comes from 'vaultgrid ca rotate --out' or 'vaultgrid ca renew'",
-            RefusalCode.CertificateUntrusted when Says("chain to the pinned root") =>
-                $"{For(code)}; if a CA was rotated, get the newest bundle",
+            RefusalCode.CertificateUntrusted when Says(" to the pinned root") => $"{For(code)}; if a CA was rotated, get the newest bundle",
             RefusalCode.ResourceUnknown when Says("there is no key file") && Says("/key.pem") =>
                 $"if this CA's key is in the safe, fetch it for this command; if another site or officer has it, 'vaultgrid ca refresh-lists --only' names your own CAs; otherwise {For(code)}",
             RefusalCode.GridUnavailable or RefusalCode.RequestUnknown when Says("(at the home site, ") =>
@@ -134,12 +133,13 @@ internal static class Hints
             RefusalCode.PolicySuperseded => "the policy was changed since; make the request anew under the policy in force",
             RefusalCode.PolicyRules =>
                 "enclaves don't say which rule; 'vaultgrid policy test' does, with the key's policy ('vaultgrid key show --json') and the request, or the transaction as JSON or PSBT",
-            RefusalCode.ChainUnavailable => "try again, and check the nodes that the message names (docs/chains.md)",
-            RefusalCode.ChainDisputed => "try again; if it stays so, a node lags or lies: replace it, or add another",
-            RefusalCode.ChainMismatch => "check the chain's ChainId or Network, its nodes' Url and its tokens' Decimals",
-            RefusalCode.ChainRefused => "check that the nodes offer the method, and keep the state of the block that was asked for",
+            RefusalCode.ChainUnavailable => "try again, and check the blockchain nodes that the message names (docs/chains.md)",
+            RefusalCode.ChainDisputed => "try again; if it stays so, a blockchain node lags or lies: replace it, or add another",
+            RefusalCode.ChainMismatch => "check the chain's ChainId or Network, its blockchain nodes' Url and its tokens' Decimals",
+            RefusalCode.ChainRefused =>
+                "check that the blockchain nodes offer the method, and keep the state of the block that was asked for",
             RefusalCode.ChainReverted => "remove the cause that the contract names, then ask again",
-            RefusalCode.ChainProof => "don't trust the node that the message names: use another",
+            RefusalCode.ChainProof => "don't trust the blockchain node that the message names: use another",
             RefusalCode.ChainFunds => "pay less, fund the account, or wait until its coins are confirmed",
             RefusalCode.ChainFee => "wait for lower fees, or raise the limit that the message names",
             RefusalCode.ChainUnknown => "check the name against the chains and tokens in the settings (docs/chains.md)",
@@ -154,7 +154,7 @@ internal static class Hints
             RefusalCode.StoreSealed =>
                 "check the passphrase file; one newline at its end is not part of the passphrase; for a key on a token, check its URI and PIN",
             RefusalCode.CallerRefused =>
-                "'vaultgrid rights show' tells what the client or operator of --client-cert may do; administrators approve more, written by 'vaultgrid rights change'",
+                "'vaultgrid rights show' tells what the client or Trust operator of --client-cert may do; administrators approve more, written by 'vaultgrid rights change'",
             RefusalCode.CallerUnauthenticated =>
                 "give --client-cert and --client-key of a certificate with the client role, or set them once with 'vaultgrid grid use'",
             RefusalCode.GridUnavailable =>
@@ -183,7 +183,7 @@ internal static class Hints
             RefusalCode.TrustStranger =>
                 "'vaultgrid trust show' lists who is named: the Trust operators and nodes of this Trust and of the one before",
             RefusalCode.TrustQuorum =>
-                "collect more signatures with 'vaultgrid trust sign', of this Trust's operators and of the one before's",
+                "collect more signatures with 'vaultgrid trust sign', of the Trust operators in this Trust and in the one before",
             RefusalCode.TrustChain => "give the whole lineage, from its first Trust; 'vaultgrid trust list --chain' has it",
             RefusalCode.TrustForked => "two Trusts were signed in one place: find out who signed both, then begin a new lineage",
             RefusalCode.TrustSuperseded => "ask a node that the newest Trust names ('vaultgrid trust chain')",

@@ -47,8 +47,8 @@ internal static class Inputs
     public static Argument<TrustId> ChainArgument() =>
         new("CHAIN")
         {
-            Description = "Id of the chain of Trusts",
-            CustomParser = One<TrustId>(TrustId.TryParse, "is not a chain's id: expected a lower-case UUID"),
+            Description = "Id of the lineage of Trusts",
+            CustomParser = One<TrustId>(TrustId.TryParse, "is not a lineage's id: expected a lower-case UUID"),
         };
 
     public static Option<TrustId?> Chain(string description) =>
@@ -56,7 +56,7 @@ internal static class Inputs
         {
             Description = description,
             HelpName = "ID",
-            CustomParser = One<TrustId?>(TryChain, "is not a chain's id: expected a lower-case UUID"),
+            CustomParser = One<TrustId?>(TryChain, "is not a lineage's id: expected a lower-case UUID"),
         };
 
     public static Option<ClusterId> Cluster() =>

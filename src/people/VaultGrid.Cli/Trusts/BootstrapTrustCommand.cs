@@ -22,7 +22,7 @@ internal sealed class BootstrapTrustCommand : LeafCommand
     public BootstrapTrustCommand()
         : this(
             "bootstrap-trust",
-            "vaultgrid request new bootstrap-trust trust-2.json --cluster 1 --purpose 'operators take over' --out second.json"
+            "vaultgrid request new bootstrap-trust trust-2.json --cluster 1 --purpose 'Trust operators take over' --out second.json"
         ) { }
 
     public BootstrapTrustCommand(string name, string example)

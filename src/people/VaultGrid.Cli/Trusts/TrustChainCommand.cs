@@ -19,10 +19,10 @@ internal sealed class TrustChainCommand : LeafCommand
     {
         var chain = await run.Trusts.GetChainAsync(run.Get(_chain), run.Cancellation).OrEnd();
         return new Report(JsonSerializer.SerializeToNode(chain, VaultGridJson.Answers.ChainStatus)!)
-            .Field("chain", chain.Chain)
+            .Field("lineage", chain.Chain)
             .Field("first", chain.First)
             .Field("newest", $"{chain.Newest}, number {chain.Number}")
-            .Field("HSMs", string.Join(", ", chain.Hsms))
+            .Field("nodes", string.Join(", ", chain.Hsms))
             .Field("retired", chain.Retired.Count == 0 ? "none" : string.Join(", ", chain.Retired))
             .Field("Domains", $"{chain.Domains}, of which {chain.Behind} stand under an older Trust");
     }

@@ -61,8 +61,8 @@ internal sealed class TrustHsmKeyCommand : LeafCommand
         json["file"] = path;
         return new Report(json)
             .Line($"wrote {path}")
-            .Field("chain", chain)
-            .Field("HSM", key.Hsm.Signatory)
+            .Field("lineage", chain)
+            .Field("node", key.Hsm.Signatory)
             .Field("device key", key.Hsm.Signatory.Key)
             .Field("wrap key", key.Hsm.WrapKey.Hash);
     }

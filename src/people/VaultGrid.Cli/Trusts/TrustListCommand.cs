@@ -48,7 +48,7 @@ internal sealed class TrustListCommand : LeafCommand
         var report = new Report(
             new JsonObject { ["trusts"] = new JsonArray([.. page.Items.Select(TrustStatusText.Json)]), ["next"] = page.Next }
         ).Table(
-            ["filed", "trust", "chain", "number", "state", "signatures", "HSMs"],
+            ["filed", "trust", "lineage", "number", "state", "signatures", "nodes"],
             page.Items.Select(item =>
                 new[]
                 {

@@ -30,7 +30,7 @@ internal sealed class TrustRewrapCommand : LeafCommand
             run.Get(_start) ? run.Trusts.StartRewrapAsync(chain, run.Cancellation) : run.Trusts.GetRewrapAsync(chain, run.Cancellation)
         ).OrEnd();
         var report = new Report(JsonSerializer.SerializeToNode(status, VaultGridJson.Answers.RewrapStatus)!)
-            .Field("chain", status.Chain)
+            .Field("lineage", status.Chain)
             .Field("for", $"Trust {status.Number}, {status.Trust}")
             .Field("state", status.State)
             .Field("Domains", $"{status.Done} re-wrapped, {status.Left} left");

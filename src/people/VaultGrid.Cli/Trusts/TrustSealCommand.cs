@@ -18,7 +18,7 @@ internal sealed class TrustSealCommand : LeafCommand
     private readonly Option<string?> _out = new("--out") { Description = "Where the signed Trust goes", HelpName = "FILE" };
 
     public TrustSealCommand()
-        : base("seal", "Have a node sign a Trust that enough operators have signed", "vaultgrid trust seal 0x… --node 1/1")
+        : base("seal", "Have a node sign a Trust that enough Trust operators have signed", "vaultgrid trust seal 0x… --node 1/1")
     {
         Arguments.Add(_trust.Argument);
         foreach (var option in new Option[] { _node, _out })

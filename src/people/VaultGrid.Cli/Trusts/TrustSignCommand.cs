@@ -78,6 +78,6 @@ internal sealed class TrustSignCommand : LeafCommand
             .Trusts.SignTrustAsync(trust.Hash, new TrustSignature(signature.Certificate.Der, signature.Bytes), run.Cancellation)
             .OrEnd();
         json["status"] = TrustStatusText.Json(status);
-        return report.Field("the grid's has", $"{status.Signers.Count} signatures; {status.Quorum} of its operators are needed");
+        return report.Field("the grid's has", $"{status.Signers.Count} signatures; {status.Quorum} of its Trust operators are needed");
     }
 }

@@ -15,7 +15,7 @@ internal static class TrustStatusText
     public static Report Report(TrustStatus status) =>
         new Report(Json(status))
             .Field("trust", status.Trust)
-            .Field("chain", $"{status.Chain}, number {status.Number}")
+            .Field("lineage", $"{status.Chain}, number {status.Number}")
             .Field("state", status.State)
             .Field("signed by", status.Signers.Count == 0 ? "nobody" : string.Join(", ", status.Signers))
             .Field("sealed by", status.SealedBy is { } node ? $"{node} at {UtcTime.Format(status.Sealed ?? default)}" : null);

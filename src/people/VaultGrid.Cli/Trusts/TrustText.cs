@@ -14,7 +14,7 @@ internal static class TrustText
         var body = trust.Body;
         report
             .Line($"{(trust.Seal is null ? "unsigned" : "signed")} Trust {trust.Hash}")
-            .Field("chain", body.Id)
+            .Field("lineage", body.Id)
             .Field("number", Number(body.Number))
             .Field("follows", body.Predecessor?.ToString() ?? "nothing: the first of its lineage")
             .Field(
@@ -24,7 +24,7 @@ internal static class TrustText
                     : $"{body.Quorum} of {body.Operators.Length} Trust operators"
             )
             .Table(
-                ["HSM", "", "device key", "wrap key"],
+                ["node", "", "device key", "wrap key"],
                 body.Hsms.Select(hsm =>
                     new[]
                     {
@@ -36,7 +36,7 @@ internal static class TrustText
                 )
             )
             .Table(
-                ["operator", "", "key", "has signed"],
+                ["Trust operator", "", "key", "has signed"],
                 body.Operators.Select(certificate =>
                     new[]
                     {

@@ -31,7 +31,7 @@ internal sealed class VerifyCertificateCommand : LeafCommand
     public VerifyCertificateCommand()
         : base(
             "certificate",
-            "Verify a certificate's chain, role, validity and revocation, as an enclave would",
+            "Verify a certificate's path, role, validity and revocation, as an enclave would",
             "vaultgrid verify certificate admin-1.pem --authorities authorities.pem"
         )
     {
@@ -89,7 +89,7 @@ internal sealed class VerifyCertificateCommand : LeafCommand
         return new Report(json) { Exit = verdict.IsAccepted ? ExitCode.Done : ExitCode.Refused }
             .Line(verdict.IsAccepted ? "the certificate counts" : "the certificate is refused")
             .Field("identity", certificate.Identity)
-            .Field("authorities", verdict.ByAuthorities?.ToString() ?? "it chains to the root")
+            .Field("authorities", verdict.ByAuthorities?.ToString() ?? "its path leads to the root")
             .Field("registry", verdict.ByRegistry?.ToString() ?? $"{verdict.Id} lists its key");
     }
 }

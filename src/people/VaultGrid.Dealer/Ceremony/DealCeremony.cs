@@ -56,7 +56,7 @@ public static class DealCeremony
         if (order.FirstPolicy.KeyId == KeyId.Provisioning)
             return new Refusal(RefusalCode.PolicyMalformed, "the policy is the administrators', not a key's");
         if (order.FirstPolicy.Number != 1)
-            return new Refusal(RefusalCode.PolicyMalformed, "a key is born with its policy number 1");
+            return new Refusal(RefusalCode.PolicyMalformed, "a key begins with its policy number 1");
         if (order.FirstPolicy.Paths.FirstOrDefault(path => path.ToString().Contains('\'', StringComparison.Ordinal)) is { } hardened)
             return new Refusal(
                 RefusalCode.InputUnsupported,

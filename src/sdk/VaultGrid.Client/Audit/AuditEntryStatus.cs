@@ -8,7 +8,7 @@ public sealed record AuditEntryStatus
     /// <summary>Its place in the merged log, from 0.</summary>
     public required ulong Position { get; init; }
 
-    /// <summary>Its chain: SHA-256 of the enclave's device key.</summary>
+    /// <summary>Whose log it is in: SHA-256 of the enclave's device key.</summary>
     public required Hash256 Chain { get; init; }
 
     /// <summary>The enclave's node.</summary>
@@ -44,7 +44,7 @@ public sealed record AuditEntryStatus
     /// <summary>What else there is to say.</summary>
     public required string Subject { get; init; }
 
-    /// <summary>The device key's signature over the chain up to here, where the entry ends a batch.</summary>
+    /// <summary>The device key's signature over the enclave's log up to here, where the entry ends a batch.</summary>
     public ReadOnlyMemory<byte>? Signature { get; init; }
 
     /// <summary>Tells an entry.</summary>

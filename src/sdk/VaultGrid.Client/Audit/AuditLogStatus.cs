@@ -9,11 +9,11 @@ public sealed record AuditLogStatus(ClusterId Cluster, ulong Size, Hash256 Root,
 
 /// <summary>One enclave's own log, as far as it is merged.</summary>
 /// <param name="Node">The enclave's node.</param>
-/// <param name="Chain">SHA-256 of its device key; a node that was replaced begins another chain.</param>
+/// <param name="Chain">SHA-256 of its device key; a node that was replaced begins another log.</param>
 /// <param name="Certificate">Its device certificate, DER.</param>
 /// <param name="Number">The last entry that is merged.</param>
 /// <param name="Hash">That entry's hash.</param>
-/// <param name="Finding">Why the chain could not be followed further; absent where nothing is wrong.</param>
+/// <param name="Finding">Why the enclave's log could not be followed further; absent where nothing is wrong.</param>
 public sealed record AuditChainStatus(
     NodeId Node,
     Hash256 Chain,

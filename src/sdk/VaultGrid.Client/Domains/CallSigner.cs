@@ -39,7 +39,7 @@ internal sealed class CallSigner : IDisposable
         return new DomainCall(_body, signer.Der, signature, bytes, node);
     }
 
-    /// <summary>Opens the answer; <c>enclave.fault</c> unless an HSM of the Trust wrote it for this call.</summary>
+    /// <summary>Opens the answer; <c>enclave.fault</c> unless a node of the Trust wrote it for this call.</summary>
     public Outcome<SecretBytes> Open(DomainAnswer answer, TrustBody trust, DateTimeOffset now) =>
         AuthenticatedAnswer.Open(answer.Result.GetValueOrDefault().Span, _answerKey, _body, answer.Master, trust, now);
 

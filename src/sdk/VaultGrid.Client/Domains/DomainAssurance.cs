@@ -4,10 +4,10 @@ namespace VaultGrid.Client;
 
 /// <summary>What a client checks of a Domain before it trusts a secret to it, by its own copy of the CAs.</summary>
 /// <remarks>
-/// Chains are verified from their first Trust by enclaves, and by <c>vaultgrid domain verify</c>. Here a Domain is taken with the Trust in
-/// it: a quorum of certified operators must have signed that Trust, its HSMs must be certified and have signed their wrap keys, and one of
-/// them must have sealed Trust and Domain. A Bootstrap Trust has no operators: the administrators' approvals in it are verified by
-/// enclaves.
+/// Lineages are verified from their first Trust by enclaves, and by <c>vaultgrid domain verify</c>. Here a Domain is taken with the Trust
+/// in it: a quorum of certified Trust operators must have signed that Trust, its nodes must be certified and have signed their wrap keys,
+/// and one of them must have sealed Trust and Domain. A Bootstrap Trust has no Trust operators: the administrators' approvals in it are
+/// verified by enclaves.
 /// </remarks>
 public static class DomainAssurance
 {
@@ -91,6 +91,9 @@ public static class DomainAssurance
 
         return signed >= trust.Body.Quorum
             ? default(Done)
-            : new Refusal(RefusalCode.TrustQuorum, $"{signed} operators have signed the Domain's Trust; {trust.Body.Quorum} are needed");
+            : new Refusal(
+                RefusalCode.TrustQuorum,
+                $"{signed} Trust operators have signed the Domain's Trust; {trust.Body.Quorum} are needed"
+            );
     }
 }

@@ -16,7 +16,7 @@ public sealed record DomainCall(
     ReadOnlyMemory<byte>? Domain = null
 );
 
-/// <summary>What an HSM answered.</summary>
+/// <summary>What a node answered.</summary>
 /// <param name="Node">The node.</param>
 /// <param name="Master">The version of the master key that was used, or that now serves new data.</param>
 /// <param name="Result">

@@ -9,7 +9,7 @@ namespace VaultGrid.Client;
 /// </summary>
 /// <param name="grid">The grid.</param>
 /// <param name="identity">Who calls. A Domain's list of users says what it may do, or else the claims in its certificate.</param>
-/// <param name="authorities">What Domains and HSMs are verified by.</param>
+/// <param name="authorities">What Domains and nodes are verified by.</param>
 /// <param name="time">The clock.</param>
 public sealed class DomainClient(ITrustGrid grid, TlsIdentity identity, KnownAuthorities authorities, TimeProvider time)
 {
@@ -17,8 +17,8 @@ public sealed class DomainClient(ITrustGrid grid, TlsIdentity identity, KnownAut
     private volatile StrongBox<NodeId>? _lastNode;
 
     /// <summary>
-    /// Verifies Domains and chains that are named by id against the client's pins. Without one, a hostile grid can serve another Domain of
-    /// the same id.
+    /// Verifies Domains and lineages that are named by id against the client's pins. Without one, a hostile grid can serve another Domain
+    /// of the same id.
     /// </summary>
     public GridVerifier? Verifier { get; init; }
 
@@ -34,13 +34,13 @@ public sealed class DomainClient(ITrustGrid grid, TlsIdentity identity, KnownAut
     }
 
     /// <summary>
-    /// Makes a Domain under the newest Trust of a chain. The caller is an operator of that Trust, or a client whose certificate claims
-    /// <c>create</c> for the id.
+    /// Makes a Domain under the newest Trust of a lineage. The caller is a Trust operator of that Trust, or a client whose certificate
+    /// claims <c>create</c> for the id.
     /// </summary>
     /// <param name="domain">Its id.</param>
     /// <param name="kind">What its master key is.</param>
-    /// <param name="owner">The operator whose signing key it will be (identity), or empty.</param>
-    /// <param name="chain">The chain.</param>
+    /// <param name="owner">The Trust operator whose signing key it will be (identity), or empty.</param>
+    /// <param name="chain">The lineage.</param>
     /// <param name="cancellationToken">Gives up waiting.</param>
     public Task<Outcome<Domain>> CreateAsync(
         DomainId domain,

@@ -7,7 +7,7 @@ internal static class DomainRoute
 
     public static Refusal Nobody => new(RefusalCode.DomainForeign, "the Domain's Trust names no node of this grid");
 
-    /// <summary>The HSMs of a Trust; neighbouring calls begin at neighbouring nodes.</summary>
+    /// <summary>The nodes of a Trust; neighbouring calls begin at neighbouring nodes.</summary>
     public static IReadOnlyList<NodeId> Nodes(TrustBody trust)
     {
         List<NodeId> nodes = [.. trust.Hsms.Select(hsm => hsm.Certificate.Identity.Node).OfType<NodeId>()];
@@ -18,12 +18,12 @@ internal static class DomainRoute
     public static IReadOnlyList<ClusterId> Clusters(TrustBody trust) => [.. Nodes(trust).Select(node => node.Cluster).Distinct()];
 
     /// <summary>
-    /// Which of two refusals says more: what an HSM said of the call, then that one will answer soon, and least that one is down.
+    /// Which of two refusals says more: what a node said of the call, then that one will answer soon, and least that one is down.
     /// </summary>
     public static Refusal Telling(Refusal? before, Refusal next) =>
         before is null || Weight(next.Code) > Weight(before.Code) ? next : before;
 
-    /// <summary>True where another HSM may answer what this one can't: it is down, busy, retired, or not named any more.</summary>
+    /// <summary>True where another node may answer what this one can't: it is down, busy, retired, or not named any more.</summary>
     public static bool GoesOn(RefusalCode code) =>
         code.IsRetriable()
         || code.IsNodeLocal()

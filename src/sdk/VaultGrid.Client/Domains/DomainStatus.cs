@@ -6,7 +6,7 @@ public sealed record DomainStatus
     /// <summary>Its id.</summary>
     public required DomainId Domain { get; init; }
 
-    /// <summary>The chain.</summary>
+    /// <summary>The lineage.</summary>
     public required TrustId Chain { get; init; }
 
     /// <summary>The Trust that it stands under.</summary>
@@ -29,7 +29,7 @@ public sealed record DomainStatus
     /// <summary>That key's public half in the form of its kind; null for AES.</summary>
     public ReadOnlyMemory<byte>? PublicKey { get; init; }
 
-    /// <summary>The operator whose signing key it is; empty for others.</summary>
+    /// <summary>The Trust operator whose signing key it is; empty for others.</summary>
     public required string Owner { get; init; }
 
     /// <summary>When this revision came.</summary>
@@ -45,10 +45,10 @@ public sealed record DomainStatus
 /// <summary>Which Domains are wanted.</summary>
 public sealed record DomainQuery : PageQuery
 {
-    /// <summary>Only this chain's.</summary>
+    /// <summary>Only this lineage's.</summary>
     public TrustId? Chain { get; init; }
 
-    /// <summary>Only this operator's.</summary>
+    /// <summary>Only this Trust operator's.</summary>
     public string? Owner { get; init; }
 
     /// <summary>

@@ -27,7 +27,7 @@ public sealed record KeyStatus
     /// <summary>The nodes that hold it.</summary>
     public required IReadOnlyList<NodeId> Holders { get; init; }
 
-    /// <summary>When it was born.</summary>
+    /// <summary>When it was created.</summary>
     public required DateTimeOffset Created { get; init; }
 
     /// <summary>How many signatures it has made through this grid.</summary>

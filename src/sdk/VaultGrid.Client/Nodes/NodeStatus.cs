@@ -1,6 +1,6 @@
 namespace VaultGrid.Client;
 
-/// <summary>A vault node as it answered.</summary>
+/// <summary>A node as it answered.</summary>
 public sealed record NodeStatus
 {
     /// <summary>The node.</summary>
@@ -24,7 +24,7 @@ public sealed record NodeStatus
     /// <summary>Its device certificate, DER.</summary>
     public ReadOnlyMemory<byte>? Certificate { get; init; }
 
-    /// <summary>SHA-256 of its D public key.</summary>
+    /// <summary>SHA-256 of its device key.</summary>
     public Hash256? DeviceKey { get; init; }
 
     /// <summary>How many irreversible steps its store has taken.</summary>

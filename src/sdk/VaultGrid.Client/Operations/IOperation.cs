@@ -35,7 +35,7 @@ internal interface IOperationVisitor<TResult>
 /// <summary>The callers that a relay admits to an operation, before their rights are checked.</summary>
 internal enum Audience
 {
-    /// <summary>Clients and operators, directly or through relays.</summary>
+    /// <summary>Clients and Trust operators, directly or through relays.</summary>
     Clients,
 
     /// <summary>Also a relay that calls for itself.</summary>

@@ -3,14 +3,14 @@ namespace VaultGrid.Client;
 // Chains of Trusts, and Domains that list their users.
 public sealed partial record PinSet
 {
-    /// <summary>The chains of Trusts under which Domains are taken by id.</summary>
+    /// <summary>The lineages of Trusts under which Domains are taken by id.</summary>
     public required IReadOnlyList<ChainPin> Chains { get; init; }
 
     /// <summary>The Domains that list their users.</summary>
     public required IReadOnlyList<DomainPin> Domains { get; init; }
 
-    /// <summary>These pins with a chain, in place of any other of its id.</summary>
-    /// <param name="chain">The chain.</param>
+    /// <summary>These pins with a lineage, in place of any other of its id.</summary>
+    /// <param name="chain">The lineage.</param>
     /// <param name="first">The hash of its first Trust, from a source that you trust.</param>
     public PinSet WithChain(TrustId chain, Hash256 first) =>
         this with
@@ -18,7 +18,7 @@ public sealed partial record PinSet
             Chains = [.. Chains.Where(pin => pin.Chain != chain).Append(new ChainPin(chain, first)).OrderBy(pin => pin.Chain.Value)],
         };
 
-    /// <summary>These pins with a Domain from a source that you trust. One that lists no users needs no pin but its chain's.</summary>
+    /// <summary>These pins with a Domain from a source that you trust. One that lists no users needs no pin but its lineage's.</summary>
     public PinSet WithDomain(DomainKeys keys)
     {
         ArgumentNullException.ThrowIfNull(keys);
@@ -32,8 +32,8 @@ public sealed partial record PinSet
     }
 }
 
-/// <summary>A chain of Trusts.</summary>
-/// <param name="Chain">Its id, which anybody can give to another chain.</param>
+/// <summary>A lineage of Trusts.</summary>
+/// <param name="Chain">Its id, which anybody can give to another lineage.</param>
 /// <param name="First">The hash of its first Trust.</param>
 public sealed record ChainPin(TrustId Chain, Hash256 First);
 

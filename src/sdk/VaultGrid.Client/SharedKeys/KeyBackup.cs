@@ -12,6 +12,6 @@ public sealed record BackupOrder(IReadOnlyList<ReadOnlyMemory<byte>> Administrat
 }
 
 /// <summary>Backups of a key's shares.</summary>
-/// <param name="Backups">One for each holder that answered, D-signed.</param>
+/// <param name="Backups">One for each holder that answered, signed by their device keys.</param>
 /// <param name="Blamed">Holders that gave none, and why.</param>
 public sealed record KeyBackup(IReadOnlyList<DeviceStatement> Backups, IReadOnlyList<Blame> Blamed);

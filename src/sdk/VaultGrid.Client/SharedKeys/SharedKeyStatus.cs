@@ -46,7 +46,7 @@ public sealed record SharedKeyStatus
     /// <summary>That policy, canonical bytes.</summary>
     public required ReadOnlyMemory<byte> PolicyDocument { get; init; }
 
-    /// <summary>When it was born.</summary>
+    /// <summary>When it was created.</summary>
     public required DateTimeOffset Created { get; init; }
 
     /// <summary>True where the policy asks for a refresh now.</summary>
@@ -87,8 +87,8 @@ public sealed record SharedKeyQuery : PageQuery
 
 /// <summary>What proves a key.</summary>
 /// <param name="Certified">The version in force with its votes, in the enclaves' encoding.</param>
-/// <param name="Evidence">The key's birth and policies with their approvals, likewise.</param>
-/// <param name="Statements">What its holders say of it now, D-signed.</param>
+/// <param name="Evidence">The key's creation and policies with their approvals, likewise.</param>
+/// <param name="Statements">What its holders say of it now, signed by their device keys.</param>
 public sealed record SharedKeyEvidence(
     ReadOnlyMemory<byte> Certified,
     ReadOnlyMemory<byte> Evidence,

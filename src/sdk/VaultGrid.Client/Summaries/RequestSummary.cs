@@ -210,7 +210,7 @@ public static class RequestSummary
         foreach (var hsm in trust.Hsms)
             add("hsm", $"{hsm.Certificate.Identity} (device key {hsm.Signatory.Key})");
         foreach (var certificate in trust.Operators)
-            add("operator", $"{certificate.Identity} ({Signatory.Of(certificate).Key})");
+            add("Trust operator", $"{certificate.Identity} ({Signatory.Of(certificate).Key})");
         add(
             "warning",
             trust.IsBootstrap

@@ -1,9 +1,9 @@
 namespace VaultGrid.Client;
 
-/// <summary>How far the Domains of a chain are on their way under its newest Trust.</summary>
+/// <summary>How far the Domains of a lineage are on their way under its newest Trust.</summary>
 public sealed record RewrapStatus
 {
-    /// <summary>The chain.</summary>
+    /// <summary>The lineage.</summary>
     public required TrustId Chain { get; init; }
 
     /// <summary>The Trust that they are brought under.</summary>
@@ -13,7 +13,7 @@ public sealed record RewrapStatus
     public required ulong Number { get; init; }
 
     /// <summary>
-    /// <c>idle</c> (never started), <c>running</c>, <c>waiting</c> (some are left that no HSM re-wrapped; they are tried again) or
+    /// <c>idle</c> (never started), <c>running</c>, <c>waiting</c> (some are left that no node re-wrapped; they are tried again) or
     /// <c>done</c>.
     /// </summary>
     public required string State { get; init; }

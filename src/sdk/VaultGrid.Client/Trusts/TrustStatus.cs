@@ -6,16 +6,16 @@ public sealed record TrustStatus
     /// <summary>Its hash: its name.</summary>
     public required Hash256 Trust { get; init; }
 
-    /// <summary>The chain.</summary>
+    /// <summary>The lineage.</summary>
     public required TrustId Chain { get; init; }
 
-    /// <summary>Its place in the chain, from 1.</summary>
+    /// <summary>Its place in the lineage, from 1.</summary>
     public required ulong Number { get; init; }
 
     /// <summary>The Trust that it follows; null for the first.</summary>
     public Hash256? Predecessor { get; init; }
 
-    /// <summary>Where it stands: <c>unsigned</c>, <c>signed</c> (sealed by an HSM) or <c>passed</c> (another took its place).</summary>
+    /// <summary>Where it stands: <c>unsigned</c>, <c>signed</c> (sealed by a node) or <c>passed</c> (another took its place).</summary>
     public required string State { get; init; }
 
     /// <summary>Who filed it.</summary>
@@ -27,16 +27,16 @@ public sealed record TrustStatus
     /// <summary>When it last changed.</summary>
     public required DateTimeOffset Changed { get; init; }
 
-    /// <summary>How many of its operators must sign.</summary>
+    /// <summary>How many of its Trust operators must sign.</summary>
     public required int Quorum { get; init; }
 
-    /// <summary>Its operators' identities.</summary>
+    /// <summary>Its Trust operators' identities.</summary>
     public required IReadOnlyList<string> Operators { get; init; }
 
-    /// <summary>Its HSMs.</summary>
+    /// <summary>Its nodes.</summary>
     public required IReadOnlyList<NodeId> Hsms { get; init; }
 
-    /// <summary>The identities that signed it, operators of this Trust and of the one before.</summary>
+    /// <summary>The identities that signed it, Trust operators of this Trust and of the one before.</summary>
     public required IReadOnlyList<string> Signers { get; init; }
 
     /// <summary>The node that sealed it.</summary>

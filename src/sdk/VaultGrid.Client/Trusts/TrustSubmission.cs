@@ -1,11 +1,11 @@
 namespace VaultGrid.Client;
 
 /// <summary>A Trust as it is filed.</summary>
-/// <param name="Trust">The document, without an HSM's seal; its signatures are verified one by one.</param>
+/// <param name="Trust">The document, without a node's seal; its signatures are verified one by one.</param>
 public sealed record TrustSubmission(ReadOnlyMemory<byte> Trust);
 
-/// <summary>An operator's signature under a Trust.</summary>
-/// <param name="Certificate">The operator's certificate, DER.</param>
+/// <summary>A Trust operator's signature under a Trust.</summary>
+/// <param name="Certificate">The Trust operator's certificate, DER.</param>
 /// <param name="Signature">Over <c>"VaultGrid/v1/trust" ‖ 0x00 ‖ hash</c>.</param>
 public sealed record TrustSignature(ReadOnlyMemory<byte> Certificate, ReadOnlyMemory<byte> Signature);
 
@@ -14,7 +14,7 @@ public sealed record TrustSignature(ReadOnlyMemory<byte> Certificate, ReadOnlyMe
 /// <param name="Approvals">The approvals.</param>
 public sealed record TrustApproval(ReadOnlyMemory<byte> Request, IReadOnlyList<RequestApproval> Approvals);
 
-/// <summary>Which HSM is to seal a Trust.</summary>
+/// <summary>Which node is to seal a Trust.</summary>
 /// <param name="Node">The node; null for any that this Trust and the one before name.</param>
 public sealed record TrustSealing(NodeId? Node = null);
 

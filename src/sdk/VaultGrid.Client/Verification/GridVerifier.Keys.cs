@@ -13,7 +13,7 @@ public sealed partial class GridVerifier
         return KeyChecks.Name(name, key, custody, Pins.Current) is { } other ? other : default(Done);
     }
 
-    /// <summary>Verifies the grid's report of a key, but for its holders, its time of birth and its count of signatures.</summary>
+    /// <summary>Verifies the grid's report of a key, but for its holders, its time of creation and its count of signatures.</summary>
     /// <param name="cluster">The cluster that was asked.</param>
     /// <param name="name">The name that was asked for.</param>
     /// <param name="report">The answer of <see cref="IVaultGrid.GetKeyAsync"/>.</param>

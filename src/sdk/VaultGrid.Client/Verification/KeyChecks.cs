@@ -65,7 +65,7 @@ internal static class KeyChecks
         );
     }
 
-    /// <summary>True if the root is the one that a dealt or shared key was born with, and leads to the account.</summary>
+    /// <summary>True if the root is the one that a dealt or shared key was created with, and leads to the account.</summary>
     public static bool Descends(ExtendedPublicKey account, DerivationPath path, ExtendedPublicKey root, BirthRecord birth)
     {
         // The second is SharedKey.Fingerprint, whose package this one leaves out.

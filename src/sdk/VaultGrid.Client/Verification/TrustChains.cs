@@ -3,7 +3,7 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Client;
 
-/// <summary>Follows chains of Trusts back to a client's pins, and remembers the Trusts that it has verified.</summary>
+/// <summary>Follows lineages of Trusts back to a client's pins, and remembers the Trusts that it has verified.</summary>
 /// <param name="grid">The grid, which only carries documents.</param>
 /// <param name="verifier">Has the pins, and finds the administrators who approve a Bootstrap Trust.</param>
 /// <param name="authorities">The client's CAs and lists.</param>

@@ -1,6 +1,6 @@
 namespace VaultGrid.Client;
 
-/// <summary>A chain that the grid has nodes of.</summary>
+/// <summary>A chain that the grid has blockchain nodes of.</summary>
 /// <param name="Name">Its name in the silos' settings.</param>
 /// <param name="Chain">Its id: <c>eip155:1</c>, <c>bitcoin:mainnet</c>.</param>
 /// <param name="Coin">The symbol of its coin.</param>

@@ -64,7 +64,7 @@ test("a holder's word for a shared key's public key is not enough", async () => 
     const key = { birth: { kind: 'ecdsa', fingerprint: `0x${'1'.repeat(64)}` }, policy: { number: 1 } };
     const members = { ask: async () => ({ key, extendedKey: Buffer.concat([Buffer.alloc(45), generator]) }), holdersOf: async () => [] };
     const asked = new Keys(members, new Pins(pins)).at({ name: 'shared', hash: '0x', clusters: ['1'] }, 'm');
-    await assert.rejects(asked, { code: 'grid.unverified', detail: /doesn't follow from its birth record/ });
+    await assert.rejects(asked, { code: 'grid.unverified', detail: /doesn't follow from its creation record/ });
 });
 
 test('pins with a demand that the package cannot check are refused', async () => {

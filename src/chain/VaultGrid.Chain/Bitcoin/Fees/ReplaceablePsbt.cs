@@ -126,7 +126,7 @@ internal sealed class ReplaceablePsbt
     private string Why(List<PlannedOutput> outputs, FeeQuote fees)
     {
         if (LeastFee(outputs, fees) > LeastFee(outputs, fees with { Minimum = default }))
-            return $" while the nodes take nothing below {fees.Minimum}";
+            return $" while the blockchain nodes take nothing below {fees.Minimum}";
         return fees.DescendantFees > 0 ? " with the fees of the transactions that spend its outputs" : "";
     }
 

@@ -33,7 +33,7 @@ internal sealed class CoinSelection
         {
             return new Refusal(
                 RefusalCode.InputMalformed,
-                $"{tiny.Amount} satoshi are dust: nodes pass on no payment of less than {tiny.Dust} to such an address"
+                $"{tiny.Amount} satoshi are dust: blockchain nodes pass on no payment of less than {tiny.Dust} to such an address"
             );
         }
 

@@ -45,7 +45,7 @@ internal sealed class PreviousTransactions(NodeSet nodes, WatchedAccount watched
             && previous.Outputs[index].ScriptPubKey == watched.Scripts.ScriptAt(new Place(coin.Branch, coin.Index));
         return isTrue
             ? new ProvenCoin(coin, previous)
-            : new Refusal(RefusalCode.ChainProof, $"the coin {coin.Outpoint} isn't what the nodes say it is");
+            : new Refusal(RefusalCode.ChainProof, $"the coin {coin.Outpoint} isn't what the blockchain nodes say it is");
     }
 
     private static Transaction? Decode(byte[] bytes)

@@ -92,7 +92,7 @@ internal sealed class NodeWallet(string name, NodeWallets wallets)
         {
             throw new NodeException(
                 RefusalCode.ChainRefused,
-                $"{failure.Message}; watching an account takes a node without -disablewallet"
+                $"{failure.Message}; watching an account takes a blockchain node without -disablewallet"
             );
         }
     }

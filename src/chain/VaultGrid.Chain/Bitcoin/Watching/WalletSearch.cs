@@ -114,7 +114,7 @@ internal sealed class WalletSearch(string wallet, NodeWallets wallets)
         throw new NodeException(
             RefusalCode.ChainRefused,
             $"it lacks the blocks with {amount} BTC of the account, from block {missing.Min(coin => coin.Height)} on: "
-                + $"use a node that isn't pruned, or give the wallet {wallet} those transactions with importprunedfunds"
+                + $"use a blockchain node that isn't pruned, or give the wallet {wallet} those transactions with importprunedfunds"
         );
     }
 

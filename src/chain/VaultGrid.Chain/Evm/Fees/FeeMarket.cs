@@ -19,7 +19,7 @@ internal sealed record FeeMarket(UInt256 BaseFee, UInt256 Tip)
         BaseFee.Plus(Tip) > most.Wei
             ? new Refusal(
                 RefusalCode.ChainFee,
-                $"the nodes ask {new GasPrice(BaseFee.Plus(Tip))} for gas, more than the chain's MaxFeeRate of {most}"
+                $"the blockchain nodes ask {new GasPrice(BaseFee.Plus(Tip))} for gas, more than the chain's MaxFeeRate of {most}"
             )
             : new GasFees(new(Min(MaxFee, most.Wei)), BaseFee.IsZero ? null : new GasPrice(Tip));
 

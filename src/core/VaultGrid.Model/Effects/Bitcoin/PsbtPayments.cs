@@ -67,7 +67,7 @@ internal sealed class PsbtPayments
 
             if (output.Pays.Amount < script.Dust)
                 read._warnings.Add(
-                    $"output {i} holds {output.Pays.Amount} satoshi: nodes pass on no transaction with less than {script.Dust} in such an output"
+                    $"output {i} holds {output.Pays.Amount} satoshi: blockchain nodes pass on no transaction with less than {script.Dust} in such an output"
                 );
             if (place is { } own)
                 read._returns.Add(account.PathOf(own));

@@ -64,7 +64,7 @@ internal sealed class DealtShare : ClusterSecret
         if (!RequestDocument.Parse(evidence.Birth.Request.Span).Is(out var document, out var refusal))
             return refusal;
         if (document.Request is not DealKeyRequest request)
-            return Malformed("the request of its birth is for another kind of key");
+            return Malformed("the request that created it is for another kind of key");
 
         var rest = (ReadOnlySpan<byte>)stored.Span;
         if (!LengthPrefix.TryCut(ref rest, out var bytes) || !LengthPrefix.TryCut(ref rest, out var t) || t.IsEmpty || rest.IsEmpty)

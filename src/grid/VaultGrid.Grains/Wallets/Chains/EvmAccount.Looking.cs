@@ -55,14 +55,14 @@ internal sealed partial class EvmAccount
             return new Sighting.Spent();
         return final.Is(out var finalHeight, out var unfinal)
             ? await DisplacedAsync(payment.Nonce!.Value, finalHeight, cancellationToken)
-            : new Sighting.Nowhere($"its nonce is used, and the nodes don't say whether that is final ({unfinal.Detail})");
+            : new Sighting.Nowhere($"its nonce is used, and the blockchain nodes don't say whether that is final ({unfinal.Detail})");
     }
 
     // A transaction that lost its nonce can come back until the winner is final.
     private async Task<Sighting> DisplacedAsync(ulong nonce, ulong final, CancellationToken cancellationToken)
     {
         var undecided = new Sighting.Nowhere(
-            "its nonce is used, and the nodes show none of its transactions; waits until that block is final"
+            "its nonce is used, and the blockchain nodes show none of its transactions; waits until that block is final"
         );
         if ((await chain.NonceAsync(_address, BlockTag.At(final), cancellationToken)).Is(out var used, out _))
             return nonce < used ? new Sighting.Spent() : undecided;

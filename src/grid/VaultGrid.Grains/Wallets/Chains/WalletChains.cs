@@ -25,7 +25,7 @@ public sealed class WalletChains(IReadOnlyDictionary<string, ChainSettings> sett
             ? found
             : new Refusal(
                 RefusalCode.ChainUnknown,
-                $"the silo has no nodes of this chain; under VaultGrid:Chains it has {(All.IsEmpty ? "none" : string.Join(", ", All.Select(link => $"{link.Name} ({link.Id})")))}"
+                $"the silo has no blockchain nodes of this chain; under VaultGrid:Chains it has {(All.IsEmpty ? "none" : string.Join(", ", All.Select(link => $"{link.Name} ({link.Id})")))}"
             );
 
     /// <inheritdoc/>

@@ -62,7 +62,10 @@ internal sealed partial class ChainWatcher(ChainLink chain, IDepositStore store,
         if (head.Number <= _state.Tip.Number)
         {
             return await store.FindBlockAsync(chain.Id, head.Number, cancellationToken) == head.Hash
-                ? new Refusal(RefusalCode.ChainUnavailable, $"the nodes' chain ends at block {head.Number}, below blocks that were read")
+                ? new Refusal(
+                    RefusalCode.ChainUnavailable,
+                    $"the blockchain nodes' chain ends at block {head.Number}, below blocks that were read"
+                )
                 : await ReorganiseAsync(head.Number, cancellationToken);
         }
 

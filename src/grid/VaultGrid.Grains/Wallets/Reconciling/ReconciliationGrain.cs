@@ -92,7 +92,7 @@ internal sealed partial class ReconciliationGrain(
     private async Task<bool> StepAsync(Reconciler reconciler, Reconciliation current, CancellationToken cancellationToken)
     {
         if (!(await reconciler.AdvanceAsync(current, cancellationToken)).Is(out var next, out var refusal))
-            next = current with { Detail = $"waits for the chain's nodes ({refusal.Detail})" };
+            next = current with { Detail = $"waits for the blockchain nodes ({refusal.Detail})" };
         if (next.Finished is not null)
             await FinishAsync(next, cancellationToken);
         else if (next != current)

@@ -69,7 +69,7 @@ internal sealed class BitcoinSweeps(
             if (!IsWorth(deposit, rate))
                 return sweep.Failed(SweepTerms.NotWorth, topUp);
             if (await CoinOfAsync(deposit, cancellationToken) is not { } found)
-                return sweep.Failed($"the coin of deposit {deposit.Id} is spent, or the nodes don't show it", topUp);
+                return sweep.Failed($"the coin of deposit {deposit.Id} is spent, or the blockchain nodes don't show it", topUp);
             coins.Add(found);
         }
 

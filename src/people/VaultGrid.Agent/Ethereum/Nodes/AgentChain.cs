@@ -27,7 +27,9 @@ internal sealed class AgentChain : IDisposable
     public UInt256 MaxFee { get; }
 
     public Outcome<EvmChain> Node =>
-        _node is null ? new Refusal(RefusalCode.InputUnsupported, "this needs a node: start the agent with --chain-node") : _node;
+        _node is null
+            ? new Refusal(RefusalCode.InputUnsupported, "this needs a blockchain node: start the agent with --chain-node")
+            : _node;
 
     /// <summary>What to offer for gas now.</summary>
     public Task<Outcome<GasFees>> FeesAsync(CancellationToken cancellationToken) => _fees.GetAsync(FeeAge).WaitAsync(cancellationToken);

@@ -36,7 +36,7 @@ internal sealed class ChainPin : IDisposable
         if (!(await FindIdAsync()).Is(out var id, out var refusal))
             return refusal;
 
-        var source = _options.ChainId is null ? ", which the node named at first contact; --chain-id sets it" : "";
+        var source = _options.ChainId is null ? ", which the blockchain node named at first contact; --chain-id sets it" : "";
         _log($"ethereum: signing transactions for {EthereumChain.Label(id)}{source}");
         return _chain = new AgentChain(id, _options, _time);
     }

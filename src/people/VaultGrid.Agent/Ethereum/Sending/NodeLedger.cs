@@ -85,7 +85,7 @@ internal sealed class NodeLedger : INonceLedger
             SendVerdict.Rejected => new Refusal(RefusalCode.ChainRefused, answer.Detail),
             _ => new Refusal(
                 RefusalCode.ChainUnavailable,
-                $"the node hasn't confirmed {signed.Hash} ({answer.Detail}): it may have been sent; repeat the same call, which pays once"
+                $"the blockchain node hasn't confirmed {signed.Hash} ({answer.Detail}): it may have been sent; repeat the same call, which pays once"
             ),
         };
     }
@@ -106,11 +106,11 @@ internal sealed class NodeLedger : INonceLedger
             if (lost.Nonce > next && !sent.Exists(other => NoncesOf(other).Contains(next)))
                 return $"nonce {lost.Nonce} waits for nonce {next}, which {WhoHas(next)}";
             if (lost.Offered.FirstOrDefault(signed => signed.Hash == lost.Hash) is not { Transaction: not Eip4844Transaction } whole)
-                return $"the node has lost {lost.Hash} with nonce {lost.Nonce}: send it again with that 'nonce'";
+                return $"the blockchain node has lost {lost.Hash} with nonce {lost.Nonce}: send it again with that 'nonce'";
 
             var answer = await _node.SendAsync(whole, CancellationToken.None);
             if (!answer.IsAccepted && answer.Verdict != SendVerdict.Spent)
-                return $"the node has lost {lost.Hash} with nonce {lost.Nonce}, and doesn't take it again ({answer.Detail})";
+                return $"the blockchain node has lost {lost.Hash} with nonce {lost.Nonce}, and doesn't take it again ({answer.Detail})";
             next = lost.Nonce + 1;
         }
 

@@ -110,7 +110,7 @@ internal sealed class SendAttempt(AgentCore core, SendJournal journal, INonceLed
             return new Standing.Void();
         return new Refusal(
             RefusalCode.ChainUnknown,
-            $"an earlier try of this call may have paid: its nonce {record.Nonce} is used, and the node doesn't show by what; "
+            $"an earlier try of this call may have paid: its nonce {record.Nonce} is used, and the blockchain node doesn't show by what; "
                 + "check the chain, and give a 'nonce' to pay anyway"
         );
     }

@@ -51,7 +51,7 @@ internal static class TransactionPricing
             return error;
         return HexQuantity.ValueOf(result) is > 0 and { } units
             ? new Gas(units).WithMargin()
-            : new Refusal(RefusalCode.ChainUnavailable, "the node's estimate of gas is malformed");
+            : new Refusal(RefusalCode.ChainUnavailable, "the blockchain node's estimate of gas is malformed");
     }
 
     // Without fees, so that a node doesn't limit the gas by the balance.

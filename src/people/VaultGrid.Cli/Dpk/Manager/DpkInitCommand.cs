@@ -11,7 +11,7 @@ internal sealed class DpkInitCommand : LeafCommand
     private readonly Argument<string> _directory = new("DIR") { Description = "Where the registry's files go" };
     private readonly Option<ulong> _chain = new("--chain-id")
     {
-        Description = "The chain; every node must confirm it",
+        Description = "The chain; every blockchain node must confirm it",
         HelpName = "N",
         Required = true,
     };
@@ -23,7 +23,7 @@ internal sealed class DpkInitCommand : LeafCommand
     };
     private readonly Option<bool> _full = new("--full")
     {
-        Description = "The node is your own and is believed; otherwise lookups are proven, which takes two nodes",
+        Description = "The blockchain node is your own and is believed; otherwise lookups are proven, which takes two nodes",
     };
     private readonly Option<int?> _confirmations = new("--confirmations")
     {

@@ -54,7 +54,7 @@ internal sealed class DpkManageCommand : LeafCommand
     };
     private readonly Option<bool> _direct = new("--direct")
     {
-        Description = "Send to the network file's nodes, although the grid's wallet has a chain with this id",
+        Description = "Send to the network file's blockchain nodes, although the grid's wallet has a chain with this id",
     };
     private readonly OwnerOptions _owner;
     private readonly MonitorFlags _monitor;

@@ -58,7 +58,7 @@ internal static class DepositText
             yield return (
                 "warning",
                 $"blocks {from} to {watch.UntracedThrough} were read without traces, so coin that contracts paid there is missing; "
-                    + $"with nodes that trace them, run '{command} --rescan-from {from}'"
+                    + $"with blockchain nodes that trace them, run '{command} --rescan-from {from}'"
             );
         }
     }

@@ -13,7 +13,7 @@ internal sealed class WalletWatchCommand : LeafCommand
     };
     private readonly Option<bool> _resume = new("--resume")
     {
-        Description = "After a final block was lost: accept the chain that the nodes have now, for all its accounts",
+        Description = "After a final block was lost: accept the chain that the blockchain nodes have now, for all its accounts",
     };
 
     public WalletWatchCommand()

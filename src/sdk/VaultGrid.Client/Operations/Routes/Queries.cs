@@ -202,7 +202,7 @@ internal static class Queries
         parameters.WithOptional(name, get, (query, text) =>
             CertificateIdentity.Parse(text).Is(out var identity, out _) && identity.Role == CertificateRole.Operator
                 ? set(query, text)
-                : Invalid($"{name} is an operator's identity, such as vaultgrid://operator/3")
+                : Invalid($"{name} is a Trust operator's identity, such as vaultgrid://operator/3")
         );
 
     private static Parameters<T> WithPosition<T>(this Parameters<T> parameters, string name, Func<T, ulong?> get, Func<T, ulong, T> set)

@@ -5,7 +5,7 @@ using static VaultGrid.Client.Operations.Route;
 
 namespace VaultGrid.Client.Operations;
 
-/// <summary><c>/v1/chains</c>, <c>/v1/hsms</c> and an HSM's session key.</summary>
+/// <summary><c>/v1/chains</c>, <c>/v1/hsms</c> and a node's session key.</summary>
 internal static class ChainOperations
 {
     public static readonly OperationGroup Group = new("trusts");

@@ -56,7 +56,7 @@ internal static class DepositOperations
     // It decides for all accounts of the chain.
     public static readonly Operation<string, WatchStatus> ResumeWatch = new(Group)
     {
-        Summary = "Accepts the chain that the nodes have after a final block was lost, and goes on crediting deposits.",
+        Summary = "Accepts the chain that the blockchain nodes have after a final block was lost, and goes on crediting deposits.",
         Route = IdempotentPost("/wallet/accounts/{account}/watch/resume", Ids.Account),
         Needs = _ => On(Operate, RightsScope.Grid),
         Call = (grid, account, cancel) => grid.Wallet.ResumeWatchAsync(account, cancel),

@@ -15,7 +15,7 @@ internal static class WalletOperations
 
     public static readonly Operation<Done, Page<WalletChain>> ListWalletChains = new(Group)
     {
-        Summary = "The chains that the grid has nodes of.",
+        Summary = "The chains that the grid has blockchain nodes of.",
         Route = Get("/wallet/chains"),
         Needs = _ => new SeeAnything("any cluster"),
         Call = (grid, _, cancel) => grid.Wallet.ListChainsAsync(cancel),

@@ -58,7 +58,7 @@ export class Authorities {
         if (roleOf(certificate) !== role) return new VaultGridError('certificate.role', `${name} has another role than is needed`);
         if (!(Date.parse(certificate.validFrom) <= Date.now() && Date.now() <= Date.parse(certificate.validTo)))
             return new VaultGridError('certificate.expired', `${name} is valid from ${certificate.validFrom} to ${certificate.validTo}`);
-        const untrusted = new VaultGridError('certificate.untrusted', `${name} doesn't chain to a Root that counts`);
+        const untrusted = new VaultGridError('certificate.untrusted', `${name} has no certificate path to a Root that counts`);
         if (above.length === 0) return this.hasRoot(toHex(sha256(certificate.raw))) ? undefined : untrusted;
 
         const faults = this.known

@@ -43,7 +43,7 @@ export class Keys {
         const isRoot = hashOf(kind === 'threshold-ecdsa' ? 'bip32-root' : 'shared-key', root.publicKey, root.chainCode) === fingerprint;
         const derived = failClosed(`the path ${path}`, () => derive(root, stepsOf(path)));
         if (!isRoot || !derived.publicKey.equals(found.extended.publicKey) || !derived.chainCode.equals(found.extended.chainCode))
-            throw unverified(`the public key that a member states for '${named.name}' doesn't follow from its birth record`);
+            throw unverified(`the public key that a member states for '${named.name}' doesn't follow from its creation record`);
         return found;
     }
 

@@ -35,7 +35,7 @@ export class Members {
                     return { admins: approving.at(-1)!, membership: chains.followMembers(state.membership, pinned.membership, approving) };
                 });
                 if (membership.devices?.[membership.nodes.indexOf(node)] !== keyHashOf(device))
-                    throw unverified(`membership record ${membership.number} doesn't name the device that signed for node ${state.node}`);
+                    throw unverified(`membership record ${membership.number} doesn't name the device key that signed for node ${state.node}`);
                 await this.checkCertificate(cluster, state, device);
                 this.pins.advanceCluster(
                     cluster,
@@ -66,7 +66,7 @@ export class Members {
     // A CA can't name a device, but it can revoke one. This client's bundle may be older than the CA that issued the certificate.
     private async checkCertificate(cluster: string, state: StateStatement, device: X509Certificate): Promise<void> {
         if (!this.authorities.hasRoot(state.root)) throw unverified(`node ${state.node} has another Root than the client's CA bundle`);
-        const fault = () => failClosed("the device's certificate", () => this.authorities.fault(device, devicePath(cluster), 'tolerated'));
+        const fault = () => failClosed("the node's certificate", () => this.authorities.fault(device, devicePath(cluster), 'tolerated'));
         if (!fault()) return;
         await this.rest.refresh();
         const lasting = fault();

@@ -173,7 +173,7 @@ internal sealed class SnpReport : TeeEvidence
         if (verifier.CertificatesValidFirst.FirstOrDefault(certificate => certificate.Issued(key)) is not { } issuer)
             return new(TeeFault.Missing, $"the collateral has no certificate of {name} that issued the {KeyName}");
         if (verifier.Roots.Amd.Select(info => new MakerKey(info)).FirstOrDefault(key => key.Signed(issuer.Frame)) is not { } root)
-            return new(TeeFault.Untrusted, $"the {KeyName}'s chain ends at none of AMD's roots");
+            return new(TeeFault.Untrusted, $"the {KeyName}'s certificate path ends at none of AMD's roots");
 
         // A VLEK belongs to a provider, not to a chip, so one must not pass for the other.
         if (issuer.CommonName.StartsWith("SEV-VLEK-", StringComparison.Ordinal) != IsByVlek)

@@ -25,6 +25,8 @@ internal sealed class QuoteCursor(ReadOnlyMemory<byte> bytes)
         var found = U16();
         return found == type
             ? new(Take(U32()))
-            : throw new NotSupportedException($"the quote has certification data of type {found}; expected {type}, with the PCK's chain");
+            : throw new NotSupportedException(
+                $"the quote has certification data of type {found}; expected {type}, with the PCK's certificate path"
+            );
     }
 }

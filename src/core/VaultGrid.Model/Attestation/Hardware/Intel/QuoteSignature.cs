@@ -24,7 +24,7 @@ internal sealed class QuoteSignature
             !TeeCollateral.Parse(qe.Certification(PckChain).Rest.Span).Is(out var chain, out _)
             || chain.Certificates.ToList() is not [var pck, var issuer, ..]
         )
-            throw new InvalidDataException("the quote has no chain of its PCK");
+            throw new InvalidDataException("the quote has no certificate path of its PCK");
         (Pck, Issuer) = (new(pck), issuer);
     }
 
@@ -39,7 +39,7 @@ internal sealed class QuoteSignature
     public TeeVerdict? Check(MakerKey root, ReadOnlyMemory<byte> signed)
     {
         if (!root.Signed(Issuer.Frame) || !Issuer.Issued(Pck.Certificate))
-            return new(TeeFault.Untrusted, "the PCK's chain doesn't end at Intel's root");
+            return new(TeeFault.Untrusted, "the PCK's certificate path doesn't end at Intel's root");
         if (!Pck.Certificate.Key.Signed(Qe.Bytes, _qeSignature, HashAlgorithmName.SHA256))
             return new(TeeFault.Forged, "the PCK didn't sign the quoting enclave's report");
         byte[] named = [.. SHA256.HashData([.. _attestationKey.Span, .. _qeData.Span]), .. new byte[32]];

@@ -35,7 +35,7 @@ function drawBalances({ items: accounts, next }, chainName) {
   return [
     balanceTiles(totals(accounts, chainName)),
     lacking.length > 0 &&
-      notice('warn', 'These sums are too low: the nodes don’t tell all balances of ', said(lacking.join(', ')), '.'),
+      notice('warn', 'These sums are too low: the blockchain nodes don’t tell all balances of ', said(lacking.join(', ')), '.'),
     next && aside(`These are the sums of the first ${count(accounts.length, 'account')}.`),
   ];
 }
