@@ -49,6 +49,15 @@ internal static class CommandLine
         return await parsed.InvokeAsync(configuration);
     }
 
+    /// <summary>Runs a command as a part of another, with all its checks. Its answer is not shown.</summary>
+    public static Task<Report> CallAsync(this Invocation caller, params IEnumerable<string> arguments)
+    {
+        var parsed = Parse([.. arguments]);
+        return parsed.Errors is [var error, ..]
+            ? throw CommandEndedException.Usage(ParserWords.Plain(error.Message))
+            : ((LeafCommand)parsed.CommandResult.Command).RunForAsync(caller, parsed);
+    }
+
     public static RootCommand Root()
     {
         var root = new RootCommand("VaultGrid: keys for custody, held by enclaves and used only as approved");
@@ -66,6 +75,7 @@ internal static class CommandLine
     private static IEnumerable<Command> Groups() =>
         [
             CaCommands.Group(),
+            new KeygenCommand(),
             NodeCommands.Group(),
             ClusterCommands.Group(),
             KeyCommands.Group(),

@@ -3,24 +3,27 @@ namespace VaultGrid.Cli.Approvals;
 /// <summary>Shows an administrator what is asked and waits for a plain yes. On stderr, so that stdout stays the command's answer.</summary>
 internal static class Confirmation
 {
-    public static void Ask(Invocation run, Report what, bool yes, string question, bool isRejection = false)
+    public static void Ask(Invocation run, Report what, bool yes, string question, bool isRejection = false) =>
+        Ask(run, what, yes, question, isRejection ? ("a rejection", "rejected") : ("an approval", "approved"));
+
+    /// <summary>The same before a CA's key is used.</summary>
+    public static void AskOfficer(Invocation run, Report what, bool yes, string question) =>
+        Ask(run, what, yes, question, ("the use of the CA", "signed"));
+
+    private static void Ask(Invocation run, Report what, bool yes, string question, (string Noun, string Done) deed)
     {
         new Screen(Console.Error, Console.Error, json: false, terminal: false).Show(what);
         if (yes)
             return;
         if (Console.IsInputRedirected)
             throw CommandEndedException.Usage(
-                $"{(isRejection ? "a rejection" : "an approval")} is confirmed on a terminal",
+                $"{deed.Noun} is confirmed on a terminal",
                 "read what is shown; a script that has checked the request itself gives --yes"
             );
 
         Console.Error.Write($"{question} [yes/no] ");
         if (Console.ReadLine()?.Trim() != "yes")
-            throw new CommandEndedException(
-                ExitCode.Refused,
-                "cancelled",
-                $"not {(isRejection ? "rejected" : "approved")}: the answer was not 'yes'"
-            );
+            throw new CommandEndedException(ExitCode.Refused, "cancelled", $"not {deed.Done}: the answer was not 'yes'");
         run.Cancellation.ThrowIfCancellationRequested();
     }
 }

@@ -31,19 +31,7 @@ internal sealed class CaAdminsCommand : LeafCommand
     protected override Task<Report> RunAsync(Invocation run)
     {
         var admins = PolicyInputs.ReadAdmins(run.Get(_admins));
-        var policy = PolicyInputs.Checked(
-            new KeyPolicy
-            {
-                KeyId = KeyId.Provisioning,
-                Number = 1,
-                Predecessor = null,
-                Quorum = run.Get(_quorum),
-                Admins = admins,
-                Names = AdminNames.Read(run.Get(_names), admins, before: null),
-                Algorithms = [],
-                Paths = [],
-            }
-        );
+        var policy = PolicyInputs.FirstAdmins(run.Get(_quorum), admins, AdminNames.Read(run.Get(_names), admins, before: null));
         var path = run.Get(_out);
         new OutputFiles().Add(path, policy.ToUtf8()).Write();
         return Task.FromResult(new Report(

@@ -37,19 +37,7 @@ internal static class CaDirectory
             ? SecretBytes.Take([])
             : PassphraseSource.Read(file, "the CA");
 
-    /// <summary>
-    /// The option, else the variable, which may have been set for a client's key and so is named; never what <c>grid use</c> keeps, which
-    /// was.
-    /// </summary>
-    public static string? PassphraseFile(Invocation run)
-    {
-        if (run.Get(CommonOptions.PassphraseFile) is { } given)
-            return given;
-        if (Environment.GetEnvironmentVariable("VAULTGRID_PASSPHRASE_FILE") is not { Length: > 0 } file)
-            return null;
-        run.Screen.Progress($"the CA's passphrase is taken from {file} (VAULTGRID_PASSPHRASE_FILE)");
-        return file;
-    }
+    public static string? PassphraseFile(Invocation run) => PassphraseSource.FileOf(run, "the CA's passphrase");
 
     public static Option<T> Among<T>(this Option<T> option, params string[] values)
     {

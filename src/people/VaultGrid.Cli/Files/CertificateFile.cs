@@ -41,6 +41,8 @@ internal static class CertificateFile
 
     public static string DeviceRequestToPem(ReadOnlyMemory<byte> der) => PemEncoding.WriteString("CERTIFICATE REQUEST", der.Span) + "\n";
 
+    public static string PublicKeyToPem(CertificateKey key) => PemEncoding.WriteString("PUBLIC KEY", key.Spki.Span) + "\n";
+
     /// <summary>A public key from a file, or that of the key on a token that a PKCS#11 URI names.</summary>
     public static CertificateKey ReadPublicKey(Invocation run, string source)
     {

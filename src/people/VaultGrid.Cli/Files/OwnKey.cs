@@ -54,9 +54,12 @@ internal sealed class OwnKey(Invocation run, string certificatePath, string keyP
     private CredentialFile Unlocked(CredentialFile file)
     {
         if (file.IsEncrypted)
-            file.UsePassphrase(_passphrase ??= PassphraseSource.Read(passphraseFile, file.Name));
+            file.UsePassphrase(_passphrase ??= ReadPassphrase(file.Name));
         return file;
     }
+
+    private SecretBytes ReadPassphrase(string of) =>
+        passphraseFile is null && run.TypedPassphrases is { } typed ? typed.Ask(of) : PassphraseSource.Read(passphraseFile, of);
 
     private RoleCertificate WarnedOfEnd(RoleCertificate certificate)
     {

@@ -8,6 +8,20 @@ internal static class PassphraseSource
 {
     private const int Longest = 1024;
 
+    /// <summary>
+    /// The file for another key than the client's: the option, else the variable, which may have been set for the client's and so is named;
+    /// never what <c>grid use</c> keeps, which was.
+    /// </summary>
+    public static string? FileOf(Invocation run, string what)
+    {
+        if (run.Get(CommonOptions.PassphraseFile) is { } given)
+            return given;
+        if (Environment.GetEnvironmentVariable("VAULTGRID_PASSPHRASE_FILE") is not { Length: > 0 } file)
+            return null;
+        run.Screen.Progress($"{what} is taken from {file} (VAULTGRID_PASSPHRASE_FILE)");
+        return file;
+    }
+
     /// <summary>Reads a file's passphrase (one newline at its end is not part of it), or asks on a terminal.</summary>
     public static SecretBytes Read(string? file, string of) => file is not null ? FromFile(file) : Ask($"passphrase of {of}: ");
 

@@ -50,6 +50,8 @@ internal sealed record GridSettings
 
     public static GridSettings Of(Invocation run)
     {
+        if (run.Connection is { } known)
+            return known;
         var context = ReadContext();
         string? Pick(Option<string?> option, string variable, string? saved) =>
             run.Get(option) ?? Environment.GetEnvironmentVariable(variable) ?? saved;

@@ -38,7 +38,7 @@ internal static class BackupFile
             : throw CommandEndedException.Usage($"the backup opens with {quorum} pieces; {pieces.Count} are given");
     }
 
-    private static OpenedPiece ReadPiece(string path, Hash256 backup)
+    public static OpenedPiece ReadPiece(string path, Hash256 backup)
     {
         var reader = new WireReader(InputFile.Bytes(path));
         reader.Tag(PieceTag);

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
+using VaultGrid.Ceremony.Keys;
 using VaultGrid.Cli.Backups;
 using VaultGrid.Cli.Files;
 using VaultGrid.Client;
@@ -58,42 +59,54 @@ internal sealed class PieceOpening
     {
         using var own = new OwnKey(run, run.Get(_certificate) ?? run.Get(_key), run.Get(_key), run.Get(_passphrase));
         if (run.Get(_certificate) is not null)
-            _ = PlaceOf(own.Certificate.Key, own.Certificate.Identity.Uri);
+            _ = PlaceOf(path, pieces, own.Certificate.Key, own.Certificate.Identity.Uri);
         var session = await SessionKeyAsync(run, node);
         using var key = own.ForSigning();
-        var place = PlaceOf(key.Public, $"the key {key.Public.Hash}");
-        using var opened = key.Open(pieces[place].Sealed.Span, header).OrEnd("the piece");
-        var recipient = P256PublicKey.Parse(session.PublicKey.Span).OrEnd("the session key");
-        var piece = new OpenedPiece(
-            (byte)(place + 1),
-            Hash256.Sha256(session.PublicKey.Span),
-            SealedBox.Seal(recipient, header, header, opened)
-        );
+        var piece = Open(path, header, pieces, key, session);
         new OutputFiles().Add(run.Get(_out), BackupFile.Piece(backup, piece)).Write();
         return new Report(
             new JsonObject
             {
                 ["backup"] = backup.ToString(),
-                ["piece"] = place + 1,
+                ["piece"] = (int)piece.Number,
                 ["file"] = run.Get(_out),
             }
         ).Line(
-            $"wrote {run.Get(_out)}: piece {place + 1} of {pieces.Count}, of which {quorum} are needed; only the enclave of node {node} opens it"
+            $"wrote {run.Get(_out)}: piece {piece.Number} of {pieces.Count}, of which {quorum} are needed; only the enclave of node {node} opens it"
         );
+    }
 
-        int PlaceOf(CertificateKey opener, string who) =>
-            pieces.ToList().FindIndex(each => each.Admin == opener.Hash) is >= 0 and var found
-                ? found
-                : throw new CommandEndedException(
-                    ExitCode.Refused,
-                    RefusalCode.ApprovalStranger.Name(),
-                    $"{path} has no piece for {who}",
-                    "if your piece is for a recovery key, give that as --admin-key and leave out --admin-cert"
-                );
+    /// <summary>Opens a key's piece, and seals it to a session key that the caller has verified.</summary>
+    public static OpenedPiece Open(
+        string path,
+        byte[] header,
+        IReadOnlyList<BackupPiece> pieces,
+        SigningKey key,
+        SessionKeyStatement session
+    )
+    {
+        var place = PlaceOf(path, pieces, key.Public, $"the key {key.Public.Hash}");
+        using var opened = key.Open(pieces[place].Sealed.Span, header).OrEnd("the piece");
+        var recipient = P256PublicKey.Parse(session.PublicKey.Span).OrEnd("the session key");
+        return new OpenedPiece(
+            (byte)(place + 1),
+            Hash256.Sha256(session.PublicKey.Span),
+            SealedBox.Seal(recipient, header, header, opened)
+        );
     }
 
     /// <summary>Refuses an output that can't be written, before anything is done.</summary>
     public void CheckOut(Invocation run) => _ = OutputFiles.Check(run.Get(_out));
+
+    private static int PlaceOf(string path, IReadOnlyList<BackupPiece> pieces, CertificateKey opener, string who) =>
+        pieces.ToList().FindIndex(each => each.Admin == opener.Hash) is >= 0 and var found
+            ? found
+            : throw new CommandEndedException(
+                ExitCode.Refused,
+                RefusalCode.ApprovalStranger.Name(),
+                $"{path} has no piece for {who}",
+                "if your piece is for a recovery key, give that as --admin-key and leave out --admin-cert"
+            );
 
     // The piece is for the enclave alone: its session key counts by its D key, under the user's own copy of the root.
     private static async Task<SessionKeyStatement> SessionKeyAsync(Invocation run, NodeId node)

@@ -94,6 +94,22 @@ internal static class PolicyInputs
             ),
         ];
 
+    /// <summary>The administrators' first policy, checked.</summary>
+    public static KeyPolicy FirstAdmins(int quorum, ImmutableArray<PolicyAdmin> admins, ImmutableArray<AdminName> names) =>
+        Checked(
+            new KeyPolicy
+            {
+                KeyId = KeyId.Provisioning,
+                Number = 1,
+                Predecessor = null,
+                Quorum = quorum,
+                Admins = admins,
+                Names = names,
+                Algorithms = [],
+                Paths = [],
+            }
+        );
+
     /// <summary>The passkeys of those who stay with the same key: a number with another key may be another person.</summary>
     public static PasskeyRules? KeptPasskeys(KeyPolicy before, ImmutableArray<PolicyAdmin> admins) =>
         before.Passkeys?.For(

@@ -13,6 +13,7 @@ internal sealed class Invocation : IDisposable
     private readonly Lazy<Grids.GridDoor> _door;
     private readonly Lazy<GridPins?> _pins;
     private readonly CancellationToken _cancellation;
+    private readonly Invocation? _caller;
     private readonly ConcurrentDictionary<string, bool> _toldOfEnd = new();
     private GridVerifier? _verifier;
     private DomainClient? _domains;
@@ -38,12 +39,26 @@ internal sealed class Invocation : IDisposable
         _pins = new Lazy<GridPins?>(OpenPins);
     }
 
+    /// <summary>A command that another runs as a part of its work. They have one connection, and nothing is typed twice.</summary>
+    public Invocation(ParseResult parsed, Invocation caller)
+        : this(parsed, caller.Cancellation)
+    {
+        (_caller, _door, _pins, _toldOfEnd) = (caller, caller._door, caller._pins, caller._toldOfEnd);
+        (Connection, TypedPins, TypedPassphrases) = (caller.Connection, caller.TypedPins, caller.TypedPassphrases);
+    }
+
     public Screen Screen { get; }
+
+    /// <summary>Stands for the user's options, variables and context, in a command that knows its grid by itself.</summary>
+    public Grids.GridSettings? Connection { get; set; }
 
     /// <summary>Ends with the command; inside <see cref="Sites"/> also when another site has served.</summary>
     public CancellationToken Cancellation => Sites.Cancellation ?? _cancellation;
 
     public TypedPins TypedPins { get; } = new();
+
+    /// <summary>Null in a command that opens each key once.</summary>
+    public TypedPassphrases? TypedPassphrases { get; set; }
 
     /// <summary>Opens an administrator's own identity, which calls the grid where no client certificate is set up.</summary>
     public Func<TlsIdentity>? AdminIdentity { get; set; }
@@ -164,10 +179,13 @@ internal sealed class Invocation : IDisposable
 
     public void Dispose()
     {
+        if (_caller is not null)
+            return;
         if (_pins is { IsValueCreated: true, Value.SaveFailure: { } failure })
             Screen.Progress($"warning: the newest pins were not kept: {failure}");
         if (_door.IsValueCreated)
             _door.Value.Dispose();
         TypedPins.Dispose();
+        TypedPassphrases?.Dispose();
     }
 }

@@ -34,6 +34,13 @@ internal abstract class LeafCommand : Command
     /// <summary>A command line that works, without the program's name; shown by <c>--help</c>.</summary>
     public string Example { get; }
 
+    /// <summary>Runs as a part of another command, which gets the answer or the end.</summary>
+    public async Task<Report> RunForAsync(Invocation caller, ParseResult parsed)
+    {
+        using var run = new Invocation(parsed, caller);
+        return await RunAsync(run);
+    }
+
     protected abstract Task<Report> RunAsync(Invocation run);
 
     private static string NameOf(SymbolResult given) =>
