@@ -5,5 +5,13 @@ namespace VaultGrid.Cli.Grids;
 internal static class GridCommands
 {
     public static Command Group() =>
-        new GroupCommand("grid", "The grid as a whole", new GridUpCommand(), new GridStatusCommand(), new GridUseCommand());
+        new GroupCommand(
+            "grid",
+            "The grid as a whole",
+            new GridUpCommand(),
+            new Guides.GridInitCommand(),
+            new Guides.GridRebuildCommand(),
+            new GridStatusCommand(),
+            new GridUseCommand()
+        );
 }

@@ -13,6 +13,7 @@ internal static class NodeCommands
             new NodeCertifyCommand(),
             new NodeStatusCommand(),
             new NodeAttestCommand(),
+            new Guides.NodeReplaceCommand(),
             new RetireNodeCommand("retire", "vaultgrid node retire 1/3 --purpose 'hardware replaced' --out retire.json"),
             new RestoreNodeCommand("restore", "vaultgrid node restore 1/3 --purpose 'restored from backup' --out restore.json")
         );

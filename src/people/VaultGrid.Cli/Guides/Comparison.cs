@@ -1,0 +1,97 @@
+using System.Text.RegularExpressions;
+using VaultGrid.Cli.Files;
+using VaultGrid.Model.Wire;
+
+namespace VaultGrid.Cli.Guides;
+
+/// <summary>
+/// Compares what the folder holds with what its owner told by another way. The value is typed, and is never shown for a mere yes. A key's
+/// is asked for in every run: one that was right in an earlier ceremony may since have been stolen.
+/// </summary>
+internal sealed partial class Comparison(Turn turn)
+{
+    // 128 bits: whoever swaps a file has to match a value that somebody else chose.
+    private const int Digits = 32;
+
+    private readonly HashSet<string> _matched = [];
+
+    /// <summary>The fingerprint of some values, in groups that people can read aloud.</summary>
+    public static string FingerprintOf(params IEnumerable<ReadOnlyMemory<byte>> parts)
+    {
+        var writer = new WireWriter();
+        foreach (var part in parts)
+            writer.Hash(Hash256.Sha256(part.Span));
+        var digits = Plain(Hash256.Of("guide-fingerprint", writer.ToArray()).ToString())[..Digits];
+        return string.Join(' ', digits.Chunk(4).Select(group => new string(group)));
+    }
+
+    /// <summary>Ends the command unless the participant was told this fingerprint.</summary>
+    public void Fingerprint(string of, string expected, Participant teller) =>
+        Compare($"fingerprint of {of}", expected, $"as {teller} reads it to you", $"fingerprint of {Regex.Escape(of)}:");
+
+    /// <summary>The same for the grid's, which is typed once. No other ceremony has the same.</summary>
+    public void Grid(Charter charter)
+    {
+        const string note = $"fingerprint of {Charter.Name}";
+        var isNoted = turn.Home.Noted(turn.Me!, note) == charter.Fingerprint;
+        if (isNoted && FromFile($"{note}:") is null)
+            return;
+        Fingerprint(Charter.Name, charter.Fingerprint, Participant.Officer);
+        if (!isNoted)
+            turn.Home.Note(turn.Me!, note, charter.Fingerprint);
+    }
+
+    /// <summary>Ends the command unless the node's own host has shown this key.</summary>
+    public void DeviceKey(NodeId node, Hash256 expected) =>
+        Compare($"device key of node {node}", expected.ToString(), "from the enclave's log on its host", $"node {node} has the device key");
+
+    private static string Plain(string text) => Padding().Replace(text.ToLowerInvariant(), "");
+
+    private void Compare(string what, string expected, string source, string lead)
+    {
+        if (_matched.Contains($"{what}: {expected}"))
+            return;
+        var told = Plain(FromFile(lead) ?? Typed(what, source));
+        if (told.Length < Digits)
+            throw CommandEndedException.Usage($"the {what} takes at least {Digits} digits, and {told.Length} were given");
+        if (!Plain(expected).StartsWith(told, StringComparison.Ordinal))
+            throw new CommandEndedException(
+                ExitCode.Refused,
+                RefusalCode.GridUnverified.Name(),
+                $"the {what} that you were told doesn't match the folder",
+                $"take it again, {source}; if it is the same, somebody has changed the folder or poses as its owner: stop"
+            );
+        _ = _matched.Add($"{what}: {expected}");
+    }
+
+    // The file has lines as their owners' programs printed them. The last counts: a node that was replaced has two.
+    private string? FromFile(string lead)
+    {
+        var path = turn.Run.Get(turn.Options.Told) ?? Environment.GetEnvironmentVariable(GuideOptions.ToldVariable);
+        if (string.IsNullOrEmpty(path))
+            return null;
+        if (turn.Folder.Contains(path))
+            throw CommandEndedException.Usage(
+                $"{path} is in the folder that it is to check",
+                "get it by another way, and keep it elsewhere"
+            );
+        var lines = Regex.Matches(InputFile.Text(path), $@"\b{lead}((?: *0x)?[0-9a-f :-]+)", RegexOptions.IgnoreCase);
+        return lines.Count > 0 ? lines[^1].Groups[1].Value : null;
+    }
+
+    private string Typed(string what, string source)
+    {
+        if (Console.IsInputRedirected)
+            throw CommandEndedException.Usage(
+                $"the {what} is needed, {source}",
+                "type it on a terminal, or give --told FILE with its line"
+            );
+        Console.Error.Write($"{what}, {source}: ");
+        var typed = Console.ReadLine() ?? "";
+        turn.Run.Cancellation.ThrowIfCancellationRequested();
+        return typed;
+    }
+
+    [GeneratedRegex(@"^\s*0x|[\s:-]")]
+    private static partial Regex Padding();
+}

@@ -1,0 +1,184 @@
+using System.Data.Common;
+using System.Net;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using VaultGrid.Cli.Files;
+using VaultGrid.Model.Certificates;
+using VaultGrid.Model.Rights;
+
+namespace VaultGrid.Cli.Guides;
+
+/// <summary>Reads <c>grid.json</c>. Its values end up in certificates, configurations and scripts, so each has a narrow form.</summary>
+internal static class GridFile
+{
+    private const int Limit = 64 * 1024;
+
+    private static readonly JsonSerializerOptions Format = new()
+    {
+        PropertyNamingPolicy = JsonNamingPolicy.CamelCase,
+        UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
+        AllowDuplicateProperties = false,
+        AllowTrailingCommas = true,
+        ReadCommentHandling = JsonCommentHandling.Skip,
+    };
+
+    public static GridDescription Read(string path)
+    {
+        if (!File.Exists(path))
+            throw CommandEndedException.Usage($"there is no file {path}", "describe the grid in it: docs/first-day.md has an example");
+        var text = InputFile.Utf8(path, Limit);
+        var written = Parse(text);
+        var deployment = written.Deployment switch
+        {
+            "systemd" => Deployment.Systemd,
+            "kubernetes" => Deployment.Kubernetes,
+            "rehearsal" => Deployment.Rehearsal,
+            _ => throw Wrong("deployment", "is systemd, kubernetes or rehearsal"),
+        };
+        var description = new GridDescription
+        {
+            Name = PersonName("name", written.Name),
+            Address = AddressOf(written.Address),
+            Deployment = deployment,
+            Hosts = [.. (written.Hosts ?? []).Select(host => HostOf(host.Key, host.Value))],
+            Database = DatabaseOf("database", written.Database),
+            RelayDatabase = DatabaseOf("relayDatabase", written.RelayDatabase) ?? written.Database,
+            Administrators = [.. (written.Administrators ?? []).Select(name => PersonName("administrators", name))],
+            Quorum = written.Quorum,
+            Operator = ClientName("operator", written.Operator ?? "ops"),
+            Clients = (written.Clients ?? []).ToDictionary(
+                client => ClientName("clients", client.Key),
+                client => Grant(client.Key, client.Value)
+            ),
+            Key = KeyId.TryParse(written.Key ?? "treasury", out var key) ? key : throw Wrong("key", "is a name of a-z, 0-9 and '-'"),
+            Text = text,
+            Canonical = JsonSerializer.SerializeToUtf8Bytes(written, Format),
+        };
+        CheckPeople(description);
+        CheckHosts(description);
+        return description;
+    }
+
+    private static Written Parse(byte[] utf8)
+    {
+        try
+        {
+            return JsonSerializer.Deserialize<Written>(utf8, Format) ?? throw Wrong("hosts", "is missing");
+        }
+        catch (JsonException fault)
+        {
+            throw fault.InnerException is JsonException syntax
+                ? Wrong($"it is not JSON: {JsonFault.Describe(utf8, syntax)}")
+                : Wrong($"{fault.Path} in line {fault.LineNumber + 1} is unknown, repeated, or not of the expected type");
+        }
+    }
+
+    private static void CheckPeople(GridDescription grid)
+    {
+        if (grid.Quorum < 2 || grid.Quorum >= grid.Administrators.Count)
+            throw Wrong(
+                "quorum",
+                "is at least 2, or a key can't be backed up; and less than the administrators, or losing one loses the keys"
+            );
+        if (grid.Clients.ContainsKey(grid.Operator))
+            throw Wrong("clients", $"has '{grid.Operator}', which is the operator");
+        if (grid.Administrators.Distinct(StringComparer.OrdinalIgnoreCase).Count() < grid.Administrators.Count)
+            throw Wrong("administrators", "has one name twice");
+    }
+
+    private static void CheckHosts(GridDescription grid)
+    {
+        if (grid.Nodes.Count == 0 || grid.Nodes.Distinct().Count() < grid.Nodes.Count)
+            throw Wrong("hosts", "lists at least one node, and each node once");
+        if (grid.Nodes.CountBy(node => node.Cluster).Any(cluster => cluster.Value > MembershipRecord.NodeLimit))
+            throw Wrong("hosts", $"lists at most {MembershipRecord.NodeLimit} nodes of a cluster");
+        if (!grid.Hosts.Any(host => host.HasRelay) || grid.Hosts.Any(host => host is { HasRelay: false, Nodes.Count: 0 }))
+            throw Wrong("hosts", "has at least one relay, and no host without nodes or a relay");
+        if (grid.Deployment != Deployment.Systemd && (grid.Hosts.Count > 1 || grid.Database is not null))
+            throw Wrong(
+                "deployment",
+                "is systemd where there are several hosts, or a database; on Kubernetes the chart's values name that"
+            );
+        if (grid.Hosts.Count > 1 && (grid.Database is null || grid.Hosts.Any(host => host is { Address: null, Nodes.Count: > 0 })))
+            throw Wrong("several hosts need a 'database', and each one with nodes an 'address'");
+        if (grid is { Database: null, RelayDatabase: not null })
+            throw Wrong("relayDatabase", "needs 'database'");
+        if (grid.Deployment == Deployment.Kubernetes && !IsAsTheChartNumbers(grid))
+            throw Wrong("hosts", "must suit the chart: clusters with consecutive numbers, each with the nodes 1 to n");
+    }
+
+    private static bool IsAsTheChartNumbers(GridDescription grid) =>
+        grid.Clusters[^1].Number - grid.Clusters[0].Number + 1 == grid.Clusters.Count
+        && grid.Nodes.Max(node => (long)node.Index) * grid.Clusters.Count == grid.Nodes.Count;
+
+    private static DescribedHost HostOf(string name, WrittenHost? host)
+    {
+        if (CertificateIdentity.Relay(name).Refusal is not null || name[0] == '-' || host is null)
+            throw Wrong("hosts", "maps names of a-z, 0-9 and '-' to their nodes");
+        var nodes = (host.Nodes ?? []).Select(text =>
+            NodeId.TryParse(text, out var node) ? node : throw Wrong($"hosts.{name}.nodes", "lists nodes as cluster/node, such as 1/2")
+        );
+        IPAddress? address = null;
+        return host.Address is null || IPAddress.TryParse(host.Address, out address)
+            ? new DescribedHost(name, [.. nodes], address, host.Relay)
+            : throw Wrong($"hosts.{name}.address", "is an IP address");
+    }
+
+    private static Uri AddressOf(string? text) =>
+        Uri.TryCreate(text, UriKind.Absolute, out var address)
+        && address is { Scheme: "https", UserInfo: "", PathAndQuery: "/", Fragment: "", Port: > 0, HostNameType: not UriHostNameType.Basic }
+            ? address
+            : throw Wrong("address", "is where callers reach the grid, such as https://vault.example:8443");
+
+    private static string? DatabaseOf(string member, string? connection)
+    {
+        try
+        {
+            var keys = new DbConnectionStringBuilder { ConnectionString = connection ?? "" }.Keys.Cast<string>();
+            return keys.Any(key => key.Contains("password", StringComparison.Ordinal) || key is "pwd" or "psw")
+                ? throw Wrong(member, "has a password, and this file is passed around: name a file on the hosts with Passfile=")
+                : connection;
+        }
+        catch (ArgumentException)
+        {
+            throw Wrong(member, "is a connection string, such as Host=db.internal;Database=vaultgrid;Username=vaultgrid");
+        }
+    }
+
+    private static RightsLine Grant(string client, string? rights) =>
+        rights?.Split(" on ", 2) is [var roles, var scope]
+            ? RightsLine.Understand($"grant {roles} to client/{client} on {scope}").OrEnd($"grid.json: 'clients.{client}'")
+            : throw Wrong($"clients.{client}", "says what the client may do, such as 'requester on cluster 1'");
+
+    // A client's certificate is NAME.pem, beside the bundle.
+    private static string ClientName(string member, string name) =>
+        CertificateIdentity.Client(name).Refusal is null && name != "authorities"
+            ? name
+            : throw Wrong(member, "takes names of a-z, 0-9 and '-', other than 'authorities'");
+
+    private static string PersonName(string member, string? name) =>
+        string.IsNullOrEmpty(name) ? throw Wrong(member, "is missing or empty")
+        : PersonNames.Fault(name) is { } fault ? throw Wrong($"'{member}': {fault}")
+        : name;
+
+    private static CommandEndedException Wrong(string member, string what) => Wrong($"'{member}' {what}");
+
+    private static CommandEndedException Wrong(string what) =>
+        CommandEndedException.Usage($"grid.json: {what}", "docs/grid-file.md describes the file");
+
+    internal sealed record Written(
+        string? Name,
+        string? Address,
+        string? Deployment,
+        OrderedDictionary<string, WrittenHost?>? Hosts,
+        string? Database,
+        string? RelayDatabase,
+        string?[]? Administrators,
+        int Quorum,
+        string? Operator,
+        OrderedDictionary<string, string?>? Clients,
+        string? Key
+    );
+
+    internal sealed record WrittenHost(string?[]? Nodes, string? Address, bool Relay = true);
+}

@@ -1,0 +1,116 @@
+using System.Text;
+using VaultGrid.Cli.Files;
+using VaultGrid.Cli.Guides.Places;
+using VaultGrid.Cli.Guides.Steps;
+
+namespace VaultGrid.Cli.Guides;
+
+/// <summary>The first day (docs/first-day.md): from a description to a pinned grid with a key whose backup is tested.</summary>
+internal sealed class GridInitCommand()
+    : GuideCommand(
+        "init",
+        "Set up a production grid from DIR/grid.json: does your part, and says who is next",
+        "vaultgrid grid init setup --as admin/1\nall steps, and whose turn it is:\n  vaultgrid grid init setup"
+    )
+{
+    protected override string Typed(Invocation run) => "vaultgrid grid init";
+
+    protected override void Remind(Turn turn)
+    {
+        var grid = GridFile.Read(turn.Folder.Description);
+        OwnKeys.Remind(turn, HoldersOf(grid));
+        new Founding(turn, grid, HoldersOf(grid), Charter.OfNewGrid(turn, grid)).Remind();
+    }
+
+    protected override IReadOnlyList<Step> Plan(Turn turn)
+    {
+        var grid = GridFile.Read(turn.Folder.Description);
+        var charter = Charter.OfNewGrid(turn, grid);
+        var founding = new Founding(turn, grid, HoldersOf(grid), charter);
+        var nodes = new NewNodes(turn, grid.Nodes);
+        var joining = new Joining(turn, grid, founding, nodes);
+        var motions = new FoundingMotions(turn, grid, founding, nodes);
+        var key = new FirstKey(turn, grid, founding, motions);
+        var first = new Agenda(turn, charter?.Admins, [.. motions.Members, key.Creation, motions.Rights]);
+        var second = new Agenda(turn, charter?.Admins, [key.Backup, key.Signature]);
+        var backup = SharedFolder.Sound(key.BackupPath, path => FolderBackup.Read(path, grid.Nodes));
+        var pieces = new Pieces(turn, nodes, backup is null ? [] : [backup]);
+        return
+        [
+            OwnKeys.Make(turn, HoldersOf(grid)),
+            founding.OfNewGrid(),
+            joining.Hosts([.. grid.ClientKeys]),
+            joining.Operator("provision the nodes", () => nodes.AreProvisioned, ProvisionAsync),
+            nodes.Sign(),
+            joining.Operator("install the certificates, and ask for the members, the key and the rights", () => first.IsWritten, AskAsync),
+            first.Approve("compare the device keys, and approve the members, the key and the rights", () => Verify(grid.Nodes)),
+            joining.Operator(
+                "form the cluster, make the key, and ask for its backup and a signature",
+                () => first.AreExecuted && second.IsWritten,
+                CreateAsync
+            ),
+            second.Approve("approve the backup and the signature", () => Verify([])),
+            joining.Operator("fetch the backup", () => backup is not null && pieces.AreOffered, BackUpAsync),
+            pieces.Open("open your piece of the backup for its test, within an hour", Verify),
+            Finish.With(turn, "test the backup, and sign", nodes, TestAsync, () => DurableFile.Delete(key.BackupPath)),
+        ];
+
+        void Verify(IEnumerable<NodeId> compared)
+        {
+            joining.TakeOffice();
+            joining.VerifyAsAdmin(compared);
+        }
+
+        async Task ProvisionAsync()
+        {
+            await nodes.AwaitEmptyAsync();
+            await nodes.ProvisionAsync();
+        }
+
+        async Task AskAsync()
+        {
+            await nodes.InstallAsync();
+            DurableFile.Write(turn.Folder.Rights, RightsText(joining.Verified()));
+            await first.WriteAsync();
+        }
+
+        async Task CreateAsync()
+        {
+            await first.ExecuteAsync();
+            await second.WriteAsync();
+        }
+
+        async Task BackUpAsync()
+        {
+            if (backup is null)
+                await key.FetchBackupAsync(second);
+            await new Pieces(turn, nodes, [FolderBackup.Read(key.BackupPath, grid.Nodes)]).OfferAsync();
+        }
+
+        async Task TestAsync()
+        {
+            await joining.ConnectAsync();
+            await Finish.ShowKeyAsync(turn, key.Node.Cluster, grid.Key, grid.Nodes);
+            await key.TestAsync(pieces, backup!, turn.Home.Prepared($"{OwnDirectory.Kit}/{grid.Key}.backup"));
+            await key.SignAsync(second);
+            WriteKit(turn, joining.Verified());
+            joining.WriteVariables(grid.OperatorKey, turn.Run.Connection!);
+        }
+    }
+
+    private static List<KeyHolder> HoldersOf(GridDescription grid) =>
+        [.. grid.AdminKeys, grid.OperatorKey, .. grid.RelayKeys, .. grid.ClientKeys];
+
+    private static string RightsText(Charter charter) => string.Concat(charter.Rights!.Lines.Select(line => $"{line}\n"));
+
+    private static void WriteKit(Turn turn, Charter charter)
+    {
+        new OutputFiles()
+            .AddUnlessWritten(turn.Home[$"{OwnDirectory.Kit}/grid.json"], charter.Grid.Text)
+            .AddUnlessWritten(turn.Home[$"{OwnDirectory.Kit}/admins.json"], charter.Admins.ToUtf8())
+            .AddUnlessWritten(turn.Home[$"{OwnDirectory.Kit}/rights.txt"], Encoding.UTF8.GetBytes(RightsText(charter)))
+            .Write();
+        turn.Ask($"keep a copy of {turn.Home[OwnDirectory.Kit]} at another site, and erase the other copies of the folder");
+        turn.Ask("put the weekly routine into somebody's calendar, and run 'vaultgrid doctor' before you deposit funds");
+    }
+}

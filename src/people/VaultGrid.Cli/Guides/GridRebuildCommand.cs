@@ -1,0 +1,135 @@
+using VaultGrid.Cli.Guides.Places;
+using VaultGrid.Cli.Guides.Steps;
+using VaultGrid.Client;
+using VaultGrid.Enclave.Contracts;
+
+namespace VaultGrid.Cli.Guides;
+
+/// <summary>After the loss of a site (docs/backup.md): its clusters are formed anew under the old CAs, and their keys restored.</summary>
+internal sealed class GridRebuildCommand()
+    : GuideCommand(
+        "rebuild",
+        "Rebuild a lost site from a copy of its recovery folder: does your part, and says who is next",
+        "vaultgrid grid rebuild rebuild --as operator"
+    )
+{
+    protected override string Typed(Invocation run) => "vaultgrid grid rebuild";
+
+    protected override void Remind(Turn turn)
+    {
+        var grid = GridFile.Read(turn.Folder.Description);
+        OwnKeys.Remind(turn, HoldersOf(grid));
+        new Founding(turn, grid, HoldersOf(grid), Charter.OfOldGrid(turn, grid, FolderBackup.In(turn.Folder, grid.Nodes))).Remind();
+    }
+
+    protected override IReadOnlyList<Step> Plan(Turn turn)
+    {
+        var grid = GridFile.Read(turn.Folder.Description);
+        var admins = FolderPolicy.In(turn.Folder) is [.., var newest]
+            ? newest.Policy
+            : throw CommandEndedException.Usage("the folder has no administrators' policy", "put every one since the first into it");
+        var backups = FolderBackup.In(turn.Folder, grid.Nodes);
+        if (backups.Count == 0)
+            throw CommandEndedException.Usage("the folder has no backup of a key", "put each key's newest into it, as NAME.backup");
+        var founding = new Founding(turn, grid, HoldersOf(grid), Charter.OfOldGrid(turn, grid, backups));
+        var nodes = new NewNodes(turn, grid.Nodes);
+        var joining = new Joining(turn, grid, founding, nodes);
+        var (motions, pieces) = (new FoundingMotions(turn, grid, founding, nodes), new Pieces(turn, nodes, backups));
+        var first = new Agenda(turn, admins, File.Exists(turn.Folder.Rights) ? [.. motions.Members, motions.Rights] : [.. motions.Members]);
+        var second = new Agenda(turn, admins, [.. backups.Select(Restore)]);
+        return
+        [
+            OwnKeys.Make(turn, HoldersOf(grid)),
+            founding.OfOldGrid(backups),
+            joining.Hosts([]),
+            joining.Operator("provision the nodes", () => nodes.AreProvisioned, ProvisionAsync),
+            nodes.Sign(),
+            joining.Operator("install the certificates, and ask for the members and the rights", () => first.IsWritten, AskAsync),
+            first.Approve("compare the device keys, and approve the members and the rights", () => joining.VerifyAsAdmin(grid.Nodes)),
+            joining.Operator(
+                "form the clusters; the next four steps have an hour",
+                () => first.AreExecuted && pieces.AreOffered,
+                FormAsync
+            ),
+            pieces.Open("open your pieces of the backups", joining.VerifyAsAdmin),
+            joining.Operator("ask for the restore", () => second.IsWritten, second.WriteAsync),
+            second.Approve("approve the restore", () => joining.VerifyAsAdmin([])),
+            Finish.With(turn, "restore the keys", nodes, RestoreAsync),
+        ];
+
+        Motion Restore(FolderBackup backup) =>
+            new(
+                $"restore-{backup.Stem}",
+                $"the restore of {backup.Node.Cluster}/{backup.Policy.KeyId}",
+                () => ["key", "restore", .. pieces.Opened(backup), .. motions.Admins],
+                file =>
+                    file.Request.Request is RestoreKeyRequest restore
+                    && motions.IsUnderAdmins(restore)
+                    && restore.Backup == backup.Content.Hash()
+            )
+            {
+                IsUsable = file =>
+                    RestoreDocument.Parse(file.Document).Is(out var restore, out _)
+                    && restore.Pieces.All(piece => pieces.IsCurrent(piece, backup.Node)),
+            };
+
+        async Task ProvisionAsync()
+        {
+            CheckNoDemand(turn.Run, grid);
+            await nodes.AwaitEmptyAsync();
+            await RepinAsync(turn.Run, grid, joining.Verified().Admins);
+            await nodes.ProvisionAsync();
+        }
+
+        async Task AskAsync()
+        {
+            await nodes.InstallAsync();
+            await first.WriteAsync();
+        }
+
+        async Task FormAsync()
+        {
+            await first.ExecuteAsync();
+            await pieces.OfferAsync();
+        }
+
+        async Task RestoreAsync()
+        {
+            await joining.ConnectAsync();
+            await pieces.UseAsync(second.ExecuteAsync);
+            foreach (var backup in backups)
+                await Finish.ShowKeyAsync(turn, backup.Node.Cluster, backup.Policy.KeyId, grid.Nodes);
+            joining.WriteVariables(grid.OperatorKey, turn.Run.Connection!);
+            turn.Ask($"have every client run 'vaultgrid pins forget --cluster N' for cluster {string.Join(", ", grid.Clusters)}");
+            turn.Ask(
+                "before the wallet pays again, compare your orders with the chain: it has forgotten the payments that the database lacks"
+            );
+            turn.Ask("erase all copies of the folder, which holds the backups");
+        }
+    }
+
+    private static List<KeyHolder> HoldersOf(GridDescription grid) => [grid.OperatorKey, .. grid.RelayKeys];
+
+    // The records start from 1 again, and the approvals that led to the policy in force were lost with the nodes.
+    private static async Task RepinAsync(Invocation run, GridDescription grid, KeyPolicy admins)
+    {
+        foreach (var cluster in grid.Clusters)
+        {
+            var pinned = run.Pins!.Current.For(cluster);
+            if (pinned.Admins?.Number > admins.Number)
+                throw CommandEndedException.Unverified(
+                    $"your pins know administrators' policy {pinned.Admins.Number}, which the folder lacks"
+                );
+            if (pinned.Membership is not null)
+                _ = await run.CallAsync("pins", "forget", "--cluster", $"{cluster}");
+            run.Pins.Update(pins => pins.With(pins.For(cluster) with { Admins = new DocumentPin(admins.Number, admins.Hash()) }));
+        }
+    }
+
+    // The new members would get the keys without showing evidence.
+    private static void CheckNoDemand(Invocation run, GridDescription grid)
+    {
+        foreach (var cluster in grid.Clusters.Where(cluster => run.Pins!.Current.DemandsOn(cluster).Count > 0))
+            throw CommandEndedException.Usage($"your pins demand a TEE of cluster {cluster}", "rebuild it by hand: docs/by-hand.md");
+    }
+}

@@ -1,0 +1,145 @@
+using System.CommandLine;
+using System.Globalization;
+using System.Text.Json.Nodes;
+
+namespace VaultGrid.Cli.Guides;
+
+/// <summary>
+/// A ceremony of several people, who all run the same command on a folder that they pass around. Each run does what that participant can
+/// do now, and says who is next.
+/// </summary>
+internal abstract class GuideCommand : LeafCommand
+{
+    private readonly GuideOptions _options = new();
+
+    protected GuideCommand(string name, string description, string example, params IEnumerable<Argument> first)
+        : base(name, description, example)
+    {
+        foreach (var argument in first.Append(_options.Folder))
+            Arguments.Add(argument);
+        foreach (var option in _options.All)
+            Options.Add(option);
+    }
+
+    /// <summary>The steps, as far as the folder tells them.</summary>
+    protected abstract IReadOnlyList<Step> Plan(Turn turn);
+
+    /// <summary>The command before its folder.</summary>
+    protected abstract string Typed(Invocation run);
+
+    /// <summary>Adds what the participant has to tell others. It is said at every run, since people mislay it.</summary>
+    protected virtual void Remind(Turn turn) { }
+
+    protected sealed override async Task<Report> RunAsync(Invocation run)
+    {
+        var turn = new Turn(run, _options);
+        var steps = Plan(turn);
+        if (turn.Me is not { } me)
+            return Answer(turn, steps);
+
+        turn.Folder.CheckHoldsNoSecret(turn.Home);
+        var hadEnded = steps[^1].IsComplete;
+        try
+        {
+            turn.Folder.Dedicate(Typed(run));
+            for (var place = 0; place < steps.Count; place++)
+            {
+                if (!IsDue(steps, place, me))
+                    continue;
+                await steps[place].DoAsync();
+                var what = steps[place].What;
+                steps = Plan(turn);
+                if (steps.Any(step => step.What == what && !step.IsDoneBy(me)))
+                    throw Undone(what);
+            }
+        }
+        finally
+        {
+            turn.Folder.MakeReadable();
+        }
+
+        var everybody = steps.SelectMany(step => step.Who).Distinct().ToList();
+        if (!everybody.Contains(me) && !(me.IsAdmin && !everybody.Exists(participant => participant.IsAdmin)))
+            throw CommandEndedException.Usage($"'{me}' has no part in this", $"--as takes {string.Join(", ", everybody)}");
+        if (hadEnded)
+            turn.Did("this folder says that its ceremony has ended; another one needs a new folder");
+        else
+            Remind(turn);
+        return Answer(turn, steps);
+    }
+
+    private static CommandEndedException Undone(string what) =>
+        new(
+            ExitCode.Refused,
+            RefusalCode.StateConflict.Name(),
+            $"the folder doesn't show the step that was just taken: {what}",
+            "somebody else writes to it, or it holds a policy, key or certificate that doesn't belong there: remove that, and run this again"
+        );
+
+    // Somebody who wasn't waited for may still join in, until the next step has been taken.
+    private static bool IsDue(IReadOnlyList<Step> steps, int place, Participant me)
+    {
+        var (step, next) = (steps[place], NextOf(steps));
+        return step.Who.Contains(me)
+            && place <= next
+            && (step.StaysOpen || (next < steps.Count && place >= next - 1))
+            && !step.IsDoneBy(me);
+    }
+
+    private static int NextOf(IReadOnlyList<Step> steps) =>
+        steps[^1].IsComplete ? steps.Count : steps.TakeWhile(step => step.IsComplete).Count();
+
+    private Report Answer(Turn turn, IReadOnlyList<Step> steps)
+    {
+        var (report, next) = (turn.Said, NextOf(steps));
+        var rows = steps
+            .Select(
+                (step, place) =>
+                    (
+                        Number: place + 1,
+                        step.What,
+                        step.Who,
+                        State: place < next ? "done"
+                        : place == next ? "next"
+                        : "later"
+                    )
+            )
+            .ToList();
+        report.Json["finished"] = next == steps.Count;
+        report.Json["steps"] = new JsonArray([
+            .. rows.Select(row =>
+                (JsonNode)
+                    new JsonObject
+                    {
+                        ["what"] = row.What,
+                        ["who"] = Names(row.Who),
+                        ["state"] = row.State,
+                    }
+            ),
+        ]);
+        if (turn.Me is null)
+            report.Table(
+                ["step", "state", "who", "what"],
+                rows.Select(row => new[] { row.Number.ToString(CultureInfo.InvariantCulture), row.State, Kinds(row.Who), row.What })
+            );
+        if (next == steps.Count)
+            return report.Line($"all {steps.Count} steps are done");
+
+        var missing = steps[next].Missing.ToList();
+        report.Json["next"] = new JsonObject { ["step"] = next + 1, ["who"] = Names(missing) };
+        return report
+            .Line($"next, step {next + 1} of {steps.Count}: {steps[next].What}")
+            .Line($"  who: {string.Join(", ", missing)}")
+            .Line($"  how: {Typed(turn.Run)} {turn.Run.Get(_options.Folder)} --as {(missing is [var only] ? only.Name : "WHO")}");
+    }
+
+    private static JsonArray Names(IEnumerable<Participant> who) => [.. who.Select(participant => (JsonNode)participant.Name)];
+
+    private static string Kinds(IEnumerable<Participant> who) =>
+        string.Join(
+            ", ",
+            who.Select(participant => participant.Name.Split('/') is [var kind, _] ? $"{kind}s" : participant.Name)
+                .Distinct()
+                .DefaultIfEmpty("admins")
+        );
+}

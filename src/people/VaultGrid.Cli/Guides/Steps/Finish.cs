@@ -1,0 +1,55 @@
+using System.Text.Json.Nodes;
+using VaultGrid.Model.Json;
+
+namespace VaultGrid.Cli.Guides.Steps;
+
+/// <summary>A guide's last step, the operator's.</summary>
+internal static class Finish
+{
+    private const string Mark = "finished";
+
+    /// <param name="turn">The run.</param>
+    /// <param name="what">What is done.</param>
+    /// <param name="nodes">The new nodes, whose device keys tell this ceremony from another.</param>
+    /// <param name="work">The work.</param>
+    /// <param name="tidy">Runs once the end is recorded.</param>
+    public static Step With(Turn turn, string what, NewNodes nodes, Func<Task> work, Action? tidy = null)
+    {
+        return Step.Of(Participant.Operator, what, IsDone, FinishAsync);
+
+        // The operator believes only their own note, whether the folder says more or less.
+        bool IsDone() =>
+            nodes.AreProvisioned
+            && (
+                turn.Me == Participant.Operator
+                    ? turn.Home.Noted(Participant.Operator, Note()) is not null
+                    : turn.Folder.IsMarked(Mark, Note())
+            );
+
+        string Note() => $"finished with {nodes.First.Key.Hash}";
+
+        async Task FinishAsync()
+        {
+            await work();
+            turn.Folder.Mark(Mark, Note());
+            turn.Home.Note(Participant.Operator, Note(), UtcTime.Format(turn.Run.Now));
+            tidy?.Invoke();
+        }
+    }
+
+    /// <summary>Waits until the grid shows a key on all nodes, and has a member state it.</summary>
+    public static async Task ShowKeyAsync(Turn turn, ClusterId cluster, KeyId key, IEnumerable<NodeId> nodes)
+    {
+        var members = nodes.Where(node => node.Cluster == cluster).ToList();
+        await turn.PatientlyAsync(async () =>
+        {
+            _ = await turn.Run.CallAsync("cluster", "sync", $"{cluster}");
+            var holders = (await turn.Run.Grid.GetKeyAsync(cluster, key, turn.Run.Cancellation).OrEnd()).Holders;
+            if (members.Except(holders).ToList() is [var without, ..])
+                throw CommandEndedException.Refused(new Refusal(RefusalCode.StateStale, $"node {without} doesn't have '{key}' yet"));
+        });
+        var shown = await turn.Run.CallAsync("key", "show", $"{key}", "--cluster", $"{cluster}");
+        (turn.Said.Json["keys"] ??= new JsonArray()).AsArray().Add(shown.Json);
+        turn.Said.Line($"the grid shows key {cluster}/{key} on {string.Join(", ", members)}");
+    }
+}

@@ -1,0 +1,176 @@
+using VaultGrid.Cli.Files;
+using VaultGrid.Cli.Guides.Places;
+using VaultGrid.Client;
+using VaultGrid.Model.Certificates;
+
+namespace VaultGrid.Cli.Guides.Steps;
+
+/// <summary>Empty enclaves become certified nodes: the operator carries, and the officer compares their device keys.</summary>
+internal sealed class NewNodes(Turn turn, IReadOnlyList<NodeId> nodes)
+{
+    // Each is read once: the key that is compared is the one that requests are checked against.
+    private readonly Dictionary<NodeId, DeviceRequest?> _requests = [];
+
+    public bool AreProvisioned => !Missing.Any();
+
+    public DeviceRequest First => RequestOf(nodes[0]);
+
+    private IEnumerable<NodeId> Missing => nodes.Where(node => Read(node) is null);
+
+    /// <summary>Some CAs with the newer of their own lists and a bundle's.</summary>
+    public static TrustedAuthorities Newest(TrustedAuthorities known, AuthorityBundle bundle, DateTimeOffset now, string path)
+    {
+        var merged = known.TryAdd(bundle, now);
+        return merged.Refusal?.Code == RefusalCode.RevocationsStale ? known : merged.OrEnd(path);
+    }
+
+    /// <summary>The operator's part, once the grid is connected and the folder has the bundle and the policies.</summary>
+    public async Task ProvisionAsync()
+    {
+        var policies = FolderPolicy.In(turn.Folder).SelectMany(found => new[] { "--admins", found.Path }).ToList();
+        foreach (var node in Missing.ToList())
+        {
+            var request = turn.Folder.NodePath(node, "csr");
+            DurableFile.Delete(request);
+            _ = await turn.Run.CallAsync(["node", "provision", $"{node}", "--root", turn.Folder.Bundle, .. policies, "--out", request]);
+            turn.Did($"provisioned node {node}");
+        }
+
+        turn.Ask("have each host read its nodes' device keys from their logs to the officer and the administrators");
+    }
+
+    /// <summary>Waits until the nodes answer, and ends the command if one has been certified before.</summary>
+    public Task AwaitEmptyAsync() =>
+        turn.PatientlyAsync(async () =>
+        {
+            foreach (var node in Missing)
+            {
+                var answer = await turn.Run.Grid.GetNodeAsync(node, turn.Run.Cancellation);
+                var phase = answer.Refusal?.Code is RefusalCode.NodeUnknown or RefusalCode.ClusterUnknown
+                    ? "detached"
+                    : answer.OrEnd().Phase;
+                if (phase == "detached")
+                    throw new CommandEndedException(
+                        ExitCode.Unreachable,
+                        RefusalCode.GridUnavailable.Name(),
+                        $"node {node} doesn't answer",
+                        "start its enclave and its silo, and read their logs"
+                    );
+                if (phase is not ("unprovisioned" or "provisioned"))
+                    throw new CommandEndedException(
+                        ExitCode.Refused,
+                        RefusalCode.PhaseRefused.Name(),
+                        $"node {node} is not empty: it is in the phase '{phase}'",
+                        $"if this ceremony certified it, put {turn.Folder.NodePath(node, "csr")} back; "
+                            + "only if its store is to be given up, stop the enclave, move the store away, and start it again"
+                    );
+            }
+        });
+
+    public Step Sign() =>
+        Step.Of(
+            Participant.Officer,
+            "compare the device keys with their hosts', and certify the nodes",
+            () => nodes.All(IsSigned),
+            Step.AtOnce(SignAll)
+        );
+
+    /// <summary>Hands the nodes their certificates.</summary>
+    public async Task InstallAsync()
+    {
+        foreach (var node in nodes)
+        {
+            var certification = new NodeCertification(CertificateFile.Read(turn.Folder.NodePath(node, "pem")).Der, Bundle());
+            try
+            {
+                await turn.PatientlyAsync(() => turn.Run.Grid.CertifyNodeAsync(node, certification, turn.Run.Cancellation).OrEnd());
+            }
+            catch (CommandEndedException refused) when (refused.Exit == ExitCode.Refused)
+            {
+                var wayOut = $"if its enclave has lost its store since it was provisioned, delete {turn.Folder.NodePath(node, "csr")}";
+                throw new CommandEndedException(refused.Exit, refused.Code, $"node {node}: {refused.Message}", wayOut);
+            }
+
+            turn.Did($"node {node} has its certificate");
+        }
+    }
+
+    /// <summary>Publishes the folder's lists, as far as they are under the operator's own Root and newer.</summary>
+    public Task PublishAsync()
+    {
+        var bundle = Bundle();
+        return turn.PatientlyAsync(async () =>
+        {
+            var published = await turn.Run.Grid.PublishAuthoritiesAsync(bundle, turn.Run.Cancellation);
+            if (published.Refusal?.Code != RefusalCode.RevocationsStale)
+                _ = published.OrEnd();
+        });
+    }
+
+    public DeviceRequest RequestOf(NodeId node) =>
+        Read(node) ?? throw CommandEndedException.Usage($"{turn.Folder.NodePath(node, "csr")} is missing or damaged");
+
+    /// <summary>
+    /// An administrator's check of some nodes: their own hosts have shown their device keys, and their enclaves have signed that they obey
+    /// this policy.
+    /// </summary>
+    public void VerifyAsAdmin(KeyPolicy admins, IEnumerable<NodeId> compared)
+    {
+        var pins = DeviceRequest.PinsHashOf(admins.Hash(), CertificateFile.ReadRoots(turn.Folder.Bundle));
+        foreach (var node in compared)
+        {
+            var request = RequestOf(node);
+            turn.Heard.DeviceKey(node, request.Key.Hash);
+            if (request.Node != node || new Hash256(request.PinsHash.Span) != pins)
+                throw CommandEndedException.Unverified($"the enclave of node {node} obeys other administrators, or is another node");
+        }
+    }
+
+    private DeviceRequest? Read(NodeId node) =>
+        _requests.TryGetValue(node, out var request)
+            ? request
+            : _requests[node] = SharedFolder.Sound(turn.Folder.NodePath(node, "csr"), CertificateFile.ReadDeviceRequest);
+
+    private AuthorityFile Bundle()
+    {
+        var (known, path) = (turn.Run.GridAuthorities, turn.Folder.Bundle);
+        var newest = Newest(known.Current, CertificateFile.ReadBundle(path), turn.Run.Now, path).ToBundle();
+        _ = known.Take(newest, turn.Run.Now);
+        return new AuthorityFile(newest.ToPem());
+    }
+
+    private bool IsSigned(NodeId node) =>
+        SharedFolder.Sound(turn.Folder.NodePath(node, "pem"), CertificateFile.Read)?.Key.Equals(Read(node)?.Key) is true;
+
+    private void SignAll()
+    {
+        var admins = FolderPolicy.In(turn.Folder) is [.., var newest]
+            ? newest.Policy
+            : throw CommandEndedException.Usage("the folder has no administrators' policy");
+        var unsigned = nodes.Where(node => !IsSigned(node)).ToList();
+        foreach (var node in unsigned)
+        {
+            OwnAdmins.Check(turn, admins, node.Cluster);
+            turn.Heard.DeviceKey(node, RequestOf(node).Key.Hash);
+        }
+
+        using var desk = OfficersDesk.Open(turn);
+        var successors = unsigned.Select(node => (Identity: CertificateIdentity.Device(node), RequestOf(node).Key)).ToList();
+        successors.ForEach(each => desk.CheckIsNotRevoked(each.Identity, each.Key));
+        desk.ConfirmRevocations(successors);
+
+        // Nothing is revoked for a request that can't be certified, and no certificate is in the folder before the lists are.
+        var issued = unsigned.ConvertAll(node =>
+            desk.Authorities.CertifyDevice(RequestOf(node), node, admins.Hash().ToArray(), desk.Passphrase).OrEnd()
+        );
+        successors.ForEach(each => desk.RevokeOthers(each.Identity, each.Key));
+        _ = desk.WriteBundle([]);
+        foreach (var (node, certified) in unsigned.Zip(issued))
+        {
+            DurableFile.Write(turn.Folder.NodePath(node, "pem"), certified.FullChainPem);
+            turn.Did($"certified {certified.Certificate.Identity}");
+        }
+
+        turn.Ask($"back up the CA directory {turn.Home.Authorities}");
+    }
+}

@@ -1,0 +1,88 @@
+using System.Text.Json.Nodes;
+using VaultGrid.Cli.Files;
+using VaultGrid.Cli.Guides.Places;
+
+namespace VaultGrid.Cli.Guides;
+
+/// <summary>One participant's run of a guide.</summary>
+internal sealed class Turn
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(90);
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(250);
+
+    private readonly Lazy<string?> _passphraseFile;
+
+    public Turn(Invocation run, GuideOptions options)
+    {
+        (Run, Options) = (run, options);
+        Me = run.Get(options.As) is { } name ? new Participant(name) : null;
+        Folder = new SharedFolder(run.Get(options.Folder));
+        Home = new OwnDirectory(run.Get(options.Home));
+        Heard = new Comparison(this);
+        _passphraseFile = new(() => PassphraseSource.FileOf(run, $"the passphrase of {Me}"));
+        run.TypedPassphrases = new TypedPassphrases();
+    }
+
+    public Invocation Run { get; }
+
+    public GuideOptions Options { get; }
+
+    /// <summary>Null for somebody who only asks what is next.</summary>
+    public Participant? Me { get; }
+
+    public SharedFolder Folder { get; }
+
+    public OwnDirectory Home { get; }
+
+    public Comparison Heard { get; }
+
+    /// <summary>What the participant is to read, to pass on, or to do by hand.</summary>
+    public Report Said { get; } = new(new JsonObject());
+
+    public string? PassphraseFile => _passphraseFile.Value;
+
+    public bool IsFast => Run.Get(Options.Fast);
+
+    public bool Yes => Run.Get(Options.Yes);
+
+    public void Did(string what) => Run.Screen.Progress(what);
+
+    /// <summary>Adds a value to the answer.</summary>
+    public void Result(string member, string label, string value)
+    {
+        Said.Json[member] = value;
+        Said.Line($"{label}: {value}");
+    }
+
+    /// <summary>Adds something that the participant has to do by hand.</summary>
+    public void Ask(string what)
+    {
+        (Said.Json["todo"] ??= new JsonArray()).AsArray().Add((JsonNode)what);
+        Said.Line($"to do: {what}");
+    }
+
+    /// <summary>Repeats work while the grid is starting, or its nodes are catching up with each other.</summary>
+    public async Task PatientlyAsync(Func<Task> work)
+    {
+        var (started, told) = (Run.Time.GetTimestamp(), "");
+        while (true)
+        {
+            try
+            {
+                await work();
+                return;
+            }
+            catch (CommandEndedException ended) when (Passes(ended) && Run.Time.GetElapsedTime(started) < Patience)
+            {
+                if (told != ended.Message)
+                    Did($"waiting: {ended.Message}");
+                told = ended.Message;
+                await Task.Delay(Pause, Run.Time, Run.Cancellation);
+            }
+        }
+    }
+
+    private static bool Passes(CommandEndedException ended) =>
+        ended.Exit is ExitCode.Unreachable or ExitCode.Unconfirmed
+        || (RefusalCodes.TryParse(ended.Code, out var code) && code is RefusalCode.WitnessPending or RefusalCode.StateStale);
+}

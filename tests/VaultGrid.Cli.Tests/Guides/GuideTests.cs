@@ -1,0 +1,39 @@
+using System.Text.RegularExpressions;
+using VaultGrid.Cli.Tests.Pages;
+
+namespace VaultGrid.Cli.Tests.Guides;
+
+/// <summary>The manual's pages run the guides as they should go. The pages beside this file run them as they shouldn't.</summary>
+public sealed partial class GuideTests
+{
+    [Fact]
+    public void First_day_takes_twelve_commands_and_no_openssl()
+    {
+        var page = Page.Named("first-day.md");
+        Assert.InRange(Typed().Count(page.Text), 1, 12);
+        Assert.DoesNotContain("openssl", page.Text, StringComparison.OrdinalIgnoreCase);
+    }
+
+    [Fact]
+    public Task Whoever_changes_the_folder_gets_no_certificate_approval_or_piece() => FollowAsync("hostile-folder.md");
+
+    [Fact]
+    public async Task Script_for_Kubernetes_makes_the_Secrets_that_the_chart_mounts()
+    {
+        Assert.SkipUnless(
+            Environment.GetEnvironmentVariable("PATH")!.Split(':').Any(path => File.Exists($"{path}/helm")),
+            "helm is missing"
+        );
+        await FollowAsync("kubernetes.md");
+    }
+
+    private static async Task FollowAsync(string name)
+    {
+        var page = new Page(name, await File.ReadAllTextAsync(Repository.PathOf("tests", "VaultGrid.Cli.Tests", "Guides", name)));
+        if (await new PageRun(page).FirstFaultAsync() is { } fault)
+            Assert.Fail(fault);
+    }
+
+    [GeneratedRegex(@"\bvaultgrid [a-z]")]
+    private static partial Regex Typed();
+}
