@@ -31,6 +31,9 @@ internal sealed partial record Page(string Name, string Text)
     public IEnumerable<Page> WithSequels() =>
         All.Where(page => page.Needs("continues")?[0] == Name).SelectMany(page => page.WithSequels()).Prepend(this);
 
+    /// <summary>The same, after the page that this one begins by running once more.</summary>
+    public IEnumerable<Page> InOneShell() => Needs("after") is [var before] ? WithSequels().Prepend(Named(before)) : WithSequels();
+
     /// <exception cref="FormatException">A block is marked in a way that would keep it from being checked.</exception>
     public List<Block> Blocks()
     {

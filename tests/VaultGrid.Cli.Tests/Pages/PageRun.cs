@@ -100,7 +100,7 @@ internal sealed class PageRun(Page first, Action<string>? transcript = null)
 
         await using var sites = pages[0].Needs("sites") is [var count] ? await BringUpSitesAsync(count) : null;
         var home = grid?.Ceremony.Directory ?? sites?.Directory ?? folder.CreateSubdirectory("home").FullName;
-        var clock = first.Needs("clock") is null ? null : await MovedClock.EnvironmentAsync(folder.FullName);
+        var clock = pages[0].Needs("clock") is null ? null : await MovedClock.EnvironmentAsync(folder.FullName);
 
         // SoftHSM reads its variable once in a process, and sees only the tokens that are there then.
         var own = first.Needs("softhsm") is null ? clock : new(clock ?? []) { ["SOFTHSM2_CONF"] = Path.Combine(home, "softhsm2.conf") };
@@ -152,14 +152,14 @@ internal sealed class PageRun(Page first, Action<string>? transcript = null)
     private List<Page> WithFreePorts()
     {
         var ports = first
-            .WithSequels()
+            .InOneShell()
             .SelectMany(page => page.Needs("ports") ?? [])
             .Distinct()
             .ToDictionary(port => port, _ => Testing.FreePort.Take().ToString(CultureInfo.InvariantCulture));
         return
         [
             .. first
-                .WithSequels()
+                .InOneShell()
                 .Select(page =>
                     page with
                     {

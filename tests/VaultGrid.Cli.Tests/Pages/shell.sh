@@ -11,7 +11,8 @@ vaultgrid() {
   case "$* " in
     *' --yes '* | *' --unsafe-fast-passphrase '*) ;;
     'approve '* | 'trust sign '*) set -- "$@" --yes ;;
-    'ca init '* | 'ca issue '* | 'ca rotate '*) [ "${SOAK:-0}" = 1 ] || set -- "$@" --unsafe-fast-passphrase ;;
+    'grid init '* | 'grid rebuild '* | 'node replace '*) set -- "$@" --yes ;&
+    'ca init '* | 'ca issue '* | 'ca rotate '* | 'keygen '*) [ "${SOAK:-0}" = 1 ] || set -- "$@" --unsafe-fast-passphrase ;;
   esac
   if [[ " $* " == *' - '* || "$*" == */dev/fd/* || ! /dev/stdin -ef /dev/null ]]; then
     command vaultgrid "$@"
