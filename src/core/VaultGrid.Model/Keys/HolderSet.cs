@@ -41,6 +41,9 @@ public sealed class HolderSet : IEquatable<HolderSet>
             );
     }
 
+    /// <summary>How many of n certify what is said: n − f, but all below 3f + 1, where two such sets need share no honest holder.</summary>
+    public static int QuorumOf(int parties, int faulty) => parties >= (3 * faulty) + 1 ? parties - faulty : parties;
+
     /// <summary>True where a node holds a share.</summary>
     public bool Contains(NodeId node) => Nodes.Contains(node);
 

@@ -41,7 +41,7 @@ public static class DealerChoice
     }
 
     /// <summary>How many of n certify what is said in a ceremony: n − f where n ≥ 3f + 1, else all.</summary>
-    public static int QuorumOf(int parties, int faulty) => parties >= (3 * faulty) + 1 ? parties - faulty : parties;
+    public static int QuorumOf(int parties, int faulty) => HolderSet.QuorumOf(parties, faulty);
 
     /// <summary>The fewest dealers that make a version, of n of which f may lie: f + 1 where n ≥ 3f + 1, else all.</summary>
     public static int MinimumOf(int parties, int faulty) => parties >= (3 * faulty) + 1 ? faulty + 1 : parties;
