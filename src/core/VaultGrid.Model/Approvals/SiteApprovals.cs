@@ -73,9 +73,7 @@ public static class SiteApprovals
         return request.Policies is null ? [] : [.. SitesOf(request).Where(site => site.SharesOf(holders) > holders.Faulty)];
     }
 
-    // Below 3f + 1, two sets of n - f need not share an honest holder.
-    private static int QuorumOf(HolderSet holders) =>
-        holders.Nodes.Length > 3 * holders.Faulty ? holders.Nodes.Length - holders.Faulty : holders.Nodes.Length;
+    private static int QuorumOf(HolderSet holders) => HolderSet.QuorumOf(holders.Nodes.Length, holders.Faulty);
 
     private static IReadOnlyList<T> Own<T>(
         Request request,
@@ -91,9 +89,6 @@ public static class SiteApprovals
         return request.Policies is null ? all : [.. all.Where(IsListed)];
 
         bool IsListed(T one) =>
-            certificates.Parse(certificateOf(one).Span).Is(out var certificate, out _) && Lists(policy, PolicyAdmin.Of(certificate));
+            certificates.Parse(certificateOf(one).Span).Is(out var certificate, out _) && policy.Lists(PolicyAdmin.Of(certificate));
     }
-
-    private static bool Lists(KeyPolicy policy, PolicyAdmin admin) =>
-        policy.Admins.Contains(admin) || policy.Passkeys?.Find(admin) is not null;
 }

@@ -111,6 +111,9 @@ public sealed record KeyPolicy
 
     private bool NeedsPermissions => Permissions.Length > 0 || Refresh is not null;
 
+    /// <summary>True if it lists an administrator's own key, or passkey.</summary>
+    public bool Lists(PolicyAdmin admin) => Admins.Contains(admin) || Passkeys?.Find(admin) is not null;
+
     /// <summary>Writes it down; the hash of these bytes names it.</summary>
     public byte[] ToUtf8()
     {

@@ -60,11 +60,11 @@ internal sealed class ApprovalScreen(AuthoritiesView authorities, PolicyView pol
         var admin = PolicyAdmin.Of(certificate);
         if (gathered.Admins.Contains(admin))
             return gathered;
-        var policy = await policies.FindAsync(grains, request.Request, own => PolicyView.Lists(own, admin), cancellationToken);
+        var policy = await policies.FindAsync(grains, request.Request, own => own.Lists(admin), cancellationToken);
         var passkeys = policy?.Passkeys;
 
         // A namesake at another site takes nobody's place.
-        bool IsPeer(PolicyAdmin other) => request.Request.Policies is null || PolicyView.Lists(policy, other);
+        bool IsPeer(PolicyAdmin other) => request.Request.Policies is null || policy?.Lists(other) is true;
         var before = gathered.Admins.ToList().FindIndex(other => IsPeer(other) && other.Identity == admin.Identity);
 
         // What a passkey approved gives way to its holder's next approval: the passkey may be revoked, or the request may lack an own key.

@@ -62,10 +62,6 @@ internal sealed class PolicyView(SharedKeyDesk shared)
         bool IsTheirs(KeyPolicy? policy) => policy is not null && isTheirs(policy);
     }
 
-    /// <summary>True where a policy lists an administrator's own key, or passkey.</summary>
-    public static bool Lists(KeyPolicy? policy, PolicyAdmin admin) =>
-        policy is not null && (policy.Admins.Contains(admin) || policy.Passkeys?.Find(admin) is not null);
-
     private async Task<KeyPolicy?> OfSharedKeyAsync(IGrainFactory grains, Request request, Hash256 key, CancellationToken cancellationToken)
     {
         var grain = grains.GetGrain<ISharedKeyGrain>(key.ToString());

@@ -81,14 +81,14 @@ internal sealed class SiteTally(Request request, HolderSet holders, IReadOnlyLis
     // Approvers whom no known policy lists may be the quorum of a site whose policy is not known.
     private IEnumerable<(RequestSite Site, string Words)> Shortfalls(ImmutableArray<PolicyAdmin> approvers)
     {
-        var hasOthers = approvers.Any(admin => !sites.Any(one => PolicyView.Lists(one.Policy, admin)));
+        var hasOthers = approvers.Any(admin => !sites.Any(one => one.Policy?.Lists(admin) is true));
         foreach (var (site, policy) in sites)
         {
             if (policy is null && !hasOthers)
                 yield return (site, "no approvals");
             if (policy is null)
                 continue;
-            var given = ApprovalCheck.WhoCounts([.. approvers.Where(admin => PolicyView.Lists(policy, admin))], policy).Length;
+            var given = ApprovalCheck.WhoCounts([.. approvers.Where(policy.Lists)], policy).Length;
             if (given < policy.Quorum)
                 yield return (site, $"{given} of {policy.Quorum} approvals");
         }

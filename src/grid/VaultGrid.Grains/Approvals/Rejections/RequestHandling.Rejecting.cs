@@ -42,8 +42,7 @@ internal sealed partial class RequestHandling
     }
 
     private bool IsOf(KeyPolicy policy, ReadOnlyMemory<byte> certificate) =>
-        desk.SharedKeys.Authorities.Certificates.Parse(certificate.Span).Is(out var admin, out _)
-        && PolicyView.Lists(policy, PolicyAdmin.Of(admin));
+        desk.SharedKeys.Authorities.Certificates.Parse(certificate.Span).Is(out var admin, out _) && policy.Lists(PolicyAdmin.Of(admin));
 
     // Those of the sites where too few administrators are left for a quorum.
     private async Task<IReadOnlyList<ClusterId>> RejectingClustersAsync(
