@@ -13,6 +13,10 @@ public static class RequestSubjects
             _ => null,
         };
 
+    /// <summary>The holders that it gives a shared key, at its creation or by resharing; null for any other request.</summary>
+    public static HolderSet? NewHolders(this Request request) =>
+        (request as ISharedKeyBirth)?.Holders ?? (request as ReshareKeyRequest)?.Holders;
+
     /// <summary>The hash of the birth record of the key that it uses or changes; null where there is none.</summary>
     public static Hash256? ExistingKey(this Request request) =>
         request switch

@@ -57,8 +57,7 @@ internal sealed class SiteGate
     private static Request? RequestIn(ReadOnlyMemory<byte> bytes) =>
         RequestDocument.ParseAsked(bytes.Span).Is(out var document, out _) ? document.Request : null;
 
-    private static bool IsNamed(OtherSite site, Request? request) =>
-        ((request as ISharedKeyBirth)?.Holders ?? (request as ReshareKeyRequest)?.Holders)?.Clusters.Any(site.Clusters.Contains) is true;
+    private static bool IsNamed(OtherSite site, Request? request) => request?.NewHolders()?.Clusters.Any(site.Clusters.Contains) is true;
 
     // The key of a call that only the key's holders may make; null for any other call.
     private static Hash256? KeyOf(EnclaveMessage message) =>

@@ -136,12 +136,5 @@ internal sealed class Access(RightsInForce inForce, CallerRights rights, KeyRegi
         };
 
     private static IEnumerable<ClusterId> ClustersOf(Request request) =>
-        (request.Clusters?.All ?? [request.Cluster]).Union(
-            request switch
-            {
-                ISharedKeyBirth birth => birth.Holders.Nodes.Select(node => node.Cluster),
-                ReshareKeyRequest reshare => reshare.Holders.Nodes.Select(node => node.Cluster),
-                _ => [],
-            }
-        );
+        (request.Clusters?.All ?? [request.Cluster]).Union(request.NewHolders()?.Clusters ?? []);
 }

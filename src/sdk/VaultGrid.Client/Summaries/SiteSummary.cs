@@ -11,7 +11,7 @@ internal static class SiteSummary
         if (request.Policies is null)
             yield break;
 
-        var holders = (request as ISharedKeyBirth)?.Holders ?? (request as ReshareKeyRequest)?.Holders;
+        var holders = request.NewHolders();
         foreach (var site in SiteApprovals.SitesOf(request))
         {
             var shares = holders is null ? "" : $", {site.SharesOf(holders)} of {holders.Nodes.Length} shares";

@@ -71,7 +71,7 @@ internal sealed class RejectionSpread(
     // The holders of a shared key, and those that the request would make holders. No other site is asked who they are.
     private async Task<ImmutableArray<NodeId>> SharingAsync(Request request)
     {
-        var named = ((request as ISharedKeyBirth)?.Holders ?? (request as ReshareKeyRequest)?.Holders)?.Nodes ?? [];
+        var named = request.NewHolders()?.Nodes ?? [];
         if (request.Clusters is null || request.ExistingKey() is not { } key)
             return named;
         var known = await grains.GetGrain<ISharedKeyGrain>(key.ToString()).GetKnownAsync(CancellationToken.None);
