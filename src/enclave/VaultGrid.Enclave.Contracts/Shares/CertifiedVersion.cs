@@ -36,6 +36,10 @@ public sealed record VersionVote(byte Share, ReadOnlyMemory<byte> Certificate, R
     /// <summary>Stands beside the share's number where this is no vote yet.</summary>
     public const byte SealedOnly = 0x80;
 
+    /// <summary>The faults of a voter's certificate that make its vote lapse. Up to f such votes still count.</summary>
+    public static IReadOnlyList<RefusalCode> Lapses { get; } =
+    [RefusalCode.CertificateRevoked, RefusalCode.CertificateExpired, RefusalCode.RevocationsOverdue, RefusalCode.RevocationsMissing];
+
     /// <summary>True for a vote.</summary>
     public bool IsVote => (Share & SealedOnly) == 0;
 

@@ -9,14 +9,6 @@ namespace VaultGrid.Grains.SharedKeys;
 /// </summary>
 internal static class VotedVersion
 {
-    private static readonly RefusalCode[] Lapses =
-    [
-        RefusalCode.CertificateRevoked,
-        RefusalCode.CertificateExpired,
-        RefusalCode.RevocationsOverdue,
-        RefusalCode.RevocationsMissing,
-    ];
-
     /// <summary>How many votes put a version in force.</summary>
     public static int QuorumOf(KeyVersion version) => DealerChoice.QuorumOf(version.Holders.Count, version.Faulty);
 
@@ -46,7 +38,7 @@ internal static class VotedVersion
         VersionVote[] standing = [.. signed[null].DistinctBy(vote => vote.Share)];
 
         // Enclaves and users need the votes of lost holders too, and of those whose site's lists are late. They count up to f of them.
-        var lapsed = Lapses.SelectMany(code => signed[code]);
+        var lapsed = VersionVote.Lapses.SelectMany(code => signed[code]);
         VersionVote[] votes = [.. standing.Concat(lapsed).DistinctBy(vote => vote.Share).OrderBy(vote => vote.Share)];
         var faulty = told.Version.Faulty;
         return standing.Length > faulty && Math.Min(votes.Length, standing.Length + faulty) >= quorum ? told with { Votes = votes } : null;

@@ -74,13 +74,7 @@ internal static class VersionCheck
             var refusal = Device(vote.Certificate.Span, authorities, now).Refusal;
             if (refusal is null || stated.Contains(certified.Version.Holders[vote.Share - 1].Device))
                 standing.Add(vote.Share);
-            else if (
-                refusal.Code
-                is RefusalCode.CertificateRevoked
-                    or RefusalCode.CertificateExpired
-                    or RefusalCode.RevocationsOverdue
-                    or RefusalCode.RevocationsMissing
-            )
+            else if (VersionVote.Lapses.Contains(refusal.Code))
                 lapsed.Add(vote.Share);
         }
 
