@@ -1,0 +1,61 @@
+using VaultGrid.Enclave.Contracts;
+
+namespace VaultGrid.Grains.SharedKeys;
+
+// Makes the plan, and writes it down.
+internal sealed partial class CeremonyGrain
+{
+    // A plan that members are bound by is taken as they have it: any other would be refused.
+    private async Task<Outcome<(CeremonyPlan Plan, byte[] Document)>> PlanAsync(CeremonyOrder order, CancellationToken cancellationToken)
+    {
+        if (order.Plan.IsEmpty)
+            return await new CeremonyPlanning(desk, GrainFactory).PlanAsync(order, kept.State.Avoid, cancellationToken);
+        if (!CeremonyPlan.Parse(order.Plan.Span).Is(out var plan, out var refusal))
+            return refusal;
+        if (!desk.Sites.All.IsEmpty && !await new ToldPlan(desk, GrainFactory, plan, OpeningOf(order)).IsGenuineAsync(cancellationToken))
+            return new Refusal(RefusalCode.GridUnavailable, "too few holders confirm the ceremony that a member says it is bound by");
+        return (plan, order.Document.ToArray());
+    }
+
+    private async Task<Refusal?> BeginAsync(CeremonyOrder order, CancellationToken cancellationToken)
+    {
+        if (!(await PlanAsync(order, cancellationToken)).Is(out var planned, out var refusal))
+            return refusal;
+        var report = new CeremonyReport
+        {
+            Ceremony = Hash256.Parse(this.GetPrimaryKeyString()),
+            Kind = order.Kind,
+            Key = order.Key,
+            State = CeremonyReport.Running,
+            Started = desk.Time.GetUtcNow(),
+            Elapsed = TimeSpan.Zero,
+            Members = [.. planned.Plan.Members.Select(member => new CeremonyMemberReport(member.Node, ""))],
+        };
+        await Task.WhenAll(
+            kept.WriteAsync(
+                state =>
+                    state with
+                    {
+                        Order = order,
+                        Plan = planned.Plan.ToBytes(),
+                        Document = planned.Document,
+                        Report = report,
+                        Proposed = null,
+                    },
+                cancellationToken
+            ),
+            AskForKeysAsync(planned.Plan, cancellationToken)
+        );
+
+        // An import has the same plan each time, so members may have opened it before.
+        _areKeysFresh = order.Plan.IsEmpty && order.Kind != CeremonyKinds.Import;
+        return null;
+    }
+
+    // While the plan is written down: the members' session keys, which the courier begins with. Of one that lost its key meanwhile the
+    // courier hears when it becomes quiet.
+    private async Task AskForKeysAsync(CeremonyPlan plan, CancellationToken cancellationToken)
+    {
+        await Task.WhenAll(plan.Members.Select(member => desk.SessionKeyAsync(GrainFactory, member.Node, cancellationToken)));
+    }
+}

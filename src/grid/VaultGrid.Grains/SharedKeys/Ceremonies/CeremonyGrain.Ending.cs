@@ -1,0 +1,146 @@
+using VaultGrid.Enclave.Contracts;
+
+namespace VaultGrid.Grains.SharedKeys;
+
+// Decides whether a ceremony is over, and writes down how it ended.
+internal sealed partial class CeremonyGrain
+{
+    private async Task DoneAsync(CeremonyCourier courier, CeremonyPlan plan, CeremonyOrder order)
+    {
+        var report = kept.State.Report! with
+        {
+            State = CeremonyReport.Done,
+            Key = plan.IsBirth ? courier.Certified!.Version.Key : plan.Key,
+        };
+        if (courier.Certified is { } certified)
+        {
+            report = report with { Version = certified.Version.Number };
+            var learn = new LearnSharedKey(
+                EnclaveDocuments.Of(certified),
+                courier.Evidence is { } evidence ? EnclaveDocuments.Of(evidence) : default,
+                order.Kind,
+                order.Kind == CeremonyKinds.Reshare ? order.Request : default,
+                order.Kind == CeremonyKinds.Reshare ? order.Approvals : []
+            );
+            var key = GrainFactory.GetGrain<ISharedKeyGrain>(certified.Version.Key.ToString());
+            await key.LearnAsync(learn, CancellationToken.None);
+
+            // A holder that leaves is done once it has dealt, and keeps its share until it is told.
+            if (plan.Receivers.Count < plan.Members.Count || !courier.Members.All(member => member.IsDone))
+                _ = key.TendAsync(CancellationToken.None);
+        }
+
+        await courier.ReleaseExportersAsync();
+        await EndAsync(courier, report, kept.State.Avoid);
+    }
+
+    private async Task FailAsync(CeremonyCourier courier, CeremonyPlan plan)
+    {
+        var isFree = await courier.CloseAsync(CancellationToken.None);
+        ImmutableArray<CeremonyOrder> before =
+            plan.Kind == CeremonyKind.Repair
+                ? []
+                : await CeremonyTurn.BeforeAsync(
+                    desk,
+                    GrainFactory,
+                    plan,
+                    kept.State.Order!.Request,
+                    courier.Members.Where(member => member.Refusal?.Code == RefusalCode.StateConflict).Select(member => member.Node)
+                );
+
+        // Whoever has voted, or dealt its share, can't go back, since others may build on it: the same plan is carried on, by the reminder
+        // and by whoever asks for the key or name again.
+        if (!isFree && !await IsOverAsync(courier, plan, before))
+            return;
+        var advice = plan.Kind == CeremonyKind.Import ? ". A dealer deals once for a request, so make a new one" : "";
+        var refusal = courier.WhyNot()
+            ?? new Refusal(RefusalCode.SessionAborted, $"too few members did their part in time; who is missing is named{advice}");
+        var avoid = plan.Kind == CeremonyKind.Repair ? Avoid(courier, plan) : kept.State.Avoid;
+        await EndAsync(
+            courier,
+            kept.State.Report! with
+            {
+                State = CeremonyReport.Failed,
+                Refusal = Refused.Of(refusal),
+                Before = before,
+            },
+            avoid
+        );
+    }
+
+    // Where too few are left since others are bound by another ceremony neither can end: that one goes, or this one. True where it is this
+    // one.
+    private async Task<bool> IsOverAsync(CeremonyCourier courier, CeremonyPlan plan, ImmutableArray<CeremonyOrder> before)
+    {
+        var state = kept.State;
+        var opening = OpeningOf(state.Order! with { Plan = state.Plan, Document = state.Document });
+        var isDivided =
+            plan.Kind is CeremonyKind.Refresh or CeremonyKind.Reshare && courier.WhyNot() is null
+                ? await CeremonyWithdrawal.IsDividedAsync(desk, GrainFactory, opening, courier.Sealers, CancellationToken.None)
+                : !before.IsEmpty;
+        var others = before.Where(order => isDivided && !PublicBytes.Equal(order.Request.Span, opening.Request.Span)).ToList();
+
+        // Two sites must not each end the other's: the request with the lesser hash stays, unless the other can't be ended.
+        var isTied =
+            IsAcrossSites(plan) && desk.Time.GetUtcNow() - state.Report!.Started < (2 * desk.SiteOptions.WithdrawAfter) + ReminderPeriod;
+        var outranks = others.Count > 0 && others.TrueForAll(other => Outranks(state.Order!, other));
+        foreach (var other in isTied && !outranks ? [] : others)
+        {
+            if (!await CeremonyWithdrawal.EndAsync(desk, GrainFactory, OpeningOf(other), CancellationToken.None))
+                continue;
+            await DriveToEndAsync();
+            return false;
+        }
+
+        if (isDivided && !(isTied && outranks) && await CeremonyWithdrawal.EndAsync(desk, GrainFactory, opening, CancellationToken.None))
+            return true;
+        await ResumeLaterAsync();
+        return false;
+    }
+
+    private static bool Outranks(CeremonyOrder one, CeremonyOrder other) =>
+        string.CompareOrdinal(Hash256.Sha256(one.Request.Span).ToString(), Hash256.Sha256(other.Request.Span).ToString()) < 0;
+
+    // Who failed last is asked last: an honest helper that was away once comes before one that fails every time.
+    private ImmutableArray<NodeId> Avoid(CeremonyCourier courier, CeremonyPlan plan)
+    {
+        ImmutableArray<NodeId> now =
+        [
+            .. courier
+                .Members.Where(member => member.Refusal is not null)
+                .Select(member => member.Node)
+                .Concat(courier.Blames.ToReports().Select(blame => blame.Node))
+                .Where(node => node != plan.Members[0].Node)
+                .Distinct(),
+        ];
+        return [.. kept.State.Avoid.Except(now), .. now];
+    }
+
+    private async Task EndAsync(CeremonyCourier courier, CeremonyReport report, ImmutableArray<NodeId> avoid)
+    {
+        // Who did its part in the end was slow, at most.
+        foreach (var member in courier.Members.Where(member => member.IsDone))
+            courier.Blames.Forget(member.Node, CeremonyCourier.Silent);
+        foreach (var absent in courier.Members.Where(member => member.Stage is null))
+            courier.Blames.Add(absent.Node, absent.Refusal?.Code.Name() ?? RefusalCode.EnclaveDetached.Name());
+        report = report with
+        {
+            Members = MembersOf(courier),
+            Blamed = courier.Blames.ToReports(),
+            Elapsed = desk.Time.GetUtcNow() - report.Started,
+        };
+        if (report is { Kind: CeremonyKinds.Generate, State: CeremonyReport.Done })
+        {
+            _made = report;
+            _isMade.TrySetResult();
+        }
+
+        await kept.WriteAsync(state => state with { Report = report, Avoid = avoid, Proposed = null }, CancellationToken.None);
+        desk.Instruments.OnCeremony(report.Kind, report.State, report.Elapsed);
+        foreach (var blame in report.Blamed)
+            desk.Instruments.OnBlamed(blame.Node, blame.Why);
+        LogEnded(logger, report.Ceremony, report.Kind, report.State, report.Elapsed.TotalMilliseconds, report.Blamed.Length);
+        await ForgetAsync();
+        DeactivateOnIdle();
+    }
+}
