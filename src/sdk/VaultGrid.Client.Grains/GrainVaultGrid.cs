@@ -57,6 +57,10 @@ public sealed class GrainVaultGrid : IVaultGrid
         GrainDoor.AskAsync(() => Cluster(cluster).GetClusterAsync(cancellationToken), Mapping.ToStatus);
 
     /// <inheritdoc/>
+    public Task<Outcome<GridHosts>> GetHostsAsync(CancellationToken cancellationToken) =>
+        GrainDoor.AskAsync(() => _grains.GetGrain<IHostBridgeGrain>(IGridGrain.Key).GetHostsAsync(cancellationToken), Mapping.ToStatus);
+
+    /// <inheritdoc/>
     public Task<Outcome<NodeStatus>> GetNodeAsync(NodeId node, CancellationToken cancellationToken) =>
         GrainDoor.AskAsync(() => Cluster(node.Cluster).GetNodeAsync(node, cancellationToken), Mapping.ToStatus);
 

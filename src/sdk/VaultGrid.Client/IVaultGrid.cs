@@ -20,6 +20,12 @@ public interface IVaultGrid
     /// <summary>One cluster: its nodes and keys in short.</summary>
     Task<Outcome<ClusterStatus>> GetClusterAsync(ClusterId cluster, CancellationToken cancellationToken);
 
+    /// <summary>The versions, clocks and disks of the grid's machines, and which nodes share one. It is the grid's word.</summary>
+    Task<Outcome<GridHosts>> GetHostsAsync(CancellationToken cancellationToken) =>
+        Task.FromResult<Outcome<GridHosts>>(
+            new Refusal(RefusalCode.InputUnsupported, "this implementation of IVaultGrid doesn't tell of its machines")
+        );
+
     /// <summary>One node, asked now.</summary>
     Task<Outcome<NodeStatus>> GetNodeAsync(NodeId node, CancellationToken cancellationToken);
 

@@ -37,6 +37,7 @@ internal sealed class CallSeeds
         var members = TestGrid.Membership([1, 2]);
         await one.JoinClusterAsync(members);
         await two.JoinClusterAsync(members);
+        _ = await one.AskAsync(new DescribeHostCall());
         var (key, policy) = await one.CreateKeyAsync();
         _ = await two.CopyKeyAsync(one);
         _ = await one.AskAsync(grid.Approved(grid.Sign(key, policy)));

@@ -8,21 +8,24 @@ public sealed class PhaseTableTests
     public static TheoryData<EnclavePhase, string> Answered =>
         new()
         {
-            { EnclavePhase.Unprovisioned, "Status Ping Provision" },
-            { EnclavePhase.Provisioned, "Status Ping Provision Certify AddAuthorities AuditHead AuditEntries Attest ClusterHistory" },
+            { EnclavePhase.Unprovisioned, "Status Ping DescribeHost Provision" },
+            {
+                EnclavePhase.Provisioned,
+                "Status Ping DescribeHost Provision Certify AddAuthorities AuditHead AuditEntries Attest ClusterHistory"
+            },
             {
                 EnclavePhase.Certified,
-                "Status Ping Certify AddAuthorities Perform Records RecordsFrom Learn AuditHead AuditEntries Attest ClusterHistory Witness Witnesses Reject Rejected"
+                "Status Ping DescribeHost Certify AddAuthorities Perform Records RecordsFrom Learn AuditHead AuditEntries Attest ClusterHistory Witness Witnesses Reject Rejected"
             },
             {
                 EnclavePhase.Member,
-                "Status Ping Certify AddAuthorities Perform Records RecordsFrom Learn State PeerEvidence AuditSign DescribeKey DeriveAccount Join Release Accept WrapKey SessionKey OpenSession AnnounceRequest StepSession CloseSession ChainKey SealTrust LearnTrusts Chains RetireChain CreateDomain UseDomain RotateDomain RewrapDomains VerifyDomain DescribeThreshold CheckKey AuditHead AuditEntries Attest ClusterHistory Witness Witnesses Reject Rejected AuditCheckpoint AuditMerged OpenCeremony StepCeremony CeremonyStatus CloseCeremony BindingCeremony WithdrawCeremony DescribeShare DescribeHolding LearnVersion Vouch BackupShare VerifyBackup Aggregate Evaluate"
+                "Status Ping DescribeHost Certify AddAuthorities Perform Records RecordsFrom Learn State PeerEvidence AuditSign DescribeKey DeriveAccount Join Release Accept WrapKey SessionKey OpenSession AnnounceRequest StepSession CloseSession ChainKey SealTrust LearnTrusts Chains RetireChain CreateDomain UseDomain RotateDomain RewrapDomains VerifyDomain DescribeThreshold CheckKey AuditHead AuditEntries Attest ClusterHistory Witness Witnesses Reject Rejected AuditCheckpoint AuditMerged OpenCeremony StepCeremony CeremonyStatus CloseCeremony BindingCeremony WithdrawCeremony DescribeShare DescribeHolding LearnVersion Vouch BackupShare VerifyBackup Aggregate Evaluate"
             },
             {
                 EnclavePhase.Held,
-                "Status Ping Certify AddAuthorities Perform Records RecordsFrom Learn AuditHead AuditEntries Attest ClusterHistory Witness Witnesses Reject Rejected"
+                "Status Ping DescribeHost Certify AddAuthorities Perform Records RecordsFrom Learn AuditHead AuditEntries Attest ClusterHistory Witness Witnesses Reject Rejected"
             },
-            { EnclavePhase.Retired, "Status Ping Perform AuditEntries" },
+            { EnclavePhase.Retired, "Status Ping DescribeHost Perform AuditEntries" },
         };
 
     public static TheoryData<EnclavePhase, string> Carried =>

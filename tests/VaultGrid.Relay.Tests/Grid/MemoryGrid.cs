@@ -204,6 +204,9 @@ internal sealed class MemoryGrid(string authorities) : IVaultGridProvider
         public Task<Outcome<DeviceStatement>> VerifyBackupAsync(NodeId node, BackupTest test, CancellationToken cancellationToken) =>
             grid.ReplyAsync<DeviceStatement>(caller, [node, test], cancellationToken);
 
+        public Task<Outcome<GridHosts>> GetHostsAsync(CancellationToken cancellationToken) =>
+            grid.ReplyAsync<GridHosts>(caller, [], cancellationToken);
+
         public Task<Outcome<BackupHistory>> GetBackupsAsync(ClusterId cluster, KeyId key, CancellationToken cancellationToken) =>
             grid.ReplyAsync<BackupHistory>(caller, [cluster, key], cancellationToken);
 

@@ -179,4 +179,7 @@ public enum EnclaveCallKind : byte
 
     /// <summary><see cref="DescribeHoldingCall"/>.</summary>
     DescribeHolding = 73,
+
+    /// <summary><see cref="DescribeHostCall"/>.</summary>
+    DescribeHost = 80,
 }

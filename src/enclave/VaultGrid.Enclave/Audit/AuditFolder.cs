@@ -11,10 +11,7 @@ internal sealed class AuditFolder(string path, AuditSpace space)
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
     private const int ChainDigits = 16;
 
-    // A volume that is fuller than this is worth a word, again each time that half of what was left is gone.
-    private const int FullPart = 4;
-    private const long Plenty = 16L << 30;
-
+    // The warning comes again each time that half of what was left is gone.
     private long _told = long.MaxValue;
 
     /// <summary>How long files and log get.</summary>
@@ -55,7 +52,7 @@ internal sealed class AuditFolder(string path, AuditSpace space)
     public void WatchRoom()
     {
         var (free, total) = space.Measure(path);
-        if (free >= Math.Min(total / FullPart, Plenty) || free > _told / 2)
+        if (!HostFacts.IsLow(free, total) || free > _told / 2)
             return;
         _told = free;
         space.Warn(

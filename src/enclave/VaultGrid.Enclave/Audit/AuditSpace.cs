@@ -24,7 +24,8 @@ internal sealed record AuditSpace(long FileBytes, long? Limit = null)
     public static AuditSpace Within(int mebibytes) =>
         new(Math.Min(mebibytes * Mebibyte / FilesWithin, Unlimited.FileBytes), mebibytes * Mebibyte);
 
-    private static (long Free, long Total) MeasureDrive(string path)
+    /// <summary>Measures the real volume of a directory.</summary>
+    public static (long Free, long Total) MeasureDrive(string path)
     {
         var volume = new DriveInfo(path);
         return (volume.AvailableFreeSpace, volume.TotalSize);

@@ -20,6 +20,12 @@ internal sealed class ProvisioningModule(EnclaveServices services, Func<int> ses
     {
         calls.Add(EnclaveCallKind.Ping, PingCall.Read, (_, _) => default(Done));
         calls.Add(EnclaveCallKind.Status, StatusCall.Read, (_, context) => Status(context.State), (writer, status) => status.Write(writer));
+        calls.Add(
+            EnclaveCallKind.DescribeHost,
+            DescribeHostCall.Read,
+            (_, _) => (Outcome<HostFacts>)HostReport.Of(services.Vault.Folder, services.Time),
+            HostFacts.Write
+        );
         calls.Add(EnclaveCallKind.Provision, ProvisionCall.Read, Provision, (writer, answer) => answer.Write(writer));
         calls.Add(EnclaveCallKind.Certify, CertifyCall.Read, (call, context) =>
             context.Change(state => _provisioning.Certify(call, state), Says<Done>(AuditActions.Certify))

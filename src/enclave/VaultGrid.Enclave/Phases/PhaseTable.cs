@@ -31,7 +31,7 @@ internal static class PhaseTable
     public static bool Answers(EnclavePhase phase, EnclaveCallKind call) =>
         (phase, call) switch
         {
-            (_, Status or Ping) => true,
+            (_, Status or Ping or DescribeHost) => true,
             (Unprovisioned, EnclaveCallKind.Provision) => true,
             (Provisioned, EnclaveCallKind.Provision or Certify or AddAuthorities) => true,
             (Certified, Certify or AddAuthorities or Perform or Records or RecordsFrom or Learn) => true,

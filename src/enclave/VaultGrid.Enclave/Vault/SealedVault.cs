@@ -49,7 +49,10 @@ internal sealed partial class SealedVault : IDisposable
     public VaultState Coming => _step?.Next ?? _state;
 
     /// <summary>Where evidence of forks goes.</summary>
-    public string ForksPath => Path.Combine(Path.GetDirectoryName(_directory.StorePath)!, "forks");
+    public string ForksPath => Path.Combine(Folder, "forks");
+
+    /// <summary>The store's directory.</summary>
+    public string Folder => Path.GetDirectoryName(_directory.StorePath)!;
 
     /// <summary>The clock over the state's floor.</summary>
     public EnclaveClock Clock { get; }

@@ -14,6 +14,10 @@ public interface IBackupHistoryGrain : IGrainWithStringKey
     [Alias("made")]
     Task NoteMadeAsync(ImmutableArray<NodeStatement> backups, CancellationToken cancellationToken);
 
+    /// <summary>The same for shares, whose backups don't say for which policy's administrators they were made.</summary>
+    [Alias("shares-made")]
+    Task NoteSharesMadeAsync(ImmutableArray<NodeStatement> backups, ulong policy, CancellationToken cancellationToken);
+
     /// <summary>Notes a backup that an enclave has just opened.</summary>
     [Alias("tested")]
     Task NoteTestedAsync(NodeStatement backup, CancellationToken cancellationToken);
@@ -41,4 +45,9 @@ public sealed record BackupEventReport(
     [property: Id(1)] DateTimeOffset Time,
     [property: Id(2)] Hash256 Backup,
     [property: Id(3)] ulong Version
-);
+)
+{
+    /// <summary>Of a share: the number of the key's policy when the backup was made, if the grid remembers that.</summary>
+    [Id(4)]
+    public ulong? Policy { get; init; }
+}

@@ -46,7 +46,7 @@ internal sealed partial class EnclaveGrain(
         try
         {
             message = await CollateralFolder.AddToAsync(message, options.Value.CollateralDirectory, logger, cancellationToken);
-            var outcome = (EnclaveCallKind)message.Kind is EnclaveCallKind.Status or EnclaveCallKind.Ping
+            var outcome = (EnclaveCallKind)message.Kind is EnclaveCallKind.Status or EnclaveCallKind.Ping or EnclaveCallKind.DescribeHost
                 ? await AskStatusAsync(port, node, message, cancellationToken)
                 : await AskAsync(port, node, message, options.Value.EnclaveTimeout, cancellationToken);
             if (outcome.Refusal is { Code: RefusalCode.NodeUnattested })

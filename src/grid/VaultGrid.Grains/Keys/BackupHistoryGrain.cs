@@ -13,8 +13,18 @@ internal sealed class BackupHistoryGrain([Kept("backup-history")] Kept<BackupHis
     public Task NoteMadeAsync(ImmutableArray<NodeStatement> backups, CancellationToken cancellationToken) =>
         kept.WriteAsync(state => state with { Made = backups.Select(EventOf).Aggregate(state.Made, With) }, cancellationToken);
 
-    public Task NoteTestedAsync(NodeStatement backup, CancellationToken cancellationToken) =>
-        kept.WriteAsync(state => state with { Tested = With(state.Tested, EventOf(backup)) }, cancellationToken);
+    public Task NoteSharesMadeAsync(ImmutableArray<NodeStatement> backups, ulong policy, CancellationToken cancellationToken)
+    {
+        var made = backups.Select(backup => EventOf(backup) with { Policy = policy });
+        return kept.WriteAsync(state => state with { Made = made.Aggregate(state.Made, With) }, cancellationToken);
+    }
+
+    public Task NoteTestedAsync(NodeStatement backup, CancellationToken cancellationToken)
+    {
+        var test = EventOf(backup);
+        var policy = kept.State.Made.Concat(kept.State.Tested).FirstOrDefault(known => known.Backup == test.Backup)?.Policy;
+        return kept.WriteAsync(state => state with { Tested = With(state.Tested, test with { Policy = policy }) }, cancellationToken);
+    }
 
     private static ImmutableArray<BackupEventReport> With(ImmutableArray<BackupEventReport> events, BackupEventReport next) =>
         [.. events.Where(known => known.Part != next.Part).Append(next).OrderBy(known => known.Part, StringComparer.Ordinal)];

@@ -111,7 +111,9 @@ internal sealed partial class SharedKeyGrain(
 
         if (statements.Count == 0)
             return asked[0].Refusal!;
-        await GrainFactory.BackupHistory(key.Version.Key).NoteMadeAsync(statements.ToImmutable(), cancellationToken);
+        await GrainFactory
+            .BackupHistory(key.Version.Key)
+            .NoteSharesMadeAsync(statements.ToImmutable(), key.Policy.Number, cancellationToken);
         return new StatementsReport(statements.ToImmutable(), blames.ToReports());
     }
 

@@ -1,6 +1,7 @@
 using System.Net;
 using VaultGrid.Grains;
 using VaultGrid.Grains.Enclaves;
+using VaultGrid.Grains.Hosts;
 using VaultGrid.Relay;
 using VaultGrid.Silo.Attachment;
 using VaultGrid.Silo.Engine;
@@ -150,6 +151,7 @@ internal static class SiloHost
         services.AddSingleton<SocketAttachments>();
         services.AddSingleton<IEnclaveAttachments>(provider => provider.GetRequiredService<SocketAttachments>());
         services.AddSingleton<SiloReadiness>();
+        services.AddSingleton<ISiloRoster, SiloRoster>();
 
         // Hosted services start in this order and stop in the other: storage and Orleans, then the announcement of what is attached.
         builder.AddGridEngine(EngineOptions(options), isTraced ? Trace : null);

@@ -30,6 +30,7 @@ namespace VaultGrid.Client.Json;
 [JsonSerializable(typeof(GridStatus))]
 [JsonSerializable(typeof(ClusterStatus))]
 [JsonSerializable(typeof(NodeStatus))]
+[JsonSerializable(typeof(GridHosts))]
 [JsonSerializable(typeof(NodeProvisioning))]
 [JsonSerializable(typeof(CertificateRequest))]
 [JsonSerializable(typeof(NodeCertification))]

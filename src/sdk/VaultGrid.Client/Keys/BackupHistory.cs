@@ -11,7 +11,11 @@ public sealed record BackupHistory(Hash256 Key, IReadOnlyList<BackupEvent> Made,
 /// <param name="Time">When, by the silo's clock.</param>
 /// <param name="Backup">The backup's hash.</param>
 /// <param name="Version">The number of the policy in the backup; for a share, that of its version.</param>
-public sealed record BackupEvent(string Part, DateTimeOffset Time, Hash256 Backup, ulong Version);
+public sealed record BackupEvent(string Part, DateTimeOffset Time, Hash256 Backup, ulong Version)
+{
+    /// <summary>Of a share: the number of the key's policy when the backup was made, if the grid remembers that.</summary>
+    public ulong? Policy { get; init; }
+}
 
 /// <summary>A backup that a node is to test.</summary>
 /// <param name="Document">The backup with the pieces that were opened for that node, as they stand beside a request to restore it.</param>

@@ -28,6 +28,9 @@ public static class AttachedEnclaves
     /// <summary>True if the silo's name lists the enclave.</summary>
     public static bool Lists(string? siloName, string enclave) => Of(siloName).Contains(enclave, StringComparer.Ordinal);
 
+    /// <summary>The name that the silo has in its settings.</summary>
+    internal static string NameIn(string siloName) => siloName.LastIndexOf(Mark) is >= 0 and var mark ? siloName[..mark] : siloName;
+
     internal static string[] Of(string? siloName) =>
         siloName?.LastIndexOf(Mark) is >= 0 and var mark ? siloName[(mark + 1)..].Split(',', StringSplitOptions.RemoveEmptyEntries) : [];
 }

@@ -36,6 +36,10 @@ public sealed partial class VaultGridClient
         Transport.SendAsync(ClusterOperations.GetCluster, cluster, cancellationToken);
 
     /// <inheritdoc/>
+    public Task<Outcome<GridHosts>> GetHostsAsync(CancellationToken cancellationToken) =>
+        Transport.SendAsync(NodeOperations.GetHosts, default, cancellationToken);
+
+    /// <inheritdoc/>
     public Task<Outcome<NodeStatus>> GetNodeAsync(NodeId node, CancellationToken cancellationToken) =>
         Transport.SendAsync(NodeOperations.GetNode, node, cancellationToken);
 

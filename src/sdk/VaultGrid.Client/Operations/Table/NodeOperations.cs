@@ -5,7 +5,7 @@ using static VaultGrid.Client.Operations.Route;
 
 namespace VaultGrid.Client.Operations;
 
-/// <summary><c>/v1/clusters/{cluster}/nodes/{node}</c></summary>
+/// <summary><c>/v1/clusters/{cluster}/nodes/{node}</c> and <c>/v1/hosts</c></summary>
 internal static class NodeOperations
 {
     public static readonly OperationGroup Group = new("nodes");
@@ -16,6 +16,14 @@ internal static class NodeOperations
         Route = Get("/clusters/{cluster}/nodes/{node}", Ids.Node),
         Needs = node => new SeeNodes(node.Cluster).AndRule(),
         Call = (grid, node, cancel) => grid.GetNodeAsync(node, cancel),
+    };
+
+    public static readonly Operation<Done, GridHosts> GetHosts = new(Group)
+    {
+        Summary = "The machines of relay, silos and nodes, asked now: clocks, disks, versions; the grid's word.",
+        Route = Get("/hosts"),
+        Needs = _ => On(Right.See, RightsScope.Grid),
+        Call = (grid, _, cancel) => grid.GetHostsAsync(cancel),
     };
 
     public static readonly Operation<(NodeId Node, NodeProvisioning Body), CertificateRequest> ProvisionNode = new(Group)
