@@ -103,6 +103,7 @@ internal static class CommandLine
             RelayCommands.Group(),
             Pins.PinsCommands.Group(),
             GridCommands.Group(),
+            new Doctor.DoctorCommand(),
         ];
 
     private static ParseResult Parse(string[] arguments)

@@ -38,15 +38,7 @@ internal sealed class GridDoor : IDisposable
     public static GridDoor Open(Invocation run)
     {
         var settings = GridSettings.Of(run);
-        var sites = SitesOf(settings.Address ?? throw Missing("the grid's address", "--grid URL or VAULTGRID_GRID"));
-        var options = sites with
-        {
-            Retries = 1,
-            ConnectTimeout = TimeSpan.FromSeconds(5),
-            SiteTimeout = SiteTimeout() ?? sites.SiteTimeout,
-            LearnedDirectory = LearnedDirectory,
-            OnNotice = run.Tell,
-        };
+        var options = OptionsOf(run, settings);
 
         // The files are those that were named at the start: 'grid use' may since have named another grid's.
         var bundleFile = settings.Authorities ?? throw Missing("the CA bundle", "--grid-authorities or VAULTGRID_AUTHORITIES");
@@ -54,6 +46,22 @@ internal sealed class GridDoor : IDisposable
         var identity = OpenIdentity(run, settings);
         var client = VaultGridClient.Create(options, identity, authorities, run.Time).OrEnd();
         return new GridDoor(client, options.Address, identity, authorities, run.Time);
+    }
+
+    /// <summary>A client for each address alone, under the command's identity: for what each site answers of itself.</summary>
+    public static List<(Uri Address, VaultGridClient Client)> OpenEach(Invocation run)
+    {
+        var all = OptionsOf(run, GridSettings.Of(run));
+        return
+        [
+            .. from address in all.OtherSites.Prepend(all.Address)
+            let one = all with
+            {
+                Address = address,
+                OtherSites = [],
+            }
+            select (address, VaultGridClient.Create(one, run.Identity, run.GridAuthorities, run.Time).OrEnd()),
+        ];
     }
 
     /// <summary>Reads one address, or several with commas between them.</summary>
@@ -67,6 +75,19 @@ internal sealed class GridDoor : IDisposable
     {
         _client.Dispose();
         Identity.Dispose();
+    }
+
+    private static VaultGridClientOptions OptionsOf(Invocation run, GridSettings settings)
+    {
+        var sites = SitesOf(settings.Address ?? throw Missing("the grid's address", "--grid URL or VAULTGRID_GRID"));
+        return sites with
+        {
+            Retries = 1,
+            ConnectTimeout = TimeSpan.FromSeconds(5),
+            SiteTimeout = SiteTimeout() ?? sites.SiteTimeout,
+            LearnedDirectory = LearnedDirectory,
+            OnNotice = run.Tell,
+        };
     }
 
     private static TimeSpan? SiteTimeout()

@@ -31,6 +31,7 @@ internal static class ManPages
                             ("2", "Wrong command line, file name or setting"),
                             ("3", "The grid can't be reached"),
                             ("4", "Not confirmed by every member"),
+                            ("5", "Doctor has warnings"),
                         ]),
                         ".SH SEE ALSO",
                         Escaped("vaultgrid-enclave(8), vaultgrid-silo(8), vaultgrid-relay(8), vaultgrid-node(8)"),

@@ -13,20 +13,8 @@ internal static class KeyText
     public static JsonNode Json(KeyStatus status) => JsonSerializer.SerializeToNode(status, VaultGridJson.Answers.KeyStatus)!;
 
     /// <summary>All keys of a cluster, page after page.</summary>
-    public static async Task<IReadOnlyList<KeyStatus>> AllAsync(Invocation run, ClusterId cluster)
-    {
-        var keys = new List<KeyStatus>();
-        for (string? after = null; ; )
-        {
-            var page = await run
-                .Grid.ListKeysAsync(cluster, new PageQuery { After = after, Limit = PageQuery.LimitMax }, run.Cancellation)
-                .OrEnd();
-            keys.AddRange(page.Items);
-            if (page.Next is null)
-                return keys;
-            after = page.Next;
-        }
-    }
+    public static async Task<IReadOnlyList<KeyStatus>> AllAsync(Invocation run, ClusterId cluster) =>
+        await Listing.AllAsync(page => run.Grid.ListKeysAsync(cluster, page, run.Cancellation), new PageQuery()).OrEnd();
 
     public static Report Report(IReadOnlyList<KeyStatus> keys) =>
         new Report(new JsonObject { ["keys"] = new JsonArray([.. keys.Select(Json)]) }).Table(

@@ -1,0 +1,54 @@
+using VaultGrid.Cli.Doctor.Checks;
+
+namespace VaultGrid.Cli.Doctor;
+
+/// <summary>One of the things that the manual tells operators to ensure.</summary>
+/// <param name="Name">Its name in the output and for <c>--skip</c>. Frozen.</param>
+/// <param name="Page">The page that says why and how.</param>
+/// <param name="Examine">Looks at a site that answers.</param>
+internal sealed record Check(string Name, string Page, Func<SiteSurvey, Task<IEnumerable<Finding>>> Examine)
+{
+    /// <summary>The one check that is made of a site that doesn't answer.</summary>
+    public static readonly Check Grid = new("grid", "docs/faults.md", GridCheck.Examine);
+
+    public static readonly IReadOnlyList<Check> All =
+    [
+        Grid,
+        new("nodes", "docs/faults.md", NodeCheck.ExamineAsync),
+        new("alarms", "docs/sessions.md", NodeCheck.ExamineAlarms),
+        new("keys", "docs/faults.md", KeyCheck.ExamineAsync),
+        new("pins", "docs/trust.md", PinCheck.ExamineAsync),
+        new("device-keys", "docs/upgrade.md", PinCheck.ExamineDeviceKeys),
+        new("backups", "docs/backup.md", BackupCheck.ExamineAsync),
+        new("domain-files", "docs/backup.md", BackupCheck.ExamineDomains),
+        new("quorums", "docs/calendar.md", QuorumCheck.Examine),
+        new("rights", "docs/rights.md", RightsCheck.Examine),
+        new("lists", "docs/calendar.md", ListCheck.ExamineAsync),
+        new("clocks", "docs/faults.md", ClockCheck.Examine),
+        new("disks", "docs/sizing.md", DiskCheck.Examine),
+        new("versions", "docs/upgrade.md", VersionCheck.Examine),
+        new("hosts", "docs/silos.md", HostCheck.Examine),
+    ];
+
+    private Check(string name, string page, Func<SiteSurvey, IEnumerable<Finding>> examine)
+        : this(name, page, site => Task.FromResult(examine(site))) { }
+
+    /// <summary>Never answers nothing, and never only "ok" of a grid that the caller sees in part.</summary>
+    public async Task<CheckResult> RunAsync(Outcome<SiteSurvey> survey)
+    {
+        if (!survey.Is(out var site, out var refusal))
+            return new(
+                this,
+                [this == Grid ? GridCheck.Silent(refusal) : Finding.Unchecked("the grid", "no answer", "see the check 'grid'")]
+            );
+        IEnumerable<Finding> hidden = site.Blindness is { } blindness ? [blindness] : [];
+        var found = (await Examine(site)).Concat(hidden).Distinct();
+        return new(this, [.. found.DefaultIfEmpty(Finding.Ok("the grid", "nothing that this applies to"))]);
+    }
+}
+
+/// <summary>What a check found at one site.</summary>
+internal sealed record CheckResult(Check Check, IReadOnlyList<Finding> Findings)
+{
+    public Verdict Verdict => Findings.Max(finding => finding.Verdict);
+}

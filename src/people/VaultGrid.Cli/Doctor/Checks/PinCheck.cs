@@ -1,0 +1,107 @@
+using VaultGrid.Cli.Clusters;
+using VaultGrid.Client;
+
+namespace VaultGrid.Cli.Doctor.Checks;
+
+/// <summary>This client has pins, the grid agrees with them, and each cluster names its members' device keys.</summary>
+internal static class PinCheck
+{
+    private const string Agrees = "as pinned";
+    private const string Missing = "pinned, but the grid doesn't show it";
+    private const string GetPins = "get the file from your administrators, or write it with 'vaultgrid pins new', and give it as --pins";
+
+    public static async Task<IEnumerable<Finding>> ExamineAsync(SiteSurvey site)
+    {
+        if (site.Pins is not { } file)
+            return [Finding.Failed("this client", "no pins, so it believes whatever the grid says", GetPins).From(Source.Local)];
+        if (!file.Is(out var pins, out var refusal))
+            return [Finding.Failed("this client", refusal.Detail, GetPins).From(Source.Local)];
+
+        var findings = new List<Finding>();
+        foreach (var cluster in site.Clusters)
+            findings.AddRange(await ClusterAsync(site, cluster, pins.For(cluster.Id)));
+        return findings.Concat(site.Blindness is null ? Withheld(site, pins) : []).Concat(site.EachLineage(Lineage));
+
+        Finding Lineage(string subject, ChainStatus lineage) =>
+            pins.Chains.FirstOrDefault(pin => pin.Chain == lineage.Chain) switch
+            {
+                null => Finding.Warning(subject, "not pinned", "pin its first Trust with 'vaultgrid pins add --trust' (docs/domains.md)"),
+                var pin when pin.First == lineage.First => Finding.Ok(subject, Agrees),
+                _ => Finding.Failed(subject, "another first Trust than the pinned one", Hints.For(RefusalCode.GridUnverified.Name())!),
+            };
+    }
+
+    public static IEnumerable<Finding> ExamineDeviceKeys(SiteSurvey site) => site.Clusters.Select(DeviceKeys);
+
+    private static Finding DeviceKeys(ClusterSurvey cluster) =>
+        cluster switch
+        {
+            { Membership.Devices: not null } => Finding.Ok(cluster.Name, "members are named by device key").From(cluster.Source),
+            _ when MembershipInForce.IsUnpinned(cluster.Records) => Finding.Failed(
+                cluster.Name,
+                "no device keys are named, so any key that a CA certifies as a node gets its keys",
+                "have 'vaultgrid cluster pin' approved"
+            ),
+            { Records.Refusal: { } refusal } => Finding.Unchecked(cluster.Name, refusal),
+            _ => Finding.Unchecked(cluster.Name, "no members yet", "form it with 'vaultgrid cluster create' (docs/first-day.md)"),
+        };
+
+    private static async Task<IEnumerable<Finding>> ClusterAsync(SiteSurvey site, ClusterSurvey cluster, ClusterPins pinned)
+    {
+        if (cluster.Verified!.Value.Refusal is { } refusal)
+            return [Judge(cluster.Name, refusal)];
+        if (!cluster.Keys.Is(out var keys, out refusal))
+            return [Finding.Unchecked(cluster.Name, refusal)];
+
+        var findings = new List<Finding>();
+        foreach (var key in keys)
+        {
+            var stated = await site.Verifier!.VerifyKeyAsync(cluster.Id, key.KeyId, key, site.Run.Cancellation);
+            findings.Add(Judge(ClusterSurvey.NameOf(key), stated.Refusal));
+        }
+
+        var now = site.Verifier!.Pins.Current.For(cluster.Id);
+        var isCurrent = (now.Admins, now.Membership) == (pinned.Admins, pinned.Membership) && now.Keys.SequenceEqual(pinned.Keys);
+        var own = isCurrent
+            ? Finding.Ok(cluster.Name, Agrees)
+            : Finding.Warning(cluster.Name, "newer than the pins, which would still take an older state", "run 'vaultgrid pins update'");
+        return findings.Prepend(own.From(Source.Verified));
+    }
+
+    private static Finding Judge(string subject, Refusal? refusal) =>
+        refusal switch
+        {
+            null => Finding.Ok(subject, Agrees).From(Source.Verified),
+            { Code: RefusalCode.GridUnverified } => Finding
+                .Failed(subject, refusal.Detail, Hints.For(refusal.Code.Name(), refusal.Detail)!)
+                .From(Source.Verified),
+            _ => Finding.Unchecked(subject, refusal),
+        };
+
+    // What the grid leaves out escapes every other check.
+    private static IEnumerable<Finding> Withheld(SiteSurvey site, PinSet pins)
+    {
+        var elsewhere = (site.Status.Sites ?? []).SelectMany(other => other.Clusters);
+        foreach (var cluster in pins.Clusters.Select(pinned => pinned.Cluster).Except(elsewhere).Where(cluster => !site.Has(cluster)))
+            yield return Finding.Warning($"cluster {cluster}", Missing, "start its silos; if it is gone, run 'vaultgrid pins forget'");
+
+        // A shared key may have moved to other clusters, or to another site.
+        var shared = site.All.SelectMany(each => each.SharedHashes);
+        foreach (var cluster in site.Clusters.Where(cluster => cluster is { Keys.Refusal: null, Status.Refusal: null }))
+        {
+            var shown = cluster.Keys.Value.Select(key => key.Key).Concat(shared);
+            foreach (var pin in pins.For(cluster.Id).Keys.Where(pin => !pin.Deleted).ExceptBy(shown, pin => pin.Key))
+                yield return Unlisted($"key {cluster.Id}/{pin.Name}", pin, cluster.Status.Value);
+        }
+    }
+
+    private static Finding Unlisted(string subject, KeyPin pin, ClusterStatus cluster)
+    {
+        const string Forget = "if you know it to be gone, run 'vaultgrid pins forget --key-hash'";
+        if (cluster.DeletedKeys?.Contains(pin.Name) is true)
+            return Finding.Warning(subject, "pinned, but the grid calls it deleted", Forget);
+        return ClusterSurvey.IsShared(pin.Kind)
+            ? Finding.Warning(subject, Missing, $"publish the authorities, and run 'vaultgrid cluster sync'; {Forget}")
+            : Finding.Failed(subject, Missing, "find out why, and restore it if it is lost (docs/backup.md)");
+    }
+}

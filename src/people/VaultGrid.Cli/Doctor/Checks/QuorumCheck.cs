@@ -1,0 +1,42 @@
+using VaultGrid.Client;
+
+namespace VaultGrid.Cli.Doctor.Checks;
+
+/// <summary>Every policy still has its quorum after one administrator is lost.</summary>
+internal static class QuorumCheck
+{
+    private const string OfKey = "add an administrator with 'vaultgrid key policy'";
+
+    public static IEnumerable<Finding> Examine(SiteSurvey site) =>
+        [
+            .. site.Clusters.SelectMany(OfCluster),
+            .. site.Clusters.SelectMany(cluster => cluster.EachKey(key => OfDocument(ClusterSurvey.NameOf(key), key.PolicyDocument))),
+            .. site.EachSharedKey(key => OfDocument(SiteSurvey.NameOf(key), key.PolicyDocument)),
+        ];
+
+    private static IEnumerable<Finding> OfCluster(ClusterSurvey cluster)
+    {
+        var admins = cluster.IsVerified ? cluster.Verified!.Value.Value.Admins : cluster.Records.Then(NewestAdmins);
+        return Finding.Of(cluster.Name, admins, policy =>
+            [Judge(cluster.Name, policy, "add an administrator with 'vaultgrid request new change-admins'").From(cluster.Source)]
+        );
+    }
+
+    private static Outcome<KeyPolicy> NewestAdmins(ClusterRecords records) =>
+        records
+            .Policies.Concat(records.Records.Select(record => record.Document))
+            .Select(document => KeyPolicy.Parse(document.Span).Is(out var policy, out _) ? policy : null)
+            .Where(policy => policy?.KeyId == KeyId.Provisioning)
+            .MaxBy(policy => policy!.Number)
+            is { } newest
+            ? newest
+            : new Refusal(RefusalCode.PhaseRefused, "no node is provisioned");
+
+    private static IEnumerable<Finding> OfDocument(string subject, ReadOnlyMemory<byte> document) =>
+        Finding.Of(subject, KeyPolicy.Parse(document.Span), policy => [Judge(subject, policy, OfKey)]);
+
+    private static Finding Judge(string subject, KeyPolicy policy, string wayOut) =>
+        policy.Admins.Length > policy.Quorum
+            ? Finding.Ok(subject, "an administrator to spare")
+            : Finding.Warning(subject, $"a quorum of {policy.Quorum} of {policy.Admins.Length}, which one lost key ends for good", wayOut);
+}

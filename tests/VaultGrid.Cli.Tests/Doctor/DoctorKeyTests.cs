@@ -1,0 +1,183 @@
+using VaultGrid.Cli.Doctor;
+using VaultGrid.Cli.Doctor.Checks;
+using VaultGrid.Cli.Tests.Lying;
+using VaultGrid.Crypto;
+using VaultGrid.Model.Json;
+
+namespace VaultGrid.Cli.Tests.Doctor;
+
+/// <summary>The checks of keys, pins and rights.</summary>
+public sealed class DoctorKeyTests(DoctorGrid grid) : DoctorTest(grid)
+{
+    private const string Two = "--admin \"$C/admin-1.pem\" --admin \"$C/admin-2.pem\"";
+    private const string Three = $"{Two} --admin \"$C/admin-3.pem\"";
+
+    [Fact]
+    public async Task Backup_counts_once_tested_and_until_a_year_passes_or_the_policy_changes()
+    {
+        await User.EnactAsync($"vaultgrid key create ledger --cluster 1 --quorum 2 {Two}");
+        await User.RunAsync("vaultgrid cluster sync 1");
+        await User.FindsAsync("backups", "failed key 1/ledger: no backup");
+
+        var approved = await User.ApprovedAsync("vaultgrid request new backup-key ledger --cluster 1");
+        await User.RunAsync($"vaultgrid key backup 1/ledger --request {approved} {Two} --out ledger.backup");
+        await User.FindsAsync("backups", "warning key 1/ledger: the last backup is untested");
+
+        await TestAsync("ledger.backup --node 1/1");
+        await User.FindsAsync("backups", "ok key 1/ledger:");
+
+        var longAgo = UtcTime.Format(TimeProvider.System.GetUtcNow().AddDays(-366));
+        Grid.Relay.Change("GET /clusters/1/keys/ledger/backups", history => history["tested"]![0]!["time"] = longAgo);
+        await User.FindsAsync("backups", "warning key 1/ledger: the last test is more than a year old");
+        Grid.BeHonest();
+
+        await User.EnactAsync($"vaultgrid key policy 1/ledger --quorum 2 {Three}");
+        await User.FindsAsync("backups", "warning key 1/ledger: the backup is from before a change of policy");
+    }
+
+    [Fact]
+    public async Task Backup_of_a_share_counts_until_the_policy_changes_or_the_key_is_refreshed()
+    {
+        await User.EnactAsync(
+            $"vaultgrid key create joint --custody shared --scheme taproot --holders 1/1,1/2,1/3 --faulty 1 --quorum 2 {Two}"
+        );
+        await User.FindsAsync("backups", "failed share 1/1 of joint: no backup");
+
+        await User.RunAsync($"vaultgrid key backup joint {Two} --out shares");
+        await TestAsync("shares/*-share-2.backup");
+        await User.FindsAsync("backups", "warning share 1/1 of joint: the last backup is untested", "ok share 1/2 of joint:");
+
+        await User.EnactAsync($"vaultgrid key policy joint --quorum 2 {Three}");
+        await User.FindsAsync("backups", "warning share 1/2 of joint: the backup is from before a change of policy");
+
+        await User.EnactAsync("vaultgrid hsm refresh joint");
+        await User.FindsAsync("backups", "failed share 1/2 of joint: the backup is from before a refresh");
+    }
+
+    [Fact]
+    public async Task Version_of_a_shared_key_ends_with_the_certificates_in_its_votes()
+    {
+        var created = await User.EnactAsync(
+            $"vaultgrid key create aging --custody shared --scheme taproot --holders 1/1,1/2,1/3 --faulty 1 --quorum 2 {Two}"
+        );
+        var keys = Grid.Real.Client.SharedKeys;
+        var key = (await keys.GetAsync(Hash256.Parse((string)created["key"]!), Cancel)).Value;
+        var certified = (await keys.GetEvidenceAsync(key.Key, Cancel)).Value.Certified;
+        IEnumerable<Verdict> After(int days) =>
+            KeyCheck.Votes(key, certified, TimeProvider.System.GetUtcNow().AddDays(days)).Select(finding => finding.Verdict);
+
+        await User.FindsAsync("keys", "ok key aging:");
+        Assert.Empty(After(300));
+        Assert.Equal([Verdict.Warning], After(340));
+        Assert.Equal([Verdict.Failed], After(366));
+    }
+
+    [Fact]
+    public async Task Policy_needs_an_administrator_to_spare_and_a_quorum_that_allows_backups()
+    {
+        await User.EnactAsync("vaultgrid key create petty --cluster 2 --quorum 1 --admin \"$C/admin-1.pem\"");
+        await User.FindsAsync("quorums", "warning key 2/petty: a quorum of 1 of 1", "ok cluster 2:");
+        await User.FindsAsync("backups", "failed key 2/petty: a quorum of one");
+
+        var change = await User.ApprovedAsync($"vaultgrid key policy 2/petty --quorum 2 {Three}", approvals: 1);
+        await User.RunAsync($"vaultgrid request execute {change}");
+
+        await User.FindsAsync("quorums", "ok key 2/petty:");
+    }
+
+    [Fact]
+    public async Task Pins_must_be_there_readable_and_current()
+    {
+        var before = await File.ReadAllTextAsync(User.PathOf("pins.json"), Cancel);
+        await User.FindsAsync("pins", "warning cluster 1: newer than the pins");
+        Assert.Equal(before, await File.ReadAllTextAsync(User.PathOf("pins.json"), Cancel));
+
+        await User.RunAsync("vaultgrid pins update");
+        await User.FindsAsync("pins", "ok cluster 1:", "ok key 1/treasury:");
+
+        await User.RunAsync("echo damaged > pins.json");
+        await User.FindsAsync("pins", "failed this client:");
+
+        User.Environment.Remove("VAULTGRID_PINS");
+        await User.FindsAsync("pins", "failed this client: no pins");
+        var unverified = await User.RunAsync($"vaultgrid doctor {DoctorDesk.Only("nodes", "device-keys")}");
+        Assert.DoesNotContain("(verified)", unverified.Output, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Grid_that_contradicts_the_pins_or_hides_a_pinned_key_fails()
+    {
+        await User.RunAsync("vaultgrid pins update");
+        var other = (string?)(await Grid.Relay.GetAsync("/clusters/2/keys/treasury")).Json["key"];
+        Grid.Relay.Change("GET /clusters/1/keys", page =>
+            page["items"]!.AsArray().Single(key => (string?)key!["keyId"] == "treasury")!["key"] = other
+        );
+        Grid.Relay.Change("GET /clusters/2/keys", page => page["items"]!.AsArray().Clear());
+
+        await User.FindsAsync("pins", "failed key 1/treasury: not verified", "failed key 2/treasury: pinned, but the grid doesn't show it");
+    }
+
+    [Fact]
+    public async Task Lineage_with_Domains_must_be_pinned_and_its_files_are_never_called_ok()
+    {
+        var lineage = await new DomainDesk(User).ChainAsync("first");
+        var create = $"vaultgrid key create $(vaultgrid domain new-id) --custody domain --chain {lineage} {DomainDesk.As("first")}";
+        await User.RunAsync($"unset VAULTGRID_PINS; {create} --out domain.json");
+
+        // Whoever seals a Trust has pinned it. This is another client's file.
+        File.Copy(Grid.Real.Ceremony.PinsFile, User.PathOf("pins.json"), overwrite: true);
+        var checks = (await User.ExamineAsync("")).Sites[0];
+        checks.Has("pins", $"warning lineage {lineage}: not pinned");
+        checks.Has("domain-files", $"unchecked lineage {lineage}:");
+        checks.Has("hosts", $"warning lineage {lineage}: a single node");
+
+        await User.RunAsync("vaultgrid pins add --trust first.trust");
+        await User.FindsAsync("pins", $"ok lineage {lineage}:");
+    }
+
+    [Fact]
+    public async Task Client_that_sees_one_cluster_gets_no_ok_until_the_rights_show_it_the_grid()
+    {
+        await User.FindsAsync("rights", "warning the grid: its founder");
+        await new DomainDesk(User).IssueAsync("desk", "client desk");
+        await User.RunAsync("vaultgrid rights show --out rights.txt && echo 'grant see to client/desk on cluster 1' >> rights.txt");
+        await User.EnactAsync("vaultgrid rights change rights.txt");
+        await User.FindsAsync("rights", "ok the grid:");
+
+        var narrow = (await User.ExamineAsync(DomainDesk.As("desk"))).Sites[0];
+        Assert.Empty(narrow.With("ok"));
+        narrow.Has("disks", "unchecked this client: no right to see the whole grid");
+
+        await User.RunAsync("echo 'grant see to client/* on grid' >> rights.txt");
+        await User.EnactAsync("vaultgrid rights change rights.txt");
+        var wide = (await User.ExamineAsync(DomainDesk.As("desk"))).Sites[0];
+        wide.Has("clocks", "ok node 1/1:");
+        wide.Has("rights", "warning 'grant see to client/* on grid': counts for every client");
+    }
+
+    [Fact]
+    public async Task Cluster_without_device_keys_fails_until_it_is_pinned()
+    {
+        await using var old = await LyingGrid.StartUnformedAsync(new LocalGrid.LocalGridOptions { Nodes = 1 });
+        using var user = new GridUser(old);
+        user.Environment.Remove("VAULTGRID_PINS");
+        await user.FindsAsync("nodes", "warning node 1/1: certified, and no member yet");
+        await user.EnactAsync("vaultgrid cluster create 1 --nodes 1");
+        await user.FindsAsync("device-keys", "failed cluster 1: no device keys are named");
+
+        await user.EnactAsync($"vaultgrid cluster pin 1 --device 1={old.Real.Nodes[0].DeviceKey} --despite-findings");
+
+        await user.FindsAsync("device-keys", "ok cluster 1:");
+    }
+
+    private Task TestAsync(string backup) =>
+        User.RunAsync(
+            $"""
+            for n in 1 2; do
+              vaultgrid key open {backup} --admin-cert "$C/admin-$n.pem" --admin-key "$C/admin-$n.key" \
+                --admin-passphrase-file "$C/passphrase" --out $n.piece || exit
+            done
+            vaultgrid key backup verify {backup} --piece 1.piece --piece 2.piece
+            """
+        );
+}
