@@ -77,7 +77,7 @@ internal sealed class GridRebuildCommand()
         {
             CheckNoDemand(turn.Run, grid);
             await nodes.AwaitEmptyAsync();
-            await RepinAsync(turn.Run, grid, joining.Verified().Admins);
+            await RepinAsync(turn, grid, joining.Verified().Admins);
             await nodes.ProvisionAsync();
         }
 
@@ -111,8 +111,9 @@ internal sealed class GridRebuildCommand()
     private static List<KeyHolder> HoldersOf(GridDescription grid) => [grid.OperatorKey, .. grid.RelayKeys];
 
     // The records start from 1 again, and the approvals that led to the policy in force were lost with the nodes.
-    private static async Task RepinAsync(Invocation run, GridDescription grid, KeyPolicy admins)
+    private static async Task RepinAsync(Turn turn, GridDescription grid, KeyPolicy admins)
     {
+        var run = turn.Run;
         foreach (var cluster in grid.Clusters)
         {
             var pinned = run.Pins!.Current.For(cluster);
@@ -120,6 +121,8 @@ internal sealed class GridRebuildCommand()
                 throw CommandEndedException.Unverified(
                     $"your pins know administrators' policy {pinned.Admins.Number}, which the folder lacks"
                 );
+            if (run.Pins.Current.AdminsOf(cluster) != admins.Hash())
+                OwnAdmins.Check(turn, admins, cluster);
             if (pinned.Membership is not null)
                 _ = await run.CallAsync("pins", "forget", "--cluster", $"{cluster}");
             run.Pins.Update(pins => pins.With(pins.For(cluster) with { Admins = new DocumentPin(admins.Number, admins.Hash()) }));

@@ -84,5 +84,8 @@ internal sealed class Turn
 
     private static bool Passes(CommandEndedException ended) =>
         ended.Exit is ExitCode.Unreachable or ExitCode.Unconfirmed
-        || (RefusalCodes.TryParse(ended.Code, out var code) && code is RefusalCode.WitnessPending or RefusalCode.StateStale);
+        || (
+            RefusalCodes.TryParse(ended.Code, out var code)
+            && code is RefusalCode.WitnessPending or RefusalCode.StateStale or RefusalCode.PhaseRefused
+        );
 }

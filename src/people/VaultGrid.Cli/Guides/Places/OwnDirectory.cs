@@ -14,7 +14,7 @@ internal sealed class OwnDirectory(string path)
 
     public string Pins => this["pins.json"];
 
-    /// <summary>The officer's or an administrator's copy of the administrators' policy in force.</summary>
+    /// <summary>The participant's copy of the administrators' policy in force.</summary>
     public string Admins => this["admins.json"];
 
     public string Authorities => this["ca"];

@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+using System.Text;
 using VaultGrid.Cli.Files;
 using VaultGrid.Model.Certificates;
 
@@ -8,6 +10,8 @@ namespace VaultGrid.Cli.Guides.Places;
 /// </summary>
 internal sealed class SharedFolder
 {
+    private const string CeremonyFile = "ceremony.txt";
+
     private readonly string _path;
 
     public SharedFolder(string path)
@@ -16,6 +20,9 @@ internal sealed class SharedFolder
         if (!Directory.Exists(_path))
             throw CommandEndedException.Usage(File.Exists(_path) ? $"{path} is a file: name its folder" : $"there is no folder {path}");
     }
+
+    /// <summary>Tells this folder's ceremony from every other.</summary>
+    public Hash256 Ceremony => Hash256.Sha256(Encoding.UTF8.GetBytes(Word(CeremonyFile) ?? ""));
 
     public string Description => this["grid.json"];
 
@@ -64,12 +71,11 @@ internal sealed class SharedFolder
     public string? Word(string name) => Sound(this[name], path => InputFile.Text(path).Trim());
 
     /// <summary>A folder serves one ceremony: what another has left in it would pass for steps that are done.</summary>
-    public void Dedicate(string ceremony)
+    public void Dedicate(string command)
     {
-        const string name = "ceremony.txt";
-        if (Word(name) is not { } other)
-            DurableFile.Write(this[name], $"{ceremony}\n");
-        else if (other != ceremony)
+        if (Word(CeremonyFile)?.Split('\n')[0].Trim() is not { } other)
+            DurableFile.Write(this[CeremonyFile], $"{command}\n{RandomNumberGenerator.GetHexString(32, lowercase: true)}\n");
+        else if (other != command)
             throw CommandEndedException.Usage($"this folder is for '{other}'", "take a new folder");
     }
 

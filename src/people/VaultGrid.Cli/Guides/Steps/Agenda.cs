@@ -70,7 +70,7 @@ internal sealed class Agenda(Turn turn, KeyPolicy? admins, IReadOnlyList<Motion>
                 use(file.Request.Request, [copy, .. approvals.SelectMany(path => new[] { "--approval", path })])
             );
         }
-        catch (CommandEndedException refused) when (refused.Exit == ExitCode.Refused)
+        catch (CommandEndedException refused) when (IsOfTheRequest(refused))
         {
             var wayOut = $"to have it written and approved anew, delete {PathOf(motion)}";
             throw new CommandEndedException(refused.Exit, refused.Code, $"{motion.Purpose}: {refused.Message}", wayOut);
@@ -85,6 +85,11 @@ internal sealed class Agenda(Turn turn, KeyPolicy? admins, IReadOnlyList<Motion>
         Planned(motion)?.Request.Hash.ToString() is { } hash
         && turn.Folder.IsMarked(motion.Name, hash)
         && (turn.Me != Participant.Operator || turn.Home.Noted(Participant.Operator, $"executed {motion.Name}") == hash);
+
+    // Any other refusal may come after the request has taken effect, and a second one would then be refused for good.
+    private static bool IsOfTheRequest(CommandEndedException refused) =>
+        RefusalCodes.TryParse(refused.Code, out var code)
+        && code is RefusalCode.RequestExpired or RefusalCode.ApprovalQuorum or RefusalCode.ApprovalInvalid or RefusalCode.ApprovalStranger;
 
     private static async Task WithCopyAsync(RequestFile file, string path, Func<Task> use)
     {

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using VaultGrid.Model.Json;
 
 namespace VaultGrid.Cli.Guides.Steps;
 
@@ -10,7 +9,7 @@ internal static class Finish
 
     /// <param name="turn">The run.</param>
     /// <param name="what">What is done.</param>
-    /// <param name="nodes">The new nodes, whose device keys tell this ceremony from another.</param>
+    /// <param name="nodes">The new nodes, whose device keys the end is recorded with.</param>
     /// <param name="work">The work.</param>
     /// <param name="tidy">Runs once the end is recorded.</param>
     public static Step With(Turn turn, string what, NewNodes nodes, Func<Task> work, Action? tidy = null)
@@ -22,17 +21,19 @@ internal static class Finish
             nodes.AreProvisioned
             && (
                 turn.Me == Participant.Operator
-                    ? turn.Home.Noted(Participant.Operator, Note()) is not null
-                    : turn.Folder.IsMarked(Mark, Note())
+                    ? turn.Home.Noted(Participant.Operator, Note()) == State()
+                    : turn.Folder.IsMarked(Mark, State())
             );
 
-        string Note() => $"finished with {nodes.First.Key.Hash}";
+        string Note() => $"{Mark} {turn.Folder.Ceremony}";
+
+        string State() => $"finished with {nodes.First.Key.Hash}";
 
         async Task FinishAsync()
         {
             await work();
-            turn.Folder.Mark(Mark, Note());
-            turn.Home.Note(Participant.Operator, Note(), UtcTime.Format(turn.Run.Now));
+            turn.Folder.Mark(Mark, State());
+            turn.Home.Note(Participant.Operator, Note(), State());
             tidy?.Invoke();
         }
     }

@@ -59,7 +59,7 @@ internal sealed class NewNodes(Turn turn, IReadOnlyList<NodeId> nodes)
                 if (phase is not ("unprovisioned" or "provisioned"))
                     throw new CommandEndedException(
                         ExitCode.Refused,
-                        RefusalCode.PhaseRefused.Name(),
+                        RefusalCode.StateConflict.Name(),
                         $"node {node} is not empty: it is in the phase '{phase}'",
                         $"if this ceremony certified it, put {turn.Folder.NodePath(node, "csr")} back; "
                             + "only if its store is to be given up, stop the enclave, move the store away, and start it again"
@@ -80,7 +80,9 @@ internal sealed class NewNodes(Turn turn, IReadOnlyList<NodeId> nodes)
     {
         foreach (var node in nodes)
         {
-            var certification = new NodeCertification(CertificateFile.Read(turn.Folder.NodePath(node, "pem")).Der, Bundle());
+            var certificate = CertificateFile.Read(turn.Folder.NodePath(node, "pem"));
+            var certification = new NodeCertification(certificate.Der, Bundle());
+            CheckHasListOf(certificate);
             try
             {
                 await turn.PatientlyAsync(() => turn.Run.Grid.CertifyNodeAsync(node, certification, turn.Run.Cancellation).OrEnd());
@@ -139,6 +141,19 @@ internal sealed class NewNodes(Turn turn, IReadOnlyList<NodeId> nodes)
         return new AuthorityFile(newest.ToPem());
     }
 
+    // The officer signs a list with each certificate, and that list revokes the node's earlier ones.
+    private void CheckHasListOf(RoleCertificate certificate)
+    {
+        var known = turn.Run.GridAuthorities.Current;
+        if (known.IssuerOf(certificate) is { } issuer && known.ListOf(issuer)?.ThisUpdate < certificate.NotBefore)
+            throw new CommandEndedException(
+                ExitCode.Refused,
+                RefusalCode.RevocationsStale.Name(),
+                $"the folder has no list that is as new as the certificate of {certificate.Identity}, and follows those that you know",
+                $"if the CA directory comes from a backup, the officer runs 'vaultgrid ca catch-up'; then delete {turn.Folder.NodePath(certificate.Identity.Node!.Value, "pem")}"
+            );
+    }
+
     private bool IsSigned(NodeId node) =>
         SharedFolder.Sound(turn.Folder.NodePath(node, "pem"), CertificateFile.Read)?.Key.Equals(Read(node)?.Key) is true;
 
@@ -164,7 +179,7 @@ internal sealed class NewNodes(Turn turn, IReadOnlyList<NodeId> nodes)
             desk.Authorities.CertifyDevice(RequestOf(node), node, admins.Hash().ToArray(), desk.Passphrase).OrEnd()
         );
         successors.ForEach(each => desk.RevokeOthers(each.Identity, each.Key));
-        _ = desk.WriteBundle([]);
+        _ = desk.WriteBundle(unsigned.Select(node => CertificateIdentity.ClusterAuthority(node.Cluster)).Distinct());
         foreach (var (node, certified) in unsigned.Zip(issued))
         {
             DurableFile.Write(turn.Folder.NodePath(node, "pem"), certified.FullChainPem);

@@ -55,7 +55,7 @@ internal sealed class OfficersDesk(Turn turn, GridAuthorities authorities, Secre
                 ExitCode.Refused,
                 RefusalCode.CertificateRevoked.Name(),
                 $"the folder's key of {identity} was revoked",
-                "its holder must make a new one"
+                "its holder must move that key's file out of their directory, delete their .pub or .csr file in the folder, and make a new one"
             );
     }
 

@@ -3,7 +3,7 @@ using VaultGrid.Cli.Requests;
 namespace VaultGrid.Cli.Guides.Steps;
 
 /// <summary>
-/// The officer's or an administrator's own copy of the administrators' policy in force. An empty enclave obeys whatever policy it is given,
+/// A participant's own copy of the administrators' policy in force. An empty enclave obeys whatever policy it is given,
 /// so nothing is certified or opened for one on the word of the folder, or of any one participant.
 /// </summary>
 internal static class OwnAdmins

@@ -66,7 +66,7 @@ internal sealed class Pieces(Turn turn, NewNodes nodes, IReadOnlyList<FolderBack
         catch (CommandEndedException refused) when (refused.Exit == ExitCode.Refused)
         {
             var before = backups.Sum(backup => OpenersOf(backup).Count);
-            await OfferAsync();
+            await turn.PatientlyAsync(OfferAsync);
             var (cause, wayOut) =
                 backups.Sum(backup => OpenersOf(backup).Count) == before
                     ? ("", $"to have the pieces opened anew, delete {turn.Folder["*.piece"]}; {refused.Hint}".TrimEnd(' ', ';'))
