@@ -170,8 +170,8 @@ public sealed class DoctorKeyTests(DoctorGrid grid) : DoctorTest(grid)
         await user.FindsAsync("device-keys", "ok cluster 1:");
     }
 
-    private Task TestAsync(string backup) =>
-        User.RunAsync(
+    private async Task TestAsync(string backup) =>
+        await User.RunAsync(
             $"""
             for n in 1 2; do
               vaultgrid key open {backup} --admin-cert "$C/admin-$n.pem" --admin-key "$C/admin-$n.key" \

@@ -1,5 +1,3 @@
-using VaultGrid.Client;
-
 namespace VaultGrid.Cli.Doctor.Checks;
 
 /// <summary>Which node runs on which machine, as far as the sites tell.</summary>
