@@ -47,7 +47,7 @@ public sealed partial class ReadingPathTests
             select block.Text;
         var script = string.Concat(commands);
 
-        Assert.Empty(Overview.FirstCommands.Select(first => first.Line).Where(line => !script.Contains(line, StringComparison.Ordinal)));
+        Assert.DoesNotContain(Overview.FirstCommands, first => !script.Contains(first.Line, StringComparison.Ordinal));
     }
 
     [Fact]
