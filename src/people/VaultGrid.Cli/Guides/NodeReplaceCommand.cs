@@ -61,7 +61,6 @@ internal sealed class NodeReplaceCommand : GuideCommand
 
         async Task AskAsync()
         {
-            await nodes.PublishAsync();
             await nodes.InstallAsync();
             await agenda.WriteAsync();
         }
@@ -96,7 +95,9 @@ internal sealed class NodeReplaceCommand : GuideCommand
 
         async Task JoinAsync()
         {
+            // The lists come last: a lone survivor has no witness for them, and would take no other step while it waits for one.
             await agenda.ExecuteAsync();
+            await nodes.PublishAsync();
             await ConfirmAsync(turn, node);
         }
     }

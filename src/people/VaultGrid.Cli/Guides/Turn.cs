@@ -7,8 +7,8 @@ namespace VaultGrid.Cli.Guides;
 /// <summary>One participant's run of a guide.</summary>
 internal sealed class Turn
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(90);
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(500);
 
     private readonly Lazy<string?> _passphraseFile;
 

@@ -45,6 +45,7 @@ internal sealed class Invocation : IDisposable
     {
         (_caller, _door, _pins, _toldOfEnd) = (caller, caller._door, caller._pins, caller._toldOfEnd);
         (Connection, TypedPins, TypedPassphrases) = (caller.Connection, caller.TypedPins, caller.TypedPassphrases);
+        Screen.WarnsOnly = true;
     }
 
     public Screen Screen { get; }

@@ -22,6 +22,9 @@ internal sealed class Screen(TextWriter output, TextWriter error, bool json, boo
     /// <summary>True where somebody watches stderr.</summary>
     public bool ShowsProgress { get; } = !Console.IsErrorRedirected;
 
+    /// <summary>For a command that another runs: its notes and advice are for somebody who typed it.</summary>
+    public bool WarnsOnly { get; set; }
+
     /// <summary>What was given to the command and must not appear in an error.</summary>
     public GivenSecrets Secrets { get; init; } = new([]);
 
@@ -58,7 +61,11 @@ internal sealed class Screen(TextWriter output, TextWriter error, bool json, boo
         output.Flush();
     }
 
-    public void Progress(string text) => error.WriteLine($"vaultgrid: {Shown.Plain(text)}");
+    public void Progress(string text)
+    {
+        if (!WarnsOnly || text.StartsWith("warning: ", StringComparison.Ordinal))
+            error.WriteLine($"vaultgrid: {Shown.Plain(text)}");
+    }
 
     public void Error(CommandEndedException ended)
     {

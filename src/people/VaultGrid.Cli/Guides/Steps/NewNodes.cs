@@ -75,19 +75,17 @@ internal sealed class NewNodes(Turn turn, IReadOnlyList<NodeId> nodes)
             Step.AtOnce(SignAll)
         );
 
-    /// <summary>Hands the nodes their certificates.</summary>
+    /// <summary>Hands the nodes their certificates, with the lists that are published.</summary>
     public async Task InstallAsync()
     {
         foreach (var node in nodes)
         {
-            var certificate = CertificateFile.Read(turn.Folder.NodePath(node, "pem"));
-            var certification = new NodeCertification(certificate.Der, Bundle());
-            CheckHasListOf(certificate);
+            var certification = new NodeCertification(CertificateOf(node).Der, Known());
             try
             {
                 await turn.PatientlyAsync(() => turn.Run.Grid.CertifyNodeAsync(node, certification, turn.Run.Cancellation).OrEnd());
             }
-            catch (CommandEndedException refused) when (refused.Exit == ExitCode.Refused)
+            catch (CommandEndedException refused) when (refused.Code == RefusalCode.PhaseRefused.Name())
             {
                 var wayOut = $"if its enclave has lost its store since it was provisioned, delete {turn.Folder.NodePath(node, "csr")}";
                 throw new CommandEndedException(refused.Exit, refused.Code, $"node {node}: {refused.Message}", wayOut);
@@ -100,10 +98,13 @@ internal sealed class NewNodes(Turn turn, IReadOnlyList<NodeId> nodes)
     /// <summary>Publishes the folder's lists, as far as they are under the operator's own Root and newer.</summary>
     public Task PublishAsync()
     {
-        var bundle = Bundle();
+        var (known, path) = (turn.Run.GridAuthorities, turn.Folder.Bundle);
+        _ = known.Take(Newest(known.Current, CertificateFile.ReadBundle(path), turn.Run.Now, path).ToBundle(), turn.Run.Now);
+        foreach (var node in nodes.Where(IsSigned))
+            CheckHasListOf(node);
         return turn.PatientlyAsync(async () =>
         {
-            var published = await turn.Run.Grid.PublishAuthoritiesAsync(bundle, turn.Run.Cancellation);
+            var published = await turn.Run.Grid.PublishAuthoritiesAsync(Known(), turn.Run.Cancellation);
             if (published.Refusal?.Code != RefusalCode.RevocationsStale)
                 _ = published.OrEnd();
         });
@@ -133,24 +134,20 @@ internal sealed class NewNodes(Turn turn, IReadOnlyList<NodeId> nodes)
             ? request
             : _requests[node] = SharedFolder.Sound(turn.Folder.NodePath(node, "csr"), CertificateFile.ReadDeviceRequest);
 
-    private AuthorityFile Bundle()
-    {
-        var (known, path) = (turn.Run.GridAuthorities, turn.Folder.Bundle);
-        var newest = Newest(known.Current, CertificateFile.ReadBundle(path), turn.Run.Now, path).ToBundle();
-        _ = known.Take(newest, turn.Run.Now);
-        return new AuthorityFile(newest.ToPem());
-    }
+    private AuthorityFile Known() => new(turn.Run.GridAuthorities.Current.ToBundle().ToPem());
+
+    private RoleCertificate CertificateOf(NodeId node) => CertificateFile.Read(turn.Folder.NodePath(node, "pem"));
 
     // The officer signs a list with each certificate, and that list revokes the node's earlier ones.
-    private void CheckHasListOf(RoleCertificate certificate)
+    private void CheckHasListOf(NodeId node)
     {
-        var known = turn.Run.GridAuthorities.Current;
+        var (known, certificate) = (turn.Run.GridAuthorities.Current, CertificateOf(node));
         if (known.IssuerOf(certificate) is { } issuer && known.ListOf(issuer)?.ThisUpdate < certificate.NotBefore)
             throw new CommandEndedException(
                 ExitCode.Refused,
                 RefusalCode.RevocationsStale.Name(),
-                $"the folder has no list that is as new as the certificate of {certificate.Identity}, and follows those that you know",
-                $"if the CA directory comes from a backup, the officer runs 'vaultgrid ca catch-up'; then delete {turn.Folder.NodePath(certificate.Identity.Node!.Value, "pem")}"
+                $"the folder has no list that is as new as the certificate of node {node}, and follows those that you know",
+                $"if the CA directory comes from a backup, the officer runs 'vaultgrid ca catch-up'; then delete {turn.Folder.NodePath(node, "pem")}"
             );
     }
 
