@@ -1,7 +1,4 @@
-using VaultGrid.Cli.Doctor;
-using VaultGrid.Cli.Doctor.Checks;
 using VaultGrid.Cli.Tests.Lying;
-using VaultGrid.Crypto;
 using VaultGrid.Model.Json;
 
 namespace VaultGrid.Cli.Tests.Doctor;
@@ -42,6 +39,7 @@ public sealed class DoctorKeyTests(DoctorGrid grid) : DoctorTest(grid)
             $"vaultgrid key create joint --custody shared --scheme taproot --holders 1/1,1/2,1/3 --faulty 1 --quorum 2 {Two}"
         );
         await User.FindsAsync("backups", "failed share 1/1 of joint: no backup");
+        await User.FindsAsync("keys", "ok key joint:");
 
         await User.RunAsync($"vaultgrid key backup joint {Two} --out shares");
         await TestAsync("shares/*-share-2.backup");
@@ -52,24 +50,6 @@ public sealed class DoctorKeyTests(DoctorGrid grid) : DoctorTest(grid)
 
         await User.EnactAsync("vaultgrid hsm refresh joint");
         await User.FindsAsync("backups", "failed share 1/2 of joint: the backup is from before a refresh");
-    }
-
-    [Fact]
-    public async Task Version_of_a_shared_key_ends_with_the_certificates_in_its_votes()
-    {
-        var created = await User.EnactAsync(
-            $"vaultgrid key create aging --custody shared --scheme taproot --holders 1/1,1/2,1/3 --faulty 1 --quorum 2 {Two}"
-        );
-        var keys = Grid.Real.Client.SharedKeys;
-        var key = (await keys.GetAsync(Hash256.Parse((string)created["key"]!), Cancel)).Value;
-        var certified = (await keys.GetEvidenceAsync(key.Key, Cancel)).Value.Certified;
-        IEnumerable<Verdict> After(int days) =>
-            KeyCheck.Votes(key, certified, TimeProvider.System.GetUtcNow().AddDays(days)).Select(finding => finding.Verdict);
-
-        await User.FindsAsync("keys", "ok key aging:");
-        Assert.Empty(After(300));
-        Assert.Equal([Verdict.Warning], After(340));
-        Assert.Equal([Verdict.Failed], After(366));
     }
 
     [Fact]

@@ -1,8 +1,4 @@
 using VaultGrid.Client;
-using VaultGrid.Enclave.Contracts;
-using VaultGrid.Model.Certificates;
-using VaultGrid.Model.Json;
-using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Cli.Doctor.Checks;
 
@@ -11,38 +7,8 @@ internal static class KeyCheck
 {
     private const string Whole = "up to date at every holder";
 
-    private static readonly TimeSpan Notice = TimeSpan.FromDays(35);
-
-    public static async Task<IEnumerable<Finding>> ExamineAsync(SiteSurvey site)
-    {
-        List<Finding> findings = [.. site.Clusters.SelectMany(Copies), .. site.EachSharedKey(Shares), .. site.EachLineage(Domains)];
-        foreach (var key in site.SharedKeys.Is(out var shared, out _) ? shared : [])
-        {
-            var evidence = await site.Grid.SharedKeys.GetEvidenceAsync(key.Key, site.Run.Cancellation);
-            findings.AddRange(Finding.Of(SiteSurvey.NameOf(key), evidence, proof => Votes(key, proof.Certified, site.Run.Now)));
-        }
-
-        return findings;
-    }
-
-    /// <summary>
-    /// A version's votes carry the certificates of its ceremony, and renewing a node's doesn't reach them. Enclaves take the version only
-    /// while f + 1 of those are valid.
-    /// </summary>
-    public static IEnumerable<Finding> Votes(SharedKeyStatus key, ReadOnlyMemory<byte> certified, DateTimeOffset now)
-    {
-        const string WayOut = "renew its holders' certificates, have 'vaultgrid hsm refresh' approved, and back it up (docs/hsm.md)";
-        var reader = new WireReader(certified.Span);
-        var end = CertifiedVersion
-            .Read(ref reader)
-            .Votes.Select(vote => RoleCertificate.Parse(vote.Certificate.Span).Is(out var voter, out _) ? voter.NotAfter : default)
-            .OrderDescending()
-            .ElementAtOrDefault(key.Faulty);
-        var (subject, cause) = (SiteSurvey.NameOf(key), $"no share can be restored, and no holder replaced, after {UtcTime.Format(end)}");
-        return end < now ? [Finding.Failed(subject, cause, WayOut)]
-            : end < now + Notice ? [Finding.Warning(subject, cause, WayOut)]
-            : [];
-    }
+    public static IEnumerable<Finding> Examine(SiteSurvey site) =>
+        [.. site.Clusters.SelectMany(Copies), .. site.EachSharedKey(Shares), .. site.EachLineage(Domains)];
 
     private static IEnumerable<Finding> Copies(ClusterSurvey cluster) => Finding.Of(cluster.Name, cluster.Status, status =>
         {
