@@ -3,20 +3,33 @@ groups:
   - name: vaultgrid
     rules:
       - alert: VaultGridListsDue
-        expr: vaultgrid_relay_revocations_remaining_seconds < 6 * 86400 or vaultgrid_enclave_revocations_remaining_seconds < 6 * 86400
+        expr: min by (owner) (vaultgrid_expiry_remaining_seconds{kind="list",stage!="later"})
         for: 15m
         labels: { severity: warning }
-        annotations: { summary: "A revocation list expires in {{ $value | humanizeDuration }}" }
+        annotations:
+          summary: "The revocation list of {{ $labels.owner }} expires in {{ $value | humanizeDuration }}"
+          description: "Run 'vaultgrid ca routine', for the Root's list with --root-key, then 'vaultgrid grid routine'."
       - alert: VaultGridListsExpiring
         expr: vaultgrid_relay_revocations_remaining_seconds < 2 * 86400 or vaultgrid_enclave_revocations_remaining_seconds < 2 * 86400
         for: 5m
         labels: { severity: critical }
-        annotations: { summary: "Signing stops in {{ $value | humanizeDuration }} without new revocation lists" }
+        annotations:
+          summary: "Signing stops in {{ $value | humanizeDuration }} without new revocation lists"
+          description: "Run 'vaultgrid ca routine' and 'vaultgrid grid routine' now."
       - alert: VaultGridCertificateExpiring
-        expr: vaultgrid_relay_certificate_remaining_seconds < 30 * 86400 or vaultgrid_enclave_certificate_remaining_seconds < 30 * 86400
+        expr: min by (owner) (vaultgrid_expiry_remaining_seconds{kind="certificate",stage!="later"}) or vaultgrid_relay_certificate_remaining_seconds < 30 * 86400
         for: 15m
         labels: { severity: warning }
-        annotations: { summary: "A certificate expires in {{ $value | humanizeDuration }}" }
+        annotations:
+          summary: "The certificate of {{ or $labels.owner $labels.instance }} expires in {{ $value | humanizeDuration }}"
+          description: "'vaultgrid grid status' says whether it must be renewed, or only fetched with 'vaultgrid grid certificate'."
+      - alert: VaultGridCollateralExpiring
+        expr: min by (owner) (vaultgrid_expiry_remaining_seconds{kind="tee-collateral",stage!="later"})
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "The TEE collateral of {{ $labels.owner }} expires in {{ $value | humanizeDuration }}"
+          description: "Put the maker's current files into the CollateralDirectory of the node's silo."
       - alert: VaultGridDown
         expr: up{job="vaultgrid"} == 0
         for: 2m

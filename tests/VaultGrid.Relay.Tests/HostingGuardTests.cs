@@ -90,7 +90,9 @@ public sealed class HostingGuardTests(RelayFixture fixture) : IClassFixture<Rela
         );
         Assert.Equal(
             RefusalCode.CallerUnauthenticated,
-            new CallerCheck(Tls.Authorities, TimeProvider.System).Check(certificate, default, false, OverdueLists.Refused).Refusal?.Code
+            new CallerCheck(Tls.Authorities, new CertificateSightings(), TimeProvider.System)
+                .Check(certificate, default, false, OverdueLists.Refused)
+                .Refusal?.Code
         );
     }
 

@@ -38,7 +38,17 @@ public sealed class RequestLineTests(RelayFixture fixture) : IClassFixture<Relay
     [Fact]
     public void Only_the_listed_endpoints_admit_a_relay_for_itself() =>
         Assert.Equal(
-            ["getGrid", "getAuthorities", "findKeyByHash", "getHolders", "getHoldersNow", "callInSession", "performPart"],
+            [
+                "getGrid",
+                "getAuthorities",
+                "findKeyByHash",
+                "getHolders",
+                "getHoldersNow",
+                "callInSession",
+                "performPart",
+                "reportCertificates",
+                "getCertificate",
+            ],
             EndpointsWith<OpenToRelays>()
         );
 

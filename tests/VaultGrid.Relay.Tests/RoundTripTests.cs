@@ -78,6 +78,11 @@ public sealed class RoundTripTests(RelayFixture fixture) : IClassFixture<RelayFi
         [nameof(IVaultGrid.GetClusterRecordsAsync)] = async grid =>
             (await grid.GetClusterRecordsAsync(Cluster, default).Value(), [Cluster]),
         [nameof(IVaultGrid.GetNodeStateAsync)] = async grid => (await grid.GetNodeStateAsync(Node, State, default).Value(), [Node, State]),
+        [nameof(IVaultGrid.ListExpiriesAsync)] = async grid => (await grid.ListExpiriesAsync(Page, default).Value(), [Page]),
+        [nameof(IVaultGrid.ReportCertificatesAsync)] = async grid =>
+            (await grid.ReportCertificatesAsync(Filled.Of<CertificateReport>(), default).Value(), [Filled.Of<CertificateReport>()]),
+        [nameof(IVaultGrid.GetCertificateAsync)] = async grid =>
+            (await grid.GetCertificateAsync(Hash256.Sha256("a key"u8), default).Value(), [Hash256.Sha256("a key"u8)]),
     };
 
     private static RequestQuery Query =>

@@ -9,6 +9,7 @@ using VaultGrid.Grains.SharedKeys;
 using VaultGrid.Grains.Signing;
 using VaultGrid.Grains.Sites;
 using VaultGrid.Grains.Trusts;
+using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Grains;
 
@@ -27,6 +28,7 @@ public static class GrainServices
         services.AddMetrics();
         services.AddSingleton<IAttributeToFactoryMapper<KeptAttribute>, KeptMapper>();
         services.AddSingleton<AuthoritiesView>();
+        services.TryAddSingleton<CertificateSightings>();
         services.AddSingleton<RightsView>();
         services.AddSingleton<PolicyView>();
         services.AddSingleton<ApprovalScreen>();

@@ -7,7 +7,7 @@ namespace VaultGrid.Client.Grains;
 /// Whoever holds this is inside: it authenticates nobody and asks for no rights. Callers from outside come through a
 /// <see cref="RightsGate"/>.
 /// </remarks>
-public sealed class GrainVaultGrid : IVaultGrid
+public sealed partial class GrainVaultGrid : IVaultGrid
 {
     private readonly IGrainFactory _grains;
     private readonly string _caller;

@@ -195,4 +195,24 @@ public interface IVaultGrid
         Task.FromResult<Outcome<BackupHistory>>(
             new Refusal(RefusalCode.InputUnsupported, "this implementation of IVaultGrid has no history of backups")
         );
+
+    /// <summary>The lists, certificates and collateral that the caller may see, the first to expire first.</summary>
+    Task<Outcome<Page<ExpiryStatus>>> ListExpiriesAsync(PageQuery page, CancellationToken cancellationToken) =>
+        Task.FromResult<Outcome<Page<ExpiryStatus>>>(
+            new Refusal(RefusalCode.InputUnsupported, "this implementation of IVaultGrid knows no expiries")
+        );
+
+    /// <summary>Tells the grid of certificates that its CAs have issued. Safe to repeat.</summary>
+    Task<Outcome<CertificatesTaken>> ReportCertificatesAsync(CertificateReport report, CancellationToken cancellationToken) =>
+        Task.FromResult<Outcome<CertificatesTaken>>(
+            new Refusal(RefusalCode.InputUnsupported, "this implementation of IVaultGrid keeps no certificates")
+        );
+
+    /// <summary>The newest certificate of one of the caller's keys, or of anybody's for who sees the grid.</summary>
+    /// <param name="key">SHA-256 of the key's SubjectPublicKeyInfo.</param>
+    /// <param name="cancellationToken">Gives up waiting.</param>
+    Task<Outcome<NewestCertificate>> GetCertificateAsync(Hash256 key, CancellationToken cancellationToken) =>
+        Task.FromResult<Outcome<NewestCertificate>>(
+            new Refusal(RefusalCode.InputUnsupported, "this implementation of IVaultGrid keeps no certificates")
+        );
 }

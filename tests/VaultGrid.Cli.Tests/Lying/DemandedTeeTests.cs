@@ -24,6 +24,7 @@ public sealed class DemandedTeeTests
     {
         await using var tee = await TeeGrid.StartAsync(nodes: 4, machines: 3);
         await DemandAsync(tee);
+        await CollateralIsListedAsync(tee);
         await CopiesAsync(tee);
         await SharesAsync(tee.User);
         await DealerAsync(tee);
@@ -64,6 +65,14 @@ public sealed class DemandedTeeTests
         foreach (var node in real.Nodes)
             await user.RunAsync($"vaultgrid key audit treasury --cluster 1 --node {node.Id.Index} --message 0x01");
         await user.EnactAsync("vaultgrid hsm refresh split");
+    }
+
+    private static async Task CollateralIsListedAsync(TeeGrid tee)
+    {
+        await tee.User.RunAsync(Sync);
+        var expiries = (await tee.Grid.Real.Client.ListExpiriesAsync(new(), Cancel)).Value.Items;
+        var collateral = Assert.Single(expiries, expiry => expiry is { Kind: "tee-collateral", Owner: "vaultgrid://cluster/1/node/1" });
+        Assert.Equal(tee.Machine(1).Now.AddDays(9), collateral.Expires, TimeSpan.FromSeconds(1));
     }
 
     private static async Task DemandAsync(TeeGrid tee)

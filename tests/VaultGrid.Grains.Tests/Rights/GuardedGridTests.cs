@@ -23,14 +23,14 @@ public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : ICl
 
     [Theory]
     [InlineData("client/stranger", "")]
-    [InlineData("client/nova", "ListRequests List")]
+    [InlineData("client/nova", "ListRequests ListExpiries List")]
     [InlineData(
         "client/see",
-        "GetCluster GetNode GetRequest ListRequests ListKeys GetKey GetAccount AttestNode GetClusterRecords GetNodeState GetBackups List Get GetEvidence GetCeremony GetSessionKey"
+        "GetCluster GetNode GetRequest ListRequests ListKeys GetKey GetAccount AttestNode GetClusterRecords GetNodeState GetBackups ListExpiries List Get GetEvidence GetCeremony GetSessionKey"
     )]
     [InlineData("client/file", "GetWrapKey Submit Approve Reject")]
     [InlineData("client/execute", "Execute BackupKey Sign Evaluate")]
-    [InlineData("relay/far", "Execute BackupKey Sign Evaluate Call Perform")]
+    [InlineData("relay/far", "Execute BackupKey ReportCertificates Sign Evaluate Call Perform")]
     [InlineData("client/audit", "StartKeyAudit GetKeyAudit AuditSign GetAuditLog ListAudit ProveAudit GetAuditHead")]
     [InlineData("client/operate", "ProvisionNode CertifyNode Synchronise VerifyBackup Backup Refresh Repair")]
     [InlineData("client/archive", "GetTrust VerifyTrust GetChain StoreDomain GetDomain GetSessionKey RetireDomain CallDomain VerifyDomain")]

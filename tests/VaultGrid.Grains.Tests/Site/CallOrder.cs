@@ -8,6 +8,7 @@ using VaultGrid.Grains.Authorities;
 using VaultGrid.Grains.Clusters;
 using VaultGrid.Grains.Customers;
 using VaultGrid.Grains.Domains;
+using VaultGrid.Grains.Expiries;
 using VaultGrid.Grains.Grid;
 using VaultGrid.Grains.KeyAudits;
 using VaultGrid.Grains.Keys;
@@ -30,6 +31,7 @@ internal sealed class CallOrder : IOutgoingGrainCallFilter, IIncomingGrainCallFi
     // Grains whose calls take turns: each waits only for those behind it. Reentrant ones wait for nobody's turn and keep nobody waiting.
     private static readonly Type[] Order =
     [
+        typeof(ExpiryGrain),
         typeof(ApprovalRequestGrain),
         typeof(CeremonyGrain),
         typeof(CustomersGrain),

@@ -35,6 +35,10 @@ public sealed partial class MetricsTests(WatchedGrid watched)
         var rules = await File.ReadAllTextAsync(Repository.PathOf("silo-config", "prometheus", "alerts.yaml"), Token);
         var named = Metric().Matches(rules).Select(match => match.Value);
 
+        // The silo's first look at what expires follows its start by some seconds.
+        for (var fetch = 0; fetch < 600 && !Names(await FetchAsync()).Contains("vaultgrid_expiry_remaining_seconds"); fetch++)
+            await Task.Delay(100, Token);
+
         // A counter appears with its first count, and no session of this grid fails. It has no other sites.
         Assert.Equal(["vaultgrid_site_reachable", "vaultgrid_session_aborts_total"], named.Except(Names(await FetchAsync())));
     }

@@ -207,6 +207,18 @@ internal sealed class MemoryGrid(string authorities) : IVaultGridProvider
         public Task<Outcome<GridHosts>> GetHostsAsync(CancellationToken cancellationToken) =>
             grid.ReplyAsync<GridHosts>(caller, [], cancellationToken);
 
+        public Task<Outcome<Page<ExpiryStatus>>> ListExpiriesAsync(PageQuery page, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<Page<ExpiryStatus>>(caller, [page], cancellationToken);
+
+        // What relays report by themselves is no test's call.
+        public Task<Outcome<CertificatesTaken>> ReportCertificatesAsync(CertificateReport report, CancellationToken cancellationToken) =>
+            caller.Identity.Role == CertificateRole.Relay
+                ? Task.FromResult<Outcome<CertificatesTaken>>(new CertificatesTaken([]))
+                : grid.ReplyAsync<CertificatesTaken>(caller, [report], cancellationToken);
+
+        public Task<Outcome<NewestCertificate>> GetCertificateAsync(Hash256 key, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<NewestCertificate>(caller, [key], cancellationToken);
+
         public Task<Outcome<BackupHistory>> GetBackupsAsync(ClusterId cluster, KeyId key, CancellationToken cancellationToken) =>
             grid.ReplyAsync<BackupHistory>(caller, [cluster, key], cancellationToken);
 

@@ -7,6 +7,7 @@ import { chain, enact, origin, rest, shell, until } from '../grid.mjs';
 import { inspect } from './inspect.mjs';
 import {
   ACCOUNT,
+  answering,
   day,
   dialog,
   faults,
@@ -31,6 +32,21 @@ step('a stopped watcher needs somebody, and its page says what to do', async () 
   await open('');
   await follow('The watcher of eip155:31337 has stopped');
   await sees('vaultgrid wallet watch treasury --resume');
+});
+
+step('a list that nears its end needs somebody, and the page says what to do', async () => {
+  await open('clusters');
+  await sees('What expires next');
+  await sees('ca/admin');
+
+  // The grid's clock stays, so its answer is moved on.
+  const { items } = await rest('/v1/expiries');
+  const due = { ...items.find(({ owner }) => owner === 'vaultgrid://ca/admin'), stage: 'urgent' };
+  await answering({ 'GET /v1/expiries?limit=500': { items: [due] } }, async () => {
+    await open('');
+    await follow('Revocation list of ca/admin');
+    await sees('vaultgrid ca routine');
+  });
 });
 
 // An honest grid refuses such names, purposes and reasons, so here its answers are changed on their way.

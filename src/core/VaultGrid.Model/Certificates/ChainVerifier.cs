@@ -58,6 +58,13 @@ public static class ChainVerifier
             ?? (Outcome<RoleCertificate>)certificate;
     }
 
+    /// <summary>Verifies that a certificate of any role is genuine and not revoked. It may have expired, and so may the lists.</summary>
+    public static Outcome<RoleCertificate> VerifyIssued(RoleCertificate certificate, TrustedAuthorities authorities)
+    {
+        ArgumentNullException.ThrowIfNull(certificate);
+        return Verify(certificate, certificate.Role, authorities, certificate.NotBefore, OverdueLists.Tolerated);
+    }
+
     private static Refusal? CheckRoleAndSignature(RoleCertificate certificate, CertificateRole expected, TrustedAuthorities authorities)
     {
         if (certificate.Role != expected)

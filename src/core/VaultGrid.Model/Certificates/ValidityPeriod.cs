@@ -17,6 +17,9 @@ public readonly record struct ValidityPeriod(DateTimeOffset From, DateTimeOffset
     /// <summary>When the routine begins to renew it: a whole notice before anybody is warned.</summary>
     public DateTimeOffset RenewalFrom => SoonFrom - Notice;
 
+    /// <summary>When the announcements end, also of what nobody has renewed.</summary>
+    public DateTimeOffset ForgottenFrom => Until + Notice;
+
     /// <summary>A certificate's period.</summary>
     public static ValidityPeriod Of(RoleCertificate certificate)
     {

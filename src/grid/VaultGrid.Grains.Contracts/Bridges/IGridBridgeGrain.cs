@@ -53,4 +53,16 @@ public interface IGridBridgeGrain : IGrainWithStringKey
     /// <summary>The request history.</summary>
     [Alias("history")]
     Task<Answer<HistoryPage>> ListRequestsAsync(HistoryQuery query, CancellationToken cancellationToken);
+
+    /// <inheritdoc cref="IExpiryGrain.ListAsync"/>
+    [Alias("expiries")]
+    Task<Answer<ExpiryReport>> ListExpiriesAsync(CancellationToken cancellationToken);
+
+    /// <inheritdoc cref="IExpiryGrain.LearnAsync"/>
+    [Alias("learn-certificates")]
+    Task<Answer<LearnedCertificates>> LearnCertificatesAsync(LearnCertificates command, CancellationToken cancellationToken);
+
+    /// <inheritdoc cref="IExpiryGrain.FetchAsync"/>
+    [Alias("fetch-certificate")]
+    Task<Answer<FetchedCertificate>> FetchCertificateAsync(Hash256 key, string? owner, CancellationToken cancellationToken);
 }

@@ -23,6 +23,10 @@ public sealed record EventBody
     /// <summary>A reconciliation that has finished.</summary>
     [Id(6)]
     public Reconciliation? Reconciliation { get; init; }
+
+    /// <summary>Something that expires.</summary>
+    [Id(7)]
+    public Expiry? Expiry { get; init; }
 }
 
 /// <summary>Something that people must look into.</summary>

@@ -7,7 +7,7 @@ namespace VaultGrid.Grains.Approvals;
 /// Looks at an approval as an enclave will, as far as the grid knows what the enclave knows. It answers early and keeps a bad approval from
 /// spoiling the set (an enclave refuses the whole set for one that does not count); it grants nothing.
 /// </summary>
-internal sealed class ApprovalScreen(AuthoritiesView authorities, PolicyView policies, TimeProvider time)
+internal sealed class ApprovalScreen(AuthoritiesView authorities, PolicyView policies, CertificateSightings sightings, TimeProvider time)
 {
     /// <summary>Adds an approval to those gathered.</summary>
     /// <returns>The approvals, unchanged where this administrator has approved before; or why this one can't count.</returns>
@@ -95,6 +95,7 @@ internal sealed class ApprovalScreen(AuthoritiesView authorities, PolicyView pol
             return unfit;
         if (passkey is null && !certificate.Key.VerifiesStatement(ApprovalStatement.For(request.Hash), approval.Signature.Span))
             return new Refusal(RefusalCode.ApprovalInvalid, $"the signature of {admin.Identity} is not over this request");
+        sightings.Note(certificate, time.GetUtcNow());
         return new Gathered(gathered.Approvals.Add(approval), gathered.Admins.Add(admin));
     }
 

@@ -12,6 +12,8 @@ internal sealed class GridBridgeGrain(BridgeAdmission admission, RequestDesk req
 {
     private IAuthoritiesGrain Authorities => GrainFactory.GetGrain<IAuthoritiesGrain>(IGridGrain.Key);
 
+    private IExpiryGrain Expiries => GrainFactory.GetGrain<IExpiryGrain>(IGridGrain.Key);
+
     public Task<Answer<GridReport>> GetGridAsync(CancellationToken cancellationToken) =>
         EnterAsync<GridReport>(async () =>
         {
@@ -63,6 +65,15 @@ internal sealed class GridBridgeGrain(BridgeAdmission admission, RequestDesk req
                 return refusal;
             return await new Inbox(requests, admin).NarrowAsync(page, cancellationToken);
         });
+
+    public Task<Answer<ExpiryReport>> ListExpiriesAsync(CancellationToken cancellationToken) =>
+        EnterAsync(() => Expiries.ListAsync(cancellationToken));
+
+    public Task<Answer<LearnedCertificates>> LearnCertificatesAsync(LearnCertificates command, CancellationToken cancellationToken) =>
+        EnterAsync(() => Expiries.LearnAsync(command, cancellationToken));
+
+    public Task<Answer<FetchedCertificate>> FetchCertificateAsync(Hash256 key, string? owner, CancellationToken cancellationToken) =>
+        EnterAsync(() => Expiries.FetchAsync(key, owner, cancellationToken));
 
     private async Task<ClusterLine> LineAsync(ClusterId cluster, CancellationToken cancellationToken)
     {

@@ -16,6 +16,7 @@ internal sealed class TrustBridgeGrain(
     TrustDocuments documents,
     AuthoritiesView authorities,
     OtherSites sites,
+    CertificateSightings sightings,
     TimeProvider time
 ) : Grain, ITrustBridgeGrain
 {
@@ -85,6 +86,7 @@ internal sealed class TrustBridgeGrain(
                     .Is(out _, out refusal)
             )
                 return refusal;
+            sightings.Note(parsed, now);
             var report = Operators.Report(parsed);
             await catalogue.SaveOperatorAsync(report, cancellationToken);
             return report;

@@ -2,7 +2,7 @@ namespace VaultGrid.Relay;
 
 /// <summary>
 /// Keeps the authorities fresh, from the grid and from the file that the operator may replace, and the relay's own certificate; and thereby
-/// knows whether the grid answers.
+/// knows whether the grid answers. It also tells the grid which certificates are in use.
 /// </summary>
 internal sealed partial class AuthorityRefresh(
     RelayOptions options,
@@ -10,6 +10,7 @@ internal sealed partial class AuthorityRefresh(
     IVaultGridProvider provider,
     AuthorityIntake intake,
     IdentityRenewal renewal,
+    CertificateSightings sightings,
     Readiness readiness,
     TimeProvider time,
     ILogger<AuthorityRefresh> logger
@@ -43,7 +44,12 @@ internal sealed partial class AuthorityRefresh(
         {
             var self = new Caller(tls.Identity.Certificate.Identity, Relay: null);
             if ((await provider.For(self).GetAuthoritiesAsync(cancellationToken)).Is(out var file, out var refusal))
+            {
+                // An air gap has room for few messages.
+                if (provider is not ChannelRelay)
+                    _ = ReportSightingsAsync(provider.For(self), cancellationToken);
                 return intake.Take(file);
+            }
 
             // A new grid has none, and gets its first ones through a relay that is ready.
             return refusal.Code == RefusalCode.ResourceUnknown ? null : refusal;
@@ -52,6 +58,27 @@ internal sealed partial class AuthorityRefresh(
         {
             Broken(logger, failure);
             return new Refusal(RefusalCode.GridUnavailable, "the grid could not be asked for its authorities");
+        }
+    }
+
+    // Not waited for, so that it holds up no list. What doesn't arrive is told with the next refresh.
+    private async Task ReportSightingsAsync(IVaultGrid grid, CancellationToken cancellationToken)
+    {
+        sightings.Note(tls.Identity.Certificate, time.GetUtcNow());
+        try
+        {
+            while (sightings.Unreported(time.GetUtcNow()) is { Count: > 0 } seen)
+            {
+                var report = new CertificateReport([.. seen.Select(each => each.Der)]) { AreInUse = true };
+                var taken = await grid.ReportCertificatesAsync(report, cancellationToken);
+                if (taken.Refusal?.Code.IsRetriable() is true)
+                    return;
+                sightings.Reported(seen);
+            }
+        }
+        catch (Exception failure) when (!cancellationToken.IsCancellationRequested)
+        {
+            Unreported(logger, failure);
         }
     }
 
@@ -71,4 +98,7 @@ internal sealed partial class AuthorityRefresh(
 
     [LoggerMessage(EventId = 5203, Level = LogLevel.Warning, Message = "The authorities could not be refreshed")]
     private static partial void Broken(ILogger logger, Exception failure);
+
+    [LoggerMessage(EventId = 5240, Level = LogLevel.Warning, Message = "The grid could not be told which certificates are in use")]
+    private static partial void Unreported(ILogger logger, Exception failure);
 }

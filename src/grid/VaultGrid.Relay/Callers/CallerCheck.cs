@@ -7,7 +7,7 @@ namespace VaultGrid.Relay;
 /// since a connection may outlive its certificate, a revocation or a list; parsing and signatures are remembered, so that costs a few
 /// comparisons.
 /// </summary>
-internal sealed class CallerCheck(KnownAuthorities authorities, TimeProvider time)
+internal sealed class CallerCheck(KnownAuthorities authorities, CertificateSightings sightings, TimeProvider time)
 {
     private readonly CertificateCache _cache = new();
 
@@ -56,6 +56,7 @@ internal sealed class CallerCheck(KnownAuthorities authorities, TimeProvider tim
         if (!authorities.Verify(certificate, certificate.Role, time.GetUtcNow(), overdue).Is(out _, out refusal))
             return Unauthenticated(refusal.ToString());
 
+        sightings.Note(certificate, time.GetUtcNow());
         return certificate.Role == CertificateRole.Relay
             ? OfRelay(certificate.Identity, forwarded, isOpenToRelays, isOpenToAdmins)
             : OfClient(certificate.Identity, forwarded);

@@ -65,6 +65,7 @@ public static class RelayHosting
         );
         services.AddSingleton(provider => provider.GetRequiredService<RelayTls>().Authorities);
         services.AddSingleton<IRemoteGrids, RemoteGrids>();
+        services.TryAddSingleton<CertificateSightings>();
         services.AddSingleton<IdentityRenewal>();
         services.AddSingleton<AuthorityIntake>();
         services.AddSingleton<Readiness>();

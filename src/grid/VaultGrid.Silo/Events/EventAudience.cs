@@ -19,6 +19,7 @@ internal static class EventAudience
             { Account: { } account } => OfAccount(account),
             { Body.Alarm.Node: { } node } => $"cluster/{node.Cluster}",
             { Body.Alarm.Chain: not null } => "chain",
+            { Body.Expiry: { } expiry } => $"expiry/{expiry.Owner}",
             _ => "grid",
         };
 

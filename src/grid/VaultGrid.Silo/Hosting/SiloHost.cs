@@ -6,6 +6,7 @@ using VaultGrid.Relay;
 using VaultGrid.Silo.Attachment;
 using VaultGrid.Silo.Engine;
 using VaultGrid.Silo.Events;
+using VaultGrid.Silo.Expiries;
 using VaultGrid.Silo.Health;
 using VaultGrid.Silo.History;
 using VaultGrid.Silo.Wallets;
@@ -156,6 +157,7 @@ internal static class SiloHost
         // Hosted services start in this order and stop in the other: storage and Orleans, then the announcement of what is attached.
         builder.AddGridEngine(EngineOptions(options), isTraced ? Trace : null);
         services.AddHostedService<AttachmentAnnouncer>();
+        services.AddSingleton<ExpiryInstruments>().AddHostedService<ExpiryWatch>();
         WalletComposition.Add(services, builder.Configuration);
         services.AddHostedService(provider => ActivatorUtilities.CreateInstance<JournalRetention>(provider, options.Storage.KeepJournals));
         WebhookComposition.Add(services, builder.Configuration);

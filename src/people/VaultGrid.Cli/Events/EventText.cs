@@ -23,6 +23,7 @@ internal static class EventText
             { Request: { } request } => $"{request.Action} {request.RequestId}",
             { Reconciliation: { } books } => $"{books.Account} {books.Number}: {Wallets.ReconciliationText.StateOf(books)}",
             { Alarm: { } alarm } => $"{news.Account ?? alarm.Chain ?? alarm.Kind}: {alarm.Detail}",
+            { Expiry: { } expiry } => expiry.Summary,
             _ => news.Account ?? "-",
         };
 }

@@ -46,6 +46,7 @@ internal static partial class Mapping
             Alarm = body.Alarm is { } alarm ? ToStatus(alarm) : null,
             Deposit = body.Deposit is { } deposit ? DepositMapping.ToStatus(deposit) : null,
             Reconciliation = body.Reconciliation is { } reconciliation ? ToStatus(reconciliation) : null,
+            Expiry = body.Expiry is { } expiry ? ToStatus(expiry) : null,
         };
 
     private static partial AlarmStatus ToStatus(AlarmNotice alarm);

@@ -72,6 +72,21 @@ public static class EventTypes
     /// <summary>An account's books were compared with the chain.</summary>
     public const string ReconciliationFinished = "reconciliation.finished";
 
+    /// <summary>A list, certificate or collateral has reached <see cref="ExpiryStages.Soon"/>.</summary>
+    public const string ExpirySoon = "expiry.soon";
+
+    /// <summary>It has reached <see cref="ExpiryStages.Urgent"/>.</summary>
+    public const string ExpiryUrgent = "expiry.urgent";
+
+    /// <summary>It no longer counts.</summary>
+    public const string ExpiryExpired = "expiry.expired";
+
+    /// <summary>It is no longer announced: it was replaced or revoked, or expired long ago.</summary>
+    public const string ExpiryCleared = "expiry.cleared";
+
+    /// <summary>A certificate was renewed, and its holder must fetch the new one.</summary>
+    public const string ExpiryRenewed = "expiry.renewed";
+
     /// <summary>All types. A filter that names another is refused, since it would silently match nothing.</summary>
     public static IReadOnlyList<string> All { get; } =
     [
@@ -98,5 +113,10 @@ public static class EventTypes
         AlarmRaised,
         AlarmCleared,
         ReconciliationFinished,
+        ExpirySoon,
+        ExpiryUrgent,
+        ExpiryExpired,
+        ExpiryCleared,
+        ExpiryRenewed,
     ];
 }

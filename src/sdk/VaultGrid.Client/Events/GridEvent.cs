@@ -45,6 +45,9 @@ public sealed record EventData
 
     /// <summary>A reconciliation that has finished.</summary>
     public ReconciliationStatus? Reconciliation { get; init; }
+
+    /// <summary>A list, certificate or collateral whose end is near or past, or no longer matters.</summary>
+    public ExpiryStatus? Expiry { get; init; }
 }
 
 /// <summary>Something that people must look into.</summary>

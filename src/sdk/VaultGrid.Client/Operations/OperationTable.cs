@@ -28,6 +28,7 @@ internal static class OperationTable
         SweepOperations.Group,
         BatchOperations.Group,
         ReconciliationOperations.Group,
+        ExpiryOperations.Group,
     ];
 
     public static IEnumerable<IOperation> All => Groups.SelectMany(group => group.Operations);

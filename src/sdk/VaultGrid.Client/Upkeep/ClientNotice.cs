@@ -17,10 +17,11 @@ public sealed record ClientNotice(ClientNoticeKind Kind, string Text)
         if (stage == ExpiryStage.Later)
             return null;
         var end = $"{(stage == ExpiryStage.Expired ? "expired" : "expires")} at {certificate.NotAfter:u}";
-        return new ClientNotice(
-            ClientNoticeKind.CertificateEnds,
-            $"the certificate of {certificate.Identity} {end}: get the renewed one from the grid's operator, and replace its file"
-        );
+        var remedy =
+            stage == ExpiryStage.Expired
+                ? "get the renewed one from the grid's operator, and replace its file"
+                : "get the renewed one with 'vaultgrid grid certificate', or from the grid's operator";
+        return new ClientNotice(ClientNoticeKind.CertificateEnds, $"the certificate of {certificate.Identity} {end}: {remedy}");
     }
 }
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Model.Tee;
 
@@ -117,6 +118,20 @@ public sealed class TeeDemand : IEquatable<TeeDemand>
             : Unmet(said.Node, source, "its evidence doesn't name the key that the secret would be sealed to");
     }
 
+    /// <summary>
+    /// The period of the collateral that an attestation needs and that ends first. Null where its evidence fails for another reason than
+    /// the time.
+    /// </summary>
+    public ValidityPeriod? FirstToEnd(Attestation said, DateTimeOffset at)
+    {
+        ArgumentNullException.ThrowIfNull(said);
+        if (said.Tee is not { } proof || !TeeEvidence.Parse(proof.Evidence.Span).Is(out var evidence, out _))
+            return null;
+        var periods = new List<ValidityPeriod>();
+        var verdict = Verify(evidence, proof.Readable(), at, periods.Add);
+        return verdict.Fault is null or TeeFault.Expired && periods.Count > 0 ? periods.MinBy(period => period.Until) : null;
+    }
+
     /// <summary>The refusal of a node that doesn't meet a demand.</summary>
     public static Refusal Unmet(NodeId node, string source, string why) =>
         new(RefusalCode.NodeUnattested, $"node {node} doesn't meet the demand of {source}: {why}");
@@ -138,11 +153,12 @@ public sealed class TeeDemand : IEquatable<TeeDemand>
 
     private List<TeeClause> Named(TeeKind kind, string name) => [.. _clauses.Where(clause => clause.Kind == kind && clause.Name == name)];
 
-    private TeeVerdict Verify(TeeEvidence evidence, TeeCollateral collateral, DateTimeOffset at)
+    private TeeVerdict Verify(TeeEvidence evidence, TeeCollateral collateral, DateTimeOffset at, Action<ValidityPeriod>? onPeriod = null)
     {
         var verifier = new TeeVerifier(collateral, at)
         {
             AcceptedAdvisories = [.. Named(evidence.Kind, TeeClause.Advisory).Select(clause => clause.Value)],
+            OnPeriod = onPeriod,
         };
         var verdict = verifier.Verify(evidence);
         foreach (var root in Named(evidence.Kind, TeeClause.Root).Select(clause => Hex.Decode(clause.Value)))

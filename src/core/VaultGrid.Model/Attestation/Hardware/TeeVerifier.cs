@@ -1,3 +1,4 @@
+using VaultGrid.Model.Certificates;
 using VaultGrid.Model.Json;
 
 namespace VaultGrid.Model.Tee;
@@ -16,6 +17,9 @@ public sealed record TeeVerifier(TeeCollateral Collateral, DateTimeOffset At)
     /// <summary>Intel's advisories that are accepted where firmware is current but needs configuration or hardened software.</summary>
     public IReadOnlyCollection<string> AcceptedAdvisories { get; init; } = [];
 
+    /// <summary>Is told each period that a verification checks.</summary>
+    internal Action<ValidityPeriod>? OnPeriod { get; init; }
+
     /// <summary>The collateral's certificates, the valid ones first: an expired one must not hide its renewal.</summary>
     internal IEnumerable<MakerCertificate> CertificatesValidFirst =>
         Collateral.Certificates.OrderBy(certificate => At < certificate.NotBefore || certificate.NotAfter < At);
@@ -28,10 +32,13 @@ public sealed record TeeVerifier(TeeCollateral Collateral, DateTimeOffset At)
     }
 
     /// <summary>The fault of something that isn't valid now; else null.</summary>
-    internal TeeVerdict? CheckPeriod(string what, DateTimeOffset from, DateTimeOffset until) =>
-        from <= At && At <= until
+    internal TeeVerdict? CheckPeriod(string what, DateTimeOffset from, DateTimeOffset until)
+    {
+        OnPeriod?.Invoke(new ValidityPeriod(from, until));
+        return from <= At && At <= until
             ? null
             : new(TeeFault.Expired, $"{what} is valid from {UtcTime.Format(from)} to {UtcTime.Format(until)}, not at {UtcTime.Format(At)}");
+    }
 
     /// <summary>The fault of a certificate that has expired or that its issuer has revoked; else null.</summary>
     /// <param name="what">Its name in messages.</param>

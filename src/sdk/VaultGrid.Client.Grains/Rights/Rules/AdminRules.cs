@@ -4,8 +4,8 @@ using VaultGrid.Model.Certificates;
 namespace VaultGrid.Client.Grains;
 
 /// <summary>
-/// What a caller with an administrator's certificate may do: read, approve and reject the requests whose policy lists them. The grid's
-/// rights document has no part in it, so that no change of rights can keep administrators from deciding.
+/// What a caller with an administrator's certificate may do: read, approve and reject the requests whose policy lists them, and fetch their
+/// renewed certificates. The grid's rights document has no part in it, so that no change of rights can keep administrators from deciding.
 /// </summary>
 internal sealed class AdminRules(GrainVaultGrid grid, CertificateIdentity admin, CancellationToken cancellation)
 {
@@ -15,6 +15,8 @@ internal sealed class AdminRules(GrainVaultGrid grid, CertificateIdentity admin,
     {
         if (!operation.IsOpenToAdmins)
             return Refused();
+        if (ReferenceEquals(operation, ExpiryOperations.GetCertificate) && arguments is Hash256 key)
+            return (await OwnCertificateAsync(key).ConfigureAwait(false)).Then<TAnswer>(newest => (TAnswer)(object)newest);
         if (await RefusalAsync(arguments).ConfigureAwait(false) is { } denied)
             return denied;
         return arguments is RequestId id
@@ -26,6 +28,7 @@ internal sealed class AdminRules(GrainVaultGrid grid, CertificateIdentity admin,
         arguments switch
         {
             RequestQuery query when query.Awaits == admin.Uri => null,
+            CertificateReport report when ExpiryRules.IsOwn(report, admin) => null,
 
             // Reading it is the check.
             RequestId => null,
@@ -51,6 +54,14 @@ internal sealed class AdminRules(GrainVaultGrid grid, CertificateIdentity admin,
             InForce = context.InForce,
             Payer = context is { Account: { } account, Paid: { } paid } ? new(account, [.. paid.Addresses], paid.IsComplete) : null,
         };
+    }
+
+    private async Task<Outcome<NewestCertificate>> OwnCertificateAsync(Hash256 key)
+    {
+        var answer = await grid.GetCertificateAsync(key, admin.Uri, cancellation).ConfigureAwait(false);
+        return answer.Refusal?.Code == RefusalCode.ResourceUnknown
+            ? new Refusal(RefusalCode.CallerRefused, $"the grid knows no certificate of {admin.Uri} with this key")
+            : answer;
     }
 
     private Task<Outcome<RequestStatus>> FindAsync(RequestId id) => grid.GetRequestForAdminAsync(id, admin.Uri, cancellation);

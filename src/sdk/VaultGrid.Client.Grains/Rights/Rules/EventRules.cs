@@ -24,6 +24,7 @@ internal static class EventRules
             { Data.Request: null, Account: { } account } => AccountCheck.RefusalAsync(call, Right.See, account),
             { Data.Alarm.Node: { } node } when call.Rights.Has(Right.See, new OfCluster(node.Cluster)) => default,
             { Data.Alarm: { Node: null, Chain: not null } } => default,
+            { Data.Expiry: { } expiry } when ExpiryRules.Sees(call, expiry.Owner) => default,
             _ => new(call.Rights.Lacks(Right.See, "this event")),
         };
     }

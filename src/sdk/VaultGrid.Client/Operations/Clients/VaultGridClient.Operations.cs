@@ -199,4 +199,16 @@ public sealed partial class VaultGridClient
     /// <inheritdoc/>
     public Task<Outcome<BackupHistory>> GetBackupsAsync(ClusterId cluster, KeyId key, CancellationToken cancellationToken) =>
         Transport.SendAsync(ClusterKeyOperations.GetBackups, (cluster, key), cancellationToken);
+
+    /// <inheritdoc/>
+    public Task<Outcome<Page<ExpiryStatus>>> ListExpiriesAsync(PageQuery page, CancellationToken cancellationToken) =>
+        Transport.SendAsync(ExpiryOperations.ListExpiries, page, cancellationToken);
+
+    /// <inheritdoc/>
+    public Task<Outcome<CertificatesTaken>> ReportCertificatesAsync(CertificateReport report, CancellationToken cancellationToken) =>
+        Transport.SendAsync(ExpiryOperations.ReportCertificates, report, cancellationToken);
+
+    /// <inheritdoc/>
+    public Task<Outcome<NewestCertificate>> GetCertificateAsync(Hash256 key, CancellationToken cancellationToken) =>
+        Transport.SendAsync(ExpiryOperations.GetCertificate, key, cancellationToken);
 }

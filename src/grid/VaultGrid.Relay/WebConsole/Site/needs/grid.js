@@ -1,8 +1,10 @@
 // What is wrong with the grid itself.
+import { get, optional } from '../api.js';
 import { badge } from '../ui/layout.js';
-import { DAY, msUntil, relative } from '../ui/time.js';
+import { said, who } from '../ui/text.js';
+import { relative } from '../ui/time.js';
 
-const LISTS_SOON_MS = 2 * DAY;
+const OWNERS_SHOWN = 5;
 
 function nodeNeed(nodes, title) {
   const about = nodes.map(node => `Node ${node.node}`).join(', ');
@@ -15,22 +17,34 @@ function siteNeed(sites = []) {
   return away.length > 0 && { tone: 'bad', icon: 'node', path: 'clusters', title: 'Sites that do not answer', about };
 }
 
-function listNeed(nodes) {
-  const [due] = nodes
-    .flatMap(node => node.revocationLists ?? [])
-    .map(list => list.nextUpdate)
-    .sort();
-  if (!due || msUntil(due) > LISTS_SOON_MS) return null;
-  const isPast = msUntil(due) < 0;
-  const tone = isPast ? 'bad' : 'warn';
-  return {
-    tone,
-    icon: 'clock',
-    path: 'clusters',
-    title: 'Publish new revocation lists',
-    about: 'Enclaves use no key once a list has expired.',
-    badges: badge([isPast ? 'expired ' : 'expires ', relative(due)], tone),
-  };
+export const EXPIRY_TONES = { later: 'plain', soon: 'warn', urgent: 'bad', expired: 'bad' };
+const EXPIRY_NAMES = { list: 'Revocation list', certificate: 'Certificate', 'tee-collateral': 'TEE collateral' };
+
+export const expiryName = expiry => EXPIRY_NAMES[expiry.kind] ?? expiry.kind;
+
+/** The first to expire first. Empty for a caller who sees none. */
+export const askExpiries = async () => (await optional(get('/v1/expiries', { limit: 500 })))?.items ?? [];
+
+// One need for all that the same step cures.
+function expiryNeeds(expiries) {
+  const due = expiries.filter(expiry => expiry.stage !== 'later');
+  const cureOf = expiry => `${expiry.kind} ${expiry.remedy}`;
+  return [...new Set(due.map(cureOf))].map(cure => {
+    const alike = due.filter(expiry => cureOf(expiry) === cure);
+    const [first] = alike;
+    const named = alike.map(expiry => who(expiry.owner));
+    const more = alike.length > OWNERS_SHOWN ? ` and ${alike.length - OWNERS_SHOWN} more` : '';
+    const owners = named.slice(0, OWNERS_SHOWN).join(', ');
+    const tone = EXPIRY_TONES[first.stage] ?? 'warn';
+    return {
+      tone,
+      icon: 'clock',
+      path: 'clusters',
+      title: said(`${expiryName(first)} of ${owners}${more}`),
+      about: ['To do: ', said(first.remedy), '.'],
+      badges: badge([first.stage === 'expired' ? 'expired ' : 'expires ', relative(first.expires)], tone),
+    };
+  });
 }
 
 const OPEN_GRID = {
@@ -41,7 +55,7 @@ const OPEN_GRID = {
   about: 'Every client may ask for everything.',
 };
 
-export const gridNeeds = (grid, nodes) => [
+export const gridNeeds = (grid, nodes, expiries) => [
   nodeNeed(
     nodes.filter(node => node.phase === 'detached'),
     'Nodes that do not answer',
@@ -51,6 +65,6 @@ export const gridNeeds = (grid, nodes) => [
     'Nodes that raised an alarm',
   ),
   siteNeed(grid.sites),
-  listNeed(nodes),
+  ...expiryNeeds(expiries),
   grid.rights === 'open' && OPEN_GRID,
 ];

@@ -1,9 +1,10 @@
 import { clustersOf, get } from '../api.js';
+import { askExpiries, EXPIRY_TONES, expiryName } from '../needs/grid.js';
 import { hash } from '../ui/copy.js';
 import { h } from '../ui/dom.js';
 import { badge, card, heading, link, notice, row } from '../ui/layout.js';
 import { right, table } from '../ui/table.js';
-import { said } from '../ui/text.js';
+import { said, who } from '../ui/text.js';
 import { time } from '../ui/time.js';
 
 const alarmNotice = (node, alarm) =>
@@ -45,16 +46,35 @@ const sitesCard = sites =>
     }),
   );
 
+const NEXT_SHOWN = 10;
+
+const expiriesCard = expiries =>
+  card(
+    'What expires next',
+    table(
+      'What expires next',
+      expiries.filter((expiry, place) => place < NEXT_SHOWN || expiry.stage !== 'later'),
+      {
+        Whose: expiry => h('strong', {}, said(who(expiry.owner))),
+        What: expiry => said(expiryName(expiry)),
+        Expires: expiry => time(expiry.expires),
+        Stage: expiry => badge(expiry.stage, EXPIRY_TONES[expiry.stage]),
+        'To do': expiry => expiry.stage !== 'later' && said(expiry.remedy),
+      },
+    ),
+  );
+
 async function askAll() {
-  const grid = await get('/v1/grid');
-  return { clusters: await clustersOf(grid), sites: grid.sites };
+  const [grid, expiries] = await Promise.all([get('/v1/grid'), askExpiries()]);
+  return { clusters: await clustersOf(grid), sites: grid.sites, expiries };
 }
 
 export default async function ({ args: [chosen], rights, live }) {
   const ask = async () => (chosen ? { clusters: [await get(`/v1/clusters/${chosen}`)] } : askAll());
-  const draw = ({ clusters, sites }) => [
+  const draw = ({ clusters, sites, expiries }) => [
     clusters.map(cluster => clusterCard(cluster, rights)),
     sites && sitesCard(sites),
+    expiries?.length > 0 && expiriesCard(expiries),
   ];
   return [
     heading('Clusters', 'Each node is an enclave. Members serve; a detached node does not answer.'),

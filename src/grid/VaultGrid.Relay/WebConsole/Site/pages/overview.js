@@ -1,6 +1,6 @@
 // The desk's first page: what needs somebody, what is held, and then how the grid is doing.
 import { clustersOf, get, optional } from '../api.js';
-import { gridNeeds } from '../needs/grid.js';
+import { askExpiries, gridNeeds } from '../needs/grid.js';
 import { needList } from '../needs/list.js';
 import { askOpenRequests, requestNeeds } from '../needs/requests.js';
 import { askAccounts, blockedPayments, walletNeeds } from '../needs/wallet.js';
@@ -23,11 +23,15 @@ async function askGrid() {
   return { grid, clusters: await clustersOf(grid) };
 }
 
-const askNeeds = () => Promise.all([askGrid(), askOpenRequests(), askAccounts()]);
+const askNeeds = () => Promise.all([askGrid(), askOpenRequests(), askAccounts(), askExpiries()]);
 
-function drawNeeds([{ grid, clusters }, open, wallet]) {
+function drawNeeds([{ grid, clusters }, open, wallet, expiries]) {
   const nodes = clusters.flatMap(cluster => cluster.nodes);
-  return needList([...gridNeeds(grid, nodes), ...requestNeeds(open, blockedPayments(wallet)), ...walletNeeds(wallet)]);
+  return needList([
+    ...gridNeeds(grid, nodes, expiries),
+    ...requestNeeds(open, blockedPayments(wallet)),
+    ...walletNeeds(wallet),
+  ]);
 }
 
 function drawBalances({ items: accounts, next }, chainName) {
