@@ -31,7 +31,8 @@ public class GridAuthoritiesTests
         foreach (var authority in trusted.Authorities)
         {
             var list = trusted.ListOf(authority)!;
-            Assert.Equal((1ul, 0, TestGrid.Start.AddDays(7)), (list.Number, list.Revoked.Count, list.NextUpdate));
+            var days = authority.Role == CertificateRole.Root ? 400 : 21;
+            Assert.Equal((1ul, 0, TestGrid.Start.AddDays(days)), (list.Number, list.Revoked.Count, list.NextUpdate));
         }
     }
 

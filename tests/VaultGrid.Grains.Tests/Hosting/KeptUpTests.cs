@@ -29,7 +29,7 @@ public sealed class KeptUpTests
     // Moving the clock wouldn't do: enclaves refuse lists that are dated ahead of theirs.
     private static ulong WriteListsOfOneDay(LocalCeremony ceremony)
     {
-        var terms = new AuthorityOptions { ListValidity = TimeSpan.FromDays(1) };
+        var terms = new AuthorityOptions { ListLifetime = TimeSpan.FromDays(1) };
         using var passphrase = SavedText.Secret(File.ReadAllBytes(ceremony.PassphraseFile))!;
         ulong number;
         using (var authorities = GridAuthorities.Open(Path.Combine(ceremony.Directory, "ca"), terms, TimeProvider.System).Value)

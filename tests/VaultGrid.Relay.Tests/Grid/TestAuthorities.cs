@@ -17,7 +17,13 @@ internal sealed class TestAuthorities : IDisposable
     public TestAuthorities()
     {
         Directory.CreateDirectory(Folder);
-        var options = new AuthorityOptions { Protection = KeyProtection.UnsafeFast };
+        var week = TimeSpan.FromDays(7);
+        var options = new AuthorityOptions
+        {
+            Protection = KeyProtection.UnsafeFast,
+            ListLifetime = week,
+            RootListLifetime = week,
+        };
         _grid = GridAuthorities.Create(Path.Combine(Folder, "ca"), [new ClusterId(1)], options, _secret, Time).Value;
         RootFile = Write("root.pem", new AuthorityBundle([_grid.Root.Der], []).ToPem());
         AuthoritiesFile = Write("authorities.pem", BundlePem);

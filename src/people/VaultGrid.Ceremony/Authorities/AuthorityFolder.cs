@@ -10,7 +10,7 @@ namespace VaultGrid.Ceremony.Authorities;
 
 /// <summary>
 /// One CA on disk: its <see cref="AuthorityKeyFile"/>, <c>certificate.pem</c>, <c>list.pem</c>, <c>ledger</c>, perhaps <c>list-lifetime</c>
-/// (seconds), and <c>issued/{serial}.pem</c>.
+/// (seconds), <c>issued/{serial}.pem</c>, and <c>issued/{serial}.lapses</c> for a certificate that the routine is not to renew.
 /// </summary>
 internal sealed class AuthorityFolder
 {
@@ -27,6 +27,11 @@ internal sealed class AuthorityFolder
     public string FolderName => Path.GetFileName(_path);
 
     public bool HasKeyOnToken => AuthorityKeyFile.IsOnToken(_path);
+
+    /// <summary>A key file that stands in for the folder's own.</summary>
+    public string? KeyElsewhere { get; set; }
+
+    public bool HasKey => KeyElsewhere is not null || AuthorityKeyFile.IsIn(_path);
 
     public Ledger Ledger { get; private set; }
 
@@ -97,13 +102,19 @@ internal sealed class AuthorityFolder
 
     public Outcome<SigningKey> OpenKey(SecretBytes passphrase, AskForPin? askForPin = null)
     {
-        if (!AuthorityKeyFile.Open(_path, passphrase, askForPin).Is(out var key, out var refusal))
+        var opened = KeyElsewhere is null
+            ? AuthorityKeyFile.Open(_path, passphrase, askForPin)
+            : SigningKeyFile.Read(KeyElsewhere, passphrase);
+        if (!opened.Is(out var key, out var refusal))
             return refusal;
         if (key.Public.Equals(Certificate.Key))
             return key;
 
         key.Dispose();
-        return new Refusal(RefusalCode.CertificateKey, $"{key.Token?.ToString() ?? "key.pem"} is not the key of {Certificate}");
+        return new Refusal(
+            RefusalCode.CertificateKey,
+            $"{key.Token?.ToString() ?? KeyElsewhere ?? "key.pem"} is not the key of {Certificate}"
+        );
     }
 
     /// <summary>On disk before this returns: whatever the entry names may leave after.</summary>
@@ -125,6 +136,11 @@ internal sealed class AuthorityFolder
         && issued.IsIssuedBy(Certificate)
             ? issued
             : null;
+
+    // Not in the ledger, which earlier versions would refuse with an entry that they don't know.
+    public void LetLapse(CertificateSerial serial) => DurableFile.Write(LapsePath(serial), "");
+
+    public bool Lapses(CertificateSerial serial) => File.Exists(LapsePath(serial));
 
     public void KeepListLifetime(TimeSpan lifetime)
     {
@@ -149,6 +165,8 @@ internal sealed class AuthorityFolder
     private string ListLifetimePath => Path.Combine(_path, "list-lifetime");
 
     private string IssuedPath(CertificateSerial serial) => Path.Combine(_path, "issued", $"{serial}.pem");
+
+    private string LapsePath(CertificateSerial serial) => Path.ChangeExtension(IssuedPath(serial), "lapses");
 
     private Refusal? ReadListLifetime()
     {

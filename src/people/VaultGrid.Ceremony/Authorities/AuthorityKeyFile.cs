@@ -18,6 +18,8 @@ public static class AuthorityKeyFile
 
     internal static bool IsOnToken(string folder) => File.Exists(Path.Combine(folder, Reference));
 
+    internal static bool IsIn(string folder) => IsOnToken(folder) || File.Exists(Path.Combine(folder, Pem));
+
     internal static void Write(string folder, SigningKey key, SecretBytes passphrase, KeyProtection protection)
     {
         if (key.Token is { } uri)

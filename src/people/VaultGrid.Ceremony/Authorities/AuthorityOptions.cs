@@ -7,6 +7,12 @@ namespace VaultGrid.Ceremony.Authorities;
 /// <summary>How a grid's authorities are made and how long what they issue lasts.</summary>
 public sealed record AuthorityOptions
 {
+    /// <summary>21 days: one missed weekly visit is announced, and leaves another week.</summary>
+    public static TimeSpan FirstListLifetime { get; } = TimeSpan.FromDays(21);
+
+    /// <summary>400 days: the Root's key leaves its safe once a year.</summary>
+    public static TimeSpan FirstRootListLifetime { get; } = TimeSpan.FromDays(400);
+
     /// <summary>The organisation in every certificate's subject, for people alone.</summary>
     /// <value><c>VaultGrid</c>.</value>
     public string Organization { get; init; } = "VaultGrid";
@@ -43,15 +49,19 @@ public sealed record AuthorityOptions
     /// <value>1 year of 365 days.</value>
     public TimeSpan LeafValidity { get; init; } = TimeSpan.FromDays(365);
 
-    /// <summary>How long a revocation list lasts until it is overdue, where no lifetime was chosen for its CA.</summary>
+    /// <summary>How long a revocation list lasts until it is overdue, in a directory that was made without a lifetime.</summary>
     /// <value>7 days.</value>
     public TimeSpan ListValidity { get; init; } = TimeSpan.FromDays(7);
 
     /// <summary>A new lifetime for the lists of the CAs below the root. A CA that writes a list with it remembers it.</summary>
-    /// <value>None: each keeps its own.</value>
+    /// <value>None: each keeps its own, and a new directory takes <see cref="FirstListLifetime"/>.</value>
     public TimeSpan? ListLifetime { get; init; }
 
     /// <summary>The same for the root's list.</summary>
-    /// <value>None: it keeps its own.</value>
+    /// <value>None: it keeps its own, and a new directory takes <see cref="FirstRootListLifetime"/>.</value>
     public TimeSpan? RootListLifetime { get; init; }
+
+    /// <summary>The key file of the newest Root, where it is kept outside the directory.</summary>
+    /// <value>None: it is in the Root's folder, or not at hand.</value>
+    public string? RootKeyFile { get; init; }
 }

@@ -14,7 +14,10 @@ public sealed partial class GridAuthorities
     /// </summary>
     /// <param name="authority">The CA that issued it.</param>
     /// <param name="serial">The serial number; <c>resource.unknown</c> where the CA never gave it out.</param>
-    /// <param name="reason">Why. A compromised key loses all its certificates: a renewal leaves it two that are valid.</param>
+    /// <param name="reason">
+    /// Why. A compromised key loses all its certificates. Unless the one is only superseded, its renewals go with it: its holder may not
+    /// have fetched them yet.
+    /// </param>
     /// <param name="passphrase">Of the CA's key file.</param>
     public Outcome<RevocationList> Revoke(
         CertificateIdentity authority,
@@ -35,10 +38,13 @@ public sealed partial class GridAuthorities
 
         return RevokeIssued(
             authority,
-            entry => entry.Serial == serial || (reason == RevocationReason.KeyCompromise && entry.KeyFingerprint == issued.KeyFingerprint),
+            entry => entry.Serial == serial || (entry.KeyFingerprint == issued.KeyFingerprint && GoesWithIt(entry)),
             reason,
             passphrase
         );
+
+        bool GoesWithIt(LedgerEntry.Issued ofSameKey) =>
+            reason == RevocationReason.KeyCompromise || (reason != RevocationReason.Superseded && ofSameKey.NotAfter > issued.NotAfter);
     }
 
     /// <summary>Revokes one certificate, or all of its key where that is compromised.</summary>

@@ -47,6 +47,8 @@ public sealed partial class GridAuthorities
             {
                 if (!Reissue(old, successor, passphrase).Is(out var issued, out var refusal))
                     return refusal;
+                if (IssuerOf(old)!.Lapses(old.Serial))
+                    successor.LetLapse(issued.Certificate.Serial);
                 certificates.Add(issued);
             }
         }
@@ -128,13 +130,14 @@ public sealed partial class GridAuthorities
     private Refusal? CreateSuccessor(CertificateIdentity authority, SecretBytes passphrase) =>
         authority.Role == CertificateRole.Root ? CreateRoot(passphrase) : CreateUnder(authority, passphrase).Refusal;
 
-    // The newest of each key.
+    // The newest of each key, in the order of their issue: a node's last key stays its last.
     private IEnumerable<RoleCertificate> LeavesToReissue(CertificateIdentity authority) =>
         PredecessorsInForce(authority)
             .Union(Generations(authority).SkipLast(1).TakeLast(1))
             .SelectMany(ValidLeaves)
             .Reverse()
-            .DistinctBy(leaf => leaf.Key);
+            .DistinctBy(leaf => leaf.Key)
+            .Reverse();
 
     private bool LeavesSomebodyOut(CertificateIdentity authority) =>
         LeavesToReissue(authority).Any(leaf => Folder(authority)!.Ledger.SerialsOf(leaf.Key.Fingerprint).Count == 0);

@@ -75,7 +75,12 @@ public sealed partial class GridAuthorities : IDisposable
         DurableFile.CreateDirectory(partial);
         try
         {
-            using (var draft = new GridAuthorities(partial, options, time, Lock(partial)))
+            var first = options with
+            {
+                ListLifetime = options.ListLifetime ?? AuthorityOptions.FirstListLifetime,
+                RootListLifetime = options.RootListLifetime ?? AuthorityOptions.FirstRootListLifetime,
+            };
+            using (var draft = new GridAuthorities(partial, first, time, Lock(partial)))
             {
                 if (draft.CreateAll(clusters, passphrase) is { } refusal)
                     return refusal;
@@ -164,8 +169,9 @@ public sealed partial class GridAuthorities : IDisposable
             Add(folder);
         }
 
-        if (Folder(CertificateIdentity.Authority(CertificateRole.Root)) is null)
+        if (Folder(CertificateIdentity.Authority(CertificateRole.Root)) is not { } root)
             return new(RefusalCode.StoreTampered, $"{_path} has no root CA");
+        root.KeyElsewhere = _options.RootKeyFile;
         return Trusted().Refusal is { } broken
             ? new(RefusalCode.StoreTampered, $"the CAs in {_path} don't fit together: {broken.Detail}")
             : null;

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using VaultGrid.Cli.Routine;
 
 namespace VaultGrid.Cli.Ca;
 
@@ -9,6 +10,7 @@ internal static class CaCommands
             "ca",
             "Certificate authorities: issue, renew and revoke certificates, offline",
             new CaInitCommand(),
+            new CaRoutineCommand(),
             new CaAddClusterCommand(),
             new CaIssueCommand(),
             new CaAdminsCommand(),

@@ -58,7 +58,7 @@ internal sealed class CaRevokeCommand : LeafCommand
                 ? authorities.Revoke(certificate, reason, passphrase)
                 : authorities.Revoke(identity!, reason, passphrase)
         ).OrEnd();
-        if (certificate is not null && reason != RevocationReason.Superseded)
+        if (certificate is not null)
             WarnOfRenewals(run, authorities, certificate);
         var count = Revoked(authorities) - before;
         var report = Lists.Report(run, [list], authorities);

@@ -10,8 +10,6 @@ namespace VaultGrid.Cli.Ca;
 
 internal sealed class CaRotateCommand : LeafCommand
 {
-    private const int KeyDigits = 8;
-
     private readonly Argument<string> _directory = CaDirectory.Argument();
     private readonly Argument<string> _role = new("ROLE")
     {
@@ -81,7 +79,9 @@ internal sealed class CaRotateCommand : LeafCommand
         var rows = rotation
             .Certificates.GroupBy(issued => issued.Certificate.Identity)
             .SelectMany(same =>
-                same.Select(issued => (Issued: issued, Path: Path.Combine(directory, FileName(issued.Certificate, same.Count()))))
+                same.Select(issued =>
+                    (Issued: issued, Path: Path.Combine(directory, CertificateFile.NameOf(issued.Certificate, same.Count())))
+                )
             )
             .ToList();
         var files = new OutputFiles();
@@ -115,14 +115,6 @@ internal sealed class CaRotateCommand : LeafCommand
         if (isRoot)
             report.Field("new root, SHA-256", root).Line("each cluster's administrators approve it: 'vaultgrid request new change-root'");
         return report.Line($"next: publish the bundle, hand out the certificates, then 'vaultgrid ca rotate DIR {role} --finish'");
-    }
-
-    // Somebody with several keys, such as an administrator with passkeys, gets a file for each.
-    private static string FileName(RoleCertificate certificate, int keys)
-    {
-        var identity = certificate.Identity;
-        var name = identity.Node is { } node ? $"node-{node.Cluster}-{node.Index}" : $"{identity.Role.Name()}-{identity.Name}";
-        return keys == 1 ? $"{name}.pem" : $"{name}.{certificate.Key.Fingerprint[..KeyDigits]}.pem";
     }
 
     private Dictionary<string, CertificateIdentity> Names(Invocation run)

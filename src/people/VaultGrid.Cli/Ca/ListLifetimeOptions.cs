@@ -12,16 +12,10 @@ internal sealed class ListLifetimeOptions
     private static readonly TimeSpan Longest = TimeSpan.FromDays(730);
 
     public Option<TimeSpan?> Others { get; } =
-        Inputs.Span(
-            "--list-lifetime",
-            "How long the lists of the CAs below the Root last, 1h to 730d; remembered, at first 7d. For weekly refreshes take 14d"
-        );
+        Inputs.Span("--list-lifetime", "How long the lists of the CAs below the Root last, 1h to 730d; remembered, at first 21d");
 
     public Option<TimeSpan?> Root { get; } =
-        Inputs.Span(
-            "--root-list-lifetime",
-            "How long the Root's list lasts, 1h to 730d; remembered, at first 7d. For a Root that signs once a year take 400d"
-        );
+        Inputs.Span("--root-list-lifetime", "How long the Root's list lasts, 1h to 730d; remembered, at first 400d");
 
     public AuthorityOptions Read(Invocation run) => new() { ListLifetime = Read(run, Others), RootListLifetime = Read(run, Root) };
 

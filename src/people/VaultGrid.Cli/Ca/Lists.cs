@@ -10,7 +10,7 @@ namespace VaultGrid.Cli.Ca;
 internal static class Lists
 {
     public const string Publish =
-        "it takes effect when the list is published: 'vaultgrid ca bundle DIR --out FILE' here, then 'vaultgrid ca bundle FILE --publish'";
+        "it takes effect when the list is published: 'vaultgrid ca routine DIR --out PARCEL' here, then 'vaultgrid grid routine PARCEL'";
 
     public static Report Report(Invocation run, IReadOnlyList<RevocationList> lists, GridAuthorities authorities)
     {

@@ -7,6 +7,8 @@ namespace VaultGrid.Cli.Files;
 /// <summary>Certificates and what belongs to them, as files.</summary>
 internal static class CertificateFile
 {
+    private const int KeyDigits = 8;
+
     /// <summary>The holder's certificate; CAs and a private key may stand around it.</summary>
     public static RoleCertificate Read(string path)
     {
@@ -27,6 +29,16 @@ internal static class CertificateFile
             );
 
     public static string ToPem(ReadOnlyMemory<byte> der) => PemEncoding.WriteString("CERTIFICATE", der.Span) + "\n";
+
+    /// <summary>
+    /// The name of a holder's file. Somebody with several keys, such as an administrator with passkeys, gets one for each.
+    /// </summary>
+    public static string NameOf(RoleCertificate certificate, int keys)
+    {
+        var identity = certificate.Identity;
+        var name = identity.Node is { } node ? $"node-{node.Cluster}-{node.Index}" : $"{identity.Role.Name()}-{identity.Name}";
+        return keys == 1 ? $"{name}.pem" : $"{name}.{certificate.Key.Fingerprint[..KeyDigits]}.pem";
+    }
 
     public static DeviceRequest ReadDeviceRequest(string path) =>
         DeviceRequest

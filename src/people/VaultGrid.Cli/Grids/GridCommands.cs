@@ -12,6 +12,8 @@ internal static class GridCommands
             new Guides.GridInitCommand(),
             new Guides.GridRebuildCommand(),
             new GridStatusCommand(),
+            new Routine.GridRoutineCommand(),
+            new Routine.GridCertificateCommand(),
             new GridUseCommand()
         );
 }

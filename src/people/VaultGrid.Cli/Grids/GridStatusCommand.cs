@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using VaultGrid.Cli.Clusters;
 using VaultGrid.Cli.Rights;
+using VaultGrid.Cli.Routine;
 using VaultGrid.Client.Json;
 
 namespace VaultGrid.Cli.Grids;
@@ -9,7 +10,8 @@ namespace VaultGrid.Cli.Grids;
 internal sealed class GridStatusCommand : LeafCommand
 {
     public GridStatusCommand()
-        : base("status", "Show the grid: its engine, its clusters and the other sites", "vaultgrid grid status --json") { }
+        : base("status", "Show the grid: its engine, its clusters, the other sites, and what expires next", "vaultgrid grid status --json")
+    { }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
@@ -30,12 +32,13 @@ internal sealed class GridStatusCommand : LeafCommand
                     }
                 )
             );
-        return status.Sites is not { } sites
-            ? report
-            : report.Table(
+        if (status.Sites is { } sites)
+            report.Table(
                 ["other site", "clusters", "state", "problem"],
                 sites.Select(site => new[] { site.Name, string.Join(',', site.Clusters), site.State, site.Problem ?? "" })
             );
+        await ExpiryText.AddNextAsync(run, report);
+        return report;
     }
 
     private static async Task WarnAsync(Invocation run, ClusterId[] clusters)

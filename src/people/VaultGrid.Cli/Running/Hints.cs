@@ -149,7 +149,7 @@ internal static class Hints
             RefusalCode.StateConflict =>
                 "look at the state in force with 'vaultgrid cluster status' (or 'rights show') and make the request anew",
             RefusalCode.RevocationsOverdue =>
-                "run 'vaultgrid ca refresh-lists DIR' and 'vaultgrid ca bundle DIR --out FILE' on the CA machine, then 'vaultgrid ca bundle FILE --publish', which the grid still accepts; where no grid is called, replace your copy of the CA bundle with the newest",
+                "run 'vaultgrid ca routine DIR --out FILE' on the CA machine, then 'vaultgrid grid routine FILE', which the grid still accepts; where no grid is called, replace your copy of the CA bundle with the newest",
             RefusalCode.RevocationsMissing => "publish the CA bundle with 'vaultgrid ca bundle FILE --publish'",
             RefusalCode.StoreSealed =>
                 "check the passphrase file; one newline at its end is not part of the passphrase; for a key on a token, check its URI and PIN",

@@ -18,6 +18,9 @@ internal sealed class Report(JsonNode json)
     /// <summary>How the command ends although it has an answer: a check that failed is an answer too.</summary>
     public ExitCode Exit { get; init; } = ExitCode.Done;
 
+    /// <summary>The same answer with another exit code.</summary>
+    public Report EndingWith(ExitCode exit) => new Report(Json) { Exit = exit }.AddAll(Parts);
+
     public Report Line(string text) => Add(new Part.Line(text));
 
     public Report Field(string label, object? value) => Add(new Part.Field(label, value?.ToString() ?? "-"));

@@ -190,8 +190,11 @@ public sealed partial class LocalCeremony : IDisposable
 
         var count = options.Site?.Count ?? (options.Clusters + options.SmallClusters);
         var clusters = Enumerable.Range(1, count).Select(number => new ClusterId((uint)number)).ToList();
+
+        // This grid renews its lists by itself, and needs no room for missed visits.
+        var terms = Terms with { ListLifetime = Terms.ListValidity, RootListLifetime = Terms.ListValidity };
         LocalCeremony ceremony;
-        using (var authorities = GridAuthorities.Create(Path.Combine(directory, "ca"), clusters, Terms, passphrase, time).Value)
+        using (var authorities = GridAuthorities.Create(Path.Combine(directory, "ca"), clusters, terms, passphrase, time).Value)
             ceremony = new LocalCeremony(directory, authorities, time, passphrase, options.Site);
         ceremony.MakeClient();
         return ceremony;

@@ -1,0 +1,59 @@
+using VaultGrid.Model.Certificates;
+
+namespace VaultGrid.Ceremony.Authorities;
+
+/// <content>What the weekly routine goes by (docs/calendar.md).</content>
+public sealed partial class GridAuthorities
+{
+    /// <summary>
+    /// The CAs that are not revoked, and whose keys are at hand or on a token. The others are another site's, or in a safe.
+    /// </summary>
+    public IReadOnlyList<RoleCertificate> AuthoritiesAtHand =>
+        [.. Authorities.Where(ca => Folder(ca.Identity) is { HasKey: true } folder && EndedSince(folder) is null)];
+
+    /// <summary>False for a directory that was made without lifetimes for its lists, and was never given any.</summary>
+    public bool HasListLifetimes => AuthoritiesAtHand.All(ca => Folder(ca.Identity)!.ListLifetime is not null);
+
+    /// <summary>The certificates of all holders under <see cref="AuthoritiesAtHand"/>, but those that expired long ago.</summary>
+    public IReadOnlyList<CurrentCertificate> Current() =>
+        [.. AuthoritiesAtHand.SelectMany(CurrentUnder).OrderBy(current => current.Certificate.Identity.Uri, StringComparer.Ordinal)];
+
+    /// <summary>Keeps the routine from renewing one of <see cref="Current"/>. <see cref="Renew"/> still can, which undoes this.</summary>
+    public void LetLapse(CurrentCertificate current)
+    {
+        ArgumentNullException.ThrowIfNull(current);
+        IssuerOf(current.Certificate)!.LetLapse(current.Certificate.Serial);
+    }
+
+    private List<CurrentCertificate> CurrentUnder(RoleCertificate authority)
+    {
+        var issued =
+            from folder in Generations(authority.Identity)
+            where EndedSince(folder) is null
+            from entry in folder.Ledger.Issued
+            where !entry.Identity.Role.IsAuthority() && Now - entry.NotAfter < entry.Identity.Role.LongestValidity()
+            orderby entry.NotAfter
+            select folder.Kept(entry.Serial);
+
+        // A crash may have left an entry without its certificate.
+        var all = issued.OfType<RoleCertificate>().ToList();
+        var counting = all.FindAll(each => Now < ValidityPeriod.Of(each).ForgottenFrom && RevocationOf(each) is null);
+        return [.. counting.GroupBy(each => each.Key, (_, ofKey) => CurrentOf(ofKey.Last(), ofKey.SkipLast(1).LastOrDefault()))];
+
+        CurrentCertificate CurrentOf(RoleCertificate newest, RoleCertificate? previous) =>
+            new(newest, previous, RenewalOf(newest, authority, IsSuperseded(newest)));
+
+        // People and clients may have several keys. A node has one.
+        bool IsSuperseded(RoleCertificate newest) =>
+            !newest.Equals(all.FindLast(each => each.Key.Equals(newest.Key)))
+            || (newest.Identity.Node is not null && !newest.Equals(counting.FindLast(each => each.Identity == newest.Identity)));
+    }
+
+    private Renewal RenewalOf(RoleCertificate certificate, RoleCertificate authority, bool isSuperseded) =>
+        Now < ValidityPeriod.Of(certificate).RenewalFrom ? Renewal.NotDue
+        : IssuerOf(certificate)!.Lapses(certificate.Serial) ? Renewal.Lapses
+        : isSuperseded ? Renewal.Superseded
+        : Now > certificate.NotAfter ? Renewal.Expired
+        : certificate.NotAfter >= authority.NotAfter ? Renewal.EndsWithIssuer
+        : Renewal.Due;
+}
