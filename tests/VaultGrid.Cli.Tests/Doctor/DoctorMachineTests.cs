@@ -140,12 +140,12 @@ public sealed class DoctorMachineTests(DoctorGrid grid) : DoctorTest(grid)
     [Fact]
     public async Task Older_relay_leaves_unchecked_what_it_has_no_route_for()
     {
-        foreach (var route in (string[])["GET /hosts", "GET */backups"])
+        foreach (var route in (string[])["GET /hosts", "GET /expiries", "GET */backups"])
             Grid.Relay.Withhold(route, RefusalCode.ResourceUnknown);
 
         var checks = (await User.ExamineAsync("")).Sites[0];
 
-        foreach (var check in (string[])["clocks", "disks", "versions", "hosts"])
+        foreach (var check in (string[])["expiries", "clocks", "disks", "versions", "hosts"])
             checks.Has(check, "unchecked the grid: too old a version");
         checks.Has("backups", "unchecked key 1/treasury: too old a version");
     }
@@ -189,6 +189,20 @@ public sealed class DoctorMachineTests(DoctorGrid grid) : DoctorTest(grid)
         await User.RunAsync("vaultgrid cluster sync 1");
 
         await User.FindsAsync("lists", "ok node 1/3:");
+    }
+
+    [Theory]
+    [InlineData("later", "ca/root", "ok")]
+    [InlineData("soon", "ca/root", "warning")]
+    [InlineData("urgent", "ca/root", "failed")]
+    [InlineData("expired", "client/former", "warning")]
+    public async Task Expiry_is_judged_by_its_stage_and_owner(string stage, string owner, string verdict)
+    {
+        Grid.Relay.Change("GET /expiries", page =>
+            (page["items"]![0]!["stage"], page["items"]![0]!["owner"]) = (stage, $"vaultgrid://{owner}")
+        );
+
+        Assert.Contains("expiries", (await User.ExamineAsync(DoctorDesk.Only("expiries"))).Sites[0].With(verdict));
     }
 
     [Fact]
