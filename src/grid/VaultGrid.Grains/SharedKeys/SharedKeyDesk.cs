@@ -75,11 +75,20 @@ internal sealed class SharedKeyDesk(
     }
 
     /// <summary>The version that holders state, with the most votes that count; null where none has a quorum of them.</summary>
-    public CertifiedVersion? BestVoted(IEnumerable<ShareStatement> same, int quorum, TrustedAuthorities? trusted) =>
-        same.Select(said =>
-                VotedVersion.Of(said.Certified, said.Certified.Version.Holders, quorum, trusted, authorities.Certificates, time.GetUtcNow())
-            )
+    public async Task<CertifiedVersion?> BestVotedAsync(
+        IGrainFactory grains,
+        IEnumerable<ShareStatement> same,
+        int quorum,
+        TrustedAuthorities? trusted,
+        CancellationToken cancellationToken
+    )
+    {
+        // Enclaves keep the votes with the certificates of their time.
+        var stated = await Task.WhenAll(same.Select(said => RenewedVotes.OfAsync(this, grains, said.Certified, cancellationToken)));
+        return stated
+            .Select(each => VotedVersion.Of(each, each.Version.Holders, quorum, trusted, authorities.Certificates, time.GetUtcNow()))
             .MaxBy(voted => voted?.Votes.Count ?? 0);
+    }
 
     /// <summary>What a node says of its share of a key.</summary>
     public async Task<Outcome<ShareStatement>> ShareAsync(

@@ -94,7 +94,8 @@ internal sealed class KeyDiscovery(SharedKeyDesk desk, IGrainFactory grains)
     )
     {
         var told = await Task.WhenAll(members.Select(node => desk.ShareAsync(grains, node, key, cancellationToken)));
-        return Commonest(told.Select(answer => answer.Is(out var said, out _) ? said : null), key, trusted, _ => true);
+        var statements = told.Select(answer => answer.Is(out var said, out _) ? said : null);
+        return await CommonestAsync(statements, key, trusted, _ => true, cancellationToken);
     }
 
     // Only the nodes that list the key are asked: no site is to hear of a key that it doesn't hold.
@@ -102,9 +103,10 @@ internal sealed class KeyDiscovery(SharedKeyDesk desk, IGrainFactory grains)
     {
         var nodes = (await desk.Directory.KeysAsync(cancellationToken)).Where(held => held.Key.Key == key).Select(held => held.Node);
         var told = await Task.WhenAll(nodes.Distinct().Select(AskAsync));
-        return Commonest(told, key, trusted, same =>
-            same.Count > same[0].Certified.Version.Faulty && AreOfSeveralSites(same.Select(said => said.Node))
-        );
+        return await CommonestAsync(told, key, trusted, AreEnough, cancellationToken);
+
+        bool AreEnough(List<ShareStatement> same) =>
+            same.Count > same[0].Certified.Version.Faulty && AreOfSeveralSites(same.Select(said => said.Node));
 
         async Task<ShareStatement?> AskAsync(NodeId node) =>
             (await desk.AskAsync(grains, node, new DescribeShareCall(key), cancellationToken)).Is(out var signed, out _)
@@ -115,19 +117,30 @@ internal sealed class KeyDiscovery(SharedKeyDesk desk, IGrainFactory grains)
                 : null;
     }
 
-    private CertifiedVersion? Commonest(
+    private async Task<CertifiedVersion?> CommonestAsync(
         IEnumerable<ShareStatement?> told,
         Hash256 key,
         TrustedAuthorities trusted,
-        Func<List<ShareStatement>, bool> areEnough
-    ) =>
-        told.OfType<ShareStatement>()
+        Func<List<ShareStatement>, bool> areEnough,
+        CancellationToken cancellationToken
+    )
+    {
+        var versions = told.OfType<ShareStatement>()
             .Where(said =>
                 said.Certified.Version.Key == key && said.Certified.Version.Holders.Any(holder => desk.Sites.IsLocal(holder.Node))
             )
             .GroupBy(said => said.Certified.Version.Hash(), (_, same) => same.ToList())
             .Where(areEnough)
-            .OrderByDescending(same => (same.Count, same[0].Certified.Version.Number))
-            .Select(same => desk.BestVoted(same, VotedVersion.QuorumOf(same[0].Certified.Version), trusted))
-            .FirstOrDefault(voted => voted is not null);
+            .OrderByDescending(same => (same.Count, same[0].Certified.Version.Number));
+        foreach (var same in versions)
+        {
+            if (
+                await desk.BestVotedAsync(grains, same, VotedVersion.QuorumOf(same[0].Certified.Version), trusted, cancellationToken) is
+                { } voted
+            )
+                return voted;
+        }
+
+        return null;
+    }
 }

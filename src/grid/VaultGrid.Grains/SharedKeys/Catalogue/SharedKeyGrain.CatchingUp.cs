@@ -90,7 +90,8 @@ internal sealed partial class SharedKeyGrain
             var version = same[0].Certified.Version;
             var isAgreed = same.Count > key.Version.Faulty;
             var trusted = await desk.Authorities.GetAsync(GrainFactory, fresh: false, cancellationToken);
-            var voted = desk.BestVoted(same, isAgreed ? version.Faulty + 1 : VotedVersion.QuorumOf(version), trusted);
+            var quorum = isAgreed ? version.Faulty + 1 : VotedVersion.QuorumOf(version);
+            var voted = await desk.BestVotedAsync(GrainFactory, same, quorum, trusted, cancellationToken);
             if (voted is null || !(isAgreed || (IsAcrossSites(key) && IsProven(voted, same, key))))
                 continue;
             var made = KeyDiscovery.MakerOf(version, key.Nodes, key.Version.Faulty);
