@@ -43,7 +43,12 @@ internal sealed partial class Comparison(Turn turn)
 
     /// <summary>Ends the command unless the node's own host has shown this key.</summary>
     public void DeviceKey(NodeId node, Hash256 expected) =>
-        Compare($"device key of node {node}", expected.ToString(), "from the enclave's log on its host", $"node {node} has the device key");
+        Compare(
+            $"device key of node {node}",
+            expected.ToString(),
+            "from the newest line in the enclave's log on its host",
+            $"node {node} has the device key"
+        );
 
     private static string Plain(string text) => Padding().Replace(text.ToLowerInvariant(), "");
 

@@ -104,6 +104,7 @@ internal sealed class GridRebuildCommand()
             turn.Ask(
                 "before the wallet pays again, compare your orders with the chain: it has forgotten the payments that the database lacks"
             );
+            turn.Ask("back up each key again, and test that: the new grid knows of no backup");
             turn.Ask("erase all copies of the folder, which holds the backups");
         }
     }

@@ -130,8 +130,10 @@ internal sealed class NodeReplaceCommand : GuideCommand
             FolderPolicy.Write(turn.Folder, policy);
 
         // The host has a part only where there is no empty enclave yet.
-        var isEmpty = (await run.Grid.GetNodeAsync(node, run.Cancellation)).Is(out var status, out _) && status.Phase == "unprovisioned";
-        if (!isEmpty && OwnDescription(turn) is { } grid && HostOf(grid, node) is not null)
+        var phase = (await run.Grid.GetNodeAsync(node, run.Cancellation)).Is(out var status, out _) ? status.Phase : null;
+        if (phase == "member")
+            turn.Did($"warning: the grid shows node {node} as a member that answers: is it the one that was lost?");
+        if (phase != "unprovisioned" && OwnDescription(turn) is { } grid && HostOf(grid, node) is not null)
             DurableFile.Write(turn.Folder.Description, grid.Text);
         DurableFile.Write(turn.Folder.Bundle, run.Authorities.Current.ToBundle().ToPem());
     }

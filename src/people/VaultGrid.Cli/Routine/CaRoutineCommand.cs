@@ -27,6 +27,7 @@ internal sealed class CaRoutineCommand : LeafCommand
         HelpName = "WHO",
         DefaultValueFactory = _ => [],
     };
+    private readonly Option<bool> _expired = new("--renew-expired") { Description = "Also renew the certificates that have expired" };
     private readonly Option<bool> _dryRun = new("--dry-run") { Description = "Show what would be renewed, and change nothing" };
     private readonly ListLifetimeOptions _lifetimes = new();
 
@@ -38,7 +39,7 @@ internal sealed class CaRoutineCommand : LeafCommand
         )
     {
         Arguments.Add(_directory);
-        foreach (var option in new Option[] { _out, _rootKey, _lapse, _dryRun, _lifetimes.Others, _lifetimes.Root })
+        foreach (var option in new Option[] { _out, _rootKey, _lapse, _expired, _dryRun, _lifetimes.Others, _lifetimes.Root })
             Options.Add(option);
     }
 
@@ -50,14 +51,16 @@ internal sealed class CaRoutineCommand : LeafCommand
             throw CommandEndedException.Usage($"{run.Get(_directory)} has no CA's key", "run this on the machine that keeps the keys");
         var lapsing = Lapsing(run.Get(_lapse), authorities.Current());
         if (path is null)
-            return Task.FromResult(WithCertificates(new Report(new JsonObject()), Due(authorities, lapsing), "would be renewed"));
+            return Task.FromResult(
+                WithCertificates(new Report(new JsonObject()), Due(authorities, lapsing, run.Get(_expired)), "would be renewed")
+            );
 
         using var passphrase = CaDirectory.Passphrase(run);
         lapsing.ForEach(authorities.LetLapse);
         var root = new RootList(run, authorities);
         var lists = root.Sign(passphrase, isAsked: run.IsGiven(_rootKey) || run.IsGiven(_lifetimes.Root));
         var (others, failed) = SignOthers(run, authorities, passphrase);
-        var due = Due(authorities, lapsing).FindAll(current => !failed.Exists(current.Certificate.IsIssuedBy));
+        var due = Due(authorities, lapsing, run.Get(_expired)).FindAll(current => !failed.Exists(current.Certificate.IsIssuedBy));
         foreach (var current in due.Where(current => current.Renewal == Renewal.Due))
             _ = authorities.Renew(current.Certificate, passphrase).OrEnd();
         Write(path, RoutineParcel.PemOf(authorities));
@@ -107,20 +110,17 @@ internal sealed class CaRoutineCommand : LeafCommand
             name == each.Certificate.Identity.Uri || name == each.Certificate.Serial.ToString();
     }
 
-    private static List<CurrentCertificate> Due(GridAuthorities authorities, List<CurrentCertificate> lapsing) =>
-        [
-            .. authorities
-                .Current()
-                .Select(current =>
-                    lapsing.Exists(each => each.Certificate.Equals(current.Certificate))
-                        ? current with
-                        {
-                            Renewal = Renewal.Lapses,
-                        }
-                        : current
-                )
-                .Where(current => current.Renewal != Renewal.NotDue),
-        ];
+    private static List<CurrentCertificate> Due(GridAuthorities authorities, List<CurrentCertificate> lapsing, bool renewsExpired)
+    {
+        return [.. authorities.Current().Select(current => current with { Renewal = AsAsked(current) }).Where(IsNews)];
+
+        Renewal AsAsked(CurrentCertificate current) =>
+            lapsing.Exists(each => each.Certificate.Equals(current.Certificate)) ? Renewal.Lapses
+            : renewsExpired && current.Renewal == Renewal.Expired ? Renewal.Due
+            : current.Renewal;
+
+        static bool IsNews(CurrentCertificate current) => current.Renewal != Renewal.NotDue;
+    }
 
     private static void Write(string path, string pem)
     {
@@ -177,7 +177,7 @@ internal sealed class CaRoutineCommand : LeafCommand
             {
                 Renewal.Lapses => ("lapses", "lapses"),
                 Renewal.Superseded => ("superseded", "superseded: revoke it, or renew it with 'vaultgrid ca renew'"),
-                Renewal.Expired => ("expired", "expired: 'vaultgrid ca renew' renews it"),
+                Renewal.Expired => ("expired", "expired: --renew-expired renews it"),
                 Renewal.EndsWithIssuer => ("ends-with-issuer", "ends with its CA"),
                 _ => ("due", renewed),
             };

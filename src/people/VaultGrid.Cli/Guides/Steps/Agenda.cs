@@ -89,7 +89,12 @@ internal sealed class Agenda(Turn turn, KeyPolicy? admins, IReadOnlyList<Motion>
     // Any other refusal may come after the request has taken effect, and a second one would then be refused for good.
     private static bool IsOfTheRequest(CommandEndedException refused) =>
         RefusalCodes.TryParse(refused.Code, out var code)
-        && code is RefusalCode.RequestExpired or RefusalCode.ApprovalQuorum or RefusalCode.ApprovalInvalid or RefusalCode.ApprovalStranger;
+        && code
+            is RefusalCode.RequestExpired
+                or RefusalCode.ApprovalQuorum
+                or RefusalCode.ApprovalInvalid
+                or RefusalCode.ApprovalStranger
+                or RefusalCode.CertificateRevoked;
 
     private static async Task WithCopyAsync(RequestFile file, string path, Func<Task> use)
     {
@@ -150,8 +155,10 @@ internal sealed class Agenda(Turn turn, KeyPolicy? admins, IReadOnlyList<Motion>
         && SharedFolder.Sound(ApprovalPath(who, motion), path => SignerOf(ApprovalFile.Read(path), file)) is { } signer
         && admins!.Admins.Any(admin => Participant.Of(admin) == who && admin == PolicyAdmin.Of(signer));
 
-    private static RoleCertificate? SignerOf(Approval approval, RequestFile file) =>
+    // An enclave refuses the whole request for one approval under a certificate that has ended.
+    private RoleCertificate? SignerOf(Approval approval, RequestFile file) =>
         ApprovalFile.CertificateOf(approval) is var certificate
+        && (certificate.NotAfter > turn.Run.Now || certificate.NotAfter > file.Request.Request.Expires)
         && certificate.Key.VerifiesStatement(ApprovalStatement.For(file.Request.Hash), approval.Signature.Span)
             ? certificate
             : null;
@@ -163,7 +170,15 @@ internal sealed class Agenda(Turn turn, KeyPolicy? admins, IReadOnlyList<Motion>
     {
         var me = turn.Me!;
         verify();
-        string[] signer = ["--admin-cert", turn.Home[$"{me.Stem}.pem"], "--admin-key", OwnKeys.PrivateKey(turn, me.Stem)];
+        var certificate = turn.Home[$"{me.Stem}.pem"];
+        if (CertificateFile.Read(certificate).NotAfter <= turn.Run.Now)
+            throw new CommandEndedException(
+                ExitCode.Refused,
+                RefusalCode.CertificateExpired.Name(),
+                $"{certificate} has expired",
+                "the operator has the renewed one in 'renewed', or fetches it with 'vaultgrid grid certificate FILE'"
+            );
+        string[] signer = ["--admin-cert", certificate, "--admin-key", OwnKeys.PrivateKey(turn, me.Stem)];
         string[] passphrase = turn.PassphraseFile is { } path ? ["--admin-passphrase-file", path] : [];
         string[] yes = turn.Yes ? ["--yes"] : [];
         foreach (var motion in Open.Where(motion => !HasApproved(me, motion, Pending(motion))).ToList())

@@ -136,6 +136,10 @@ internal sealed class Founding(Turn turn, GridDescription grid, IReadOnlyList<Ke
             );
         foreach (var cluster in backups.Count == 0 ? [] : grid.Clusters.Except(backups.Select(backup => backup.Node.Cluster)))
             shown.Field("restores", $"nothing in cluster {cluster}");
+        if (backups.Count > 0)
+            shown.Line(
+                "if the CA directory comes from a backup, run 'vaultgrid ca catch-up' with the last parcel first: else later revocations are lost"
+            );
         Confirmation.AskOfficer(turn.Run, shown, turn.Yes, "is this the grid that was agreed?");
     }
 
@@ -147,8 +151,9 @@ internal sealed class Founding(Turn turn, GridDescription grid, IReadOnlyList<Ke
         foreach (var (holder, key, _) in keys)
             desk.CheckIsNotRevoked(holder.Identity, key);
 
-        // Several people may run the grid under one name, so the operator's other keys stay.
-        var successors = keys.Where(each => each.Holder.Who != Participant.Operator)
+        // Several people may run the grid under one name, so the operator's other keys stay, unless a new one stands in for a lost one.
+        bool IsKnown(CertificateKey key) => authorities.Issued.Any(issued => issued.KeyFingerprint == key.Fingerprint);
+        var successors = keys.Where(each => each.Holder.Who != Participant.Operator || !IsKnown(each.Key))
             .Select(each => (each.Holder.Identity, each.Key))
             .ToList();
         desk.ConfirmRevocations(successors);
