@@ -58,14 +58,22 @@ internal abstract class GuideCommand : LeafCommand
             turn.Folder.MakeReadable();
         }
 
-        var everybody = steps.SelectMany(step => step.Who).Distinct().ToList();
-        if (!everybody.Contains(me) && !(me.IsAdmin && !everybody.Exists(participant => participant.IsAdmin)))
-            throw CommandEndedException.Usage($"'{me}' has no part in this", $"--as takes {string.Join(", ", everybody)}");
+        CheckHasPart(me, steps);
         if (hadEnded)
             turn.Did("this folder says that its ceremony has ended; another one needs a new folder");
         else
             Remind(turn);
         return Answer(turn, steps);
+    }
+
+    private static void CheckHasPart(Participant me, IReadOnlyList<Step> steps)
+    {
+        var everybody = steps.SelectMany(step => step.Who).Distinct().ToList();
+
+        // Until the folder has their policy, anybody may be an administrator.
+        var mayHave = me.IsAdmin && !everybody.Exists(participant => participant.IsAdmin);
+        if (!everybody.Contains(me) && !mayHave)
+            throw CommandEndedException.Usage($"'{me}' has no part in this", $"--as takes {string.Join(", ", everybody)}");
     }
 
     private static CommandEndedException Undone(string what) =>
@@ -92,19 +100,7 @@ internal abstract class GuideCommand : LeafCommand
     private Report Answer(Turn turn, IReadOnlyList<Step> steps)
     {
         var (report, next) = (turn.Said, NextOf(steps));
-        var rows = steps
-            .Select(
-                (step, place) =>
-                    (
-                        Number: place + 1,
-                        step.What,
-                        step.Who,
-                        State: place < next ? "done"
-                        : place == next ? "next"
-                        : "later"
-                    )
-            )
-            .ToList();
+        var rows = steps.Select((step, place) => (Number: place + 1, step.What, step.Who, State: StateOf(place, next))).ToList();
         report.Json["finished"] = next == steps.Count;
         report.Json["steps"] = new JsonArray([
             .. rows.Select(row =>
@@ -132,6 +128,11 @@ internal abstract class GuideCommand : LeafCommand
             .Line($"  who: {string.Join(", ", missing)}")
             .Line($"  how: {Typed(turn.Run)} {turn.Run.Get(_options.Folder)} --as {(missing is [var only] ? only.Name : "WHO")}");
     }
+
+    private static string StateOf(int place, int next) =>
+        place < next ? "done"
+        : place == next ? "next"
+        : "later";
 
     private static JsonArray Names(IEnumerable<Participant> who) => [.. who.Select(participant => (JsonNode)participant.Name)];
 
