@@ -176,7 +176,7 @@ public sealed class RootChangeTests : IAsyncLifetime
     {
         await First.AskAsync(new AddAuthoritiesCall(Old.Bundle(Old.AdminCa.List(2, Now, (Old.Admins[1].Serial, Now)))));
         await First.RefusesAsync(RefusalCode.ApprovalQuorum, Change(Old.Admins[0], Old.Admins[1]), "is revoked");
-        await First.RefusesAsync(RefusalCode.ApprovalQuorum, Change(Old.Admins[0], Renewed(1)), "doesn't chain");
+        await First.RefusesAsync(RefusalCode.ApprovalQuorum, Change(Old.Admins[0], Renewed(1)), "has no certificate path");
     }
 
     [Fact]
