@@ -38,8 +38,8 @@ public sealed class FormatTests
     }
 
     [Theory]
-    [InlineData(", \"https://b.example\"", "", "at least two nodes")]
-    [InlineData("\"https://b.example\"", "null", "a node is a URL")]
+    [InlineData(", \"https://b.example\"", "", "at least two blockchain nodes")]
+    [InlineData("\"https://b.example\"", "null", "a blockchain node is a URL")]
     [InlineData(":7460", "", "HOST:PORT")]
     [InlineData("\"manager\"", "\"confirmations\": 0, \"manager\"", "confirmations is from 1")]
     [InlineData("manager", "manger", "$.manger")]
