@@ -57,6 +57,7 @@ internal static class ParameterDescriptions
             "request" => ("A request's id.", TextForms.SchemaOf<RequestId>()),
             "session" => ("A signing session's id.", TextForms.SchemaOf<Hash256>()),
             "size" => ("The size of the log that the proof is for.", Number(0)),
+            "spki" => ("The SHA-256 of a public key's SubjectPublicKeyInfo.", TextForms.SchemaOf<Hash256>()),
             "state" => ("Only those in this state.", StatesOf(operation)),
             "trust" => ("A Trust's hash.", TextForms.SchemaOf<Hash256>()),
             "type" => ("Only these types of events, or those of these resources, with commas between.", Text("deposit.final,payment")),

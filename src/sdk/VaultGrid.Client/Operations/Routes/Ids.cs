@@ -19,6 +19,8 @@ internal static class Ids
 
     public static readonly Parameters<Hash256> SharedKey = Hash("key", "a hash");
 
+    public static readonly Parameters<Hash256> PublicKey = Hash("spki", "a hash");
+
     public static readonly Parameters<Hash256> KeyHash = Id<Hash256>("key", text =>
         Hash256.TryParse(text, out var hash)
             ? hash

@@ -30,7 +30,7 @@ internal static class ExpiryOperations
     public static readonly Operation<Hash256, NewestCertificate> GetCertificate = new(Group)
     {
         Summary = "The newest certificate of a public key, by the key's SHA-256.",
-        Route = Get("/certificates/{key}", Ids.KeyHash),
+        Route = Get("/certificates/{spki}", Ids.PublicKey),
         Needs = _ => SeeOnAnswer,
         Call = (grid, key, cancel) => grid.GetCertificateAsync(key, cancel),
         Audience = Audience.ClientsAndRelays,
