@@ -31,11 +31,11 @@ internal static class CaDirectory
             .Open(run.Get(directory), (options ?? new AuthorityOptions()) with { AskForPin = run.TypedPins.Ask }, run.Time)
             .OrEnd();
 
+    public static SecretBytes Passphrase(Invocation run) => Passphrase(run.GetArgument(ArgumentName), PassphraseFile(run));
+
     /// <summary>The passphrase of the CAs' key files; empty, and not asked for, where all keys are on tokens.</summary>
-    public static SecretBytes Passphrase(Invocation run) =>
-        PassphraseFile(run) is var file && file is null && AuthorityKeyFile.AreAllOnTokens(run.GetArgument(ArgumentName))
-            ? SecretBytes.Take([])
-            : PassphraseSource.Read(file, "the CA");
+    public static SecretBytes Passphrase(string directory, string? file) =>
+        file is null && AuthorityKeyFile.AreAllOnTokens(directory) ? SecretBytes.Take([]) : PassphraseSource.Read(file, "the CA");
 
     public static string? PassphraseFile(Invocation run) => PassphraseSource.FileOf(run, "the CA's passphrase");
 

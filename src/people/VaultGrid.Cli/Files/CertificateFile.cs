@@ -40,6 +40,15 @@ internal static class CertificateFile
         return keys == 1 ? $"{name}.pem" : $"{name}.{certificate.Key.Fingerprint[..KeyDigits]}.pem";
     }
 
+    /// <summary>A verified certificate with the CAs between it and the Root.</summary>
+    public static string ToPem(RoleCertificate certificate, TrustedAuthorities trusted)
+    {
+        var pem = "";
+        for (var step = certificate; step.Role != CertificateRole.Root; step = trusted.IssuerOf(step)!)
+            pem += ToPem(step.Der);
+        return pem;
+    }
+
     public static DeviceRequest ReadDeviceRequest(string path) =>
         DeviceRequest
             .Parse(

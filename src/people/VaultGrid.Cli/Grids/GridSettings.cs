@@ -71,7 +71,12 @@ internal sealed record GridSettings
     {
         var path = ContextPath;
         DurableFile.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(path))!);
-        var full = this with
+        DurableFile.Write(path, JsonSerializer.Serialize(WithFullPaths(), Format) + "\n");
+    }
+
+    /// <summary>The same settings for commands that run in any directory.</summary>
+    public GridSettings WithFullPaths() =>
+        this with
         {
             Authorities = Full(Authorities),
             Pins = Full(Pins),
@@ -79,8 +84,6 @@ internal sealed record GridSettings
             ClientKey = Pkcs11Uri.IsMeant(ClientKey) ? Pkcs11Uri.Parse(ClientKey!).OrEnd().Text : Full(ClientKey),
             PassphraseFile = Full(PassphraseFile),
         };
-        DurableFile.Write(path, JsonSerializer.Serialize(full, Format) + "\n");
-    }
 
     private static string? Full(string? path) => path is null ? null : Path.GetFullPath(path);
 

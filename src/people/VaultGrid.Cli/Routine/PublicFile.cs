@@ -33,9 +33,6 @@ internal static class PublicFile
                 );
         }
 
-        var pem = "";
-        for (var step = certificate; step.Role != CertificateRole.Root; step = trusted.IssuerOf(step)!)
-            pem += CertificateFile.ToPem(step.Der);
-        Write(path, pem);
+        Write(path, CertificateFile.ToPem(certificate, trusted));
     }
 }

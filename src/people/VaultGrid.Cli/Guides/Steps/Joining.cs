@@ -2,7 +2,6 @@ using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Grids;
 using VaultGrid.Cli.Guides.Hosts;
 using VaultGrid.Client;
-using VaultGrid.Crypto.Pkcs11;
 using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Cli.Guides.Steps;
@@ -96,19 +95,15 @@ internal sealed class Joining(Turn turn, GridDescription grid, Founding founding
     /// <summary>Writes the variables with which a client's later commands reach the grid.</summary>
     public void WriteVariables(KeyHolder me, GridSettings settings)
     {
+        var full = settings.WithFullPaths();
         (string Name, string? Value)[] variables =
         [
-            ("VAULTGRID_GRID", settings.Address),
-            ("VAULTGRID_AUTHORITIES", settings.Authorities),
-            (GridPins.Variable, settings.Pins),
-            ("VAULTGRID_CLIENT_CERT", settings.ClientCertificate),
-            (
-                "VAULTGRID_CLIENT_KEY",
-                Pkcs11Uri.IsMeant(settings.ClientKey)
-                    ? Pkcs11Uri.Parse(settings.ClientKey!).OrEnd().Text
-                    : Path.GetFullPath(settings.ClientKey!)
-            ),
-            ("VAULTGRID_PASSPHRASE_FILE", settings.PassphraseFile is { } file ? Path.GetFullPath(file) : null),
+            ("VAULTGRID_GRID", full.Address),
+            ("VAULTGRID_AUTHORITIES", full.Authorities),
+            (GridPins.Variable, full.Pins),
+            ("VAULTGRID_CLIENT_CERT", full.ClientCertificate),
+            ("VAULTGRID_CLIENT_KEY", full.ClientKey),
+            ("VAULTGRID_PASSPHRASE_FILE", full.PassphraseFile),
         ];
         var lines = variables
             .Where(variable => variable.Value is not null)
@@ -161,10 +156,7 @@ internal sealed class Joining(Turn turn, GridDescription grid, Founding founding
             throw CommandEndedException.Refused(
                 new Refusal(RefusalCode.CertificateKey, $"{path} is not your key's certificate as {me.Identity}")
             );
-        var pem = "";
-        for (var link = certificate; link is { Role: not CertificateRole.Root }; link = authorities.IssuerOf(link))
-            pem += CertificateFile.ToPem(link.Der);
-        return pem;
+        return CertificateFile.ToPem(certificate, authorities);
     }
 
     // Lists never go back.

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using VaultGrid.Ceremony.Authorities;
 using VaultGrid.Ceremony.Keys;
 using VaultGrid.Cli.Approvals;
+using VaultGrid.Cli.Ca;
 using VaultGrid.Cli.Files;
 using VaultGrid.Model.Certificates;
 
@@ -22,10 +23,7 @@ internal sealed class OfficersDesk(Turn turn, GridAuthorities authorities, Secre
                 $"there is no CA directory {path}",
                 "run this on the CA machine, beside 'ca', or give --home"
             );
-        var passphrase =
-            turn.PassphraseFile is null && AuthorityKeyFile.AreAllOnTokens(path)
-                ? SecretBytes.Take([])
-                : PassphraseSource.Read(turn.PassphraseFile, "the CA");
+        var passphrase = CaDirectory.Passphrase(path, turn.PassphraseFile);
         return With(turn, passphrase, GridAuthorities.Open(path, new() { AskForPin = turn.Run.TypedPins.Ask }, turn.Run.Time));
     }
 
