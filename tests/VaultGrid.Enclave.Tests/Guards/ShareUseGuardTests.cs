@@ -105,7 +105,7 @@ public sealed class ShareUseGuardTests(HolderSite site) : IClassFixture<HolderSi
         using var piece = SecretBytes.Take(Enumerable.Repeat(byte.MaxValue, 32).ToArray());
         Refused.With(
             RefusalCode.InputMalformed,
-            BackupKey.Combine(new Dictionary<Protocols.PartyIndex, SecretBytes> { [new(1)] = piece }, [])
+            Protocols.BackupKey.Combine(new Dictionary<Protocols.PartyIndex, SecretBytes> { [new(1)] = piece }, [])
         );
     }
 

@@ -25,10 +25,10 @@ public sealed record ClusterKeyBackup(
     private static ReadOnlySpan<byte> Tag => "VaultGrid/v1/key-backup\0"u8;
 
     /// <summary>The hash of the key's birth record.</summary>
-    public Hash256 Key => Hash256.Of("birth-record", Evidence.Birth.Document.Span);
+    public Hash256 Key => Evidence.Key;
 
     /// <summary>The policy that is in force once it is restored, canonical bytes.</summary>
-    public ReadOnlyMemory<byte> Policy => Evidence.Changes is [.., var last] ? last.Document : Evidence.FirstPolicy;
+    public ReadOnlyMemory<byte> Policy => Evidence.Policy;
 
     /// <summary>The bytes that the D key signs.</summary>
     public byte[] ToBytes()
@@ -42,7 +42,7 @@ public sealed record ClusterKeyBackup(
     public Hash256 Hash() => Hash256.Of("key-backup-hash", ToBytes());
 
     /// <summary>What all of a backup's boxes are bound to: cluster, key and policy.</summary>
-    public byte[] Header() => Header(Node.Cluster, Key, Hash256.Of("policy", Policy.Span));
+    public byte[] Header() => Header(Node.Cluster, Key, Evidence.PolicyHash);
 
     /// <summary>The same before there is a backup.</summary>
     public static byte[] Header(ClusterId cluster, Hash256 key, Hash256 policy) =>

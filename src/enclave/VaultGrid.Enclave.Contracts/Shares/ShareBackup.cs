@@ -4,14 +4,14 @@ namespace VaultGrid.Enclave.Contracts;
 
 /// <summary>
 /// One share, encrypted in its enclave under a fresh key that is split among the administrators of the key's policy, as many of whom as its
-/// quorum put it together again. D-signed by the enclave. It counts only as long as its version is in force.
+/// quorum put it together again. D-signed by the enclave. The backups of f + 1 shares of one version hold the key for ever.
 /// </summary>
 /// <param name="Node">Whose share it is.</param>
 /// <param name="Share">The share's number.</param>
 /// <param name="Certified">The version.</param>
 /// <param name="Quorum">How many pieces put the key together.</param>
 /// <param name="Pieces">A piece for each administrator, in the order of the policy; the first has number 1.</param>
-/// <param name="Box">The share (32 bytes), AES-256-GCM, with <see cref="Header"/> as additional data.</param>
+/// <param name="Box"><see cref="SealedShare"/>, then <see cref="Policy"/>.</param>
 public sealed record ShareBackup(
     NodeId Node,
     byte Share,
@@ -21,7 +21,26 @@ public sealed record ShareBackup(
     ReadOnlyMemory<byte> Box
 )
 {
+    // Nonce, share and tag.
+    private const int SealedLength = 12 + 32 + 16;
+
     private static ReadOnlySpan<byte> Tag => "VaultGrid/v1/share-backup\0"u8;
+
+    /// <summary>The hash of the policy that was in force, without which the share does not open; null in a backup of release 0.3.</summary>
+    public Hash256? Policy => Box.Length == SealedLength + Hash256.Length ? new Hash256(Box.Span[SealedLength..]) : null;
+
+    /// <summary>The share (32 bytes), AES-256-GCM, with <see cref="BoxHeader()"/> as additional data.</summary>
+    public ReadOnlyMemory<byte> SealedShare => Policy is null ? Box : Box[..SealedLength];
+
+    /// <summary>What the pieces and the key of the box are bound to.</summary>
+    public byte[] Header() => Header(Certified.Version, Node, Share);
+
+    /// <summary>What the share is bound to: the header, then the policy.</summary>
+    public byte[] BoxHeader() => BoxHeader(Header(), Policy);
+
+    /// <summary>The same before there is a backup.</summary>
+    public static byte[] BoxHeader(ReadOnlySpan<byte> header, Hash256? policy) =>
+        policy is { } bound ? [.. header, .. bound.AsSpan()] : header.ToArray();
 
     /// <summary>The bytes that the D key signs.</summary>
     public byte[] ToBytes()
@@ -34,7 +53,7 @@ public sealed record ShareBackup(
     /// <summary>The hash that an approved <c>restore-share</c> names.</summary>
     public Hash256 Hash() => Hash256.Of("share-backup-hash", ToBytes());
 
-    /// <summary>What all of a backup's boxes are bound to: version, node and share.</summary>
+    /// <summary>The header before there is a backup: version, node and share.</summary>
     public static byte[] Header(KeyVersion version, NodeId node, byte share)
     {
         ArgumentNullException.ThrowIfNull(version);

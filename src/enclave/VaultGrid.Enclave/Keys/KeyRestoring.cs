@@ -23,7 +23,7 @@ internal sealed class KeyRestoring(
         if (!evidence.Verify(backup.Evidence, state).Is(out var verified, out var refusal))
             return refusal;
         return opening
-            .Open(pieces, backup.Quorum, backup.Pieces.Count, backup.Header(), backup.Box)
+            .Open(backup, pieces)
             .Then(secret => VaultKey.Open(backup.Evidence, verified.Birth, verified.Policies, secret, state.Node.Cluster))
             .Then<CheckedKey>(key => new CheckedKey(key));
     }

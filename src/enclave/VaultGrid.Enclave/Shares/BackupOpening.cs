@@ -1,3 +1,4 @@
+using VaultGrid.Crypto.Groups;
 using VaultGrid.Protocols;
 
 namespace VaultGrid.Enclave;
@@ -7,22 +8,43 @@ namespace VaultGrid.Enclave;
 /// </summary>
 internal sealed class BackupOpening(SessionKeys sessions)
 {
-    /// <summary>Opens it with every piece given, so that success speaks for each; <c>approval.quorum</c>, <c>input.malformed</c>.</summary>
+    /// <summary>Opens a cluster's key.</summary>
+    public Outcome<SecretBytes> Open(ClusterKeyBackup backup, IReadOnlyList<OpenedPiece> opened) =>
+        BoxKey(opened, backup.Quorum, backup.Pieces.Count, backup.Header(), backup.Header())
+            .Then(key => OpenBox(key, backup.Box.Span, backup.Header()));
+
+    /// <summary>Opens a share, and compares it with the public side of the backup's version.</summary>
+    /// <param name="backup">The backup.</param>
+    /// <param name="group">The key's group.</param>
     /// <param name="opened">The opened pieces.</param>
-    /// <param name="quorum">How many the backup asks for.</param>
-    /// <param name="count">How many it has.</param>
-    /// <param name="header">What it is bound to.</param>
-    /// <param name="box">What is encrypted.</param>
-    public Outcome<SecretBytes> Open(IReadOnlyList<OpenedPiece> opened, byte quorum, int count, byte[] header, ReadOnlyMemory<byte> box)
+    /// <param name="restore">The request that the pieces were opened for, if any: they are of no use for anything else.</param>
+    public Outcome<KeyShare> Open(ShareBackup backup, PrimeGroup group, IReadOnlyList<OpenedPiece> opened, Hash256? restore = null) =>
+        SharedKey
+            .Parse(group, backup.Certified.Version.Shared.Span)
+            .Then(shared =>
+                BoxKey(opened, backup.Quorum, backup.Pieces.Count, backup.Header(), OpenedPiece.Header(backup.Header(), restore))
+                    .Then(key => OpenBox(key, backup.SealedShare.Span, backup.BoxHeader()))
+                    .Then(share => KeyShare.Of(new PartyIndex(backup.Share), shared, share))
+            );
+
+    private static Outcome<SecretBytes> OpenBox(SecretBytes key, ReadOnlySpan<byte> box, byte[] header)
+    {
+        using (key)
+            return Aes256Gcm.Open(key, box, header).Is(out var content, out _) ? content : Unopened("the backup or a piece is damaged");
+    }
+
+    // Every piece given is used, so that success speaks for each.
+    private Outcome<SecretBytes> BoxKey(IReadOnlyList<OpenedPiece> opened, byte quorum, int count, byte[] header, byte[] pieceHeader)
     {
         var pieces = new Dictionary<PartyIndex, SecretBytes>();
         try
         {
             foreach (var piece in opened)
             {
-                if (piece.Number == 0 || piece.Number > count || !TryOpen(piece, header, out var secret))
+                if (piece.Number == 0 || piece.Number > count || !TryOpen(piece, pieceHeader, out var secret))
                     return Unopened(
-                        $"piece {piece.Number} is damaged, or was opened for another node, over an hour ago, or before this node's restart"
+                        $"piece {piece.Number} is damaged, or was opened for another node or purpose, over an hour ago, "
+                            + "or before this node's restart"
                     );
                 if (pieces.TryAdd(new PartyIndex(piece.Number), secret))
                     continue;
@@ -35,12 +57,7 @@ internal sealed class BackupOpening(SessionKeys sessions)
                     RefusalCode.ApprovalQuorum,
                     $"the backup opens with the pieces of {quorum} administrators; {pieces.Count} came"
                 );
-            if (!BackupKey.Combine(pieces, header).Is(out var boxKey, out var refusal))
-                return refusal;
-            using (boxKey)
-                return Aes256Gcm.Open(boxKey, box.Span, header).Is(out var content, out _)
-                    ? content
-                    : Unopened("the backup or a piece is damaged");
+            return BackupKey.Combine(pieces, header);
         }
         finally
         {

@@ -1,3 +1,5 @@
+using VaultGrid.Protocols;
+
 namespace VaultGrid.Enclave;
 
 /// <summary>Encrypts what a backup holds, so that a quorum of the administrators of a key's policy opens it and nobody else.</summary>
@@ -34,11 +36,13 @@ internal sealed class BackupSealing(CertificateGate certificates)
     /// <param name="quorum">How many pieces open it.</param>
     /// <param name="administrators">Who gets one.</param>
     /// <param name="header">What all of it is bound to.</param>
+    /// <param name="boxHeader">What the secret is bound to, where that is more.</param>
     public static (IReadOnlyList<BackupPiece> Pieces, byte[] Box) Seal(
         SecretBytes secret,
         int quorum,
         List<CertificateKey> administrators,
-        byte[] header
+        byte[] header,
+        byte[]? boxHeader = null
     )
     {
         var (boxKey, pieces) = BackupKey.Split(quorum, administrators.Count, header);
@@ -46,7 +50,7 @@ internal sealed class BackupSealing(CertificateGate certificates)
         {
             return (
                 [.. administrators.Select((admin, i) => new BackupPiece(new Hash256(admin.SpkiHash.Span), Seal(admin, header, pieces[i])))],
-                Aes256Gcm.Seal(boxKey, secret.Span, header)
+                Aes256Gcm.Seal(boxKey, secret.Span, boxHeader ?? header)
             );
         }
         finally

@@ -27,12 +27,9 @@ internal sealed class ShareBackups(Standing standing, BackupSealing sealing)
         {
             var quorum = key.Policies.Current.Quorum;
             using var share = lease.Value.Share.ToSecret();
-            var (pieces, box) = BackupSealing.Seal(
-                share,
-                quorum,
-                administrators,
-                ShareBackup.Header(part.Certified.Version, state.Node, part.Index)
-            );
+            var (header, policy) = (ShareBackup.Header(part.Certified.Version, state.Node, part.Index), key.Policies.CurrentHash);
+            var (pieces, sealedShare) = BackupSealing.Seal(share, quorum, administrators, header, ShareBackup.BoxHeader(header, policy));
+            byte[] box = [.. sealedShare, .. policy.AsSpan()];
             return new ShareBackup(state.Node, part.Index, part.Certified, (byte)quorum, pieces, box).ToBytes();
         }
     }

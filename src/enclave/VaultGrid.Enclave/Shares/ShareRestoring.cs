@@ -30,9 +30,6 @@ internal sealed class ShareRestoring(BackupOpening opening)
                 "the backup is of another version, or another share, than this enclave's of the one in force"
             );
 
-        var header = ShareBackup.Header(backup.Certified.Version, backup.Node, backup.Share);
-        return opening
-            .Open(pieces, backup.Quorum, backup.Pieces.Count, header, backup.Box)
-            .Then(share => KeyShare.Of(new PartyIndex(backup.Share), part.Key, share));
+        return opening.Open(backup, part.Key.Group, pieces);
     }
 }

@@ -11,12 +11,4 @@ internal static class HolderSignatures
         certificates.Parse(signed.Certificate.Span).Is(out var device, out _)
         && new Hash256(device.Key.SpkiHash.Span) == holder.Device
         && device.Key.VerifiesStatement(signed.Statement.Span, signed.Signature.Span);
-
-    /// <summary>True where the record's witness signed it, whoever that is.</summary>
-    public static bool IsSigned(this ApprovedRecord record, CertificateCache certificates) =>
-        certificates.Parse(record.Witness.Span).Is(out var witness, out _)
-        && witness.Key.VerifiesStatement(
-            ApprovedRecord.Statement(record.Request.Span, record.Document.Span, record.Time),
-            record.Signature.Span
-        );
 }

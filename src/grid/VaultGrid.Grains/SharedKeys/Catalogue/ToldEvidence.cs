@@ -1,5 +1,4 @@
 using VaultGrid.Enclave.Contracts;
-using VaultGrid.Model.Certificates;
 using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Grains.SharedKeys;
@@ -28,7 +27,7 @@ internal sealed record ToldEvidence(NodeId Node, KeyEvidence Evidence)
         var asked = await Task.WhenAll(
             agreed.Select(async said =>
                 (await desk.AskAsync(grains, said.Node, new DescribeKeyCall(said.Key), cancellationToken)).Is(out var evidence, out _)
-                && Fits(evidence, said, desk.Authorities.Certificates)
+                && evidence.Fits(said.Key, said.Policy, desk.Authorities.Certificates)
                     ? new ToldEvidence(said.Node, evidence)
                     : null
             )
@@ -42,15 +41,6 @@ internal sealed record ToldEvidence(NodeId Node, KeyEvidence Evidence)
             .ToList();
         return best?[turn % best.Count];
     }
-
-    // The key hash binds the creation record, and that the request and the first policy.
-    private static bool Fits(KeyEvidence evidence, HoldingStatement said, CertificateCache certificates) =>
-        Hash256.Of("birth-record", evidence.Birth.Document.Span) == said.Key
-        && BirthRecord.Parse(evidence.Birth.Document.Span).Is(out var birth, out _)
-        && Hash256.Sha256(evidence.Birth.Request.Span) == birth.Request
-        && Hash256.Of("policy", evidence.FirstPolicy.Span) == birth.Policy
-        && Hash256.Of("policy", (evidence.Changes is [.., var last] ? last.Document : evidence.FirstPolicy).Span) == said.Policy
-        && evidence.Changes.Prepend(evidence.Birth).All(record => record.IsSigned(certificates));
 
     // All but what each witness adds of its own.
     private static Hash256 OutlineOf(KeyEvidence evidence)

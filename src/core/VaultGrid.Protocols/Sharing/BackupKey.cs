@@ -1,13 +1,12 @@
 using VaultGrid.Crypto.Groups;
-using VaultGrid.Protocols;
 
-namespace VaultGrid.Enclave;
+namespace VaultGrid.Protocols;
 
 /// <summary>
 /// The key of a backup: a random scalar of secp256k1 in Shamir's shares, as many of which as the quorum put it together; the box's key is
 /// derived from it.
 /// </summary>
-internal static class BackupKey
+public static class BackupKey
 {
     /// <summary>Draws a key and splits it.</summary>
     /// <param name="quorum">How many pieces put it together.</param>
@@ -34,6 +33,7 @@ internal static class BackupKey
     /// <param name="header">What the box is bound to.</param>
     public static Outcome<SecretBytes> Combine(IReadOnlyDictionary<PartyIndex, SecretBytes> pieces, ReadOnlySpan<byte> header)
     {
+        ArgumentNullException.ThrowIfNull(pieces);
         var group = PrimeGroup.Secp256k1;
         PartyIndex[] indices = [.. pieces.Keys];
         var sum = group.DecodeSecret(SecretBytes.Take(group.Zero.Bytes.ToArray())).Value;
