@@ -1,5 +1,4 @@
 using System.CommandLine;
-using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Guides.Hosts;
 using VaultGrid.Cli.Guides.Places;
 using VaultGrid.Cli.Guides.Replacing;

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Guides.Steps;
 using VaultGrid.Cli.Hsm;
+using VaultGrid.Cli.Keys;
 
 namespace VaultGrid.Cli.Guides.Replacing;
 
@@ -43,11 +44,13 @@ internal sealed class KeyMending(Turn turn, ClusterSurvey cluster, Agenda agenda
                 $"'{first}' is not as safe as before: {problem.Message}",
                 problem.Hint is null ? "run this again" : $"{problem.Hint}; then run this again"
             );
+        var safety = await KeySafetyText.AskAsync(turn.Run.Grid, turn.Run.Cancellation).OrEnd();
         foreach (var key in keys.Select(key => key.Status))
         {
             (turn.Said.Json["keys"] ??= new JsonArray()).AsArray().Add(HsmText.Json(key));
             var holders = key.Holders.Where(share => share.State == "held").Select(share => share.Node);
-            turn.Said.Line($"key {key.KeyId}: version {key.Version} on {string.Join(", ", holders)}; the lost shares don't fit it");
+            var spare = safety.Find(each => each.Key == key.Key) is { } judged ? $"; {judged.HoldersSummary}" : "";
+            turn.Said.Line($"key {key.KeyId}: version {key.Version} on {string.Join(", ", holders)}{spare}");
         }
     }
 

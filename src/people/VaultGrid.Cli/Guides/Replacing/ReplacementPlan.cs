@@ -1,4 +1,3 @@
-using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Guides.Places;
 
 namespace VaultGrid.Cli.Guides.Replacing;
