@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
 using VaultGrid.Cli.Clusters;
-using VaultGrid.Cli.Keys;
 using VaultGrid.Cli.Rights;
 using VaultGrid.Cli.Routine;
 using VaultGrid.Client.Json;
@@ -11,11 +10,8 @@ namespace VaultGrid.Cli.Grids;
 internal sealed class GridStatusCommand : LeafCommand
 {
     public GridStatusCommand()
-        : base(
-            "status",
-            "Show the grid: its engine, its clusters, the other sites, its keys' safety, and what expires next",
-            "vaultgrid grid status --json"
-        ) { }
+        : base("status", "Show the grid: its engine, its clusters, the other sites, and what expires next", "vaultgrid grid status --json")
+    { }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
@@ -41,7 +37,6 @@ internal sealed class GridStatusCommand : LeafCommand
                 ["other site", "clusters", "state", "problem"],
                 sites.Select(site => new[] { site.Name, string.Join(',', site.Clusters), site.State, site.Problem ?? "" })
             );
-        await KeySafetyText.AddAsync(run, report);
         await ExpiryText.AddNextAsync(run, report);
         return report;
     }

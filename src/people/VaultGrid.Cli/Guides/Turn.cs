@@ -82,8 +82,7 @@ internal sealed class Turn
         }
     }
 
-    /// <summary>True for what may pass while one waits.</summary>
-    public static bool Passes(CommandEndedException ended) =>
+    private static bool Passes(CommandEndedException ended) =>
         ended.Exit is ExitCode.Unreachable or ExitCode.Unconfirmed
         || (
             RefusalCodes.TryParse(ended.Code, out var code)

@@ -29,7 +29,6 @@ internal static class OperationTable
         BatchOperations.Group,
         ReconciliationOperations.Group,
         ExpiryOperations.Group,
-        SafetyOperations.Group,
     ];
 
     public static IEnumerable<IOperation> All => Groups.SelectMany(group => group.Operations);

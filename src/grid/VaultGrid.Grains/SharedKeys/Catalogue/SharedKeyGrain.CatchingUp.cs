@@ -57,11 +57,7 @@ internal sealed partial class SharedKeyGrain
     private async Task<Survey> SurveyAsync(KnownKey key, CancellationToken cancellationToken) =>
         IsAcrossSites(key)
             ? await CatchUpAsync(key, cancellationToken)
-            : _lastSurvey = new Survey(
-                key,
-                await ShareCensus.AskAsync(desk, GrainFactory, key, cancellationToken),
-                new HoldingCensus([], 0)
-            );
+            : new Survey(key, await ShareCensus.AskAsync(desk, GrainFactory, key, cancellationToken), new HoldingCensus([], 0));
 
     private async Task<Survey> CatchUpAsync(KnownKey key, CancellationToken cancellationToken)
     {
@@ -78,7 +74,7 @@ internal sealed partial class SharedKeyGrain
         var now = Known().Value;
         return now.Version.Number > key.Version.Number || !now.Holders.SequenceEqual(key.Holders)
             ? await CatchUpAsync(now, cancellationToken)
-            : _lastSurvey = new Survey(now, census, holdings);
+            : new Survey(now, census, holdings);
     }
 
     private async Task LearnVersionAsync(ShareCensus census, KnownKey key, CancellationToken cancellationToken)
