@@ -1,7 +1,7 @@
 namespace VaultGrid.Enclave;
 
 /// <summary>Tests backups of keys and of shares: opens one exactly as a restore does, wipes what it held, and signs that it did.</summary>
-internal sealed class BackupTesting(EnclaveClock clock, Standing standing, KeyRestoring keys, ShareRestoring shares)
+internal sealed class BackupTesting(EnclaveClock clock, Standing standing, KeyRestoring keys, BackupOpening opening)
 {
     /// <summary>Answers a signed <see cref="BackupProof"/>; nothing changes but the audit log.</summary>
     public Outcome<SignedStatement> Verify(VerifyBackupCall call, CallContext context)
@@ -31,10 +31,13 @@ internal sealed class BackupTesting(EnclaveClock clock, Standing standing, KeyRe
         return (backup.Key, backup.Hash());
     }
 
+    // Of any version, but only this node's own: no enclave is to see two shares.
     private Outcome<(Hash256 Key, Hash256 Backup)> OpenShare(ShareBackup backup, IReadOnlyList<OpenedPiece> pieces, VaultState state)
     {
         var key = backup.Certified.Version.Key;
-        if (!state.Keys.FindShared(key).Then(found => shares.Open(backup, pieces, found.Share, state)).Is(out var share, out var refusal))
+        if (backup.Node != state.Node)
+            return new Refusal(RefusalCode.StateConflict, $"the backup is of the share of node {backup.Node}, and is tested there");
+        if (!state.Keys.FindShared(key).Then(found => opening.Open(backup, found.Share.Key.Group, pieces)).Is(out var share, out var refusal))
             return refusal;
         share.Dispose();
         return (key, backup.Hash());

@@ -21,7 +21,7 @@ internal sealed class KeyModule : IEnclaveModule
         Backups = new KeyBackups(services.Clock, services.Standing, services.Requests, new BackupSealing(services.Certificates));
         var opening = new BackupOpening(services.SessionKeys);
         Restoring = new KeyRestoring(services.Clock, services.Standing, services.Requests, services.Evidence, opening);
-        _backupTests = new BackupTesting(services.Clock, services.Standing, Restoring, new ShareRestoring(opening));
+        _backupTests = new BackupTesting(services.Clock, services.Standing, Restoring, opening);
         _checks = new KeyCheck(services.Standing, services.Audits);
     }
 

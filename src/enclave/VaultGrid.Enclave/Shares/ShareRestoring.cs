@@ -18,18 +18,12 @@ internal sealed class ShareRestoring(BackupOpening opening)
             return refusal;
         if (!Documents.Check(backup.Hash(), request.Backup, "backup").Is(out _, out refusal))
             return refusal;
-        return Open(backup, restore.Pieces, part, state);
-    }
-
-    /// <summary>Opens a backup, and compares what it holds with this enclave's public share of the version in force.</summary>
-    public Outcome<KeyShare> Open(ShareBackup backup, IReadOnlyList<OpenedPiece> pieces, Share part, VaultState state)
-    {
         if (backup.Certified.Version.Hash() != part.VersionHash || backup.Node != state.Node || backup.Share != part.Index)
             return new Refusal(
                 RefusalCode.StateConflict,
                 "the backup is of another version, or another share, than this enclave's of the one in force"
             );
 
-        return opening.Open(backup, part.Key.Group, pieces);
+        return opening.Open(backup, part.Key.Group, restore.Pieces);
     }
 }

@@ -2,7 +2,6 @@ using System.CommandLine;
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Domains;
-using VaultGrid.Cli.Hsm;
 using VaultGrid.Cli.Keys;
 using VaultGrid.Client;
 using VaultGrid.Enclave.Contracts;
@@ -15,7 +14,7 @@ namespace VaultGrid.Cli.Backups;
 /// </summary>
 internal sealed class BackupVerifyCommand : KeyVerb
 {
-    private readonly Argument<string> _backup = new("BACKUP") { Description = "The backup's file" };
+    private readonly Argument<string[]> _backup = KeyBackupFile.Argument();
     private readonly Option<NodeId> _node = new("--node")
     {
         Description = "The node for which the pieces were opened, such as 1/1",
@@ -34,7 +33,7 @@ internal sealed class BackupVerifyCommand : KeyVerb
         : base(
             "verify",
             "Prove that a quorum's pieces of a backup give the key, without showing or restoring it",
-            "vaultgrid key backup verify treasury.backup --node 1/1 --piece 1.piece --piece 2.piece",
+            "vaultgrid key backup verify recovery/funds-*.backup --piece 1.piece --piece 2.piece",
             only: null
         )
     {
@@ -43,22 +42,44 @@ internal sealed class BackupVerifyCommand : KeyVerb
         Offer(ForPolicies, [_pieces]);
     }
 
-    protected override Task<Report> RunAsync(Invocation run)
+    protected override async Task<Report> RunAsync(Invocation run)
     {
-        var path = run.Get(_backup);
-        var custody = KeyBackupFile.CustodyOf(path);
+        var paths = run.Get(_backup);
+        var custody = KeyBackupFile.CustodyOf(paths[0]);
         CheckOptions(run, custody);
         if (custody == KeyCustody.Domain)
-            return VerifyDomainAsync(run, path);
+            return await VerifyDomainAsync(run, KeyBackupFile.Single(paths));
         if (custody == KeyCustody.Shared)
+            return await VerifySharesAsync(run, SharedBackup.Read(run, paths));
+
+        var (box, backup) = KeyBackupFile.Read(KeyBackupFile.Single(paths), run.Get(_node));
+        return await VerifyAsync(run, box, PieceFile.Quorum(run.Get(_pieces), box), $"cluster {backup.Node.Cluster}'s secret of key");
+    }
+
+    private async Task<Report> VerifySharesAsync(Invocation run, SharedBackup backup)
+    {
+        var tests = new List<(byte Share, Report Report)>();
+        foreach (var (box, pieces) in PieceFile.Quorum(run.Get(_pieces), backup.Boxes))
         {
-            var (signed, share) = BackupFile.Read(path);
-            var held = $"share {share.Share} of version {share.Certified.Version.Number} of key";
-            return VerifyAsync(run, signed, share.Hash(), share.Quorum, share.Node, held);
+            var share = backup.Shares.First(kept => kept.Path == box.Path).Number;
+            tests.Add((share, await VerifyAsync(run, box, pieces, $"share {share} of version {backup.Version.Number} of key")));
         }
 
-        var (statement, backup) = KeyBackupFile.Read(path, run.Get(_node));
-        return VerifyAsync(run, statement, backup.Hash(), backup.Quorum, run.Get(_node), $"cluster {backup.Node.Cluster}'s secret of key");
+        var enough = tests.Count >= backup.Needed && backup.Evidence is not null;
+        var json = tests[0].Report.Json.DeepClone().AsObject();
+        json["shares"] = new JsonArray([.. tests.Select(test => (JsonNode)(int)test.Share)]);
+        json["enough"] = enough;
+
+        // One file alone is what release 0.3 tested, and it succeeds as it did.
+        var report = new Report(json) { Exit = tests.Count >= Math.Min(backup.Needed, backup.Shares.Count) ? ExitCode.Done : ExitCode.Refused };
+        tests.ForEach(test => report.AddAll(test.Report.Parts));
+        foreach (var untested in backup.Shares.Where(kept => !tests.Exists(test => test.Share == kept.Number)))
+            report.Line($"untested: {untested.Path}, for which too few pieces were opened");
+        return report.Line(
+            enough ? $"the backup is enough: any {backup.Needed} of these shares bring '{backup.Policy!.KeyId}' back under its policy {backup.Policy.Number}"
+            : backup.Evidence is null ? "these files lack the key's creation record and policies: make a new backup with 'vaultgrid key backup'"
+            : $"the key comes back from {backup.Needed} shares of one version: give all of their files to test them in one sitting"
+        );
     }
 
     // A Domain has no pieces: an HSM of its Trust shows that it opens the document by using its master key.
@@ -100,10 +121,9 @@ internal sealed class BackupVerifyCommand : KeyVerb
         return new Report(json).Line($"verified: node {run.Domains.LastNode} opened this document of Domain {domain.Keys.Id}");
     }
 
-    private async Task<Report> VerifyAsync(Invocation run, SignedStatement statement, Hash256 backup, int quorum, NodeId node, string held)
+    private static async Task<Report> VerifyAsync(Invocation run, BackupBox box, IReadOnlyList<OpenedPiece> pieces, string held)
     {
-        var pieces = BackupFile.ReadPieces(run.Get(_pieces), backup, quorum);
-        var document = new RestoreDocument(statement, pieces).ToBytes();
+        var (backup, node, document) = (box.Hash, box.Node, new RestoreDocument(box.Statement, pieces).ToBytes());
         var said = await run.Grid.VerifyBackupAsync(node, new BackupTest(document), run.Cancellation).OrEnd();
         await NodeSignature.CheckAsync(run, said, node, "the proof");
         var proof = BackupProof.Parse(said.Statement.Span).OrEnd("the proof");

@@ -34,7 +34,7 @@ internal sealed class GridInitCommand()
         var first = new Agenda(turn, charter?.Admins, [.. motions.Members, key.Creation, motions.Rights]);
         var second = new Agenda(turn, charter?.Admins, [key.Backup, key.Signature]);
         var backup = SharedFolder.Sound(key.BackupPath, path => FolderBackup.Read(path, grid.Nodes));
-        var pieces = new Pieces(turn, nodes, backup is null ? [] : [backup]);
+        var pieces = new Pieces(turn, nodes, backup is null ? [] : [backup.Opening]);
         return
         [
             OwnKeys.Make(turn, HoldersOf(grid)),
@@ -84,7 +84,7 @@ internal sealed class GridInitCommand()
         {
             if (backup is null)
                 await key.FetchBackupAsync(second);
-            await new Pieces(turn, nodes, [FolderBackup.Read(key.BackupPath, grid.Nodes)]).OfferAsync();
+            await new Pieces(turn, nodes, [FolderBackup.Read(key.BackupPath, grid.Nodes).Opening]).OfferAsync();
         }
 
         async Task TestAsync()

@@ -80,7 +80,7 @@ internal sealed class HsmReplaceCommand : SharedKeyRequestCommand
     {
         if (run.Get(_backup) is not { } path)
             return (await run.SharedKeys.VerifyAsync(key.Key, run.Cancellation).OrEnd()).Certified.Version;
-        var version = BackupFile.Read(path).Backup.Certified.Version;
+        var version = Backups.KeptShare.Read(path).File.Backup.Certified.Version;
         return version.Hash() == key.VersionHash
             ? version
             : throw CommandEndedException.Refused(

@@ -39,55 +39,39 @@ internal sealed class PieceOpening
 
     public IEnumerable<Option> All => [_certificate, _key, _passphrase, _out];
 
-    /// <summary>Opens the piece.</summary>
-    /// <param name="run">The run.</param>
-    /// <param name="path">The backup's file.</param>
-    /// <param name="backup">The backup's hash.</param>
-    /// <param name="header">What its boxes are bound to.</param>
-    /// <param name="pieces">Its pieces.</param>
-    /// <param name="quorum">How many are needed.</param>
-    /// <param name="node">Whose enclave restores.</param>
-    public async Task<Report> OpenAsync(
-        Invocation run,
-        string path,
-        Hash256 backup,
-        byte[] header,
-        IReadOnlyList<BackupPiece> pieces,
-        int quorum,
-        NodeId node
-    )
+    /// <summary>Opens the administrator's piece of each box. Shares whose nodes don't answer are left out, while one does.</summary>
+    public async Task<Report> OpenAsync(Invocation run, IReadOnlyList<BackupBox> boxes)
     {
         using var own = new OwnKey(run, run.Get(_certificate) ?? run.Get(_key), run.Get(_key), run.Get(_passphrase));
         if (run.Get(_certificate) is not null)
-            _ = PlaceOf(path, pieces, own.Certificate.Key, own.Certificate.Identity.Uri);
-        var session = await SessionKeyAsync(run, node);
+            _ = PlaceOf(boxes[0], own.Certificate.Key, own.Certificate.Identity.Uri);
+        var sessions = await SessionKeysAsync(run, boxes);
         using var key = own.ForSigning();
-        var piece = Open(path, header, pieces, key, session);
-        new OutputFiles().Add(run.Get(_out), BackupFile.Piece(backup, piece)).Write();
-        return new Report(
-            new JsonObject
-            {
-                ["backup"] = backup.ToString(),
-                ["piece"] = (int)piece.Number,
-                ["file"] = run.Get(_out),
-            }
-        ).Line(
-            $"wrote {run.Get(_out)}: piece {piece.Number} of {pieces.Count}, of which {quorum} are needed; only the enclave of node {node} opens it"
+        var opened = sessions.ConvertAll(each => (each.Box, Piece: Open(each.Box, key, each.Session)));
+        new OutputFiles().Add(run.Get(_out), PieceFile.Write(opened)).Write();
+
+        var (first, piece) = opened[0];
+        var nodes = string.Join(", ", opened.Select(each => each.Box.Node));
+        var json = new JsonObject
+        {
+            ["backup"] = first.Hash.ToString(),
+            ["piece"] = (int)piece.Number,
+            ["file"] = run.Get(_out),
+            ["nodes"] = new JsonArray([.. opened.Select(each => (JsonNode)each.Box.Node.ToString())]),
+        };
+        return new Report(json).Line(
+            $"wrote {run.Get(_out)}: piece {piece.Number} of {first.Pieces.Count}, of which {first.Quorum} are needed; "
+                + (opened.Count == 1 ? $"only the enclave of node {nodes} opens it" : $"the enclaves of nodes {nodes} open one share each")
         );
     }
 
     /// <summary>Opens a key's piece, and seals it to a session key that the caller has verified.</summary>
-    public static OpenedPiece Open(
-        string path,
-        byte[] header,
-        IReadOnlyList<BackupPiece> pieces,
-        SigningKey key,
-        SessionKeyStatement session
-    )
+    public static OpenedPiece Open(BackupBox box, SigningKey key, SessionKeyStatement session)
     {
-        var place = PlaceOf(path, pieces, key.Public, $"the key {key.Public.Hash}");
-        using var opened = key.Open(pieces[place].Sealed.Span, header).OrEnd("the piece");
+        var place = PlaceOf(box, key.Public, $"the key {key.Public.Hash}");
+        using var opened = key.Open(box.Pieces[place].Sealed.Span, box.Header).OrEnd("the piece");
         var recipient = P256PublicKey.Parse(session.PublicKey.Span).OrEnd("the session key");
+        var header = OpenedPiece.Header(box.Header, box.Restore);
         return new OpenedPiece(
             (byte)(place + 1),
             Hash256.Sha256(session.PublicKey.Span),
@@ -98,21 +82,42 @@ internal sealed class PieceOpening
     /// <summary>Refuses an output that can't be written, before anything is done.</summary>
     public void CheckOut(Invocation run) => _ = OutputFiles.Check(run.Get(_out));
 
-    private static int PlaceOf(string path, IReadOnlyList<BackupPiece> pieces, CertificateKey opener, string who) =>
-        pieces.ToList().FindIndex(each => each.Admin == opener.Hash) is >= 0 and var found
+    private static int PlaceOf(BackupBox box, CertificateKey opener, string who) =>
+        box.Pieces.ToList().FindIndex(each => each.Admin == opener.Hash) is >= 0 and var found
             ? found
             : throw new CommandEndedException(
                 ExitCode.Refused,
                 RefusalCode.ApprovalStranger.Name(),
-                $"{path} has no piece for {who}",
+                $"{box.Path} has no piece for {who}",
                 "if your piece is for a recovery key, give that as --admin-key and leave out --admin-cert"
             );
 
-    // The piece is for the enclave alone: its session key counts by its D key, under the user's own copy of the root.
-    private static async Task<SessionKeyStatement> SessionKeyAsync(Invocation run, NodeId node)
+    private static async Task<List<(BackupBox Box, SessionKeyStatement Session)>> SessionKeysAsync(Invocation run, IReadOnlyList<BackupBox> boxes)
     {
-        var said = await run.Trusts.GetSessionKeyAsync(node, run.Cancellation).OrEnd();
-        await NodeSignature.CheckAsync(run, new DeviceStatement(said.Statement, said.Certificate, said.Signature), node, "the session key");
+        var (sessions, silent) = (new List<(BackupBox, SessionKeyStatement)>(), 0);
+        foreach (var box in boxes)
+        {
+            var answer = await run.Trusts.GetSessionKeyAsync(box.Node, run.Cancellation);
+
+            // A restore needs every dealer; a test goes on with the others.
+            if (answer.Refusal is { } refusal && box.Restore is null && ++silent < boxes.Count)
+            {
+                run.Screen.Progress($"note: {box.Path} is left out, since node {box.Node} can't open it: {refusal.Detail}");
+                continue;
+            }
+
+            var said = answer.OrEnd();
+            sessions.Add((box, await VerifiedAsync(run, box, new DeviceStatement(said.Statement, said.Certificate, said.Signature))));
+        }
+
+        return sessions;
+    }
+
+    // The piece is for the enclave alone: its session key counts by its D key, under the user's own copy of the root.
+    private static async Task<SessionKeyStatement> VerifiedAsync(Invocation run, BackupBox box, DeviceStatement said)
+    {
+        var node = box.Node;
+        await NodeSignature.CheckAsync(run, said, node, "the session key");
         var statement = SessionKeyStatement.Parse(said.Statement.Span, said.Signature).OrEnd("the node's session key");
         if (statement.Node != node)
             throw NodeSignature.NotOf(node, "the session key");

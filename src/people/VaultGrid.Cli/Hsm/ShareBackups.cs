@@ -3,7 +3,6 @@ using VaultGrid.Cli.Backups;
 using VaultGrid.Cli.Files;
 using VaultGrid.Client;
 using VaultGrid.Enclave.Contracts;
-using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Cli.Hsm;
 
@@ -17,9 +16,9 @@ internal static class ShareBackups
         var policy = KeyPolicy.Parse(key.PolicyDocument.Span).OrEnd("the key's policy");
         var recipients = options.Read(run, policy);
         var backup = await run.Grid.SharedKeys.BackupAsync(key.Key, recipients.Order, run.Cancellation).OrEnd();
+        var evidence = await EvidenceAsync(run, key.Key);
 
-        Directory.CreateDirectory(folder);
-        var (files, written) = (new OutputFiles(), new JsonArray());
+        var shares = new List<KeptShare>();
         foreach (var statement in backup.Backups)
         {
             var share = ShareBackup.Parse(statement.Statement.Span).OrEnd("a backup");
@@ -27,28 +26,78 @@ internal static class ShareBackups
             recipients.Check(share.Pieces);
             if (share.Certified.Version.Key != key.Key || (recipients.Request is { } request && request.Key != key.Key))
                 throw CommandEndedException.Refused(new Refusal(RefusalCode.InputMalformed, "a backup that came is of another key"));
-            var path = Path.Combine(folder, $"{key.KeyId}-v{key.Version}-share-{share.Share}.backup");
-            var writer = new WireWriter();
-            SignedStatement.Write(writer, new SignedStatement(statement.Statement, statement.Certificate, statement.Signature));
-            files.Add(path, writer.Written);
-            written.Add(
-                (JsonNode)
-                    new JsonObject
-                    {
-                        ["node"] = share.Node.ToString(),
-                        ["share"] = share.Share,
-                        ["hash"] = share.Hash().ToString(),
-                        ["file"] = path,
-                    }
-            );
+            if (share.Policy is { } bound && bound != policy.Hash())
+                throw Behind($"node {share.Node} has another policy of '{key.KeyId}' than the one in force");
+            var signed = new SignedStatement(statement.Statement, statement.Certificate, statement.Signature);
+            var file = new ShareBackupFile(signed, share, share.Policy is null ? null : evidence);
+            var path = Path.Combine(folder, $"{key.KeyId}-v{share.Certified.Version.Number}-share-{share.Share}.backup");
+            shares.Add(new KeptShare(path, ShareBackupFile.Parse(file.ToBytes()).OrEnd("the backup that came")));
         }
 
-        files.Write();
-        var report = new Report(new JsonObject { ["backups"] = written }).Line(
-            $"wrote {written.Count} backups of version {key.Version} into {folder}; they count as long as that version is in force"
-        );
-        if (written.Count < key.Holders.Count)
-            report.Line($"these are {written.Count} of the key's {key.Holders.Count} shares; a site backs up only those of its own nodes");
-        return HsmText.Blamed(report, backup.Blamed);
+        if (SharedBackup.Among(shares) is [_, _, ..])
+            throw Behind($"the holders of '{key.KeyId}' gave shares of different versions");
+        var superseded = Write(folder, shares);
+        return HsmText.Blamed(Describe(key, policy, folder, shares, superseded), backup.Blamed);
     }
+
+    private static async Task<KeyEvidence> EvidenceAsync(Invocation run, Hash256 key)
+    {
+        var told = await run.Grid.SharedKeys.GetEvidenceAsync(key, run.Cancellation).OrEnd();
+        return KeyEvidence.Parse(told.Evidence.Span).OrEnd("the key's evidence");
+    }
+
+    // A backup under an earlier policy has the same names, and is all there is until the new one is tested.
+    private static List<string> Write(string folder, List<KeptShare> shares)
+    {
+        Directory.CreateDirectory(folder);
+        var earlier = shares.Where(Supersedes).Select(share => share.Path).ToList();
+        foreach (var share in shares.Where(share => !earlier.Contains(share.Path)))
+            _ = OutputFiles.Check(share.Path);
+
+        var aside = new List<string>();
+        foreach (var path in earlier)
+        {
+            aside.Add(Enumerable.Range(1, int.MaxValue - 1).Select(number => $"{path}.old{number}").First(name => !Path.Exists(name)));
+            File.Move(path, aside[^1]);
+        }
+
+        var files = new OutputFiles();
+        shares.ForEach(share => files.Add(share.Path, share.File.ToBytes()));
+        files.Write();
+        return aside;
+    }
+
+    private static bool Supersedes(KeptShare share) =>
+        File.Exists(share.Path)
+        && ShareBackupFile.Parse(InputFile.Bytes(share.Path, SigningSubject.Document.Limit)).Is(out var there, out _)
+        && there.Backup.Certified.Version.Key == share.File.Backup.Certified.Version.Key
+        && there.Backup.Policy != share.File.Backup.Policy;
+
+    private static Report Describe(SharedKeyStatus key, KeyPolicy policy, string folder, List<KeptShare> shares, List<string> superseded)
+    {
+        var written = shares.Select(share =>
+            (JsonNode)
+                new JsonObject
+                {
+                    ["node"] = share.File.Backup.Node.ToString(),
+                    ["share"] = share.Number,
+                    ["hash"] = share.File.Backup.Hash().ToString(),
+                    ["file"] = share.Path,
+                }
+        );
+        var report = new Report(new JsonObject { ["backups"] = new JsonArray([.. written]) })
+            .Line($"wrote {shares.Count} backups of version {key.Version} into {folder}: any {key.Faulty + 1} of them hold '{key.KeyId}'")
+            .Line($"{policy.Quorum} of today's {policy.Admins.Length} administrators open them for ever; only moving the funds ends that")
+            .Line("test them with 'vaultgrid key open' and 'vaultgrid key backup verify'; a new backup is due when the policy changes");
+        if (shares.Count < key.Holders.Count)
+            report.Line($"these are {shares.Count} of the key's {key.Holders.Count} shares; a site backs up only those of its own nodes");
+        if (shares.Exists(share => share.File.Evidence is null))
+            report.Line("warning: some enclaves are of an earlier release, and their backups are not enough alone: repeat this after the upgrade");
+        if (superseded.Count > 0)
+            report.Line($"the backup under an earlier policy is now {string.Join(", ", superseded)}: destroy it once the new one is tested");
+        return report;
+    }
+
+    private static CommandEndedException Behind(string what) =>
+        new(ExitCode.Refused, RefusalCode.StateConflict.Name(), what, "the grid brings them up to date by itself: try again in a minute");
 }

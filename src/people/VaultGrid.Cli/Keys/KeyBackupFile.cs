@@ -1,3 +1,5 @@
+using System.CommandLine;
+using VaultGrid.Cli.Backups;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Hsm;
 using VaultGrid.Cli.Trusts;
@@ -22,18 +24,31 @@ internal static class KeyBackupFile
                 : throw CommandEndedException.Refused(
                     new Refusal(RefusalCode.InputMalformed, $"{path} is not a backup: expected a file that 'vaultgrid key backup' wrote")
                 );
-        return ShareBackup.Parse(BackupFile.ReadStatement(path).Statement.Span).Refusal is null ? KeyCustody.Shared : KeyCustody.Copied;
+        if (BackupFile.IsShare(path))
+            return KeyCustody.Shared;
+        _ = BackupFile.ReadStatement(path);
+        return KeyCustody.Copied;
     }
 
+    /// <summary>The one file of a key that isn't shared.</summary>
+    public static string Single(string[] paths) =>
+        paths is [var path]
+            ? path
+            : throw CommandEndedException.Usage("only the backup of a shared key is several files", "give the files of one key");
+
     /// <summary>Reads a backup that a node is to restore.</summary>
-    public static (SignedStatement Statement, ClusterKeyBackup Backup) Read(string path, NodeId node)
+    public static (BackupBox Box, ClusterKeyBackup Backup) Read(string path, NodeId node)
     {
         var statement = BackupFile.ReadStatement(path);
         var backup = ClusterKeyBackup.Parse(statement.Statement.Span).OrEnd(path);
         return node.Cluster == backup.Node.Cluster
-            ? (statement, backup)
+            ? (BackupBox.Of(path, statement, backup, node), backup)
             : throw CommandEndedException.Usage($"{path} is of cluster {backup.Node.Cluster}, and restores the key there");
     }
+
+    /// <summary>The argument for a backup's files.</summary>
+    public static Argument<string[]> Argument(string more = "") =>
+        new("BACKUP") { Description = $"The backup's file; of a shared key, the files of its shares{more}", Arity = ArgumentArity.OneOrMore };
 
     /// <summary>The backup beside a request that restores it.</summary>
     public static Outcome<ClusterKeyBackup> InDocument(ReadOnlySpan<byte> document) =>

@@ -1,6 +1,6 @@
 using System.CommandLine;
+using VaultGrid.Cli.Backups;
 using VaultGrid.Cli.Domains;
-using VaultGrid.Cli.Hsm;
 using VaultGrid.Cli.Requests;
 using VaultGrid.Cli.Trusts;
 using VaultGrid.Client;
@@ -59,8 +59,8 @@ internal sealed class KeyRestoreCommand : KeyVerb
     private async Task<Report> RestoreKeyAsync(Invocation run)
     {
         var node = run.Get(_node);
-        var (statement, backup) = KeyBackupFile.Read(run.Get(_backup), node);
-        var pieces = BackupFile.ReadPieces(run.Get(_pieces), backup.Hash(), backup.Quorum);
+        var (box, backup) = KeyBackupFile.Read(run.Get(_backup), node);
+        var pieces = PieceFile.Quorum(run.Get(_pieces), box);
         var terms = await _request.ReadAsync(run);
         var request = new RestoreKeyRequest
         {
@@ -74,13 +74,13 @@ internal sealed class KeyRestoreCommand : KeyVerb
             Node = node.Index,
             Backup = backup.Hash(),
         };
-        return _request.Write(run, request, new RestoreDocument(statement, pieces).ToBytes());
+        return _request.Write(run, request, new RestoreDocument(box.Statement, pieces).ToBytes());
     }
 
     private async Task<Report> RestoreShareAsync(Invocation run)
     {
-        var (statement, backup) = BackupFile.Read(run.Get(_backup));
-        var pieces = BackupFile.ReadPieces(run.Get(_pieces), backup.Hash(), backup.Quorum);
+        var (statement, backup, _) = KeptShare.Read(run.Get(_backup)).File;
+        var pieces = PieceFile.Quorum(run.Get(_pieces), BackupBox.Of(run.Get(_backup), statement, backup));
         var terms = await _request.ReadAsync(run);
         var cluster = backup.Node.Cluster;
         var request = new RestoreShareRequest

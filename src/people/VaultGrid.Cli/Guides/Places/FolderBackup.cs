@@ -1,25 +1,30 @@
+using VaultGrid.Cli.Backups;
+using VaultGrid.Cli.Guides.Steps;
 using VaultGrid.Cli.Hsm;
 using VaultGrid.Enclave.Contracts;
 
 namespace VaultGrid.Cli.Guides.Places;
 
 /// <summary>A backup of a cluster's key in the folder, and the node that is to open it.</summary>
-internal sealed record FolderBackup(string Path, ClusterKeyBackup Content, NodeId Node)
+internal sealed record FolderBackup(string Path, SignedStatement Statement, ClusterKeyBackup Content, NodeId Node)
 {
     public KeyPolicy Policy { get; } = KeyPolicy.Parse(Content.Policy.Span).OrEnd(Path);
 
     /// <summary>The beginning of the names of its pieces and its request.</summary>
     public string Stem => $"{Node.Cluster}-{Policy.KeyId}";
 
+    public Opening Opening => new(Stem, Policy, [BackupBox.Of(Path, Statement, Content, Node)]);
+
     public static FolderBackup Read(string path, IReadOnlyList<NodeId> nodes)
     {
-        if (!ClusterKeyBackup.Parse(BackupFile.ReadStatement(path).Statement.Span).Is(out var backup, out _))
+        var statement = BackupFile.ReadStatement(path);
+        if (!ClusterKeyBackup.Parse(statement.Statement.Span).Is(out var backup, out _))
             throw CommandEndedException.Usage(
                 $"{path} is no backup of a copied or dealt key",
                 "move it out of the folder: shares of shared keys are restored afterwards, with 'vaultgrid key restore'"
             );
         return nodes.Where(node => node.Cluster == backup.Node.Cluster).ToList() is [var first, ..]
-            ? new FolderBackup(path, backup, first)
+            ? new FolderBackup(path, statement, backup, first)
             : throw CommandEndedException.Usage(
                 $"{path} is of cluster {backup.Node.Cluster}, which isn't rebuilt",
                 "move it out of the folder"

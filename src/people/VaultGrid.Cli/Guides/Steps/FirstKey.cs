@@ -136,7 +136,7 @@ internal sealed class FirstKey(Turn turn, GridDescription grid, Founding foundin
             throw CommandEndedException.Unverified($"{backup.Path} is not a backup of '{grid.Key}'");
         new OutputFiles().AddUnlessWritten(kept, bytes).Write();
 
-        var holders = Pieces.HoldersOf(backup);
+        var holders = backup.Opening.Holders;
         var openers = proof.Json["pieces"]!.AsArray().Select(number => holders[(int)number! - 1]).ToList();
         turn.Result("backup", "tested backup", kept);
         turn.Said.Line($"it opened with the pieces of {string.Join(", ", openers)}");

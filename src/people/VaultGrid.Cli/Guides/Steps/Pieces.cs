@@ -3,6 +3,7 @@ using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Guides.Places;
 using VaultGrid.Cli.Hsm;
 using VaultGrid.Enclave.Contracts;
+using VaultGrid.Model.Certificates;
 using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Cli.Guides.Steps;
@@ -11,18 +12,27 @@ namespace VaultGrid.Cli.Guides.Steps;
 /// Administrators open their pieces of backups for an enclave, without a connection: the operator brings its session key, and they verify
 /// that by the device key that its host has shown them.
 /// </summary>
-internal sealed class Pieces(Turn turn, NewNodes nodes, IReadOnlyList<FolderBackup> backups)
+/// <param name="turn">The run.</param>
+/// <param name="deviceOf">The hash of the device key that a node has to have.</param>
+/// <param name="backups">What is opened.</param>
+internal sealed class Pieces(Turn turn, Func<NodeId, Hash256> deviceOf, IReadOnlyList<Opening> backups)
 {
     // An enclave still opens with the session key before its current one (Enclave/SPEC.md, "Session keys").
     private static readonly TimeSpan Grace = TimeSpan.FromHours(1);
 
+    /// <summary>For enclaves that this ceremony has provisioned.</summary>
+    public Pieces(Turn turn, NewNodes nodes, IReadOnlyList<Opening> backups)
+        : this(turn, node => nodes.RequestOf(node).Key.Hash, backups) { }
+
     /// <summary>False again when a session key is too old, so that the operator brings a new one.</summary>
-    public bool AreOffered => backups.All(backup => SessionOf(backup.Node) is not null);
+    public bool AreOffered => Nodes.All(node => SessionOf(node) is not null);
+
+    private IEnumerable<NodeId> Nodes => backups.SelectMany(backup => backup.Boxes).Select(box => box.Node).Distinct();
 
     /// <summary>The operator's part.</summary>
     public async Task OfferAsync()
     {
-        foreach (var node in backups.Select(backup => backup.Node).Distinct())
+        foreach (var node in Nodes)
         {
             var said = await turn.Run.Trusts.GetSessionKeyAsync(node, turn.Run.Cancellation).OrEnd();
             await NodeSignature.CheckAsync(turn.Run, new(said.Statement, said.Certificate, said.Signature), node, "the session key");
@@ -37,24 +47,22 @@ internal sealed class Pieces(Turn turn, NewNodes nodes, IReadOnlyList<FolderBack
     public Step Open(string what, Action<IEnumerable<NodeId>> verify) =>
         new(
             what,
-            [.. backups.SelectMany(HoldersOf).Distinct()],
-            who => backups.All(backup => !HoldersOf(backup).Contains(who) || HasOpened(who, backup)),
+            [.. backups.SelectMany(backup => backup.Holders).Distinct()],
+            who => backups.All(backup => !backup.Holders.Contains(who) || HasOpened(who, backup)),
             Step.AtOnce(() => OpenOwn(verify))
         )
         {
-            IsEnough = () => backups.All(backup => OpenersOf(backup).Count >= backup.Content.Quorum),
+            IsEnough = () => backups.All(backup => OpenersOf(backup).Count >= backup.Boxes[0].Quorum),
         };
 
-    public static IReadOnlyList<Participant> HoldersOf(FolderBackup backup) => [.. backup.Policy.Admins.Select(Participant.Of)];
+    /// <summary>The pieces of a backup, as commands take them.</summary>
+    public string[] Of(Opening backup) => [.. OpenersOf(backup).SelectMany(who => new[] { "--piece", PathOf(who, backup) })];
 
-    private List<Participant> OpenersOf(FolderBackup backup) => [.. HoldersOf(backup).Where(who => HasOpened(who, backup))];
-
-    /// <summary>The backup, its node and its pieces, as commands take them.</summary>
-    public string[] Opened(FolderBackup backup) =>
-        [backup.Path, "--node", $"{backup.Node}", .. OpenersOf(backup).SelectMany(who => new[] { "--piece", PathOf(who, backup) })];
+    /// <summary>The backup of a cluster's key, its node and its pieces, as commands take them.</summary>
+    public string[] Opened(FolderBackup backup) => [backup.Path, "--node", $"{backup.Node}", .. Of(backup.Opening)];
 
     public bool IsCurrent(OpenedPiece piece, NodeId node) =>
-        SessionOf(node) is { } session && piece.SessionKey == Hash256.Sha256(session.PublicKey.Span);
+        SessionOf(node) is { } session && piece.SessionKey == Hash256.Sha256(session.Statement.PublicKey.Span);
 
     /// <summary>Runs what uses the pieces. An enclave that has restarted can't: then they are asked for again.</summary>
     public async Task UseAsync(Func<Task> work)
@@ -78,46 +86,59 @@ internal sealed class Pieces(Turn turn, NewNodes nodes, IReadOnlyList<FolderBack
         }
     }
 
-    private string PathOf(Participant who, FolderBackup backup) => turn.Folder[$"{backup.Stem}.{who.Stem}.piece"];
+    private List<Participant> OpenersOf(Opening backup) => [.. backup.Holders.Where(who => HasOpened(who, backup))];
 
-    private SessionKeyStatement? SessionOf(NodeId node) => SharedFolder.Sound(turn.Folder.NodePath(node, "session"), path =>
-        {
-            var signed = BackupFile.ReadStatement(path);
-            return SessionKeyStatement.Parse(signed.Statement.Span, signed.Signature).OrEnd();
-        }) is { } session && session.To > turn.Run.Now - Grace ? session : null;
+    private string PathOf(Participant who, Opening backup) => turn.Folder[$"{backup.Stem}.{who.Stem}.piece"];
 
-    private bool HasOpened(Participant who, FolderBackup backup) =>
-        SharedFolder.Sound(PathOf(who, backup), path => BackupFile.ReadPiece(path, backup.Content.Hash())) is { } piece
-        && HoldersOf(backup).ElementAtOrDefault(piece.Number - 1) == who
-        && IsCurrent(piece, backup.Node);
+    private Session? SessionOf(NodeId node) =>
+        SharedFolder.Sound(turn.Folder.NodePath(node, "session"), Session.Read) is { } session && session.Statement.To > turn.Run.Now - Grace
+            ? session
+            : null;
+
+    private bool HasOpened(Participant who, Opening backup) =>
+        SharedFolder.Sound(PathOf(who, backup), PieceFile.Read) is { } pieces
+        && backup.Boxes.All(box =>
+            pieces.TryGetValue(box.Id, out var piece) && backup.Holders.ElementAtOrDefault(piece.Number - 1) == who && IsCurrent(piece, box.Node)
+        );
 
     private void OpenOwn(Action<IEnumerable<NodeId>> verify)
     {
         var me = turn.Me!;
-        foreach (var backup in backups.Where(backup => HoldersOf(backup).Contains(me)))
+        foreach (var backup in backups.Where(backup => backup.Holders.Contains(me) && !HasOpened(me, backup)))
         {
-            verify([backup.Node]);
-            var session = VerifiedSession(backup.Node);
+            var nodes = backup.Boxes.Select(box => box.Node).ToList();
+            verify(nodes);
+            var sessions = backup.Boxes.Select(box => (Box: box, Session: VerifiedSession(box.Node))).ToList();
             using var key = OwnKey.Open(turn.Run, OpeningKey(backup), turn.PassphraseFile);
-            var piece = PieceOpening.Open(backup.Path, backup.Content.Header(), backup.Content.Pieces, key, session);
-            DurableFile.Write(PathOf(me, backup), BackupFile.Piece(backup.Content.Hash(), piece));
-            turn.Did($"{me} opened their piece of '{backup.Policy.KeyId}' for node {backup.Node}");
+            var opened = sessions.Select(each => (each.Box, PieceOpening.Open(each.Box, key, each.Session)));
+            DurableFile.Write(PathOf(me, backup), PieceFile.Write(opened));
+            turn.Did($"{me} opened their piece of '{backup.Policy.KeyId}' for node {string.Join(", ", nodes)}");
         }
     }
 
-    private string OpeningKey(FolderBackup backup)
+    private string OpeningKey(Opening backup)
     {
         var own = backup.Policy.Admins.Single(admin => Participant.Of(admin) == turn.Me).Key;
-        return backup.Content.Pieces.Any(piece => piece.Admin == own)
+        return backup.Boxes[0].Pieces.Any(piece => piece.Admin == own)
             ? OwnKeys.PrivateKey(turn, turn.Me!.Stem)
             : turn.Run.Need(turn.Options.RecoveryKey, $"your piece of '{backup.Policy.KeyId}' is for your recovery key");
     }
 
-    private SessionKeyStatement VerifiedSession(NodeId node)
-    {
-        var device = nodes.RequestOf(node).Key;
-        return SessionOf(node) is { } session && session.Node == node && device.VerifiesStatement(session.ToBytes(), session.Signature.Span)
+    private SessionKeyStatement VerifiedSession(NodeId node) =>
+        SessionOf(node) is var (session, device)
+        && session.Node == node
+        && device.Hash == deviceOf(node)
+        && device.VerifiesStatement(session.ToBytes(), session.Signature.Span)
             ? session
             : throw NodeSignature.NotOf(node, "the folder's session key");
+
+    private sealed record Session(SessionKeyStatement Statement, CertificateKey Device)
+    {
+        public static Session Read(string path)
+        {
+            var signed = BackupFile.ReadStatement(path);
+            var statement = SessionKeyStatement.Parse(signed.Statement.Span, signed.Signature).OrEnd();
+            return new Session(statement, RoleCertificate.Parse(signed.Certificate.Span).OrEnd().Key);
+        }
     }
 }
