@@ -13,11 +13,33 @@ public sealed class RoutineTests : IDisposable
     [InlineData(294, Renewal.NotDue)]
     [InlineData(295, Renewal.Due)]
     [InlineData(366, Renewal.Expired)]
-    [InlineData(400, null)]
-    public void Certificate_is_due_from_70_days_before_its_end_until_then(int day, Renewal? renewal)
+    [InlineData(400, Renewal.Expired)]
+    [InlineData(1500, Renewal.Expired)]
+    public void Certificate_is_due_from_70_days_before_its_end_until_then(int day, Renewal renewal)
     {
         _ = Admin(1);
-        Assert.Equal(renewal, CurrentOn(day).SingleOrDefault()?.Renewal);
+        Assert.Equal(renewal, Assert.Single(CurrentOn(day)).Renewal);
+    }
+
+    [Fact]
+    public void Certificate_that_is_renewed_long_after_its_end_travels_with_its_renewal_for_35_days()
+    {
+        var old = Admin(1);
+        var renewed = Renew(Assert.Single(CurrentOn(600)).Certificate);
+        Assert.Equal([new(renewed, old, Renewal.NotDue)], CurrentOn(630));
+        Assert.Equal([new(renewed, null, Renewal.NotDue)], CurrentOn(640));
+    }
+
+    [Fact]
+    public void Certificate_that_was_meant_to_end_is_forgotten_35_days_later()
+    {
+        var node = NodeId.Parse("1/1");
+        _ = Admin(1);
+        _grid.Grid.LetLapse(Assert.Single(CurrentOn(0)));
+        _ = _grid.CertifyDevice(node);
+        var live = _grid.CertifyDevice(node).Certificate;
+        Assert.Equal(3, CurrentOn(390).Count);
+        Assert.Equal([new(live, null, Renewal.Expired)], CurrentOn(410));
     }
 
     [Fact]

@@ -14,7 +14,9 @@ public sealed partial class GridAuthorities
     /// <summary>False for a directory that was made without lifetimes for its lists, and was never given any.</summary>
     public bool HasListLifetimes => AuthoritiesAtHand.All(ca => Folder(ca.Identity)!.ListLifetime is not null);
 
-    /// <summary>The certificates of all holders under <see cref="AuthoritiesAtHand"/>, but those that expired long ago.</summary>
+    /// <summary>
+    /// The certificates of all holders under <see cref="AuthoritiesAtHand"/>. Those that were meant to end are left out after a while.
+    /// </summary>
     public IReadOnlyList<CurrentCertificate> Current() =>
         [.. AuthoritiesAtHand.SelectMany(CurrentUnder).OrderBy(current => current.Certificate.Identity.Uri, StringComparer.Ordinal)];
 
@@ -31,17 +33,30 @@ public sealed partial class GridAuthorities
             from folder in Generations(authority.Identity)
             where EndedSince(folder) is null
             from entry in folder.Ledger.Issued
-            where !entry.Identity.Role.IsAuthority() && Now - entry.NotAfter < entry.Identity.Role.LongestValidity()
+            where !entry.Identity.Role.IsAuthority()
             orderby entry.NotAfter
             select folder.Kept(entry.Serial);
 
         // A crash may have left an entry without its certificate.
         var all = issued.OfType<RoleCertificate>().ToList();
-        var counting = all.FindAll(each => Now < ValidityPeriod.Of(each).ForgottenFrom && RevocationOf(each) is null);
-        return [.. counting.GroupBy(each => each.Key, (_, ofKey) => CurrentOf(ofKey.Last(), ofKey.SkipLast(1).LastOrDefault()))];
+        var counting = all.FindAll(each => RevocationOf(each) is null);
+        return
+        [
+            .. counting
+                .GroupBy(each => each.Key, (_, ofKey) => CurrentOf(ofKey.Last(), ofKey.SkipLast(1).LastOrDefault()))
+                .Where(current => current.Renewal == Renewal.Expired || Now < ValidityPeriod.Of(current.Certificate).ForgottenFrom),
+        ];
 
         CurrentCertificate CurrentOf(RoleCertificate newest, RoleCertificate? previous) =>
-            new(newest, previous, RenewalOf(newest, authority, IsSuperseded(newest)));
+            new(
+                newest,
+                previous is not null && MayStillHold(previous, newest) ? previous : null,
+                RenewalOf(newest, authority, IsSuperseded(newest))
+            );
+
+        // After a late renewal its holder has as long to fetch it as after an expiry.
+        bool MayStillHold(RoleCertificate previous, RoleCertificate newest) =>
+            ValidityPeriod.Of(previous) is var period && (Now < period.ForgottenFrom || Now < newest.NotBefore + period.Notice);
 
         // People and clients may have several keys. A node has one.
         bool IsSuperseded(RoleCertificate newest) =>
