@@ -60,6 +60,16 @@ public sealed class ExtendedPrivateKey : IDisposable
         return new ExtendedPrivateKey(key, i.Slice(32, 32), default);
     }
 
+    /// <summary>The root of a tree that has no seed.</summary>
+    /// <param name="key">Its key, which belongs to the root from now on.</param>
+    /// <param name="chainCode">32 bytes.</param>
+    public static ExtendedPrivateKey Root(PrivateKey key, ReadOnlySpan<byte> chainCode)
+    {
+        ArgumentNullException.ThrowIfNull(key);
+        ArgumentOutOfRangeException.ThrowIfNotEqual(chainCode.Length, 32);
+        return new ExtendedPrivateKey(key, SecretBytes.Take(chainCode.ToArray()), default);
+    }
+
     /// <summary>Reads the text form, <c>xprv…</c>, for imports and test vectors.</summary>
     /// <param name="text">ASCII; the caller wipes it.</param>
     /// <returns>The key, or <see cref="RefusalCode.InputMalformed"/>.</returns>

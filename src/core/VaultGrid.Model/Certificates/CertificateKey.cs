@@ -85,6 +85,18 @@ public sealed class CertificateKey : IEquatable<CertificateKey>
         ?? (Verifies(SignatureAlgorithm.RsaPssSha256, statement, signature) || SaltLength(statement, signature) is not null);
 
     /// <summary>
+    /// Encrypts a short secret to this key, as a piece of a backup is: to P-256 a sealed box with the header as transcript and additional
+    /// data, to RSA with OAEP and SHA-256, which binds no header.
+    /// </summary>
+    public byte[] Seal(ReadOnlySpan<byte> header, SecretBytes secret)
+    {
+        if (!IsRsa)
+            return SealedBox.Seal(P256PublicKey.ParseSubjectPublicKeyInfo(Spki.Span).Value, header, header, secret);
+        using var rsa = RsaOaepPublicKey.ParseSubjectPublicKeyInfo(Spki.Span).Value;
+        return rsa.Encrypt(secret);
+    }
+
+    /// <summary>
     /// The same key as a device's, whose hardware chooses how long the salt of its RSA-PSS signatures is. Keys in devices' certificates are
     /// read so.
     /// </summary>

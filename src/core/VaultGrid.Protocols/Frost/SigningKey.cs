@@ -93,12 +93,16 @@ public sealed class SigningKey
             : new SigningKey(Suite, Shared, factor, offset, output, _chainCode, isFinal: true);
     }
 
-    /// <summary>a·s + b; the caller disposes of it.</summary>
-    internal SecretScalar ShareOf(KeyShare share)
+    /// <summary>a·x + b: this key's secret, given that of the shared key. The caller disposes of it.</summary>
+    public SecretScalar SecretOf(SecretScalar shared)
     {
-        using var scaled = share.Secret.Multiply(Signed(_factor));
+        ArgumentNullException.ThrowIfNull(shared);
+        using var scaled = shared.Multiply(Signed(_factor));
         return scaled.Add(Signed(_offset));
     }
+
+    /// <summary>a·s + b; the caller disposes of it.</summary>
+    internal SecretScalar ShareOf(KeyShare share) => SecretOf(share.Secret);
 
     /// <summary>a·Y_i + b·G.</summary>
     internal GroupElement PublicShare(PartyIndex party)

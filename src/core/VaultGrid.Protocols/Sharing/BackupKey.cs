@@ -34,25 +34,24 @@ public static class BackupKey
     public static Outcome<SecretBytes> Combine(IReadOnlyDictionary<PartyIndex, SecretBytes> pieces, ReadOnlySpan<byte> header)
     {
         ArgumentNullException.ThrowIfNull(pieces);
-        var group = PrimeGroup.Secp256k1;
-        PartyIndex[] indices = [.. pieces.Keys];
-        var sum = group.DecodeSecret(SecretBytes.Take(group.Zero.Bytes.ToArray())).Value;
-        foreach (var (index, piece) in pieces)
+        var shares = new Dictionary<PartyIndex, SecretScalar>();
+        try
         {
-            using var before = sum;
-            if (!group.DecodeSecret(piece.Clone()).Is(out var scalar, out var refusal))
-                return refusal;
-            using (scalar)
+            foreach (var (index, piece) in pieces)
             {
-                using var term = scalar.Multiply(Lagrange.Coefficient(group, indices, index));
-                sum = before.Add(term);
+                if (!PrimeGroup.Secp256k1.DecodeSecret(piece.Clone()).Is(out var share, out var refusal))
+                    return refusal;
+                shares[index] = share;
             }
-        }
 
-        using (sum)
-        {
+            using var sum = Lagrange.InterpolateSecret(PrimeGroup.Secp256k1, shares);
             using var constant = sum.ToSecret();
             return Derive(constant, header);
+        }
+        finally
+        {
+            foreach (var share in shares.Values)
+                share.Dispose();
         }
     }
 

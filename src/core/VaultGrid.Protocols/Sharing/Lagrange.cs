@@ -43,6 +43,23 @@ public static class Lagrange
         ]);
     }
 
+    /// <summary>Σ λ_i·s_i: the secret of which these are shares. They stay the caller's, who disposes of the result too.</summary>
+    public static SecretScalar InterpolateSecret(PrimeGroup group, IReadOnlyDictionary<PartyIndex, SecretScalar> shares)
+    {
+        ArgumentNullException.ThrowIfNull(group);
+        ArgumentNullException.ThrowIfNull(shares);
+        PartyIndex[] indices = [.. shares.Keys];
+        var sum = group.DecodeSecret(SecretBytes.Take(group.Zero.Bytes.ToArray())).Value;
+        foreach (var (index, share) in shares)
+        {
+            using var before = sum;
+            using var term = share.Multiply(Coefficient(group, indices, index));
+            sum = before.Add(term);
+        }
+
+        return sum;
+    }
+
     private static PublicScalar Compute(PrimeGroup group, IReadOnlyCollection<PartyIndex> indices, PartyIndex index, byte at)
     {
         // L_i(x) = Π_{j≠i} (x − j)/(i − j)

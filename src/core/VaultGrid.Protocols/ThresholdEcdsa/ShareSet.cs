@@ -45,6 +45,24 @@ public sealed class ShareSet : IDisposable
         return set;
     }
 
+    /// <summary>The whole private key: the product of all shares. The caller checks it against X, and disposes of it.</summary>
+    /// <param name="table">The key's table.</param>
+    /// <param name="sets">The sets of t different clusters of it.</param>
+    public static SecretScalar Product(ShareTable table, IReadOnlyList<ShareSet> sets)
+    {
+        ArgumentNullException.ThrowIfNull(table);
+        ArgumentNullException.ThrowIfNull(sets);
+        var given = table.Combination([.. sets.Select(set => set.Cluster)]).Value;
+        var product = sets[0].Product(given[0]);
+        for (var place = 1; place < sets.Count; place++)
+        {
+            using var before = product;
+            using var factor = sets[place].Product(given[place]);
+            product = before.Multiply(factor);
+        }
+        return product;
+    }
+
     /// <summary>The shares, 32 bytes each, in the order of the table.</summary>
     public SecretBytes Export()
     {

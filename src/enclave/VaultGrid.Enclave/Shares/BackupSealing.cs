@@ -49,7 +49,7 @@ internal sealed class BackupSealing(CertificateGate certificates)
         try
         {
             return (
-                [.. administrators.Select((admin, i) => new BackupPiece(new Hash256(admin.SpkiHash.Span), Seal(admin, header, pieces[i])))],
+                [.. administrators.Select((admin, i) => new BackupPiece(new Hash256(admin.SpkiHash.Span), admin.Seal(header, pieces[i])))],
                 Aes256Gcm.Seal(boxKey, secret.Span, boxHeader ?? header)
             );
         }
@@ -59,18 +59,6 @@ internal sealed class BackupSealing(CertificateGate certificates)
             foreach (var piece in pieces)
                 piece.Dispose();
         }
-    }
-
-    private static byte[] Seal(CertificateKey admin, byte[] header, SecretBytes piece)
-    {
-        if (!admin.IsRsa)
-        {
-            var key = P256PublicKey.ParseSubjectPublicKeyInfo(admin.Spki.Span).Value;
-            return SealedBox.Seal(key, header, header, piece);
-        }
-
-        using var rsa = RsaOaepPublicKey.ParseSubjectPublicKeyInfo(admin.Spki.Span).Value;
-        return rsa.Encrypt(piece);
     }
 
     private static Refusal Strangers(KeyPolicy policy) =>

@@ -49,9 +49,7 @@ public abstract class SigningKey : IDisposable
     public Refusal? TryOpening()
     {
         using var probe = SecretBytes.Random(Hash256.Length);
-        using var rsa = Public.IsRsa ? RsaOaepPublicKey.ParseSubjectPublicKeyInfo(Public.Spki.Span).Value : null;
-        var box = rsa?.Encrypt(probe) ?? SealedBox.Seal(P256PublicKey.ParseSubjectPublicKeyInfo(Public.Spki.Span).Value, [], [], probe);
-        if (Open(box, []).Is(out var opened, out var refusal))
+        if (Open(Public.Seal([], probe), []).Is(out var opened, out var refusal))
             opened.Dispose();
         return refusal;
     }
