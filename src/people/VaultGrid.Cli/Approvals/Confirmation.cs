@@ -10,16 +10,28 @@ internal static class Confirmation
     public static void AskOfficer(Invocation run, Report what, bool yes, string question) =>
         Ask(run, what, yes, question, ("the use of the CA", "signed"));
 
-    private static void Ask(Invocation run, Report what, bool yes, string question, (string Noun, string Done) deed)
+    /// <summary>The same before a key is put together outside the grid.</summary>
+    public static void AskBeforeRecovery(Invocation run, Report what, bool yes, string question) =>
+        Ask(run, what, yes, question, ("a recovery", "recovered"), "read what is shown, then give --yes");
+
+    /// <summary>The same before an administrator's pieces are sealed to a person.</summary>
+    public static void AskBeforeHandingOver(Invocation run, Report what, bool yes, string question) =>
+        Ask(run, what, yes, question, ("the recipient", "handed over"), "give --fingerprint with what the recipient has told you");
+
+    private static void Ask(
+        Invocation run,
+        Report what,
+        bool yes,
+        string question,
+        (string Noun, string Done) deed,
+        string withoutTerminal = "read what is shown; a script that has checked the request itself gives --yes"
+    )
     {
         new Screen(Console.Error, Console.Error, json: false, terminal: false).Show(what);
         if (yes)
             return;
         if (Console.IsInputRedirected)
-            throw CommandEndedException.Usage(
-                $"{deed.Noun} is confirmed on a terminal",
-                "read what is shown; a script that has checked the request itself gives --yes"
-            );
+            throw CommandEndedException.Usage($"{deed.Noun} is confirmed on a terminal", withoutTerminal);
 
         Console.Error.Write($"{question} [yes/no] ");
         if (Console.ReadLine()?.Trim() != "yes")

@@ -7,7 +7,7 @@ internal static class KeyCommands
     public static Command Group() =>
         new GroupCommand(
             "key",
-            "Keys of every custody: create, move, list, show, sign, change the policy, back up, restore, delete",
+            "Keys of every custody: create, move, list, show, sign, change the policy, back up, restore, recover, delete",
             new KeyCreateCommand(
                 "create",
                 """
@@ -35,6 +35,7 @@ internal static class KeyCommands
                 "restore",
                 "vaultgrid key restore treasury.backup --node 1/1 --piece 1.piece --piece 2.piece --purpose 'all nodes were lost' --out restore.json"
             ),
+            new Recovering.KeyRecoverCommand(),
             new KeyDeleteCommand("delete", "vaultgrid key delete 1/treasury --purpose 'moved to treasury-2' --out delete.json"),
             new KeyAccountsCommand(),
             new KeyXpubCommand(),

@@ -15,7 +15,7 @@ internal static class OtherPaths
             .Where(path => !IsBip44(key, path))
             .DistinctBy(path => path.ToString());
 
-    private static IEnumerable<DerivationPath> Fill(PathPattern pattern, uint account, uint count)
+    public static IEnumerable<DerivationPath> Fill(PathPattern pattern, uint account, uint count)
     {
         var parts = pattern.ToString().Split('*');
         var stars = parts.Length - 1;
