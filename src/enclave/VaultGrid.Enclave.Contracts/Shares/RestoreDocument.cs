@@ -38,12 +38,5 @@ public sealed record RestoreDocument(SignedStatement Backup, IReadOnlyList<Opene
 /// <summary>A piece that its administrator has opened and sealed anew to the enclave that restores.</summary>
 /// <param name="Number">The piece's number, from 1.</param>
 /// <param name="SessionKey">SHA-256 of the session key's point that it is sealed to.</param>
-/// <param name="Sealed">The piece, 32 bytes, sealed with <see cref="Header"/> as header and additional data.</param>
-public sealed record OpenedPiece(byte Number, Hash256 SessionKey, ReadOnlyMemory<byte> Sealed)
-{
-    /// <summary>What an opened piece is bound to.</summary>
-    /// <param name="backup">The header of its backup.</param>
-    /// <param name="restore">The hash of the <c>restore-shared-key</c> that it is opened for, so that a test's pieces restore nothing.</param>
-    public static byte[] Header(ReadOnlySpan<byte> backup, Hash256? restore) =>
-        restore is { } request ? [.. backup, .. request.AsSpan()] : backup.ToArray();
-}
+/// <param name="Sealed">The piece, 32 bytes, sealed with its backup's header as header and additional data.</param>
+public sealed record OpenedPiece(byte Number, Hash256 SessionKey, ReadOnlyMemory<byte> Sealed);

@@ -37,7 +37,12 @@ internal sealed class BackupTesting(EnclaveClock clock, Standing standing, KeyRe
         var key = backup.Certified.Version.Key;
         if (backup.Node != state.Node)
             return new Refusal(RefusalCode.StateConflict, $"the backup is of the share of node {backup.Node}, and is tested there");
-        if (!state.Keys.FindShared(key).Then(found => opening.Open(backup, found.Share.Key.Group, pieces)).Is(out var share, out var refusal))
+        if (
+            !state
+                .Keys.FindShared(key)
+                .Then(found => opening.Open(backup, found.Share.Key.Group, pieces))
+                .Is(out var share, out var refusal)
+        )
             return refusal;
         share.Dispose();
         return (key, backup.Hash());

@@ -2,7 +2,7 @@ namespace VaultGrid.Enclave;
 
 /// <summary>
 /// Makes approved backups for the administrators of a key's policy, or their recovery keys. One of a cluster's key, or of its part of a
-/// dealt one, is never such that one person opens it alone; and since it counts for ever, unlike a share's, nobody gets one unasked.
+/// dealt one, is never such that one person opens it alone; and since it counts for ever, nobody gets one unasked.
 /// </summary>
 internal sealed class KeyBackups(EnclaveClock clock, Standing standing, RequestCheck requests, BackupSealing sealing)
 {

@@ -20,12 +20,6 @@ internal sealed record BackupBox(
     NodeId Node
 )
 {
-    /// <summary>The hash of the request that it is opened for, where a shared key is restored.</summary>
-    public Hash256? Restore { get; init; }
-
-    /// <summary>What names it in a file of opened pieces.</summary>
-    public Hash256 Id => Restore is { } request ? Hash256.Of("restore-piece", [.. request.AsSpan(), .. Hash.AsSpan()]) : Hash;
-
     public static BackupBox Of(string path, SignedStatement statement, ClusterKeyBackup backup, NodeId node) =>
         new(path, statement, backup.Hash(), backup.Header(), backup.Pieces, backup.Quorum, node);
 

@@ -70,14 +70,19 @@ internal sealed class BackupVerifyCommand : KeyVerb
         json["shares"] = new JsonArray([.. tests.Select(test => (JsonNode)(int)test.Share)]);
         json["enough"] = enough;
 
-        // One file alone is what release 0.3 tested, and it succeeds as it did.
-        var report = new Report(json) { Exit = tests.Count >= Math.Min(backup.Needed, backup.Shares.Count) ? ExitCode.Done : ExitCode.Refused };
+        // A test of fewer files than the key needs succeeds where all of them open.
+        var report = new Report(json)
+        {
+            Exit = tests.Count >= Math.Min(backup.Needed, backup.Shares.Count) ? ExitCode.Done : ExitCode.Refused,
+        };
         tests.ForEach(test => report.AddAll(test.Report.Parts));
         foreach (var untested in backup.Shares.Where(kept => !tests.Exists(test => test.Share == kept.Number)))
             report.Line($"untested: {untested.Path}, for which too few pieces were opened");
         return report.Line(
-            enough ? $"the backup is enough: any {backup.Needed} of these shares bring '{backup.Policy!.KeyId}' back under its policy {backup.Policy.Number}"
-            : backup.Evidence is null ? "these files lack the key's creation record and policies: make a new backup with 'vaultgrid key backup'"
+            enough
+                ? $"the backup is enough: any {backup.Needed} of these shares hold '{backup.Policy!.KeyId}', with its policy {backup.Policy.Number}"
+            : backup.Evidence is null
+                ? "these files lack the key's creation record and policies: make a new backup with 'vaultgrid key backup'"
             : $"the key comes back from {backup.Needed} shares of one version: give all of their files to test them in one sitting"
         );
     }

@@ -15,11 +15,11 @@ internal static class PieceFile
     {
         var writer = new WireWriter();
         foreach (var (box, piece) in opened)
-            writer.Fixed(Tag).Hash(box.Id).U8(piece.Number).Hash(piece.SessionKey).Bytes(piece.Sealed.Span);
+            writer.Fixed(Tag).Hash(box.Hash).U8(piece.Number).Hash(piece.SessionKey).Bytes(piece.Sealed.Span);
         return writer.ToArray();
     }
 
-    /// <summary>A file's pieces by <see cref="BackupBox.Id"/>.</summary>
+    /// <summary>A file's pieces by <see cref="BackupBox.Hash"/>.</summary>
     public static Dictionary<Hash256, OpenedPiece> Read(string path)
     {
         var reader = new WireReader(InputFile.Bytes(path));
@@ -47,13 +47,11 @@ internal static class PieceFile
     )
     {
         var files = paths.Select(path => (Path: path, Pieces: Read(path))).ToList();
-        foreach (var (path, _) in files.Where(file => !boxes.Any(box => file.Pieces.ContainsKey(box.Id))))
-            throw boxes[0].Restore is null
-                ? CommandEndedException.Usage($"{path} is a piece of another backup")
-                : CommandEndedException.Usage($"{path} was not opened for this request", "open the request's file with 'vaultgrid key open'");
+        foreach (var (path, _) in files.Where(file => !boxes.Any(box => file.Pieces.ContainsKey(box.Hash))))
+            throw CommandEndedException.Usage($"{path} is a piece of another backup");
 
         IReadOnlyList<OpenedPiece> Of(BackupBox box) =>
-            [.. files.Select(file => file.Pieces.GetValueOrDefault(box.Id)).OfType<OpenedPiece>().OrderBy(piece => piece.Number)];
+            [.. files.Select(file => file.Pieces.GetValueOrDefault(box.Hash)).OfType<OpenedPiece>().OrderBy(piece => piece.Number)];
         int Openers(BackupBox box) => Of(box).DistinctBy(piece => piece.Number).Count();
         return boxes.Where(box => Openers(box) >= box.Quorum).Select(box => (box, Of(box))).ToList() is [_, ..] opened
             ? opened

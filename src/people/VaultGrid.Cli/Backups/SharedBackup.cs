@@ -44,7 +44,9 @@ internal sealed record SharedBackup(IReadOnlyList<KeptShare> Shares)
                 "give the files of one key"
             );
         foreach (var other in backups.Skip(1))
-            run.Screen.Progress($"note: left aside, of another version or policy: {string.Join(", ", other.Shares.Select(share => share.Path))}");
+            run.Screen.Progress(
+                $"note: left aside, of another version or policy: {string.Join(", ", other.Shares.Select(share => share.Path))}"
+            );
         return best;
     }
 }

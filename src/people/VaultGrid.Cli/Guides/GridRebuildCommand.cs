@@ -34,7 +34,10 @@ internal sealed class GridRebuildCommand()
         var founding = new Founding(turn, grid, HoldersOf(grid), Charter.OfOldGrid(turn, grid, backups));
         var nodes = new NewNodes(turn, grid.Nodes);
         var joining = new Joining(turn, grid, founding, nodes);
-        var (motions, pieces) = (new FoundingMotions(turn, grid, founding, nodes), new Pieces(turn, nodes, [.. backups.Select(backup => backup.Opening)]));
+        var (motions, pieces) = (
+            new FoundingMotions(turn, grid, founding, nodes),
+            new Pieces(turn, nodes, [.. backups.Select(backup => backup.Opening)])
+        );
         var first = new Agenda(turn, admins, File.Exists(turn.Folder.Rights) ? [.. motions.Members, motions.Rights] : [.. motions.Members]);
         var second = new Agenda(turn, admins, [.. backups.Select(Restore)]);
         return

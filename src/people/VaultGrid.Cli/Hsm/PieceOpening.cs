@@ -71,11 +71,10 @@ internal sealed class PieceOpening
         var place = PlaceOf(box, key.Public, $"the key {key.Public.Hash}");
         using var opened = key.Open(box.Pieces[place].Sealed.Span, box.Header).OrEnd("the piece");
         var recipient = P256PublicKey.Parse(session.PublicKey.Span).OrEnd("the session key");
-        var header = OpenedPiece.Header(box.Header, box.Restore);
         return new OpenedPiece(
             (byte)(place + 1),
             Hash256.Sha256(session.PublicKey.Span),
-            SealedBox.Seal(recipient, header, header, opened)
+            SealedBox.Seal(recipient, box.Header, box.Header, opened)
         );
     }
 
@@ -92,15 +91,17 @@ internal sealed class PieceOpening
                 "if your piece is for a recovery key, give that as --admin-key and leave out --admin-cert"
             );
 
-    private static async Task<List<(BackupBox Box, SessionKeyStatement Session)>> SessionKeysAsync(Invocation run, IReadOnlyList<BackupBox> boxes)
+    private static async Task<List<(BackupBox Box, SessionKeyStatement Session)>> SessionKeysAsync(
+        Invocation run,
+        IReadOnlyList<BackupBox> boxes
+    )
     {
         var (sessions, silent) = (new List<(BackupBox, SessionKeyStatement)>(), 0);
         foreach (var box in boxes)
         {
             var answer = await run.Trusts.GetSessionKeyAsync(box.Node, run.Cancellation);
 
-            // A restore needs every dealer; a test goes on with the others.
-            if (answer.Refusal is { } refusal && box.Restore is null && ++silent < boxes.Count)
+            if (answer.Refusal is { } refusal && ++silent < boxes.Count)
             {
                 run.Screen.Progress($"note: {box.Path} is left out, since node {box.Node} can't open it: {refusal.Detail}");
                 continue;

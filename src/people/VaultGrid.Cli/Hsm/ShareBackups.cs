@@ -88,13 +88,19 @@ internal static class ShareBackups
         var report = new Report(new JsonObject { ["backups"] = new JsonArray([.. written]) })
             .Line($"wrote {shares.Count} backups of version {key.Version} into {folder}: any {key.Faulty + 1} of them hold '{key.KeyId}'")
             .Line($"{policy.Quorum} of today's {policy.Admins.Length} administrators open them for ever; only moving the funds ends that")
-            .Line("test them with 'vaultgrid key open' and 'vaultgrid key backup verify'; a new backup is due when the policy changes");
+            .Line(
+                "test them with 'vaultgrid key open' and 'vaultgrid key backup verify'; repeat this after a refresh or a change of policy"
+            );
         if (shares.Count < key.Holders.Count)
             report.Line($"these are {shares.Count} of the key's {key.Holders.Count} shares; a site backs up only those of its own nodes");
         if (shares.Exists(share => share.File.Evidence is null))
-            report.Line("warning: some enclaves are of an earlier release, and their backups are not enough alone: repeat this after the upgrade");
+            report.Line(
+                "warning: some enclaves are of an earlier release, and their backups are not enough alone: repeat this after the upgrade"
+            );
         if (superseded.Count > 0)
-            report.Line($"the backup under an earlier policy is now {string.Join(", ", superseded)}: destroy it once the new one is tested");
+            report.Line(
+                $"the backup under an earlier policy is now {string.Join(", ", superseded)}: destroy it once the new one is tested"
+            );
         return report;
     }
 

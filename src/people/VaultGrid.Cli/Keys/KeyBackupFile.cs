@@ -47,8 +47,8 @@ internal static class KeyBackupFile
     }
 
     /// <summary>The argument for a backup's files.</summary>
-    public static Argument<string[]> Argument(string more = "") =>
-        new("BACKUP") { Description = $"The backup's file; of a shared key, the files of its shares{more}", Arity = ArgumentArity.OneOrMore };
+    public static Argument<string[]> Argument() =>
+        new("BACKUP") { Description = "The backup's file; of a shared key, the files of its shares", Arity = ArgumentArity.OneOrMore };
 
     /// <summary>The backup beside a request that restores it.</summary>
     public static Outcome<ClusterKeyBackup> InDocument(ReadOnlySpan<byte> document) =>

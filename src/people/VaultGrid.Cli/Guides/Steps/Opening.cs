@@ -10,7 +10,4 @@ namespace VaultGrid.Cli.Guides.Steps;
 internal sealed record Opening(string Stem, KeyPolicy Policy, IReadOnlyList<BackupBox> Boxes)
 {
     public IReadOnlyList<Participant> Holders => [.. Policy.Admins.Select(Participant.Of)];
-
-    /// <summary>The test of a shared key's backup.</summary>
-    public static Opening ForTest(SharedBackup backup) => new($"test-{backup.Policy!.KeyId}", backup.Policy, backup.Boxes);
 }

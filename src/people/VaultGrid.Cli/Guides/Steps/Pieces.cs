@@ -91,14 +91,17 @@ internal sealed class Pieces(Turn turn, Func<NodeId, Hash256> deviceOf, IReadOnl
     private string PathOf(Participant who, Opening backup) => turn.Folder[$"{backup.Stem}.{who.Stem}.piece"];
 
     private Session? SessionOf(NodeId node) =>
-        SharedFolder.Sound(turn.Folder.NodePath(node, "session"), Session.Read) is { } session && session.Statement.To > turn.Run.Now - Grace
+        SharedFolder.Sound(turn.Folder.NodePath(node, "session"), Session.Read) is { } session
+        && session.Statement.To > turn.Run.Now - Grace
             ? session
             : null;
 
     private bool HasOpened(Participant who, Opening backup) =>
         SharedFolder.Sound(PathOf(who, backup), PieceFile.Read) is { } pieces
         && backup.Boxes.All(box =>
-            pieces.TryGetValue(box.Id, out var piece) && backup.Holders.ElementAtOrDefault(piece.Number - 1) == who && IsCurrent(piece, box.Node)
+            pieces.TryGetValue(box.Hash, out var piece)
+            && backup.Holders.ElementAtOrDefault(piece.Number - 1) == who
+            && IsCurrent(piece, box.Node)
         );
 
     private void OpenOwn(Action<IEnumerable<NodeId>> verify)
