@@ -1,5 +1,4 @@
 using VaultGrid.Cli.Backups;
-using VaultGrid.Cli.Guides.Places;
 
 namespace VaultGrid.Cli.Guides.Steps;
 
