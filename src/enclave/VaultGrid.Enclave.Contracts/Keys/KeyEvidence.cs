@@ -49,14 +49,6 @@ public sealed record KeyEvidence(ApprovedRecord Birth, ReadOnlyMemory<byte> Firs
         writer.Bytes(evidence.FirstPolicy.Span).List(evidence.Changes, ApprovedRecord.Write);
     }
 
-    /// <summary>Reads evidence that stands alone; nothing in it is checked.</summary>
-    public static Outcome<KeyEvidence> Parse(ReadOnlySpan<byte> bytes)
-    {
-        var reader = new WireReader(bytes);
-        var evidence = Read(ref reader);
-        return reader.End("a key's evidence", out var refusal) ? evidence : refusal;
-    }
-
     /// <summary>Reads what <see cref="Write"/> wrote.</summary>
     public static KeyEvidence Read(ref WireReader reader) =>
         new(

@@ -3,6 +3,7 @@ using VaultGrid.Cli.Backups;
 using VaultGrid.Cli.Files;
 using VaultGrid.Client;
 using VaultGrid.Enclave.Contracts;
+using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Cli.Hsm;
 
@@ -43,7 +44,14 @@ internal static class ShareBackups
     private static async Task<KeyEvidence> EvidenceAsync(Invocation run, Hash256 key)
     {
         var told = await run.Grid.SharedKeys.GetEvidenceAsync(key, run.Cancellation).OrEnd();
-        return KeyEvidence.Parse(told.Evidence.Span).OrEnd("the key's evidence");
+        return Read(told.Evidence.Span);
+
+        static KeyEvidence Read(ReadOnlySpan<byte> bytes)
+        {
+            var reader = new WireReader(bytes);
+            var evidence = KeyEvidence.Read(ref reader);
+            return reader.End("the key's evidence", out var refusal) ? evidence : throw CommandEndedException.Refused(refusal);
+        }
     }
 
     // A backup under an earlier policy has the same names, and is all there is until the new one is tested.
