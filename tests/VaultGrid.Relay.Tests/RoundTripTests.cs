@@ -78,6 +78,17 @@ public sealed class RoundTripTests(RelayFixture fixture) : IClassFixture<RelayFi
         [nameof(IVaultGrid.GetClusterRecordsAsync)] = async grid =>
             (await grid.GetClusterRecordsAsync(Cluster, default).Value(), [Cluster]),
         [nameof(IVaultGrid.GetNodeStateAsync)] = async grid => (await grid.GetNodeStateAsync(Node, State, default).Value(), [Node, State]),
+        [nameof(IVaultGrid.ListKeySafetyAsync)] = async grid =>
+        {
+            var query = new KeySafetyQuery
+            {
+                After = Page.After,
+                Limit = Page.Limit,
+                Name = KeyId.Parse("treasury"),
+                Cached = true,
+            };
+            return (await grid.ListKeySafetyAsync(query, default).Value(), [query]);
+        },
         [nameof(IVaultGrid.ListExpiriesAsync)] = async grid => (await grid.ListExpiriesAsync(Page, default).Value(), [Page]),
         [nameof(IVaultGrid.ReportCertificatesAsync)] = async grid =>
             (await grid.ReportCertificatesAsync(Filled.Of<CertificateReport>(), default).Value(), [Filled.Of<CertificateReport>()]),

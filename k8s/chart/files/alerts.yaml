@@ -45,6 +45,27 @@ groups:
         for: 5m
         labels: { severity: critical }
         annotations: { summary: "Node {{ $labels.node }} is held and may have been rolled back" }
+      - alert: VaultGridKeyMissing
+        expr: min by (key) (vaultgrid_safety_spare_holders) < 0
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: "Too few nodes hold the key {{ $labels.key }}"
+          description: "Start its holders. If they are lost, restore the key from its backup. 'vaultgrid doctor' names them."
+      - alert: VaultGridKeyWithoutSpare
+        expr: min by (key) (vaultgrid_safety_spare_holders) == 0
+        for: 15m
+        labels: { severity: critical }
+        annotations:
+          summary: "The key {{ $labels.key }} can lose no more holders"
+          description: "'vaultgrid doctor' says which holders don't count, and what to do."
+      - alert: VaultGridKeyWithoutBackup
+        expr: min by (key) (vaultgrid_safety_backup_tested) == 0
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: "The key {{ $labels.key }} has no tested backup for its policy in force"
+          description: "Run 'vaultgrid key backup', and test it with 'vaultgrid key backup verify'."
       - alert: VaultGridSiteUnreachable
         expr: min by (site) (vaultgrid_site_reachable) == 0
         for: 5m

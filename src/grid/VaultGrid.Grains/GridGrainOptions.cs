@@ -21,6 +21,11 @@ public sealed class GridGrainOptions
     [Range(typeof(TimeSpan), "00:00:00.100", "01:00:00")]
     public TimeSpan CheckEvery { get; set; } = TimeSpan.FromSeconds(5);
 
+    /// <summary>How often the safety of all keys is judged for the feed and the metrics, from what those checks have found.</summary>
+    /// <value>30 seconds</value>
+    [Range(typeof(TimeSpan), "00:00:00.100", "01:00:00")]
+    public TimeSpan SafetyEvery { get; set; } = TimeSpan.FromSeconds(30);
+
     /// <summary>So many calls may be under way in one enclave; more are refused.</summary>
     /// <value>256</value>
     [Range(1, 65_536)]

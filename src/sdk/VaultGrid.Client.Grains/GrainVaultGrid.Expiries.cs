@@ -25,7 +25,7 @@ public sealed partial class GrainVaultGrid
     ) =>
         GrainDoor.AskAsync<ExpiryReport, Page<ExpiryStatus>>(
             () => Grid.ListExpiriesAsync(cancellationToken),
-            all => Mapping.ToPage(all.Items.Where(expiry => seesOwner(expiry.Owner)), page)
+            all => Mapping.ToPage(all.Items.Where(expiry => seesOwner(expiry.Owner)).Select(Mapping.ToStatus), page)
         );
 
     internal Task<Outcome<NewestCertificate>> GetCertificateAsync(Hash256 key, string? owner, CancellationToken cancellationToken) =>

@@ -32,7 +32,10 @@ public interface ISharedKeyGrid
     /// <summary>Has every holder back up its share for a quorum of the key's administrators.</summary>
     Task<Outcome<KeyBackup>> BackupAsync(Hash256 key, BackupOrder order, CancellationToken cancellationToken);
 
-    /// <summary>Begins a refresh that the key's policy says is due, or tells of the one that runs.</summary>
+    /// <summary>
+    /// Begins a refresh that needs no request, or tells of the one that runs: the key's policy says that it is due, or the version in force
+    /// names a device that an approved <c>repair-share</c> has replaced.
+    /// </summary>
     Task<Outcome<CeremonyStatus>> RefreshAsync(Hash256 key, CancellationToken cancellationToken);
 
     /// <summary>Has a lost share repaired for its holder by f + 1 others, who don't learn it.</summary>

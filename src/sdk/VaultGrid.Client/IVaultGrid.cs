@@ -196,6 +196,12 @@ public interface IVaultGrid
             new Refusal(RefusalCode.InputUnsupported, "this implementation of IVaultGrid has no history of backups")
         );
 
+    /// <summary>For each key that the caller sees: how many more holders it can lose, and whether it has a tested backup.</summary>
+    Task<Outcome<Page<KeySafetyStatus>>> ListKeySafetyAsync(KeySafetyQuery query, CancellationToken cancellationToken) =>
+        Task.FromResult<Outcome<Page<KeySafetyStatus>>>(
+            new Refusal(RefusalCode.InputUnsupported, "this implementation of IVaultGrid doesn't know how safe its keys are")
+        );
+
     /// <summary>The lists, certificates and collateral that the caller may see, the first to expire first.</summary>
     Task<Outcome<Page<ExpiryStatus>>> ListExpiriesAsync(PageQuery page, CancellationToken cancellationToken) =>
         Task.FromResult<Outcome<Page<ExpiryStatus>>>(

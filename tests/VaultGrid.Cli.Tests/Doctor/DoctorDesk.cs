@@ -23,6 +23,19 @@ internal static class DoctorDesk
     public static async Task FindsAsync(this GridUser user, string check, params string[] expected) =>
         (await user.ExamineAsync(Only(check))).Sites[0].Has(check, expected);
 
+    /// <summary>Has two administrators open a backup, and an enclave test it.</summary>
+    public static async Task TestBackupAsync(this GridUser user, string backup) =>
+        await user.RunAsync(
+            $"""
+            rm -f 1.piece 2.piece
+            for n in 1 2; do
+              vaultgrid key open {backup} --admin-cert "$C/admin-$n.pem" --admin-key "$C/admin-$n.key" \
+                --admin-passphrase-file "$C/passphrase" --out $n.piece || exit
+            done
+            vaultgrid key backup verify {backup} --piece 1.piece --piece 2.piece
+            """
+        );
+
     public static void Has(this JsonNode[] checks, string check, params string[] expected)
     {
         var found = checks.Single(each => (string?)each["name"] == check)["findings"]!

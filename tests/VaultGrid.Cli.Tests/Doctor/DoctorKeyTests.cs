@@ -1,5 +1,4 @@
 using VaultGrid.Cli.Tests.Lying;
-using VaultGrid.Model.Json;
 
 namespace VaultGrid.Cli.Tests.Doctor;
 
@@ -10,7 +9,7 @@ public sealed class DoctorKeyTests(DoctorGrid grid) : DoctorTest(grid)
     private const string Three = $"{Two} --admin \"$C/admin-3.pem\"";
 
     [Fact]
-    public async Task Backup_counts_once_tested_and_until_a_year_passes_or_the_policy_changes()
+    public async Task Backup_counts_once_tested_and_until_the_policy_changes()
     {
         await User.EnactAsync($"vaultgrid key create ledger --cluster 1 --quorum 2 {Two}");
         await User.RunAsync("vaultgrid cluster sync 1");
@@ -18,38 +17,18 @@ public sealed class DoctorKeyTests(DoctorGrid grid) : DoctorTest(grid)
 
         var approved = await User.ApprovedAsync("vaultgrid request new backup-key ledger --cluster 1");
         await User.RunAsync($"vaultgrid key backup 1/ledger --request {approved} {Two} --out ledger.backup");
-        await User.FindsAsync("backups", "warning key 1/ledger: the last backup is untested");
+        await User.FindsAsync("backups", "warning key 1/ledger: the backup is untested");
 
-        await TestAsync("ledger.backup --node 1/1");
+        await User.TestBackupAsync("ledger.backup --node 1/1");
         await User.FindsAsync("backups", "ok key 1/ledger:");
-
-        var longAgo = UtcTime.Format(TimeProvider.System.GetUtcNow().AddDays(-366));
-        Grid.Relay.Change("GET /clusters/1/keys/ledger/backups", history => history["tested"]![0]!["time"] = longAgo);
-        await User.FindsAsync("backups", "warning key 1/ledger: the last test is more than a year old");
-        Grid.BeHonest();
+        await User.FindsAsync(
+            "spares",
+            "ok key 1/ledger: can lose 2 more holders",
+            "failed key 2/treasury: can lose no holder: has 1 of 1"
+        );
 
         await User.EnactAsync($"vaultgrid key policy 1/ledger --quorum 2 {Three}");
-        await User.FindsAsync("backups", "warning key 1/ledger: the backup is from before a change of policy");
-    }
-
-    [Fact]
-    public async Task Backup_of_a_share_counts_until_the_policy_changes_or_the_key_is_refreshed()
-    {
-        await User.EnactAsync(
-            $"vaultgrid key create joint --custody shared --scheme taproot --holders 1/1,1/2,1/3 --faulty 1 --quorum 2 {Two}"
-        );
-        await User.FindsAsync("backups", "failed share 1/1 of joint: no backup");
-        await User.FindsAsync("keys", "ok key joint:");
-
-        await User.RunAsync($"vaultgrid key backup joint {Two} --out shares");
-        await TestAsync("shares/*-share-2.backup");
-        await User.FindsAsync("backups", "warning share 1/1 of joint: the last backup is untested", "ok share 1/2 of joint:");
-
-        await User.EnactAsync($"vaultgrid key policy joint --quorum 2 {Three}");
-        await User.FindsAsync("backups", "warning share 1/2 of joint: the backup is from before a change of policy");
-
-        await User.EnactAsync("vaultgrid hsm refresh joint");
-        await User.FindsAsync("backups", "failed share 1/2 of joint: the backup is from before a refresh");
+        await User.FindsAsync("backups", "warning key 1/ledger: no backup is bound to the policy in force");
     }
 
     [Fact]
@@ -149,15 +128,4 @@ public sealed class DoctorKeyTests(DoctorGrid grid) : DoctorTest(grid)
 
         await user.FindsAsync("device-keys", "ok cluster 1:");
     }
-
-    private async Task TestAsync(string backup) =>
-        await User.RunAsync(
-            $"""
-            for n in 1 2; do
-              vaultgrid key open {backup} --admin-cert "$C/admin-$n.pem" --admin-key "$C/admin-$n.key" \
-                --admin-passphrase-file "$C/passphrase" --out $n.piece || exit
-            done
-            vaultgrid key backup verify {backup} --piece 1.piece --piece 2.piece
-            """
-        );
 }

@@ -108,6 +108,9 @@ public sealed class DoctorMachineTests(DoctorGrid grid) : DoctorTest(grid)
             "failed key 1/dealt: nodes of 2 clusters are on one machine"
         );
 
+        // The single node of cluster 2 decides, however many cluster 1 has.
+        await User.FindsAsync("spares", "failed key 1/dealt: can lose no holder: has 4 of 4, and needs one in each of 2 clusters");
+
         // Two members of one cluster hold two shares, but the same part of a dealt key.
         ChangeHosts((node, facts) => facts with { Machine = Machine(node == Third ? NodeId.Parse("1/2") : node) });
         await User.FindsAsync("hosts", "warning cluster 1: members share a machine: 1/2, 1/3", "ok key 1/dealt:", "failed key spread:");
@@ -140,14 +143,14 @@ public sealed class DoctorMachineTests(DoctorGrid grid) : DoctorTest(grid)
     [Fact]
     public async Task Older_relay_leaves_unchecked_what_it_has_no_route_for()
     {
-        foreach (var route in (string[])["GET /hosts", "GET /expiries", "GET */backups"])
+        foreach (var route in (string[])["GET /hosts", "GET /expiries", "GET /key-safety"])
             Grid.Relay.Withhold(route, RefusalCode.ResourceUnknown);
 
         var checks = (await User.ExamineAsync("")).Sites[0];
 
         foreach (var check in (string[])["expiries", "clocks", "disks", "versions", "hosts"])
             checks.Has(check, "unchecked the grid: too old a version");
-        checks.Has("backups", "unchecked key 1/treasury: too old a version");
+        checks.Has("backups", "unchecked the keys: too old a version");
     }
 
     [Fact]

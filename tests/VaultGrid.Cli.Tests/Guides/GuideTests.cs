@@ -15,7 +15,25 @@ public sealed partial class GuideTests
     }
 
     [Fact]
+    public void Replacing_a_holder_takes_twelve_commands()
+    {
+        var section = Page.Named("backup.md")
+            .Text.Split("\n## ")
+            .Single(part => part.StartsWith("Replace a node", StringComparison.Ordinal));
+        var blocks = new Page("backup.md", section.Split("<!-- run")[0]).Blocks().Where(block => block.IsCommand);
+        var lines = blocks.SelectMany(block => block.Text.Split('\n', StringSplitOptions.RemoveEmptyEntries));
+        var commands = lines.Where(line => !line.EndsWith("# the accident", StringComparison.Ordinal)).ToList();
+        Assert.InRange(commands.Count, 1, 12);
+        Assert.DoesNotContain(commands, line =>
+            line.Contains(';', StringComparison.Ordinal) || line.Contains("&&", StringComparison.Ordinal)
+        );
+    }
+
+    [Fact]
     public Task Whoever_changes_the_folder_gets_no_certificate_approval_or_piece() => FollowAsync("hostile-folder.md");
+
+    [Fact]
+    public Task Replacing_nodes_ends_when_their_keys_are_whole_and_no_sooner() => FollowAsync("lost-nodes.md");
 
     [Fact]
     public async Task Script_for_Kubernetes_makes_the_Secrets_that_the_chart_mounts()

@@ -27,6 +27,28 @@ public sealed class NewVersionTests
     }
 
     [Fact]
+    public async Task An_approved_replacement_of_a_holder_allows_one_refresh_that_is_not_due()
+    {
+        await using var grid = await SharedGrid.StartAsync();
+        var first = await grid.Generate(KeyKind.Ed25519).RunAsync();
+        var lost = grid.Holder("2/2");
+        await grid.Enclaves.ReplaceAsync("2/2");
+        var replace = grid.ReplaceRequest(first.Key, lost, await grid.LearnDeviceAsync("2/2"));
+        var evidence = await grid["2/1"].AskAsync(new DescribeKeyCall(first.Key));
+        await grid["2/2"].AskAsync(new LearnVersionCall(first.Certified, evidence, default, []));
+        foreach (var id in grid.All)
+            await grid[id].AskAsync(replace);
+        await grid.Repair(first.Certified, "2/2", "1/1", "1/2").RunAsync();
+
+        // The grid doesn't begin it by itself, so a request for a refresh that follows the replacement stays good.
+        Assert.False((await grid.ShareAsync("1/1", first.Key)).IsRefreshDue);
+        var second = await grid.Refresh(first.Certified).RunAsync();
+
+        Assert.DoesNotContain(lost, second.Certified.Version.Holders);
+        await grid["1/1"].RefusesAsync(RefusalCode.StateConflict, await grid.Refresh(second.Certified).OpeningAsync());
+    }
+
+    [Fact]
     public async Task Wherever_enclaves_are_restarted_in_a_refresh_they_end_with_one_usable_version()
     {
         for (var stop = 4; stop <= 24; stop += 4)

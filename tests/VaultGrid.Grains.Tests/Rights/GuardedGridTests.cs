@@ -23,10 +23,10 @@ public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : ICl
 
     [Theory]
     [InlineData("client/stranger", "")]
-    [InlineData("client/nova", "ListRequests ListExpiries List")]
+    [InlineData("client/nova", "ListRequests ListKeySafety ListExpiries List")]
     [InlineData(
         "client/see",
-        "GetCluster GetNode GetRequest ListRequests ListKeys GetKey GetAccount AttestNode GetClusterRecords GetNodeState GetBackups ListExpiries List Get GetEvidence GetCeremony GetSessionKey"
+        "GetCluster GetNode GetRequest ListRequests ListKeys GetKey GetAccount AttestNode GetClusterRecords GetNodeState GetBackups ListKeySafety ListExpiries List Get GetEvidence GetCeremony GetSessionKey"
     )]
     [InlineData("client/file", "GetWrapKey Submit Approve Reject")]
     [InlineData("client/execute", "Execute BackupKey Sign Evaluate")]
@@ -152,6 +152,10 @@ public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : ICl
         Assert.Empty((await nova.SharedKeys.ListAsync(new SharedKeyQuery(), Cancellation)).Value.Items);
         var own = Site.Admins.KeyPolicy();
         var made = (await Site.ExecuteAsAsync("client/nova", Site.Admins.CreateKey(own, cluster: 2), own.ToUtf8())).EnsureDone();
+        var judged = (await nova.ListKeySafetyAsync(new KeySafetyQuery(), Cancellation)).Value.Items;
+        var told = (await nova.Events.ListAsync(new EventQuery { Types = ["key"] }, Cancellation)).Value.Items;
+        Assert.Equal([Nova], judged.SelectMany(key => key.Clusters).Distinct());
+        Assert.Equal([Nova], told.SelectMany(news => news.Data.Key!.Clusters).Distinct());
         var history = (await nova.ListRequestsAsync(new RequestQuery(), Cancellation)).Value.Items;
         Assert.Contains(history, request => request.RequestId == made.RequestId);
         Assert.All(history, request => Assert.Contains(Nova, request.Clusters ?? [request.Cluster]));

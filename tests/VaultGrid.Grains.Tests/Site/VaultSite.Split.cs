@@ -18,6 +18,7 @@ internal sealed partial class VaultSite
         settings["VaultGrid:Storage:Kind"] = "sqlite";
         settings["VaultGrid:Storage:Directory"] = Path.Combine(_directory.FullName, "far");
         settings.TryAdd("VaultGrid:Grains:CheckEvery", "01:00:00");
+        settings.TryAdd("VaultGrid:Grains:SafetyEvery", "01:00:00");
         settings.TryAdd("VaultGrid:Health:Port", "0");
         for (var i = 0; i < far.Count; i++)
         {

@@ -127,6 +127,7 @@ internal sealed partial class VaultSite : IAsyncDisposable
 
         // Checks happen when a test asks for them, unless it says otherwise.
         settings.TryAdd("VaultGrid:Grains:CheckEvery", "01:00:00");
+        settings.TryAdd("VaultGrid:Grains:SafetyEvery", "01:00:00");
         settings.TryAdd("VaultGrid:Grains:Sessions:Presign", "2");
         settings.TryAdd("VaultGrid:Health:Port", "0");
         for (var i = 0; i < _attached.Count; i++)

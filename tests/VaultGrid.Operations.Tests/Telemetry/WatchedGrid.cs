@@ -31,7 +31,13 @@ public class WatchedGrid : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         Metrics = new Uri($"http://127.0.0.1:{FreePort.Take()}/metrics");
-        var options = _options with { Nodes = 2, Collector = Collector.Address, MetricsPort = Metrics.Port };
+        var options = _options with
+        {
+            Nodes = 2,
+            Collector = Collector.Address,
+            MetricsPort = Metrics.Port,
+            Settings = new Dictionary<string, string>(_options.Settings) { ["VaultGrid:Grains:SafetyEvery"] = "00:00:01" },
+        };
         Grid = await LocalVaultGrid.BringUpAsync(
             options,
             KeyId.Parse("treasury"),

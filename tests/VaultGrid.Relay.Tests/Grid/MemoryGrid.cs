@@ -207,6 +207,9 @@ internal sealed class MemoryGrid(string authorities) : IVaultGridProvider
         public Task<Outcome<GridHosts>> GetHostsAsync(CancellationToken cancellationToken) =>
             grid.ReplyAsync<GridHosts>(caller, [], cancellationToken);
 
+        public Task<Outcome<Page<KeySafetyStatus>>> ListKeySafetyAsync(KeySafetyQuery query, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<Page<KeySafetyStatus>>(caller, [query], cancellationToken);
+
         public Task<Outcome<Page<ExpiryStatus>>> ListExpiriesAsync(PageQuery page, CancellationToken cancellationToken) =>
             grid.ReplyAsync<Page<ExpiryStatus>>(caller, [page], cancellationToken);
 

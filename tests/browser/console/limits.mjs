@@ -49,6 +49,16 @@ step('a list that nears its end needs somebody, and the page says what to do', a
   });
 });
 
+step('a key without a backup needs somebody, and its pages say what it can lose', async () => {
+  const [{ holdersSummary }] = (await rest('/v1/key-safety?name=treasury')).items;
+  await open('');
+  await sees('no backup. To do: run');
+  await open('keys');
+  await sees('Can lose');
+  await open('keys/1/treasury');
+  await sees(holdersSummary);
+});
+
 // An honest grid refuses such names, purposes and reasons, so here its answers are changed on their way.
 step('hostile names, purposes and reasons stay text', async () => {
   const hostile = `${MARKUP}\u202e\u0007\u200f`;

@@ -151,7 +151,9 @@ internal sealed class CeremonyGate(EnclaveClock clock, RequestCheck requests, Sh
         {
             if (plan.Request != default)
                 return Mismatch("it names a request that didn't come");
-            return isApproved || IsDue(key)
+
+            // Approving a replacement approves the refresh that voids the lost device's share, whichever version is in force by then.
+            return isApproved || IsDue(key) || part.HasReplacedHolder
                 ? new CeremonyOpening(plan, place, key.Birth.Kind, key, key.Birth, null, key.Policies, part.Key, null)
                 : new Refusal(
                     RefusalCode.StateConflict,

@@ -6,6 +6,9 @@ internal sealed partial class SealedVault
     // The state after a renewal that was refused only because an earlier step waits for witnesses; in memory alone.
     private VaultState? _renewal;
 
+    // Likewise the record of an approved change of membership.
+    private MembershipRecord? _nextMembers;
+
     /// <summary>
     /// The newest certificate that this enclave was given, under which it speaks as a witness and to witnesses: also where the step that
     /// keeps it waits for them. Nodes whose certificates ran out together would wait for each other for ever.
@@ -15,8 +18,12 @@ internal sealed partial class SealedVault
     /// <summary>The newest authorities that this enclave was given, likewise: the others may speak under a new CA already.</summary>
     public TrustedAuthorities? Authorities => (_renewal ?? _step?.Next ?? _state).Authorities;
 
-    /// <summary>The named devices, with those of a step that waits: a replacement is a witness of the record that names it.</summary>
-    public DeviceHistory Devices => (_step?.Next ?? _state).Devices;
+    /// <summary>
+    /// False for a device in whose place another was named. A replacement is a witness of the record that names it, and of the step that
+    /// holds that record up: a lone survivor has no other. That gives the enclave no witness that taking the record wouldn't.
+    /// </summary>
+    public bool MayWitness(KeyHolder device) =>
+        !Coming.Devices.HasOtherThan(device) || _nextMembers?.DeviceOf(device.Node) == device.Device;
 
     /// <summary>
     /// Takes what witnesses said of the version that waits for them: enough of them, and the step takes effect or the start is complete.
@@ -57,11 +64,13 @@ internal sealed partial class SealedVault
 
     private static Refusal Waits() => new(RefusalCode.WitnessPending, "a step of this node waits until other members have recorded it");
 
-    // The step that waits may be waiting for just this: witnesses that refuse the old certificate.
-    private void NoteRenewal(VaultState refused)
+    // The step that waits may be waiting for just this: its witnesses refuse the old certificate, or are gone for good.
+    private void NoteRefused(VaultState refused)
     {
         if (!Equals(refused.Certificate, _state.Certificate))
             _renewal = refused;
+        if (refused.MembershipHash != _state.MembershipHash)
+            _nextMembers = refused.Membership;
     }
 
     private WitnessNeed Request(WaitingVersion waiting) => new(waiting.Request(_state.Identity!.Key!, Certificate), default, default);

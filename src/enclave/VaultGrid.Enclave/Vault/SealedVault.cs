@@ -101,7 +101,7 @@ internal sealed partial class SealedVault : IDisposable
                 // forgotten.
                 if (waiting is not null && (step.Next.IsHeld ? !_files.IsSame(step.Next, _state) : IsStep(step.Next)))
                 {
-                    NoteRenewal(step.Next);
+                    NoteRefused(step.Next);
                     return Dropped(step.Next, Waits());
                 }
 
@@ -273,7 +273,7 @@ internal sealed partial class SealedVault : IDisposable
     private void TakeEffect(VaultState next, AuditNote? note, CallEntries? call)
     {
         var before = _state;
-        (_state, _step, _start, _renewal) = (next, null, null, null);
+        (_state, _step, _start, _renewal, _nextMembers) = (next, null, null, null, null);
         if (before.Identity is null && next.Identity is { } made)
             Trail.Begin(made);
         if (note is not null)

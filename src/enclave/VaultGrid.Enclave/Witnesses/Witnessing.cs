@@ -62,7 +62,7 @@ internal sealed class Witnessing(SealedVault vault, CertificateGate certificates
                 statement.Witness == witness.Identity.Node
                 && statement.Witness != state.Node
                 && statement.DeviceKey == state.Identity!.KeyHash
-                && !vault.Devices.HasOtherThan(CertificateGate.DeviceOf(witness))
+                && vault.MayWitness(CertificateGate.DeviceOf(witness))
             )
                 said.Add(statement);
         }

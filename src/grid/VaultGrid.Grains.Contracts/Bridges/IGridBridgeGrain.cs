@@ -54,6 +54,10 @@ public interface IGridBridgeGrain : IGrainWithStringKey
     [Alias("history")]
     Task<Answer<HistoryPage>> ListRequestsAsync(HistoryQuery query, CancellationToken cancellationToken);
 
+    /// <inheritdoc cref="IKeySafetyGrain.ListAsync"/>
+    [Alias("key-safety")]
+    Task<Answer<KeySafetyReport>> ListKeySafetyAsync(bool fresh, CancellationToken cancellationToken);
+
     /// <inheritdoc cref="IExpiryGrain.ListAsync"/>
     [Alias("expiries")]
     Task<Answer<ExpiryReport>> ListExpiriesAsync(CancellationToken cancellationToken);

@@ -27,6 +27,10 @@ public sealed record EventBody
     /// <summary>Something that expires.</summary>
     [Id(7)]
     public Expiry? Expiry { get; init; }
+
+    /// <summary>A key whose safety has changed.</summary>
+    [Id(8)]
+    public KeySafety? Key { get; init; }
 }
 
 /// <summary>Something that people must look into.</summary>

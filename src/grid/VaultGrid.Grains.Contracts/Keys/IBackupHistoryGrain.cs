@@ -10,11 +10,15 @@ public interface IBackupHistoryGrain : IGrainWithStringKey
     [Alias("get")]
     Task<BackupHistoryReport> GetAsync(CancellationToken cancellationToken);
 
+    /// <summary>That, and the backups that are bound to a policy.</summary>
+    [Alias("records")]
+    Task<BackupRecords> GetRecordsAsync(CancellationToken cancellationToken);
+
     /// <summary>Notes backups that enclaves have just made.</summary>
     [Alias("made")]
     Task NoteMadeAsync(ImmutableArray<NodeStatement> backups, CancellationToken cancellationToken);
 
-    /// <summary>The same for shares, whose backups don't say for which policy's administrators they were made.</summary>
+    /// <summary>The same for shares, whose backups don't have their policy's number.</summary>
     [Alias("shares-made")]
     Task NoteSharesMadeAsync(ImmutableArray<NodeStatement> backups, ulong policy, CancellationToken cancellationToken);
 

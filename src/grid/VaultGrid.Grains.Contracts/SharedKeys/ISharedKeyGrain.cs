@@ -15,6 +15,12 @@ public interface ISharedKeyGrain : IGrainWithStringKey
     [Alias("known")]
     Task<Answer<SharedKeyReport>> GetKnownAsync(CancellationToken cancellationToken);
 
+    /// <summary>Who has the shares of the version in force; <c>key.unknown</c>.</summary>
+    /// <param name="fresh">Whether the holders are asked now. Otherwise their last answers about this version will do.</param>
+    /// <param name="cancellationToken">Gives up waiting.</param>
+    [Alias("shares")]
+    Task<Answer<SharesReport>> GetSharesAsync(bool fresh, CancellationToken cancellationToken);
+
     /// <summary>Its policy in force, without asking a holder; <c>key.unknown</c>.</summary>
     [Alias("policy")]
     Task<Answer<PolicyNews>> GetPolicyAsync(CancellationToken cancellationToken);

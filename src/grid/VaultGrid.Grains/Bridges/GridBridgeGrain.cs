@@ -66,6 +66,9 @@ internal sealed class GridBridgeGrain(BridgeAdmission admission, RequestDesk req
             return await new Inbox(requests, admin).NarrowAsync(page, cancellationToken);
         });
 
+    public Task<Answer<KeySafetyReport>> ListKeySafetyAsync(bool fresh, CancellationToken cancellationToken) =>
+        EnterAsync(() => GrainFactory.GetGrain<IKeySafetyGrain>(IGridGrain.Key).ListAsync(fresh, cancellationToken));
+
     public Task<Answer<ExpiryReport>> ListExpiriesAsync(CancellationToken cancellationToken) =>
         EnterAsync(() => Expiries.ListAsync(cancellationToken));
 

@@ -33,10 +33,30 @@ internal static class BackupCalls
     {
         if (!(await grains.Enclave(node).AskAsync(new VerifyBackupCall(document), cancellationToken)).Is(out var proof, out var refusal))
             return refusal;
-        var backup = RestoreDocument.Parse(document.Span).Value.Backup;
-        await grains.BackupHistory(BackupProof.Parse(proof.Statement.Span).Value.Key).NoteTestedAsync(Of(backup), cancellationToken);
+        await grains.NoteOpenedAsync(RestoreDocument.Parse(document.Span).Value.Backup, cancellationToken);
         return Of(proof);
     }
 
+    /// <summary>Counts a backup as tested: some enclave has just opened it, in a test or a restore. Any grain may call.</summary>
+    public static async Task NoteOpenedAsync(this IGrainFactory grains, SignedStatement backup, CancellationToken cancellationToken)
+    {
+        var key = KeyOf(backup);
+        await grains.BackupHistory(key.Key).NoteTestedAsync(Of(backup), cancellationToken);
+        await grains.GetGrain<IKeySafetyGrain>(IGridGrain.Key).NoteBackedUpAsync(key, cancellationToken);
+    }
+
     public static NodeStatement Of(SignedStatement signed) => new(signed.Statement, signed.Certificate, signed.Signature);
+
+    private static KeyDesignation KeyOf(SignedStatement backup)
+    {
+        if (ShareBackup.Parse(backup.Statement.Span).Is(out var share, out _))
+        {
+            var version = share.Certified.Version;
+            return new(version.Key, null, KeyCustody.Shared.Name(), [.. version.Holders.Select(holder => holder.Node.Cluster).Distinct()]);
+        }
+
+        var whole = ClusterKeyBackup.Parse(backup.Statement.Span).Value;
+        var birth = BirthRecord.Parse(whole.Evidence.Birth.Document.Span).Value;
+        return new(whole.Key, birth.KeyId, birth.Kind.Custody().Name(), [whole.Node.Cluster]);
+    }
 }

@@ -60,6 +60,11 @@ internal sealed record ShareCensus(
                 ),
             ];
 
+    /// <summary>The certificate that a holder's statement came with; empty where it gave none.</summary>
+    public ReadOnlyMemory<byte> CertificateOf(NodeId node) =>
+        Told.Where(entry => entry.Said is not null).Zip(Statements).FirstOrDefault(told => told.First.Node == node).Second?.Certificate
+        ?? default;
+
     /// <summary>True where more holders than can lie say that a refresh is due.</summary>
     public bool IsRefreshDue(KeyVersion version) => Told.Count(entry => entry.Said is { IsRefreshDue: true }) > version.Faulty;
 

@@ -20,6 +20,7 @@ internal static class ClosedSets
         [(typeof(LostPaymentEnd), "state")] = ConstantsOf(typeof(PaymentStates)).Where(PaymentStates.IsEnd),
         [(typeof(RequestStatus), "state")] = Enum.GetValues<RequestState>().Select(state => state.Name()),
         [(typeof(TrustStatus), "state")] = Enum.GetValues<TrustState>().Select(state => state.Name()),
+        [(typeof(KeySafetyStatus), "backup")] = ConstantsOf(typeof(BackupStates)),
         [(typeof(KeyStatus), "kind")] = KindsOfKeys,
         [(typeof(SharedKeyStatus), "kind")] = KindsOfKeys,
         [(typeof(DomainStatus), "kind")] = MasterKeyKinds.Names,

@@ -34,6 +34,7 @@ internal static class ParameterDescriptions
             "after" => ("The `next` of the page before.", Text(null)),
             "batch" => ("The id that the batch was ordered with.", Text("payouts-17")),
             "below" => ("Only Domains of Trusts below this number; it needs `chain`.", Number(1)),
+            "cached" => ("`true` takes the last regular look, and asks no node.", new OpenApiSchema { Type = JsonSchemaType.Boolean }),
             "caller" => ("Only requests that this caller filed.", Text("vaultgrid://client/payouts")),
             "ceremony" => ("The hash of a ceremony's plan.", TextForms.SchemaOf<Hash256>()),
             "chain" => ("A lineage of Trusts.", TextForms.SchemaOf<TrustId>()),

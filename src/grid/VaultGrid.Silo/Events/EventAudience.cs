@@ -20,6 +20,7 @@ internal static class EventAudience
             { Body.Alarm.Node: { } node } => $"cluster/{node.Cluster}",
             { Body.Alarm.Chain: not null } => "chain",
             { Body.Expiry: { } expiry } => $"expiry/{expiry.Owner}",
+            { Body.Key: { } key } => $"key/{string.Join(',', key.Clusters)}/{key.KeyId}",
             _ => "grid",
         };
 

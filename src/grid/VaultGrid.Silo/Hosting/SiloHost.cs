@@ -9,6 +9,7 @@ using VaultGrid.Silo.Events;
 using VaultGrid.Silo.Expiries;
 using VaultGrid.Silo.Health;
 using VaultGrid.Silo.History;
+using VaultGrid.Silo.Safety;
 using VaultGrid.Silo.Wallets;
 using VaultGrid.Silo.Webhooks;
 using VaultGrid.Telemetry;
@@ -158,6 +159,7 @@ internal static class SiloHost
         builder.AddGridEngine(EngineOptions(options), isTraced ? Trace : null);
         services.AddHostedService<AttachmentAnnouncer>();
         services.AddSingleton<ExpiryInstruments>().AddHostedService<ExpiryWatch>();
+        services.AddSingleton<SafetyInstruments>().AddHostedService<SafetyWatch>();
         WalletComposition.Add(services, builder.Configuration);
         services.AddHostedService(provider => ActivatorUtilities.CreateInstance<JournalRetention>(provider, options.Storage.KeepJournals));
         WebhookComposition.Add(services, builder.Configuration);

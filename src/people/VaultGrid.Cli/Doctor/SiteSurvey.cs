@@ -1,3 +1,4 @@
+using VaultGrid.Cli.Keys;
 using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Doctor;
@@ -27,6 +28,9 @@ internal sealed class SiteSurvey
     /// <summary>The hashes of all that it lists, deleted ones too.</summary>
     public required IReadOnlyList<Hash256> SharedHashes { get; init; }
 
+    /// <summary>What each key can lose, and how it is backed up.</summary>
+    public required Outcome<List<KeySafetyStatus>> Safety { get; init; }
+
     /// <summary>Those that have Domains.</summary>
     public required Outcome<List<ChainStatus>> Lineages { get; init; }
 
@@ -45,6 +49,9 @@ internal sealed class SiteSurvey
         Rights.Is(out var rights, out var refusal) ? (rights is { Document: null, State: not "open" } ? Finding.Hidden : null)
         : refusal.Code == RefusalCode.ResourceUnknown ? null
         : Finding.Unchecked("the rights", refusal);
+
+    private HashSet<Hash256> Missing =>
+        field ??= Safety.Is(out var keys, out _) ? [.. keys.Where(key => key.State == KeySafetyStates.Missing).Select(key => key.Key)] : [];
 
     public static string NameOf(SharedKeyStatus key) => $"key {key.KeyId}";
 
@@ -70,6 +77,7 @@ internal sealed class SiteSurvey
             Rights = await grid.GetRightsAsync(run.Cancellation),
             SharedKeys = shared.Then<List<SharedKeyStatus>>(keys => keys.FindAll(key => key.State == "in-use")),
             SharedHashes = shared.Is(out var all, out _) ? all.ConvertAll(key => key.Key) : [],
+            Safety = await KeySafetyText.AskAsync(grid, run.Cancellation),
             Lineages = await LineagesAsync(grid.Trusts, run.Cancellation),
             HostsAsked = run.Time.GetUtcNow(),
             Hosts = await grid.GetHostsAsync(run.Cancellation),
@@ -81,6 +89,13 @@ internal sealed class SiteSurvey
 
     public IEnumerable<Finding> EachSharedKey(Func<SharedKeyStatus, IEnumerable<Finding>> judge) =>
         Finding.Of("shared keys", SharedKeys, keys => keys.SelectMany(judge));
+
+    /// <summary>Judges the safety of each key, of every custody.</summary>
+    public IEnumerable<Finding> EachKeySafety(Func<string, KeySafetyStatus, Finding?> judge) =>
+        Finding.Of("the keys", Safety, keys => keys.Select(key => judge($"key {key.Name}", key)).OfType<Finding>());
+
+    /// <summary>True for a key that too few nodes hold.</summary>
+    public bool IsMissing(Hash256 key) => Missing.Contains(key);
 
     public IEnumerable<Finding> EachLineage(Func<string, ChainStatus, Finding> judge) =>
         Finding.Of("lineages", Lineages, lineages => lineages.Select(lineage => judge($"lineage {lineage.Chain}", lineage)));

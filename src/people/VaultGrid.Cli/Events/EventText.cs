@@ -24,6 +24,7 @@ internal static class EventText
             { Reconciliation: { } books } => $"{books.Account} {books.Number}: {Wallets.ReconciliationText.StateOf(books)}",
             { Alarm: { } alarm } => $"{news.Account ?? alarm.Chain ?? alarm.Kind}: {alarm.Detail}",
             { Expiry: { } expiry } => expiry.Summary,
+            { Key: { } key } => $"{key.Name}: {key.HoldersSummary}; {key.BackupSummary}",
             _ => news.Account ?? "-",
         };
 }

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 using VaultGrid.Cli.Clusters;
+using VaultGrid.Cli.Keys;
 using VaultGrid.Cli.Rights;
 using VaultGrid.Cli.Routine;
 using VaultGrid.Client.Json;
@@ -10,8 +11,11 @@ namespace VaultGrid.Cli.Grids;
 internal sealed class GridStatusCommand : LeafCommand
 {
     public GridStatusCommand()
-        : base("status", "Show the grid: its engine, its clusters, the other sites, and what expires next", "vaultgrid grid status --json")
-    { }
+        : base(
+            "status",
+            "Show the grid: its engine, its clusters, the other sites, its keys' safety, and what expires next",
+            "vaultgrid grid status --json"
+        ) { }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
@@ -37,6 +41,7 @@ internal sealed class GridStatusCommand : LeafCommand
                 ["other site", "clusters", "state", "problem"],
                 sites.Select(site => new[] { site.Name, string.Join(',', site.Clusters), site.State, site.Problem ?? "" })
             );
+        await KeySafetyText.AddAsync(run, report);
         await ExpiryText.AddNextAsync(run, report);
         return report;
     }

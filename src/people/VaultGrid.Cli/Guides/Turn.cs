@@ -82,7 +82,8 @@ internal sealed class Turn
         }
     }
 
-    private static bool Passes(CommandEndedException ended) =>
+    /// <summary>True for what may pass while one waits.</summary>
+    public static bool Passes(CommandEndedException ended) =>
         ended.Exit is ExitCode.Unreachable or ExitCode.Unconfirmed
         || (
             RefusalCodes.TryParse(ended.Code, out var code)

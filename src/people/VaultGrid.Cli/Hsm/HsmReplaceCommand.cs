@@ -12,6 +12,11 @@ internal sealed class HsmReplaceCommand : SharedKeyRequestCommand
     private readonly Option<NodeId> _node;
     private readonly Option<string?> _certificate;
     private readonly Option<string?> _backup;
+    private readonly Option<Hash256?> _device = Inputs.Hash(
+        "--device",
+        "The new device key as its host shows it, instead of --certificate"
+    );
+    private readonly Option<Hash256?> _replaces = Inputs.Hash("--replaces", "The device key that was lost (else it is asked of the grid)");
 
     public HsmReplaceCommand(string path)
         : this(
@@ -44,15 +49,23 @@ internal sealed class HsmReplaceCommand : SharedKeyRequestCommand
             node,
             certificate,
             backup
-        ) => (_node, _certificate, _backup) = (node, certificate, backup);
+        )
+    {
+        (_node, _certificate, _backup) = (node, certificate, backup);
+        Options.Add(_device);
+        Options.Add(_replaces);
+    }
 
     protected override async Task<Request> MakeAsync(Invocation run, SharedKeyStatus key, RequestTerms terms)
     {
         var node = run.Get(_node);
-        var lost = (await VersionAsync(run, key)).Holders.FirstOrDefault(holder => holder.Node == node)
+        if (run.IsGiven(_device) && run.IsGiven(_certificate))
+            throw CommandEndedException.Usage("give one of --device and --certificate");
+        var lost = run.Get(_replaces)
+            ?? (await VersionAsync(run, key)).Holders.FirstOrDefault(holder => holder.Node == node)?.Device
             ?? throw CommandEndedException.Refused(new Refusal(RefusalCode.NodeForeign, $"node {node} holds no share of '{key.KeyId}'"));
-        var device = await DeviceAsync(run, node);
-        if (device == lost.Device)
+        var device = run.Get(_device) ?? await DeviceAsync(run, node);
+        if (device == lost)
             throw CommandEndedException.Refused(
                 new Refusal(
                     RefusalCode.StateConflict,
@@ -72,7 +85,7 @@ internal sealed class HsmReplaceCommand : SharedKeyRequestCommand
             Key = key.Key,
             Node = node,
             Device = device,
-            Replaces = lost.Device,
+            Replaces = lost,
         };
     }
 

@@ -47,6 +47,7 @@ internal static partial class Mapping
             Deposit = body.Deposit is { } deposit ? DepositMapping.ToStatus(deposit) : null,
             Reconciliation = body.Reconciliation is { } reconciliation ? ToStatus(reconciliation) : null,
             Expiry = body.Expiry is { } expiry ? ToStatus(expiry) : null,
+            Key = body.Key is { } key ? ToStatus(key) : null,
         };
 
     private static partial AlarmStatus ToStatus(AlarmNotice alarm);

@@ -29,6 +29,7 @@ internal static partial class Mapping
 
     // The report's other members serve ceremonies.
     [MapperRequiredMapping(RequiredMappingStrategy.Target)]
+    [MapProperty(nameof(SharedKeyEvidenceReport.Replacements), nameof(SharedKeyEvidence.Replacements), Use = nameof(RequestsOrNull))]
     public static partial SharedKeyEvidence ToStatus(SharedKeyEvidenceReport report);
 
     // ECDSA signs requests only, and their status has its signature.
@@ -71,6 +72,9 @@ internal static partial class Mapping
 
     private static IReadOnlyList<Blame>? AccusedOrNull(ImmutableArray<BlameReport> blamed) =>
         blamed.IsDefaultOrEmpty ? null : [.. blamed.Select(ToStatus)];
+
+    private static IReadOnlyList<ReadOnlyMemory<byte>>? RequestsOrNull(ImmutableArray<ReadOnlyMemory<byte>> requests) =>
+        requests.IsDefaultOrEmpty ? null : [.. requests];
 
     private static ImmutableArray<NodeId> NodesOrEmpty(IReadOnlyList<NodeId>? nodes) => [.. nodes ?? []];
 

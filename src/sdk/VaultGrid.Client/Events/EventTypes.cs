@@ -87,6 +87,18 @@ public static class EventTypes
     /// <summary>A certificate was renewed, and its holder must fetch the new one.</summary>
     public const string ExpiryRenewed = "expiry.renewed";
 
+    /// <summary>A key has become <see cref="KeySafetyStates.Safe"/>, or can lose another number of holders and still is.</summary>
+    public const string KeySafe = "key.safe";
+
+    /// <summary>A key has become <see cref="KeySafetyStates.AtRisk"/>, or its holders or its backup have changed and it still is.</summary>
+    public const string KeyAtRisk = "key.at-risk";
+
+    /// <summary>A key is <see cref="KeySafetyStates.Missing"/>.</summary>
+    public const string KeyMissing = "key.missing";
+
+    /// <summary>A key was deleted, or has left this grid. The event has its last announced state.</summary>
+    public const string KeyRemoved = "key.removed";
+
     /// <summary>All types. A filter that names another is refused, since it would silently match nothing.</summary>
     public static IReadOnlyList<string> All { get; } =
     [
@@ -118,5 +130,9 @@ public static class EventTypes
         ExpiryExpired,
         ExpiryCleared,
         ExpiryRenewed,
+        KeySafe,
+        KeyAtRisk,
+        KeyMissing,
+        KeyRemoved,
     ];
 }

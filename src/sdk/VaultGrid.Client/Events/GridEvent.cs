@@ -48,6 +48,9 @@ public sealed record EventData
 
     /// <summary>A list, certificate or collateral whose end is near or past, or no longer matters.</summary>
     public ExpiryStatus? Expiry { get; init; }
+
+    /// <summary>A key whose safety has changed.</summary>
+    public KeySafetyStatus? Key { get; init; }
 }
 
 /// <summary>Something that people must look into.</summary>

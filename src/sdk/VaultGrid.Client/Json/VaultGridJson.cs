@@ -39,6 +39,7 @@ namespace VaultGrid.Client.Json;
 [JsonSerializable(typeof(RightsStatus))]
 [JsonSerializable(typeof(AuthorityFile))]
 [JsonSerializable(typeof(AuthoritiesPublished))]
+[JsonSerializable(typeof(Page<KeySafetyStatus>), TypeInfoPropertyName = "KeySafetyPage")]
 [JsonSerializable(typeof(Page<ExpiryStatus>), TypeInfoPropertyName = "ExpiryPage")]
 [JsonSerializable(typeof(CertificateReport))]
 [JsonSerializable(typeof(CertificatesTaken))]

@@ -29,6 +29,7 @@ internal static class OperationTable
         BatchOperations.Group,
         ReconciliationOperations.Group,
         ExpiryOperations.Group,
+        SafetyOperations.Group,
     ];
 
     public static IEnumerable<IOperation> All => Groups.SelectMany(group => group.Operations);

@@ -93,4 +93,11 @@ public sealed record SharedKeyEvidence(
     ReadOnlyMemory<byte> Certified,
     ReadOnlyMemory<byte> Evidence,
     IReadOnlyList<DeviceStatement> Statements
-);
+)
+{
+    /// <summary>
+    /// The <c>repair-share</c> requests that gave holders other devices than the version names, the oldest first. They are the grid's word.
+    /// Left out where there are none.
+    /// </summary>
+    public IReadOnlyList<ReadOnlyMemory<byte>>? Replacements { get; init; }
+}

@@ -23,7 +23,13 @@ public sealed class LyingGrid : IAsyncLifetime
 
     internal LyingSilo Silo { get; } = new();
 
-    private LocalGridOptions Intercepted => _options with { Inside = new SiloInside(), Between = Silo.Intercept };
+    // Silos in one process share their meters, so one that is scraped gets its own.
+    private LocalGridOptions Intercepted =>
+        _options with
+        {
+            Inside = _options.MetricsPort is null ? new SiloInside() : null,
+            Between = Silo.Intercept,
+        };
 
     /// <summary>A grid for one test, which leaves it unfit for others.</summary>
     internal static async Task<LyingGrid> StartAsync(LocalGridOptions options)

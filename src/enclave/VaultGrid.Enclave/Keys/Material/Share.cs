@@ -57,6 +57,9 @@ internal sealed class Share : KeyMaterial
     /// <summary>Who holds the shares, with the devices that took the place of lost ones.</summary>
     public ImmutableArray<KeyHolder> Holders { get; }
 
+    /// <summary>True while the version still names a device in whose place administrators have approved another.</summary>
+    public bool HasReplacedHolder => !Holders.SequenceEqual(Certified.Version.Holders);
+
     /// <summary>The index of this enclave's share, from 1; 0 where it is no holder.</summary>
     public byte Index { get; }
 

@@ -57,7 +57,11 @@ internal sealed partial class SharedKeyGrain
     private async Task<Survey> SurveyAsync(KnownKey key, CancellationToken cancellationToken) =>
         IsAcrossSites(key)
             ? await CatchUpAsync(key, cancellationToken)
-            : new Survey(key, await ShareCensus.AskAsync(desk, GrainFactory, key, cancellationToken), new HoldingCensus([], 0));
+            : _lastSurvey = new Survey(
+                key,
+                await ShareCensus.AskAsync(desk, GrainFactory, key, cancellationToken),
+                new HoldingCensus([], 0)
+            );
 
     private async Task<Survey> CatchUpAsync(KnownKey key, CancellationToken cancellationToken)
     {
@@ -74,7 +78,7 @@ internal sealed partial class SharedKeyGrain
         var now = Known().Value;
         return now.Version.Number > key.Version.Number || !now.Holders.SequenceEqual(key.Holders)
             ? await CatchUpAsync(now, cancellationToken)
-            : new Survey(now, census, holdings);
+            : _lastSurvey = new Survey(now, census, holdings);
     }
 
     private async Task LearnVersionAsync(ShareCensus census, KnownKey key, CancellationToken cancellationToken)

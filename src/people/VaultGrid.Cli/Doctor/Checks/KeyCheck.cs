@@ -8,40 +8,46 @@ internal static class KeyCheck
     private const string Whole = "up to date at every holder";
 
     public static IEnumerable<Finding> Examine(SiteSurvey site) =>
-        [.. site.Clusters.SelectMany(Copies), .. site.EachSharedKey(Shares), .. site.EachLineage(Domains)];
+        [
+            .. site.EachKeySafety(Missing),
+            .. site.Clusters.SelectMany(cluster => Copies(site, cluster)),
+            .. site.EachSharedKey(key => site.IsMissing(key.Key) ? [] : Shares(key)),
+            .. site.EachLineage(Domains),
+        ];
 
-    private static IEnumerable<Finding> Copies(ClusterSurvey cluster) => Finding.Of(cluster.Name, cluster.Status, status =>
+    private static Finding? Missing(string subject, KeySafetyStatus key) =>
+        key is { State: KeySafetyStates.Missing, HoldersRemedy: { } remedy } ? Finding.Failed(subject, key.HoldersSummary, remedy) : null;
+
+    private static IEnumerable<Finding> Copies(SiteSurvey site, ClusterSurvey cluster) => Finding.Of(cluster.Name, cluster.Status, status =>
         {
             // A node that is down counts with what it last reported.
             var held = status.Nodes.SelectMany(node => node.Keys, (node, key) => (node.Node, key.Key, key.Policy)).ToHashSet();
             var members = cluster.Members.Value;
             var down = status.Nodes.Where(node => node.Phase == "detached").Select(node => node.Node).Intersect(members);
             return cluster
-                .EachKey(key => [Copy(key, [.. members.Where(node => !held.Contains((node, key.Key, key.Policy)))], members.Length)])
+                .EachKey(key =>
+                    site.IsMissing(key.Key) ? [] : [Copy(key, [.. members.Where(node => !held.Contains((node, key.Key, key.Policy)))])]
+                )
                 .Concat(down.Select(Finding.Down));
         });
 
-    private static Finding Copy(KeyStatus key, NodeId[] lacking, int members) =>
-        lacking is [] ? Finding.Ok(ClusterSurvey.NameOf(key), Whole)
-        : lacking.Length == members
-            ? Finding.Failed(ClusterSurvey.NameOf(key), "no member has it", "run 'vaultgrid key restore' (docs/backup.md)")
-        : Finding.Warning(
-            ClusterSurvey.NameOf(key),
-            $"missing, or under an older policy, on {string.Join(", ", lacking)}",
-            $"start those nodes, and run 'vaultgrid cluster sync {key.Cluster}'"
-        );
+    private static Finding Copy(KeyStatus key, NodeId[] lacking) =>
+        lacking is []
+            ? Finding.Ok(ClusterSurvey.NameOf(key), Whole)
+            : Finding.Warning(
+                ClusterSurvey.NameOf(key),
+                $"missing, or under an older policy, on {string.Join(", ", lacking)}",
+                $"start those nodes, and run 'vaultgrid cluster sync {key.Cluster}'"
+            );
 
     private static IEnumerable<Finding> Shares(SharedKeyStatus key)
     {
         const string WayOut = "start the holders that are silent, and run 'vaultgrid hsm repair' for the others (docs/hsm.md)";
         var subject = SiteSurvey.NameOf(key);
         var lacking = key.Holders.Where(holder => holder.State != "held").Select(holder => $"{holder.Node} is {holder.State}").ToList();
-        if (lacking.Count == 0)
-            yield return Finding.Ok(subject, Whole);
-        else if (key.Holders.Count - lacking.Count > key.Faulty)
-            yield return Finding.Warning(subject, $"share of {string.Join(", ", lacking)}", WayOut);
-        else
-            yield return Finding.Failed(subject, $"too few shares to sign: {string.Join(", ", lacking)}", WayOut);
+        yield return lacking is []
+            ? Finding.Ok(subject, Whole)
+            : Finding.Warning(subject, $"share of {string.Join(", ", lacking)}", WayOut);
         if (key.IsRefreshDue)
             yield return Finding.Warning(subject, "its policy's refresh is due", "run 'vaultgrid hsm refresh' (docs/hsm.md)");
     }

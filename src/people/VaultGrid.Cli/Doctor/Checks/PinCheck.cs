@@ -81,27 +81,34 @@ internal static class PinCheck
     // What the grid leaves out escapes every other check.
     private static IEnumerable<Finding> Withheld(SiteSurvey site, PinSet pins)
     {
-        var elsewhere = (site.Status.Sites ?? []).SelectMany(other => other.Clusters);
+        var elsewhere = (site.Status.Sites ?? []).SelectMany(other => other.Clusters).ToList();
         foreach (var cluster in pins.Clusters.Select(pinned => pinned.Cluster).Except(elsewhere).Where(cluster => !site.Has(cluster)))
             yield return Finding.Warning($"cluster {cluster}", Missing, "start its silos; if it is gone, run 'vaultgrid pins forget'");
 
         // A shared key may have moved to other clusters, or to another site.
-        var shared = site.All.SelectMany(each => each.SharedHashes);
-        foreach (var cluster in site.Clusters.Where(cluster => cluster is { Keys.Refusal: null, Status.Refusal: null }))
+        var shared = site.All.SelectMany(each => each.SharedHashes).ToList();
+        var judged = site.Safety.Is(out var keys, out _) ? keys.Select(key => key.Key) : [];
+        foreach (var pinned in pins.Clusters.ExceptBy(elsewhere, pinned => pinned.Cluster))
         {
-            var shown = cluster.Keys.Value.Select(key => key.Key).Concat(shared);
-            foreach (var pin in pins.For(cluster.Id).Keys.Where(pin => !pin.Deleted).ExceptBy(shown, pin => pin.Key))
-                yield return Unlisted($"key {cluster.Id}/{pin.Name}", pin, cluster.Status.Value);
+            // A cluster whose nodes are all gone can't list its keys, and then the grid's judgement of them has to do.
+            var cluster = site.Clusters.FirstOrDefault(own => own.Id == pinned.Cluster);
+            if (cluster?.Keys.Refusal is not null && site.Safety.Refusal is not null)
+                continue;
+            var listed = cluster is { Keys.Refusal: null } ? cluster.Keys.Value.Select(key => key.Key) : judged;
+            var deleted = cluster is { Status.Refusal: null } ? cluster.Status.Value.DeletedKeys : null;
+            foreach (var pin in pinned.Keys.Where(pin => !pin.Deleted).ExceptBy(listed.Concat(shared), pin => pin.Key))
+                yield return Unlisted($"key {pinned.Cluster}/{pin.Name}", pin, deleted?.Contains(pin.Name) is true);
         }
     }
 
-    private static Finding Unlisted(string subject, KeyPin pin, ClusterStatus cluster)
+    private static Finding Unlisted(string subject, KeyPin pin, bool isCalledDeleted)
     {
+        const string Restore = "restore it if it is lost (docs/backup.md)";
         const string Forget = "if you know it to be gone, run 'vaultgrid pins forget --key-hash'";
-        if (cluster.DeletedKeys?.Contains(pin.Name) is true)
+        if (isCalledDeleted)
             return Finding.Warning(subject, "pinned, but the grid calls it deleted", Forget);
         return ClusterSurvey.IsShared(pin.Kind)
-            ? Finding.Warning(subject, Missing, $"publish the authorities, and run 'vaultgrid cluster sync'; {Forget}")
-            : Finding.Failed(subject, Missing, "find out why, and restore it if it is lost (docs/backup.md)");
+            ? Finding.Failed(subject, Missing, $"publish the authorities, run 'vaultgrid cluster sync', and {Restore}; {Forget}")
+            : Finding.Failed(subject, Missing, $"find out why, and {Restore}");
     }
 }

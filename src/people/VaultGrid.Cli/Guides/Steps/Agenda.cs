@@ -80,8 +80,8 @@ internal sealed class Agenda(Turn turn, KeyPolicy? admins, IReadOnlyList<Motion>
         turn.Folder.Mark(motion.Name, $"{file.Request.Hash}");
     }
 
-    // The operator believes only their own note.
-    private bool IsExecuted(Motion motion) =>
+    /// <summary>The operator believes only their own note.</summary>
+    public bool IsExecuted(Motion motion) =>
         Planned(motion)?.Request.Hash.ToString() is { } hash
         && turn.Folder.IsMarked(motion.Name, hash)
         && (turn.Me != Participant.Operator || turn.Home.Noted(Participant.Operator, $"executed {motion.Name}") == hash);

@@ -64,8 +64,6 @@ internal sealed class OfficersDesk(Turn turn, GridAuthorities authorities, Secre
         if (replaced.Count == 0)
             return;
         var shown = new Report(new JsonObject()).Line($"this revokes the earlier certificates of {string.Join(", ", replaced)}, for good");
-        if (replaced.Exists(identity => identity.Role == CertificateRole.Device))
-            shown.Line("a shared key can't be restored once more than f of its holders are revoked");
         Confirmation.AskOfficer(turn.Run, shown, turn.Yes, "revoke them?");
     }
 

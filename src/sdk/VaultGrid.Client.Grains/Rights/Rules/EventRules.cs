@@ -25,6 +25,7 @@ internal static class EventRules
             { Data.Alarm.Node: { } node } when call.Rights.Has(Right.See, new OfCluster(node.Cluster)) => default,
             { Data.Alarm: { Node: null, Chain: not null } } => default,
             { Data.Expiry: { } expiry } when ExpiryRules.Sees(call, expiry.Owner) => default,
+            { Data.Key: { } key } when SafetyRules.Sees(call, key) => default,
             _ => new(call.Rights.Lacks(Right.See, "this event")),
         };
     }

@@ -35,6 +35,7 @@ internal static class OperationRules
         Rule(NodeOperations.CertifyNode, (call, arguments) => AuthorityRules.CertifyAsync(call, arguments.Node, arguments.Body)),
         Rule(StatementOperations.GetNodeState, (call, asked) => StatementRules.StateAsync(call, asked.Node, asked.Query)),
         Rule(AuthorityOperations.PublishAuthorities, AuthorityRules.PublishAsync),
+        Rule(SafetyOperations.ListKeySafety, SafetyRules.ListAsync),
         Rule(ExpiryOperations.ListExpiries, ExpiryRules.ListAsync),
         Rule(ExpiryOperations.ReportCertificates, ExpiryRules.ReportAsync),
         Rule(ExpiryOperations.GetCertificate, ExpiryRules.GetAsync),

@@ -201,6 +201,10 @@ public sealed partial class VaultGridClient
         Transport.SendAsync(ClusterKeyOperations.GetBackups, (cluster, key), cancellationToken);
 
     /// <inheritdoc/>
+    public Task<Outcome<Page<KeySafetyStatus>>> ListKeySafetyAsync(KeySafetyQuery query, CancellationToken cancellationToken) =>
+        Transport.SendAsync(SafetyOperations.ListKeySafety, query, cancellationToken);
+
+    /// <inheritdoc/>
     public Task<Outcome<Page<ExpiryStatus>>> ListExpiriesAsync(PageQuery page, CancellationToken cancellationToken) =>
         Transport.SendAsync(ExpiryOperations.ListExpiries, page, cancellationToken);
 

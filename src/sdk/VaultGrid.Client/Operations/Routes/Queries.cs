@@ -95,6 +95,18 @@ internal static class Queries
             (query, text) => Ids.ParseKey(text).Then<SharedKeyQuery>(name => query with { Name = name })
         );
 
+    public static readonly Parameters<KeySafetyQuery> KeySafety = Paged(new KeySafetyQuery())
+        .WithOptional(
+            "name",
+            query => query.Name?.ToString(),
+            (query, text) => Ids.ParseKey(text).Then<KeySafetyQuery>(name => query with { Name = name })
+        )
+        .WithOptional(
+            "cached",
+            query => query.Cached ? "true" : null,
+            (query, text) => text is "true" or "false" ? query with { Cached = text == "true" } : Invalid("cached is true or false")
+        );
+
     public static readonly Parameters<TrustQuery> Trusts = Paged(new TrustQuery())
         .WithChain(query => query.Chain, (query, chain) => query with { Chain = chain })
         .WithOptional(

@@ -61,7 +61,7 @@ internal static class SharedKeyOperations
 
     public static readonly Operation<Hash256, CeremonyStatus> RefreshSharedKey = new(Group)
     {
-        Summary = "Begins a refresh that the key's policy says is due.",
+        Summary = "Begins a refresh that the key's policy says is due, or that follows a holder's replacement.",
         Route = IdempotentPost("/shared-keys/{key}/refresh", Ids.SharedKey),
         Needs = key => new OnSharedKey(Right.Operate, key),
         Call = (grid, key, cancel) => grid.SharedKeys.RefreshAsync(key, cancel),

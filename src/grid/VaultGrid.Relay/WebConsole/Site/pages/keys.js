@@ -1,8 +1,9 @@
 import { all, get, optional, post } from '../api.js';
 import { jsonOf } from '../bytes.js';
+import { askSafety, backupBadge, finding, spareBadge } from '../needs/keys.js';
 import { summary } from '../requests/brief.js';
 import { hash } from '../ui/copy.js';
-import { badge, card, facts, heading, link, row, unverified } from '../ui/layout.js';
+import { badge, card, facts, heading, link, notice, row, unverified } from '../ui/layout.js';
 import { table } from '../ui/table.js';
 import { address, count, said } from '../ui/text.js';
 import { time } from '../ui/time.js';
@@ -30,9 +31,18 @@ async function list() {
   const { clusters } = await get('/v1/grid');
   const paths = ['/v1/shared-keys', ...clusters.map(({ cluster }) => `/v1/clusters/${cluster}/keys`)];
   const [shared, ...held] = await Promise.all(paths.map(async path => (await optional(all(path))) ?? []));
-  const common = { Kind: kindOf, Approvals: approvals, Holders: holders };
+  const safety = new Map((await askSafety()).map(key => [key.key, key]));
+  const missing = [...safety.values()].filter(key => key.state === 'missing');
+  const common = {
+    Kind: kindOf,
+    Approvals: approvals,
+    Holders: holders,
+    'Can lose': key => spareBadge(safety.get(key.key)),
+    Backup: key => backupBadge(safety.get(key.key)),
+  };
   return [
     heading('Keys', 'Who holds each key, and who approves its use.'),
+    missing.map(key => notice('bad', 'Key ', said(key.name), ' is ', finding(key.holdersSummary, key.holdersRemedy))),
     card(
       'Keys of clusters',
       table(
@@ -70,6 +80,7 @@ async function list() {
 
 async function one(place, name) {
   const key = await get(place === 'shared' ? `/v1/shared-keys/${name}` : `/v1/clusters/${place}/keys/${name}`);
+  const safety = (await askSafety({ name: key.keyId })).find(judged => judged.key === key.key);
   const publicKey = key.publicKey ?? key.threshold?.publicKey;
   const check = unverified(place === 'shared' ? `hsm getpk ${key.keyId}` : `key show ${place}/${key.keyId}`);
   return [
@@ -81,6 +92,8 @@ async function one(place, name) {
         'Public key': publicKey && [address(publicKey), check],
         Origin: key.imported && [badge('imported', 'warn'), ' It was whole before it was shared.'],
         Holders: holders(key),
+        Safety: safety && finding(safety.holdersSummary, safety.holdersRemedy),
+        Backup: safety && finding(safety.backupSummary, safety.backupRemedy),
         Blamed: key.blamed?.map(blame => `${blame.node} (${blame.why})`).join(', '),
         Created: time(key.created),
       }),

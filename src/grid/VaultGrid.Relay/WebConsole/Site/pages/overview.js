@@ -1,6 +1,7 @@
 // The desk's first page: what needs somebody, what is held, and then how the grid is doing.
 import { clustersOf, get, optional } from '../api.js';
 import { askExpiries, gridNeeds } from '../needs/grid.js';
+import { askSafety, keyNeeds } from '../needs/keys.js';
 import { needList } from '../needs/list.js';
 import { askOpenRequests, requestNeeds } from '../needs/requests.js';
 import { askAccounts, blockedPayments, walletNeeds } from '../needs/wallet.js';
@@ -23,14 +24,16 @@ async function askGrid() {
   return { grid, clusters: await clustersOf(grid) };
 }
 
-const askNeeds = () => Promise.all([askGrid(), askOpenRequests(), askAccounts(), askExpiries()]);
+const askNeeds = () =>
+  Promise.all([askGrid(), askOpenRequests(), askAccounts(), askExpiries(), askSafety({ cached: true })]);
 
-function drawNeeds([{ grid, clusters }, open, wallet, expiries]) {
+function drawNeeds([{ grid, clusters }, open, wallet, expiries, keys]) {
   const nodes = clusters.flatMap(cluster => cluster.nodes);
   return needList([
     ...gridNeeds(grid, nodes, expiries),
     ...requestNeeds(open, blockedPayments(wallet)),
     ...walletNeeds(wallet),
+    ...keyNeeds(keys),
   ]);
 }
 

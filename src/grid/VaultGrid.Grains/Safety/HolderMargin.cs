@@ -1,0 +1,97 @@
+namespace VaultGrid.Grains.Safety;
+
+/// <summary>How many holders a key can lose. Pure.</summary>
+/// <param name="Holders">The nodes that should hold it.</param>
+/// <param name="Spare">How many more it can lose, whichever they are; null where it is missing.</param>
+/// <param name="Needs">What it takes to use the key, in words.</param>
+/// <param name="Growth">How the key gets more holders than it was made with.</param>
+internal sealed record HolderMargin(IReadOnlyList<Holder> Holders, int? Spare, string Needs, string Growth)
+{
+    private const string AddMembers = "add members to the cluster (docs/membership.md)";
+    private const string Restore = "restore the key from its backup (docs/backup.md)";
+
+    public IEnumerable<NodeId> Counting => Holders.Where(holder => holder.Lack is null).Select(holder => holder.Node);
+
+    public IEnumerable<NodeId> Lacking => Holders.Where(holder => holder.Lack is not null).Select(holder => holder.Node);
+
+    public string Summary
+    {
+        get
+        {
+            var margin = Spare switch
+            {
+                null => "missing",
+                0 => "can lose no holder",
+                1 => "can lose 1 more holder",
+                _ => $"can lose {Spare} more holders",
+            };
+            var count = Holders.Count == 0 ? "no node has it" : $"has {Counting.Count()} of {Holders.Count}, and needs {Needs}";
+            var lacks = Holders
+                .Where(holder => holder.Lack is not null)
+                .Select(holder => $"; {holder.Node} {Words(holder.Lack!.Value).Cause}");
+            return $"{margin}: {count}{string.Concat(lacks)}";
+        }
+    }
+
+    /// <summary>Null where all holders count, and one can be spared.</summary>
+    public string? Remedy
+    {
+        get
+        {
+            var steps = Holders.Select(holder => holder.Lack).OfType<Lack>().Order().Select(lack => Words(lack).Step).Distinct().ToList();
+            return (Spare, steps) switch
+            {
+                (null, []) => Restore,
+                (null, _) => $"start its holders; if they are lost, {Restore}",
+                (0, []) => Growth,
+                (_, []) => null,
+                _ => string.Join("; ", steps),
+            };
+        }
+    }
+
+    /// <summary>Of a key that each member of a cluster has whole.</summary>
+    public static HolderMargin OfCopies(IReadOnlyList<Holder> members) => OfParts(members, needed: 1) with { Needs = "1" };
+
+    /// <summary>Of a dealt key. It ends with the last copy of a part that it needs, so its weakest clusters decide.</summary>
+    /// <param name="members">The members of those of its clusters that this grid has.</param>
+    /// <param name="needed">How many of those clusters it takes.</param>
+    public static HolderMargin OfParts(IReadOnlyList<Holder> members, int needed)
+    {
+        var copies = members
+            .Where(member => member.Serves)
+            .CountBy(member => member.Node.Cluster)
+            .Select(part => part.Value)
+            .Order()
+            .ToList();
+        int? spare = copies.Count < needed ? null : copies.Take(copies.Count - needed + 1).Sum() - 1;
+        return new(members, spare, needed == 1 ? "1 in this grid" : $"one in each of {needed} clusters", AddMembers);
+    }
+
+    /// <summary>Of a shared key. In every scheme f + 1 holders use the key, and as many repair another's share.</summary>
+    public static HolderMargin OfShares(IReadOnlyList<Holder> holders, int faulty)
+    {
+        var needed = faulty + 1;
+        int? spare =
+            holders.Count(holder => holder.Serves) < needed ? null : Math.Max(0, holders.Count(holder => holder.Lack is null) - needed);
+        return new(holders, spare, $"{needed}", "give it more holders with 'vaultgrid hsm reshare' (docs/hsm.md)");
+    }
+
+    /// <summary>Of a key that the catalogue lacks, whoever has a share of it.</summary>
+    public static HolderMargin OfUncatalogued(IReadOnlyList<Holder> holders) =>
+        new(holders, null, "more of them to answer before the grid knows it again", Restore);
+
+    private static (string Cause, string Step) Words(Lack lack) =>
+        lack switch
+        {
+            Lack.Silent => ("doesn't answer", "start the nodes that don't answer, or run 'vaultgrid node replace' for lost ones"),
+            Lack.Held => ("is held", "find out why a node is held (docs/faults.md)"),
+            Lack.Revoked => ("is revoked", "run 'vaultgrid node replace' to its end (docs/backup.md)"),
+            Lack.Expired => ("has an expired certificate", "renew the nodes' certificates (docs/calendar.md)"),
+            Lack.Replaced => ("is another enclave now", "run 'vaultgrid node replace' to its end (docs/backup.md)"),
+            Lack.NoCopy => ("has no copy", "run 'vaultgrid cluster sync'"),
+            Lack.NoShare => ("lacks its share", "run 'vaultgrid hsm repair' (docs/hsm.md)"),
+            Lack.Unrecorded => ("was replaced, and counts after the next refresh", "run 'vaultgrid hsm refresh' (docs/hsm.md)"),
+            _ => throw new ArgumentOutOfRangeException(nameof(lack), lack, "Not a lack."),
+        };
+}

@@ -1,0 +1,39 @@
+namespace VaultGrid.Grains.SharedKeys;
+
+/// <content>Tells who has the shares. Tending asks the holders anyway, so watching a key's safety adds no calls to enclaves.</content>
+internal sealed partial class SharedKeyGrain
+{
+    private Survey? _lastSurvey;
+
+    public async Task<Answer<SharesReport>> GetSharesAsync(bool fresh, CancellationToken cancellationToken)
+    {
+        if (!Known().Is(out var known, out var refusal))
+            return refusal;
+        if (kept.State.IsDeleted)
+            return new SharesReport(known.Policy.Hash(), known.Version.Faulty, []);
+
+        var (key, census, _) =
+            !fresh
+            && _lastSurvey is { } last
+            && last.Key.Version.Number == known.Version.Number
+            && last.Key.Holders.SequenceEqual(known.Holders)
+                ? last with
+                {
+                    Key = known,
+                }
+                : await SurveyAsync(known, cancellationToken);
+        var holders = census
+            .ToReports(key.Version)
+            .Select(
+                (share, place) =>
+                    new ShareHolderReport(
+                        share.Node,
+                        share.State,
+                        key.Holders[place].Device,
+                        IsReplacement: key.Holders[place] != key.Version.Holders[place],
+                        census.CertificateOf(share.Node)
+                    )
+            );
+        return new SharesReport(key.Policy.Hash(), key.Version.Faulty, [.. holders]);
+    }
+}

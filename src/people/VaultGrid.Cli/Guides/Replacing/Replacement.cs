@@ -1,0 +1,95 @@
+using VaultGrid.Cli.Guides.Steps;
+
+namespace VaultGrid.Cli.Guides.Replacing;
+
+/// <summary>All that one sitting of administrators approves for some new nodes, and the order in which it is carried out.</summary>
+internal sealed class Replacement
+{
+    private readonly Turn _turn;
+    private readonly NewNodes _nodes;
+    private readonly NewMembers _members;
+    private readonly KeyPolicy? _admins;
+    private readonly ReplacementPlan _plan;
+    private readonly HeldSurvivors _survivors;
+    private readonly ShareRepairs _repairs;
+
+    /// <summary>As the folder has it.</summary>
+    public Replacement(Turn turn, NewNodes nodes, NewMembers members, KeyPolicy? admins)
+        : this(turn, nodes, members, admins, ReplacementPlan.In(turn.Folder)) { }
+
+    private Replacement(Turn turn, NewNodes nodes, NewMembers members, KeyPolicy? admins, ReplacementPlan plan)
+    {
+        (_turn, _nodes, _members, _admins, _plan) = (turn, nodes, members, admins, plan);
+        (_survivors, _repairs) = (new HeldSurvivors(turn, plan.Held, admins), new ShareRepairs(turn, plan.Shares, admins));
+        Agenda = new Agenda(turn, admins, [.. _survivors.Motions, members.Motion, .. _repairs.Motions]);
+    }
+
+    public Agenda Agenda { get; }
+
+    /// <summary>Finds out what has to be approved, and writes the requests.</summary>
+    public async Task AskAsync() => await AskAsync(await NeededAsync(await _members.SurveyAsync()));
+
+    /// <summary>An administrator's check of what the plan adds to the new nodes.</summary>
+    public void VerifyAsAdmin()
+    {
+        _survivors.VerifyAsAdmin();
+        _repairs.VerifyAsAdmin();
+    }
+
+    public async Task ExecuteAsync()
+    {
+        var before = await _members.SurveyAsync();
+        if (before.Held.Except(_plan.Held).Any())
+            await AskAgainAsync(await NeededAsync(before));
+        await _survivors.RestoreAroundAsync(Agenda, before, () => _members.ExecuteAsync(Agenda, before));
+
+        var cluster = await _members.AwaitAsync();
+        var mending = new KeyMending(_turn, cluster, Agenda, _repairs);
+        await mending.RunAsync();
+
+        // The lists come last: until a key is refreshed, the new nodes may need the lost ones' votes to accept its version.
+        await _nodes.PublishAsync();
+        if (await NeededAsync(cluster) is var needed && !_plan.Covers(needed))
+            await AskAgainAsync(needed);
+        await _members.AwaitCopiesAsync();
+        await mending.ReportAsync();
+        foreach (var node in cluster.Absent)
+            _turn.Ask($"node {node} doesn't answer, and may not know of this change: start it, or replace it too");
+        _turn.Ask($"if a Trust names node {string.Join(", ", cluster.Replaced)}, write the next Trust");
+    }
+
+    private async Task<ReplacementPlan> NeededAsync(ClusterSurvey cluster)
+    {
+        var keys = (await KeySurvey.ReadAllAsync(_turn.Run, cluster)).Where(key => key.Lost.Count > 0).ToList();
+        var own = new HashSet<ClusterId> { cluster.Cluster };
+        foreach (var other in keys.SelectMany(key => key.Status.Clusters).Except(own).ToList())
+        {
+            var shown = await _turn.Run.Grid.GetClusterAsync(other, _turn.Run.Cancellation);
+            if (shown.Is(out var status, out _) && status.Nodes.Any(node => node.Admins == _admins!.Hash()))
+                _ = own.Add(other);
+        }
+
+        // Other sites' administrators have no part in this folder.
+        var repaired = keys.Where(key => key.CanBeRepaired && own.IsSupersetOf(key.Status.Clusters));
+        return new ReplacementPlan(cluster.Held, [.. repaired.SelectMany(key => key.Lost)]);
+    }
+
+    private async Task AskAsync(ReplacementPlan plan)
+    {
+        var asked = new Replacement(_turn, _nodes, _members, _admins, plan);
+        asked._survivors.Note();
+        plan.Write(_turn.Folder);
+        await asked.Agenda.WriteAsync();
+    }
+
+    private async Task AskAgainAsync(ReplacementPlan plan)
+    {
+        await AskAsync(plan);
+        throw new CommandEndedException(
+            ExitCode.Refused,
+            RefusalCode.ApprovalQuorum.Name(),
+            "the grid has changed since the requests were written, and needs more than was approved",
+            "the folder has the new requests: run this again to see who is next"
+        );
+    }
+}
