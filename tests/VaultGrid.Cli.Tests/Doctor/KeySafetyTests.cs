@@ -1,8 +1,8 @@
 using System.Diagnostics;
+using System.Text.Json.Nodes;
 using VaultGrid.Cli.Tests.Lying;
 using VaultGrid.Client;
 using VaultGrid.LocalGrid;
-using VaultGrid.Model;
 
 namespace VaultGrid.Cli.Tests.Doctor;
 
@@ -22,7 +22,11 @@ public sealed class KeySafetyTests : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        var settings = new Dictionary<string, string> { ["VaultGrid:Grains:SafetyEvery"] = "00:00:00.500" };
+        var settings = new Dictionary<string, string>
+        {
+            ["VaultGrid:Grains:SafetyEvery"] = "00:00:00.500",
+            ["VaultGrid:Grains:Rights:Founder"] = "local",
+        };
         _grid = await LyingGrid.StartAsync(new LocalGridOptions { MetricsPort = _metricsPort, Settings = settings });
         _user = new GridUser(_grid);
     }
@@ -66,6 +70,8 @@ public sealed class KeySafetyTests : IAsyncLifetime
                     line.EndsWith("0 tested", StringComparison.Ordinal) || !line.StartsWith("key.at-risk 0", StringComparison.Ordinal)
                 )
         );
+
+        await KeyIsMissedWithoutTheDatabaseAsync();
     }
 
     private async Task BackupCountsWithEnoughSharesOfOneVersionAsync()
@@ -127,13 +133,36 @@ public sealed class KeySafetyTests : IAsyncLifetime
 
     private async Task LostHoldersLeaveTheKeyMissingAsync()
     {
-        await _grid.Real.Nodes[1].Process.KillAsync();
+        await _user.RunAsync(
+            """
+            vaultgrid ca revoke "$C/ca" --identity vaultgrid://cluster/1/node/2 --passphrase-file "$C/passphrase" &&
+              vaultgrid ca refresh-lists "$C/ca" --without-root --passphrase-file "$C/passphrase" &&
+              vaultgrid ca bundle "$C/ca" --out next.pem
+            """
+        );
+
+        // It fails for the node that is down.
+        await _user.TryAsync("vaultgrid ca bundle next.pem --publish");
 
         // Nobody asks: the silo finds it by itself.
         await ScrapesAsync("spare_holders{key=\"funds\"} -1", "keys{state=\"missing\"} 1");
-        await _user.FindsAsync("keys", "failed key funds: missing: has 1 of 3, and needs 2");
+        await _user.FindsAsync("keys", "failed key funds: missing: has 1 of 3, and needs 2; 1/2 is revoked; 1/3 doesn't answer");
+    }
 
-        // As after the loss of the nodes and the database, when only the pins know of the key.
+    private async Task KeyIsMissedWithoutTheDatabaseAsync()
+    {
+        await _grid.Real.Nodes[1].Process.KillAsync();
+        await _grid.Real.Silo.KillAsync();
+        var settings = JsonNode.Parse(await File.ReadAllTextAsync(_grid.Real.SiloFile, Cancel))!;
+        Array.ForEach(Directory.GetFiles((string)settings["VaultGrid"]!["Storage"]!["Directory"]!), file =>
+        {
+            if (file != _grid.Real.SiloFile)
+                File.Delete(file);
+        });
+        await _grid.Real.StartSiloAsync(Cancel);
+        await _user.FindsAsync("keys", "failed key funds: missing: has 1 of 1, and needs the word of f + 1");
+
+        // As after the loss of the last node too, when only the pins know of the key.
         foreach (var listing in (string[])["GET /shared-keys", "GET /clusters/1/keys", "GET /key-safety"])
             _grid.Relay.Change(listing, page => page["items"]!.AsArray().Clear());
         await _user.FindsAsync("pins", "failed key 1/funds: pinned, but the grid doesn't show it");

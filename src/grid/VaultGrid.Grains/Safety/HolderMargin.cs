@@ -10,6 +10,9 @@ internal sealed record HolderMargin(IReadOnlyList<Holder> Holders, int? Spare, s
     private const string AddMembers = "add members to the cluster (docs/membership.md)";
     private const string Restore = "restore the key from its backup (docs/backup.md)";
 
+    /// <summary>What may bring a missing key back without its backup.</summary>
+    private string Revival { get; init; } = "start its holders";
+
     public IEnumerable<NodeId> Counting => Holders.Where(holder => holder.Lack is null).Select(holder => holder.Node);
 
     public IEnumerable<NodeId> Lacking => Holders.Where(holder => holder.Lack is not null).Select(holder => holder.Node);
@@ -41,8 +44,7 @@ internal sealed record HolderMargin(IReadOnlyList<Holder> Holders, int? Spare, s
             var steps = Holders.Select(holder => holder.Lack).OfType<Lack>().Order().Select(lack => Words(lack).Step).Distinct().ToList();
             return (Spare, steps) switch
             {
-                (null, []) => Restore,
-                (null, _) => $"start its holders; if they are lost, {Restore}",
+                (null, _) => $"{Revival}; if they are lost, {Restore}",
                 (0, []) => Growth,
                 (_, []) => null,
                 _ => string.Join("; ", steps),
@@ -79,7 +81,10 @@ internal sealed record HolderMargin(IReadOnlyList<Holder> Holders, int? Spare, s
 
     /// <summary>Of a key that the catalogue lacks, whoever has a share of it.</summary>
     public static HolderMargin OfUncatalogued(IReadOnlyList<Holder> holders) =>
-        new(holders, null, "more of them to answer before the grid knows it again", Restore);
+        new(holders, null, "the word of f + 1 before the grid lists it again", Restore)
+        {
+            Revival = "start its holders, publish the authorities, and run 'vaultgrid cluster sync'",
+        };
 
     private static (string Cause, string Step) Words(Lack lack) =>
         lack switch

@@ -17,7 +17,7 @@ internal sealed record Check(string Name, string Page, Func<SiteSurvey, Task<IEn
         new("nodes", "docs/faults.md", NodeCheck.ExamineAsync),
         new("alarms", "docs/sessions.md", NodeCheck.ExamineAlarms),
         new("keys", "docs/faults.md", KeyCheck.Examine),
-        new("spares", "docs/doctor.md", SpareCheck.Examine),
+        new("spares", "docs/key-safety.md", SpareCheck.Examine),
         new("pins", "docs/trust.md", PinCheck.ExamineAsync),
         new("device-keys", "docs/upgrade.md", PinCheck.ExamineDeviceKeys),
         new("backups", "docs/backup.md", BackupCheck.Examine),
