@@ -38,8 +38,8 @@ for part in "${parts[@]}"; do
   "$1" "$part"
 done
 
-# A program that can't start says why at once.
+# A program that can't start says why at once. On a busy machine one that can doesn't have its name yet.
 [ "$1" = stop ] || sleep 1
 for part in "${parts[@]}"; do
-  [ "$1" = stop ] || runs "$part" || { tail -3 "$part.log" >&2; exit 1; }
+  [ "$1" = stop ] || kill -0 "$(<"$part.pid")" 2>/dev/null || { tail -3 "$part.log" >&2; exit 1; }
 done
