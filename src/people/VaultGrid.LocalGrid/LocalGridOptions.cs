@@ -52,6 +52,10 @@ public sealed record LocalGridOptions
     /// <value>2.</value>
     public int Quorum { get; init; } = 2;
 
+    /// <summary>How each cluster holds its first key: copied, or shared among at least three nodes.</summary>
+    /// <value>Copied.</value>
+    public KeyCustody Custody { get; init; } = KeyCustody.Copied;
+
     /// <summary>What the enclaves rest on; they are provisioned on nothing else.</summary>
     /// <value>Software.</value>
     public LocalAdapter Adapter { get; init; } = LocalAdapter.Software;

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using VaultGrid.Chain;
 using VaultGrid.Crypto.Ethereum;
 
@@ -12,8 +13,10 @@ public sealed partial class LocalVaultGrid
     // Where the first contract of anvil's first account always is.
     private static readonly Asset PlayMoney = new("USDC", 6, EthereumAddress.Parse("0x5FbDB2315678afecb367f032d93F642f64180aa3").Value);
 
-    private static Model.Effects.Token PlayToken =>
-        Model.Effects.Token.Parse($"eip155:31337/{PlayMoney.Contract} {PlayMoney.Symbol} {PlayMoney.Decimals}").Value;
+    private ImmutableArray<Model.Effects.Token> PlayTokens =>
+        _options.HasNames
+            ? [Model.Effects.Token.Parse($"eip155:31337/{PlayMoney.Contract} {PlayMoney.Symbol} {PlayMoney.Decimals}").Value]
+            : [];
 
     /// <summary>The grid's own chain, once it is started; null without <see cref="LocalGridOptions.Chain"/>.</summary>
     public LocalChain? Chain { get; private set; }

@@ -66,11 +66,19 @@ public sealed partial class LocalVaultGrid
         await NameDevicesAsync(node.Cluster, Steps.Done(status, $"cluster {node.Cluster}"), cancellationToken).ConfigureAwait(false);
     }
 
-    /// <summary>Has one node of each cluster make a key, and duplicates it to every other.</summary>
+    /// <summary>Gives each cluster a key of <see cref="LocalGridOptions.Custody"/>.</summary>
     public async Task CreateKeysAsync(KeyId key, CancellationToken cancellationToken)
     {
+        if (_options.Custody == KeyCustody.Shared)
+        {
+            Say($"having the nodes of each cluster generate the key '{key}' together");
+            foreach (var cluster in Clusters)
+                await CreateSharedKeyAsync(cluster, key, cancellationToken).ConfigureAwait(false);
+            return;
+        }
+
         Say($"making the key '{key}' in each cluster and duplicating it to every node");
-        var policy = DefaultPolicy(key) with { TokenNames = _options.HasNames ? [PlayToken] : [] };
+        var policy = DefaultPolicy(key) with { TokenNames = PlayTokens };
         await Task.WhenAll(Clusters.Select(cluster => CreateKeyAsync(cluster, policy, cancellationToken))).ConfigureAwait(false);
     }
 
@@ -110,9 +118,7 @@ public sealed partial class LocalVaultGrid
                 SigningAlgorithm.EcdsaSecp256k1,
                 SigningAlgorithm.Taproot,
             ],
-            ((string[])["m/44'/60'/*'/0/*", "m/44'/0'/*'/*/*", "m/49'/0'/*'/*/*", "m/84'/0'/*'/*/*", "m/86'/0'/*'/*/*"]).Select(text =>
-                PathPattern.TryParse(text, out var pattern) ? pattern : throw new InvalidOperationException("A fixed pattern.")
-            )
+            Patterns("m/44'/60'/*'/0/*", "m/44'/0'/*'/*/*", "m/49'/0'/*'/*/*", "m/84'/0'/*'/*/*", "m/86'/0'/*'/*/*")
         );
 
     /// <summary>Brings a cluster's nodes to the same records and keys; a node that can't be is a failure.</summary>
@@ -222,6 +228,11 @@ public sealed partial class LocalVaultGrid
         List<Hash256> keys = [.. nodes.Select(id => Nodes.FirstOrDefault(node => node.Id == id)?.DeviceKey).OfType<Hash256>()];
         return keys.Count == nodes.Count ? NamedDevices.Of(keys) : null;
     }
+
+    private static IEnumerable<PathPattern> Patterns(params string[] texts) =>
+        texts.Select(text =>
+            PathPattern.TryParse(text, out var pattern) ? pattern : throw new InvalidOperationException("A fixed pattern.")
+        );
 
     private async Task NameDevicesAsync(ClusterId cluster, ClusterStatus? before, CancellationToken cancellationToken)
     {

@@ -121,7 +121,7 @@ public sealed class GridDirectoryTests : IDisposable
         List<string> Written() =>
             [
                 .. FirstSignature
-                    .Commands(grid.Ceremony, KeyId.Parse("treasury"))
+                    .Commands(grid.Ceremony, KeyId.Parse("treasury"), KeyCustody.Copied)
                     .Where(line => line.Contains("--out ", StringComparison.Ordinal))
                     .Select(line => line.Split("--out ")[1]),
             ];

@@ -72,11 +72,31 @@ public sealed class GridUpTests : IDisposable
         Assert.EndsWith("Silo local has stopped", File.ReadLines(Path.Combine(Grid, "silo", "silo.log")).Last(), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_shared_key_has_rules_and_a_tested_backup_and_stays_what_it_is()
+    {
+        await using (var first = await GridUp.StartAsync(Grid, "--custody", "shared", "--port", "0"))
+        {
+            var shown = (await CommandRun.OfAsync(_directory, "vaultgrid key show treasury", first.Environment)).Output;
+            Assert.All(["(3, 1)", "permit readable", "tested:"], words => Assert.Contains(words, shown, StringComparison.Ordinal));
+            Assert.Equal(3, Directory.GetFiles(Path.Combine(Grid, "ceremony", "recovery")).Length);
+            Assert.Equal(0, await first.EndAsync("TERM"));
+        }
+
+        var other = await CommandRun.OfProgramAsync(_directory, $"vaultgrid grid up --directory {Grid} --custody copied");
+        Assert.Contains("is shared: leave --custody out", other.Error, StringComparison.Ordinal);
+
+        await using var second = await GridUp.StartAsync(Grid);
+        Assert.Equal("shared", second.Document.GetProperty("custody").GetString());
+    }
+
     [Theory]
+    [InlineData("--custody shared --nodes 2", "--custody shared takes at least 3 nodes")]
+    [InlineData("--sites 4 --custody shared", "--custody is for a grid on its own")]
     [InlineData("--sites 1", "--sites is 2 to 9")]
     [InlineData("--sites 4 --chain", "--chain is for a grid on its own")]
     [InlineData("--sites 4 --clusters 2", "--clusters is for a grid on its own")]
-    public async Task Sites_that_can_not_be_are_refused_before_anything_is_made(string options, string message)
+    public async Task Grids_that_can_not_be_are_refused_before_anything_is_made(string options, string message)
     {
         var run = await CommandRun.OfAsync(_directory, $"vaultgrid grid up --directory {Grid} {options}");
         Assert.Contains(message, run.Error, StringComparison.Ordinal);

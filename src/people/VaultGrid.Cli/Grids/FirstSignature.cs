@@ -9,7 +9,7 @@ internal static class FirstSignature
 {
     private const string Transfer = "transfer.json";
 
-    public static IEnumerable<string> Commands(LocalCeremony ceremony, KeyId key)
+    public static IEnumerable<string> Commands(LocalCeremony ceremony, KeyId key, KeyCustody custody)
     {
         var transfer = Path.Combine(ceremony.Directory, Transfer);
         if (!File.Exists(transfer))
@@ -31,9 +31,10 @@ internal static class FirstSignature
                     .All(name => !File.Exists(Path.Combine(ceremony.Directory, name)))
             );
 
+        var path = custody == KeyCustody.Copied ? "\"m/44'/60'/0'/0/0\"" : "m/44/60/0/0/0";
         yield return $"cd {ceremony.Directory}";
         yield return $"vaultgrid key accounts {key} --cluster 1";
-        yield return $"vaultgrid request new sign-ethereum --cluster 1 --key {key} --path \"m/44'/60'/0'/0/0\" --transaction {Transfer} --purpose 'a first payment' --out first{run}.json";
+        yield return $"vaultgrid request new sign-ethereum --cluster 1 --key {key} --path {path} --transaction {Transfer} --purpose 'a first payment' --out first{run}.json";
         foreach (var admin in admins)
             yield return $"vaultgrid approve first{run}.json --admin-cert {admin}.pem --admin-key {admin}.key --admin-passphrase-file passphrase --out {admin}{run}.approval";
         yield return $"vaultgrid sign first{run}.json {string.Join(' ', admins.Select(admin => $"--approval {admin}{run}.approval"))}";

@@ -64,6 +64,12 @@ internal sealed class GridUpCommand : LeafCommand
     };
 
     private readonly Option<KeyId> _key = Inputs.KeyOption("--key", "Name of the key made in each cluster", "treasury");
+    private readonly Option<string> _custody = new Option<string>("--custody")
+    {
+        Description = "How the nodes hold that key: each a copy; or each a share, under rules and with a tested backup, as for funds",
+        DefaultValueFactory = _ => KeyCustody.Copied.Name(),
+    }.Among(KeyCustody.Copied.Name(), KeyCustody.Shared.Name());
+
     private readonly Option<bool> _bootstrap = new("--bootstrap-trust")
     {
         Description = "Make the Bootstrap Trust for Trust operators' own keys, of the nodes of cluster 1, unless there is one",
@@ -95,6 +101,7 @@ internal sealed class GridUpCommand : LeafCommand
                 _consolePort,
                 _directory,
                 _key,
+                _custody,
                 _bootstrap,
                 _chain,
                 _chainPort,
@@ -127,16 +134,21 @@ internal sealed class GridUpCommand : LeafCommand
                 return await RunSitesAsync(run, leftSites);
             var left = run.Get(_directory) is { } place ? LeftGrid.Find(place) : null;
             var options = Asked(run, left ?? new LocalGridOptions { Directory = run.Get(_directory), Port = port });
+            if (options is { Custody: KeyCustody.Shared, Nodes: < 3 } && left is null)
+                throw CommandEndedException.Usage("--custody shared takes at least 3 nodes", "leave --nodes out");
             KeyId? key = left is not null && !run.IsGiven(_key) ? null : run.Get(_key);
             await using var grid = await LocalVaultGrid.BringUpAsync(options, key, run.Time, run.Cancellation);
             TrustId? chain = run.Get(_bootstrap) ? await LocalTrusts.BootstrapAsync(grid, run.Cancellation) : null;
             await PinAsync(run, grid, grid.Ceremony.PinsFile, chain);
             key ??= await FirstKeyAsync(grid, run.Cancellation);
+            var custody = await CustodyOfAsync(run, grid, key.Value);
+            if (custody == KeyCustody.Shared && !grid.IsLeft)
+                await LocalBackup.MakeAsync(run, grid, key.Value);
             if (grid.Chain is not null)
                 await OpenAccountAsync(run, grid, key.Value);
 
             // Shown now, because the command's end is the grid's.
-            run.Screen.Show(Ready(grid, key.Value, chain));
+            run.Screen.Show(Ready(grid, key.Value, custody, chain));
             await StayAsync(run, grid.KeepUpAsync(run.Cancellation));
             return Report.ShownAlready;
         }
@@ -148,7 +160,7 @@ internal sealed class GridUpCommand : LeafCommand
 
     private async Task<Report> RunSitesAsync(Invocation run, LocalSitesOptions? left)
     {
-        if (Array.Find<Option>([_clusters, _key, _bootstrap, _chain, _chainPort, _image], run.IsGiven) is { } other)
+        if (Array.Find<Option>([_clusters, _key, _custody, _bootstrap, _chain, _chainPort, _image], run.IsGiven) is { } other)
             throw CommandEndedException.Usage($"{other.Name} is for a grid on its own, not for sites: leave it out");
         if (run.IsGiven(_sites) && run.Get(_sites) is < 2 or > LocalSites.Most)
             throw CommandEndedException.Usage($"--sites is 2 to {LocalSites.Most}");
@@ -188,6 +200,7 @@ internal sealed class GridUpCommand : LeafCommand
             Clusters = run.IsGiven(_clusters) ? run.Get(_clusters) : grid.Clusters,
             Nodes = run.IsGiven(_nodes) ? run.Get(_nodes) : grid.Nodes,
             Adapter = run.IsGiven(_adapter) ? Enum.Parse<LocalAdapter>(run.Get(_adapter), ignoreCase: true) : grid.Adapter,
+            Custody = Enum.Parse<KeyCustody>(run.Get(_custody), ignoreCase: true),
             Image = run.Get(_image) ?? grid.Image,
             Port = run.IsGiven(_port) ? run.Get(_port) : grid.Port,
             HasNames = true,
@@ -210,6 +223,18 @@ internal sealed class GridUpCommand : LeafCommand
         await grid.KeysAsync(cancellationToken) is [var first, ..]
             ? first
             : throw new LocalGridException($"the grid in {grid.Directory} was never finished: remove the directory, and start anew");
+
+    // Only the grid that goes on knows what its key is.
+    private async Task<KeyCustody> CustodyOfAsync(Invocation run, LocalVaultGrid grid, KeyId key)
+    {
+        var found = await grid.Client.GetKeyAsync(grid.Clusters.First(), key, run.Cancellation);
+        var custody = found.Is(out var status, out _) && KeyKinds.TryParse(status.Kind, out var kind) ? kind.Custody() : KeyCustody.Copied;
+        return run.IsGiven(_custody) && run.Get(_custody) != custody.Name()
+            ? throw new LocalGridException(
+                $"the key '{key}' of the grid in {grid.Directory} is {custody.Name()}: leave --custody out, or name another directory"
+            )
+            : custody;
+    }
 
     // A grid that goes on may have other policies, rights and accounts by now: it comes up all the same.
     private static async Task OpenAccountAsync(Invocation run, LocalVaultGrid grid, KeyId key)
@@ -236,7 +261,7 @@ internal sealed class GridUpCommand : LeafCommand
         }
     }
 
-    private static Report Ready(LocalVaultGrid grid, KeyId key, TrustId? chain)
+    private static Report Ready(LocalVaultGrid grid, KeyId key, KeyCustody custody, TrustId? chain)
     {
         var ceremony = grid.Ceremony;
         var settings = LocalVariables.Of(ceremony, [grid.Address]);
@@ -246,6 +271,7 @@ internal sealed class GridUpCommand : LeafCommand
             ["console"] = grid.ConsoleAddress?.ToString(),
             ["directory"] = grid.Directory,
             ["key"] = key.ToString(),
+            ["custody"] = custody.Name(),
             ["nodes"] = new JsonArray([
                 .. grid.Nodes.Select(node =>
                     (JsonNode)
@@ -270,7 +296,7 @@ internal sealed class GridUpCommand : LeafCommand
         var report = new Report(json).Line("the grid is up; in another terminal:").Line("");
         foreach (var (name, value) in settings)
             report.Line($"  export {name}={value}");
-        foreach (var command in FirstSignature.Commands(ceremony, key))
+        foreach (var command in FirstSignature.Commands(ceremony, key, custody))
             report.Line($"  {command}");
         return report
             .Line("")
