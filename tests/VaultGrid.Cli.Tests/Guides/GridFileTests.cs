@@ -26,6 +26,13 @@ public sealed class GridFileTests : IDisposable
         Assert.NotEqual(plain, Read(Sound.Replace("auditor", "desk", StringComparison.Ordinal), Encoding.UTF8).Canonical);
     }
 
+    [Fact]
+    public void Description_without_a_shared_key_keeps_its_bytes() =>
+        Assert.Equal(
+            """{"name":"Acme","address":"https://vault.example:8443","deployment":"systemd","hosts":{"a":{"nodes":["1/1","1/2"],"address":null,"relay":true}},"database":null,"relayDatabase":null,"administrators":["Ann","Bob","Cy"],"quorum":2,"operator":null,"clients":{"books":"auditor on cluster 1"},"key":null}""",
+            Encoding.UTF8.GetString(Read(Sound, Encoding.UTF8).Canonical)
+        );
+
     [Theory]
     [InlineData("\"quorum\": 2", "\"quorum\": 1", "'quorum' is at least 2")]
     [InlineData("\"quorum\": 2", "\"quorum\": 3", "less than the administrators")]
@@ -44,6 +51,11 @@ public sealed class GridFileTests : IDisposable
     [InlineData("\"books\"", "\"ops\"", "which is the operator")]
     [InlineData("auditor on cluster 1", "auditor", "'clients.books' says what")]
     [InlineData("auditor on", "king on", "'clients.books'")]
+    [InlineData("\"quorum\": 2", "\"quorum\": 2, \"custody\": \"dealt\"", "'custody' is shared or copied")]
+    [InlineData("\"quorum\": 2", "\"quorum\": 2, \"rules\": [\"permit any\"]", "'custody' is shared where")]
+    [InlineData("\"quorum\": 2", "\"quorum\": 2, \"custody\": \"shared\"", "'rules' is missing")]
+    [InlineData("\"quorum\": 2", "\"quorum\": 2, \"custody\": \"shared\", \"rules\": [\"# a\\npermit any\"]", "one line")]
+    [InlineData("\"quorum\": 2", "\"quorum\": 2, \"custody\": \"shared\", \"rules\": [\"permit any\", \"allow\"]", "'rules':2")]
     public void Mistake_is_named(string right, string wrong, string message)
     {
         var ended = Assert.Throws<CommandEndedException>(() => Read(Sound.Replace(right, wrong, StringComparison.Ordinal), Encoding.UTF8));

@@ -36,6 +36,9 @@ public sealed partial class GuideTests
     public Task Replacing_nodes_ends_when_their_keys_are_whole_and_no_sooner() => FollowAsync("lost-nodes.md");
 
     [Fact]
+    public Task Key_for_funds_is_the_described_one_whoever_changes_the_folder() => FollowAsync("shared-key.md");
+
+    [Fact]
     public async Task Script_for_Kubernetes_makes_the_Secrets_that_the_chart_mounts()
     {
         Assert.SkipUnless(

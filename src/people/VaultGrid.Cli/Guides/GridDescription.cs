@@ -3,6 +3,7 @@ using VaultGrid.Ceremony.Authorities;
 using VaultGrid.Cli.Keys;
 using VaultGrid.Model.Certificates;
 using VaultGrid.Model.Rights;
+using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Cli.Guides;
 
@@ -22,6 +23,11 @@ internal enum Deployment
 /// <param name="Address">Where other silos reach it; null for a grid of one host.</param>
 /// <param name="HasRelay">Whether callers come to it.</param>
 internal sealed record DescribedHost(string Name, IReadOnlyList<NodeId> Nodes, IPAddress? Address, bool HasRelay);
+
+/// <summary>What a first key has that the nodes share.</summary>
+/// <param name="Faulty">How many of its holders may be malicious.</param>
+/// <param name="Rules">What it may sign.</param>
+internal sealed record DescribedSharing(int Faulty, PolicyRules Rules);
 
 /// <summary>Somebody who gets a certificate.</summary>
 /// <param name="Who">Their name in the guide.</param>
@@ -56,6 +62,9 @@ internal sealed record GridDescription
     public required IReadOnlyDictionary<string, RightsLine> Clients { get; init; }
 
     public required KeyId Key { get; init; }
+
+    /// <summary>Null where every node has a copy of that key.</summary>
+    public required DescribedSharing? Sharing { get; init; }
 
     /// <summary>The file, with its comments.</summary>
     public required byte[] Text { get; init; }

@@ -3,6 +3,7 @@ using System.Net;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using VaultGrid.Cli.Files;
+using VaultGrid.Cli.Policies;
 using VaultGrid.Model.Certificates;
 using VaultGrid.Model.Rights;
 
@@ -51,6 +52,7 @@ internal static class GridFile
                 client => Grant(client.Key, client.Value)
             ),
             Key = KeyId.TryParse(written.Key ?? "treasury", out var key) ? key : throw Wrong("key", "is a name of a-z, 0-9 and '-'"),
+            Sharing = SharingOf(written),
             Text = text,
             Canonical = JsonSerializer.SerializeToUtf8Bytes(written, Format),
         };
@@ -58,6 +60,9 @@ internal static class GridFile
         CheckHosts(description);
         return description;
     }
+
+    public static CommandEndedException Wrong(string what) =>
+        CommandEndedException.Usage($"grid.json: {what}", "docs/grid-file.md describes the file");
 
     private static Written Parse(byte[] utf8)
     {
@@ -72,6 +77,20 @@ internal static class GridFile
                 : Wrong($"{fault.Path} in line {fault.LineNumber + 1} is unknown, repeated, or not of the expected type");
         }
     }
+
+    private static DescribedSharing? SharingOf(Written written) =>
+        written switch
+        {
+            { Custody: null or "copied", Rules: null, Faulty: null } => null,
+            { Custody: null or "copied" } => throw Wrong("custody", "is shared where the key has 'rules' or 'faulty'"),
+            { Custody: not "shared" } => throw Wrong("custody", "is shared or copied"),
+            { Rules: null or [] } => throw Wrong("rules", "is missing: [\"permit transfer\"] allows any payment that the quorum approves"),
+            { Rules: var lines } when lines.Any(line => line is null || line.Any(char.IsControl)) => throw Wrong(
+                "rules",
+                "has one line of a file of rules in each text"
+            ),
+            { Rules: var lines } => new(written.Faulty ?? 1, RuleFile.Parse(string.Join('\n', lines), "grid.json: 'rules'")),
+        };
 
     private static void CheckPeople(GridDescription grid)
     {
@@ -163,9 +182,6 @@ internal static class GridFile
 
     private static CommandEndedException Wrong(string member, string what) => Wrong($"'{member}' {what}");
 
-    private static CommandEndedException Wrong(string what) =>
-        CommandEndedException.Usage($"grid.json: {what}", "docs/grid-file.md describes the file");
-
     internal sealed record Written(
         string? Name,
         string? Address,
@@ -177,7 +193,11 @@ internal static class GridFile
         int Quorum,
         string? Operator,
         OrderedDictionary<string, string?>? Clients,
-        string? Key
+        string? Key,
+        // Left out where they are missing, so that a description without them has one fingerprint for programs of every release.
+        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Custody,
+        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int? Faulty,
+        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string?[]? Rules
     );
 
     internal sealed record WrittenHost(string?[]? Nodes, string? Address, bool Relay = true);

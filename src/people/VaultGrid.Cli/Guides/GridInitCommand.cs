@@ -30,29 +30,30 @@ internal sealed class GridInitCommand()
         var nodes = new NewNodes(turn, grid.Nodes);
         var joining = new Joining(turn, grid, founding, nodes);
         var motions = new FoundingMotions(turn, grid, founding, nodes);
-        var key = new FirstKey(turn, grid, founding, motions);
+        var key = KeyOf(turn, grid, founding, motions, isAgreed: nodes.AreProvisioned);
         var first = new Agenda(turn, charter?.Admins, [.. motions.Members, key.Creation, motions.Rights]);
-        var second = new Agenda(turn, charter?.Admins, [key.Backup, key.Signature]);
-        var backup = SharedFolder.Sound(key.BackupPath, path => FolderBackup.Read(path, grid.Nodes));
-        var pieces = new Pieces(turn, nodes, backup is null ? [] : [backup.Opening]);
+        var second = new Agenda(turn, charter?.Admins, key.Uses);
+        var backup = key.ReadBackup();
+        var pieces = new Pieces(turn, nodes, backup is null ? [] : [backup]);
+        var hosts = joining.Hosts([.. grid.ClientKeys]);
         return
         [
             OwnKeys.Make(turn, HoldersOf(grid)),
             founding.OfNewGrid(),
-            joining.Hosts([.. grid.ClientKeys]),
+            grid.Sharing is null ? hosts : ClientPins.After(hosts, turn, grid, joining, () => first.AreExecuted),
             joining.Operator("provision the nodes", () => nodes.AreProvisioned, ProvisionAsync),
             nodes.Sign(),
             joining.Operator("install the certificates, and ask for the members, the key and the rights", () => first.IsWritten, AskAsync),
             first.Approve("compare the device keys, and approve the members, the key and the rights", () => Verify(grid.Nodes)),
             joining.Operator(
-                "form the cluster, make the key, and ask for its backup and a signature",
+                $"form the cluster, make the key, and ask for {key.UsesText}",
                 () => first.AreExecuted && second.IsWritten,
                 CreateAsync
             ),
-            second.Approve("approve the backup and the signature", () => Verify([])),
+            second.Approve(grid.Sharing is null ? "approve the backup and the signature" : "approve the backup", () => Verify([])),
             joining.Operator("fetch the backup", () => backup is not null && pieces.AreOffered, BackUpAsync),
             pieces.Open("open your piece of the backup for its test, within an hour", Verify),
-            Finish.With(turn, "test the backup, and sign", nodes, TestAsync, () => DurableFile.Delete(key.BackupPath)),
+            Finish.With(turn, "test the backup, and sign", nodes, TestAsync, key.DeleteBackup),
         ];
 
         void Verify(IEnumerable<NodeId> compared)
@@ -84,18 +85,32 @@ internal sealed class GridInitCommand()
         {
             if (backup is null)
                 await key.FetchBackupAsync(second);
-            await new Pieces(turn, nodes, [FolderBackup.Read(key.BackupPath, grid.Nodes).Opening]).OfferAsync();
+            await new Pieces(turn, nodes, [key.ReadBackup()!]).OfferAsync();
         }
 
         async Task TestAsync()
         {
             await joining.ConnectAsync();
-            await Finish.ShowKeyAsync(turn, key.Node.Cluster, grid.Key, grid.Nodes);
-            await key.TestAsync(pieces, backup!, turn.Home.Prepared($"{OwnDirectory.Kit}/{grid.Key}.backup"));
+            await Finish.ShowKeyAsync(turn, key.Cluster, grid.Key, grid.Nodes);
+            await key.TestAsync(pieces, backup!);
             await key.SignAsync(second);
             WriteKit(turn, joining.Verified());
             joining.WriteVariables(grid.OperatorKey, turn.Run.Connection!);
+            if (grid is { Sharing: not null, Clients.Count: > 0 })
+                turn.Ask("have each client run this command once more, before the folder is erased: that pins the key");
         }
+    }
+
+    private static FirstKey KeyOf(Turn turn, GridDescription grid, Founding founding, FoundingMotions motions, bool isAgreed)
+    {
+        if (grid.Sharing is not { } sharing)
+            return new FirstCopiedKey(turn, grid, founding, motions);
+        var key = new FirstSharedKey(turn, grid, founding, motions, sharing);
+
+        // A permit that ends during the ceremony must not stop it.
+        if (!isAgreed)
+            key.CheckRules();
+        return key;
     }
 
     private static List<KeyHolder> HoldersOf(GridDescription grid) =>

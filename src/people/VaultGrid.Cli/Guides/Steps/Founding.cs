@@ -6,6 +6,7 @@ using VaultGrid.Cli.Approvals;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Guides.Places;
 using VaultGrid.Cli.Keys;
+using VaultGrid.Cli.Policies;
 using VaultGrid.Model.Certificates;
 using VaultGrid.Model.Json;
 using VaultGrid.Model.Rights;
@@ -120,7 +121,12 @@ internal sealed class Founding(Turn turn, GridDescription grid, IReadOnlyList<Ke
             .Field("database", grid.Database)
             .Field("relays' database", grid.RelayDatabase)
             .Field("operator", grid.OperatorKey.Identity)
-            .Field("first key", grid.Key);
+            .Field(
+                "first key",
+                grid.Sharing is { } sharing ? $"{grid.Key}, shared: any {sharing.Faulty + 1} holders use it" : $"{grid.Key}"
+            );
+        foreach (var line in grid.Sharing is null || backups.Count > 0 ? [] : RuleFile.Write(grid.Sharing.Rules).TrimEnd().Split('\n'))
+            shown.Field("its rules", line);
         foreach (var host in grid.Hosts)
             shown.Field(
                 $"host {host.Name}",

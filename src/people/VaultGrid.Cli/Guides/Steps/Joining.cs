@@ -87,9 +87,15 @@ internal sealed class Joining(Turn turn, GridDescription grid, Founding founding
     {
         if (turn.Run.Connection is not null)
             return;
-        var settings = AsClient(grid.OperatorKey, turn.PassphraseFile);
-        turn.Run.Connection = settings with { Address = turn.Run.Get(CommonOptions.Grid) ?? settings.Address };
+        ConnectAs(grid.OperatorKey);
         await nodes.PublishAsync();
+    }
+
+    /// <summary>From here on, commands call the described grid as one of its clients.</summary>
+    public void ConnectAs(KeyHolder client)
+    {
+        var settings = AsClient(client, turn.PassphraseFile);
+        turn.Run.Connection = settings with { Address = turn.Run.Get(CommonOptions.Grid) ?? settings.Address };
     }
 
     /// <summary>Writes the variables with which a client's later commands reach the grid.</summary>
