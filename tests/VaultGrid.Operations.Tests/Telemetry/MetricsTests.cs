@@ -13,7 +13,7 @@ public sealed partial class MetricsTests(WatchedGrid watched)
     [Fact]
     public async Task Every_metric_that_the_dashboard_names_exists()
     {
-        var there = Names(await FetchAsync());
+        var there = await NamesAfterFirstLooksAsync();
         using var dashboard = JsonDocument.Parse(
             await File.ReadAllBytesAsync(Repository.PathOf("silo-config", "grafana", "vaultgrid.json"), Token)
         );
@@ -35,12 +35,8 @@ public sealed partial class MetricsTests(WatchedGrid watched)
         var rules = await File.ReadAllTextAsync(Repository.PathOf("silo-config", "prometheus", "alerts.yaml"), Token);
         var named = Metric().Matches(rules).Select(match => match.Value);
 
-        // The silo's first look at what expires follows its start by some seconds.
-        for (var fetch = 0; fetch < 600 && !Names(await FetchAsync()).Contains("vaultgrid_expiry_remaining_seconds"); fetch++)
-            await Task.Delay(100, Token);
-
         // A counter appears with its first count, and no session of this grid fails. It has no other sites.
-        Assert.Equal(["vaultgrid_site_reachable", "vaultgrid_session_aborts_total"], named.Except(Names(await FetchAsync())));
+        Assert.Equal(["vaultgrid_site_reachable", "vaultgrid_session_aborts_total"], named.Except(await NamesAfterFirstLooksAsync()));
     }
 
     [Fact]
@@ -113,6 +109,15 @@ public sealed partial class MetricsTests(WatchedGrid watched)
 
     [GeneratedRegex("(vaultgrid|http|dotnet|kestrel)_[a-z_]+")]
     private static partial Regex Metric();
+
+    // The silo's first looks at what expires and at a new key's safety follow by some seconds.
+    private async Task<HashSet<string>> NamesAfterFirstLooksAsync()
+    {
+        string[] late = ["vaultgrid_expiry_remaining_seconds", "vaultgrid_safety_spare_holders", "vaultgrid_safety_backup_tested"];
+        for (var fetch = 0; fetch < 600 && late.Except(Names(await FetchAsync())).Any(); fetch++)
+            await Task.Delay(100, Token);
+        return [.. Names(await FetchAsync())];
+    }
 
     private async Task<string> FetchAsync()
     {
