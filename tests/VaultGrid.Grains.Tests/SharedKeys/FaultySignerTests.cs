@@ -203,7 +203,7 @@ public sealed class FaultySignerTests(EcdsaSite fixture) : IClassFixture<EcdsaSi
     private static SessionAnswer Failed(SessionFailureKind kind, params NodeId[] culprits) =>
         new([], true, new SessionFailure(kind, 0, culprits, "a check failed"));
 
-    private static IEnumerable<NodeId> SignersOf(SessionPlan plan) =>
+    internal static IEnumerable<NodeId> SignersOf(SessionPlan plan) =>
         plan.Participants.Select(said => SessionKeyStatement.Parse(said.Statement.Span, said.Signature).Value.Node);
 
     private static bool HasPart(SessionAnswer answer) => answer.Packets is [{ Receiver: SessionPacket.Coordinator }];

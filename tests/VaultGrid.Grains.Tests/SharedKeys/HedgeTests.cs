@@ -89,6 +89,40 @@ public sealed class HedgeTests
     }
 
     [Fact]
+    public async Task Refused_certificate_of_one_holder_is_not_final_while_the_others_are_slow()
+    {
+        var way = new LostMessages();
+        await using var site = await VaultSite.StartClustersAsync(
+            1,
+            4,
+            way.Attach,
+            ("VaultGrid:Grains:SharedKeys:HedgeAfter", "00:00:00.100"),
+            ("VaultGrid:Grains:SharedKeys:Pool", "0"),
+            ("VaultGrid:Grains:SharedKeys:StepTimeout", "00:00:25"),
+            ("VaultGrid:Grains:SharedKeys:Deadline", "00:00:28")
+        );
+        var (key, policy) = await site.MakeSharedAsync("refused");
+        var (bad, peer) = (site.Enclaves[0].Node, site.Enclaves[1].Node);
+        var sessions = new ConcurrentDictionary<Hash256, SessionPlan>();
+        way.SeesSession = plan => sessions[plan.Session] = plan;
+        way.Changes = (_, answer) =>
+            answer.Packets is [var sent, ..] && FaultySignerTests.SignersOf(sessions[sent.Session]).Contains(bad)
+                ? new Refusal(RefusalCode.CertificateMalformed, "a signer's certificate can't be read")
+                : answer;
+
+        // The first two are asked first. While the others are slow, only those two are left for a try beside theirs.
+        way.Holds = (node, kind) =>
+            kind == EnclaveCallKind.OpenSession && node != bad && node != peer
+                ? Task.Delay(TimeSpan.FromSeconds(1), VaultSite.Cancellation)
+                : Task.CompletedTask;
+
+        var signed = await SignAsync(site, key, policy);
+        Assert.NotNull(signed);
+        Assert.DoesNotContain(bad, signed.Signers);
+        Assert.Single(sessions.Values, plan => FaultySignerTests.SignersOf(plan).SequenceEqual([bad, peer]));
+    }
+
+    [Fact]
     public async Task Holder_that_stays_silent_is_asked_last_beyond_the_grudge()
     {
         var clock = new ClockAhead();

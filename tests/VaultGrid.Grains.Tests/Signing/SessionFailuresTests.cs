@@ -42,7 +42,13 @@ public sealed class SessionFailuresTests
             ImmutableArray<SessionMishap> refusals = [.. Signers.Select(node => new SessionMishap(0, node, code.Name(), "", []))];
             failures.Add(Signers, refusals);
             if (refusals[0].IsAboutCertificate())
+            {
                 failures.Add(Signers, refusals);
+                Assert.Null(failures.Agreed);
+                failures.AddLastResort(Signers);
+                failures.Add(Signers, refusals);
+            }
+
             Assert.Equal(code, failures.Agreed?.Code);
             Assert.Empty(failures.Blames.ToReports());
             Assert.Empty(_penalties.Penalised);

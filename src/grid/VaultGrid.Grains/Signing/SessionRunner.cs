@@ -95,6 +95,13 @@ internal sealed class SessionRunner(SessionCoordination coordination, SigningGro
 
         if (!(await ChooseAsync(deadline)).Is(out var signers, out var refusal))
             return refusal;
+
+        // Beside a slow try, the choice is only among those that it doesn't wait for. Asking them about a certificate again would use up
+        // the tries, and say nothing of the slow ones.
+        if (_running.Count > 0 && _failures.HasRefusedCertificate(signers))
+            return NoSignature;
+        if (_running.Count == 0 && _failures.HasFailed(signers))
+            _failures.AddLastResort(signers);
         var drive = new SessionDrive(coordination, group, signers) { Meanwhile = expected.Precompute };
         return new Try(drive, drive.SignAsync(job, deadline), started);
     }

@@ -17,6 +17,7 @@ internal sealed class SessionFailures(int threshold, NodePenalties penalties, bo
     private readonly List<SessionMishap> _all = [];
     private readonly List<(ImmutableArray<NodeId> Signers, bool IsBlocked)> _failedSets = [];
     private readonly List<ImmutableArray<NodeId>> _barred = [];
+    private readonly List<ImmutableArray<NodeId>> _lastResorts = [];
     private readonly Dictionary<(NodeId Node, NodeId Peer), int> _missed = [];
     private readonly Dictionary<NodeId, Standing> _nodes = [];
 
@@ -60,6 +61,12 @@ internal sealed class SessionFailures(int threshold, NodePenalties penalties, bo
     /// <summary>True where these signers together have failed for this signature.</summary>
     public bool HasFailed(ImmutableArray<NodeId> signers) => _failedSets.Exists(set => set.Signers.SequenceEqual(signers));
 
+    /// <summary>True where a certificate was refused in a try of these signers.</summary>
+    public bool HasRefusedCertificate(ImmutableArray<NodeId> signers) => _certificateTries.Exists(set => set.SequenceEqual(signers));
+
+    /// <summary>Notes that these signers are asked again because all sets have failed, and not because the others are busy.</summary>
+    public void AddLastResort(ImmutableArray<NodeId> signers) => _lastResorts.Add(signers);
+
     /// <summary>True where an alarm blocks these signers together.</summary>
     public bool IsBlocked(ImmutableArray<NodeId> signers) =>
         _failedSets.Exists(set => set.IsBlocked && set.Signers.SequenceEqual(signers)) || penalties.IsBlocked(signers);
@@ -85,11 +92,12 @@ internal sealed class SessionFailures(int threshold, NodePenalties penalties, bo
     /// <summary>Takes a try that failed.</summary>
     public void Add(ImmutableArray<NodeId> signers, ImmutableArray<SessionMishap> failures)
     {
-        // A set is repeated only when all have failed: then nobody can be left out.
         if (failures.Any(SessionMishaps.IsAboutCertificate))
         {
+            // When all sets have failed, nobody can be left out.
+            var isLastResort = _lastResorts.Exists(set => set.SequenceEqual(signers));
             _certificateTries.Add(signers);
-            _mayBeSignersCertificate &= !HasFailed(signers) && AreMetBy(_certificateTries, Math.Min(Faulty, MostExplaining));
+            _mayBeSignersCertificate &= !isLastResort && AreMetBy(_certificateTries, Math.Min(Faulty, MostExplaining));
         }
 
         var isBlocked = failures.Any(failure => failure.KnownCode() == RefusalCode.SessionAlarmed);
