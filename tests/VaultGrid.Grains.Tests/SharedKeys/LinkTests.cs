@@ -67,6 +67,26 @@ public sealed class LinkTests
     }
 
     [Fact]
+    public async Task Refresh_in_the_middle_of_a_link_does_not_end_the_linking()
+    {
+        var way = new LostMessages();
+        await using var site = await StartAsync(way, pool: 1, ("VaultGrid:Grains:SharedKeys:TendEvery", "00:00:00.500"));
+        var links = new ConcurrentDictionary<Hash256, SessionPlan>();
+        var refreshed = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        way.SeesSession = plan => _ = plan.Protocol == "dkls-link" && links.TryAdd(plan.Session, plan);
+        way.Holds = (_, kind) => kind == EnclaveCallKind.StepSession && links.Count == 3 ? refreshed.Task : Task.CompletedTask;
+
+        _ = await (await NewKeyAsync(site))();
+        await VaultSite.UntilAsync("the last link is begun", () => Task.FromResult(links.Count == 3));
+        _ = await site.DoAsync(site.RefreshShared(await site.VersionAsync(links.Values.First().Key)));
+        refreshed.SetResult();
+
+        await VaultSite.UntilAsync("version 2 has all links", () =>
+            Task.FromResult(links.Values.Count(plan => plan.ShareVersion == 2) >= 3)
+        );
+    }
+
+    [Fact]
     public async Task Step_does_not_overtake_a_slow_one_for_the_same_signer()
     {
         var way = new LostMessages();
@@ -89,14 +109,17 @@ public sealed class LinkTests
         Assert.Equal(3, steps);
     }
 
-    private static Task<VaultSite> StartAsync(LostMessages way, int pool) =>
+    private static Task<VaultSite> StartAsync(LostMessages way, int pool, params (string, string)[] settings) =>
         VaultSite.StartClustersAsync(
             1,
             4,
             way.Attach,
-            ("VaultGrid:Grains:SharedKeys:HedgeAfter", "00:00:10"),
-            ("VaultGrid:Grains:SharedKeys:StepTimeout", "00:00:25"),
-            ("VaultGrid:Grains:SharedKeys:Pool", pool.ToString(System.Globalization.CultureInfo.InvariantCulture))
+            [
+                ("VaultGrid:Grains:SharedKeys:HedgeAfter", "00:00:10"),
+                ("VaultGrid:Grains:SharedKeys:StepTimeout", "00:00:25"),
+                ("VaultGrid:Grains:SharedKeys:Pool", pool.ToString(System.Globalization.CultureInfo.InvariantCulture)),
+                .. settings,
+            ]
         );
 
     private static async Task<Func<Task<MessageSignatureReport>>> NewKeyAsync(VaultSite site)

@@ -89,6 +89,7 @@ internal sealed partial class SharedKeyGrain
         var holders = census.ToReports(key.Version);
         foreach (var holder in holders.Where(holder => holder.State == ShareReport.Silent))
             Signer.OnSilent(holder.Node);
+        Signer.OnHeld(key, holders.Where(holder => holder.State == ShareReport.Held).Select(holder => holder.Node));
         foreach (var holder in holders.Where(holder => holder.State is ShareReport.Behind or ShareReport.Missing))
         {
             // Who had sealed its share of the version has it in force once it hears of the certificate.

@@ -87,7 +87,8 @@ internal sealed partial class SharedKeyGrain(
             return refusal;
         if (!isNewer)
             return Nothing.Value;
-        Signer.OnNewVersion();
+        if (Signer.OnNewVersion(key))
+            _rest = 1;
         LogVersion(logger, key.Birth.KeyId, certified.Version.Number, key.Nodes.Count, certified.Version.Faulty);
         return Nothing.Value;
     }

@@ -21,6 +21,9 @@ internal sealed class SharedKeySigner(SharedKeyDesk desk, IGrainFactory grains, 
     private readonly NodePenalties _penalties = new(desk.Options.Grudge, desk.Time);
     private readonly HedgingDelay _hedging = new(desk.Options.HedgeAfter, desk.Options.StepTimeout);
     private readonly SessionLoad _load = new(desk.Time);
+
+    // The holders that haven't been seen with the new version of a key that makes its links again.
+    private readonly HashSet<NodeId> _changing = [];
     private Task? _filling;
     private ClusterId? _home;
     private bool _isStopped;
@@ -55,11 +58,29 @@ internal sealed class SharedKeySigner(SharedKeyDesk desk, IGrainFactory grains, 
     /// <summary>
     /// Takes note of new shares. They end all links, which a key in use makes again before its next signature needs them.
     /// </summary>
-    public void OnNewVersion()
+    /// <returns>True where it waits for <see cref="OnHeld"/>.</returns>
+    public bool OnNewVersion(KnownKey key)
     {
         _penalties.ClearAccusations();
-        if (_filling is not null && GroupToPrepare() is { Links: not null })
-            PrepareWhenIdle();
+        _changing.Clear();
+        if (_filling is null || GroupToPrepare() is not { Links: not null })
+            return false;
+        _changing.UnionWith(key.Nodes);
+        PrepareWhenIdle();
+        return true;
+    }
+
+    /// <summary>
+    /// Takes note of holders that have this version in force. Sessions fail by nobody's fault while holders change over, which ends the
+    /// linking and leaves penalties: once for each holder and version, those are forgiven and it goes on.
+    /// </summary>
+    public void OnHeld(KnownKey key, IEnumerable<NodeId> holders)
+    {
+        var arrived = holders.Where(_changing.Contains).ToList();
+        if (arrived.Count == 0 || !inUse().Is(out var now, out _) || now.Version.Number != key.Version.Number)
+            return;
+        _changing.ExceptWith(arrived);
+        _ = ResumeLinkingAsync(arrived);
     }
 
     /// <summary>Goes on asking a holder last that is still silent, so that no signature has to find that out again.</summary>
@@ -98,6 +119,14 @@ internal sealed class SharedKeySigner(SharedKeyDesk desk, IGrainFactory grains, 
     private bool Prepares(KnownKey key) => Presigns(key) || (desk.Options.Pool > 0 && HasLinks(key));
 
     private void PrepareWhenIdle() => _ = UnderWay.Share(ref _filling, () => Presigner.FillAsync(CancellationToken.None));
+
+    private async Task ResumeLinkingAsync(List<NodeId> arrived)
+    {
+        // A session from before the change may have yet to fail.
+        await _filling!.ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
+        arrived.ForEach(_penalties.Forgive);
+        PrepareWhenIdle();
+    }
 
     private SigningGroup? GroupToPrepare() =>
         !_isStopped && inUse().Is(out var key, out _) && Prepares(key) ? GroupOf(key, _signatures + (uint)Presigner.Count) : null;
