@@ -61,6 +61,42 @@ public sealed class StateProofTests(AnvilFixture anvil) : EvmTest(anvil)
     }
 
     [Fact]
+    public async Task A_node_that_mines_during_every_proof_of_its_newest_block_proves_it_afterwards()
+    {
+        var client = await ThroughAsync(1);
+        Nodes[0]
+            .On("eth_getProof", async call =>
+            {
+                if (call.Parameters[2]!.ToString() == BlockTag.At(await Client.HeightAsync().Value()).ToString())
+                {
+                    await Local.TransactAsync(new EvmCall(Payee) { Value = 1UL });
+                    call.Parameters[2] = BlockTag.Latest.ToString();
+                }
+
+                await call.PassAsync();
+            });
+
+        Assert.Equal(Ether, (await client.ProveAsync(Payer, []).Value()).Balance);
+    }
+
+    [Fact]
+    public async Task A_node_whose_state_is_ahead_of_its_newest_header_is_given_a_moment()
+    {
+        var (client, headers) = (await ThroughAsync(1), 0);
+        await Local.CallAsync("anvil_setBalance", Payee.ToString(), "0x7");
+        Nodes[0]
+            .On("eth_getBlockByNumber", async call =>
+            {
+                // The header is the same when it is first read after the proof.
+                if (Nodes[0].CountOf("eth_getProof") > 0 && ++headers == 2)
+                    await Local.MineAsync();
+                await call.PassAsync();
+            });
+
+        Assert.Equal(7UL, (await client.ProveAsync(Payee, []).Value()).Balance);
+    }
+
+    [Fact]
     public async Task A_header_with_another_state_root_under_the_true_hash_is_refused()
     {
         var client = await ThroughAsync(1);

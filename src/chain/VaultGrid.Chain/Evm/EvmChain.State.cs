@@ -3,6 +3,9 @@ namespace VaultGrid.Chain.Evm;
 // What accounts and contracts hold.
 public sealed partial class EvmChain
 {
+    // The time that a node gets between changing its state and showing the block that did so.
+    private static readonly TimeSpan Sealing = TimeSpan.FromMilliseconds(500);
+
     // Set by the first proof that holds. From then on no node can pass a false proof off as one of another kind of trie.
     private volatile bool _hasEthereumTrie;
 
@@ -112,21 +115,39 @@ public sealed partial class EvmChain
         if (at is not null)
             return await _nodes.AnyAsync(node => ProofOfAsync(node, at), cancellationToken);
 
-        // Some nodes prove their newest block alone, and it may change between the two questions.
-        Outcome<ProvenAccount> proven = default;
-        BlockHeader? tried = null;
-        for (var attempt = 0; attempt < MostHeaders; attempt++)
+        if (!(await HeaderAsync(BlockTag.Latest, cancellationToken)).Is(out var newest, out var refusal))
+            return refusal;
+        for (var attempt = 1; ; attempt++)
         {
-            if (!(await HeaderAsync(BlockTag.Latest, cancellationToken)).Is(out var header, out var refusal))
+            var tried = newest;
+            var proven = await ProveAsync(address, slots, tried, cancellationToken);
+            if (proven.Refusal is not { } failure)
+                return proven;
+
+            // A node that is adding a block may answer for its newest one from the state after it.
+            var isOfOtherState = failure.Code == RefusalCode.ChainProof;
+            if (!(await NewerAsync(tried, mayWait: isOfOtherState)).Is(out newest, out refusal))
                 return refusal;
-            if (header == tried)
-                break;
-            (proven, tried) = (await ProveAsync(address, slots, header, cancellationToken), header);
-            if (proven.Refusal is null)
-                break;
+            if (newest == tried)
+                return proven;
+
+            // The block that was tried has a state of its own now, while the newest may be overtaken again.
+            if (isOfOtherState && (await ProveAsync(address, slots, tried, cancellationToken)).Is(out var settled, out _))
+                return settled;
+
+            // Some nodes prove their newest block alone.
+            if (attempt == MostHeaders)
+                return proven;
         }
 
-        return proven;
+        async Task<Outcome<BlockHeader>> NewerAsync(BlockHeader known, bool mayWait)
+        {
+            var header = await HeaderAsync(BlockTag.Latest, cancellationToken);
+            if (!mayWait || !header.Is(out var read, out _) || read != known)
+                return header;
+            await Task.Delay(Sealing, _time, cancellationToken);
+            return await HeaderAsync(BlockTag.Latest, cancellationToken);
+        }
 
         async Task<ProvenAccount> ProofOfAsync(RpcNode node, BlockHeader header)
         {

@@ -9,6 +9,7 @@ public sealed partial class EvmChain : IDisposable
 {
     private readonly NodeSet _nodes;
     private readonly StageWatch _watch;
+    private readonly TimeProvider _time;
 
     /// <summary>A client; no node is asked yet.</summary>
     /// <exception cref="ArgumentException">The settings have a <see cref="ChainSettings.Fault"/>, or are Bitcoin's.</exception>
@@ -19,6 +20,7 @@ public sealed partial class EvmChain : IDisposable
         _nodes = new NodeSet(settings, IdentifyAsync, time ??= TimeProvider.System, new EvmHeadReader((ulong)settings.MaxLag));
         _watch = new StageWatch(settings.PollInterval, time);
         _logRange = (ulong)settings.LogRange;
+        _time = time;
     }
 
     /// <summary>Its settings.</summary>
