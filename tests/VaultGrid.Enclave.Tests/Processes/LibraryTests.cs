@@ -28,6 +28,25 @@ public sealed class LibraryTests : IAsyncDisposable
         Assert.False(File.Exists(_enclave.StoreFile));
     }
 
+    [Fact]
+    public async Task SIGTERM_stops_an_enclave_that_is_in_its_sandbox_and_not_ready_yet()
+    {
+        // It hangs in a call, not in a constructor: that would hold the loader's lock, without which the runtime can't handle a signal.
+        const string NeverStarts = """
+            #include <unistd.h>
+            int sodium_init(void) { write(2, "starting\n", 9); for (;;) pause(); }
+            int crypto_core_ed25519_is_valid_point(const unsigned char *p) { return 1; }
+            """;
+        var folder = Directory.CreateDirectory(Path.Combine(_enclave.Root, "lib")).FullName;
+        Assert.SkipUnless(await CompileAsync(NeverStarts, Path.Combine(folder, "libsodium.so.23")), "needs a C compiler");
+        _enclave.Variables = new Dictionary<string, string> { ["LD_LIBRARY_PATH"] = folder };
+        var starting = _enclave.TryStartAsync();
+        await _enclave.SaidAsync("starting");
+
+        Assert.Equal(0, await _enclave.StopAsync().WaitAsync(TimeSpan.FromSeconds(30), TestContext.Current.CancellationToken));
+        Assert.Equal(0, await starting);
+    }
+
     private static async Task<bool> CompileAsync(string source, string library)
     {
         if (!File.Exists("/usr/bin/cc"))

@@ -1,4 +1,3 @@
-using System.Runtime.InteropServices;
 using VaultGrid.Crypto.Pkcs11;
 using VaultGrid.Enclave.Native;
 using VaultGrid.Protocols.Sessions;
@@ -20,6 +19,7 @@ internal static class EnclaveHost
             return Refuse(refusal);
         using (core)
         {
+            var stop = StopSignals.WaitAsync();
             var limits = new ServerLimits { Connections = options.Connections };
             var entrance = port ?? new UnixEntrance(options.Socket, options.Users.Add(Posix.EffectiveUser()));
             if (!Hardening.CloseCode(options).Then(_ => EnclaveServer.Start(entrance, core, limits)).Is(out var server, out refusal))
@@ -30,7 +30,7 @@ internal static class EnclaveHost
                 if (options.UnsafeClockOffset != TimeSpan.Zero)
                     Notices.Say($"warning: the clock is moved by {options.UnsafeClockOffset}: never with real keys");
                 Console.Out.WriteLine("ready");
-                return await StoppedAsync(core, server, options);
+                return await StoppedAsync(stop, core, server, options);
             }
         }
     }
@@ -61,26 +61,17 @@ internal static class EnclaveHost
         }
     }
 
-    private static async Task<int> StoppedAsync(EnclaveCore core, EnclaveServer server, EnclaveOptions options)
+    private static async Task<int> StoppedAsync(Task stop, EnclaveCore core, EnclaveServer server, EnclaveOptions options)
     {
-        var stop = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        void Stop(PosixSignalContext context)
-        {
-            context.Cancel = true;
-            stop.TrySetResult();
-        }
-
-        using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
-        using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);
         using var stopping = new CancellationTokenSource();
         var reporting = Systemd.ReportAsync(
             timeout => options.Listen is null ? Probe.FailureAsync(options.Socket, timeout) : Probe.FailureAsync(core, timeout),
             stopping.Token
         );
         using var watch = new PeriodicTimer(Watch);
-        while (!stop.Task.IsCompleted && !core.IsBroken)
+        while (!stop.IsCompleted && !core.IsBroken)
         {
-            await Task.WhenAny(stop.Task, watch.WaitForNextTickAsync().AsTask());
+            await Task.WhenAny(stop, watch.WaitForNextTickAsync().AsTask());
             await server.KeepSocketAsync();
         }
 

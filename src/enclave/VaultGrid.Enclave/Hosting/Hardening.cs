@@ -41,7 +41,7 @@ internal static class Hardening
                 return refusal;
         }
 
-        return CloseDoors(options).Refusal;
+        return CloseDoors(options, listens).Refusal;
     }
 
     private static Outcome<Done> Begin(EnclaveOptions options)
@@ -103,8 +103,9 @@ internal static class Hardening
     }
 
     /// <summary>From here on the kernel answers only what an enclave needs (<see cref="AllowedCalls"/>).</summary>
-    public static Outcome<Done> CloseDoors(EnclaveOptions options)
+    public static Outcome<Done> CloseDoors(EnclaveOptions options, bool isService = false)
     {
+        StopSignals.Listen(isService);
         if (Gramine.Hosts(options))
             return default(Done);
         if (options.UnsafeNoSandbox)

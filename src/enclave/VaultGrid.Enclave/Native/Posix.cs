@@ -39,6 +39,10 @@ internal static partial class Posix
     [LibraryImport(Library, EntryPoint = "execve", StringMarshalling = StringMarshalling.Utf8, SetLastError = true)]
     internal static partial int Execute(string path, nint[] arguments, nint[] environment);
 
+    // void _exit(int status); runs no library's clean-up, which another thread may be in the middle of using
+    [LibraryImport(Library, EntryPoint = "_exit")]
+    internal static partial void Exit(int status);
+
     // long syscall(long number, ...); -1 = failed. Whole numbers are passed alike whether a C function is variadic or not, on x86-64 and on
     // 64-bit Arm Linux.
     [LibraryImport(Library, EntryPoint = "syscall", SetLastError = true)]
