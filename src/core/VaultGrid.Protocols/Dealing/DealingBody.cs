@@ -36,7 +36,7 @@ internal sealed record DealingBody(FeldmanCommitment Commitment, PossessionProof
             elements = [ceremony.Group.Identity, .. elements];
         if (elements.Count != ceremony.Degree + 1)
             return new ProtocolFault.Cheated(dealer, ProtocolCheck.CommitmentLength);
-        if (ceremony.Kind == DealingKind.Reshare && !elements[0].Equals(ceremony.Previous!.PublicShare(dealer)))
+        if (ceremony.DealsShares && !elements[0].Equals(ceremony.Previous!.PublicShare(ceremony.ShareOf(dealer))))
             return new ProtocolFault.Cheated(dealer, ProtocolCheck.ConstantTerm);
         if (ceremony.Imported is { } imported && !PublicBytes.Equal(elements[0].Bytes, imported.PublicKey.Compressed))
             return new ProtocolFault.Cheated(dealer, ProtocolCheck.ConstantTerm);

@@ -15,6 +15,8 @@ public sealed class DealingCeremony
     internal const string TranscriptKind = "dealing-transcript";
     internal const string SealedKind = "dealing-sealed";
 
+    private readonly RestoreTerms? _restore;
+
     private DealingCeremony(
         DealingKind kind,
         PrimeGroup group,
@@ -22,11 +24,12 @@ public sealed class DealingCeremony
         Roster dealers,
         Roster receivers,
         SharedKey? previous,
-        ExtendedPublicKey? imported = null
+        ExtendedPublicKey? imported = null,
+        RestoreTerms? restore = null
     )
     {
         (Kind, Group, Session, Dealers, Receivers, Previous) = (kind, group, session, dealers, receivers, previous);
-        Imported = imported;
+        (Imported, _restore) = (imported, restore);
         Binding = Tagged.Hash(
             "dealing-ceremony",
             new WireWriter()
@@ -38,6 +41,7 @@ public sealed class DealingCeremony
                 .U8(receivers.Parameters.Parties)
                 .U8(receivers.Parameters.Faulty)
                 .Bytes(previous?.ToBytes() ?? imported?.ToBytes())
+                .Fixed(restore?.ToBytes())
                 .Written
         );
     }
@@ -80,9 +84,12 @@ public sealed class DealingCeremony
     public int DealerQuorum => Dealers.Parameters.CertificateQuorum;
 
     /// <summary>The number of the version that comes out.</summary>
-    public uint NextVersion => (Previous?.Version ?? 0) + 1;
+    public uint NextVersion => _restore?.Version ?? (Previous?.Version ?? 0) + 1;
 
     internal int Degree => Receivers.Parameters.Faulty;
+
+    /// <summary>True where each dealer's constant term is a share of <see cref="Previous"/>.</summary>
+    internal bool DealsShares => Kind is DealingKind.Reshare or DealingKind.Restore;
 
     /// <summary>A new key.</summary>
     public static DealingCeremony Generate(PrimeGroup group, Hash256 session, Roster parties)
@@ -118,13 +125,48 @@ public sealed class DealingCeremony
     {
         ArgumentNullException.ThrowIfNull(key);
         ArgumentNullException.ThrowIfNull(receivers);
-        return new(DealingKind.Import, PrimeGroup.Secp256k1, session, new(ThresholdParameters.OneDealer, dealer), receivers, null, key);
+        return new(DealingKind.Import, PrimeGroup.Secp256k1, session, new(ThresholdParameters.AllOf(1), dealer), receivers, null, key);
     }
+
+    /// <summary>A new version out of a backup, whatever became of its holders and of the versions since.</summary>
+    /// <param name="backup">The version that was backed up.</param>
+    /// <param name="session">The hash of the session's header.</param>
+    /// <param name="shares">The f + 1 shares that are opened: dealer 1 has the first.</param>
+    /// <param name="dealers">Verifies the dealers.</param>
+    /// <param name="receivers">The new holders.</param>
+    /// <param name="version">The number of the version that comes out.</param>
+    public static DealingCeremony Restore(
+        SharedKey backup,
+        Hash256 session,
+        IReadOnlyList<PartyIndex> shares,
+        IStatementVerifier dealers,
+        Roster receivers,
+        uint version
+    )
+    {
+        ArgumentNullException.ThrowIfNull(backup);
+        ArgumentNullException.ThrowIfNull(shares);
+        ArgumentNullException.ThrowIfNull(receivers);
+        ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(version, backup.Version);
+        if (shares.Count != backup.Parameters.Signers || backup.Parameters.Indices.Intersect(shares).Count() != shares.Count)
+            throw new ArgumentException("A restore deals f + 1 different shares.", nameof(shares));
+
+        var roster = new Roster(ThresholdParameters.AllOf(shares.Count), dealers);
+        return new(DealingKind.Restore, backup.Group, session, roster, receivers, backup, restore: new([.. shares], version));
+    }
+
+    /// <summary>The share of <see cref="Previous"/> that a dealer deals.</summary>
+    internal PartyIndex ShareOf(PartyIndex dealer) => _restore?.Shares[dealer.Value - 1] ?? dealer;
 
     private static void Require(SharedKey current, Roster holders)
     {
         ArgumentNullException.ThrowIfNull(holders);
         if (holders.Parameters != current.Parameters)
             throw new ArgumentException("The holders are not those of the key.", nameof(holders));
+    }
+
+    private sealed record RestoreTerms(PartyIndex[] Shares, uint Version)
+    {
+        public byte[] ToBytes() => new WireWriter().ShortList(Shares, (writer, share) => writer.Party(share)).U32(Version).ToArray();
     }
 }

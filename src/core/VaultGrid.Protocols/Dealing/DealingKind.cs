@@ -14,4 +14,7 @@ public enum DealingKind
 
     /// <summary>The first shares of a key that exists: one dealer, with the key as its constant term.</summary>
     Import = 4,
+
+    /// <summary>New shares out of a backup: f + 1 dealers, each with one of its shares as its constant term.</summary>
+    Restore = 5,
 }

@@ -136,14 +136,15 @@ public sealed partial class DealingMember : IDisposable
         return member;
     }
 
-    /// <summary>Deals an old share in a resharing that this party began without: it was not to be dealt yet, or not here. Once.</summary>
+    /// <summary>Deals an old share in a resharing or restore that this party began without. Once.</summary>
     /// <param name="old">The share; it stays the caller's.</param>
     public void DealShare(KeyShare old)
     {
         ArgumentNullException.ThrowIfNull(old);
         if (_revealed is not null)
             throw new InvalidOperationException("A party deals once.");
-        (_revealed, _progress) = (RevealedDealer.Reshare(_ceremony, old, _signer), DealingProgress.Decided);
+        _revealed = IsRestore ? RevealedDealer.FromBackup(_ceremony, old, _signer) : RevealedDealer.Reshare(_ceremony, old, _signer);
+        _progress = DealingProgress.Decided;
         Deal();
     }
 
@@ -177,7 +178,7 @@ public sealed partial class DealingMember : IDisposable
                 AddAcknowledgement(ack);
                 break;
             case DealingOutputKind.Complaint when SignedMessage.Parse(body).Is(out var complaint, out _) && complaint.From == from:
-                if (!IsImport && _revealed is { } dealer && dealer.Open(complaint, _signer).Is(out var opened, out _))
+                if (!IsImport && !IsRestore && _revealed is { } dealer && dealer.Open(complaint, _signer).Is(out var opened, out _))
                     Say(DealingOutputKind.Opening, opened.ToBytes());
                 break;
             case DealingOutputKind.Opening when SignedMessage.Parse(body).Is(out var opening, out _) && opening.From == from:
@@ -253,6 +254,9 @@ public sealed partial class DealingMember : IDisposable
 
     /// <summary>Always the same text.</summary>
     public override string ToString() => "DealingMember(redacted)";
+
+    // A backup's shares hold the key for ever, so no part of one is opened in public: a spoiled restore is begun anew.
+    private bool IsRestore => _ceremony.Kind == DealingKind.Restore;
 
     private IReadOnlyList<PartyIndex> Expected =>
         _certified is { } certified ? [.. certified.List.Commits.Select(m => m.From)] : _ceremony.Dealers.Parameters.Indices;

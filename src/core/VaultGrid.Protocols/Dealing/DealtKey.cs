@@ -10,9 +10,7 @@ internal static class DealtKey
     {
         PartyIndex[] dealers = [.. dealings.Keys];
         var sum = FeldmanCommitment.Sum([
-            .. dealings.Select(pair =>
-                ceremony.Kind == DealingKind.Reshare ? pair.Value.MultiplyVarTime(Factor(ceremony, dealers, pair.Key)) : pair.Value
-            ),
+            .. dealings.Select(pair => ceremony.DealsShares ? pair.Value.MultiplyVarTime(Factor(ceremony, dealers, pair.Key)) : pair.Value),
         ]);
 
         // A refresh adds to the polynomial in force; a resharing replaces it.
@@ -26,9 +24,11 @@ internal static class DealtKey
         );
     }
 
-    /// <summary>The factor of a dealer's polynomial: λ_i at 0 among the dealers of a resharing, else 1.</summary>
+    /// <summary>The factor of a dealer's polynomial: λ_i at 0 among the shares that are dealt, else 1.</summary>
     public static PublicScalar Factor(DealingCeremony ceremony, IReadOnlyCollection<PartyIndex> dealers, PartyIndex dealer) =>
-        ceremony.Kind == DealingKind.Reshare ? Lagrange.Coefficient(ceremony.Group, dealers, dealer) : ceremony.Group.One;
+        ceremony.DealsShares
+            ? Lagrange.Coefficient(ceremony.Group, [.. dealers.Select(ceremony.ShareOf)], ceremony.ShareOf(dealer))
+            : ceremony.Group.One;
 
     // SPEC.md, "Steps": SHA-256("VaultGrid/v1/chain-code" ‖ transcript hash).
     private static Hash256 ChainCode(Hash256 transcript) =>

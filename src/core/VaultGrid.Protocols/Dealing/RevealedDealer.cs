@@ -38,6 +38,15 @@ public sealed class RevealedDealer : IDisposable
         return Start(ceremony, share.Index, SecretPolynomial.WithConstant(share.Secret, ceremony.Degree), signer);
     }
 
+    /// <summary>A dealer of a restore: a sharing of the share that it opened.</summary>
+    internal static RevealedDealer FromBackup(DealingCeremony ceremony, KeyShare share, IStatementSigner signer)
+    {
+        if (ceremony.Kind != DealingKind.Restore || !share.Key.Equals(ceremony.Previous))
+            throw new ArgumentException("The ceremony doesn't restore this version of this key.", nameof(ceremony));
+        var me = ceremony.Dealers.Parameters.Indices.Single(dealer => ceremony.ShareOf(dealer) == share.Index);
+        return Start(ceremony, me, SecretPolynomial.WithConstant(share.Secret, ceremony.Degree), signer);
+    }
+
     /// <summary>The dealer of an import: a sharing of the whole key, which is copied.</summary>
     internal static RevealedDealer Import(DealingCeremony ceremony, SecretScalar key, IStatementSigner signer) =>
         ceremony.Kind == DealingKind.Import

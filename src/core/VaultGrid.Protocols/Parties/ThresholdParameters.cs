@@ -10,9 +10,6 @@ public sealed record ThresholdParameters
 
     private ThresholdParameters(int parties, int faulty) => (Parties, Faulty) = (parties, faulty);
 
-    /// <summary>The dealer of an import, which has the whole key: nothing can be kept from it, and nothing done without it.</summary>
-    internal static ThresholdParameters OneDealer { get; } = new(1, 0);
-
     /// <summary>n.</summary>
     public int Parties { get; }
 
@@ -49,4 +46,7 @@ public sealed record ThresholdParameters
 
     /// <summary>True if the index is one of 1…n.</summary>
     public bool Has(PartyIndex party) => party.Value >= 1 && party.Value <= Parties;
+
+    /// <summary>The dealers of an import or a restore: together they have the key, and each of them is needed.</summary>
+    internal static ThresholdParameters AllOf(int dealers) => new(dealers, dealers - 1);
 }
