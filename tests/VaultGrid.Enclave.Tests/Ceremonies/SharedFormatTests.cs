@@ -83,6 +83,20 @@ public sealed class SharedFormatTests
         Same("0x02caa9b6c164803e6f9934dacbf13347a28b8132172dcf0416b78a30b02e33aa", ShareBackup.Header(Version, NodeId.Parse("2/7"), 2));
     }
 
+    [Fact]
+    public void The_document_of_a_restore_keeps_its_bytes()
+    {
+        var evidence = new KeyEvidence(new(B(1), [], B(2), DateTimeOffset.UnixEpoch, B(3), B(4)), B(5), []);
+        var share = new DealtBackup(new(B(6), B(7), B(8)), new(B(9), B(10), B(11)), [new OpenedPiece(2, H(1), B(12))]);
+        var bytes = new SharedRestoreDocument(evidence, [share]).ToBytes();
+
+        Same("0xb1a7317873bf80f96133ef9e843cf323e8ff4505b5aa0b56ed928779bd2dfed6", bytes);
+        Assert.Equal(bytes, SharedRestoreDocument.Parse(bytes).Value.ToBytes());
+        Assert.NotNull(SharedRestoreDocument.Parse([.. bytes, 0]).Refusal);
+
+        static byte[] B(byte value) => [value];
+    }
+
     private static Hash256 H(byte number) => Hash256.Sha256([number]);
 
     private static void Same(string hash, byte[] bytes) => Assert.Equal(hash, Hash256.Sha256(bytes).ToString());

@@ -33,6 +33,9 @@ internal sealed class TestCeremony(
     /// <summary>The last refusal of a member.</summary>
     public Dictionary<string, Refusal> Refusals { get; } = [];
 
+    /// <summary>The first: who refused to open it knows no such ceremony afterwards.</summary>
+    public Dictionary<string, Refusal> FirstRefusals { get; } = [];
+
     public int Steps { get; private set; }
 
     public CertifiedVersion Certified =>
@@ -158,6 +161,6 @@ internal sealed class TestCeremony(
         if ((await grid[member.Node].TryAsync(call)).Is(out var answer, out var refusal))
             Routes.Take(place, answer);
         else
-            Refusals[member.Node.ToString()] = refusal;
+            FirstRefusals.TryAdd(member.Node.ToString(), Refusals[member.Node.ToString()] = refusal);
     }
 }

@@ -11,12 +11,14 @@ internal static class AdminPiece
         byte[] header,
         ForgedCertificate admin,
         int place,
-        SessionKeyStatement session
+        SessionKeyStatement session,
+        Hash256? restore = null
     )
     {
         using var key = P256AgreementKey.Import(SecretBytes.Take(((ECDsa)admin.Key).ExportParameters(true).D!)).Value;
         using var piece = SealedBox.Open(key, header, header, pieces[place].Sealed.Span).Value;
         var to = P256PublicKey.Parse(session.PublicKey.Span).Value;
-        return new OpenedPiece((byte)(place + 1), Hash256.Sha256(session.PublicKey.Span), SealedBox.Seal(to, header, header, piece));
+        var bound = OpenedPiece.Header(header, restore);
+        return new OpenedPiece((byte)(place + 1), Hash256.Sha256(session.PublicKey.Span), SealedBox.Seal(to, bound, bound, piece));
     }
 }

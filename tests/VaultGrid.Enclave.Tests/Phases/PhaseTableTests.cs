@@ -15,7 +15,7 @@ public sealed class PhaseTableTests
             },
             {
                 EnclavePhase.Certified,
-                "Status Ping DescribeHost Certify AddAuthorities Perform Records RecordsFrom Learn AuditHead AuditEntries Attest ClusterHistory Witness Witnesses Reject Rejected"
+                "Status Ping DescribeHost Certify AddAuthorities Perform Records RecordsFrom Learn AuditHead AuditEntries Attest ClusterHistory Witness Witnesses Reject Rejected SessionKey"
             },
             {
                 EnclavePhase.Member,
@@ -23,7 +23,7 @@ public sealed class PhaseTableTests
             },
             {
                 EnclavePhase.Held,
-                "Status Ping DescribeHost Certify AddAuthorities Perform Records RecordsFrom Learn AuditHead AuditEntries Attest ClusterHistory Witness Witnesses Reject Rejected"
+                "Status Ping DescribeHost Certify AddAuthorities Perform Records RecordsFrom Learn AuditHead AuditEntries Attest ClusterHistory Witness Witnesses Reject Rejected SessionKey"
             },
             { EnclavePhase.Retired, "Status Ping DescribeHost Perform AuditEntries" },
         };

@@ -234,6 +234,24 @@ internal static class RequestSamples
                 Expires = Expires,
                 Purpose = "all disks died",
             },
+            ["restore-shared-key"] = new RestoreSharedKeyRequest
+            {
+                Key = Key,
+                KeyId = KeyId.Parse("vault"),
+                KeyPolicy = Policy,
+                Backup = Other,
+                Holders = HolderSet.Of([NodeId.Parse("1/1"), NodeId.Parse("1/2"), NodeId.Parse("1/3")], 1).Value,
+                Devices = NamedDevices.Of(Key, Policy, Other),
+                Dealers = [NodeId.Parse("1/3"), NodeId.Parse("1/1")],
+                Content = Key,
+                ShareVersion = 1769774400,
+                Id = Id,
+                Cluster = Cluster,
+                Policy = Policy,
+                Revocations = 1,
+                Expires = Expires,
+                Purpose = "two disks died",
+            },
             ["backup-key"] = new BackupKeyRequest
             {
                 Key = Key,

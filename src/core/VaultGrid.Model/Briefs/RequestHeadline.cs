@@ -51,6 +51,7 @@ public static class RequestHeadline
             ReshareKeyRequest => $"Give the shares of {key} to new holders",
             RepairShareRequest repair => $"Give the new device key of {repair.Node} its share of {key}",
             RestoreShareRequest restore => $"Restore a share of {key} on {restore.Node}",
+            RestoreSharedKeyRequest restore => $"Restore the shared key {restore.KeyId} from its backup",
             BackupKeyRequest => $"Back up {key} in {clusters}, so that its administrators can take it out",
             RestoreKeyRequest restore => $"Restore {key} from a backup on node {cluster}/{restore.Node}",
             DeleteKeyRequest => $"Delete {key} in {clusters} for good",

@@ -28,6 +28,7 @@ public static class RequestActions
         [ReshareKeyRequest.Name] = reader => new ReshareKeyRequest(reader),
         [RepairShareRequest.Name] = reader => new RepairShareRequest(reader),
         [RestoreShareRequest.Name] = reader => new RestoreShareRequest(reader),
+        [RestoreSharedKeyRequest.Name] = reader => new RestoreSharedKeyRequest(reader),
         [BackupKeyRequest.Name] = reader => new BackupKeyRequest(reader),
         [RestoreKeyRequest.Name] = reader => new RestoreKeyRequest(reader),
         [DeleteKeyRequest.Name] = reader => new DeleteKeyRequest(reader),

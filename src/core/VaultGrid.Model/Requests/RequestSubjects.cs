@@ -13,9 +13,9 @@ public static class RequestSubjects
             _ => null,
         };
 
-    /// <summary>The holders that it gives a shared key, at its creation or by resharing; null for any other request.</summary>
+    /// <summary>The holders that it gives a shared key, by creation, resharing or restore; null for any other request.</summary>
     public static HolderSet? NewHolders(this Request request) =>
-        (request as ISharedKeyBirth)?.Holders ?? (request as ReshareKeyRequest)?.Holders;
+        (request as ISharedKeyBirth)?.Holders ?? (request as ReshareKeyRequest)?.Holders ?? (request as RestoreSharedKeyRequest)?.Holders;
 
     /// <summary>The hash of the birth record of the key that it uses or changes; null where there is none.</summary>
     public static Hash256? ExistingKey(this Request request) =>
@@ -30,6 +30,7 @@ public static class RequestSubjects
             ReshareKeyRequest reshare => reshare.Key,
             RepairShareRequest repair => repair.Key,
             RestoreShareRequest restore => restore.Key,
+            RestoreSharedKeyRequest restore => restore.Key,
             ImportKeyRequest import => import.Origin.Key,
             ClearAlarmsRequest clear => clear.Key,
             _ => null,

@@ -48,6 +48,9 @@ public sealed record CeremonyPlan(
     /// <summary>True for a ceremony that makes a key's first version.</summary>
     public bool IsBirth => Kind is CeremonyKind.Generate or CeremonyKind.Import;
 
+    /// <summary>True where the plan follows from the request, and every dealer that it names is needed.</summary>
+    public bool IsFixed => Kind is CeremonyKind.Import or CeremonyKind.Restore;
+
     /// <summary>
     /// The only plan of an import: a coordinator chooses nothing, not even the id. Its members are the holders, then the exporters that
     /// are no holders.
@@ -69,6 +72,26 @@ public sealed record CeremonyPlan(
             members,
             [(byte)members.IndexOf(exporters[^1])],
             [.. Enumerable.Range(0, holders.Count).Select(place => (byte)place)],
+            (byte)request.Holders.Faulty
+        );
+    }
+
+    /// <summary>The only plan of a restore. Its <see cref="Version"/> is the one that was backed up.</summary>
+    /// <param name="request">The request.</param>
+    /// <param name="hash">Its hash.</param>
+    public static CeremonyPlan OfRestore(RestoreSharedKeyRequest request, Hash256 hash)
+    {
+        ArgumentNullException.ThrowIfNull(request);
+        var nodes = request.Holders.Nodes;
+        return new CeremonyPlan(
+            Hash256.Of("restore-ceremony", hash.AsSpan()),
+            CeremonyKind.Restore,
+            request.Key,
+            request.Backup,
+            hash,
+            [.. nodes.Select(node => new KeyHolder(node, request.DeviceOf(node)))],
+            [.. request.Dealers.Select(dealer => (byte)nodes.IndexOf(dealer))],
+            [.. Enumerable.Range(0, nodes.Length).Select(place => (byte)place)],
             (byte)request.Holders.Faulty
         );
     }
@@ -135,4 +158,9 @@ public enum CeremonyKind : byte
     /// A key that exists becomes a shared one, approved by <c>import-key</c>. Its plan is <see cref="CeremonyPlan.OfImport"/>.
     /// </summary>
     Import = 5,
+
+    /// <summary>
+    /// New shares out of a backup, approved by <c>restore-shared-key</c>. Its plan is <see cref="CeremonyPlan.OfRestore"/>.
+    /// </summary>
+    Restore = 6,
 }

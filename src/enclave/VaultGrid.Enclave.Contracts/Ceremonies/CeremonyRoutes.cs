@@ -26,7 +26,7 @@ public sealed class CeremonyRoutes
     public CeremonyRoutes(CeremonyPlan plan, byte? dealersFaulty = null)
     {
         ArgumentNullException.ThrowIfNull(plan);
-        (_plan, _dealersFaulty) = (plan, dealersFaulty ?? (plan.Kind == CeremonyKind.Import ? (byte)0 : plan.Faulty));
+        (_plan, _dealersFaulty) = (plan, dealersFaulty ?? (plan.IsFixed ? (byte)(plan.Dealers.Count - 1) : plan.Faulty));
         for (byte place = 0; place < plan.Members.Count; place++)
             _waiting[place] = [];
     }

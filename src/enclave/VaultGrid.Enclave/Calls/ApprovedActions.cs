@@ -65,7 +65,7 @@ internal sealed class ApprovedActions(
             DealKeyRequest deal => imports.Import(document, deal, call, key, state),
             BackupKeyRequest backup => backups.Make(document, backup, call, state),
             RestoreKeyRequest restore => restoring.Restore(document, restore, call, key, state),
-            GenerateKeyRequest or RefreshKeyRequest or ReshareKeyRequest => new Refusal(
+            GenerateKeyRequest or RefreshKeyRequest or ReshareKeyRequest or RestoreSharedKeyRequest => new Refusal(
                 RefusalCode.RequestAction,
                 $"'{request.Action}' is carried out in a ceremony of several nodes"
             ),

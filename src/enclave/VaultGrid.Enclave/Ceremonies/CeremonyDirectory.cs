@@ -34,7 +34,9 @@ internal sealed class CeremonyDirectory(KnownPeers peers, RecipientGate recipien
     /// one that is away: it must not be able to keep the others from leaving it behind.
     /// </summary>
     public Outcome<Done> CheckReceivers(VaultState state) =>
-        plan.Kind is CeremonyKind.Refresh or CeremonyKind.Reshare ? CheckQuorum(state) : CheckUnmet(spare: 0, state);
+        plan.Kind is CeremonyKind.Refresh or CeremonyKind.Reshare or CeremonyKind.Restore
+            ? CheckQuorum(state)
+            : CheckUnmet(spare: 0, state);
 
     /// <summary>Refuses if so many receivers don't meet the demand that the others are no quorum.</summary>
     public Outcome<Done> CheckQuorum(VaultState state) =>

@@ -6,7 +6,13 @@ namespace VaultGrid.Enclave;
 /// Whether a ceremony may be held, checked by every member for itself: places, this enclave's own, then what its kind asks for: the request
 /// and its approvals, the key, the version in force and its holders.
 /// </summary>
-internal sealed class CeremonyGate(EnclaveClock clock, RequestCheck requests, SharedEvidenceCheck evidence, ImportGate imports)
+internal sealed class CeremonyGate(
+    EnclaveClock clock,
+    RequestCheck requests,
+    SharedEvidenceCheck evidence,
+    ImportGate imports,
+    RestoreGate restores
+)
 {
     /// <summary>Checks a plan.</summary>
     /// <param name="call">The call that opens it.</param>
@@ -27,6 +33,7 @@ internal sealed class CeremonyGate(EnclaveClock clock, RequestCheck requests, Sh
             CeremonyKind.Import => Import(plan, place, call, isApproved, state),
             CeremonyKind.Refresh => Refresh(plan, place, call, isApproved, state),
             CeremonyKind.Reshare => Reshare(plan, place, call, isApproved, state),
+            CeremonyKind.Restore => Restore(plan, place, call, isApproved, state),
             CeremonyKind.Repair => Repair(plan, place, call, state),
             _ => throw new InvalidOperationException("An unlisted kind of ceremony."),
         };
@@ -226,6 +233,21 @@ internal sealed class CeremonyGate(EnclaveClock clock, RequestCheck requests, Sh
         {
             IsLate = isLate,
         };
+    }
+
+    private Outcome<CeremonyOpening> Restore(CeremonyPlan plan, byte place, OpenCeremonyCall call, bool isApproved, VaultState state)
+    {
+        if (!RequestDocument.Parse(call.Request.Span).Is(out var document, out var refusal))
+            return refusal;
+        if (document.Request is not RestoreSharedKeyRequest request)
+            return Action(document);
+        if (plan.Hash() != CeremonyPlan.OfRestore(request, document.Hash).Hash())
+            return Mismatch("it is not the one that follows from the request");
+        if (!Approved(plan, document, call, isApproved, state).Is(out _, out refusal))
+            return refusal;
+        if (!isApproved && !NamedHolders.OfPlan(plan.Members, request.Devices, [], state).Is(out _, out refusal))
+            return refusal;
+        return restores.Check(plan, place, document, call, state);
     }
 
     private static Outcome<CeremonyOpening> Repair(CeremonyPlan plan, byte place, OpenCeremonyCall call, VaultState state)

@@ -8,9 +8,10 @@ internal sealed class CeremonyModule : IEnclaveModule
     public CeremonyModule(EnclaveServices services, SessionModule sessions)
     {
         Evidence = new SharedEvidenceCheck(services.Certificates, services.Records);
-        Keeper = new ShareKeeper(services.Clock, sessions.EndOf);
+        var restores = new RestoreGate(Evidence.Changes);
+        Keeper = new ShareKeeper(services.Clock, restores, sessions.EndOf);
         var imports = new ImportGate(services.Requests, new ListedApprovals(services.Certificates));
-        Gate = new CeremonyGate(services.Clock, services.Requests, Evidence, imports);
+        Gate = new CeremonyGate(services.Clock, services.Requests, Evidence, imports, restores);
         Table = new CeremonyTable(
             services.Vault,
             services.Clock,

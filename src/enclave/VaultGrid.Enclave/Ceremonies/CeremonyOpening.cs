@@ -36,8 +36,14 @@ internal sealed record CeremonyOpening(
     /// <summary>True if the request or the key is across sites.</summary>
     public bool IsAcrossSites { get; init; }
 
+    /// <summary>The backup of a restore; null for other ceremonies.</summary>
+    public SharedRestore? Restore { get; init; }
+
     /// <summary>What it makes the next version of.</summary>
-    public CeremonySubject Subject => new(Plan.Key, Plan.Version, Plan.IsBirth ? Policies.Current.KeyId : null);
+    public CeremonySubject Subject =>
+        Restore is { } restore
+            ? new(Plan.Key, default, null, restore.Request.ShareVersion)
+            : new(Plan.Key, Plan.Version, Plan.IsBirth ? Policies.Current.KeyId : null);
 
     /// <summary>The request of an import; null for other ceremonies.</summary>
     public ImportKeyRequest? Import => Document?.Request as ImportKeyRequest;

@@ -4,9 +4,10 @@ namespace VaultGrid.Enclave;
 /// What a ceremony makes the next version of: in one dealing ceremony at a time an enclave takes part, and in one it votes.
 /// </summary>
 /// <param name="Key">The hash of the key's birth record; zeros for a new key.</param>
-/// <param name="Version">The hash of the version in force; zeros for a new key.</param>
+/// <param name="Version">The hash of the version in force; zeros for a new key and for a restore.</param>
 /// <param name="Name">The name that a new key will have; null for a key that there is.</param>
-internal readonly record struct CeremonySubject(Hash256 Key, Hash256 Version, KeyId? Name)
+/// <param name="Restored">The number that a restore gives its version, which replaces any lower one; null for other ceremonies.</param>
+internal readonly record struct CeremonySubject(Hash256 Key, Hash256 Version, KeyId? Name, uint? Restored = null)
 {
     /// <summary>
     /// True once the key was deleted, has its next version, or is there under that name: no ceremony can bring anything more. A key that a
@@ -16,5 +17,7 @@ internal readonly record struct CeremonySubject(Hash256 Key, Hash256 Version, Ke
         Name is { } name
             ? state.IsTaken(name)
             : state.Keys.Find(Key).Is(out var key, out _)
-                && (key.Material is not Share { State: not ShareState.Deleted } part || part.VersionHash != Version);
+                && (key.Material is not Share { State: not ShareState.Deleted } part || IsPassed(part));
+
+    private bool IsPassed(Share part) => Restored is { } number ? part.Version >= number : part.VersionHash != Version;
 }

@@ -4,7 +4,7 @@ using VaultGrid.Protocols;
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// This enclave's part of a new key, a refresh or a resharing. State is in the journal before any message that it made leaves; the new
+/// This enclave's part of a ceremony that deals shares. State is in the journal before any message that it made leaves; the new
 /// share is there before others hear of it, and a vote before it leaves; the store takes the share when a quorum's votes certify the
 /// version, and only then is an older share destroyed.
 /// </summary>
@@ -113,6 +113,12 @@ internal sealed partial class LiveDealing : LiveCeremony
                 old.Value?.Share,
                 new DeviceSigner(state.Identity!.Key!, directory, opening.Place)
             );
+            if (!DealBackup(opening, member, parts).Is(out _, out refusal))
+            {
+                member.Dispose();
+                return refusal;
+            }
+
             var live = new LiveDealing(opening, call, parts.Clock.NowInSeconds, directory, journal, member, parts);
             if (!opening.IsLate)
                 live.Keep();
@@ -193,9 +199,9 @@ internal sealed partial class LiveDealing : LiveCeremony
 
     public override string ToString() => "LiveDealing(redacted)";
 
-    // An old share is dealt later, by DealOldShare, and so is an old key, by its exporter.
+    // An old share is dealt later, by DealOldShare or DealBackup, and so is an old key, by its exporter.
     private static PartyIndex? DealerOf(CeremonyOpening opening) =>
-        opening.Plan.Kind is CeremonyKind.Reshare or CeremonyKind.Import ? null : opening.Dealer;
+        opening.Plan.Kind is CeremonyKind.Reshare or CeremonyKind.Import or CeremonyKind.Restore ? null : opening.Dealer;
 
     // The gate has compared n and f with those of a request or of a version.
     private static DealingCeremony Ceremony(CeremonyOpening opening, CeremonyDirectory directory)
@@ -219,9 +225,35 @@ internal sealed partial class LiveDealing : LiveCeremony
                 directory.VerifierOf(plan.Dealers),
                 directory.Roster(plan.Receivers, receivers)
             ),
+            CeremonyKind.Restore => DealingCeremony.Restore(
+                opening.Current!,
+                plan.Hash(),
+                [.. opening.Restore!.Backups.Select(backup => new PartyIndex(backup.Share))],
+                directory.VerifierOf(plan.Dealers),
+                directory.Roster(plan.Receivers, receivers),
+                opening.Restore.Request.ShareVersion
+            ),
             CeremonyKind.Repair => throw new InvalidOperationException("A repair deals nothing."),
             _ => throw new InvalidOperationException("An unlisted kind of ceremony."),
         };
+    }
+
+    // At the opening, since pieces don't outlast a restart; the polynomial does.
+    private static Outcome<Done> DealBackup(CeremonyOpening opening, DealingMember member, CeremonyParts parts)
+    {
+        if (opening is not { Restore: { } restore, Dealer.Value: var dealer })
+            return default(Done);
+
+        var (backup, pieces) = (restore.Backups[dealer - 1], restore.Document.Shares[dealer - 1].Pieces);
+        if (
+            !new BackupOpening(parts.SessionKeys)
+                .Open(backup, opening.Kind.Group(), pieces, opening.Plan.Request)
+                .Is(out var share, out var refusal)
+        )
+            return refusal;
+        using (share)
+            member.DealShare(share);
+        return default(Done);
     }
 
     // The share that a refresh adds to.

@@ -64,6 +64,27 @@ internal sealed class SharedEvidenceCheck(CertificateGate certificates, RecordCh
     }
 
     /// <summary>
+    /// The evidence of a key whose restore this site approved. That names the key and a policy by hash, and so stands for all before it:
+    /// the CAs of those days may be gone. Null where the evidence no longer has that policy.
+    /// </summary>
+    public Outcome<SharedHistory>? VerifyRestored(KeyEvidence evidence, RestoreSharedKeyRequest restore, VaultState state)
+    {
+        var restored = Enumerable
+            .Range(0, evidence.Changes.Count + 1)
+            .Select(count => evidence with { Changes = [.. evidence.Changes.Take(count)] })
+            .FirstOrDefault(start => start.PolicyHash == restore.KeyPolicy);
+        if (restored?.Fits(restore.Key, restore.KeyPolicy, certificates.Cache) is not true)
+            return null;
+
+        return Accepted(restored, null)
+            .Then(start =>
+                Changes
+                    .Follow(start.Policies, [.. evidence.Changes.Skip(restored.Changes.Count)], start.Birth, state)
+                    .Then<SharedHistory>(policies => new SharedHistory(evidence, start.Birth, policies))
+            );
+    }
+
+    /// <summary>
     /// True if a named device stands for a verified key: it witnessed the birth, or voted for the version. Strangers can make up both, for
     /// any request that was ever approved.
     /// </summary>

@@ -48,16 +48,7 @@ internal static class PhaseTable
             ) => true,
             (Member, DescribeShare or DescribeHolding or LearnVersion or Vouch or BackupShare or VerifyBackup or Aggregate or Evaluate) =>
                 true,
-            (
-                Member,
-                EnclaveCallKind.SessionKey
-                    or OpenSession
-                    or AnnounceRequest
-                    or StepSession
-                    or CloseSession
-                    or DescribeThreshold
-                    or CheckKey
-            ) => true,
+            (Member, OpenSession or AnnounceRequest or StepSession or CloseSession or DescribeThreshold or CheckKey) => true,
             (Member, EnclaveCallKind.ChainKey or SealTrust or LearnTrusts or Chains or RetireChain) => true,
             (Member, CreateDomain or UseDomain or RotateDomain or RewrapDomains or VerifyDomain) => true,
             (Held, Certify or AddAuthorities or Perform or Records or RecordsFrom or Learn) => true,
@@ -67,7 +58,7 @@ internal static class PhaseTable
             (Member, State or PeerEvidence) => true,
             (Retired, AuditEntries) => true,
             (Member, AuditCheckpoint or AuditMerged) => true,
-            (Certified or Member or Held, Witness or Witnesses) => true,
+            (Certified or Member or Held, Witness or Witnesses or EnclaveCallKind.SessionKey) => true,
             (Certified or Member or Held, Reject or Rejected) => true,
             _ => false,
         };

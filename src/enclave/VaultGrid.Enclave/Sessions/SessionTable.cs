@@ -45,10 +45,10 @@ internal sealed class SessionTable(
     /// <summary>True for a session that was opened without a request, and has been brought none.</summary>
     public bool IsPresigning(Hash256 id) => _sessions.TryGetValue(id, out var session) && session.IsPresigning;
 
-    /// <summary>The session key of this hour, signed.</summary>
+    /// <summary>The session key of this hour, signed. A node that is to be a member has one too: backups are opened for it.</summary>
     public Outcome<SignedStatement> SessionKey(VaultState state)
     {
-        if (!standing.Member(state).Is(out _, out var refusal))
+        if (!standing.Certified(state).Is(out _, out var refusal))
             return refusal;
         var statement = keys.Current(state.Identity!).Statement;
         return new SignedStatement(statement.ToBytes(), state.Certificate!.Der, statement.Signature);

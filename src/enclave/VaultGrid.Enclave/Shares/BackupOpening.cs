@@ -10,14 +10,19 @@ internal sealed class BackupOpening(SessionKeys sessions)
 {
     /// <summary>Opens a cluster's key.</summary>
     public Outcome<SecretBytes> Open(ClusterKeyBackup backup, IReadOnlyList<OpenedPiece> opened) =>
-        BoxKey(opened, backup.Quorum, backup.Pieces.Count, backup.Header()).Then(key => OpenBox(key, backup.Box.Span, backup.Header()));
+        BoxKey(opened, backup.Quorum, backup.Pieces.Count, backup.Header(), null)
+            .Then(key => OpenBox(key, backup.Box.Span, backup.Header()));
 
     /// <summary>Opens a share, and compares it with the public side of the backup's version.</summary>
-    public Outcome<KeyShare> Open(ShareBackup backup, PrimeGroup group, IReadOnlyList<OpenedPiece> opened) =>
+    /// <param name="backup">The backup.</param>
+    /// <param name="group">The key's group.</param>
+    /// <param name="opened">The opened pieces.</param>
+    /// <param name="restore">The request that the pieces were opened for, if any: they are of no use for anything else.</param>
+    public Outcome<KeyShare> Open(ShareBackup backup, PrimeGroup group, IReadOnlyList<OpenedPiece> opened, Hash256? restore = null) =>
         SharedKey
             .Parse(group, backup.Certified.Version.Shared.Span)
             .Then(shared =>
-                BoxKey(opened, backup.Quorum, backup.Pieces.Count, backup.Header())
+                BoxKey(opened, backup.Quorum, backup.Pieces.Count, backup.Header(), restore)
                     .Then(key => OpenBox(key, backup.SealedShare.Span, backup.BoxHeader()))
                     .Then(share => KeyShare.Of(new PartyIndex(backup.Share), shared, share))
             );
@@ -29,16 +34,17 @@ internal sealed class BackupOpening(SessionKeys sessions)
     }
 
     // Every piece given is used, so that success speaks for each.
-    private Outcome<SecretBytes> BoxKey(IReadOnlyList<OpenedPiece> opened, byte quorum, int count, byte[] header)
+    private Outcome<SecretBytes> BoxKey(IReadOnlyList<OpenedPiece> opened, byte quorum, int count, byte[] header, Hash256? restore)
     {
         var pieces = new Dictionary<PartyIndex, SecretBytes>();
         try
         {
             foreach (var piece in opened)
             {
-                if (piece.Number == 0 || piece.Number > count || !TryOpen(piece, header, out var secret))
+                if (piece.Number == 0 || piece.Number > count || !TryOpen(piece, OpenedPiece.Header(header, restore), out var secret))
                     return Unopened(
-                        $"piece {piece.Number} is damaged, or was opened for another node, over an hour ago, or before this node's restart"
+                        $"piece {piece.Number} is damaged, or was opened for another node or purpose, over an hour ago, "
+                            + "or before this node's restart"
                     );
                 if (pieces.TryAdd(new PartyIndex(piece.Number), secret))
                     continue;

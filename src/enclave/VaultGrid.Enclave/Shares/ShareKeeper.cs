@@ -6,7 +6,7 @@ namespace VaultGrid.Enclave;
 /// Puts versions in force: the one place where a share of a shared key enters the store, and where an older one leaves it. The store has
 /// the new one, durably, before the old one is destroyed; sessions and nonces of the old one end with it.
 /// </summary>
-internal sealed class ShareKeeper(EnclaveClock clock, Action<Hash256> endSessions)
+internal sealed class ShareKeeper(EnclaveClock clock, RestoreGate restores, Action<Hash256> endSessions)
 {
     /// <summary>A version came into force, with this enclave's share of it.</summary>
     /// <param name="opening">The ceremony that made it.</param>
@@ -33,6 +33,19 @@ internal sealed class ShareKeeper(EnclaveClock clock, Action<Hash256> endSession
                 : null;
             Share Part(Share? before) =>
                 Share.Of(certified, share.Key, birth.Kind, state.Self, share.Clone(), clock.NowInSeconds, before).WithResharing(resharing);
+            if (opening.Restore is not null)
+            {
+                if (!restores.Restored(opening, state).Is(out var history, out var unfit))
+                    return unfit;
+                var old = state.Keys.Find(opening.Plan.Key).Is(out var held, out _) ? held.Material as Share : null;
+                return Step(
+                    new VaultKey(history.Evidence, birth, history.Policies, Part(null).WithTotalsAnew()),
+                    state,
+                    old,
+                    $"{name} restored"
+                );
+            }
+
             if (!opening.Plan.IsBirth && state.Keys.Find(opening.Plan.Key).Is(out var known, out _))
             {
                 // The key may have been told to this enclave since the opening, with other policies than came with that.

@@ -88,10 +88,13 @@ internal sealed class ShareUse(
             return default(Done);
         if (!evidence.Verify(call.Certified, key.Birth, state).Is(out var shared, out refusal))
             return refusal;
-        if (!IsVouchedFor(call.Certified, part, state) && !Follows(call, key, part, state).Is(out _, out refusal))
+        var restore = RestoreOf(call, state);
+        if (restore is not null && WentBack(restore, key.Policies))
+            return RestoreGate.Superseded(key);
+        if (!IsVouchedFor(call.Certified, part, state) && restore is null && !Follows(call, key, part, state).Is(out _, out refusal))
             return refusal;
         var beside = _approved.Beside(call, state);
-        if (!part.IsHeld && !MayHoldAgain(call, key, part, beside, state).Is(out _, out refusal))
+        if (!part.IsHeld && restore is null && !MayHoldAgain(call, key, part, beside, state).Is(out _, out refusal))
             return refusal;
         if (!keeper.Learn(key, call.Certified, shared, ResharingOf(call, beside, state), context).Is(out _, out refusal))
             return refusal;
@@ -107,12 +110,17 @@ internal sealed class ShareUse(
     private Outcome<Done> Add(LearnVersionCall call, KeyEvidence brought, VaultState state, CallContext context)
     {
         var beside = _approved.Beside(call, state);
-        if (!evidence.Verify(brought, state, call.Voucher, beside?.Request.ExistingKey()).Is(out var verified, out var refusal))
+        var restore = RestoreOf(call, state);
+        var history = (restore is null ? null : evidence.VerifyRestored(brought, restore, state))
+            ?? evidence.Verify(brought, state, call.Voucher, beside?.Request.ExistingKey());
+        if (!history.Is(out var verified, out var refusal))
             return refusal;
         if (!evidence.Verify(call.Certified, verified.Birth, state).Is(out var shared, out refusal))
             return refusal;
-        var isApproved = ApprovedHolders.AreNeeded(verified.Evidence, call.Certified.Version, beside, state)
-            ? _approved.Check(call.Certified, verified.Evidence, beside, state)
+        var isApproved =
+            restore is not null ? default(Done)
+            : ApprovedHolders.AreNeeded(verified.Evidence, call.Certified.Version, beside, state)
+                ? _approved.Check(call.Certified, verified.Evidence, beside, state)
             : MayBecomeHolder(call, verified.Evidence, state);
         if (!isApproved.Is(out _, out refusal))
             return refusal;
@@ -152,6 +160,7 @@ internal sealed class ShareUse(
         var version = call.Certified.Version;
         if (!state.NamesDevices || !version.Holders.Contains(state.Self) || evidence.HasNamedOrigin(ofKey, call.Certified, state))
             return default(Done);
+
         return
             RequestDocument.Parse(call.Request.Span).Is(out var document, out _)
             && document.Request is ReshareKeyRequest request
@@ -167,6 +176,27 @@ internal sealed class ShareUse(
     // approved that, however long ago it was, and every version in between, whose votes may have run out by now.
     private bool IsVouchedFor(CertifiedVersion certified, Share part, VaultState state) =>
         evidence.Voters(certified, state).Count(voter => part.Holders.Contains(voter)) > part.Key.Parameters.Faulty;
+
+    // A restore follows no version that is known here. Its plan, and so its voters, follow from the request that approves it.
+    private RestoreSharedKeyRequest? RestoreOf(LearnVersionCall call, VaultState state)
+    {
+        if (
+            !RequestDocument.Parse(call.Request.Span).Is(out var document, out _) || document.Request is not RestoreSharedKeyRequest request
+        )
+            return null;
+
+        var (version, plan) = (call.Certified.Version, CeremonyPlan.OfRestore(request, document.Hash));
+        return
+            (version.Key, version.Number, version.Faulty, version.Ceremony) == (plan.Key, request.ShareVersion, plan.Faulty, plan.Hash())
+            && version.Holders.SequenceEqual(plan.Members)
+            && requests.Quorum(document, call.Approvals, state.Admins!, state).Refusal is null
+            ? request
+            : null;
+    }
+
+    // A holder that knows better keeps its share. A change after the request's expiry is one of the restored key.
+    private static bool WentBack(RestoreSharedKeyRequest restore, PolicyChain own) =>
+        own.CurrentHash != restore.KeyPolicy && own.Knows(restore.KeyPolicy) && own.Since <= restore.Expires;
 
     // Where too few of them stay there is the request: other holders are what administrators approved for the version that they replace.
     private Outcome<Done> Follows(LearnVersionCall call, VaultKey key, Share part, VaultState state)

@@ -120,6 +120,9 @@ public static class CeremonyKinds
     /// <summary>New shares for other holders, or another f.</summary>
     public const string Reshare = "reshare";
 
+    /// <summary>New shares out of a backup.</summary>
+    public const string Restore = "restore";
+
     /// <summary>One lost share.</summary>
     public const string Repair = "repair";
 }

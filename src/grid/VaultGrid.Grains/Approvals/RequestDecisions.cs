@@ -114,6 +114,8 @@ internal static class RequestDecisions
             return RestoreDocument.Parse(document).Is(out _, out var unread)
                 ? null
                 : new Refusal(RefusalCode.RequestMalformed, unread.Detail);
+        if (request is RestoreSharedKeyRequest restore)
+            return SharedRestore.Of(restore, document).Refusal;
         if (request is ChangeRootRequest root)
             return Hash256.Sha256(document) == root.Root ? null : NotNamed(root.Root);
         (Hash256 Named, string What)? named = request switch

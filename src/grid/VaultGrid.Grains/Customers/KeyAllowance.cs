@@ -32,6 +32,8 @@ internal static class KeyAllowance
             [.. holders.Clusters.Select(cluster => new KeyPlace(cluster, request.Id, name))];
         if (request is ISharedKeyBirth birth)
             return await WithinAsync(grains, Places(birth.Holders, birth.KeyId), carryOut, cancellationToken);
+        if (request is RestoreSharedKeyRequest restore)
+            return await WithinAsync(grains, Places(restore.Holders, restore.KeyId), carryOut, cancellationToken);
         if (request is not ReshareKeyRequest reshare)
             return await carryOut();
 

@@ -35,7 +35,7 @@ internal sealed record KnownKey(
         var (evidence, voucher) = vouched;
         if (!BirthRecord.Parse(evidence.Birth.Document.Span).Is(out var birth, out refusal))
             return refusal;
-        var policy = evidence.Changes.Count == 0 ? evidence.FirstPolicy : evidence.Changes[^1].Document;
+        var policy = evidence.Policy;
         return KeyPolicy
             .Parse(policy.Span)
             .Then<KnownKey>(parsed => new KnownKey(certified, evidence, birth, parsed, policy)

@@ -13,7 +13,12 @@ internal static class SharedKeyExecution
         request switch
         {
             SignRequest sign => await IsSharedAsync(grains, sign.Key, cancellationToken),
-            ISharedKeyBirth or RefreshKeyRequest or ReshareKeyRequest or RepairShareRequest or RestoreShareRequest => true,
+            ISharedKeyBirth
+            or RefreshKeyRequest
+            or ReshareKeyRequest
+            or RestoreSharedKeyRequest
+            or RepairShareRequest
+            or RestoreShareRequest => true,
             DeleteKeyRequest delete => await IsSharedAsync(grains, delete.Key, cancellationToken),
             ChangePolicyRequest change => await IsSharedAsync(grains, change.Key, cancellationToken),
             _ => false,
@@ -25,7 +30,8 @@ internal static class SharedKeyExecution
     /// <summary>
     /// True for what every holder has once it is done, as its key's grain sees to: nothing has to be carried from node to node behind it.
     /// </summary>
-    public static bool LeavesAllAlike(Request request) => request is ISharedKeyBirth or RefreshKeyRequest or ReshareKeyRequest;
+    public static bool LeavesAllAlike(Request request) =>
+        request is ISharedKeyBirth or RefreshKeyRequest or ReshareKeyRequest or RestoreSharedKeyRequest;
 
     /// <summary>
     /// Carries it out as far as it goes; signatures of a document for so long (<see cref="GridGrainOptions.SigningPatience"/>).
@@ -94,6 +100,8 @@ internal static class SharedKeyExecution
                     approvals,
                     cancellationToken
                 );
+            case RestoreSharedKeyRequest restore:
+                return await HoldAsync(grains, report, null, CeremonyKinds.Restore, restore.Key, approvals, cancellationToken);
             case RepairShareRequest repair:
                 return await ReplaceAsync(grains, report, repair, approvals, cancellationToken);
             case RestoreShareRequest restore:

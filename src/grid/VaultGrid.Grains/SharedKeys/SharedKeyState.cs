@@ -77,13 +77,16 @@ internal sealed record SharedKeyState
             Certified = learnt.Certified,
 
             // A new version leaves the birth and the policies as they are: what a member says of them later displaces nothing.
-            Evidence = Evidence.IsEmpty ? learnt.Evidence : Evidence,
+            // Only a restore may bring another policy, which its planning has found to be later.
+            Evidence = Evidence.IsEmpty || RestoresOtherPolicy(learnt) ? learnt.Evidence : Evidence,
             History = History.Add(
                 new KeyVersionReport(version.Number, version.Hash(), learnt.Made, version.Holders.Count, version.Faulty, now)
             ),
             Versions = versions.Length > VersionsKept ? versions.RemoveAt(0) : versions,
             InTurn = null,
         };
+        if (learnt.Made == CeremonyKinds.Restore)
+            next = next with { Pending = Pending.RemoveAll(command => RequestOf(command) is RepairShareRequest), Replacements = [] };
         return next.WithFormer(NodesOf(Certified), version).Settled(version);
     }
 
@@ -186,6 +189,10 @@ internal sealed record SharedKeyState
 
     private static Request? RequestOf(ReadOnlyMemory<byte> request) =>
         RequestDocument.Parse(request.Span).Is(out var document, out _) ? document.Request : null;
+
+    private bool RestoresOtherPolicy(LearnSharedKey learnt) =>
+        learnt.Made == CeremonyKinds.Restore
+        && EnclaveDocuments.Evidence(learnt.Evidence.Span).Value.PolicyHash != KnownKey.Of(this, "").Value.Evidence.PolicyHash;
 
     private int SignersOf(PerformOnShares command)
     {

@@ -9,7 +9,7 @@ namespace VaultGrid.Client;
 /// </remarks>
 public sealed record ReadingContext
 {
-    /// <summary>Policies, membership records and rights, among which may be those that the request is approved under or replaces.</summary>
+    /// <summary>Policies, membership and creation records, and rights, among which may be those that the request names.</summary>
     public IReadOnlyList<ReadOnlyMemory<byte>> InForce { get; init; } = [];
 
     /// <summary>Names for contracts' functions (ERC-7730). The caller has checked that the policy approves them.</summary>
@@ -62,6 +62,8 @@ public sealed record ReadingContext
     }
 
     internal KeyPolicy? Policy(Hash256 hash) => Find("policy", hash, utf8 => KeyPolicy.Parse(utf8.Span));
+
+    internal BirthRecord? Birth(Hash256 key) => Find("birth-record", key, utf8 => BirthRecord.Parse(utf8.Span));
 
     internal MembershipRecord? Membership(Hash256 hash) => Find("membership", hash, utf8 => MembershipRecord.Parse(utf8.Span));
 

@@ -79,6 +79,8 @@ public sealed record RequestBrief(
             facts.Add(new SummaryLine("changes", "can't be shown without the document that is replaced; the whole new one follows"));
         }
 
+        if (request.ExistingKey() is { } key && context.Birth(key) is { } birth)
+            facts.Add(new SummaryLine("key's name", birth.KeyId.ToString()));
         facts.AddRange(rest.Where(line => !folds(line)));
         facts.AddRange(SiteSummary.Administrators(request, context));
         if (context.Status is { } status)

@@ -79,6 +79,7 @@ public static class RequestSummary
             case RefreshKeyRequest refresh:
                 Add("key", refresh.Key);
                 Add("replaces version", refresh.Replaces);
+                Add("what follows", "stolen shares become useless; addresses, policy and backups stay");
                 break;
             case ReshareKeyRequest reshare:
                 Add("key", reshare.Key);
@@ -98,6 +99,16 @@ public static class RequestSummary
                 Add("holder", restore.Node);
                 Add("backup", restore.Backup);
                 Add("of version", restore.Replaces);
+                break;
+            case RestoreSharedKeyRequest restore:
+                Add("key", restore.Key);
+                Add("new holders", restore.Holders);
+                AddDevices(restore.Holders.Nodes, restore.Devices, Add);
+                Add("backup of version", restore.Backup);
+                Add("new version", restore.ShareVersion);
+                Add("comes back under policy", restore.KeyPolicy);
+                Add("warning", "these device keys get the shares, and all other holders give theirs up: approve only if you know each");
+                Add("warning", "the totals of the key's rules begin anew: what it has signed lately counts against no limit");
                 break;
             case BackupKeyRequest backUp:
                 Add("key", backUp.Key);

@@ -15,6 +15,7 @@ internal sealed record ExpectedChange(Hash256? Key, Func<MemberStatement, string
             ),
             RefreshKeyRequest refresh => OfShares(refresh.Key, refresh.Replaces, null),
             ReshareKeyRequest reshare => OfShares(reshare.Key, reshare.Replaces, reshare.Holders),
+            RestoreSharedKeyRequest restore => OfShares(restore.Key, restore.Backup, restore.Holders),
             ChangeAdminsRequest change => new(null, member =>
                 member.Cluster.Policies.Any(policy => policy.Hash() == change.NextPolicy)
                     ? null

@@ -155,6 +155,9 @@ internal sealed class Share : KeyMaterial
     public Share WithSteadySince(DateTimeOffset time) =>
         new(Certified, Key, _kind, Holders, Index, State, Since, Records, Secret) { SteadySince = time };
 
+    /// <summary>The part of a restored key: what the lost holders signed is not known, and its approvers were told so.</summary>
+    public Share WithTotalsAnew() => WithSteadySince(Always);
+
     /// <summary>The part with this resharing as its newest; the same for null.</summary>
     public Share WithResharing(ApprovedRecord? record) =>
         record is null

@@ -47,8 +47,8 @@ internal sealed partial class CeremonyGrain
             AskForKeysAsync(planned.Plan, cancellationToken)
         );
 
-        // An import has the same plan each time, so members may have opened it before.
-        _areKeysFresh = order.Plan.IsEmpty && order.Kind != CeremonyKinds.Import;
+        // Members may have opened a plan before that is the same each time.
+        _areKeysFresh = order.Plan.IsEmpty && !planned.Plan.IsFixed;
         return null;
     }
 

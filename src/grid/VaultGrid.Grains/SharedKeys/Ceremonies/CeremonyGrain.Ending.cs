@@ -1,4 +1,5 @@
 using VaultGrid.Enclave.Contracts;
+using VaultGrid.Grains.Keys;
 
 namespace VaultGrid.Grains.SharedKeys;
 
@@ -15,38 +16,48 @@ internal sealed partial class CeremonyGrain
         if (courier.Certified is { } certified)
         {
             report = report with { Version = certified.Version.Number };
+            var namesHolders = order.Kind is CeremonyKinds.Reshare or CeremonyKinds.Restore;
             var learn = new LearnSharedKey(
                 EnclaveDocuments.Of(certified),
-                courier.Evidence is { } evidence ? EnclaveDocuments.Of(evidence) : default,
+                (RestoredFrom(plan, order)?.Evidence ?? courier.Evidence) is { } evidence ? EnclaveDocuments.Of(evidence) : default,
                 order.Kind,
-                order.Kind == CeremonyKinds.Reshare ? order.Request : default,
-                order.Kind == CeremonyKinds.Reshare ? order.Approvals : []
+                namesHolders ? order.Request : default,
+                namesHolders ? order.Approvals : []
             );
             var key = GrainFactory.GetGrain<ISharedKeyGrain>(certified.Version.Key.ToString());
             await key.LearnAsync(learn, CancellationToken.None);
 
             // A holder that leaves is done once it has dealt, and keeps its share until it is told.
-            if (plan.Receivers.Count < plan.Members.Count || !courier.Members.All(member => member.IsDone))
+            if (
+                plan.Kind == CeremonyKind.Restore
+                || plan.Receivers.Count < plan.Members.Count
+                || !courier.Members.All(member => member.IsDone)
+            )
                 _ = key.TendAsync(CancellationToken.None);
         }
 
+        // A backup that has restored its key has stood the test.
+        foreach (var share in RestoredFrom(plan, order)?.Shares ?? [])
+            await GrainFactory.NoteOpenedAsync(share.Backup, CancellationToken.None);
         await courier.ReleaseExportersAsync();
         await EndAsync(courier, report, kept.State.Avoid);
     }
 
+    private static SharedRestoreDocument? RestoredFrom(CeremonyPlan plan, CeremonyOrder order) =>
+        plan.Kind == CeremonyKind.Restore ? SharedRestoreDocument.Parse(order.Document.Span).Value : null;
+
     private async Task FailAsync(CeremonyCourier courier, CeremonyPlan plan)
     {
         var isFree = await courier.CloseAsync(CancellationToken.None);
-        ImmutableArray<CeremonyOrder> before =
-            plan.Kind == CeremonyKind.Repair
-                ? []
-                : await CeremonyTurn.BeforeAsync(
-                    desk,
-                    GrainFactory,
-                    plan,
-                    kept.State.Order!.Request,
-                    courier.Members.Where(member => member.Refusal?.Code == RefusalCode.StateConflict).Select(member => member.Node)
-                );
+        ImmutableArray<CeremonyOrder> before = plan.Kind is CeremonyKind.Repair or CeremonyKind.Restore
+            ? []
+            : await CeremonyTurn.BeforeAsync(
+                desk,
+                GrainFactory,
+                plan,
+                kept.State.Order!.Request,
+                courier.Members.Where(member => member.Refusal?.Code == RefusalCode.StateConflict).Select(member => member.Node)
+            );
 
         // Whoever has voted, or dealt its share, can't go back, since others may build on it: the same plan is carried on, by the reminder
         // and by whoever asks for the key or name again.

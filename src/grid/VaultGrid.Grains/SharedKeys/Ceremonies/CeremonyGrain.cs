@@ -219,7 +219,7 @@ internal sealed partial class CeremonyGrain([Kept("ceremony")] Kept<CeremonyStat
 
     // A resharing's old holders have an f of their own: it stands in the version that new holders are brought.
     private static int DealersFaulty(CeremonyPlan plan, ReadOnlyMemory<byte> document) =>
-        plan.Kind == CeremonyKind.Import ? 0
+        plan.IsFixed ? plan.Dealers.Count - 1
         : plan.Kind == CeremonyKind.Reshare && EnclaveDocuments.ForNewHolder(document.Span).Is(out var current, out _)
             ? current.Version.Faulty
         : plan.Faulty;

@@ -19,6 +19,8 @@ internal sealed class CeremonyPlanning(SharedKeyDesk desk, IGrainFactory grains)
             return await GenerateAsync(order, request, cancellationToken);
         if (order.Kind == CeremonyKinds.Import)
             return Import(order);
+        if (order.Kind == CeremonyKinds.Restore)
+            return await new RestorePlanning(desk, grains).PlanAsync(order, cancellationToken);
 
         var told = await grains.GetGrain<ISharedKeyGrain>(order.Key!.Value.ToString()).GetEvidenceAsync(cancellationToken);
         if (!told.ToOutcome().Is(out var known, out var refusal))
@@ -29,9 +31,7 @@ internal sealed class CeremonyPlanning(SharedKeyDesk desk, IGrainFactory grains)
             return refusal;
         var version = certified.Version;
         var holders = FreshDevices.HoldersOf(version, known.Replacements);
-        var inForce = evidence.Changes is [.., var last] ? last.Document : evidence.FirstPolicy;
-        if (!KeyPolicy.Parse(inForce.Span).Then<Hash256>(read => read.Hash()).Is(out var policy, out refusal))
-            return refusal;
+        var policy = evidence.PolicyHash;
         return order.Kind switch
         {
             CeremonyKinds.Refresh => (

@@ -146,7 +146,7 @@ internal static class CeremonyTurn
             CeremonyKind.Import => CeremonyKinds.Import,
             CeremonyKind.Refresh => CeremonyKinds.Refresh,
             CeremonyKind.Reshare => CeremonyKinds.Reshare,
-            CeremonyKind.Repair => null,
+            CeremonyKind.Repair or CeremonyKind.Restore => null,
             _ => throw new InvalidOperationException("An unlisted kind of ceremony."),
         };
         ImmutableArray<GivenApproval> approvals =

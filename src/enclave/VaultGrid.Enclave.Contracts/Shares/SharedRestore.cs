@@ -1,0 +1,80 @@
+using VaultGrid.Model.Certificates;
+
+namespace VaultGrid.Enclave.Contracts;
+
+/// <summary>
+/// A request to restore a shared key, with a document that fits it. Enclaves, silos and approvers all check it here. No CA is asked: the
+/// request names the key, the policy and the backup by their hashes.
+/// </summary>
+public sealed class SharedRestore
+{
+    private SharedRestore(RestoreSharedKeyRequest request, SharedRestoreDocument document, ShareBackup[] backups, KeyPolicy policy) =>
+        (Request, Document, Backups, Policy) = (request, document, backups, policy);
+
+    /// <summary>The request.</summary>
+    public RestoreSharedKeyRequest Request { get; }
+
+    /// <summary>The document.</summary>
+    public SharedRestoreDocument Document { get; }
+
+    /// <summary>The backups, in the order of the dealers.</summary>
+    public IReadOnlyList<ShareBackup> Backups { get; }
+
+    /// <summary>The policy under which the key comes back.</summary>
+    public KeyPolicy Policy { get; }
+
+    /// <summary>The version that was backed up.</summary>
+    public KeyVersion Version => Backups[0].Certified.Version;
+
+    /// <summary>Checks a document against its request; <c>request.malformed</c>.</summary>
+    public static Outcome<SharedRestore> Of(RestoreSharedKeyRequest request, ReadOnlySpan<byte> bytes)
+    {
+        ArgumentNullException.ThrowIfNull(request);
+        if (!SharedRestoreDocument.Parse(bytes).Is(out var document, out var refusal))
+            return Unfit(refusal.Detail);
+        if (document.Content() != request.Content)
+            return Unfit("it is not the one that the request names");
+
+        ShareBackup[] backups =
+        [
+            .. document
+                .Shares.Select(share => ShareBackup.Parse(share.Backup.Statement.Span).Is(out var read, out _) ? read : null)
+                .OfType<ShareBackup>(),
+        ];
+        if (backups.Length != document.Shares.Count || !AreShares(backups, request))
+            return Unfit("it must have f + 1 different shares of the backup that the request names, one for each dealer");
+
+        // Whoever held a share of that version may have kept it, and with a second would have more of the key than a holder may.
+        var held = backups[0].Certified.Version.Holders.Select(holder => holder.Node).ToList();
+        if (request.Dealers.Zip(backups).Any(dealt => held.Contains(dealt.First) && held[dealt.Second.Share - 1] != dealt.First))
+            return Unfit("a node that held a share of that version opens no other");
+
+        var (evidence, certificates) = (document.Evidence, new CertificateCache());
+        if (
+            !evidence.Fits(request.Key, request.KeyPolicy, certificates)
+            || !KeyPolicy.Parse(evidence.Policy.Span).Is(out var policy, out _)
+            || policy.KeyId != request.KeyId
+        )
+            return Unfit("its creation record and policies are not those that the request names");
+
+        // Shares of release 0.3 are bound to no policy, so every change since the first has to show its approvals.
+        return PolicyLine.LeadsOn(evidence, backups[0].Policy ?? Hash256.Of("policy", evidence.FirstPolicy.Span), certificates)
+            ? new SharedRestore(request, document, backups, policy)
+            : Unfit("its policy is neither the backup's, nor one that was approved after that");
+    }
+
+    private static bool AreShares(ShareBackup[] backups, RestoreSharedKeyRequest request) =>
+        backups.DistinctBy(backup => backup.Share).Count() == request.Dealers.Length
+        && backups.Length == request.Dealers.Length
+        && backups.All(backup =>
+            backup is { Share: > 0, Certified.Version: var version }
+            && version.Hash() == request.Backup
+            && version.Key == request.Key
+            && version.Number < request.ShareVersion
+            && version.Faulty + 1 == backups.Length
+            && backup.Share <= version.Holders.Count
+            && backup.Policy == backups[0].Policy
+        );
+
+    private static Refusal Unfit(string why) => new(RefusalCode.RequestMalformed, $"the document doesn't fit the restore: {why}");
+}

@@ -1,0 +1,60 @@
+namespace VaultGrid.Enclave;
+
+/// <summary>
+/// Decides whether this enclave takes part in the restore of a shared key (Enclave/SPEC.md, "Restores"). The request's approvals are
+/// <see cref="CeremonyGate"/>'s to check.
+/// </summary>
+internal sealed class RestoreGate(PolicyChangeCheck changes)
+{
+    /// <summary>Checks the plan and the backup, and that nothing which this enclave knows of the key is newer.</summary>
+    public Outcome<CeremonyOpening> Check(CeremonyPlan plan, byte place, RequestDocument document, OpenCeremonyCall call, VaultState state)
+    {
+        var request = (RestoreSharedKeyRequest)document.Request;
+        if (!SharedRestore.Of(request, call.Document.Span).Is(out var restore, out var refusal))
+            return refusal;
+        if (!SharedEvidenceCheck.Accepted(restore.Document.Evidence, null).Is(out var history, out refusal))
+            return refusal;
+        if (!SharedEvidenceCheck.Public(restore.Version, history.Birth).Is(out var backedUp, out refusal))
+            return refusal;
+
+        var (evidence, birth, policies) = history;
+        var opening = new CeremonyOpening(plan, place, birth.Kind, null, birth, evidence, policies, backedUp, document)
+        {
+            Restore = restore,
+        };
+        return Restored(opening, state).Then<CeremonyOpening>(_ => opening);
+    }
+
+    /// <summary>
+    /// The key as it is to stand here, but for its share; an enclave that knows it keeps its own evidence. Asked again when the share is
+    /// stored.
+    /// </summary>
+    public Outcome<SharedHistory> Restored(CeremonyOpening opening, VaultState state)
+    {
+        var (restore, birth) = (opening.Restore!, opening.Birth!);
+        if (!state.Keys.Find(restore.Request.Key).Is(out var known, out _))
+            return Births.Room(birth.KeyId, state).Then<SharedHistory>(_ => new SharedHistory(opening.Evidence!, birth, opening.Policies));
+
+        if (known.Material is not Share { State: not ShareState.Deleted } part)
+            return new Refusal(RefusalCode.KeyUnknown, $"'{birth.KeyId}' was deleted, and no restore undoes that");
+        if (part.Version >= restore.Request.ShareVersion)
+            return new Refusal(
+                RefusalCode.StateConflict,
+                $"version {part.Version} of '{birth.KeyId}' is in force here: make a new request"
+            );
+
+        // Later changes have to convince it as they do on any other day.
+        return
+            changes.Learn(known, restore.Document.Evidence.Changes, state).Is(out var learned, out _)
+            && learned.Policies.CurrentHash == restore.Request.KeyPolicy
+            ? new SharedHistory(learned.Evidence, birth, learned.Policies)
+            : Superseded(known);
+    }
+
+    /// <summary>The refusal of a restore under another policy than the one in force here, or a successor.</summary>
+    public static Refusal Superseded(VaultKey known) =>
+        new(
+            RefusalCode.PolicySuperseded,
+            $"policy {known.Policies.Current.Number} of '{known.Birth.KeyId}' is in force here, and the restore's doesn't follow it"
+        );
+}
