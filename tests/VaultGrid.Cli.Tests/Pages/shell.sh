@@ -10,7 +10,7 @@ vaultgrid() {
   local name code settings=()
   case "$* " in
     *' --yes '* | *' --unsafe-fast-passphrase '*) ;;
-    'approve '* | 'trust sign '*) set -- "$@" --yes ;;
+    'approve '* | 'trust sign '* | 'key open '*.json' '*) set -- "$@" --yes ;;
     'grid init '* | 'grid rebuild '* | 'node replace '*) set -- "$@" --yes ;&
     'ca init '* | 'ca issue '* | 'ca rotate '* | 'keygen '*) [ "${SOAK:-0}" = 1 ] || set -- "$@" --unsafe-fast-passphrase ;;
   esac

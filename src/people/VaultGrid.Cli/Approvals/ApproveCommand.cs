@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Ceremony.Approvals;
+using VaultGrid.Cli.Backups;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Requests;
 
@@ -43,6 +44,7 @@ internal sealed class ApproveCommand : DecisionCommand
     protected override async Task<Report> DecideAsync(Invocation run, Sitting sitting, PendingRequest request, bool submits)
     {
         CheckHash(run, request);
+        RestorePins.Check(run, request.File);
         if (request.Status is { State: not "open" } closed && !(request.TakesLateApprovals && closed.State is "done" or "expired"))
             throw CommandEndedException.Refused(
                 new Refusal(

@@ -10,6 +10,10 @@ internal static class Confirmation
     public static void AskOfficer(Invocation run, Report what, bool yes, string question) =>
         Ask(run, what, yes, question, ("the use of the CA", "signed"));
 
+    /// <summary>The same before an administrator's pieces are sealed to the enclaves that a request names.</summary>
+    public static void AskBeforeOpening(Invocation run, Report what, bool yes, string question) =>
+        Ask(run, what, yes, question, ("the opening of a backup", "opened"));
+
     /// <summary>The same before a key is put together outside the grid.</summary>
     public static void AskBeforeRecovery(Invocation run, Report what, bool yes, string question) =>
         Ask(run, what, yes, question, ("a recovery", "recovered"), "read what is shown, then give --yes");

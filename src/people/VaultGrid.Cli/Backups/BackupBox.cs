@@ -20,6 +20,12 @@ internal sealed record BackupBox(
     NodeId Node
 )
 {
+    /// <summary>The hash of the request to restore a shared key that it is opened for; null for any other use.</summary>
+    public Hash256? Restore { get; init; }
+
+    /// <summary>What a file of pieces calls it, so that pieces for one use aren't taken for another.</summary>
+    public Hash256 Id => Restore is { } request ? Hash256.Of("restored-box", [.. Hash.AsSpan(), .. request.AsSpan()]) : Hash;
+
     public static BackupBox Of(string path, SignedStatement statement, ClusterKeyBackup backup, NodeId node) =>
         new(path, statement, backup.Hash(), backup.Header(), backup.Pieces, backup.Quorum, node);
 

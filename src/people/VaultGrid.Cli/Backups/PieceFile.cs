@@ -15,11 +15,11 @@ internal static class PieceFile
     {
         var writer = new WireWriter();
         foreach (var (box, piece) in opened)
-            writer.Fixed(Tag).Hash(box.Hash).U8(piece.Number).Hash(piece.SessionKey).Bytes(piece.Sealed.Span);
+            writer.Fixed(Tag).Hash(box.Id).U8(piece.Number).Hash(piece.SessionKey).Bytes(piece.Sealed.Span);
         return writer.ToArray();
     }
 
-    /// <summary>A file's pieces by <see cref="BackupBox.Hash"/>.</summary>
+    /// <summary>A file's pieces by <see cref="BackupBox.Id"/>.</summary>
     public static Dictionary<Hash256, OpenedPiece> Read(string path)
     {
         var reader = new WireReader(InputFile.Bytes(path));
@@ -37,8 +37,7 @@ internal static class PieceFile
     }
 
     /// <summary>The pieces of one box, at least as many as it asks for.</summary>
-    public static IReadOnlyList<OpenedPiece> Quorum(IEnumerable<string> paths, BackupBox box) =>
-        Quorum(paths, [box]) is [var (_, pieces)] ? pieces : throw new InvalidOperationException("One box is opened, or none.");
+    public static IReadOnlyList<OpenedPiece> Quorum(IEnumerable<string> paths, BackupBox box) => Quorum(paths, [box])[0].Pieces;
 
     /// <summary>The boxes for which a quorum of pieces is given; at least one.</summary>
     public static IReadOnlyList<(BackupBox Box, IReadOnlyList<OpenedPiece> Pieces)> Quorum(
@@ -47,11 +46,11 @@ internal static class PieceFile
     )
     {
         var files = paths.Select(path => (Path: path, Pieces: Read(path))).ToList();
-        foreach (var (path, _) in files.Where(file => !boxes.Any(box => file.Pieces.ContainsKey(box.Hash))))
-            throw CommandEndedException.Usage($"{path} is a piece of another backup");
+        foreach (var (path, _) in files.Where(file => !boxes.Any(box => file.Pieces.ContainsKey(box.Id))))
+            throw CommandEndedException.Usage($"{path} is a piece of another backup{(boxes[0].Restore is null ? "" : " or request")}");
 
         IReadOnlyList<OpenedPiece> Of(BackupBox box) =>
-            [.. files.Select(file => file.Pieces.GetValueOrDefault(box.Hash)).OfType<OpenedPiece>().OrderBy(piece => piece.Number)];
+            [.. files.Select(file => file.Pieces.GetValueOrDefault(box.Id)).OfType<OpenedPiece>().OrderBy(piece => piece.Number)];
         int Openers(BackupBox box) => Of(box).DistinctBy(piece => piece.Number).Count();
         return boxes.Where(box => Openers(box) >= box.Quorum).Select(box => (box, Of(box))).ToList() is [_, ..] opened
             ? opened

@@ -1,4 +1,5 @@
 using VaultGrid.Cli.Files;
+using VaultGrid.Cli.Hsm;
 using VaultGrid.Enclave.Contracts;
 
 namespace VaultGrid.Cli.Backups;
@@ -15,6 +16,8 @@ internal sealed record SharedBackup(IReadOnlyList<KeptShare> Shares)
     /// <summary>The policy that was in force; null where the files don't say.</summary>
     public KeyPolicy? Policy => Evidence is { } evidence ? KeyPolicy.Parse(evidence.Policy.Span).OrEnd(Shares[0].Path) : null;
 
+    public HolderSet Holders => HolderSet.Of(Version.Holders.Select(holder => holder.Node), Version.Faulty).OrEnd(Shares[0].Path);
+
     public int Needed => Version.Faulty + 1;
 
     public bool IsEnough => Shares.Count >= Needed;
@@ -24,6 +27,15 @@ internal sealed record SharedBackup(IReadOnlyList<KeptShare> Shares)
 
     private ShareBackupFile First => Shares[0].File;
 
+    /// <summary>Ends the command unless there are f + 1 shares.</summary>
+    public SharedBackup Enough() =>
+        IsEnough
+            ? this
+            : throw CommandEndedException.Usage(
+                $"a restore takes {Needed} shares of one version, and there are only {string.Join(", ", Shares.Select(share => share.Path))}",
+                "add the other files that 'vaultgrid key backup' wrote with them"
+            );
+
     /// <summary>The backups among some files, the best of each key first: enough shares, the newest policy, the newest version.</summary>
     public static IReadOnlyList<SharedBackup> Among(IEnumerable<KeptShare> shares) =>
         [
@@ -32,6 +44,15 @@ internal sealed record SharedBackup(IReadOnlyList<KeptShare> Shares)
                 .Select(same => new SharedBackup([.. same.DistinctBy(share => share.Number).OrderBy(share => share.Number)]))
                 .OrderByDescending(backup => (backup.IsEnough, backup.Policy?.Number ?? 0, backup.Version.Number)),
         ];
+
+    /// <summary>The best backup of each key in a directory; other kinds of backups are passed over.</summary>
+    public static IReadOnlyList<SharedBackup> In(string directory)
+    {
+        var paths = Directory.Exists(directory)
+            ? Directory.EnumerateFiles(directory, "*.backup").Order(StringComparer.Ordinal).ToList()
+            : [];
+        return [.. Among(paths.Where(BackupFile.IsShare).Select(KeptShare.Read)).DistinctBy(backup => backup.Version.Key)];
+    }
 
     /// <summary>The best backup among files of one key. The user is told of those that are left aside.</summary>
     public static SharedBackup Read(Invocation run, IEnumerable<string> paths)

@@ -41,7 +41,7 @@ internal sealed record RequestFile(RequestDocument Request, byte[]? Document)
             path,
             request switch
             {
-                DealKeyRequest or RestoreShareRequest or RestoreKeyRequest or ChangeRootRequest => Binary,
+                DealKeyRequest or RestoreShareRequest or RestoreSharedKeyRequest or RestoreKeyRequest or ChangeRootRequest => Binary,
                 SignRequest { Subject: SigningSubject.Batch } => Binary,
                 SignRequest { Algorithm: SigningAlgorithm.EthereumTypedData } => "json",
                 SignRequest { Algorithm: SigningAlgorithm.BitcoinTransaction } => "psbt",
@@ -63,6 +63,7 @@ internal sealed record RequestFile(RequestDocument Request, byte[]? Document)
         {
             (null, _) or (_, RestoreShareRequest or SignRequest or ChangeRootRequest) => null,
             (_, RestoreKeyRequest) => KeyBackupFile.InDocument(Document).OrEnd().Policy.ToArray(),
+            (_, RestoreSharedKeyRequest) => SharedRestoreDocument.Parse(Document).OrEnd().Evidence.Policy.ToArray(),
             (_, DealKeyRequest deal) => DealPackage.ParseFor(deal, Document).OrEnd().FirstPolicy.ToArray(),
             _ => DocumentFileBytes(),
         };
@@ -85,6 +86,9 @@ internal sealed record RequestFile(RequestDocument Request, byte[]? Document)
             ),
             RestoreKeyRequest restore => new NamedDocument("backup with its opened pieces", restore.Backup, bytes =>
                 KeyBackupFile.InDocument(bytes).Then<Hash256>(backup => backup.Hash())
+            ),
+            RestoreSharedKeyRequest restore => new NamedDocument("backup", restore.Backup, bytes =>
+                SharedRestore.Of(restore, bytes).Then<Hash256>(_ => restore.Backup)
             ),
             DealKeyRequest deal => new NamedDocument("deal's package", deal.Manifest, bytes =>
                 DealPackage.ParseFor(deal, bytes).Then<Hash256>(_ => deal.Manifest)

@@ -25,7 +25,7 @@ internal sealed record Charter(
     IReadOnlyList<KeyPolicy> Policies,
     IReadOnlyList<PolicyAdmin> RecoveryKeys,
     GridRights? Rights,
-    IReadOnlyList<FolderBackup> Backups
+    FolderKeys Backups
 )
 {
     public const string Name = "the grid";
@@ -42,18 +42,18 @@ internal sealed record Charter(
             Lines(Policies.Select(policy => policy.Hash())),
             Lines(RecoveryKeys),
             Rights?.ToUtf8() ?? [],
-            Lines(Backups.Select(backup => backup.Content.Hash()))
+            Lines(Backups.Hashes)
         );
 
     /// <summary>That of a new grid; null before the officer has written it.</summary>
     public static Charter? OfNewGrid(Turn turn, GridDescription grid)
     {
         var recovery = grid.AdminKeys.Select(admin => RecoveryKeyOf(admin, turn.Folder.RecoveryKey(admin.Who))).OfType<PolicyAdmin>();
-        return Of(turn, grid, [.. recovery], GridRights.Create(1, grid.Rights).OrEnd("grid.json"), []);
+        return Of(turn, grid, [.. recovery], GridRights.Create(1, grid.Rights).OrEnd("grid.json"), FolderKeys.None);
     }
 
     /// <summary>That of a grid that is rebuilt.</summary>
-    public static Charter? OfOldGrid(Turn turn, GridDescription grid, IReadOnlyList<FolderBackup> backups) =>
+    public static Charter? OfOldGrid(Turn turn, GridDescription grid, FolderKeys backups) =>
         Of(turn, grid, [], SavedRights(turn.Folder), backups);
 
     public static GridRights? SavedRights(SharedFolder folder) =>
@@ -62,13 +62,7 @@ internal sealed record Charter(
     public static PolicyAdmin? RecoveryKeyOf(KeyHolder admin, CertificateKey? key) =>
         key is null ? null : new PolicyAdmin(admin.Identity.Uri, key.Hash);
 
-    private static Charter? Of(
-        Turn turn,
-        GridDescription grid,
-        PolicyAdmin[] recovery,
-        GridRights? rights,
-        IReadOnlyList<FolderBackup> backups
-    )
+    private static Charter? Of(Turn turn, GridDescription grid, PolicyAdmin[] recovery, GridRights? rights, FolderKeys backups)
     {
         var authorities = SharedFolder.Sound(turn.Folder.Bundle, path => CertificateFile.ReadTrusted(path, turn.Run.Now));
         var policies = FolderPolicy.In(turn.Folder).Select(found => found.Policy).ToList();

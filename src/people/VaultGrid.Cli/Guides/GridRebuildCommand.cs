@@ -1,3 +1,5 @@
+using System.Text.Json.Nodes;
+using VaultGrid.Cli.Backups;
 using VaultGrid.Cli.Guides.Places;
 using VaultGrid.Cli.Guides.Steps;
 using VaultGrid.Client;
@@ -19,7 +21,7 @@ internal sealed class GridRebuildCommand()
     {
         var grid = GridFile.Read(turn.Folder.Description);
         OwnKeys.Remind(turn, HoldersOf(grid));
-        new Founding(turn, grid, HoldersOf(grid), Charter.OfOldGrid(turn, grid, FolderBackup.In(turn.Folder, grid.Nodes))).Remind();
+        new Founding(turn, grid, HoldersOf(grid), Charter.OfOldGrid(turn, grid, FolderKeys.In(turn.Folder, grid.Nodes))).Remind();
     }
 
     protected override IReadOnlyList<Step> Plan(Turn turn)
@@ -28,18 +30,20 @@ internal sealed class GridRebuildCommand()
         var admins = FolderPolicy.In(turn.Folder) is [.., var newest]
             ? newest.Policy
             : throw CommandEndedException.Usage("the folder has no administrators' policy", "put every one since the first into it");
-        var backups = FolderBackup.In(turn.Folder, grid.Nodes);
-        if (backups.Count == 0)
+        var backups = FolderKeys.In(turn.Folder, grid.Nodes);
+        if (backups.All.Count == 0)
             throw CommandEndedException.Usage("the folder has no backup of a key", "put each key's newest into it, as NAME.backup");
         var founding = new Founding(turn, grid, HoldersOf(grid), Charter.OfOldGrid(turn, grid, backups));
         var nodes = new NewNodes(turn, grid.Nodes);
         var joining = new Joining(turn, grid, founding, nodes);
         var (motions, pieces) = (
             new FoundingMotions(turn, grid, founding, nodes),
-            new Pieces(turn, nodes, [.. backups.Select(backup => backup.Opening)])
+            new Pieces(turn, nodes, [.. backups.OfClusters.Select(backup => backup.Opening)])
         );
         var first = new Agenda(turn, admins, File.Exists(turn.Folder.Rights) ? [.. motions.Members, motions.Rights] : [.. motions.Members]);
-        var second = new Agenda(turn, admins, [.. backups.Select(Restore)]);
+        var shared = (nodes.AreProvisioned ? backups.Shared : []).Select(backup => (Backup: backup, Plan: PlanOf(backup))).ToList();
+        var sharedMotions = shared.Select(each => each.Plan.MotionOf(turn, admins, () => each.Backup));
+        var second = new Agenda(turn, admins, [.. backups.OfClusters.Select(Restore), .. sharedMotions]);
         return
         [
             OwnKeys.Make(turn, HoldersOf(grid)),
@@ -56,7 +60,7 @@ internal sealed class GridRebuildCommand()
             ),
             pieces.Open("open your pieces of the backups", joining.VerifyAsAdmin),
             joining.Operator("ask for the restore", () => second.IsWritten, second.WriteAsync),
-            second.Approve("approve the restore", () => joining.VerifyAsAdmin([])),
+            second.Approve("approve the restore", () => joining.VerifyAsAdmin(shared.SelectMany(each => each.Plan.Holders.Nodes))),
             Finish.With(turn, "restore the keys", nodes, RestoreAsync),
         ];
 
@@ -76,9 +80,21 @@ internal sealed class GridRebuildCommand()
                     && restore.Pieces.All(piece => pieces.IsCurrent(piece, backup.Node)),
             };
 
+        PlannedRestore PlanOf(SharedBackup backup)
+        {
+            var holders = FolderKeys.HoldersOf(backup, grid.Nodes);
+            return new(
+                backup.Policy!.KeyId,
+                backup.Version.Key,
+                holders,
+                NamedDevices.Of(holders.Nodes.Select(node => nodes.RequestOf(node).Key.Hash))
+            );
+        }
+
         async Task ProvisionAsync()
         {
             CheckNoDemand(turn.Run, grid);
+            await CheckPinsAsync(turn, backups);
             await nodes.AwaitEmptyAsync();
             await RepinAsync(turn, grid, joining.Verified().Admins);
             await nodes.ProvisionAsync();
@@ -100,10 +116,15 @@ internal sealed class GridRebuildCommand()
         {
             await joining.ConnectAsync();
             await pieces.UseAsync(second.ExecuteAsync);
-            foreach (var backup in backups)
+            foreach (var backup in backups.OfClusters)
                 await Finish.ShowKeyAsync(turn, backup.Node.Cluster, backup.Policy.KeyId, grid.Nodes);
+            foreach (var (_, plan) in shared)
+                await ShowSharedAsync(turn, plan);
+            WarnOfMissing(turn, grid, backups);
             joining.WriteVariables(grid.OperatorKey, turn.Run.Connection!);
-            turn.Ask($"have every client run 'vaultgrid pins forget --cluster N' for cluster {string.Join(", ", grid.Clusters)}");
+            turn.Ask(
+                $"have every client run 'vaultgrid pins forget --cluster N --keep-policies' for cluster {string.Join(", ", grid.Clusters)}"
+            );
             turn.Ask(
                 "before the wallet pays again, compare your orders with the chain: it has forgotten the payments that the database lacks"
             );
@@ -113,6 +134,44 @@ internal sealed class GridRebuildCommand()
     }
 
     private static List<KeyHolder> HoldersOf(GridDescription grid) => [grid.OperatorKey, .. grid.RelayKeys];
+
+    // Before anything is changed. A database that has survived may know a later policy than the backup's, which the restore then carries.
+    private static async Task CheckPinsAsync(Turn turn, FolderKeys backups)
+    {
+        foreach (var (key, policy) in backups.All)
+        {
+            var isCarried =
+                backups.Shared.Any(backup => backup.Version.Key == key)
+                && (await turn.Run.Grid.SharedKeys.GetAsync(key, turn.Run.Cancellation)).Is(out var known, out _)
+                && known.Policy != policy.Hash();
+            if (!isCarried)
+                RestorePins.Check(turn.Run, key, policy);
+        }
+    }
+
+    private static async Task ShowSharedAsync(Turn turn, PlannedRestore restored)
+    {
+        var (grid, cancellation) = (turn.Run.Grid.SharedKeys, turn.Run.Cancellation);
+        await turn.PatientlyAsync(async () =>
+        {
+            var holding = (await grid.GetAsync(restored.Key, cancellation).OrEnd()).Holders.Where(share => share.State == "held");
+            if (restored.Holders.Nodes.Except(holding.Select(share => share.Node)).ToList() is [var without, ..])
+                throw CommandEndedException.Refused(
+                    new Refusal(RefusalCode.StateStale, $"node {without} has no share of '{restored.Name}' yet")
+                );
+        });
+        (turn.Said.Json["keys"] ??= new JsonArray()).AsArray().Add((await turn.Run.CallAsync("key", "show", $"{restored.Key}")).Json);
+        turn.Said.Line($"the grid shows key {restored.Name} on {string.Join(", ", restored.Holders.Nodes)}");
+    }
+
+    private static void WarnOfMissing(Turn turn, GridDescription grid, FolderKeys backups)
+    {
+        var pinned = grid.Clusters.SelectMany(cluster => turn.Run.Pins!.Current.For(cluster).Keys).Where(pin => !pin.Deleted);
+        foreach (var pin in pinned.ExceptBy(backups.All.Select(backup => backup.Key), pin => pin.Key))
+            turn.Ask(
+                $"'{pin.Name}' is MISSING: your pins know it, and the folder has no backup of it; restore it with 'vaultgrid key restore'"
+            );
+    }
 
     // The records start from 1 again, and the approvals that led to the policy in force were lost with the nodes.
     private static async Task RepinAsync(Turn turn, GridDescription grid, KeyPolicy admins)
@@ -128,7 +187,7 @@ internal sealed class GridRebuildCommand()
             if (run.Pins.Current.AdminsOf(cluster) != admins.Hash())
                 OwnAdmins.Check(turn, admins, cluster);
             if (pinned.Membership is not null)
-                _ = await run.CallAsync("pins", "forget", "--cluster", $"{cluster}");
+                _ = await run.CallAsync("pins", "forget", "--cluster", $"{cluster}", "--keep-policies");
             run.Pins.Update(pins => pins.With(pins.For(cluster) with { Admins = new DocumentPin(admins.Number, admins.Hash()) }));
         }
     }

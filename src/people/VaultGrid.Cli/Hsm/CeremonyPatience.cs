@@ -9,7 +9,7 @@ internal static class CeremonyPatience
 {
     private const int Calls = 15;
 
-    private static readonly string[] Actions = ["create-key", "import-key", "refresh-key", "reshare-key"];
+    private static readonly string[] Actions = ["create-key", "import-key", "refresh-key", "reshare-key", "restore-shared-key"];
 
     /// <summary>Executes a request, again as long as its ceremony goes on.</summary>
     /// <param name="run">The run.</param>

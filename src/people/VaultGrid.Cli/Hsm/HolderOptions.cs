@@ -27,19 +27,31 @@ internal sealed class HolderOptions
 
     public IEnumerable<Option> All => [_holders, _faulty, _devices.Option];
 
-    public HolderSet Read(Invocation run)
+    /// <summary>For a key that has had holders: they are the default.</summary>
+    public static HolderOptions ForRestore()
     {
-        var nodes = Inputs
-            .Items(run.Get(_holders))
-            .Select(text =>
-                NodeId.TryParse(text, out var node)
-                    ? node
-                    : throw CommandEndedException.Usage($"'{text}' in --holders is not a node: expected cluster/node, such as 1/2")
-            );
+        var options = new HolderOptions();
+        (options._holders.Required, options._faulty.DefaultValueFactory) = (false, null);
+        foreach (var option in new Option[] { options._holders, options._faulty })
+            option.Description += " [default: as before]";
+        return options;
+    }
+
+    /// <param name="run">The run.</param>
+    /// <param name="before">Stands for what isn't given.</param>
+    public HolderSet Read(Invocation run, HolderSet? before = null)
+    {
+        var nodes = before is not null && !run.IsGiven(_holders) ? before.Nodes : Inputs.Items(run.Get(_holders)).Select(NodeOf);
+        var faulty = before is not null && !run.IsGiven(_faulty) ? before.Faulty : run.Get(_faulty);
         var ordered = nodes.OrderBy(node => node.Cluster.Number).ThenBy(node => node.Index);
-        return HolderSet.Of(ordered, run.Get(_faulty)).Is(out var holders, out var refusal)
+        return HolderSet.Of(ordered, faulty).Is(out var holders, out var refusal)
             ? holders
             : throw CommandEndedException.Usage($"--holders and --faulty: {refusal.Detail}");
+
+        static NodeId NodeOf(string text) =>
+            NodeId.TryParse(text, out var node)
+                ? node
+                : throw CommandEndedException.Usage($"'{text}' in --holders is not a node: expected cluster/node, such as 1/2");
     }
 
     /// <summary>

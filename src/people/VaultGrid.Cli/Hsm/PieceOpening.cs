@@ -40,12 +40,28 @@ internal sealed class PieceOpening
     public IEnumerable<Option> All => [_certificate, _key, _passphrase, _out];
 
     /// <summary>Opens the administrator's piece of each box. Shares whose nodes don't answer are left out, while one does.</summary>
-    public async Task<Report> OpenAsync(Invocation run, IReadOnlyList<BackupBox> boxes)
+    public Task<Report> OpenAsync(Invocation run, IReadOnlyList<BackupBox> boxes) =>
+        OpenAsync(run, boxes, () => SessionKeysAsync(run, boxes));
+
+    /// <summary>Opens them for the dealers of a restore, whose session keys came with the request.</summary>
+    public Task<Report> OpenAsync(Invocation run, RestoreFile restore) => OpenAsync(run, restore.Boxes, async () =>
+        {
+            var sessions = restore.VerifiedSessions(run.Now);
+            foreach (var (box, session) in sessions)
+                await CheckAttestedAsync(run, restore.Request.DeviceOf(box.Node), session);
+            return sessions;
+        });
+
+    private async Task<Report> OpenAsync(
+        Invocation run,
+        IReadOnlyList<BackupBox> boxes,
+        Func<Task<List<(BackupBox Box, SessionKeyStatement Session)>>> sessionKeys
+    )
     {
         using var own = new OwnKey(run, run.Get(_certificate) ?? run.Get(_key), run.Get(_key), run.Get(_passphrase));
         if (run.Get(_certificate) is not null)
             _ = PlaceOf(boxes[0], own.Certificate.Key, own.Certificate.Identity.Uri);
-        var sessions = await SessionKeysAsync(run, boxes);
+        var sessions = await sessionKeys();
         using var key = own.ForSigning();
         var opened = sessions.ConvertAll(each => (each.Box, Piece: Open(each.Box, key, each.Session)));
         new OutputFiles().Add(run.Get(_out), PieceFile.Write(opened)).Write();
@@ -71,10 +87,11 @@ internal sealed class PieceOpening
         var place = PlaceOf(box, key.Public, $"the key {key.Public.Hash}");
         using var opened = key.Open(box.Pieces[place].Sealed.Span, box.Header).OrEnd("the piece");
         var recipient = P256PublicKey.Parse(session.PublicKey.Span).OrEnd("the session key");
+        var header = OpenedPiece.Header(box.Header, box.Restore);
         return new OpenedPiece(
             (byte)(place + 1),
             Hash256.Sha256(session.PublicKey.Span),
-            SealedBox.Seal(recipient, box.Header, box.Header, opened)
+            SealedBox.Seal(recipient, header, header, opened)
         );
     }
 
@@ -122,13 +139,15 @@ internal sealed class PieceOpening
         var statement = SessionKeyStatement.Parse(said.Statement.Span, said.Signature).OrEnd("the node's session key");
         if (statement.Node != node)
             throw NodeSignature.NotOf(node, "the session key");
-        if (run.Pins?.Current is { } pins && pins.DemandsOn(node.Cluster).Count > 0)
-        {
-            var device = RoleCertificate.Parse(said.Certificate.Span).Value.Key.Hash;
-            var attestation = await NodeAttestation.AskAsync(run.Grid, node, device, run.Cancellation).OrEnd();
-            _ = pins.CheckRecipient(attestation, Hash256.Sha256(statement.PublicKey.Span), run.Now).OrEnd();
-        }
-
+        await CheckAttestedAsync(run, RoleCertificate.Parse(said.Certificate.Span).Value.Key.Hash, statement);
         return statement;
+    }
+
+    private static async Task CheckAttestedAsync(Invocation run, Hash256 device, SessionKeyStatement session)
+    {
+        if (run.Pins?.Current is not { } pins || pins.DemandsOn(session.Node.Cluster).Count == 0)
+            return;
+        var attestation = await NodeAttestation.AskAsync(run.Grid, session.Node, device, run.Cancellation).OrEnd();
+        _ = pins.CheckRecipient(attestation, Hash256.Sha256(session.PublicKey.Span), run.Now).OrEnd();
     }
 }

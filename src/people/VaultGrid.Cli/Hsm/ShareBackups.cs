@@ -3,7 +3,6 @@ using VaultGrid.Cli.Backups;
 using VaultGrid.Cli.Files;
 using VaultGrid.Client;
 using VaultGrid.Enclave.Contracts;
-using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Cli.Hsm;
 
@@ -17,7 +16,7 @@ internal static class ShareBackups
         var policy = KeyPolicy.Parse(key.PolicyDocument.Span).OrEnd("the key's policy");
         var recipients = options.Read(run, policy);
         var backup = await run.Grid.SharedKeys.BackupAsync(key.Key, recipients.Order, run.Cancellation).OrEnd();
-        var evidence = await EvidenceAsync(run, key.Key);
+        var evidence = ToldKey.EvidenceOf(await run.Grid.SharedKeys.GetEvidenceAsync(key.Key, run.Cancellation).OrEnd());
 
         var shares = new List<KeptShare>();
         foreach (var statement in backup.Backups)
@@ -39,19 +38,6 @@ internal static class ShareBackups
             throw Behind($"the holders of '{key.KeyId}' gave shares of different versions");
         var superseded = Write(folder, shares);
         return HsmText.Blamed(Describe(key, policy, folder, shares, superseded), backup.Blamed);
-    }
-
-    private static async Task<KeyEvidence> EvidenceAsync(Invocation run, Hash256 key)
-    {
-        var told = await run.Grid.SharedKeys.GetEvidenceAsync(key, run.Cancellation).OrEnd();
-        return Read(told.Evidence.Span);
-
-        static KeyEvidence Read(ReadOnlySpan<byte> bytes)
-        {
-            var reader = new WireReader(bytes);
-            var evidence = KeyEvidence.Read(ref reader);
-            return reader.End("the key's evidence", out var refusal) ? evidence : throw CommandEndedException.Refused(refusal);
-        }
     }
 
     // A backup under an earlier policy has the same names, and is all there is until the new one is tested.
@@ -96,9 +82,7 @@ internal static class ShareBackups
         var report = new Report(new JsonObject { ["backups"] = new JsonArray([.. written]) })
             .Line($"wrote {shares.Count} backups of version {key.Version} into {folder}: any {key.Faulty + 1} of them hold '{key.KeyId}'")
             .Line($"{policy.Quorum} of today's {policy.Admins.Length} administrators open them for ever; only moving the funds ends that")
-            .Line(
-                "test them with 'vaultgrid key open' and 'vaultgrid key backup verify'; repeat this after a refresh or a change of policy"
-            );
+            .Line("test them with 'vaultgrid key open' and 'vaultgrid key backup verify'; repeat this when the policy has changed");
         if (shares.Count < key.Holders.Count)
             report.Line($"these are {shares.Count} of the key's {key.Holders.Count} shares; a site backs up only those of its own nodes");
         if (shares.Exists(share => share.File.Evidence is null))

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using VaultGrid.Cli.Backups;
 using VaultGrid.Cli.Requests;
 using VaultGrid.Client;
 
@@ -39,6 +40,10 @@ internal abstract class SharedKeyRequestCommand : LeafCommand
         var key = await _key.ReadAsync(run);
         var terms = await _request.ReadAsync(run);
         var (request, context) = await _sites.ApplyAsync(run, await MakeAsync(run, key, terms));
+
+        // A refresh names nothing but hashes. The creation record has the key's name, and approvers can check it by the key's hash.
+        if (request is RefreshKeyRequest && (await run.Grid.SharedKeys.GetEvidenceAsync(key.Key, run.Cancellation)).Is(out var told, out _))
+            context = context with { InForce = [.. context.InForce, ToldKey.EvidenceOf(told).Birth.Document] };
         return _request.Write(run, HolderOptions.CheckDevices(request), document: null, context);
     }
 }

@@ -30,6 +30,9 @@ internal static class KeyBackupFile
         return KeyCustody.Copied;
     }
 
+    public static bool IsRequest(string path) =>
+        RequestDocument.Parse(SavedText.ToUtf8(InputFile.Bytes(path, SigningSubject.Document.Limit))).Refusal is null;
+
     /// <summary>The one file of a key that isn't shared.</summary>
     public static string Single(string[] paths) =>
         paths is [var path]
@@ -47,8 +50,12 @@ internal static class KeyBackupFile
     }
 
     /// <summary>The argument for a backup's files.</summary>
-    public static Argument<string[]> Argument() =>
-        new("BACKUP") { Description = "The backup's file; of a shared key, the files of its shares", Arity = ArgumentArity.OneOrMore };
+    public static Argument<string[]> Argument(string more = "") =>
+        new("BACKUP")
+        {
+            Description = $"The backup's file; of a shared key, the files of its shares{more}",
+            Arity = ArgumentArity.OneOrMore,
+        };
 
     /// <summary>The backup beside a request that restores it.</summary>
     public static Outcome<ClusterKeyBackup> InDocument(ReadOnlySpan<byte> document) =>

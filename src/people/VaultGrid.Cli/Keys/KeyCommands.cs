@@ -33,7 +33,10 @@ internal static class KeyCommands
             ),
             new KeyRestoreCommand(
                 "restore",
-                "vaultgrid key restore treasury.backup --node 1/1 --piece 1.piece --piece 2.piece --purpose 'all nodes were lost' --out restore.json"
+                """
+                vaultgrid key restore treasury.backup --node 1/1 --piece 1.piece --piece 2.piece --purpose 'all nodes were lost' --out restore.json
+                vaultgrid key restore vault-v1-share-1.backup vault-v1-share-2.backup --purpose 'two nodes were lost' --out restore.json
+                """
             ),
             new Recovering.KeyRecoverCommand(),
             new KeyDeleteCommand("delete", "vaultgrid key delete 1/treasury --purpose 'moved to treasury-2' --out delete.json"),

@@ -1,13 +1,17 @@
 using System.CommandLine;
+using VaultGrid.Cli.Approvals;
 using VaultGrid.Cli.Backups;
+using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Hsm;
+using VaultGrid.Cli.Requests;
+using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Keys;
 
 /// <summary>An administrator's part of restoring a key or a share.</summary>
 internal sealed class KeyOpenCommand : KeyVerb
 {
-    private readonly Argument<string[]> _backup = KeyBackupFile.Argument();
+    private readonly Argument<string[]> _backup = KeyBackupFile.Argument(", or the request that restores it");
     private readonly Option<NodeId> _node = new("--node")
     {
         Description = "The node that is to restore the key, such as 1/1",
@@ -15,6 +19,8 @@ internal sealed class KeyOpenCommand : KeyVerb
         Required = true,
         CustomParser = Inputs.Node,
     };
+    private readonly Option<bool> _yes = new("--yes") { Description = "With a request: don't ask; for scripts that have checked it" };
+    private readonly Option<Hash256?> _hash = Inputs.Hash("--hash", "With a request: open only for the one with this hash");
     private readonly PieceOpening _opening = new();
 
     public KeyOpenCommand(string example, KeyCustody? only = null)
@@ -22,6 +28,7 @@ internal sealed class KeyOpenCommand : KeyVerb
     {
         Arguments.Add(_backup);
         Offer(ForClusters, [_node]);
+        Offer([KeyCustody.Shared], [_yes, _hash]);
         Offer(ForAll, _opening.All);
     }
 
@@ -29,6 +36,9 @@ internal sealed class KeyOpenCommand : KeyVerb
     {
         _opening.CheckOut(run);
         var paths = run.Get(_backup);
+        if (paths is [var path] && KeyBackupFile.IsRequest(path))
+            return OpenForRestoreAsync(run, path);
+
         var custody = Only ?? (run.IsGiven(_node) ? KeyCustody.Copied : KeyBackupFile.CustodyOf(paths[0]));
         if (custody == KeyCustody.Domain)
             throw CommandEndedException.Usage("a Domain's document has no pieces to open", "'vaultgrid key restore' takes it as it is");
@@ -39,5 +49,22 @@ internal sealed class KeyOpenCommand : KeyVerb
                 ? SharedBackup.Read(run, paths).Boxes
                 : [KeyBackupFile.Read(KeyBackupFile.Single(paths), run.Get(_node)).Box]
         );
+    }
+
+    // The pieces are this administrator's consent to the request's holders and policy, so they see it as an approver does.
+    private Task<Report> OpenForRestoreAsync(Invocation run, string path)
+    {
+        CheckOptions(run, KeyCustody.Shared);
+        var file = RequestFile.Read(path);
+        var restore = RestoreFile.Of(file, path) ?? throw CommandEndedException.Usage($"{path} is no request to restore a shared key");
+        if (run.Get(_hash) is { } hash && hash != file.Request.Hash)
+            throw CommandEndedException.Refused(
+                new Refusal(RefusalCode.RequestConflict, $"{path} has the hash {file.Request.Hash}, not {hash}")
+            );
+
+        RestorePins.Check(run, file);
+        var shown = RequestText.Report(file, run.Now, new RequestView(new ReadingContext()));
+        Confirmation.AskBeforeOpening(run, shown, run.Get(_yes), "open your piece for these enclaves?");
+        return _opening.OpenAsync(run, restore);
     }
 }

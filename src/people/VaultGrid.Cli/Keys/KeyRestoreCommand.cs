@@ -1,6 +1,7 @@
 using System.CommandLine;
 using VaultGrid.Cli.Backups;
 using VaultGrid.Cli.Domains;
+using VaultGrid.Cli.Hsm;
 using VaultGrid.Cli.Requests;
 using VaultGrid.Cli.Trusts;
 using VaultGrid.Client;
@@ -14,7 +15,7 @@ namespace VaultGrid.Cli.Keys;
 /// </summary>
 internal sealed class KeyRestoreCommand : KeyVerb
 {
-    private readonly Argument<string> _backup = new("BACKUP") { Description = "The backup's file" };
+    private readonly Argument<string[]> _backup = KeyBackupFile.Argument();
     private readonly Option<NodeId> _node = new("--node")
     {
         Description = "The node for which the pieces were opened, such as 1/1",
@@ -24,42 +25,49 @@ internal sealed class KeyRestoreCommand : KeyVerb
     };
     private readonly Option<string[]> _pieces = new("--piece")
     {
-        Description = "An administrator's opened piece; as many as the quorum",
+        Description = "An administrator's opened piece; as many as the quorum. With a share's file, that share alone is restored",
         HelpName = "FILE",
         Required = true,
     };
     private readonly Option<string?> _admins = AdminsInForce.Option();
+    private readonly HolderOptions _holders = HolderOptions.ForRestore();
     private readonly RequestOptions _request = new();
 
     public KeyRestoreCommand(string name, string example, KeyCustody? only = null)
-        : base(
-            name,
-            "Write the request to restore a lost key or share from its backup, or give the grid a Domain's document",
-            example,
-            only
-        )
+        : base(name, "Write the request to restore a lost key from its backup, or give the grid a Domain's document", example, only)
     {
         Arguments.Add(_backup);
         Offer(ForClusters, [_node]);
-        Offer(ForPolicies, [_pieces, _admins, .. _request.All]);
+        Offer(ForPolicies, [_pieces], needs: ForClusters);
+        Offer([KeyCustody.Shared], _holders.All);
+        Offer(ForPolicies, [_admins, .. _request.All]);
     }
 
     protected override Task<Report> RunAsync(Invocation run)
     {
-        var custody = Only ?? (run.IsGiven(_node) ? KeyCustody.Copied : KeyBackupFile.CustodyOf(run.Get(_backup)));
+        var custody = Only ?? (run.IsGiven(_node) ? KeyCustody.Copied : KeyBackupFile.CustodyOf(run.Get(_backup)[0]));
         CheckOptions(run, custody);
         return custody switch
         {
             KeyCustody.Domain => StoreDomainAsync(run),
-            KeyCustody.Shared => RestoreShareAsync(run),
+            KeyCustody.Shared when run.IsGiven(_pieces) => RestoreShareAsync(run),
+            KeyCustody.Shared => new SharedRestoreWriter(run, _holders, _request, _admins).WriteAsync(run.Get(_backup)),
             _ => RestoreKeyAsync(run),
         };
     }
 
+    private string BackupOf(Invocation run) =>
+        run.Get(_backup) is [var path]
+            ? path
+            : throw CommandEndedException.Usage(
+                "several files are the backup of a shared key, and that is restored without --piece",
+                "its pieces are opened for the request, and go to 'vaultgrid request execute'"
+            );
+
     private async Task<Report> RestoreKeyAsync(Invocation run)
     {
         var node = run.Get(_node);
-        var (box, backup) = KeyBackupFile.Read(run.Get(_backup), node);
+        var (box, backup) = KeyBackupFile.Read(BackupOf(run), node);
         var pieces = PieceFile.Quorum(run.Get(_pieces), box);
         var terms = await _request.ReadAsync(run);
         var request = new RestoreKeyRequest
@@ -79,8 +87,8 @@ internal sealed class KeyRestoreCommand : KeyVerb
 
     private async Task<Report> RestoreShareAsync(Invocation run)
     {
-        var (statement, backup, _) = KeptShare.Read(run.Get(_backup)).File;
-        var pieces = PieceFile.Quorum(run.Get(_pieces), BackupBox.Of(run.Get(_backup), statement, backup));
+        var (statement, backup, _) = KeptShare.Read(BackupOf(run)).File;
+        var pieces = PieceFile.Quorum(run.Get(_pieces), BackupBox.Of(BackupOf(run), statement, backup));
         var terms = await _request.ReadAsync(run);
         var cluster = backup.Node.Cluster;
         var request = new RestoreShareRequest
@@ -101,7 +109,7 @@ internal sealed class KeyRestoreCommand : KeyVerb
 
     private async Task<Report> StoreDomainAsync(Invocation run)
     {
-        var domain = TrustFile.ReadDomain(run.Get(_backup));
+        var domain = TrustFile.ReadDomain(BackupOf(run));
         var status = await run.Trusts.StoreDomainAsync(new DocumentSubmission(domain.ToBytes()), run.Cancellation).OrEnd();
         if (!status.Retired)
             return new Report(DomainText.Json(status)).Line($"the grid keeps Domain {status.Domain} at revision {status.Revision}");

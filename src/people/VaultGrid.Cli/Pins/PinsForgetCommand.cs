@@ -14,11 +14,16 @@ internal sealed class PinsForgetCommand : LeafCommand
         HelpName = "NAME",
     };
 
+    private readonly Option<bool> _keepPolicies = new("--keep-policies")
+    {
+        Description = "With --cluster: forgets only its members, so that no key comes back under an older policy unnoticed",
+    };
+
     public PinsForgetCommand()
         : base("forget", "Remove a pin that is no longer true", "vaultgrid pins forget --cluster 1")
     {
         (_cluster.Required, _cluster.Description) = (false, "A cluster that was formed anew: forgets its members and its keys' policies");
-        foreach (var option in new Option[] { _cluster, _key, _account })
+        foreach (var option in new Option[] { _cluster, _keepPolicies, _key, _account })
             Options.Add(option);
     }
 
@@ -36,12 +41,12 @@ internal sealed class PinsForgetCommand : LeafCommand
     }
 
     // A restored key keeps its name and its birth record, but may come back under an older policy.
-    private static ClusterPins FormedAnew(ClusterPins cluster) =>
+    private static ClusterPins FormedAnew(ClusterPins cluster, bool keepsPolicies) =>
         cluster with
         {
             Membership = null,
             Devices = [.. cluster.Devices.Select(device => device with { Member = false })],
-            Keys = [.. cluster.Keys.Select(key => key with { Policy = null })],
+            Keys = keepsPolicies ? cluster.Keys : [.. cluster.Keys.Select(key => key with { Policy = null })],
         };
 
     private PinSet Forget(Invocation run, PinSet pins) =>
@@ -52,7 +57,7 @@ internal sealed class PinsForgetCommand : LeafCommand
             [
                 .. pins.Clusters.Select(cluster =>
                     run.IsGiven(_cluster) && cluster.Cluster == run.Get(_cluster)
-                        ? FormedAnew(cluster)
+                        ? FormedAnew(cluster, run.Get(_keepPolicies))
                         : cluster with
                         {
                             Keys = [.. cluster.Keys.Where(key => key.Key != run.Get(_key))],

@@ -1,3 +1,5 @@
+using System.CommandLine;
+using VaultGrid.Cli.Backups;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Hsm;
 
@@ -7,6 +9,12 @@ namespace VaultGrid.Cli.Requests;
 internal sealed class RequestExecuteCommand : LeafCommand
 {
     private readonly RequestFileInput _input = new();
+    private readonly Option<string[]> _pieces = new("--piece")
+    {
+        Description = "For the restore of a shared key, an administrator's opened piece; as many as the quorum",
+        HelpName = "FILE",
+        DefaultValueFactory = _ => [],
+    };
 
     public RequestExecuteCommand()
         : base(
@@ -19,6 +27,7 @@ internal sealed class RequestExecuteCommand : LeafCommand
         Arguments.Add(_input.File);
         Options.Add(_input.Document);
         Options.Add(_input.Approvals);
+        Options.Add(_pieces);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)
@@ -36,7 +45,8 @@ internal sealed class RequestExecuteCommand : LeafCommand
             return await RequestResult.ReportAsync(run, id, Done(executed), isExecuted: true);
         }
 
-        var (file, approvals) = (_input.Read(run), _input.ReadApprovals(run));
+        var (file, approvals) = (WithPieces(run, _input.Read(run)), _input.ReadApprovals(run));
+        RestorePins.Check(run, file);
         var given = approvals.Select(ApprovalFile.ForGrid).ToList();
         var request = file.Request.Request;
         var (status, isAtAnySite) = await RequestSites.ExecuteAsync(run, request, file.Document, ExecuteAsync);
@@ -57,4 +67,9 @@ internal sealed class RequestExecuteCommand : LeafCommand
     /// <summary>A status whose request was refused ends the command as a refusal does.</summary>
     public static Client.RequestStatus Done(Client.RequestStatus status) =>
         status is { State: not "done", Refusal: { } refusal } ? throw CommandEndedException.Refused(refusal.Code, refusal.Detail) : status;
+
+    private RequestFile WithPieces(Invocation run, RequestFile file) =>
+        RestoreFile.Of(file, run.Get(_input.File)) is { } restore ? restore.With(run.Get(_pieces))
+        : run.IsGiven(_pieces) ? throw CommandEndedException.Usage("--piece is for a request to restore a shared key")
+        : file;
 }

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Security.Cryptography;
+using VaultGrid.Cli.Backups;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Keys;
 using VaultGrid.Client;
@@ -79,6 +80,7 @@ internal sealed class RequestOptions
     public Report Write(Invocation run, Request request, byte[]? document, ReadingContext context)
     {
         var file = new RequestFile(RequestDocument.Of(request), document);
+        RestorePins.Check(run, file);
         var path = run.Get(Out);
         if (document is not null && OutputFiles.IsStream(path))
             throw CommandEndedException.Usage("the request has a document that goes beside it: give --out the name of a file");

@@ -49,7 +49,8 @@ internal static class RequestResult
             || run.VerifierOrWarn() is not { } verifier
         )
             return StatusText.Report(status);
-        var pauses = isExecuted && request.Request is RefreshKeyRequest or ReshareKeyRequest ? PausesForShares : 0;
+        var pauses =
+            isExecuted && request.Request is RefreshKeyRequest or ReshareKeyRequest or RestoreSharedKeyRequest ? PausesForShares : 0;
         var confirmation = await AskAsync();
         while (confirmation is { Confirmed.Count: > 0, Unconfirmed.Count: > 0 } && pauses-- > 0)
         {

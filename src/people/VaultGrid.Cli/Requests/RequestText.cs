@@ -117,6 +117,14 @@ internal static class RequestText
                 AddPolicy(file.Policy, lines);
                 Add("warning", "this policy is in force then, whatever came after the backup: approve only if all nodes have lost the key");
                 break;
+            case RestoreSharedKeyRequest shared:
+                lines.AddRange(RequestSummary.Of(shared, file.Document, KnownNames.Usual).OrEnd());
+                var backups = SharedRestore.Of(shared, file.Document).OrEnd().Backups;
+                Add("opens", string.Join(", ", backups.Zip(shared.Dealers, (share, node) => $"share {share.Share} on {node}")));
+                if (backups[0].Policy != shared.KeyPolicy)
+                    Add("warning", "the backup doesn't name this policy: approve only if you know it to be the key's newest");
+                AddPolicy(file.Policy, lines);
+                break;
             default:
                 lines.AddRange(RequestSummary.Of(file.Request.Request, file.Document, context.NamesFor(file.Request.Request)).OrEnd());
                 break;

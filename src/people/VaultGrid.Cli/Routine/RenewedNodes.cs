@@ -64,7 +64,7 @@ internal sealed class RenewedNodes(Invocation run, RoutineParcel parcel, Authori
         foreach (var (node, refusal) in refusals.Where(pair => pair.Value is not null))
             run.Screen.Progress($"warning: node {node} has not taken its renewed certificate: {refusal!.Detail}");
         if (refusals.ContainsValue(null))
-            run.Screen.Progress("note: nodes were renewed: if they hold shared keys, refresh those and back them up again");
+            run.Screen.Progress("note: nodes were renewed: if they hold shared keys, refresh those");
 
         var exit = refusals.Values.All(refusal => refusal is null) ? ExitCode.Done : ExitCode.Unconfirmed;
         return new Report(new JsonObject { ["nodes"] = json }) { Exit = exit }.Table(

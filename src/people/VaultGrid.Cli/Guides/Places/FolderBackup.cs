@@ -19,10 +19,7 @@ internal sealed record FolderBackup(string Path, SignedStatement Statement, Clus
     {
         var statement = BackupFile.ReadStatement(path);
         if (!ClusterKeyBackup.Parse(statement.Statement.Span).Is(out var backup, out _))
-            throw CommandEndedException.Usage(
-                $"{path} is no backup of a copied or dealt key",
-                "move it out of the folder: shares of shared keys are restored afterwards, with 'vaultgrid key restore'"
-            );
+            throw CommandEndedException.Usage($"{path} is no backup of a key", "move it out of the folder");
         return nodes.Where(node => node.Cluster == backup.Node.Cluster).ToList() is [var first, ..]
             ? new FolderBackup(path, statement, backup, first)
             : throw CommandEndedException.Usage(
@@ -33,7 +30,7 @@ internal sealed record FolderBackup(string Path, SignedStatement Statement, Clus
 
     public static IReadOnlyList<FolderBackup> In(SharedFolder folder, IReadOnlyList<NodeId> nodes)
     {
-        var backups = folder.Find("*.backup").Select(path => Read(path, nodes)).ToList();
+        var backups = folder.Find("*.backup").Where(path => !BackupFile.IsShare(path)).Select(path => Read(path, nodes)).ToList();
         return backups.GroupBy(backup => backup.Stem).FirstOrDefault(same => same.Count() > 1) is { } twice
             ? throw CommandEndedException.Usage(
                 $"{string.Join(" and ", twice.Select(backup => backup.Path))} are backups of one key",

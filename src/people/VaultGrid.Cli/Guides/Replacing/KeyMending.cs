@@ -112,7 +112,7 @@ internal sealed class KeyMending(Turn turn, ClusterSurvey cluster, Agenda agenda
             return Problem(
                 RefusalCode.GridUnavailable,
                 key.Left > status.Faulty ? key.Unverified!.Detail : $"it takes {status.Faulty + 1} shares, and {key.Left} are there",
-                key.Silent.Count > 0 ? startThem : "restore it with 'vaultgrid key restore'"
+                key.CanVote ? $"put the files of its backup into {turn.Home[Places.OwnDirectory.Kit]}" : startThem
             );
         if (key.Lost is [var lost, ..])
             return Problem(

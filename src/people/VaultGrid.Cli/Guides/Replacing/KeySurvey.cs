@@ -1,7 +1,7 @@
+using VaultGrid.Cli.Backups;
 using VaultGrid.Client;
 using VaultGrid.Client.Secrets;
 using VaultGrid.Enclave.Contracts;
-using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Cli.Guides.Replacing;
 
@@ -10,19 +10,16 @@ internal sealed class KeySurvey
 {
     private readonly ClusterSurvey _cluster;
     private readonly KeyVersion _version;
-    private readonly IReadOnlyList<Enclave.Contracts.KeyHolder> _holders;
 
     private KeySurvey(ClusterSurvey cluster, SharedKeyStatus status, SharedKeyEvidence evidence, Refusal? unverified)
     {
         (_cluster, Status, Unverified) = (cluster, status, unverified);
-        var reader = new WireReader(evidence.Certified.Span);
-        var certified = CertifiedVersion.Read(ref reader);
-        _version = reader.End("a certified version", out var refusal) ? certified.Version : throw CommandEndedException.Refused(refusal);
+        _version = ToldKey.VersionOf(evidence);
         var replacements = (evidence.Replacements ?? [])
             .Select(request => RequestDocument.Parse(request.Span).OrEnd().Request)
             .OfType<RepairShareRequest>()
             .ToList();
-        _holders =
+        Holders =
         [
             .. _version.Holders.Select(holder =>
                 replacements.FindLast(request => request.Node == holder.Node) is { } last ? holder with { Device = last.Device } : holder
@@ -32,13 +29,16 @@ internal sealed class KeySurvey
 
     public SharedKeyStatus Status { get; }
 
+    /// <summary>With the devices that the key knows.</summary>
+    public IReadOnlyList<Enclave.Contracts.KeyHolder> Holders { get; }
+
     /// <summary>Why the holders' signatures don't prove the version; null if they do.</summary>
     public Refusal? Unverified { get; }
 
     /// <summary>The holders whose present device the key doesn't know yet.</summary>
     public IReadOnlyList<LostShare> Lost =>
         [
-            .. from holder in _holders
+            .. from holder in Holders
             let device = _cluster.DeviceOf(holder.Node) ?? holder.Device
             where device != holder.Device && !_cluster.Absent.Contains(holder.Node)
             select new LostShare(Status.KeyId, Status.Key, holder.Node, device, holder.Device),
@@ -66,7 +66,7 @@ internal sealed class KeySurvey
     public bool CanBeRepaired => Left > Status.Faulty && Unverified?.Code != RefusalCode.SessionMismatch;
 
     /// <summary>True while the share of a lost device would still count.</summary>
-    public bool NeedsRefresh => !_holders.SequenceEqual(_version.Holders);
+    public bool NeedsRefresh => !Holders.SequenceEqual(_version.Holders);
 
     /// <summary>True where enough holders are there to vote for a new version.</summary>
     public bool CanVote => Silent.Count <= (Status.Holders.Count > 3 * Status.Faulty ? Status.Faulty : 0);

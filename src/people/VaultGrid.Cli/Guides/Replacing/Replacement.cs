@@ -12,6 +12,7 @@ internal sealed class Replacement
     private readonly ReplacementPlan _plan;
     private readonly HeldSurvivors _survivors;
     private readonly ShareRepairs _repairs;
+    private readonly KeyRestores _restores;
 
     /// <summary>As the folder has it.</summary>
     public Replacement(Turn turn, NewNodes nodes, NewMembers members, KeyPolicy? admins)
@@ -21,7 +22,8 @@ internal sealed class Replacement
     {
         (_turn, _nodes, _members, _admins, _plan) = (turn, nodes, members, admins, plan);
         (_survivors, _repairs) = (new HeldSurvivors(turn, plan.Held, admins), new ShareRepairs(turn, plan.Shares, admins));
-        Agenda = new Agenda(turn, admins, [.. _survivors.Motions, members.Motion, .. _repairs.Motions]);
+        _restores = new KeyRestores(turn, plan.Restores, admins);
+        Agenda = new Agenda(turn, admins, [.. _survivors.Motions, members.Motion, .. _repairs.Motions, .. _restores.Motions]);
     }
 
     public Agenda Agenda { get; }
@@ -34,6 +36,7 @@ internal sealed class Replacement
     {
         _survivors.VerifyAsAdmin();
         _repairs.VerifyAsAdmin();
+        _restores.VerifyAsAdmin();
     }
 
     public async Task ExecuteAsync()
@@ -45,13 +48,28 @@ internal sealed class Replacement
 
         var cluster = await _members.AwaitAsync();
         var mending = new KeyMending(_turn, cluster, Agenda, _repairs);
-        await mending.RunAsync();
+        try
+        {
+            await _restores.ExecuteAsync(Agenda);
+        }
+        finally
+        {
+            await mending.RunAsync();
+        }
 
         // The lists come last: until a key is refreshed, the new nodes may need the lost ones' votes to accept its version.
         await _nodes.PublishAsync();
-        if (await NeededAsync(cluster) is var needed && !_plan.Covers(needed))
+        var needed = await NeededAsync(cluster);
+        if (!_plan.Covers(needed) || needed.Restores.Count > 0)
+        {
+            // A restore that is still needed has not worked, whatever the grid answered.
+            foreach (var motion in new KeyRestores(_turn, needed.Restores, _admins).Motions)
+                Agenda.Discard(motion);
             await AskAgainAsync(needed);
+        }
+
         await _members.AwaitCopiesAsync();
+        _restores.CheckNoneIsMissing();
         await mending.ReportAsync();
         foreach (var node in cluster.Absent)
             _turn.Ask($"node {node} doesn't answer, and may not know of this change: start it, or replace it too");
@@ -60,7 +78,7 @@ internal sealed class Replacement
 
     private async Task<ReplacementPlan> NeededAsync(ClusterSurvey cluster)
     {
-        var keys = (await KeySurvey.ReadAllAsync(_turn.Run, cluster)).Where(key => key.Lost.Count > 0).ToList();
+        var keys = (await KeySurvey.ReadAllAsync(_turn.Run, cluster)).Where(key => key.Lost.Count > 0 || !key.CanBeRepaired).ToList();
         var own = new HashSet<ClusterId> { cluster.Cluster };
         foreach (var other in keys.SelectMany(key => key.Status.Clusters).Except(own).ToList())
         {
@@ -70,8 +88,8 @@ internal sealed class Replacement
         }
 
         // Other sites' administrators have no part in this folder.
-        var repaired = keys.Where(key => key.CanBeRepaired && own.IsSupersetOf(key.Status.Clusters));
-        return new ReplacementPlan(cluster.Held, [.. repaired.SelectMany(key => key.Lost)]);
+        var mended = keys.Where(key => own.IsSupersetOf(key.Status.Clusters)).ToLookup(key => key.CanBeRepaired);
+        return new(cluster.Held, [.. mended[true].SelectMany(key => key.Lost)], await _restores.NeededAsync(cluster, mended[false]));
     }
 
     private async Task AskAsync(ReplacementPlan plan)

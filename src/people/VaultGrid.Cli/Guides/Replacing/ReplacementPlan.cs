@@ -1,4 +1,5 @@
 using VaultGrid.Cli.Guides.Places;
+using VaultGrid.Cli.Guides.Steps;
 
 namespace VaultGrid.Cli.Guides.Replacing;
 
@@ -6,7 +7,11 @@ namespace VaultGrid.Cli.Guides.Replacing;
 /// What a replacement needs approved beside the change of members, as the operator found it in the grid. It lies in the folder, so
 /// administrators verify each entry, and the operator asks the grid again before calling anything done.
 /// </summary>
-internal sealed record ReplacementPlan(IReadOnlyList<HeldStore> Held, IReadOnlyList<LostShare> Shares)
+internal sealed record ReplacementPlan(
+    IReadOnlyList<HeldStore> Held,
+    IReadOnlyList<LostShare> Shares,
+    IReadOnlyList<PlannedRestore> Restores
+)
 {
     private const string FileName = "plan.txt";
 
@@ -16,7 +21,8 @@ internal sealed record ReplacementPlan(IReadOnlyList<HeldStore> Held, IReadOnlyL
         var lines = (folder.Word(FileName) ?? "").Split('\n').Select(line => line.Trim().Split(' ')).ToList();
         return new(
             [.. lines.Select(HeldStore.Read).OfType<HeldStore>().DistinctBy(held => held.Node)],
-            [.. lines.Select(LostShare.Read).OfType<LostShare>().DistinctBy(share => (share.Key, share.Node))]
+            [.. lines.Select(LostShare.Read).OfType<LostShare>().DistinctBy(share => (share.Key, share.Node))],
+            [.. lines.Select(PlannedRestore.Read).OfType<PlannedRestore>().DistinctBy(restore => restore.Key)]
         );
     }
 
@@ -25,7 +31,12 @@ internal sealed record ReplacementPlan(IReadOnlyList<HeldStore> Held, IReadOnlyL
     public void Write(SharedFolder folder) =>
         DurableFile.Write(
             folder[FileName],
-            string.Concat(Held.Select(held => held.Line).Concat(Shares.Select(share => share.Line)).Select(line => $"{line}\n"))
+            string.Concat(
+                Held.Select(held => held.Line)
+                    .Concat(Shares.Select(share => share.Line))
+                    .Concat(Restores.Select(restore => restore.Line))
+                    .Select(line => $"{line}\n")
+            )
         );
 }
 

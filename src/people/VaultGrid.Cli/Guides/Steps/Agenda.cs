@@ -24,6 +24,15 @@ internal sealed class Agenda(Turn turn, KeyPolicy? admins, IReadOnlyList<Motion>
 
     private IEnumerable<Motion> Open => motions.Where(motion => !IsExecuted(motion));
 
+    private IEnumerable<RestorePieces> AwaitedPieces =>
+        Open.Select(motion => RestorePieces.Of(turn, PathOf(motion), Pending(motion))).OfType<RestorePieces>();
+
+    private string[] Unattended =>
+        [
+            .. turn.PassphraseFile is { } path ? ["--admin-passphrase-file", path] : Array.Empty<string>(),
+            .. turn.Yes ? ["--yes"] : Array.Empty<string>(),
+        ];
+
     public static string PathOf(SharedFolder folder, string name) => folder[$"{name}.request.json"];
 
     public async Task WriteAsync()
@@ -42,9 +51,9 @@ internal sealed class Agenda(Turn turn, KeyPolicy? admins, IReadOnlyList<Motion>
     /// <param name="what">What the administrators approve.</param>
     /// <param name="verify">An administrator's check of all that the plan takes from the folder.</param>
     public Step Approve(string what, Action verify) =>
-        new(what, Approvers, who => Open.All(motion => HasApproved(who, motion, Pending(motion))), () => ApproveAsync(verify))
+        new(what, [.. Approvers.Union(AwaitedPieces.SelectMany(pieces => pieces.Holders))], HasHadTurn, () => TakeTurnAsync(verify))
         {
-            IsEnough = () => Open.All(motion => HasQuorum(motion, Pending(motion))),
+            IsEnough = () => Open.All(motion => HasQuorum(motion, Pending(motion))) && AwaitedPieces.All(pieces => pieces.AreEnough),
         };
 
     /// <summary>Has each request carried out and confirmed, and its cluster brought up to date.</summary>
@@ -62,12 +71,25 @@ internal sealed class Agenda(Turn turn, KeyPolicy? admins, IReadOnlyList<Motion>
     {
         var file = Planned(motion) ?? throw Changed(motion);
         var approvals = Approvers.Where(who => HasApproved(who, motion, file)).Select(who => ApprovalPath(who, motion));
+        var pieces = RestorePieces.Of(turn, PathOf(motion), file);
         try
         {
             // Copies, so that what is used is what was checked.
             var copy = turn.Home.Prepared(Path.GetFileName(PathOf(motion)));
             await WithCopyAsync(file, copy, () =>
-                use(file.Request.Request, [copy, .. approvals.SelectMany(path => new[] { "--approval", path })])
+                use(file.Request.Request, [copy, .. approvals.SelectMany(path => new[] { "--approval", path }), .. pieces?.Arguments ?? []])
+            );
+        }
+        catch (CommandEndedException refused) when (pieces is not null && refused.Exit == ExitCode.Refused && !Turn.Passes(refused))
+        {
+            // Pieces don't outlast an enclave's restart, and a later restore replaces whatever came of this one.
+            Discard(motion);
+            var cause = $"{motion.Purpose}: {refused.Message}";
+            throw new CommandEndedException(
+                refused.Exit,
+                refused.Code,
+                cause,
+                $"{refused.Hint}; run this again for a new request".TrimStart(';', ' ')
             );
         }
         catch (CommandEndedException refused) when (IsOfTheRequest(refused))
@@ -78,6 +100,13 @@ internal sealed class Agenda(Turn turn, KeyPolicy? admins, IReadOnlyList<Motion>
 
         turn.Home.Note(Participant.Operator, $"executed {motion.Name}", $"{file.Request.Hash}");
         turn.Folder.Mark(motion.Name, $"{file.Request.Hash}");
+    }
+
+    /// <summary>Removes a request with its approvals, so that it is asked for anew.</summary>
+    public void Discard(Motion motion)
+    {
+        foreach (var old in turn.Folder.Find($"{motion.Name}.request.*").ToList())
+            DurableFile.Delete(old);
     }
 
     /// <summary>The operator believes only their own note.</summary>
@@ -130,12 +159,6 @@ internal sealed class Agenda(Turn turn, KeyPolicy? admins, IReadOnlyList<Motion>
 
     private string ApprovalPath(Participant who, Motion motion) => turn.Folder[$"{motion.Name}.request.{who.Stem}.approval"];
 
-    private void Discard(Motion motion)
-    {
-        foreach (var old in turn.Folder.Find($"{motion.Name}.request.*").ToList())
-            DurableFile.Delete(old);
-    }
-
     private RequestFile? Planned(Motion motion) =>
         SharedFolder.Sound(PathOf(motion), path =>
             RequestFile.Read(path) is var file && admins is not null && motion.IsAsPlanned(file) ? file : null
@@ -166,10 +189,22 @@ internal sealed class Agenda(Turn turn, KeyPolicy? admins, IReadOnlyList<Motion>
     private CommandEndedException Changed(Motion motion) =>
         CommandEndedException.Refused(new Refusal(RefusalCode.RequestConflict, $"{PathOf(motion)} was changed while this command ran"));
 
-    private async Task ApproveAsync(Action verify)
+    private bool HasHadTurn(Participant who) =>
+        (!Approvers.Contains(who) || Open.All(motion => HasApproved(who, motion, Pending(motion))))
+        && !AwaitedPieces.Any(pieces => pieces.AreAwaitedOf(who));
+
+    private async Task TakeTurnAsync(Action verify)
     {
         var me = turn.Me!;
         verify();
+        if (Approvers.Contains(me))
+            await ApproveAsync(me);
+        foreach (var pieces in AwaitedPieces.Where(pieces => pieces.AreAwaitedOf(me)).ToList())
+            await pieces.OpenAsync(Unattended);
+    }
+
+    private async Task ApproveAsync(Participant me)
+    {
         var certificate = turn.Home[$"{me.Stem}.pem"];
         if (CertificateFile.Read(certificate).NotAfter <= turn.Run.Now)
             throw new CommandEndedException(
@@ -179,15 +214,13 @@ internal sealed class Agenda(Turn turn, KeyPolicy? admins, IReadOnlyList<Motion>
                 "the operator has the renewed one in 'renewed', or fetches it with 'vaultgrid grid certificate FILE'"
             );
         string[] signer = ["--admin-cert", certificate, "--admin-key", OwnKeys.PrivateKey(turn, me.Stem)];
-        string[] passphrase = turn.PassphraseFile is { } path ? ["--admin-passphrase-file", path] : [];
-        string[] yes = turn.Yes ? ["--yes"] : [];
         foreach (var motion in Open.Where(motion => !HasApproved(me, motion, Pending(motion))).ToList())
         {
             // By its hash, so that it is the one that was checked.
             var hash = (Pending(motion) ?? throw Changed(motion)).Request.Hash;
             string[] request = [PathOf(motion), "--hash", $"{hash}", "--out", ApprovalPath(me, motion)];
             DurableFile.Delete(ApprovalPath(me, motion));
-            _ = await turn.Run.CallAsync(["approve", .. request, .. signer, .. passphrase, .. yes]);
+            _ = await turn.Run.CallAsync(["approve", .. request, .. signer, .. Unattended]);
             turn.Did($"{me} approved {motion.Purpose}");
         }
     }

@@ -28,7 +28,7 @@ internal sealed class Founding(Turn turn, GridDescription grid, IReadOnlyList<Ke
 
     public Step OfNewGrid() => Certifying("make the CAs, certify the keys, and tell everybody the grid's fingerprint", Found);
 
-    public Step OfOldGrid(IReadOnlyList<FolderBackup> backups) =>
+    public Step OfOldGrid(FolderKeys backups) =>
         Certifying("certify the new keys, and tell everybody the grid's fingerprint", () => Refound(backups));
 
     /// <summary>Says the fingerprint, if it is the one that this officer vouched for.</summary>
@@ -59,7 +59,7 @@ internal sealed class Founding(Turn turn, GridDescription grid, IReadOnlyList<Ke
         var admins = keys.Where(key => key.Holder.Who.IsAdmin).ToList();
         var policy = grid.FirstAdmins([.. admins.Select(key => key.Key)]);
         var rights = GridRights.Create(1, grid.Rights).OrEnd("grid.json");
-        Confirm(policy, rights, []);
+        Confirm(policy, rights, FolderKeys.None);
 
         using var desk = OfficersDesk.OpenOrCreate(turn, grid);
         CheckIsFirst(desk, policy);
@@ -68,10 +68,10 @@ internal sealed class Founding(Turn turn, GridDescription grid, IReadOnlyList<Ke
         FolderPolicy.Write(turn.Folder, policy);
         PutRootKeyAside();
         var recovery = admins.Select(key => Charter.RecoveryKeyOf(key.Holder, key.Recovery)).OfType<PolicyAdmin>();
-        Vouch(new Charter(NewSalt(), grid, authorities, [policy], [.. recovery], rights, []));
+        Vouch(new Charter(NewSalt(), grid, authorities, [policy], [.. recovery], rights, FolderKeys.None));
     }
 
-    private void Refound(IReadOnlyList<FolderBackup> backups)
+    private void Refound(FolderKeys backups)
     {
         var policies = FolderPolicy.In(turn.Folder).Select(found => found.Policy).ToList();
         foreach (var cluster in grid.Clusters)
@@ -112,7 +112,7 @@ internal sealed class Founding(Turn turn, GridDescription grid, IReadOnlyList<Ke
         return keys;
     }
 
-    private void Confirm(KeyPolicy admins, GridRights? rights, IReadOnlyList<FolderBackup> backups)
+    private void Confirm(KeyPolicy admins, GridRights? rights, FolderKeys backups)
     {
         var shown = new Report(new JsonObject())
             .Field("grid", grid.Name)
@@ -125,7 +125,7 @@ internal sealed class Founding(Turn turn, GridDescription grid, IReadOnlyList<Ke
                 "first key",
                 grid.Sharing is { } sharing ? $"{grid.Key}, shared: any {sharing.Faulty + 1} holders use it" : $"{grid.Key}"
             );
-        foreach (var line in grid.Sharing is null || backups.Count > 0 ? [] : RuleFile.Write(grid.Sharing.Rules).TrimEnd().Split('\n'))
+        foreach (var line in grid.Sharing is null || backups.All.Count > 0 ? [] : RuleFile.Write(grid.Sharing.Rules).TrimEnd().Split('\n'))
             shown.Field("its rules", line);
         foreach (var host in grid.Hosts)
             shown.Field(
@@ -135,14 +135,22 @@ internal sealed class Founding(Turn turn, GridDescription grid, IReadOnlyList<Ke
         shown.AddAll(PolicyText.Lines(admins));
         foreach (var line in rights?.Lines ?? [])
             shown.Field("right", line);
-        foreach (var backup in backups)
+        foreach (var backup in backups.OfClusters)
             shown.Field(
                 "restores",
                 $"{backup.Node.Cluster}/{backup.Policy.KeyId} with policy {backup.Policy.Number}, of {UtcTime.Format(backup.Content.Time)}"
             );
-        foreach (var cluster in backups.Count == 0 ? [] : grid.Clusters.Except(backups.Select(backup => backup.Node.Cluster)))
+        foreach (var backup in backups.Shared)
+            shown.Field(
+                "restores",
+                $"{backup.Policy!.KeyId} with policy {backup.Policy.Number}, on {FolderKeys.HoldersOf(backup, grid.Nodes)}"
+            );
+        var served = backups
+            .OfClusters.Select(backup => backup.Node.Cluster)
+            .Concat(backups.Shared.SelectMany(backup => FolderKeys.HoldersOf(backup, grid.Nodes).Clusters));
+        foreach (var cluster in backups.All.Count == 0 ? [] : grid.Clusters.Except(served))
             shown.Field("restores", $"nothing in cluster {cluster}");
-        if (backups.Count > 0)
+        if (backups.All.Count > 0)
             shown.Line(
                 "if the CA directory comes from a backup, run 'vaultgrid ca catch-up' with the last parcel first: else later revocations are lost"
             );

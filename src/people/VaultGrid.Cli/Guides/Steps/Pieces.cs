@@ -3,7 +3,6 @@ using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Guides.Places;
 using VaultGrid.Cli.Hsm;
 using VaultGrid.Enclave.Contracts;
-using VaultGrid.Model.Certificates;
 using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Cli.Guides.Steps;
@@ -17,9 +16,6 @@ namespace VaultGrid.Cli.Guides.Steps;
 /// <param name="backups">What is opened.</param>
 internal sealed class Pieces(Turn turn, Func<NodeId, Hash256> deviceOf, IReadOnlyList<Opening> backups)
 {
-    // An enclave still opens with the session key before its current one (Enclave/SPEC.md, "Session keys").
-    private static readonly TimeSpan Grace = TimeSpan.FromHours(1);
-
     /// <summary>For enclaves that this ceremony has provisioned.</summary>
     public Pieces(Turn turn, NewNodes nodes, IReadOnlyList<Opening> backups)
         : this(turn, node => nodes.RequestOf(node).Key.Hash, backups) { }
@@ -90,9 +86,9 @@ internal sealed class Pieces(Turn turn, Func<NodeId, Hash256> deviceOf, IReadOnl
 
     private string PathOf(Participant who, Opening backup) => turn.Folder[$"{backup.Stem}.{who.Stem}.piece"];
 
-    private Session? SessionOf(NodeId node) =>
-        SharedFolder.Sound(turn.Folder.NodePath(node, "session"), Session.Read) is { } session
-        && session.Statement.To > turn.Run.Now - Grace
+    private OfferedSession? SessionOf(NodeId node) =>
+        SharedFolder.Sound(turn.Folder.NodePath(node, "session"), path => OfferedSession.Of(BackupFile.ReadStatement(path))) is { } session
+        && session.IsCurrent(turn.Run.Now)
             ? session
             : null;
 
@@ -112,36 +108,15 @@ internal sealed class Pieces(Turn turn, Func<NodeId, Hash256> deviceOf, IReadOnl
             var nodes = backup.Boxes.Select(box => box.Node).ToList();
             verify(nodes);
             var sessions = backup.Boxes.Select(box => (Box: box, Session: VerifiedSession(box.Node))).ToList();
-            using var key = OwnKey.Open(turn.Run, OpeningKey(backup), turn.PassphraseFile);
+            using var key = OwnKey.Open(turn.Run, backup.OwnKey(turn), turn.PassphraseFile);
             var opened = sessions.Select(each => (each.Box, PieceOpening.Open(each.Box, key, each.Session)));
             DurableFile.Write(PathOf(me, backup), PieceFile.Write(opened));
             turn.Did($"{me} opened their piece of '{backup.Policy.KeyId}' for node {string.Join(", ", nodes)}");
         }
     }
 
-    private string OpeningKey(Opening backup)
-    {
-        var own = backup.Policy.Admins.Single(admin => Participant.Of(admin) == turn.Me).Key;
-        return backup.Boxes[0].Pieces.Any(piece => piece.Admin == own)
-            ? OwnKeys.PrivateKey(turn, turn.Me!.Stem)
-            : turn.Run.Need(turn.Options.RecoveryKey, $"your piece of '{backup.Policy.KeyId}' is for your recovery key");
-    }
-
     private SessionKeyStatement VerifiedSession(NodeId node) =>
-        SessionOf(node) is var (session, device)
-        && session.Node == node
-        && device.Hash == deviceOf(node)
-        && device.VerifiesStatement(session.ToBytes(), session.Signature.Span)
-            ? session
+        SessionOf(node) is { } session && session.IsOf(node, deviceOf(node))
+            ? session.Statement
             : throw NodeSignature.NotOf(node, "the folder's session key");
-
-    private sealed record Session(SessionKeyStatement Statement, CertificateKey Device)
-    {
-        public static Session Read(string path)
-        {
-            var signed = BackupFile.ReadStatement(path);
-            var statement = SessionKeyStatement.Parse(signed.Statement.Span, signed.Signature).OrEnd();
-            return new Session(statement, RoleCertificate.Parse(signed.Certificate.Span).OrEnd().Key);
-        }
-    }
 }
