@@ -77,6 +77,16 @@ public sealed record RestoreSharedKeyRequest : Request
     /// <summary>The device key of a holder.</summary>
     public Hash256 DeviceOf(NodeId holder) => Devices.Keys[Holders.Nodes.IndexOf(holder)];
 
+    /// <inheritdoc/>
+    public bool Equals(RestoreSharedKeyRequest? other) =>
+        base.Equals(other)
+        && (Key, KeyId, KeyPolicy, Backup, Content).Equals((other.Key, other.KeyId, other.KeyPolicy, other.Backup, other.Content))
+        && (Holders, Devices, ShareVersion).Equals((other.Holders, other.Devices, other.ShareVersion))
+        && Dealers.SequenceEqual(other.Dealers);
+
+    /// <inheritdoc/>
+    public override int GetHashCode() => HashCode.Combine(base.GetHashCode(), Key, Content, ShareVersion);
+
     internal override void WriteMembers(CanonicalWriter writer) =>
         NamedDevices
             .Write(writer, Devices)
