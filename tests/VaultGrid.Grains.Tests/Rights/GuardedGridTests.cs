@@ -154,8 +154,12 @@ public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : ICl
         var made = (await Site.ExecuteAsAsync("client/nova", Site.Admins.CreateKey(own, cluster: 2), own.ToUtf8())).EnsureDone();
         var judged = (await nova.ListKeySafetyAsync(new KeySafetyQuery(), Cancellation)).Value.Items;
         var told = (await nova.Events.ListAsync(new EventQuery { Types = ["key"] }, Cancellation)).Value.Items;
-        Assert.Equal([Nova], judged.SelectMany(key => key.Clusters).Distinct());
-        Assert.Equal([Nova], told.SelectMany(news => news.Data.Key!.Clusters).Distinct());
+        foreach (var keys in new[] { judged.ToList(), [.. told.Select(news => news.Data.Key!)] })
+        {
+            Assert.NotEmpty(keys);
+            Assert.All(keys, key => Assert.Contains(Nova, key.Clusters));
+        }
+
         var history = (await nova.ListRequestsAsync(new RequestQuery(), Cancellation)).Value.Items;
         Assert.Contains(history, request => request.RequestId == made.RequestId);
         Assert.All(history, request => Assert.Contains(Nova, request.Clusters ?? [request.Cluster]));

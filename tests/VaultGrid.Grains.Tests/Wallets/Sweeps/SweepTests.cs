@@ -41,12 +41,10 @@ public sealed partial class SweepTests(SweepSite site) : IClassFixture<SweepSite
     [Fact]
     public async Task Coin_is_swept_above_a_multiple_of_its_fee_and_pays_for_tokens_first()
     {
-        var account = await OpenAsync(
-            site,
-            KeyCustody.Copied,
-            $"permit transfer to {Stranger} from m/44'/60'/0'/0/* fee-total 1 ETH in 1d"
-        );
-        account.Order = account.Order with { To = Stranger };
+        // Its whole balance is compared, so no other test may pay it.
+        const string own = "0xD1220A0cf47c7B9Be7A2E6BA89F429762e7b9aDb";
+        var account = await OpenAsync(site, KeyCustody.Copied, $"permit transfer to {own} from m/44'/60'/0'/0/* fee-total 1 ETH in 1d");
+        account.Order = account.Order with { To = own };
         await account.DepositAsync("alice", "1", isToken: false);
         await account.DepositAsync("alice", "20", isToken: true);
         var dust = await account.DepositAsync("bob", "0.000000000001", isToken: false);
@@ -55,8 +53,8 @@ public sealed partial class SweepTests(SweepSite site) : IClassFixture<SweepSite
         var sweeps = await account.SweepUntilAsync(Final, Final);
 
         Assert.Equal([("GOLD", null), ("ETH", null)], sweeps.Select(sweep => (sweep.Asset, sweep.TopUp?.Id)));
-        Assert.Equal(sweeps[1].Transfer!.Amount, await account.BalanceAsync(Stranger));
-        Assert.StartsWith("0.99", await account.BalanceAsync(Stranger), StringComparison.Ordinal);
+        Assert.Equal(sweeps[1].Transfer!.Amount, await account.BalanceAsync(own));
+        Assert.StartsWith("0.99", await account.BalanceAsync(own), StringComparison.Ordinal);
         Assert.Equal("0.000000000001", await account.BalanceAsync(dust));
     }
 
