@@ -30,6 +30,25 @@ public sealed partial class GuideTests
     }
 
     [Fact]
+    public void Rebuilding_a_site_takes_twenty_commands()
+    {
+        var section = Page.Named("backup.md").Text.Split("\n## ").Single(part => part.StartsWith("Rebuild", StringComparison.Ordinal));
+        var blocks = new Page("backup.md", section.Split("<!-- run")[0]).Blocks().Where(block => block.IsCommand);
+        var lines = blocks.SelectMany(block => block.Text.Split('\n', StringSplitOptions.RemoveEmptyEntries));
+
+        // A loop counts once for each participant that it names.
+        var commands = lines.Sum(line =>
+            line.Split(' ') switch
+            {
+                ["for", _, "in", .. var turns, "do"] => turns.Length,
+                ["", ..] or ["done"] or [.., "#", "the", "accident"] => 0,
+                _ => 1,
+            }
+        );
+        Assert.InRange(commands, 1, 20);
+    }
+
+    [Fact]
     public Task Whoever_changes_the_folder_gets_no_certificate_approval_or_piece() => FollowAsync("hostile-folder.md");
 
     [Fact]
