@@ -110,7 +110,7 @@ public sealed class NamedClusterTests : IAsyncLifetime
 
         await fresh.RefusesAsync(RefusalCode.PhaseRefused, new JoinCall(Treasury));
         await fresh.RefusesAsync(RefusalCode.PhaseRefused, new WrapKeyCall(Treasury));
-        await fresh.RefusesAsync(RefusalCode.PhaseRefused, new SessionKeyCall());
+        await fresh.RefusesAsync(RefusalCode.PhaseRefused, new CeremonyStatusCall(default));
         await Pinning.PinAsync(One, fresh);
         await fresh.CopyKeyAsync(One);
     }

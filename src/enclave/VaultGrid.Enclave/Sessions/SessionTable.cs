@@ -48,7 +48,8 @@ internal sealed class SessionTable(
     /// <summary>The session key of this hour, signed. A node that is to be a member has one too: backups are opened for it.</summary>
     public Outcome<SignedStatement> SessionKey(VaultState state)
     {
-        if (!standing.Certified(state).Is(out _, out var refusal))
+        var stands = state.Phase == EnclavePhase.Member ? standing.Member(state) : standing.Certified(state);
+        if (!stands.Is(out _, out var refusal))
             return refusal;
         var statement = keys.Current(state.Identity!).Statement;
         return new SignedStatement(statement.ToBytes(), state.Certificate!.Der, statement.Signature);
