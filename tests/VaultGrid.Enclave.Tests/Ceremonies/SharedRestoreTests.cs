@@ -262,6 +262,62 @@ public sealed class SharedRestoreTests(ResharingSite site) : IClassFixture<Resha
         AssertStopped(await cut.RestoreAsync(cut.Request(Strangers, ["1/4", "1/5"]), 2, 3), "1/6", RefusalCode.RequestMalformed);
     }
 
+    [Fact]
+    public async Task Pinned_cluster_restores_for_no_device_that_its_record_lacks()
+    {
+        await using var shared = await SharedGrid.StartAsync(clusters: 1, nodesPerCluster: 3);
+        var key = await BackedUpKey.MakeAsync(shared, Kind, "vault", Old);
+        await Pinning.PinAsync([.. Old.Select(node => shared[node])]);
+        var devices = NamedDevices.Of(shared.Holder("1/1").Device, shared.Holder("1/2").Device, key.Key);
+
+        var restore = await key.RestoreAsync(key.Request(Old, ["1/1", "1/2"]) with { Devices = devices }, 1, 2);
+
+        AssertStopped(restore, "1/1", RefusalCode.NodeNotMember);
+    }
+
+    [Fact]
+    public async Task Request_and_version_have_to_be_readable()
+    {
+        var key = await NewKeyAsync();
+        var forged = key.Certified with { Version = key.Certified.Version with { PublicKey = new byte[32] } };
+        var shares = key
+            .Shares.Take(2)
+            .Select(share =>
+                share with
+                {
+                    Statement = (ShareBackup.Parse(share.Statement.Span).Value with { Certified = forged }).ToBytes(),
+                }
+            );
+        var document = new SharedRestoreDocument(key.Evidence, [.. shares.Select(share => new DealtBackup(share, share, []))]);
+        var request = key.Request(Strangers, ["1/4", "1/5"]) with { Backup = forged.Version.Hash(), Content = document.Content() };
+        var approved = Shared.Grid.Approved(request, document.ToBytes());
+        var restore = key.Restore(approved);
+
+        AssertStopped(await restore.RunAsync(), "1/6", RefusalCode.SessionMismatch);
+        var unreadable = new TestCeremony(Shared, restore.Plan, approved with { Request = "{"u8.ToArray() });
+        AssertStopped(await unreadable.RunAsync(), "1/6", RefusalCode.RequestMalformed);
+    }
+
+    [Fact]
+    public async Task Policies_before_the_backup_have_to_follow_each_other()
+    {
+        var key = await NewKeyAsync();
+        var policy = key.Policy;
+        foreach (var days in new[] { 30, 60 })
+        {
+            var next = policy.Next() with { Refresh = TimeSpan.FromDays(days) };
+            var change = Shared.Grid.Approved(Shared.Grid.ChangePolicy(key.Key, policy, next), next.ToUtf8());
+            foreach (var holder in Old)
+                await Shared[holder].AskAsync(change);
+            policy = next;
+        }
+
+        var later = await BackedUpKey.OfAsync(Shared, key.Certified);
+        var twice = later with { Evidence = later.Evidence with { Changes = [later.Evidence.Changes[0], .. later.Evidence.Changes] } };
+
+        AssertStopped(await twice.RestoreAsync(twice.Request(Strangers, ["1/4", "1/5"]), 1, 2), "1/6", RefusalCode.StateConflict);
+    }
+
     private static void AssertStopped(TestCeremony restore, string by, RefusalCode code)
     {
         Assert.Null(restore.Routes.Certified);
