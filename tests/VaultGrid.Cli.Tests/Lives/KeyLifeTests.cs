@@ -23,9 +23,9 @@ public sealed class KeyLifeTests(ITestOutputHelper output)
     public static TheoryData<int> Seeds =>
         Chosen is { } seed ? [seed]
         : IsSoak ? [.. Enumerable.Range(NewSeed(), 12)]
-        : [0, 3];
+        : [0, 1, 2, 3];
 
-    [Theory, MemberData(nameof(Seeds), DisableDiscoveryEnumeration = true)]
+    [Theory, Slow, MemberData(nameof(Seeds), DisableDiscoveryEnumeration = true)]
     public async Task Keys_outlive_what_happens_to_their_grid(int seed)
     {
         var life = Life.Of(seed, Length);

@@ -40,7 +40,7 @@ take_turn() {
     { sleep "$(printf '0.%03d' "$kill_when")"; crash "$victim"; echo "killed $victim"; vault-1/run start "$victim"; } &
     vaultgrid "${order[@]}" >said.txt || code=$?
     wait $!
-    kill_turn=-1 excused=2
+    kill_turn=-1 excused=20 # until it has started again
   fi
   cat said.txt
   grep '^fingerprint' said.txt >>told.txt || true
@@ -62,6 +62,7 @@ follow() {
       queue=("${queue[@]:1}")
     else
       ((excused-- > 0)) || fail "the turn of ${queue[0]} failed"
+      sleep 1
     fi
     grep -hs 'has the device key' vault-1/node-*.log >>told.txt || true
   done
