@@ -334,7 +334,9 @@ public sealed class WebhookTests(FeedSite feed) : IAsyncLifetime
             if (instrument.Name == "vaultgrid.webhooks.disabled" && instrument.Meter.Scope == meters)
                 listener.EnableMeasurementEvents(instrument);
         };
-        listener.SetMeasurementEventCallback<int>((_, measured, _, _) => count = measured);
+
+        // The second dispatcher of another test leaves its gauge behind, at 0.
+        listener.SetMeasurementEventCallback<int>((_, measured, _, _) => count += measured);
         listener.Start();
         listener.RecordObservableInstruments();
         return count;
