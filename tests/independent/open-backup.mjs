@@ -1,217 +1,284 @@
-// Gets a private key out of its backups, by docs/formats.md ("Backups") alone: Node's own crypto and @noble, nothing of VaultGrid.
-// It prints the key, in the form that `vaultgrid key recover` writes.
+// Prints the private key in backups, as `vaultgrid key recover --out` writes it.
 //
-//   node open-backup.mjs PASSPHRASE-FILE FILE…      administrators' keys (*.key), the backups (*.backup), and any pieces (*.piece)
-import { strict as assert } from "node:assert";
-import * as crypto from "node:crypto";
+//   node open-backup.mjs PASSPHRASE-FILE FILE…    with private keys (*.key), backups of one key (*.backup) and any pieces (*.piece)
+//
+// This is the proof that "Notation" and "Backups" in docs/formats.md are enough. Take nothing from VaultGrid's source: mend the page.
+// No signature is verified, since no CA is at hand. Compare the key's addresses with ones that you know.
+import crypto from "node:crypto";
 import { readFileSync } from "node:fs";
+import { extname } from "node:path";
 import { bls12_381 } from "@noble/curves/bls12-381";
-import { RistrettoPoint, ed25519 } from "@noble/curves/ed25519";
-import { p256 } from "@noble/curves/p256";
+import { ed25519, ristretto255 } from "@noble/curves/ed25519";
+import { p256 } from "@noble/curves/nist";
 import { secp256k1 } from "@noble/curves/secp256k1";
 import { encodeBase58 } from "ethers";
 
-const join = (...parts) => Buffer.concat(parts.map((part) => Buffer.from(part)));
+function check(condition, problem) {
+  if (!condition) throw new Error(problem);
+}
+
+// Notation
+
+const join = (...parts) => Buffer.concat(parts);
+const hex = (bytes) => Buffer.from(bytes).toString("hex");
+const toNumber = (bytes) => BigInt(`0x${hex(bytes)}`);
+const toBytes = (number, length) => Buffer.from(number.toString(16).padStart(2 * length, "0"), "hex");
 const sha256 = (bytes) => crypto.createHash("sha256").update(bytes).digest();
-const tag = (what) => Buffer.from(`VaultGrid/v1/${what}\0`);
-const S = (what, ...body) => join(tag(what), ...body);
+const S = (what, ...body) => join(Buffer.from(`VaultGrid/v1/${what}\0`), ...body);
 const H = (what, ...body) => sha256(S(what, ...body));
-const number = (bytes) => BigInt(`0x${Buffer.from(bytes).toString("hex")}`);
-const bigEndian = (value, length) => Buffer.from(value.toString(16).padStart(2 * length, "0"), "hex");
-const hkdf = (secret, salt, info) => Buffer.from(crypto.hkdfSync("sha256", secret, salt, info, 32));
 
 class Reader {
   constructor(bytes) { this.rest = bytes; }
-  fixed(n) { assert(n <= this.rest.length, "too short"); const taken = this.rest.subarray(0, n); this.rest = this.rest.subarray(n); return taken; }
-  u8() { return this.fixed(1)[0]; }
-  u32() { return this.fixed(4).readUInt32BE(); }
-  bytes() { return this.fixed(this.u32()); }
-  list(item) { return Array.from({ length: this.u32() }, item); }
-  takes(what) { return this.rest.subarray(0, tag(what).length).equals(tag(what)) && Boolean(this.fixed(tag(what).length)); }
-  end() { assert.equal(this.rest.length, 0, "bytes left over"); }
+  take(length) {
+    check(length <= this.rest.length, "it ends too early");
+    const field = this.rest.subarray(0, length);
+    this.rest = this.rest.subarray(length);
+    return field;
+  }
+  u8() { return this.take(1)[0]; }
+  u32() { return this.take(4).readUInt32BE(); }
+  time() { return this.take(8); }
+  node() { return this.take(8); }
+  hash() { return this.take(32); }
+  bytes() { return this.take(this.u32()); }
+  text() { return this.bytes().toString(); }
+  list(item, count = this.u32()) {
+    check(count <= this.rest.length, "it ends too early");
+    return Array.from({ length: count }, item);
+  }
+  signature() { return { cert: this.bytes(), signature: this.bytes() }; }
+  has(what) { return this.rest.subarray(0, S(what).length).equals(S(what)); }
+  tag(what) { check(this.take(S(what).length).equals(S(what)), `it lacks the tag ${what}`); }
+  end() { check(this.rest.length === 0, "it has trailing bytes"); }
 }
-
-const groups = {
-  secp256k1: { Point: secp256k1.ProjectivePoint, order: secp256k1.CURVE.n, length: 33 },
-  "P-256": { Point: p256.ProjectivePoint, order: p256.CURVE.n, length: 33 },
-  ed25519: { Point: ed25519.ExtendedPoint, order: ed25519.CURVE.n, length: 32, littleEndian: true },
-  ristretto255: { Point: RistrettoPoint, order: ed25519.CURVE.n, length: 32, littleEndian: true },
-  "BLS12-381-G1": { Point: bls12_381.G1.ProjectivePoint, order: bls12_381.params.r, length: 48 },
-};
-const pointOf = (group, scalar) => Buffer.from(group.Point.BASE.multiply(scalar).toRawBytes(true));
-const inOrderOf = (group, bytes) => (group.littleEndian ? Buffer.from(bytes).reverse() : bytes);
 
 // The files
 
-function readEvidence(from) {
-  const record = () => {
-    from.bytes();
-    from.list(() => [from.bytes(), from.bytes()]);
-    const document = from.bytes();
-    from.fixed(8), from.bytes(), from.bytes();
-    return document;
-  };
-  const [creation, first, changes] = [record(), from.bytes(), from.list(record)];
-  return { creation: JSON.parse(creation), key: H("birth-record", creation), policy: H("policy", changes.at(-1) ?? first) };
-}
+const groups = {
+  "secp256k1": { Point: secp256k1.Point, pointLength: 33, write: xprv },
+  "P-256": { Point: p256.Point, pointLength: 33, write: pkcs8 },
+  "ed25519": { Point: ed25519.Point, pointLength: 32, littleEndian: true },
+  "ristretto255": { Point: ristretto255.Point, pointLength: 32, littleEndian: true },
+  "BLS12-381-G1": { Point: bls12_381.G1.Point, pointLength: 48 },
+};
 
-function readVersion(bytes) {
-  const from = new Reader(bytes);
-  assert(from.takes("key-version"));
-  const key = from.fixed(32);
-  from.u32(), from.list(() => from.fixed(32)), from.fixed(32), from.list(() => from.fixed(8 + 32)), from.u8();
-  const side = new Reader(from.bytes());
-  from.bytes(), from.end();
-  assert.equal(side.u8(), 1);
-  const group = groups[side.bytes().toString()];
-  side.fixed(1 + 1 + 4);
-  const chainCode = side.fixed(32);
-  side.fixed(32);
-  const commitment = Array.from({ length: side.u8() }, () => side.fixed(group.length));
-  side.end();
-  return { key, group, chainCode, commitment, hash: H("key-version-hash", bytes) };
-}
-
-function readBackup(path) {
-  const file = new Reader(readFileSync(path));
-  const [statement, certificate, signature] = [file.bytes(), file.bytes(), file.bytes()];
-  const from = new Reader(statement);
-  const isShare = from.takes("share-backup");
-  assert(isShare || from.takes("key-backup"), `${path} is no backup`);
-  const key = new crypto.X509Certificate(certificate).publicKey;
-  const pss = key.asymmetricKeyType === "rsa" ? { padding: crypto.constants.RSA_PKCS1_PSS_PADDING } : {};
-  assert(crypto.verify("sha256", statement, { key, ...pss }, signature), `${path} is damaged`);
-
-  const node = from.fixed(8);
-  const backup = { hash: H(isShare ? "share-backup-hash" : "key-backup-hash", statement), cluster: node.readUInt32BE() };
-  if (isShare) {
-    [backup.share, backup.version] = [from.u8(), readVersion(from.bytes())];
-    from.list(() => [from.u8(), from.bytes(), from.bytes()]);
-    backup.header = S("share-backup-box", backup.version.hash, node, [backup.share]);
-  } else {
-    from.fixed(8);
-    backup.evidence = readEvidence(from);
-    backup.header = S("key-backup-box", node.subarray(0, 4), backup.evidence.key, backup.evidence.policy);
-  }
-  backup.quorum = from.u8();
-  backup.pieces = from.list(() => ({ recipient: from.fixed(32), sealed: from.bytes() }));
-  const box = from.bytes();
-  from.end();
-  [backup.sealed, backup.policy] = isShare ? [box.subarray(0, 60), box.subarray(60)] : [box, []];
-  if (isShare && file.takes("backup-evidence")) {
-    const evidence = readEvidence(file);
-    assert(evidence.key.equals(backup.version.key) && evidence.policy.equals(backup.policy), `${path} has another key's evidence`);
-  }
-  file.end();
+function readBackup(bytes) {
+  const file = new Reader(bytes);
+  const body = new Reader(file.bytes());
+  file.signature();
+  const backup = body.has("share-backup") ? readShareBackup(body) : readKeyBackup(body);
+  backup.quorum = body.u8();
+  backup.pieces = body.list((_, index) => ({ number: index + 1, recipient: body.hash(), sealed: body.bytes() }));
+  backup.box = body.bytes();
+  body.end();
+  // The evidence after a share's signature only names the key. The box itself has the policy's hash that opening needs.
+  if (!backup.version || !file.has("backup-evidence")) file.end();
   return backup;
 }
 
-function readHanded(path) {
-  const from = new Reader(readFileSync(path));
-  assert(from.takes("recovery-pieces"), `${path} has no pieces`);
-  const recipient = from.fixed(32);
-  const pieces = from.list(() => ({ recipient, backup: from.fixed(32), number: from.u8(), sealed: from.bytes() }));
-  from.end();
-  return pieces;
+function readShareBackup(body) {
+  const hash = H("share-backup-hash", body.rest);
+  body.tag("share-backup");
+  const node = body.node(), share = body.u8(), version = body.bytes();
+  body.list(() => [body.u8(), body.signature()]); // votes
+  const versionHash = H("key-version-hash", version);
+  const header = S("share-backup-box", versionHash, node, toBytes(share, 1));
+  return { hash, header, share, set: hex(versionHash), ...readVersion(new Reader(version)) };
+}
+
+function readVersion(version) {
+  version.tag("key-version");
+  const key = hex(version.hash());
+  version.u32(); // number
+  version.list(() => version.hash()); // version before
+  version.hash(); // ceremony
+  version.list(() => [version.node(), version.hash()]); // holders
+  const f = version.u8(), side = new Reader(version.bytes());
+  check(side.u8() === 1, "its public side has an unknown format");
+  const group = groups[side.text()];
+  check(group, "its group is unknown");
+  side.take(1 + 1 + 4); // n, f, number
+  const chainCode = side.take(32);
+  side.hash(); // transcript
+  const commitments = side.list(() => side.take(group.pointLength), side.u8());
+  side.end();
+  return { key, version: { f, group, chainCode, publicKey: commitments[0] } };
+}
+
+function readKeyBackup(body) {
+  const hash = H("key-backup-hash", body.rest);
+  body.tag("key-backup");
+  const cluster = body.node().subarray(0, 4);
+  body.time();
+  const creation = readDocument(body), firstPolicy = body.bytes(), changes = body.list(() => readDocument(body));
+  const key = H("birth-record", creation);
+  const header = S("key-backup-box", cluster, key, H("policy", changes.at(-1) ?? firstPolicy));
+  return { hash, header, key: hex(key), set: hex(key), cluster: cluster.readUInt32BE(), creation: JSON.parse(creation) };
+}
+
+function readDocument(record) {
+  record.bytes(); // request
+  record.list(() => record.signature()); // approvals
+  const document = record.bytes();
+  record.time();
+  record.signature();
+  return document;
+}
+
+function readPieces(bytes) {
+  const file = new Reader(bytes);
+  file.tag("recovery-pieces");
+  const recipient = file.hash();
+  const pieces = file.list(() => ({ recipient, backup: file.hash(), number: file.u8(), sealed: file.bytes() }));
+  file.end();
+  return pieces.map((piece) => ({ ...piece, header: S("recovery-piece", piece.backup, toBytes(piece.number, 1)) }));
+}
+
+function readKey(pem, passphrase) {
+  const key = crypto.createPrivateKey({ key: pem, passphrase });
+  const publicInfo = crypto.createPublicKey(key).export({ type: "spki", format: "der" });
+  return { key, hash: sha256(publicInfo) };
 }
 
 // Opening a box
 
+const hkdf = (secret, salt, info) => Buffer.from(crypto.hkdfSync("sha256", secret, salt, info, 32));
+
 function decrypt(key, sealed, associated) {
-  const cipher = crypto.createDecipheriv("aes-256-gcm", key, sealed.subarray(0, 12)).setAAD(associated).setAuthTag(sealed.subarray(-16));
-  return join(cipher.update(sealed.subarray(12, -16)), cipher.final());
+  const aes = crypto.createDecipheriv("aes-256-gcm", key, sealed.subarray(0, 12), { authTagLength: 16 });
+  aes.setAAD(associated).setAuthTag(sealed.subarray(-16));
+  return join(aes.update(sealed.subarray(12, -16)), aes.final());
 }
 
-function openPiece(key, sealed, header) {
+function unseal(key, sealed, header) {
   if (key.asymmetricKeyType === "rsa") return crypto.privateDecrypt({ key, oaepHash: "sha256" }, sealed);
-  const own = crypto.createECDH("prime256v1");
-  own.setPrivateKey(Buffer.from(key.export({ format: "jwk" }).d, "base64url"));
-  const ephemeral = sealed.subarray(0, 65);
-  const info = S("sealed-box", ephemeral, own.getPublicKey(), bigEndian(header.length, 8), header);
-  return decrypt(hkdf(own.computeSecret(ephemeral), Buffer.alloc(0), info), sealed.subarray(65), header);
+  const ecdh = crypto.createECDH("prime256v1"), ephemeral = sealed.subarray(0, 65);
+  ecdh.setPrivateKey(key.export({ format: "jwk" }).d, "base64url");
+  const info = S("sealed-box", ephemeral, ecdh.getPublicKey(), toBytes(header.length, 8), header);
+  return decrypt(hkdf(ecdh.computeSecret(ephemeral), "", info), sealed.subarray(65), header);
 }
 
-function atZero(values, order) {
-  const power = (base, exponent) => (exponent === 0n ? 1n : (power((base * base) % order, exponent >> 1n) * (exponent & 1n ? base : 1n)) % order);
-  let sum = 0n;
-  for (const [i, value] of values) {
-    const others = [...values.keys()].filter((j) => j !== i);
-    sum += others.reduce((term, j) => (term * BigInt(j) * power(BigInt(j - i) + order, order - 2n)) % order, value);
-  }
-  return sum % order;
+// The value at 0 of the polynomial through the first `count` entries of a map from numbers to values.
+function interpolate(field, values, count) {
+  const points = [...values].slice(0, count).map(([i, value]) => [BigInt(i), value]);
+  const weight = (i) => points.reduce((product, [j]) => (j === i ? product : field.mul(product, field.div(j, field.sub(j, i)))), 1n);
+  return points.reduce((sum, [i, value]) => field.add(sum, field.mul(value, weight(i))), 0n);
 }
 
-function open(backup, keys, handed) {
-  const own = backup.pieces.map((piece, place) => ({ ...piece, number: place + 1, header: backup.header }));
-  const sent = handed.filter((piece) => piece.backup.equals(backup.hash)).map((piece) => ({ ...piece, header: S("recovery-piece", backup.hash, [piece.number]) }));
+function openBox({ hash, header, quorum, pieces, box, version }, keys, sentPieces) {
   const values = new Map();
-  for (const piece of [...own, ...sent]) {
-    const key = keys.get(piece.recipient.toString("hex"));
-    if (key) values.set(piece.number, number(openPiece(key, piece.sealed, piece.header)));
+  for (const piece of [...pieces, ...sentPieces.filter(({ backup }) => backup.equals(hash))]) {
+    const owner = keys.find((key) => key.hash.equals(piece.recipient));
+    if (owner && values.size < quorum) values.set(piece.number, toNumber(unseal(owner.key, piece.sealed, piece.header ?? header)));
   }
-  assert(values.size >= backup.quorum, "too few administrators");
-  const boxKey = hkdf(bigEndian(atZero(values, secp256k1.CURVE.n), 32), sha256(backup.header), tag("share-backup-key"));
-  return decrypt(boxKey, backup.sealed, join(backup.header, backup.policy));
+  check(values.size === quorum, `it opens with ${quorum} pieces, and ${values.size} came`);
+  const secret = toBytes(interpolate(secp256k1.Point.Fn, values, quorum), 32);
+  const boxKey = hkdf(secret, sha256(header), S("share-backup-key"));
+  const length = version ? 60 : box.length; // What follows in a share's box is the policy's hash, or nothing.
+  return decrypt(boxKey, box.subarray(0, length), join(header, box.subarray(length)));
 }
 
-// From content to key
+// From content to key. Each function takes opened backups that belong together, and returns nothing if they are too few.
 
-function shared(backups) {
-  const { group, chainCode, commitment, hash } = backups[0].version;
-  const ofVersion = backups.filter((backup) => backup.version.hash.equals(hash));
-  const shares = new Map(ofVersion.map((backup) => [backup.share, number(inOrderOf(group, backup.content))]));
-  const x = atZero(shares, group.order);
-  assert(pointOf(group, x).equals(commitment[0]), "too few shares of one version");
-  return { group, x, chainCode };
+function sharedKey(backups) {
+  const { f, group, chainCode, publicKey } = backups[0].version;
+  const ordered = (scalar) => (group.littleEndian ? Buffer.from(scalar).reverse() : scalar);
+  const shares = new Map(backups.map(({ share, content }) => [share, toNumber(ordered(content))]));
+  if (shares.size <= f) return;
+  const x = interpolate(group.Point.Fn, shares, f + 1);
+  check(group.Point.BASE.multiply(x).equals(group.Point.fromHex(hex(publicKey))), "the shares don't give the version's public key");
+  const scalar = ordered(toBytes(x, 32));
+  return group.write?.(scalar, chainCode) ?? `${hex(scalar)}\n`;
 }
 
-function copied([backup]) {
-  const master = crypto.createHmac("sha512", "Bitcoin seed").update(backup.content).digest();
-  return { group: groups.secp256k1, x: number(master.subarray(0, 32)), chainCode: master.subarray(32) };
+function copiedKey([{ content, creation }]) {
+  const master = crypto.createHmac("sha512", "Bitcoin seed").update(content).digest();
+  return checkedRoot(master.subarray(0, 32), master.subarray(32), creation);
 }
 
-function dealt(backups) {
-  const setsOf = (size, items) => (size === 0 ? [[]] : items.flatMap((item, i) => setsOf(size - 1, items.slice(i + 1)).map((rest) => [item, ...rest])));
-  const shares = new Map();
-  let chainCode;
-  for (const backup of backups) {
-    const content = new Reader(backup.content);
-    const [manifest, held] = [new Reader(content.bytes()), new Reader(content.bytes())];
-    assert(manifest.takes("deal-manifest"));
-    manifest.bytes(), manifest.bytes();
-    const published = new Reader(manifest.bytes());
-    assert.equal(published.u8(), 1);
-    const clusters = Array.from({ length: published.u8() }, () => published.u32());
-    const sets = setsOf(published.u8() - 1, clusters);
-    chainCode = published.fixed(32);
-    for (const set of sets.filter((each) => !each.includes(backup.cluster))) shares.set(`${set}`, number(held.fixed(32)));
-    held.end();
+function dealtKey(backups) {
+  const parts = backups.map(readPart), { sets, chainCode } = parts[0];
+  const shares = new Map(parts.flatMap((part) => part.shares));
+  if (shares.size < sets.length) return;
+  const x = [...shares.values()].reduce((product, share) => secp256k1.Point.Fn.mul(product, share));
+  return checkedRoot(toBytes(x, 32), chainCode, backups[0].creation);
+}
+
+function readPart({ content, cluster }) {
+  const part = new Reader(content), manifest = new Reader(part.bytes()), scalars = new Reader(part.bytes());
+  manifest.tag("deal-manifest");
+  manifest.text(); // key id
+  manifest.text(); // kind
+  const published = new Reader(manifest.bytes());
+  check(published.u8() === 1, "the manifest has an unknown format");
+  const clusters = published.list(() => published.u32(), published.u8());
+  const sets = subsets(clusters, published.u8() - 1), chainCode = published.take(32);
+  const shares = sets.filter((set) => !set.includes(cluster)).map((set) => [set.join(), toNumber(scalars.take(32))]);
+  scalars.end();
+  return { sets, chainCode, shares };
+}
+
+// In lexicographic order.
+function subsets(items, size) {
+  if (size === 0) return [[]];
+  return items.flatMap((item, index) => subsets(items.slice(index + 1), size - 1).map((rest) => [item, ...rest]));
+}
+
+function checkedRoot(x, chainCode, { fingerprint }) {
+  check(fingerprint === `0x${hex(H("bip32-root", secp256k1.getPublicKey(x), chainCode))}`, "the key doesn't have its fingerprint");
+  return xprv(x, chainCode);
+}
+
+function xprv(x, chainCode) {
+  // The zeros are a master key's depth, parent and child number.
+  const payload = join(toBytes(0x0488ade4, 4), Buffer.alloc(1 + 4 + 4), chainCode, Buffer.of(0), x);
+  return `${encodeBase58(join(payload, sha256(sha256(payload)).subarray(0, 4)))}\n`;
+}
+
+function pkcs8(scalar) {
+  const point = p256.getPublicKey(scalar, false);
+  const [d, x, y] = [scalar, point.subarray(1, 33), point.subarray(33)].map((bytes) => Buffer.from(bytes).toString("base64url"));
+  return crypto.createPrivateKey({ key: { kty: "EC", crv: "P-256", d, x, y }, format: "jwk" }).export({ type: "pkcs8", format: "pem" });
+}
+
+// A file that is of no use is passed over, since the others may be enough.
+function usable(paths, use) {
+  return paths.flatMap((path) => {
+    try {
+      return use(readFileSync(path));
+    } catch (error) {
+      console.error(`warning: ${path} is passed over: ${error.message}`);
+      return [];
+    }
+  });
+}
+
+function recover(passphrasePath, ...paths) {
+  const known = paths.length > 0 && paths.every((path) => /\.(key|backup|piece)$/.test(path));
+  check(known, "usage: node open-backup.mjs PASSPHRASE-FILE FILE…, where each FILE is a *.key, *.backup or *.piece");
+  const files = (extension) => paths.filter((path) => extname(path) === extension);
+  const passphrase = readFileSync(passphrasePath, "utf8").split(/\r?\n/)[0];
+  const keys = usable(files(".key"), (pem) => readKey(pem, passphrase));
+  const pieces = usable(files(".piece"), readPieces);
+  const backups = usable(files(".backup"), (bytes) => {
+    const backup = readBackup(bytes);
+    return { ...backup, content: openBox(backup, keys, pieces) };
+  });
+  check(new Set(backups.map(({ key }) => key)).size <= 1, "the backups are of several keys");
+
+  // Shares of different versions don't fit together, but every version gives the same key.
+  for (const { set, version, creation } of backups) {
+    const assemble = version ? sharedKey : { "bip32": copiedKey, "threshold-ecdsa": dealtKey }[creation.kind];
+    check(assemble, "the key's kind is unknown");
+    const key = assemble(backups.filter((backup) => backup.set === set));
+    if (key) return key;
   }
-  return { group: groups.secp256k1, x: [...shares.values()].reduce((product, share) => (product * share) % secp256k1.CURVE.n), chainCode };
+  throw new Error("too few backups could be opened");
 }
 
-function text({ group, x, chainCode }) {
-  if (group === groups.secp256k1) {
-    const payload = join(bigEndian(0x0488ade4, 4), Buffer.alloc(9), chainCode, [0], bigEndian(x, 32));
-    return encodeBase58(join(payload, sha256(sha256(payload)).subarray(0, 4)));
-  }
-  if (group !== groups["P-256"]) return inOrderOf(group, bigEndian(x, 32)).toString("hex");
-  const point = p256.ProjectivePoint.BASE.multiply(x);
-  const [d, px, py] = [x, point.x, point.y].map((value) => bigEndian(value, 32).toString("base64url"));
-  return crypto.createPrivateKey({ format: "jwk", key: { kty: "EC", crv: "P-256", d, x: px, y: py } }).export({ type: "pkcs8", format: "pem" }).trim();
+try {
+  process.stdout.write(recover(...process.argv.slice(2)));
+} catch (error) {
+  console.error(`error: ${error.message}`);
+  process.exitCode = 1;
 }
-
-const [passphraseFile, ...files] = process.argv.slice(2);
-const passphrase = readFileSync(passphraseFile, "utf8").replace(/\r?\n$/, "");
-const ending = (suffix) => files.filter((path) => path.endsWith(suffix));
-const keys = new Map(
-  ending(".key")
-    .map((path) => crypto.createPrivateKey({ key: readFileSync(path), passphrase }))
-    .map((key) => [sha256(crypto.createPublicKey(key).export({ type: "spki", format: "der" })).toString("hex"), key]),
-);
-const handed = ending(".piece").flatMap(readHanded);
-const backups = ending(".backup").map(readBackup).map((backup) => ({ ...backup, content: open(backup, keys, handed) }));
-const creation = backups[0].evidence?.creation;
-const key = !creation ? shared(backups) : creation.kind === "bip32" ? copied(backups) : dealt(backups);
-if (creation) assert.equal(`0x${H("bip32-root", pointOf(key.group, key.x), key.chainCode).toString("hex")}`, creation.fingerprint, "too few parts");
-console.log(text(key));
