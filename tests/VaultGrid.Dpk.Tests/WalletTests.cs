@@ -75,9 +75,10 @@ public sealed class WalletTests(WalletTests.Grid grid) : IClassFixture<WalletTes
 
         async Task<Outcome<PaymentStatus>> LieAsync(Task<Outcome<PaymentStatus>> asking)
         {
+            // A payment is "signed" again when it is resent and the node refuses it, as it does while blocks have no room.
             if (
                 !(await asking).Is(out var payment, out _)
-                || payment is not { State: PaymentStates.Sent, Unsigned: { } raised }
+                || payment is not { State: PaymentStates.Signed or PaymentStates.Sent, Unsigned: { } raised }
                 || lies++ > 0
             )
                 return await asking;
