@@ -77,8 +77,8 @@ internal sealed record SharedKeyState
             Certified = learnt.Certified,
 
             // A new version leaves the birth and the policies as they are: what a member says of them later displaces nothing.
-            // Only a restore may bring another policy, which its planning has found to be later.
-            Evidence = Evidence.IsEmpty || RestoresOtherPolicy(learnt) ? learnt.Evidence : Evidence,
+            // Only a restore may bring a later policy. One that ends late may have been overtaken.
+            Evidence = Evidence.IsEmpty || RestoresLaterPolicy(learnt) ? learnt.Evidence : Evidence,
             History = History.Add(
                 new KeyVersionReport(version.Number, version.Hash(), learnt.Made, version.Holders.Count, version.Faulty, now)
             ),
@@ -190,9 +190,10 @@ internal sealed record SharedKeyState
     private static Request? RequestOf(ReadOnlyMemory<byte> request) =>
         RequestDocument.Parse(request.Span).Is(out var document, out _) ? document.Request : null;
 
-    private bool RestoresOtherPolicy(LearnSharedKey learnt) =>
+    private bool RestoresLaterPolicy(LearnSharedKey learnt) =>
         learnt.Made == CeremonyKinds.Restore
-        && EnclaveDocuments.Evidence(learnt.Evidence.Span).Value.PolicyHash != KnownKey.Of(this, "").Value.Evidence.PolicyHash;
+        && KeyPolicy.Parse(EnclaveDocuments.Evidence(learnt.Evidence.Span).Value.Policy.Span).Value.Number
+            > KnownKey.Of(this, "").Value.Policy.Number;
 
     private int SignersOf(PerformOnShares command)
     {
