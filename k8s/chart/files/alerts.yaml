@@ -66,6 +66,13 @@ groups:
         annotations:
           summary: "The key {{ $labels.key }} has no tested backup for its policy in force"
           description: "Run 'vaultgrid key backup', and test it with 'vaultgrid key backup verify'."
+      - alert: VaultGridKeySafetyUnknown
+        expr: min(vaultgrid_safety_age_seconds) > 600
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "The safety of the keys is no longer judged, so a lost holder would raise no alert"
+          description: "Run 'vaultgrid doctor', and read the silos' logs."
       - alert: VaultGridSiteUnreachable
         expr: min by (site) (vaultgrid_site_reachable) == 0
         for: 5m

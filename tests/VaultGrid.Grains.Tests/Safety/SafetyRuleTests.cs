@@ -91,11 +91,12 @@ public sealed class SafetyRuleTests
     }
 
     [Fact]
-    public void Metrics_count_all_keys_and_name_only_those_that_are_worst_off()
+    public void Metrics_count_all_keys_name_those_that_are_worst_off_and_tell_their_age()
     {
         using var services = new ServiceCollection().AddMetrics().BuildServiceProvider();
         var meters = services.GetRequiredService<IMeterFactory>();
         var samples = new List<(string Gauge, object? Label, int Value)>();
+        var age = 0d;
         using var listener = new MeterListener();
         listener.InstrumentPublished = (gauge, to) =>
         {
@@ -103,18 +104,24 @@ public sealed class SafetyRuleTests
                 to.EnableMeasurementEvents(gauge);
         };
         listener.SetMeasurementEventCallback<int>((gauge, value, labels, _) => samples.Add((gauge.Name, labels[0].Value, value)));
+        listener.SetMeasurementEventCallback<double>((_, value, _, _) => age = value);
         listener.Start();
 
         var keys = Enumerable
             .Range(0, 5000)
             .Select(number => Key($"key-{number}", KeySafety.AtRisk))
             .Append(Key("last", KeySafety.Missing));
-        new SafetyInstruments(meters).OnReport(new([.. keys]));
+        var time = new ManualTime(Now);
+        var instruments = new SafetyInstruments(meters, time);
+        time.Advance(TimeSpan.FromHours(1));
+        instruments.OnReport(new([.. keys]));
+        time.Advance(TimeSpan.FromMinutes(11));
         listener.RecordObservableInstruments();
 
         Assert.Equal(3 + (2 * SafetyInstruments.MaxNamedKeys), samples.Count);
         Assert.Contains(("vaultgrid.safety.keys", KeySafety.AtRisk, 5000), samples);
         Assert.Contains(("vaultgrid.safety.spare_holders", "last", -1), samples);
+        Assert.Equal(660, age);
     }
 
     private static BoundBackup Test(string part, int version, int daysAgo = 0) =>

@@ -11,12 +11,15 @@ internal sealed class SafetyInstruments
 
     private static readonly string[] States = [KeySafety.Safe, KeySafety.AtRisk, KeySafety.Missing];
 
+    private readonly TimeProvider _time;
+    private long _reported;
     private Measurement<int>[] _counts = [];
     private Measurement<int>[] _spares = [];
     private Measurement<int>[] _backups = [];
 
-    public SafetyInstruments(IMeterFactory meters)
+    public SafetyInstruments(IMeterFactory meters, TimeProvider time)
     {
+        (_time, _reported) = (time, time.GetTimestamp());
         var meter = meters.Create("VaultGrid.Safety");
         meter.CreateObservableGauge("vaultgrid.safety.keys", () => _counts, "{key}", "How many keys are safe, at risk or missing.");
         meter.CreateObservableGauge(
@@ -30,10 +33,19 @@ internal sealed class SafetyInstruments
             () => _backups,
             description: "1 if a key has a tested backup for its policy in force."
         );
+
+        // The others keep their values while surveys fail.
+        meter.CreateObservableGauge(
+            "vaultgrid.safety.age",
+            () => time.GetElapsedTime(_reported).TotalSeconds,
+            "s",
+            "How long ago the keys' safety was last judged."
+        );
     }
 
     public void OnReport(KeySafetyReport report)
     {
+        _reported = _time.GetTimestamp();
         _counts = [.. States.Select(state => Measure(report.Keys.Count(key => key.State == state), "state", state))];
         _spares = Lowest(report, key => key.State == KeySafety.Missing ? -1 : key.Spare);
         _backups = Lowest(report, key => key.Backup == KeySafety.Tested ? 1 : 0);
