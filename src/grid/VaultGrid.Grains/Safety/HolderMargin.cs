@@ -8,7 +8,7 @@ namespace VaultGrid.Grains.Safety;
 internal sealed record HolderMargin(IReadOnlyList<Holder> Holders, int? Spare, string Needs, string Growth)
 {
     private const string AddMembers = "add members to the cluster (docs/membership.md)";
-    private const string Restore = "restore the key from its backup (docs/backup.md)";
+    private const string Restore = "restore the key from its backup with 'vaultgrid node replace' or 'grid rebuild' (docs/backup.md)";
 
     /// <summary>What may bring a missing key back without its backup.</summary>
     private string Revival { get; init; } = "start its holders";

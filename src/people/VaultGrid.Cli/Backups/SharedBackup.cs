@@ -25,6 +25,10 @@ internal sealed record SharedBackup(IReadOnlyList<KeptShare> Shares)
     /// <summary>Each share for its own node, as a test opens them.</summary>
     public IReadOnlyList<BackupBox> Boxes => [.. Shares.Select(share => BackupBox.Of(share.Path, share.File.Signed, share.File.Backup))];
 
+    /// <summary>For a restore that takes holders and f from here: a later resharing has left no trace in the backup.</summary>
+    public string ResharingReminder =>
+        $"the backup of '{Policy!.KeyId}' is ({Version.Holders.Count}, {Version.Faulty}): if the key was reshared since, reshare it again";
+
     private ShareBackupFile First => Shares[0].File;
 
     /// <summary>Ends the command unless there are f + 1 shares.</summary>

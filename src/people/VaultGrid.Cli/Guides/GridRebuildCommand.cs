@@ -94,7 +94,7 @@ internal sealed class GridRebuildCommand()
         async Task ProvisionAsync()
         {
             CheckNoDemand(turn.Run, grid);
-            await CheckPinsAsync(turn, backups);
+            await RebuildCheck.RunAsync(turn, backups);
             await nodes.AwaitEmptyAsync();
             await RepinAsync(turn, grid, joining.Verified().Admins);
             await nodes.ProvisionAsync();
@@ -121,6 +121,8 @@ internal sealed class GridRebuildCommand()
             foreach (var (_, plan) in shared)
                 await ShowSharedAsync(turn, plan);
             WarnOfMissing(turn, grid, backups);
+            foreach (var backup in backups.Shared)
+                turn.Ask(backup.ResharingReminder);
             joining.WriteVariables(grid.OperatorKey, turn.Run.Connection!);
             turn.Ask(
                 $"have every client run 'vaultgrid pins forget --cluster N --keep-policies' for cluster {string.Join(", ", grid.Clusters)}"
@@ -128,26 +130,12 @@ internal sealed class GridRebuildCommand()
             turn.Ask(
                 "before the wallet pays again, compare your orders with the chain: it has forgotten the payments that the database lacks"
             );
-            turn.Ask("back up each key again, and test that: the new grid knows of no backup");
+            turn.Ask("back up each key that 'vaultgrid grid status' doesn't show as tested");
             turn.Ask("erase all copies of the folder, which holds the backups");
         }
     }
 
     private static List<KeyHolder> HoldersOf(GridDescription grid) => [grid.OperatorKey, .. grid.RelayKeys];
-
-    // Before anything is changed. A database that has survived may know a later policy than the backup's, which the restore then carries.
-    private static async Task CheckPinsAsync(Turn turn, FolderKeys backups)
-    {
-        foreach (var (key, policy) in backups.All)
-        {
-            var isCarried =
-                backups.Shared.Any(backup => backup.Version.Key == key)
-                && (await turn.Run.Grid.SharedKeys.GetAsync(key, turn.Run.Cancellation)).Is(out var known, out _)
-                && known.Policy != policy.Hash();
-            if (!isCarried)
-                RestorePins.Check(turn.Run, key, policy);
-        }
-    }
 
     private static async Task ShowSharedAsync(Turn turn, PlannedRestore restored)
     {

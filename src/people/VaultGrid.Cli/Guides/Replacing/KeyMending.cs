@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using VaultGrid.Cli.Guides.Steps;
 using VaultGrid.Cli.Hsm;
 using VaultGrid.Cli.Keys;
+using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Guides.Replacing;
 
@@ -12,6 +13,8 @@ namespace VaultGrid.Cli.Guides.Replacing;
 internal sealed class KeyMending(Turn turn, ClusterSurvey cluster, Agenda agenda, ShareRepairs repairs)
 {
     private readonly Dictionary<Hash256, CommandEndedException> _problems = [];
+
+    private string BringBackup => $"put the files of its backup into {turn.Home[Places.OwnDirectory.Kit]}";
 
     public async Task RunAsync()
     {
@@ -45,6 +48,7 @@ internal sealed class KeyMending(Turn turn, ClusterSurvey cluster, Agenda agenda
                 problem.Hint is null ? "run this again" : $"{problem.Hint}; then run this again"
             );
         var safety = await KeySafetyText.AskAsync(turn.Run.Grid, turn.Run.Cancellation).OrEnd();
+        CheckNoneIsMissing(safety.ExceptBy(keys.Select(key => key.Status.Key), key => key.Key));
         foreach (var key in keys.Select(key => key.Status))
         {
             (turn.Said.Json["keys"] ??= new JsonArray()).AsArray().Add(HsmText.Json(key));
@@ -56,6 +60,14 @@ internal sealed class KeyMending(Turn turn, ClusterSurvey cluster, Agenda agenda
 
     private static CommandEndedException Problem(RefusalCode code, string what, string? hint) =>
         new(ExitCode.Refused, code.Name(), what, hint);
+
+    // After the loss of the database, the grid lists no key of which too few holders are left. Only a survivor still speaks of it.
+    private void CheckNoneIsMissing(IEnumerable<KeySafetyStatus> unsurveyed)
+    {
+        var missing = unsurveyed.Where(key => key is { Custody: "shared", State: KeySafetyStates.Missing });
+        if (missing.FirstOrDefault(key => key.Clusters.Contains(cluster.Cluster)) is { } key)
+            throw Problem(RefusalCode.KeyUnknown, $"'{key.Name}' is {key.HoldersSummary}", $"{BringBackup}; then run this again");
+    }
 
     private async Task PassAsync(List<Hash256> open)
     {
@@ -112,7 +124,7 @@ internal sealed class KeyMending(Turn turn, ClusterSurvey cluster, Agenda agenda
             return Problem(
                 RefusalCode.GridUnavailable,
                 key.Left > status.Faulty ? key.Unverified!.Detail : $"it takes {status.Faulty + 1} shares, and {key.Left} are there",
-                key.CanVote ? $"put the files of its backup into {turn.Home[Places.OwnDirectory.Kit]}" : startThem
+                key.CanVote ? BringBackup : startThem
             );
         if (key.Lost is [var lost, ..])
             return Problem(

@@ -37,7 +37,10 @@ internal sealed class KeyRestores(Turn turn, IReadOnlyList<PlannedRestore> plann
                     wayOut
                 );
             else
+            {
                 needed.Add(Plan(cluster, backup.Policy!.KeyId, version.Key, version.Holders, version.Faulty));
+                turn.Did($"warning: {backup.ResharingReminder}");
+            }
         }
 
         return needed;

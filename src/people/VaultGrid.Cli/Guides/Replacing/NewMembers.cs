@@ -83,7 +83,7 @@ internal sealed class NewMembers(Turn turn, IReadOnlyList<NodeId> replaced, NewN
             count = copied.Count;
         });
         foreach (var node in replaced)
-            turn.Result("node", $"node {node}", $"a member; the grid shows all keys of its cluster on it ({count})");
+            turn.Result("node", $"node {node}", $"a member; the grid shows all copied and dealt keys of its cluster on it ({count})");
     }
 
     private static CommandEndedException Behind(string what, string hint) =>

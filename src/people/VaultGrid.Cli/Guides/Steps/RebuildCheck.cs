@@ -1,0 +1,48 @@
+using VaultGrid.Cli.Backups;
+using VaultGrid.Cli.Guides.Places;
+
+namespace VaultGrid.Cli.Guides.Steps;
+
+/// <summary>Stops a rebuild, before it changes a node, that would take a key from its holders or bring back an older policy.</summary>
+internal static class RebuildCheck
+{
+    public static async Task RunAsync(Turn turn, FolderKeys backups)
+    {
+        foreach (var backup in backups.OfClusters)
+            RestorePins.Check(turn.Run, backup.Content.Key, backup.Policy);
+
+        var own = SharedBackup.In(turn.Home[OwnDirectory.Kit]);
+        foreach (var backup in backups.Shared)
+        {
+            var (key, policy) = (backup.Version.Key, backup.Policy!);
+            var known = (await turn.Run.Grid.SharedKeys.GetAsync(key, turn.Run.Cancellation)).Is(out var status, out _) ? status : null;
+            if (known is not null)
+                CheckIsLost(known, backup);
+
+            // A database that has survived may know a later policy than the backup's, which the restore then carries.
+            if (known is not null && known.Policy != policy.Hash())
+                continue;
+            if (own.FirstOrDefault(kept => kept.Version.Key == key && kept.Policy?.Number > policy.Number) is { } newer)
+                throw new CommandEndedException(
+                    ExitCode.Refused,
+                    RefusalCode.PolicySuperseded.Name(),
+                    $"the folder's backup of '{policy.KeyId}' has policy {policy.Number}, and your own has number {newer.Policy!.Number}",
+                    $"copy {string.Join(", ", newer.Shares.Select(share => share.Path))} into the folder"
+                );
+            RestorePins.Check(turn.Run, key, policy);
+        }
+    }
+
+    // Holders that have survived would give their shares up, and the key's totals would begin anew.
+    private static void CheckIsLost(Client.SharedKeyStatus key, SharedBackup backup)
+    {
+        var holding = key.Holders.Where(share => share.State == "held").Select(share => share.Node).ToList();
+        if (holding.Count > key.Faulty)
+            throw new CommandEndedException(
+                ExitCode.Refused,
+                RefusalCode.StateConflict.Name(),
+                $"'{key.KeyId}' isn't lost: {string.Join(", ", holding)} have their shares",
+                $"take {backup.Shares[0].Path} and the key's other files out of the folder; 'vaultgrid hsm replace' mends a lost holder"
+            );
+    }
+}
