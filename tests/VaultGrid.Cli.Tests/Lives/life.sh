@@ -212,8 +212,11 @@ with_root_key() {
   rm "ca/$root_folder/key.pem"
 }
 
-# The relay works under the new CAs alone.
+shows_its_file() { cmp <(openssl s_client -connect "localhost:$PORT" </dev/null 2>/dev/null | openssl x509) <(openssl x509 -in vault-1/relay.pem); }
+
+# The relay works under the new CAs alone. It sends its own CA along, so a bundle tells that only of the Root.
 has_moved() {
+  soon shows_its_file
   rm -f new.pem
   vaultgrid ca bundle ca --only new --out new.pem
   soon vaultgrid key list --grid-authorities new.pem
