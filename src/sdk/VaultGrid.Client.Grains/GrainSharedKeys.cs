@@ -8,10 +8,10 @@ internal sealed class GrainSharedKeys(IGrainFactory grains) : ISharedKeyGrid
     public async Task<Outcome<Page<SharedKeyStatus>>> ListAsync(SharedKeyQuery query, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(query);
-        if (query.Limit is < 1 or > PageQuery.LimitMax)
-            return new Refusal(RefusalCode.PageInvalid, $"a page has 1 to {PageQuery.LimitMax} items, not {query.Limit}");
+        if (Paging.CheckLimit(query.Limit) is { } invalid)
+            return invalid;
         if (query.After is { } after && !Hash256.TryParse(after, out _))
-            return new Refusal(RefusalCode.PageInvalid, "the page's mark is none that a listing of shared keys gave");
+            return Paging.InvalidCursor;
         return await GrainDoor
             .AskAsync(() => Door.ListAsync(query.After, query.Name, query.Limit, cancellationToken), Mapping.ToPage)
             .ConfigureAwait(false);

@@ -115,7 +115,7 @@ internal sealed partial class GrainWallet(IGrainFactory grains, string caller) :
         Func<TReport, T> map
     )
         where T : notnull =>
-        page.Limit is < 1 or > PageQuery.LimitMax
-            ? new Refusal(RefusalCode.PageInvalid, $"a page has 1 to {PageQuery.LimitMax} items, not {page.Limit}")
+        Paging.CheckLimit(page.Limit) is { } invalid
+            ? invalid
             : await GrainDoor.AskAsync(list, listed => Mapping.ToPage(listed, map)).ConfigureAwait(false);
 }

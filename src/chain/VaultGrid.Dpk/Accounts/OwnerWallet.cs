@@ -118,15 +118,14 @@ public sealed class OwnerWallet
         CancellationToken cancellationToken
     )
     {
-        var query = new PageQuery { Limit = PageQuery.LimitMax };
-        do
+        await foreach (var listed in Listing.PagesAsync(query => wallet.ListAccountsAsync(query, cancellationToken), new PageQuery()))
         {
-            if (!(await wallet.ListAccountsAsync(query, cancellationToken)).Is(out var page, out var refusal))
+            if (!listed.Is(out var page, out var refusal))
                 return refusal;
             if (page.Items.FirstOrDefault(IsOwners) is { } found)
                 return found;
-            query = query with { After = page.Next };
-        } while (query.After is not null);
+        }
+
         return await wallet.OpenAccountAsync(opening, cancellationToken);
 
         bool IsOwners(WalletAccountStatus account) =>

@@ -3,9 +3,6 @@ namespace VaultGrid.Grains.Audit;
 /// <summary>Pages of a merged log.</summary>
 internal static class AuditPages
 {
-    /// <summary>The largest page.</summary>
-    public const int LimitMax = 500;
-
     /// <summary>A page from a position on.</summary>
     public static async Task<Outcome<AuditEntriesReport>> ReadAsync(
         IAuditStore store,
@@ -15,8 +12,8 @@ internal static class AuditPages
         CancellationToken cancellationToken
     )
     {
-        if (limit is < 1 or > LimitMax)
-            return new Refusal(RefusalCode.PageInvalid, $"a page has 1 to {LimitMax} items, not {limit}");
+        if (Paging.CheckLimit(limit) is { } invalid)
+            return invalid;
         var entries = ImmutableArray.CreateBuilder<AuditEntryReport>();
         for (var at = from; entries.Count < limit; )
         {

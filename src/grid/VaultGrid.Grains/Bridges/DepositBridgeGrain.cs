@@ -1,4 +1,3 @@
-using System.Globalization;
 using Orleans.Concurrency;
 using VaultGrid.Grains.Wallets;
 
@@ -40,7 +39,7 @@ internal sealed class DepositBridgeGrain(BridgeAdmission admission, IDepositStor
                 var listed = filter.Reference is { } reference
                     ? await store.FindIssuedAsync(account, [reference], cancellationToken)
                     : await store.ListAddressesAsync(account, filter.After ?? "", filter.Limit + 1, cancellationToken);
-                return PageOf(listed, filter.Limit, address => address.Reference!);
+                return WalletPages.Cut(listed, filter.Limit, address => address.Reference!);
             },
             cancellationToken
         );
@@ -54,9 +53,8 @@ internal sealed class DepositBridgeGrain(BridgeAdmission admission, IDepositStor
             account,
             async _ =>
             {
-                var below = long.MaxValue;
-                if (filter.After is not null && !long.TryParse(filter.After, NumberStyles.None, CultureInfo.InvariantCulture, out below))
-                    return new Refusal(RefusalCode.PageInvalid, "invalid 'after': use the mark from the previous page of deposits");
+                if (!Paging.Below(filter.After).Is(out var below, out var refusal))
+                    return refusal;
                 var listed = await store.ListDepositsAsync(
                     account,
                     filter.State,
@@ -65,7 +63,7 @@ internal sealed class DepositBridgeGrain(BridgeAdmission admission, IDepositStor
                     filter.Limit + 1,
                     cancellationToken
                 );
-                return PageOf(listed, filter.Limit, deposit => deposit.Number.ToString(CultureInfo.InvariantCulture));
+                return WalletPages.Cut(listed, filter.Limit, deposit => Paging.CursorOf(deposit.Number));
             },
             cancellationToken
         );
@@ -78,10 +76,6 @@ internal sealed class DepositBridgeGrain(BridgeAdmission admission, IDepositStor
 
     public Task<Answer<WatchReport>> ResumeAsync(string account, CancellationToken cancellationToken) =>
         AskWatcherAsync(account, (watcher, _) => watcher.ResumeAsync(cancellationToken), cancellationToken);
-
-    // One more than the limit was asked for.
-    private static WalletPage<T> PageOf<T>(IReadOnlyList<T> items, int limit, Func<T, string> mark) =>
-        new([.. items.Take(limit)], items.Count > limit ? mark(items[limit - 1]) : null);
 
     private async Task<Outcome<WalletPage<WatchedAddress>>> LookUpAsync(
         WalletAccount account,

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Orleans.Concurrency;
 using VaultGrid.Grains.Wallets;
 
@@ -25,12 +24,10 @@ internal sealed class ReconciliationBridgeGrain(BridgeAdmission admission, IReco
             account,
             async () =>
             {
-                var below = long.MaxValue;
-                if (after is not null && !long.TryParse(after, NumberStyles.None, CultureInfo.InvariantCulture, out below))
-                    return new Refusal(RefusalCode.PageInvalid, "invalid 'after': use the mark from the previous page of reconciliations");
+                if (!Paging.Below(after).Is(out var below, out var refusal))
+                    return refusal;
                 var listed = await store.ListAsync(account, below, limit + 1, cancellationToken);
-                var next = listed.Count > limit ? listed[limit - 1].Number.ToString(CultureInfo.InvariantCulture) : null;
-                return new WalletPage<Reconciliation>([.. listed.Take(limit)], next);
+                return WalletPages.Cut(listed, limit, reconciliation => Paging.CursorOf(reconciliation.Number));
             },
             cancellationToken
         );

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Orleans.Concurrency;
 using VaultGrid.Grains.Wallets;
 
@@ -20,21 +19,20 @@ internal sealed class SweepBridgeGrain(BridgeAdmission admission, IWalletStore w
         {
             if (WalletNames.Check(account) is { } misnamed)
                 return misnamed;
-            var below = long.MaxValue;
-            if (after is not null && !long.TryParse(after, NumberStyles.None, CultureInfo.InvariantCulture, out below))
-                return new Refusal(RefusalCode.PageInvalid, "invalid 'after' cursor: use the one from the previous page of sweeps");
+            if (!Paging.Below(after).Is(out var below, out var refusal))
+                return refusal;
             if (await wallet.FindAccountAsync(account, cancellationToken) is null)
                 return AccountDesk.NoAccount(account);
 
-            var sweeps = await store.ListAsync(account, below, limit + 1, cancellationToken);
+            var listed = await store.ListAsync(account, below, limit + 1, cancellationToken);
+            var (sweeps, next) = Paging.Cut(listed, limit, sweep => Paging.CursorOf(sweep.Number));
             var (payments, reports) = (new SweepPayments(GrainFactory, wallet), ImmutableArray.CreateBuilder<SweepReport>());
-            foreach (var sweep in sweeps.Take(limit))
+            foreach (var sweep in sweeps)
             {
                 var (_, topUp, transfer) = await payments.ReportAsync(sweep, cancellationToken);
                 reports.Add(new SweepReport(sweep, topUp?.WithoutBytes(), transfer?.WithoutBytes()));
             }
 
-            var next = sweeps.Count > limit ? sweeps[limit - 1].Number.ToString(CultureInfo.InvariantCulture) : null;
             return new WalletPage<SweepReport>(reports.ToImmutable(), next);
         });
 }

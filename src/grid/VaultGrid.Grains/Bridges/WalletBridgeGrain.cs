@@ -1,4 +1,3 @@
-using System.Globalization;
 using Orleans.Concurrency;
 using VaultGrid.Grains.Wallets;
 
@@ -26,7 +25,7 @@ internal sealed partial class WalletBridgeGrain(BridgeAdmission admission, IWall
 
     public Task<Answer<WalletPage<WalletAccount>>> ListAccountsAsync(string? after, int limit, CancellationToken cancellationToken) =>
         admission.RunAsync<WalletPage<WalletAccount>>(Door, async () =>
-            PageOf(await store.ListAccountsAsync(after ?? "", limit + 1, cancellationToken), limit, account => account.Name)
+            WalletPages.Cut(await store.ListAccountsAsync(after ?? "", limit + 1, cancellationToken), limit, account => account.Name)
         );
 
     public Task<Answer<WalletAccount>> GetAccountAsync(string account, CancellationToken cancellationToken) =>
@@ -133,19 +132,14 @@ internal sealed partial class WalletBridgeGrain(BridgeAdmission admission, IWall
             account,
             async _ =>
             {
-                var below = long.MaxValue;
-                if (after is not null && !long.TryParse(after, NumberStyles.None, CultureInfo.InvariantCulture, out below))
-                    return new Refusal(RefusalCode.PageInvalid, "the page's mark is none that a listing of payments gave");
+                if (!Paging.Below(after).Is(out var below, out var refusal))
+                    return refusal;
                 var payments = await listBelow(below);
                 List<Payment> listed = [.. payments.Select(payment => Told(payment.WithoutBytes()))];
-                return PageOf(listed, limit, payment => payment.Number.ToString(CultureInfo.InvariantCulture));
+                return WalletPages.Cut(listed, limit, payment => Paging.CursorOf(payment.Number));
             },
             cancellationToken
         );
-
-    // One more than the limit was asked for.
-    private static WalletPage<T> PageOf<T>(IReadOnlyList<T> items, int limit, Func<T, string> mark) =>
-        new([.. items.Take(limit)], items.Count > limit ? mark(items[limit - 1]) : null);
 
     // Nobody follows a payment whose chain is not in the settings, so nobody has stored what it waits for.
     private Payment Told(Payment payment) =>

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Orleans.Concurrency;
 using VaultGrid.Grains.Events;
 using VaultGrid.Grains.Webhooks;
@@ -87,12 +86,11 @@ internal sealed class WebhookBridgeGrain(BridgeAdmission admission, IWebhookStor
             webhook,
             async found =>
             {
-                var below = long.MaxValue;
-                if (after is not null && !long.TryParse(after, NumberStyles.None, CultureInfo.InvariantCulture, out below))
-                    return new Refusal(RefusalCode.PageInvalid, "invalid 'after' cursor: use the one from the previous page");
+                if (!Paging.Below(after).Is(out var below, out var refusal))
+                    return refusal;
                 var tries = await store.ListTriesAsync(found, below, limit + 1, cancellationToken);
-                var next = tries.Count > limit ? tries[limit - 1].Position.ToString(CultureInfo.InvariantCulture) : null;
-                return new WebhookPage<WebhookTryReport>([.. tries.Take(limit).Select(row => row.Try)], next);
+                var (rows, next) = Paging.Cut(tries, limit, row => Paging.CursorOf(row.Position));
+                return new WebhookPage<WebhookTryReport>([.. rows.Select(row => row.Try)], next);
             },
             cancellationToken
         );

@@ -17,9 +17,15 @@ internal sealed class RequestHistory(IHistoryTables tables, IGrainStorageSeriali
 
     public async Task<Outcome<HistoryPage>> ListAsync(HistoryQuery query, CancellationToken cancellationToken)
     {
-        if (HistoryPosition.TryStart(query, out var below).Refusal is { } refusal)
-            return refusal;
-        return HistoryPosition.Page(await ReportsAsync(HistorySelect.Statement(query, below), cancellationToken), query.Limit);
+        if (Paging.CheckLimit(query.Limit) is { } invalid)
+            return invalid;
+
+        // Positions start at 1.
+        if (!Paging.Below(query.After).Is(out var below, out _) || below == 0)
+            return Paging.InvalidCursor;
+        var rows = await ReportsAsync(HistorySelect.Statement(query, below), cancellationToken);
+        var (page, next) = Paging.Cut(rows, query.Limit, row => Paging.CursorOf(row.Position));
+        return new HistoryPage([.. page.Select(row => row.Report)], next);
     }
 
     public Task<IReadOnlyList<RequestId>> ListOpenAsync(

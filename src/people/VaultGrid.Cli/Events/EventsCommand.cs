@@ -28,13 +28,10 @@ internal sealed class EventsCommand : LeafCommand
 
     protected override Task<Report> RunAsync(Invocation run)
     {
-        var query = new EventQuery
-        {
-            After = run.Get(_page.After),
-            Limit = _page.ReadLimit(run),
+        var query = _page.Read(run, new EventQuery {
             Types = _filter.Types(run),
             Account = run.Get(_filter.Account),
-        };
+        });
         return run.Get(_follow) ? FollowAsync(run, query) : ListAsync(run, query);
     }
 

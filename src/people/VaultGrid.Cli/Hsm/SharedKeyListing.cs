@@ -27,7 +27,7 @@ internal sealed class SharedKeyListing(PageOptions paging)
             )
         );
 
-    public SharedKeyQuery Query(Invocation run) => new() { Limit = paging.ReadLimit(run), After = run.Get(paging.After) };
+    public SharedKeyQuery Query(Invocation run) => paging.Read(run, new SharedKeyQuery());
 
     /// <summary>The listing; with a cluster, only the keys that have a holder there.</summary>
     public async Task<Outcome<Report>> ReadAsync(Invocation run, ClusterId? cluster)
@@ -54,22 +54,15 @@ internal sealed class SharedKeyListing(PageOptions paging)
         if (paging.All.Any(run.IsGiven))
             throw CommandEndedException.Usage("--mine lists all of your keys: it takes no --limit or --after");
         var own = KeyGrant.For(run.Identity.Certificate, KeyOperations.None);
-        var mine = new List<(SharedKeyStatus Key, string May)>();
-        string? after = null;
-        do
-        {
-            var page = await run
-                .Grid.SharedKeys.ListAsync(new SharedKeyQuery { Limit = PageQuery.LimitMax, After = after }, run.Cancellation)
-                .OrEnd();
-            mine.AddRange(
-                from key in page.Items
-                where key.State == "in-use" && IsIn(key, cluster)
-                from grant in KeyPolicy.Parse(key.PolicyDocument.Span).OrEnd("the grid's copy of the policy").Permissions
-                where grant.Identity == own.Identity && grant.Key == own.Key
-                select (key, grant.Operations.Name())
-            );
-            after = page.Next;
-        } while (after is not null);
+        var keys = await Listing.AllAsync(page => run.Grid.SharedKeys.ListAsync(page, run.Cancellation), new SharedKeyQuery()).OrEnd();
+        List<(SharedKeyStatus Key, string May)> mine =
+        [
+            .. from key in keys
+            where key.State == "in-use" && IsIn(key, cluster)
+            from grant in KeyPolicy.Parse(key.PolicyDocument.Span).OrEnd("the grid's copy of the policy").Permissions
+            where grant.Identity == own.Identity && grant.Key == own.Key
+            select (key, grant.Operations.Name()),
+        ];
 
         return new Report(
             new JsonObject { ["keys"] = new JsonArray([.. mine.Select(each => HsmText.Json(each.Key))]), ["next"] = null }

@@ -20,12 +20,9 @@ internal sealed class OperatorHsmsCommand : LeafCommand
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
-        var query = new HsmKeyQuery
-        {
+        var query = _page.Read(run, new HsmKeyQuery {
             Chain = run.Get(_chain),
-            Limit = _page.ReadLimit(run),
-            After = run.Get(_page.After),
-        };
+        });
         var page = await run.Trusts.ListHsmKeysAsync(query, run.Cancellation).OrEnd();
         var report = new Report(
             new JsonObject

@@ -19,7 +19,7 @@ internal sealed class OperatorListCommand : LeafCommand
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
-        var query = new PageQuery { Limit = _page.ReadLimit(run), After = run.Get(_page.After) };
+        var query = _page.Read(run);
         var page = await run.Trusts.ListOperatorsAsync(query, run.Cancellation).OrEnd();
         var report = new Report(
             new JsonObject

@@ -35,13 +35,8 @@ internal sealed class PinsUpdateCommand : LeafCommand
     // Other sites' clusters come into the pins with the keys that they hold. A name that is pinned can't be given to a site's own key.
     private static async Task PinSharedKeysAsync(Invocation run, GridVerifier verifier)
     {
-        var query = new SharedKeyQuery();
-        do
-        {
-            var page = await run.Grid.SharedKeys.ListAsync(query, run.Cancellation).OrEnd();
-            foreach (var key in page.Items.Where(key => key.State == "in-use"))
-                _ = (await verifier.VerifyKeyAsync(key, null, run.Cancellation)).OrEnd(key.KeyId.ToString());
-            query = query with { After = page.Next };
-        } while (query.After is not null);
+        var keys = await Listing.AllAsync(page => run.Grid.SharedKeys.ListAsync(page, run.Cancellation), new SharedKeyQuery()).OrEnd();
+        foreach (var key in keys.Where(key => key.State == "in-use"))
+            _ = (await verifier.VerifyKeyAsync(key, null, run.Cancellation)).OrEnd(key.KeyId.ToString());
     }
 }

@@ -22,35 +22,25 @@ internal sealed class RequestListCommand : LeafCommand
         Description = "Only those of clusters that were assigned to this customer when they were filed",
         HelpName = "NAME",
     };
-    private readonly Option<int> _limit = new("--limit")
-    {
-        Description = "How many, at most 500",
-        HelpName = "N",
-        DefaultValueFactory = _ => 50,
-    };
-    private readonly Option<string?> _after = new("--after") { Description = "The mark that the page before gave", HelpName = "MARK" };
+    private readonly PageOptions _page = new();
 
     public RequestListCommand()
         : base("list", "List filed requests by page, newest first", "vaultgrid request list --cluster 1 --state done --limit 20")
     {
-        foreach (var option in new Option[] { _cluster, _state, _caller, _customer, _limit, _after })
+        foreach (var option in new Option[] { _cluster, _state, _caller, _customer }.Concat(_page.All))
             Options.Add(option);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
-        var limit = run.Get(_limit);
-        if (limit is < 1 or > PageQuery.LimitMax || run.Get(_cluster) is 0)
-            throw CommandEndedException.Usage($"--limit is 1 to {PageQuery.LimitMax}, --cluster a cluster's number");
-        var query = new RequestQuery
-        {
+        if (run.Get(_cluster) is 0)
+            throw CommandEndedException.Usage("--cluster is a cluster's number, such as 1");
+        var query = _page.Read(run, new RequestQuery {
             Cluster = run.Get(_cluster) is { } cluster ? new ClusterId(cluster) : null,
             State = run.Get(_state),
             Caller = run.Get(_caller),
             Customer = run.Get(_customer),
-            Limit = limit,
-            After = run.Get(_after),
-        };
+        });
         var page = await run.Grid.ListRequestsAsync(query, run.Cancellation).OrEnd();
         var waiting = await WaitingAsync(run, page.Items);
         var report = new Report(
@@ -73,7 +63,7 @@ internal sealed class RequestListCommand : LeafCommand
                     }
             )
         );
-        return page.Next is null ? report : report.Line($"more: --after {page.Next}");
+        return _page.More(report, page.Next);
     }
 
     private static async Task<List<(string For, string Headline)>> WaitingAsync(Invocation run, IEnumerable<RequestStatus> requests)

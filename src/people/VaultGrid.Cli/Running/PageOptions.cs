@@ -4,11 +4,12 @@ using VaultGrid.Client;
 namespace VaultGrid.Cli.Running;
 
 /// <summary>Which page of a listing.</summary>
-internal sealed class PageOptions
+/// <param name="counted">What the limit counts, for the help.</param>
+internal sealed class PageOptions(string counted = "How many")
 {
     private readonly Option<int> _limit = new("--limit")
     {
-        Description = "How many, at most 500",
+        Description = $"{counted}, at most {PageQuery.LimitMax}",
         HelpName = "N",
         DefaultValueFactory = _ => 50,
     };
@@ -17,10 +18,14 @@ internal sealed class PageOptions
 
     public IEnumerable<Option> All => [_limit, After];
 
-    public int ReadLimit(Invocation run) =>
-        run.Get(_limit) is >= 1 and <= PageQuery.LimitMax and var limit
-            ? limit
+    /// <summary>A query with the page that the command line asks for.</summary>
+    public TQuery Read<TQuery>(Invocation run, TQuery query)
+        where TQuery : PageQuery =>
+        Paging.CheckLimit(run.Get(_limit)) is null
+            ? query with { Limit = run.Get(_limit), After = run.Get(After) }
             : throw CommandEndedException.Usage($"--limit is 1 to {PageQuery.LimitMax}");
+
+    public PageQuery Read(Invocation run) => Read(run, new PageQuery());
 
     public Report More(Report report, string? next) => next is null ? report : report.Line($"more: {After.Name} {next}");
 }

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Requests;
 using VaultGrid.Client;
@@ -9,13 +8,7 @@ namespace VaultGrid.Cli.Threshold;
 /// <summary>The sessions that requests were held in, by way of the request history.</summary>
 internal sealed class SessionListCommand : LeafCommand
 {
-    private readonly Option<int> _limit = new("--limit")
-    {
-        Description = "How many requests to look at, at most 500",
-        HelpName = "N",
-        DefaultValueFactory = _ => 50,
-    };
-    private readonly Option<string?> _after = new("--after") { Description = "The mark that the page before gave", HelpName = "MARK" };
+    private readonly PageOptions _page = new("How many requests to look at");
 
     public SessionListCommand()
         : base(
@@ -24,16 +17,13 @@ internal sealed class SessionListCommand : LeafCommand
             "vaultgrid threshold sessions --limit 200"
         )
     {
-        foreach (var option in new Option[] { _limit, _after })
+        foreach (var option in _page.All)
             Options.Add(option);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
-        var limit = run.Get(_limit);
-        if (limit is < 1 or > PageQuery.LimitMax)
-            throw CommandEndedException.Usage($"--limit is 1 to {PageQuery.LimitMax}");
-        var page = await run.Grid.ListRequestsAsync(new RequestQuery { Limit = limit, After = run.Get(_after) }, run.Cancellation).OrEnd();
+        var page = await run.Grid.ListRequestsAsync(_page.Read(run, new RequestQuery()), run.Cancellation).OrEnd();
         var held = page.Items.Where(item => item.Session is not null).ToList();
         var report = new Report(
             new JsonObject { ["requests"] = new JsonArray([.. held.Select(StatusText.Json)]), ["next"] = page.Next }
@@ -50,6 +40,6 @@ internal sealed class SessionListCommand : LeafCommand
                 }
             )
         );
-        return page.Next is null ? report : report.Line($"more: --after {page.Next}");
+        return _page.More(report, page.Next);
     }
 }

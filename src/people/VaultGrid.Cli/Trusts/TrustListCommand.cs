@@ -36,14 +36,11 @@ internal sealed class TrustListCommand : LeafCommand
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
-        var query = new TrustQuery
-        {
+        var query = _page.Read(run, new TrustQuery {
             Chain = run.Get(_chain),
             State = run.Get(_state),
             Operator = OperatorName.Uri(run.Get(_operator)),
-            Limit = _page.ReadLimit(run),
-            After = run.Get(_page.After),
-        };
+        });
         var page = await run.Trusts.ListTrustsAsync(query, run.Cancellation).OrEnd();
         var report = new Report(
             new JsonObject { ["trusts"] = new JsonArray([.. page.Items.Select(TrustStatusText.Json)]), ["next"] = page.Next }

@@ -25,12 +25,9 @@ internal sealed class WalletHistoryCommand : LeafCommand
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
-        var query = new PaymentQuery
-        {
+        var query = _page.Read(run, new PaymentQuery {
             State = run.Get(_state),
-            Limit = _page.ReadLimit(run),
-            After = run.Get(_page.After),
-        };
+        });
         var page = await run.Grid.Wallet.ListPaymentsAsync(run.Get(_account), query, run.Cancellation).OrEnd();
         var report = new Report(
             new JsonObject { ["payments"] = new JsonArray([.. page.Items.Select(WalletText.Json)]), ["next"] = page.Next }

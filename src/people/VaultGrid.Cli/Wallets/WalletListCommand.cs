@@ -18,7 +18,7 @@ internal sealed class WalletListCommand : LeafCommand
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
-        var query = new PageQuery { Limit = _page.ReadLimit(run), After = run.Get(_page.After) };
+        var query = _page.Read(run);
         var chains = (await run.Grid.Wallet.ListChainsAsync(run.Cancellation).OrEnd()).Items;
         var page = await run.Grid.Wallet.ListAccountsAsync(query, run.Cancellation).OrEnd();
 

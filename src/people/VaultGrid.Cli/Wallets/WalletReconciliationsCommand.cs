@@ -25,7 +25,7 @@ internal sealed class WalletReconciliationsCommand : LeafCommand
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
-        var query = new PageQuery { Limit = _page.ReadLimit(run), After = run.Get(_page.After) };
+        var query = _page.Read(run);
         var page = await run.Grid.Wallet.ListReconciliationsAsync(run.Get(_account), query, run.Cancellation).OrEnd();
         var report = new Report(
             new JsonObject { ["reconciliations"] = new JsonArray([.. page.Items.Select(ReconciliationText.Json)]), ["next"] = page.Next }

@@ -18,7 +18,7 @@ internal sealed class WalletSweepsCommand : LeafCommand
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
-        var query = new PageQuery { Limit = _page.ReadLimit(run), After = run.Get(_page.After) };
+        var query = _page.Read(run);
         var page = await run.Grid.Wallet.ListSweepsAsync(run.Get(_account), query, run.Cancellation).OrEnd();
         return _page.More(SweepText.Report(page.Items, page.Next), page.Next);
     }

@@ -22,7 +22,7 @@ internal sealed class WebhookTriesCommand : LeafCommand
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
-        var query = new PageQuery { Limit = _page.ReadLimit(run), After = run.Get(_page.After) };
+        var query = _page.Read(run);
         var page = await run.Grid.Webhooks.ListTriesAsync(run.Get(_name), query, run.Cancellation).OrEnd();
         var json = new JsonObject
         {

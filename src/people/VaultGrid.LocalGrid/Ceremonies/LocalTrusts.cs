@@ -24,14 +24,12 @@ public sealed class LocalTrusts
     public static async Task<TrustId> BootstrapAsync(LocalVaultGrid grid, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(grid);
-        var query = new TrustQuery { State = "signed" };
-        do
+        var pages = Listing.PagesAsync(page => grid.Client.Trusts.ListTrustsAsync(page, cancellationToken), new TrustQuery { State = "signed" });
+        await foreach (var listed in pages.ConfigureAwait(false))
         {
-            var page = Steps.Done(await grid.Client.Trusts.ListTrustsAsync(query, cancellationToken).ConfigureAwait(false), "the Trusts");
-            if (page.Items.FirstOrDefault(trust => trust.Operators.Count == 0) is { } begun)
+            if (Steps.Done(listed, "the Trusts").Items.FirstOrDefault(trust => trust.Operators.Count == 0) is { } begun)
                 return begun.Chain;
-            query = query with { After = page.Next };
-        } while (query.After is not null);
+        }
 
         var (chain, cluster, admins) = (NewChain(), grid.Nodes[0].Id.Cluster, grid.Ceremony.AdminsPolicy);
         var hsms = await Task.WhenAll(

@@ -13,10 +13,7 @@ internal static partial class Mapping
 
     public static partial KeyAuditStatus ToStatus(KeyAuditReport report);
 
-    public static Outcome<ulong> ToAuditPosition(PageQuery page) =>
-        page.After is null ? 0
-        : ulong.TryParse(page.After, NumberStyles.None, CultureInfo.InvariantCulture, out var from) && from <= long.MaxValue ? from
-        : new Refusal(RefusalCode.PageInvalid, "the page's mark is none that a listing of the audit log gave");
+    public static Outcome<ulong> ToAuditPosition(PageQuery page) => Paging.From(page.After).Then<ulong>(from => (ulong)from);
 
     // An entry that can't be read would hide what stands around it: it fails the page, and names its place.
     public static Outcome<Page<AuditEntryStatus>> ToPage(AuditEntriesReport report)

@@ -16,8 +16,8 @@ internal static partial class Mapping
 
     public static Outcome<FeedQuery> ToQuery(EventQuery query)
     {
-        if (query.Limit is < 1 or > PageQuery.LimitMax)
-            return new Refusal(RefusalCode.PageInvalid, $"a page has 1 to {PageQuery.LimitMax} items, not {query.Limit}");
+        if (Paging.CheckLimit(query.Limit) is { } invalid)
+            return invalid;
         if (query.Wait < TimeSpan.Zero || query.Wait > EventQuery.WaitMax)
             return new Refusal(RefusalCode.PageInvalid, $"wait is 0 to {EventQuery.WaitMax.TotalSeconds} seconds");
         if ((CheckTypes(query.Types ?? []) ?? WalletNames.Check(query.Account)) is { } wrong)

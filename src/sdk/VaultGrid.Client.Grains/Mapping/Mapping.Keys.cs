@@ -9,10 +9,10 @@ internal static partial class Mapping
 {
     public static Outcome<Done> CheckKeyPage(PageQuery page)
     {
-        if (page.Limit is < 1 or > PageQuery.LimitMax)
-            return new Refusal(RefusalCode.PageInvalid, $"a page has 1 to {PageQuery.LimitMax} items, not {page.Limit}");
+        if (Paging.CheckLimit(page.Limit) is { } invalid)
+            return invalid;
         if (page.After is { } after && !KeyId.TryParse(after, out _))
-            return new Refusal(RefusalCode.PageInvalid, "the page's mark is none that a listing of keys gave");
+            return Paging.InvalidCursor;
         return default(Done);
     }
 

@@ -37,8 +37,8 @@ internal static partial class Mapping
 
     public static Outcome<HistoryQuery> ToQuery(RequestQuery query)
     {
-        if (query.Limit is < 1 or > PageQuery.LimitMax)
-            return new Refusal(RefusalCode.PageInvalid, $"a page has 1 to {PageQuery.LimitMax} items, not {query.Limit}");
+        if (Paging.CheckLimit(query.Limit) is { } invalid)
+            return invalid;
         RequestState? state = null;
         if (query.State is { } name)
         {

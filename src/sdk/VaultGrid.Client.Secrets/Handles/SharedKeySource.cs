@@ -62,10 +62,7 @@ internal sealed class SharedKeySource(GridCaller caller, SharedKeyCaller keys) :
 
     private async Task<Outcome<List<SharedKeyStatus>>> InUseAsync(KeyId? name, CancellationToken cancellationToken)
     {
-        var query = new SharedKeyQuery { Name = name, Limit = PageQuery.LimitMax };
-        var listed = await Pages
-            .AllAsync(after => caller.Grid.SharedKeys.ListAsync(query with { After = after }, cancellationToken))
-            .ConfigureAwait(false);
+        var listed = await Listing.AllAsync(page => caller.Grid.SharedKeys.ListAsync(page, cancellationToken), new SharedKeyQuery { Name = name }).ConfigureAwait(false);
         return listed.Then<List<SharedKeyStatus>>(all => all.FindAll(IsInUse));
     }
 }

@@ -11,9 +11,9 @@ public sealed record Page<T>(IReadOnlyList<T> Items, [property: JsonIgnore(Condi
 public record PageQuery
 {
     /// <summary>The largest page.</summary>
-    public const int LimitMax = 500;
+    public const int LimitMax = Paging.MaxLimit;
 
-    /// <summary>The mark that the page before gave; null for the first page.</summary>
+    /// <summary>The cursor that the previous page gave; null for the first page.</summary>
     public string? After { get; init; }
 
     /// <summary>How many items at most.</summary>

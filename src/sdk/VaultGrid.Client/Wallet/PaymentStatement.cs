@@ -59,12 +59,12 @@ public static class PaymentStatement
         var brought = new HashSet<(string? Hash, string? Contract)>();
 
         // A payment of any age may end in the period, so every page is read.
-        for (var query = new PageQuery { Limit = PageQuery.LimitMax }; ; )
+        var paymentPages = Listing.PagesAsync(page => wallet.ListPaymentsAsync(account, page, cancellationToken), new PageQuery());
+        await foreach (var (place, listed) in paymentPages.Index().ConfigureAwait(false))
         {
-            var listed = await wallet.ListPaymentsAsync(account, query, cancellationToken).ConfigureAwait(false);
             if (!listed.Is(out var page, out var refusal))
                 return refusal;
-            if (query.After is null)
+            if (place == 0)
                 await LineAsync(Columns.Select(column => column.Name));
             foreach (var rows in page.Items.Select(payment => StatementRow.Of(payment).ToList()))
             {
@@ -75,25 +75,20 @@ public static class PaymentStatement
                 if (rows.Count > 0)
                     count++;
             }
-
-            if (page.Next is null)
-                break;
-            query = query with { After = page.Next };
         }
 
-        for (var query = new DepositQuery { Limit = PageQuery.LimitMax }; ; )
+        var depositPages = Listing.PagesAsync(page => wallet.ListDepositsAsync(account, page, cancellationToken), new DepositQuery());
+        await foreach (var listed in depositPages.ConfigureAwait(false))
         {
             // A grid of an earlier version has no deposits.
-            var listed = await wallet.ListDepositsAsync(account, query, cancellationToken).ConfigureAwait(false);
             if (!listed.Is(out var page, out var refusal))
                 return refusal.Code is RefusalCode.InputUnsupported or RefusalCode.ResourceUnknown ? count : refusal;
             var deposits = page.Items.Where(one => one.Reference is not null || !brought.Contains((one.Hash, one.Contract)));
             foreach (var row in deposits.SelectMany(DepositRow.Of).Where(row => IsInPeriod(row.Booked)))
                 await LineAsync(Columns.Select(column => column.OfDeposit(row)));
-            if (page.Next is null)
-                return count;
-            query = query with { After = page.Next };
         }
+
+        return count;
 
         bool IsInPeriod(DateTimeOffset? time) => time is { } booked ? !(booked < since) && !(booked >= before) : !isOver;
 

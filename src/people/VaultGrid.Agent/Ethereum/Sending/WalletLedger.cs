@@ -15,10 +15,9 @@ internal sealed class WalletLedger(IWallet wallet, string account, EthereumAddre
     public static async Task<Outcome<string>> FindAccountAsync(IWallet wallet, ulong chainId, EthereumAddress address)
     {
         var (chain, written, claimed) = ($"eip155:{chainId}", address.ToString(), "");
-        var query = new PageQuery { Limit = PageQuery.LimitMax };
-        do
+        await foreach (var listed in Listing.PagesAsync(query => wallet.ListAccountsAsync(query, CancellationToken.None), new PageQuery()))
         {
-            if (!(await wallet.ListAccountsAsync(query, CancellationToken.None)).Is(out var page, out var refusal))
+            if (!listed.Is(out var page, out var refusal))
                 return refusal.Code is RefusalCode.CallerRefused or RefusalCode.InputUnsupported or RefusalCode.ResourceUnknown
                     ? ""
                     : refusal;
@@ -30,8 +29,8 @@ internal sealed class WalletLedger(IWallet wallet, string account, EthereumAddre
                 claimed = claimed.Length == 0 ? found.Name : claimed;
             }
 
-            query = query with { After = page.Next };
-        } while (query.After is not null);
+        }
+
         return claimed;
     }
 

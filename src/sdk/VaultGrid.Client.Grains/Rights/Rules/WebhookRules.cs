@@ -54,8 +54,8 @@ internal sealed class WebhookRules(GuardedCall call)
     }
 
     public async Task<Outcome<Page<WebhookTry>>> ListTriesAsync(string name, PageQuery page) =>
-        page.Limit is < 1 or > PageQuery.LimitMax
-            ? new Refusal(RefusalCode.PageInvalid, $"a page has 1 to {PageQuery.LimitMax} items, not {page.Limit}")
+        Paging.CheckLimit(page.Limit) is { } invalid
+            ? invalid
             : await PageAsync(() => Door.ListTriesAsync(new(name, Owner), page.After, page.Limit, call.Cancellation), Mapping.ToStatus)
                 .ConfigureAwait(false);
 

@@ -187,7 +187,7 @@ internal static class Queries
                         {
                             After = text,
                         }
-                        : Invalid("after is what the page before gave as next")
+                        : Paging.InvalidCursor
             )
             .WithOptional(
                 "limit",
