@@ -23,6 +23,7 @@ public sealed class ReferenceTests
         ["VaultGrid.Grains.Contracts"] = ["VaultGrid.Model"],
         ["VaultGrid.Grains"] = ["VaultGrid.Chain", "VaultGrid.Grains.Contracts", "VaultGrid.Enclave.Contracts"],
         ["VaultGrid.Client"] = ["VaultGrid.Model"],
+        ["VaultGrid.Client.Generator"] = [], // it runs in the compiler
         // The user's half of shared keys: it checks what enclaves sign and prove, and combines evaluations that are sealed to the user. No
         // silo or relay reaches it.
         ["VaultGrid.Client.Secrets"] = ["VaultGrid.Client", "VaultGrid.Enclave.Contracts", "VaultGrid.Protocols"],
