@@ -52,7 +52,7 @@ public sealed class ClientGenerator : IIncrementalGenerator
     }
 
     private static bool Serves(INamedTypeSymbol client, OperationCall call) =>
-        client.AllInterfaces.Contains(call.Method?.ContainingType, SymbolEqualityComparer.Default);
+        call.Method is { } method && client.AllInterfaces.Contains(method.ContainingType, SymbolEqualityComparer.Default);
 
     private static bool IsWritten(INamedTypeSymbol client, IMethodSymbol method) =>
         SymbolEqualityComparer.Default.Equals(client.FindImplementationForInterfaceMember(method)?.ContainingType, client);
