@@ -1,4 +1,3 @@
-using System.Diagnostics.Metrics;
 using VaultGrid.Crypto.Merkle;
 using VaultGrid.Model.Certificates;
 
@@ -43,28 +42,23 @@ public sealed class MergedLogTests
     public async Task Enclaves_are_shown_that_the_merged_log_has_their_entries()
     {
         var shown = 0;
-        using var meters = new MeterListener
-        {
-            InstrumentPublished = (instrument, listener) =>
-            {
-                if (instrument.Name == "vaultgrid.enclave.call.duration")
-                    listener.EnableMeasurementEvents(instrument);
-            },
-        };
-        meters.SetMeasurementEventCallback<double>(
+        await using var site = await VaultSite.StartWithKeyAsync(2);
+        using var meters = site.Listen<double>(
             (_, _, tags, _) =>
             {
                 var told = tags.ToArray().ToDictionary(tag => tag.Key, tag => tag.Value as string);
                 if (told["call"] == nameof(EnclaveCallKind.AuditMerged) && told["refusal"] is null)
                     Interlocked.Increment(ref shown);
-            }
+            },
+            "vaultgrid.enclave.call.duration"
         );
-        meters.Start();
-        await using var site = await VaultSite.StartWithKeyAsync(2);
         for (var i = 0; i < 70; i++)
             (await site.ExecuteAsync(site.SignRequest())).EnsureDone();
-        while (Volatile.Read(ref shown) < 2)
+        await VaultSite.UntilAsync("the enclaves are shown their entries", async () =>
+        {
             _ = (await site.Grid.GetAuditLogAsync(VaultSite.Cluster, VaultSite.Cancellation)).Value;
+            return Volatile.Read(ref shown) >= 2;
+        });
     }
 
     private static async Task<(AuditLogVerifier Verifier, List<AuditEntryStatus> Entries, AuditLogStatus Log)> VerifiedAsync(VaultSite site)

@@ -1,4 +1,3 @@
-using System.Diagnostics.Metrics;
 using System.Text;
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
@@ -325,22 +324,7 @@ public sealed class WebhookTests(FeedSite feed) : IAsyncLifetime
         Assert.Equal($"https://vault.example/console/#/request/{request.Request.Id}", notice.Link);
     }
 
-    private int DisabledInMetric()
-    {
-        var (count, meters) = (0, Site.Service<IMeterFactory>());
-        using var listener = new MeterListener();
-        listener.InstrumentPublished = (instrument, _) =>
-        {
-            if (instrument.Name == "vaultgrid.webhooks.disabled" && instrument.Meter.Scope == meters)
-                listener.EnableMeasurementEvents(instrument);
-        };
-
-        // The second dispatcher of another test leaves its gauge behind, at 0.
-        listener.SetMeasurementEventCallback<int>((_, measured, _, _) => count += measured);
-        listener.Start();
-        listener.RecordObservableInstruments();
-        return count;
-    }
+    private int DisabledInMetric() => Site.Gauge("vaultgrid.webhooks.disabled").Values.Sum();
 
     private async Task<RequestId> SignAsync() => (await Site.DoAsync(Site.SignRequest())).RequestId;
 

@@ -1,4 +1,3 @@
-using System.Diagnostics.Metrics;
 using Microsoft.Extensions.DependencyInjection;
 using VaultGrid.Silo.Health;
 using VaultGrid.Silo.Hosting;
@@ -97,18 +96,7 @@ public sealed class ReadinessTests
         for (var cluster = 1u; cluster <= 20; cluster++)
             await site.Grid.GetClusterAsync(new ClusterId(cluster), Cancellation);
 
-        var doors = new HashSet<string>(StringComparer.Ordinal);
-        using var meters = new MeterListener
-        {
-            InstrumentPublished = (instrument, listener) =>
-            {
-                if (instrument.Name == "vaultgrid.bridge.calls.underway")
-                    listener.EnableMeasurementEvents(instrument);
-            },
-        };
-        meters.SetMeasurementEventCallback<int>((_, _, tags, _) => doors.Add((string)tags[0].Value!));
-        meters.Start();
-        meters.RecordObservableInstruments();
+        var doors = site.Gauge("vaultgrid.bridge.calls.underway").Keys;
         Assert.Contains("1", doors);
         Assert.Contains("unknown", doors);
         Assert.DoesNotContain("20", doors);

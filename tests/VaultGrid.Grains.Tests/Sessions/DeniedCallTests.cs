@@ -114,7 +114,7 @@ public sealed class DeniedCallTests(DeniedCallTests.Clusters clusters) : IClassF
     /// </summary>
     public sealed class Clusters : IAsyncLifetime
     {
-        private readonly MeterListener _meters = new();
+        private MeterListener? _meters;
 
         internal VaultSite Site { get; private set; } = null!;
 
@@ -144,19 +144,16 @@ public sealed class DeniedCallTests(DeniedCallTests.Clusters clusters) : IClassF
                 ("VaultGrid:Grains:SharedKeys:HedgeAfter", "00:00:10"),
                 ("VaultGrid:Grains:SharedKeys:StepTimeout", "00:00:15")
             );
-            var own = Site.Service<IMeterFactory>();
-            _meters.InstrumentPublished = (instrument, listener) =>
-            {
-                if (instrument.Meter.Scope == own && instrument.Name is "vaultgrid.shared.blamed" or "vaultgrid.session.aborts")
-                    listener.EnableMeasurementEvents(instrument);
-            };
-            _meters.SetMeasurementEventCallback<long>((instrument, _, _, _) => Blamed.Enqueue(instrument.Name));
-            _meters.Start();
+            _meters = Site.Listen<long>(
+                (instrument, _, _, _) => Blamed.Enqueue(instrument.Name),
+                "vaultgrid.shared.blamed",
+                "vaultgrid.session.aborts"
+            );
         }
 
         public async ValueTask DisposeAsync()
         {
-            _meters.Dispose();
+            _meters?.Dispose();
             await Site.DisposeAsync();
         }
     }

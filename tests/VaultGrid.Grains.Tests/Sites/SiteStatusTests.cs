@@ -1,4 +1,3 @@
-using System.Diagnostics.Metrics;
 using VaultGrid.Grains.Sites;
 
 namespace VaultGrid.Grains.Tests.Sites;
@@ -53,18 +52,5 @@ public sealed class SiteStatusTests(TestSites sites) : IAsyncDisposable
         return told;
     }
 
-    private Dictionary<string, int> Gauges()
-    {
-        var (meters, gauges) = (sites[1].Service<IMeterFactory>(), new Dictionary<string, int>());
-        using var listener = new MeterListener();
-        listener.InstrumentPublished = (instrument, self) =>
-        {
-            if (instrument.Name == "vaultgrid.site.reachable" && instrument.Meter.Scope == meters)
-                self.EnableMeasurementEvents(instrument);
-        };
-        listener.SetMeasurementEventCallback<int>((_, value, tags, _) => gauges[(string)tags[0].Value!] = value);
-        listener.Start();
-        listener.RecordObservableInstruments();
-        return gauges;
-    }
+    private Dictionary<string, int> Gauges() => sites[1].Gauge("vaultgrid.site.reachable");
 }

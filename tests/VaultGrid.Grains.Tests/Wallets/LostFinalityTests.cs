@@ -1,4 +1,3 @@
-using System.Diagnostics.Metrics;
 using VaultGrid.Crypto.Bitcoin;
 using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Grains.Wallets;
@@ -145,20 +144,7 @@ public sealed class LostFinalityTests(WalletSite site) : WalletTests(site)
         Assert.Null((await account.RepairAsync()).Alarm);
     }
 
-    private static long AlarmsInMetric()
-    {
-        var most = 0;
-        using var listener = new MeterListener();
-        listener.InstrumentPublished = (instrument, _) =>
-        {
-            if (instrument.Name == "vaultgrid.wallet.alarms")
-                listener.EnableMeasurementEvents(instrument);
-        };
-        listener.SetMeasurementEventCallback<int>((_, count, _, _) => most = Math.Max(most, count));
-        listener.Start();
-        listener.RecordObservableInstruments();
-        return most;
-    }
+    private int AlarmsInMetric() => Site.Site.Gauge("vaultgrid.wallet.alarms").Values.Sum();
 
     // Its funds are older than any block that a test takes away.
     private async Task<TestAccount> OpenAsync()

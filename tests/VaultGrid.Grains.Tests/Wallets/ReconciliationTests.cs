@@ -1,4 +1,3 @@
-using System.Diagnostics.Metrics;
 using System.Globalization;
 using VaultGrid.Chain.Evm;
 using VaultGrid.Crypto.Bitcoin;
@@ -191,20 +190,7 @@ public sealed class ReconciliationTests(WalletSite site) : DepositTests(site)
         return [.. new[] { of.Opening, of.Deposits, of.Internal, of.Paid, of.Fees, of.Unexplained, of.Closing }.Select(Number)];
     }
 
-    private static int UnexplainedInMetric()
-    {
-        var most = 0;
-        using var listener = new MeterListener();
-        listener.InstrumentPublished = (instrument, _) =>
-        {
-            if (instrument.Name == "vaultgrid.wallet.unexplained")
-                listener.EnableMeasurementEvents(instrument);
-        };
-        listener.SetMeasurementEventCallback<int>((_, count, _, _) => most = Math.Max(most, count));
-        listener.Start();
-        listener.RecordObservableInstruments();
-        return most;
-    }
+    private int UnexplainedInMetric() => Site.Site.Gauge("vaultgrid.wallet.unexplained").Values.Sum();
 
     // An account with 10 ETH, a customer, and its first period behind it.
     private async Task<(TestAccount Account, DepositAddress Alice)> OpenAsync()
