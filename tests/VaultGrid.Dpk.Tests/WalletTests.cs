@@ -148,16 +148,19 @@ public sealed class WalletTests(WalletTests.Grid grid) : IClassFixture<WalletTes
 
     private async Task UntilAsync(string id, OwnerWallet wallet, Func<PaymentStatus, bool> isThere, bool mines)
     {
-        var limit = InTime;
-        while (!(await grid.Local.Client.Wallet.GetPaymentAsync(wallet.Account, id, limit)).Is(out var payment, out _) || !isThere(payment))
+        await Wait.UntilAsync($"the next state of payment {id}", LookAsync, pause: TimeSpan.FromMilliseconds(100));
+
+        async Task<bool> LookAsync()
         {
+            if ((await grid.Local.Client.Wallet.GetPaymentAsync(wallet.Account, id, InTime)).Is(out var payment, out _) && isThere(payment))
+                return true;
             if (mines)
             {
                 await Chain.CallAsync("anvil_setNextBlockBaseFeePerGas", $"0x{OfferOf(grid.Signed.First()):x}");
                 await Chain.MineAsync();
             }
 
-            await Task.Delay(100, limit);
+            return false;
         }
 
         static ulong OfferOf(EthereumTransaction first) =>

@@ -165,9 +165,11 @@ public sealed class CallerTests(RelayFixture fixture) : IClassFixture<RelayFixtu
         authorities.Revoke(thief);
         relay.Grid.Authorities = authorities.BundlePem;
 
-        using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(30));
-        while (await stolen.GetGridAsync(limit.Token).Code() is null)
-            await Task.Delay(20, limit.Token);
+        await Wait.UntilAsync(
+            "the revoked client is refused",
+            async () => await stolen.GetGridAsync(default).Code() is not null,
+            TimeSpan.FromSeconds(30)
+        );
         Assert.Equal(RefusalCode.CallerUnauthenticated, await stolen.GetGridAsync(default).Code());
     }
 

@@ -96,11 +96,11 @@ public sealed class HealthTests(RelayFixture fixture) : IClassFixture<RelayFixtu
         await stopping;
     }
 
-    // A real clock and a real background loop: asked until it is so, half a minute ends it otherwise.
-    private static async Task UntilAsync(HttpClient probe, HttpStatusCode status)
-    {
-        using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(30));
-        while ((await probe.GetAsync("/health/ready", limit.Token)).StatusCode != status)
-            await Task.Delay(20, limit.Token);
-    }
+    // A real clock and a real background loop.
+    private static Task UntilAsync(HttpClient probe, HttpStatusCode status) =>
+        Wait.UntilAsync(
+            $"readiness is {status}",
+            async () => (await probe.GetAsync("/health/ready")).StatusCode == status,
+            TimeSpan.FromSeconds(30)
+        );
 }

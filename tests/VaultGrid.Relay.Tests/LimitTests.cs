@@ -148,9 +148,7 @@ public sealed class LimitTests(RelayFixture fixture) : IClassFixture<RelayFixtur
         }
 
         // Its place is free as soon as the relay has seen that it is gone.
-        using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(30));
-        while (await AskAsync(relay) == "")
-            await Task.Delay(20, limit.Token);
+        await Wait.UntilAsync("its place is free", async () => await AskAsync(relay) != "", TimeSpan.FromSeconds(30));
     }
 
     [Theory]

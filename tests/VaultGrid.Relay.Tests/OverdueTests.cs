@@ -81,23 +81,24 @@ public sealed class OverdueTests : IDisposable
         await using var relay = await TestRelay.StartAsync(_authorities, options => options.HealthPort = 0);
         using var probe = new HttpClient { BaseAddress = relay.HealthAddress };
         using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(30));
-        while (
-            !(await probe.GetStringAsync(new Uri("/health/live", UriKind.Relative), limit.Token)).Contains("live", StringComparison.Ordinal)
-        )
-            await Task.Delay(20, limit.Token);
-        string reason;
-        do
+        await Wait.UntilAsync("the relay is live", async () =>
+            (await probe.GetStringAsync(new Uri("/health/live", UriKind.Relative), limit.Token)).Contains("live", StringComparison.Ordinal)
+        );
+        await Wait.UntilAsync("the relay blames the lists", async () =>
         {
             using var unready = await probe.GetAsync(new Uri("/health/ready", UriKind.Relative), limit.Token);
             Assert.Equal(HttpStatusCode.ServiceUnavailable, unready.StatusCode);
-            reason = await unready.Content.ReadAsStringAsync(limit.Token);
-        } while (!reason.Contains("revocations.overdue", StringComparison.Ordinal));
+            return (await unready.Content.ReadAsStringAsync(limit.Token)).Contains("revocations.overdue", StringComparison.Ordinal);
+        });
 
         // It doesn't wait for its next refresh, a minute away.
         _authorities.RefreshLists();
         relay.Grid.Authorities = _authorities.BundlePem;
-        while ((await probe.GetAsync(new Uri("/health/ready", UriKind.Relative), limit.Token)).StatusCode != HttpStatusCode.OK)
-            await Task.Delay(20, limit.Token);
+        await Wait.UntilAsync(
+            "the relay is ready",
+            async () => (await probe.GetAsync(new Uri("/health/ready", UriKind.Relative))).StatusCode == HttpStatusCode.OK,
+            TimeSpan.FromSeconds(30)
+        );
     }
 
     public void Dispose() => _authorities.Dispose();

@@ -32,9 +32,11 @@ public sealed class RenewalTests : IDisposable
         for (var i = 0; i < 3; i++)
             Assert.Equal(first.Certificate.Der.ToArray(), await PresentedAsync(relay));
         File.Copy(second.KeyFile, options.KeyFile, overwrite: true);
-        using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(30));
-        while (!(await PresentedAsync(relay)).AsSpan().SequenceEqual(second.Certificate.Der.Span))
-            await Task.Delay(20, limit.Token);
+        await Wait.UntilAsync(
+            "the new certificate is presented",
+            async () => (await PresentedAsync(relay)).AsSpan().SequenceEqual(second.Certificate.Der.Span),
+            TimeSpan.FromSeconds(30)
+        );
         Assert.Null(await relay.Connect(_authorities.Client("backend")).GetGridAsync(default).Code());
     }
 
@@ -138,9 +140,11 @@ public sealed class RenewalTests : IDisposable
 
         // The connection that it has still speaks of the old one, so it must not last.
         Assert.Null(identity.Renew(_authorities.Client("backend").Open()));
-        using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(30));
-        while (await client.GetGridAsync(limit.Token).Code() is not null)
-            await Task.Delay(20, limit.Token);
+        await Wait.UntilAsync(
+            "the renewed client is served",
+            async () => await client.GetGridAsync(default).Code() is null,
+            TimeSpan.FromSeconds(30)
+        );
     }
 
     public void Dispose() => _authorities.Dispose();

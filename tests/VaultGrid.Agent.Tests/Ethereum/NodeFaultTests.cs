@@ -76,7 +76,7 @@ public sealed class NodeFaultTests(AgentGrid grid)
             await agent.RefusesAsync(RefusalCode.ChainUnavailable, account.Payment(10)),
             StringComparison.Ordinal
         );
-        await TestAccount.UntilAsync(async () => await account.NonceAsync() == 2);
+        await Wait.UntilAsync("the nonce is 2", async () => await account.NonceAsync() == 2);
         agent.Node.Lie("eth_getBlockByNumber", WithoutTransactions);
         await agent.RestartAsync();
         await agent.RefusesAsync(RefusalCode.ChainUnknown, account.Payment(10));
@@ -137,7 +137,7 @@ public sealed class NodeFaultTests(AgentGrid grid)
 
         foreach (var hash in hashes)
             await account.MinedAsync(hash);
-        await TestAccount.UntilAsync(() => Task.FromResult(Directory.GetFiles(agent.State, "rpc-*", SearchOption.AllDirectories) is []));
+        await Wait.UntilAsync("no transaction is kept", () => Directory.GetFiles(agent.State, "rpc-*", SearchOption.AllDirectories) is []);
     }
 
     [Fact]
@@ -163,7 +163,7 @@ public sealed class NodeFaultTests(AgentGrid grid)
         await hangUp.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => first);
         gone.SetResult();
-        await TestAccount.UntilAsync(async () => await account.NonceAsync() == 1);
+        await Wait.UntilAsync("the nonce is 1", async () => await account.NonceAsync() == 1);
         await agent.RestartAsync();
 
         Assert.Equal("0x0", (string?)(await agent.PayAsync(account.Payment(1)))["nonce"]);

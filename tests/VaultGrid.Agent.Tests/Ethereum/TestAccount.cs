@@ -54,14 +54,6 @@ internal sealed record TestAccount(AgentGrid Grid, KeyReference Key, EthereumAdd
         return await FundAsync(grid, key, custody == KeyCustody.Domain ? "m" : "m/44/60/0/0/0", NewAddress());
     }
 
-    public static async Task UntilAsync(Func<Task<bool>> condition)
-    {
-        using var patience = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
-        patience.CancelAfter(TimeSpan.FromMinutes(3));
-        while (!await condition())
-            await Task.Delay(50, patience.Token);
-    }
-
     /// <summary>The parameter of a payment to the payee, with further members.</summary>
     public JsonObject Payment(ulong wei, params (string Name, JsonNode? Value)[] others)
     {
@@ -84,7 +76,9 @@ internal sealed record TestAccount(AgentGrid Grid, KeyReference Key, EthereumAdd
     public async Task<JsonNode> MinedAsync(string hash)
     {
         Receipt? receipt = null;
-        await UntilAsync(async () => (receipt = (await Chain.Client.ReceiptAsync(Hash256.Parse(hash), Cancel).Must()).Receipt) is not null);
+        await Wait.UntilAsync($"{hash} is mined", async () =>
+            (receipt = (await Chain.Client.ReceiptAsync(Hash256.Parse(hash), Cancel).Must()).Receipt) is not null
+        );
         Assert.True(receipt!.Succeeded);
         var transaction = JsonNode.Parse((await Chain.CallAsync("eth_getTransactionByHash", hash)).GetRawText())!;
         Assert.Equal(Address.ToString(), (string?)transaction["from"], ignoreCase: true);

@@ -85,9 +85,12 @@ public sealed class AgentCommandTests(AgentGrid grid)
         ceremony.Certify(leaver).Key.Dispose();
         _ = ceremony.Revoke(leaver).Value;
         _ = await grid.Local.Client.PublishAuthoritiesAsync(ceremony.Bundle(), Cancel).Must();
-        using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(2));
-        for (var number = 0; await ListNamedByAsync(await FileAsync(agent, $"0x{number:x8}")) != grid.Local.Requests.Revocations; number++)
-            await Task.Delay(500, patience.Token);
+        var number = 0;
+        await Wait.UntilAsync(
+            "requests name the new list",
+            async () => await ListNamedByAsync(await FileAsync(agent, $"0x{number++:x8}")) == grid.Local.Requests.Revocations,
+            pause: TimeSpan.FromMilliseconds(500)
+        );
     }
 
     [Fact]

@@ -95,11 +95,11 @@ public sealed class CatalogueTests(AgentGrid grid)
 
         // Nobody asks for a new listing: the catalogue tries again by itself.
         cable.Plug();
-        await UntilAsync(async () => (await core.Keys.ListAsync(Cancel)).Refusal is null);
+        await Wait.UntilAsync("keys are listed", async () => (await core.Keys.ListAsync(Cancel)).Refusal is null);
         var list = await core.Keys.ListAsync(Cancel).Must();
 
         cable.Pull();
-        await UntilAsync(async () => (await core.Keys.RefreshAsync(Cancel)).Refusal is not null);
+        await Wait.UntilAsync("a refresh is refused", async () => (await core.Keys.RefreshAsync(Cancel)).Refusal is not null);
         Assert.Same(list, await core.Keys.ListAsync(Cancel).Must());
         Refused(RefusalCode.GridUnavailable, await core.SignAsync(list.All[0], input, "", Cancel));
 
@@ -144,12 +144,5 @@ public sealed class CatalogueTests(AgentGrid grid)
         Assert.Equal([latest, ca.RawData], list.All[0].Certificates.Select(der => der.ToArray()));
         Assert.Same(list, await core.Keys.RefreshAsync(Cancel).Must());
         Assert.Single(log, line => line.Contains("junk.pem is left out", StringComparison.Ordinal));
-    }
-
-    private static async Task UntilAsync(Func<Task<bool>> condition)
-    {
-        using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(2));
-        while (!await condition())
-            await Task.Delay(50, patience.Token);
     }
 }

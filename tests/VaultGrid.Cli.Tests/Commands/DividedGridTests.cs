@@ -44,9 +44,9 @@ public sealed class DividedGridTests
 
         // The audit's sessions cover the shares of every cluster.
         _ = (await near.Client.StartKeyAuditAsync(new ClusterId(1), new KeyAuditOrder(true), Cancellation)).Value;
-        KeyAuditStatus audit;
-        while ((audit = (await near.Client.GetKeyAuditAsync(new ClusterId(1), Cancellation)).Value).Finished is null)
-            await Task.Delay(50, Cancellation);
+        var audit = await Wait.ForAsync("the audit's end", async () =>
+            (await near.Client.GetKeyAuditAsync(new ClusterId(1), Cancellation)).Value is { Finished: not null } ended ? ended : null
+        );
         var audited = Assert.Single(audit.Keys);
         Assert.True(audited.Failures.Count == 0, string.Join("; ", audited.Failures.Select(failure => failure.Refusal.Detail)));
         Assert.Empty(audited.Broken);

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Tests.Lying;
 using VaultGrid.Client;
@@ -178,16 +177,19 @@ public sealed class KeySafetyTests : IAsyncLifetime
     private async Task ScrapesAsync(params string[] samples)
     {
         using var http = new HttpClient();
-        for (var began = Stopwatch.GetTimestamp(); ; await Task.Delay(100, Cancel))
-        {
-            var text = await http.GetStringAsync(new Uri($"http://127.0.0.1:{_metricsPort}/metrics"), Cancel);
-            var found = text.Split('\n')
-                .Where(line => line.StartsWith("vaultgrid_safety_", StringComparison.Ordinal))
-                .Select(line => string.Join(' ', line["vaultgrid_safety_".Length..].Split(' ').Take(2)))
-                .ToHashSet();
-            if (found.IsSupersetOf(samples))
-                return;
-            Assert.True(Stopwatch.GetElapsedTime(began) < Patience, $"no {string.Join(", ", samples)} in\n{string.Join('\n', found)}");
-        }
+        await Wait.WhileFaultyAsync(
+            $"a scrape has {string.Join(", ", samples)}",
+            async () =>
+            {
+                var text = await http.GetStringAsync(new Uri($"http://127.0.0.1:{_metricsPort}/metrics"), Cancel);
+                var found = text.Split('\n')
+                    .Where(line => line.StartsWith("vaultgrid_safety_", StringComparison.Ordinal))
+                    .Select(line => string.Join(' ', line["vaultgrid_safety_".Length..].Split(' ').Take(2)))
+                    .ToHashSet();
+                return found.IsSupersetOf(samples) ? null : $"it has\n{string.Join('\n', found)}";
+            },
+            Patience,
+            TimeSpan.FromMilliseconds(100)
+        );
     }
 }

@@ -217,8 +217,7 @@ internal sealed class DividedGrid : IAsyncDisposable
             environment["VAULTGRID_AUTHORITIES"]
         );
         await nearSilo.StartAsync(file, [], cancellationToken);
-        while ((await _grid.Client.GetGridAsync(cancellationToken)).Refusal is not null)
-            await Task.Delay(TimeSpan.FromMilliseconds(50), cancellationToken);
+        await Wait.WhileFaultyAsync("the grid answers", async () => (await _grid.Client.GetGridAsync(cancellationToken)).Refusal);
     }
 
     private static void Keep(JsonNode configuration, Func<string, bool> wanted)

@@ -76,8 +76,9 @@ public sealed class SlowCallerTests : IAsyncLifetime
 
         // The server notices in its own time that they went.
         await using var connection = new EnclaveConnection(Path);
-        while ((await connection.AskAsync(new PingCall(), TestContext.Current.CancellationToken)).Refusal is not null)
-            await Task.Yield();
+        await Wait.WhileFaultyAsync("a place is free", async () =>
+            (await connection.AskAsync(new PingCall(), TestContext.Current.CancellationToken)).Refusal
+        );
     }
 
     // The kernel says "reset" where bytes were still on their way when the enclave closed.

@@ -49,18 +49,20 @@ public sealed class PlacementTests
         );
 
     // A silo learns of another's enclaves some moments after it has joined; until then there is no place.
-    private static async Task<string> WhereAsync(TestSilo caller, string key)
-    {
-        for (var attempt = 0; ; attempt++)
-        {
-            try
+    private static Task<string> WhereAsync(TestSilo caller, string key) =>
+        Wait.ForAsync(
+            $"a place for {key}",
+            async () =>
             {
-                return await caller.Grains.GetGrain<IWhereGrain>(key).Where();
-            }
-            catch (OrleansException) when (attempt < 200)
-            {
-                await Task.Delay(TimeSpan.FromMilliseconds(50), TestContext.Current.CancellationToken);
-            }
-        }
-    }
+                try
+                {
+                    return await caller.Grains.GetGrain<IWhereGrain>(key).Where();
+                }
+                catch (OrleansException)
+                {
+                    return null;
+                }
+            },
+            TimeSpan.FromSeconds(10)
+        );
 }

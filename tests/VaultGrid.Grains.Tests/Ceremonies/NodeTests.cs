@@ -55,9 +55,11 @@ public sealed class NodeTests
         await site.Enclaves[1].StartAsync();
 
         // Nobody asks for a synchronisation: only the timer can do it. Each look is a real question to the node.
-        using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(30));
-        while ((await site.Grid.GetNodeAsync(site.Enclaves[1].Node, deadline.Token)).Value.Keys.Count < 2)
-            await Task.Delay(20, deadline.Token);
+        await Wait.UntilAsync(
+            "the node has both keys",
+            async () => (await site.Grid.GetNodeAsync(site.Enclaves[1].Node, VaultSite.Cancellation)).Value.Keys.Count >= 2,
+            TimeSpan.FromSeconds(30)
+        );
     }
 
     [Fact]

@@ -79,9 +79,7 @@ internal sealed class Receiver : IAsyncDisposable
 
         public async Task<Posted[]> UntilAsync(int count)
         {
-            using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(2));
-            while (All.Count < count)
-                await Task.Delay(20, patience.Token);
+            await Wait.UntilAsync($"{count} deliveries", () => All.Count >= count);
             return [.. All];
         }
     }

@@ -18,9 +18,12 @@ public sealed class KeptUpTests
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(Cancellation);
         var up = grid.KeepUpAsync(stop.Token);
 
-        using var deadline = new CancellationTokenSource(TimeSpan.FromMinutes(1));
-        while (!up.IsCompleted && await NewestListAsync(grid) <= expiring)
-            await Task.Delay(100, deadline.Token);
+        await Wait.UntilAsync(
+            "a newer list",
+            async () => up.IsCompleted || await NewestListAsync(grid) > expiring,
+            TimeSpan.FromMinutes(1),
+            TimeSpan.FromMilliseconds(100)
+        );
         Assert.False(up.IsCompleted, up.Exception?.InnerException?.Message);
         await stop.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => up);

@@ -100,14 +100,8 @@ public sealed class KeyAuditTests
         return await EndAsync(site, cluster);
     }
 
-    private static async Task<KeyAuditStatus> EndAsync(VaultSite site, ClusterId cluster)
-    {
-        while (true)
-        {
-            var status = (await site.Grid.GetKeyAuditAsync(cluster, Cancellation)).Value;
-            if (status.Finished is not null)
-                return status;
-            await Task.Delay(20, Cancellation);
-        }
-    }
+    private static Task<KeyAuditStatus> EndAsync(VaultSite site, ClusterId cluster) =>
+        Wait.ForAsync("the audit's end", async () =>
+            (await site.Grid.GetKeyAuditAsync(cluster, Cancellation)).Value is { Finished: not null } status ? status : null
+        );
 }

@@ -35,14 +35,10 @@ public sealed class LeftBehindTests
         Assert.Equal((3L, 0L), (chain.Domains, chain.Behind));
     }
 
-    private static async Task DoneAsync(LocalVaultGrid grid, TrustId chain)
-    {
-        for (var looks = 0; (await grid.Client.Trusts.GetRewrapAsync(chain, Cancellation)).Value.State != "done"; looks++)
-        {
-            Assert.True(looks < 2000, "re-wrapping finds Domains behind, and does nothing with them");
-            await Task.Delay(50, Cancellation);
-        }
-    }
+    private static Task DoneAsync(LocalVaultGrid grid, TrustId chain) =>
+        Wait.UntilAsync("the Domains that are behind are re-wrapped", async () =>
+            (await grid.Client.Trusts.GetRewrapAsync(chain, Cancellation)).Value.State == "done"
+        );
 
     // The silo's file is its own while it runs.
     private static async Task<T> WithFileAsync<T>(LocalVaultGrid grid, SiloInside silo, Func<SqliteConnection, T> use)

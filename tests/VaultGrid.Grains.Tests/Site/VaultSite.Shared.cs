@@ -6,6 +6,8 @@ namespace VaultGrid.Grains.Tests;
 /// <content>Keys that nodes generate together.</content>
 internal sealed partial class VaultSite
 {
+    public static readonly TimeSpan Patience = TimeSpan.FromSeconds(40);
+
     /// <summary>A request that nodes generate a key, four of them where it isn't said which, and the key's first policy.</summary>
     public (GenerateKeyRequest Request, KeyPolicy Policy) GenerateShared(string name, KeyKind kind, params NodeId[] holders)
     {
@@ -48,10 +50,11 @@ internal sealed partial class VaultSite
     public async Task<RequestStatus> DoAsync(Request request, byte[]? document = null)
     {
         Outcome<RequestStatus> done = default;
-        await UntilAsync(
+        await Wait.UntilAsync(
             () =>
                 $"{request.Purpose}: {done.Refusal}; ended enclaves: {string.Join(", ", Enclaves.Select(one => one.Ending).OfType<string>())}",
-            async () => (done = await ExecuteAsync(request, document)).Refusal?.Code.IsRetriable() != true
+            async () => (done = await ExecuteAsync(request, document)).Refusal?.Code.IsRetriable() != true,
+            Patience
         );
         return done.EnsureDone();
     }
@@ -155,18 +158,6 @@ internal sealed partial class VaultSite
         return answers.All(answer => answer.Is(out var opened, out _) && opened.Failure is null);
     }
 
-    /// <summary>Asks until it is so: the grid sees to it by itself.</summary>
-    public static Task UntilAsync(string what, Func<Task<bool>> isSo) => UntilAsync(() => what, isSo);
-
-    private static async Task UntilAsync(Func<string> what, Func<Task<bool>> isSo)
-    {
-        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(Cancellation);
-        deadline.CancelAfter(TimeSpan.FromSeconds(40));
-        using var pace = new PeriodicTimer(TimeSpan.FromMilliseconds(20));
-        while (!await isSo() && await pace.WaitForNextTickAsync(Cancellation))
-        {
-            if (deadline.IsCancellationRequested)
-                Assert.Fail($"not in time: {what()}");
-        }
-    }
+    /// <summary>Waits for what the grid sees to by itself.</summary>
+    public static Task UntilAsync(string what, Func<Task<bool>> isSo) => Wait.UntilAsync(what, isSo, Patience);
 }

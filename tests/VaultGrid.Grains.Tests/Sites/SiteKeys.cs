@@ -43,17 +43,19 @@ internal static class SiteKeys
 
     /// <summary>Has a site look after the key, as its timer does, until something is so.</summary>
     public static Task TendUntilAsync(this TestSites sites, int at, Hash256 key, string what, Func<Task<bool>> isSo) =>
-        VaultSite.UntilAsync(what, async () =>
-        {
-            if (await isSo())
-                return true;
-            _ = await sites[at].Grid.SharedKeys.GetAsync(key, Cancellation);
-            await sites[at].Grains.GetGrain<ISharedKeyGrain>(key.ToString()).TendAsync(Cancellation);
-            if (await isSo())
-                return true;
-            await Task.Delay(200, Cancellation);
-            return false;
-        });
+        Wait.UntilAsync(
+            what,
+            async () =>
+            {
+                if (await isSo())
+                    return true;
+                _ = await sites[at].Grid.SharedKeys.GetAsync(key, Cancellation);
+                await sites[at].Grains.GetGrain<ISharedKeyGrain>(key.ToString()).TendAsync(Cancellation);
+                return await isSo();
+            },
+            VaultSite.Patience,
+            TimeSpan.FromMilliseconds(200)
+        );
 
     /// <summary>Until a site's own holder has its share of a version.</summary>
     public static Task HoldsAsync(this TestSites sites, int site, Hash256 key, uint version) =>

@@ -127,8 +127,9 @@ public sealed class RefusedWriteTests
         storage.RefuseWrites("key-audit");
         var begun = await audit.StartAsync(new StartKeyAudit("first", Everything: false), Cancellation);
         Assert.Equal("first", begun.By);
-        while ((await audit.StartAsync(new StartKeyAudit("second", Everything: false), Cancellation)).By == "first")
-            await Task.Delay(20, Cancellation);
+        await Wait.UntilAsync("another audit can begin", async () =>
+            (await audit.StartAsync(new StartKeyAudit("second", Everything: false), Cancellation)).By != "first"
+        );
         Assert.True(storage.Heal() > 0);
     }
 }

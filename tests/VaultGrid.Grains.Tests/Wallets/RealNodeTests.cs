@@ -87,9 +87,11 @@ public sealed class RealNodeTests(WalletSite site) : WalletTests(site)
         Assert.Contains("it is syncing", refusal?.Detail, StringComparison.Ordinal);
 
         Site.Node.Reset();
-        using var deadline = new CancellationTokenSource(TestAccount.Patience);
-        while ((await Site.Wallet.GetBalancesAsync(account.Name, deadline.Token)).Refusal is not null)
-            deadline.Token.ThrowIfCancellationRequested();
+        await Wait.WhileFaultyAsync(
+            "balances are told",
+            async () => (await Site.Wallet.GetBalancesAsync(account.Name, Cancellation)).Refusal,
+            TestAccount.Patience
+        );
         await account.PayAsync(account.Order("early"), Final);
     }
 

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Security.Cryptography;
 using VaultGrid.Chain;
 using VaultGrid.Crypto.Bitcoin;
@@ -98,24 +97,27 @@ internal sealed class TestAccount(WalletSite site, WalletAccountStatus status)
 
     public async Task<PaymentStatus> UntilAsync(string id, Func<PaymentStatus, bool> isSo, bool mines = false)
     {
-        var (started, mined) = (Stopwatch.GetTimestamp(), "");
-        for (var look = 0; ; look++)
+        PaymentStatus payment = null!;
+        var (look, mined) = (0, "");
+        await Wait.UntilAsync(Words, LookAsync, Patience);
+        return payment;
+
+        string Words() => $"{id} is {payment.State}: {payment.Detail}";
+
+        async Task<bool> LookAsync()
         {
-            var payment = await GetAsync(id);
+            payment = await GetAsync(id);
             if (isSo(payment))
-                return payment;
-            Assert.False(
-                PaymentStates.IsEnd(payment.State) || Stopwatch.GetElapsedTime(started) > Patience,
-                $"{id} is {payment.State}: {payment.Detail}"
-            );
+                return true;
+            Assert.False(PaymentStates.IsEnd(payment.State), Words());
             if (mines && (mined != payment.State || look % 50 == 0))
                 await (
                     status.ExtendedPublicKey is null
                         ? site.Chain.MineAsync(3)
                         : site.Bitcoin.MineAsync(2, LockingScript.P2wsh([0x51]).Bytes)
                 );
-            mined = payment.State;
-            await Task.Delay(20, Cancellation);
+            (look, mined) = (look + 1, payment.State);
+            return false;
         }
     }
 

@@ -119,15 +119,13 @@ public sealed class FirstStartTests
 
     private static string HostOf(string connection) => connection.Split(';')[0]["Host=".Length..];
 
-    private static async Task UntilAsync(HttpClient http, string path, HttpStatusCode status)
-    {
-        var began = Stopwatch.GetTimestamp();
-        while (await StatusAsync(http, path) is var last && last != status)
-        {
-            Assert.True(Stopwatch.GetElapsedTime(began) < Timeout, $"{path} should answer {status}, and answers '{last}'");
-            await Task.Delay(TimeSpan.FromMilliseconds(100), Token);
-        }
-    }
+    private static Task UntilAsync(HttpClient http, string path, HttpStatusCode status) =>
+        Wait.WhileFaultyAsync(
+            $"{path} answers {status}",
+            async () => await StatusAsync(http, path) is var last && last != status ? $"it answers '{last}'" : null,
+            Timeout,
+            TimeSpan.FromMilliseconds(100)
+        );
 
     private static async Task<HttpStatusCode?> StatusAsync(HttpClient http, string path)
     {

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Operations.Tests.Exchange;
@@ -40,12 +39,14 @@ internal sealed class ExchangeSite : IAsyncDisposable
     public static async Task<T> AskAsync<T>(Func<Task<Outcome<T>>> call)
         where T : notnull
     {
-        for (var started = Stopwatch.GetTimestamp(); ; await Task.Delay(200, Token))
-        {
-            var answer = await call();
-            if (answer.Refusal?.Code.IsRetriable() is not true || Stopwatch.GetElapsedTime(started) > Patience)
-                return answer.Value;
-        }
+        Outcome<T> answer = default;
+        await Wait.UntilAsync(
+            () => $"a silo answers: {answer.Refusal}",
+            async () => (answer = await call()).Refusal?.Code.IsRetriable() is not true,
+            Patience,
+            TimeSpan.FromMilliseconds(200)
+        );
+        return answer.Value;
     }
 
     public async Task StartAsync(Random random)
@@ -86,24 +87,31 @@ internal sealed class ExchangeSite : IAsyncDisposable
         var heights = await Task.WhenAll(Chains.Select(chain => chain.MineAsync()));
         foreach (var (chain, height) in Chains.Zip(heights))
         {
-            for (var started = Stopwatch.GetTimestamp(); ; await Task.Delay(100, Token))
-            {
-                var watch = await AskAsync(() => Wallet.GetWatchAsync(chain.Name, Token));
-                Assert.True(watch.Alarm is null && Stopwatch.GetElapsedTime(started) < Patience, watch.ToString());
-                if (watch.Block >= height)
-                    break;
-            }
+            await Wait.WhileFaultyAsync(
+                $"{chain.Name} is read up to block {height}",
+                async () =>
+                {
+                    var watch = await AskAsync(() => Wallet.GetWatchAsync(chain.Name, Token));
+                    Assert.True(watch.Alarm is null, watch.ToString());
+                    return watch.Block >= height ? null : watch;
+                },
+                Patience,
+                TimeSpan.FromMilliseconds(100)
+            );
         }
     }
 
     /// <summary>Lets blocks come until <paramref name="lacking"/> answers null. It says what is waited for.</summary>
-    public async Task UntilAsync(Func<Task<string?>> lacking)
+    public Task UntilAsync(Func<Task<string?>> lacking)
     {
-        for (var started = Stopwatch.GetTimestamp(); await lacking() is { } what; await Task.Delay(500, Token))
+        string? what = null;
+        return Wait.UntilAsync(() => $"{what}\n{Sample.Log}", LookAsync, Patience, TimeSpan.FromMilliseconds(500));
+
+        async Task<bool> LookAsync()
         {
-            if (Stopwatch.GetElapsedTime(started) > Patience)
-                Assert.Fail($"{what}\n{Sample.Log}");
-            await MineAsync();
+            if ((what = await lacking()) is not null)
+                await MineAsync();
+            return what is null;
         }
     }
 

@@ -113,26 +113,27 @@ internal sealed class SampleExchange : IAsyncDisposable
     // As its front end would: a call is repeated while the backend starts or the grid is away.
     private async Task<(HttpStatusCode Status, JsonNode? Body)> CallAsync(HttpMethod method, string path, object? body)
     {
-        var last = "";
-        for (var started = Stopwatch.GetTimestamp(); Stopwatch.GetElapsedTime(started) < ExchangeSite.Patience; await Task.Delay(200))
+        var (status, last) = (default(HttpStatusCode), "");
+        await Wait.UntilAsync(() => $"{method} {path}: {last}", IsAnsweredAsync, ExchangeSite.Patience, TimeSpan.FromMilliseconds(200));
+        return (status, JsonNode.Parse(last));
+
+        async Task<bool> IsAnsweredAsync()
         {
             Assert.False(_process!.HasExited, _process.HasExited ? Log : null);
             try
             {
                 using var request = new HttpRequestMessage(method, path) { Content = body is null ? null : JsonContent.Create(body) };
                 using var answer = await _api.SendAsync(request);
-                last = await answer.Content.ReadAsStringAsync();
-                Assert.True(answer.StatusCode != HttpStatusCode.InternalServerError, answer.IsSuccessStatusCode ? null : Log);
-                if (answer.StatusCode != HttpStatusCode.ServiceUnavailable)
-                    return (answer.StatusCode, JsonNode.Parse(last));
+                (status, last) = (answer.StatusCode, await answer.Content.ReadAsStringAsync());
+                Assert.True(status != HttpStatusCode.InternalServerError, answer.IsSuccessStatusCode ? null : Log);
+                return status != HttpStatusCode.ServiceUnavailable;
             }
             catch (HttpRequestException failure)
             {
                 last = failure.Message;
+                return false;
             }
         }
-
-        throw new TimeoutException($"{method} {path}: {last}");
     }
 
     private async Task KillAsync()

@@ -182,13 +182,16 @@ public sealed class CeremonyChaosTests(ITestOutputHelper output)
         };
 
     // What may pass is asked for again; anything else is a loss.
-    private static async Task UntilAsync(string what, Func<Task<Refusal?>> isMissing)
-    {
-        var started = Stopwatch.GetTimestamp();
-        while (await isMissing() is { } missing)
-        {
-            Assert.True(missing.Code.IsRetriable() && Stopwatch.GetElapsedTime(started) < Patience, $"{what}: {missing}");
-            await Task.Delay(TimeSpan.FromMilliseconds(50), Token);
-        }
-    }
+    private static Task UntilAsync(string what, Func<Task<Refusal?>> isMissing) =>
+        Wait.WhileFaultyAsync(
+            what,
+            async () =>
+            {
+                var missing = await isMissing();
+                Assert.True(missing?.Code.IsRetriable() ?? true, $"{what}: {missing}");
+                return missing;
+            },
+            Patience,
+            TimeSpan.FromMilliseconds(50)
+        );
 }

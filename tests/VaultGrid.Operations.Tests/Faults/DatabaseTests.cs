@@ -68,11 +68,12 @@ public sealed class DatabaseTests
         }
     }
 
-    private static async Task WaitForAsync(IEnumerable<string>[] logs, string text)
-    {
-        for (var tries = 0; tries < 300 && !logs.All(log => log.Any(line => line.Contains(text, StringComparison.Ordinal))); tries++)
-            await Task.Delay(TimeSpan.FromMilliseconds(100), Token);
-    }
+    private static Task WaitForAsync(IEnumerable<string>[] logs, string text) =>
+        Wait.UntilAsync(
+            $"every log says '{text}'",
+            () => logs.All(log => log.Any(line => line.Contains(text, StringComparison.Ordinal))),
+            pause: TimeSpan.FromMilliseconds(100)
+        );
 
     private static void AssertOutageIsTwoLines(IEnumerable<string> log)
     {
@@ -87,16 +88,16 @@ public sealed class DatabaseTests
 
     private static async Task<KeyAuditStatus> AuditAsync(LocalVaultGrid grid, DateTimeOffset lost)
     {
-        using var patience = CancellationTokenSource.CreateLinkedTokenSource(Token);
-        patience.CancelAfter(TimeSpan.FromMinutes(1));
-        while (true)
-        {
-            // Starting gives the audit that runs, where one does: the lost one must not be running for ever.
-            var begun = await grid.Client.StartKeyAuditAsync(Cluster, new KeyAuditOrder(true), patience.Token);
-            if (begun.Refusal is null && begun.Value.Started != lost)
-                return begun.Value;
-            await Task.Delay(TimeSpan.FromMilliseconds(100), patience.Token);
-        }
+        // Starting gives the audit that runs, where one does: the lost one must not be running for ever.
+        return await Wait.ForAsync(
+            "a new audit",
+            async () =>
+                (await grid.Client.StartKeyAuditAsync(Cluster, new KeyAuditOrder(true), Token)).Is(out var begun, out _)
+                && begun.Started != lost
+                    ? begun
+                    : null,
+            TimeSpan.FromMinutes(1)
+        );
     }
 
     private static async Task<(RequestDocument Request, Outcome<RequestStatus> Outcome)> SignAsync(

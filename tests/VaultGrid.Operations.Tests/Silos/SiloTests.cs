@@ -140,17 +140,16 @@ public sealed class SiloTests(ITestOutputHelper output)
     private static async Task PhaseAsync(LocalVaultGrid grid, NodeId node, string phase)
     {
         using var client = grid.NewClient(retries: 0);
-        string? last = null;
-        for (var attempt = 0; attempt < 240; attempt++)
-        {
-            var outcome = await client.GetNodeAsync(node, Token);
-            Assert.True(outcome.Refusal?.Code.IsRetriable() ?? true, $"node {node}: {outcome.Refusal}");
-            last = outcome.Is(out var status, out var refusal) ? status.Phase : refusal.Code.Name();
-            if (last == phase)
-                return;
-            await Task.Delay(TimeSpan.FromMilliseconds(250), Token);
-        }
-
-        Assert.Fail($"node {node} should be {phase} and is {last}");
+        await Wait.WhileFaultyAsync(
+            $"node {node} is {phase}",
+            async () =>
+            {
+                var outcome = await client.GetNodeAsync(node, Token);
+                Assert.True(outcome.Refusal?.Code.IsRetriable() ?? true, $"node {node}: {outcome.Refusal}");
+                var seen = outcome.Is(out var status, out var refusal) ? status.Phase : refusal.Code.Name();
+                return seen == phase ? null : $"it is {seen}";
+            },
+            pause: TimeSpan.FromMilliseconds(250)
+        );
     }
 }

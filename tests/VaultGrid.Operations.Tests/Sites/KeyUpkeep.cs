@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using VaultGrid.Client.Secrets;
 
 namespace VaultGrid.Operations.Tests.Sites;
@@ -12,15 +11,8 @@ internal sealed class KeyUpkeep(FaultySites sites, CancellationToken cancellatio
     private readonly Dictionary<KeyId, VerifiedKey> _newest = [];
 
     /// <summary>Asks until there is no refusal, for what the sites do by themselves or take long for.</summary>
-    public async Task UntilAsync(string what, Func<Task<Refusal?>> isMissing)
-    {
-        var started = Stopwatch.GetTimestamp();
-        while (await isMissing() is { } missing)
-        {
-            Assert.True(Stopwatch.GetElapsedTime(started) < Patience, $"{what}: {missing}");
-            await Task.Delay(TimeSpan.FromMilliseconds(500), cancellationToken);
-        }
-    }
+    public Task UntilAsync(string what, Func<Task<Refusal?>> isMissing) =>
+        Wait.WhileFaultyAsync(what, isMissing, Patience, TimeSpan.FromMilliseconds(500));
 
     public async Task<VerifiedKey> GenerateAsync(string name, KeyKind kind)
     {

@@ -114,8 +114,11 @@ public sealed partial class MetricsTests(WatchedGrid watched)
     private async Task<HashSet<string>> NamesAfterFirstLooksAsync()
     {
         string[] late = ["vaultgrid_expiry_remaining_seconds", "vaultgrid_safety_spare_holders", "vaultgrid_safety_backup_tested"];
-        for (var fetch = 0; fetch < 600 && late.Except(Names(await FetchAsync())).Any(); fetch++)
-            await Task.Delay(100, Token);
+        await Wait.UntilAsync(
+            $"the metrics have {string.Join(", ", late)}",
+            async () => !late.Except(Names(await FetchAsync())).Any(),
+            pause: TimeSpan.FromMilliseconds(100)
+        );
         return [.. Names(await FetchAsync())];
     }
 

@@ -50,8 +50,7 @@ internal sealed class ChannelSite : IAsyncDisposable
     // the way of what is tested.
     private async Task PassRefreshAsync()
     {
-        while (Channel.Requests.Count == 0)
-            await Task.Delay(1, TestContext.Current.CancellationToken);
+        await Wait.UntilAsync("the relay asks for lists", () => Channel.Requests.Count > 0, pause: TimeSpan.FromMilliseconds(1));
         while (Channel.Requests.Count > 0)
         {
             await Server.ServeAsync(TestContext.Current.CancellationToken);

@@ -88,7 +88,11 @@ public sealed class ExclusionTests
             foreach (var lamp in Enum.GetValues<Lamp>())
             {
                 var signing = device.SignAsync(payment).Must();
-                await UntilAsync(() => lines.Lit == lamp || signing.IsCompleted);
+                await Wait.UntilAsync(
+                    $"the lamp {lamp} is lit",
+                    () => lines.Lit == lamp || signing.IsCompleted,
+                    pause: TimeSpan.FromMilliseconds(5)
+                );
 
                 // The kernel kills the part with its switch.
                 switching.Kill();
@@ -104,7 +108,7 @@ public sealed class ExclusionTests
         {
             switching.Kill(entireProcessTree: true);
             switching.Dispose();
-            await UntilAsync(() => node.Node.Settings.Directory.Interlock.TryMove(Side.None));
+            await Wait.UntilAsync("the interlock is free", () => node.Node.Settings.Directory.Interlock.TryMove(Side.None));
         }
 
         Process Start() =>
@@ -147,14 +151,14 @@ public sealed class ExclusionTests
         async Task<Task<bool>> FedAsync(Side side)
         {
             var feeding = Task.Factory.StartNew(() => new GpioDriver(lines, Generous).Feed(side, default), TaskCreationOptions.LongRunning);
-            await UntilAsync(() => lines.Power(side).IsHigh);
+            await Wait.UntilAsync($"{side} has power", () => lines.Power(side).IsHigh, pause: TimeSpan.FromMilliseconds(5));
             lines.Fed(side).Set(true);
             return feeding.WaitAsync(Generous);
         }
 
         async Task DischargeAsync(Side side)
         {
-            await UntilAsync(() => !lines.Power(side).IsHigh);
+            await Wait.UntilAsync($"{side} has no power", () => !lines.Power(side).IsHigh, pause: TimeSpan.FromMilliseconds(5));
             Assert.False(turn.IsCompleted);
             lines.Done(side).Set(false);
             lines.Fed(side).Set(false);

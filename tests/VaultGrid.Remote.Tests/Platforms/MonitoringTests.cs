@@ -62,8 +62,7 @@ public sealed class MonitoringTests
         {
             Assert.True(settings.Directory.Interlock.TryMove(Side.Inner));
             Assert.True(driver.Feed(Side.Inner, Token));
-            while (!File.Exists(report))
-                await Task.Delay(20, Token);
+            await Wait.UntilAsync("the report is written", () => File.Exists(report));
             var written = JsonNode.Parse(await File.ReadAllTextAsync(report, Token))!.AsObject();
             Assert.Equal(
                 ["written", "isRunning", "hasFault", "cycles", "failedTurns", "lamportKeys", "setAside"],

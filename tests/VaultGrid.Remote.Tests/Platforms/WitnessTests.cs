@@ -59,9 +59,12 @@ public sealed class WitnessTests
         _ = site.Emulate(node);
 
         var fault = "";
-        using var patience = new CancellationTokenSource(Generous);
-        for (; !fault.Contains("clock", StringComparison.Ordinal); await Task.Delay(20, patience.Token))
-            fault = (await device.Platforms.NodesAsync(platform.Home.Card).Must()).Items[0].Fault;
+        await Wait.UntilAsync("the node's clock is blamed", async () =>
+            (fault = (await device.Platforms.NodesAsync(platform.Home.Card).Must()).Items[0].Fault).Contains(
+                "clock",
+                StringComparison.Ordinal
+            )
+        );
 
         Assert.Contains("48 hours behind the platforms' clocks", fault, StringComparison.Ordinal);
     }
@@ -126,7 +129,7 @@ public sealed class WitnessTests
 
             for (var nonce = 0; nonce < 3; nonce++)
                 await RemoteSite.SignAsync(device, "k", Payment(nonce), node.Card).Must();
-            await UntilAsync(mute.Pending);
+            await Wait.UntilAsync("the mute witness is called", mute.Pending);
         }
         finally
         {

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Text;
 using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Model.Rules;
@@ -63,10 +62,4 @@ internal static class Samples
 
     public static async Task<T> Must<T>(this Task<Outcome<T>> asked)
         where T : notnull => (await asked.WaitAsync(Generous)).Value;
-
-    public static async Task UntilAsync(Func<bool> holds)
-    {
-        for (var waited = Stopwatch.StartNew(); !holds(); await Task.Delay(5))
-            Assert.True(waited.Elapsed < Generous, "it did not come to that");
-    }
 }

@@ -98,7 +98,7 @@ public abstract partial class WalletConformance
     private static bool IsAlices(GridEvent news) => news.Data.Deposit!.Reference == "alice";
 
     private Task<DepositStatus> DepositInAsync(string state) =>
-        Samples.UntilAsync($"a deposit that is {state}", async () =>
+        Wait.ForAsync($"a deposit that is {state}", async () =>
             (await Wallet.ListDepositsAsync(Account, new() { State = state, Reference = "alice" }, Cancel).Must()).Items.SingleOrDefault()
         );
 }

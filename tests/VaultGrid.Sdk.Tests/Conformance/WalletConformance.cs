@@ -100,7 +100,7 @@ public abstract partial class WalletConformance
         var first = await Wallet.SendAsync(Account, Order("first"), Cancel).Must();
         var second = await Wallet.SendAsync(Account, Order("second") with { FillGaps = true }, Cancel).Must();
         await ApproveAsync(second.RequestId!.Value);
-        var blockage = await Samples.UntilAsync("what blocks it", async () => (await UntilAsync("second", Signed)).BlockedBy);
+        var blockage = await Wait.ForAsync("what blocks it", async () => (await UntilAsync("second", Signed)).BlockedBy);
         Assert.Equal(new PaymentBlockage(0, "first", first.RequestId), blockage);
 
         await Wallet.CancelAsync(Account, "first", new(), Cancel).Must();
@@ -187,11 +187,11 @@ public abstract partial class WalletConformance
     protected abstract Task LoseAsync(DepositStatus deposit);
 
     private Task<PaymentStatus> UntilAsync(string id, string state) =>
-        Samples.UntilAsync($"{id} to be {state}", async () =>
+        Wait.ForAsync($"{id} to be {state}", async () =>
             (await Wallet.GetPaymentAsync(Account, id, Cancel)).Is(out var payment, out _) && payment.State == state ? payment : null
         );
 
-    private Task<PaymentStatus> SettledAsync(string id) => Samples.UntilAsync($"the end of {id}", async () =>
+    private Task<PaymentStatus> SettledAsync(string id) => Wait.ForAsync($"the end of {id}", async () =>
         {
             await SettleAsync();
             return await Wallet.GetPaymentAsync(Account, id, Cancel).Must() is var payment && IsEnd(payment.State) ? payment : null;

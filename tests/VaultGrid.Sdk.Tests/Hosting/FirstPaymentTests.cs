@@ -22,7 +22,7 @@ public sealed class FirstPaymentTests(WalletGrid grid)
         var settings = grid.Variables().Select(variable => $"{variable.Key}={variable.Value}");
         var running = Command.RunAsync("env", [.. settings, "timeout", "300", "dotnet", program], grid.Local.Ceremony.Directory);
 
-        var payment = await UntilAsync("the order", async () =>
+        var payment = await Wait.ForAsync("the order", async () =>
         {
             if (running.IsCompleted)
                 Assert.Fail((await running).Error);
@@ -31,7 +31,7 @@ public sealed class FirstPaymentTests(WalletGrid grid)
                 : null;
         });
         await grid.ApproveAsync(payment.RequestId!.Value);
-        var result = await UntilAsync("its end", async () =>
+        var result = await Wait.ForAsync("its end", async () =>
         {
             await grid.Local.Chain!.MineAsync(1, Cancel);
             return running.IsCompleted ? await running : null;

@@ -74,7 +74,7 @@ public sealed class HostTests(WalletGrid grid) : IDisposable
     {
         using var host = await StartAsync(("VAULTGRID_PINS", null), (Section + "AllowUnverified", "true"));
         await Wallet(host).GetAccountAsync(WalletGrid.Treasury, Cancel).Must();
-        await UntilAsync("the warning", () => Task.FromResult(_log.Find("Warning: There are no pins")));
+        await Wait.ForAsync("the warning", () => Task.FromResult(_log.Find("Warning: There are no pins")));
     }
 
     [Fact]
@@ -91,7 +91,7 @@ public sealed class HostTests(WalletGrid grid) : IDisposable
         File.Delete(files + ".key");
         using var renewed = grid.Local.Ceremony.Client("renewing", null);
 
-        await UntilAsync("the renewal", () => Task.FromResult(_log.Find("Information: Took the renewed certificate")));
+        await Wait.ForAsync("the renewal", () => Task.FromResult(_log.Find("Information: Took the renewed certificate")));
         Assert.Equal(renewed.Certificate, host.Services.GetRequiredService<TlsIdentity>().Certificate);
     }
 
@@ -104,7 +104,7 @@ public sealed class HostTests(WalletGrid grid) : IDisposable
         _ = grid.Local.Ceremony.Revoke(leaver.Certificate.Identity).Value;
         await grid.Local.Client.PublishAuthoritiesAsync(grid.Local.Ceremony.Bundle(), Cancel).Must();
 
-        var refusal = await UntilAsync("the list", () =>
+        var refusal = await Wait.ForAsync("the list", () =>
             Task.FromResult(known.Verify(leaver.Certificate, CertificateRole.Client, DateTimeOffset.UtcNow).Refusal)
         );
         Assert.Equal(RefusalCode.CertificateRevoked, refusal.Code);

@@ -110,7 +110,7 @@ public sealed class OpenApiTests(WalletGrid grid) : IDisposable
         await client.PayByOwnCallAsync(grid.Local.Identity, account, Order("WD-0") with { To = alice.Address }, Cancel).Must();
         var request = (await wallet.SendAsync(account, Order("WD-1", "2", "USDC"), Cancel).Must()).RequestId!.Value;
         await grid.ApproveAsync(request);
-        var final = await UntilAsync("both to end", async () =>
+        var final = await Wait.ForAsync("both to end", async () =>
         {
             await grid.Local.Chain!.MineAsync(1, Cancel);
             var query = new EventQuery { Account = account, Types = [EventTypes.PaymentFinal, EventTypes.DepositFinal] };

@@ -5,7 +5,6 @@ namespace VaultGrid.Sdk.Tests;
 
 internal static class Samples
 {
-    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(3);
     private static int _count;
 
     public static CancellationToken Cancel => TestContext.Current.CancellationToken;
@@ -29,18 +28,4 @@ internal static class Samples
 
     public static async Task<RefusalCode?> Code<T>(this Task<Outcome<T>> asked)
         where T : notnull => (await asked).Refusal?.Code;
-
-    /// <summary>Asks until there is an answer.</summary>
-    public static async Task<T> UntilAsync<T>(string what, Func<Task<T?>> ask)
-        where T : class
-    {
-        for (var started = TimeProvider.System.GetTimestamp(); TimeProvider.System.GetElapsedTime(started) < Limit; )
-        {
-            if (await ask() is { } answer)
-                return answer;
-            await Task.Delay(100, Cancel);
-        }
-
-        throw new TimeoutException($"Waited in vain for {what}.");
-    }
 }

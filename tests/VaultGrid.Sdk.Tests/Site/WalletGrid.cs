@@ -96,7 +96,7 @@ public sealed class WalletGrid : IAsyncLifetime
         };
         var account = await Local.Client.Wallet.OpenAccountAsync(opening, Cancel).Must();
         await Bitcoin.FundAsync(BitcoinAddress.Parse(account.Address).Value.Script, 100_000_000, 100_000_000, 100_000_000);
-        return await UntilAsync("its coins", async () =>
+        return await Wait.ForAsync("its coins", async () =>
             (await Local.Client.Wallet.GetBalancesAsync(account.Name, Cancel)).Is(out var page, out _) && page.Items[0].Available == "3"
                 ? account
                 : null
@@ -106,7 +106,7 @@ public sealed class WalletGrid : IAsyncLifetime
     /// <summary>Has a quorum of administrators approve a request.</summary>
     public async Task ApproveAsync(RequestId id)
     {
-        var filed = await UntilAsync("the request", async () =>
+        var filed = await Wait.ForAsync("the request", async () =>
             (await Local.Client.GetRequestAsync(id, Cancel)).Is(out var found, out _) ? found : null
         );
         var request = RequestDocument.Parse(filed.Request!.Value.Span).Value;

@@ -20,7 +20,7 @@ public sealed class TypeScriptTests(WalletGrid grid, InstalledPackage package) :
         string[] options = ["--strict", "--module", "nodenext", "--target", "es2023", "--typeRoots", $"{tools}/@types", "--types", "node"];
         await InstalledPackage.RunAsync(package.Folder, [$"{tools}/.bin/tsc", .. options, "first.ts"]);
         var running = NodeAsync("first.js");
-        var said = await UntilAsync("its end", async () =>
+        var said = await Wait.ForAsync("its end", async () =>
         {
             await grid.Local.Chain!.MineAsync(1, Cancel);
             return running.IsCompleted ? await running : null;

@@ -52,21 +52,21 @@ public sealed class RegtestNode : IAsyncLifetime
             .. Options,
         ];
         _node = Process.Start(Program, arguments);
-        for (var tries = 0; tries < 600 && !_node.HasExited; tries++)
+        await Wait.UntilAsync($"{Program} answers", AnswersAsync, TimeSpan.FromMinutes(1), TimeSpan.FromMilliseconds(100));
+
+        async Task<bool> AnswersAsync()
         {
+            Assert.False(_node.HasExited, $"{Program} ended at its start");
+
             // The node writes the cookie before it answers, and says so while it starts.
-            await Task.Delay(100);
             if (!File.Exists(CookieFile))
-                continue;
+                return false;
             _http.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue(
                 "Basic",
                 Convert.ToBase64String(Encoding.ASCII.GetBytes(await File.ReadAllTextAsync(CookieFile)))
             );
-            if ((await AskAsync("", "getblockcount")).Error is null)
-                return;
+            return (await AskAsync("", "getblockcount")).Error is null;
         }
-
-        throw new InvalidOperationException($"{Program} doesn't answer");
     }
 
     /// <summary>Stops it as its operator would, and starts it again.</summary>

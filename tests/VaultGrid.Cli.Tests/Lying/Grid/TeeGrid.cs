@@ -37,15 +37,16 @@ internal sealed class TeeGrid : IAsyncDisposable
     public StandInMachine Machine(int node) => _machines[node - 1];
 
     /// <summary>Repeats a command until it says something: an enclave remembers a refused node for some seconds.</summary>
-    public async Task SaysAsync(string shell, string words)
-    {
-        var deadline = TimeProvider.System.GetUtcNow().AddMinutes(3);
-        while (await User.TryAsync(shell) is var run && !(run.Output + run.Error).Contains(words, StringComparison.Ordinal))
-        {
-            Assert.True(TimeProvider.System.GetUtcNow() < deadline, $"'{shell}' doesn't say '{words}':\n{run.Output}\n{run.Error}");
-            await Task.Delay(TimeSpan.FromSeconds(2), TestContext.Current.CancellationToken);
-        }
-    }
+    public Task SaysAsync(string shell, string words) =>
+        Wait.WhileFaultyAsync(
+            $"'{shell}' says '{words}'",
+            async () =>
+            {
+                var run = await User.TryAsync(shell);
+                return (run.Output + run.Error).Contains(words, StringComparison.Ordinal) ? null : $"\n{run.Output}\n{run.Error}";
+            },
+            pause: TimeSpan.FromSeconds(1)
+        );
 
     public async ValueTask DisposeAsync()
     {

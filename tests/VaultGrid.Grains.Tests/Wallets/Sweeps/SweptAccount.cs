@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using VaultGrid.Chain;
 using VaultGrid.Chain.Evm;
 using VaultGrid.Crypto.Ethereum;
@@ -83,11 +82,21 @@ internal sealed class SweptAccount(SweepSite site, WalletAccountStatus status, W
 
     public async Task UntilAsync(string what, Func<Task<bool>> isSo)
     {
-        for (var started = Stopwatch.GetTimestamp(); !await isSo(); await Task.Delay(200, Cancellation))
+        try
         {
-            if (Stopwatch.GetElapsedTime(started) > TestAccount.Patience)
-                Assert.Fail($"not yet: {what}; {string.Join("; ", (await SweepsAsync()).Concat(await PassAsync()).Select(Words))}");
+            await Wait.UntilAsync(what, LookAsync, TestAccount.Patience, TimeSpan.FromMilliseconds(200));
+        }
+        catch (Xunit.Sdk.FailException late)
+        {
+            Assert.Fail($"{late.Message}; {string.Join("; ", (await SweepsAsync()).Concat(await PassAsync()).Select(Words))}");
+        }
+
+        async Task<bool> LookAsync()
+        {
+            if (await isSo())
+                return true;
             await (gas is null ? site.Faucet.MineAsync() : site.Chain.MineAsync(2, Cancellation));
+            return false;
         }
 
         static string Words(SweepStatus sweep) => $"{sweep.State} ({sweep.Detail}, {sweep.TopUp?.Detail}, {sweep.Transfer?.Detail})";
