@@ -9,7 +9,7 @@ export CONFIGURATION
 # Analyzers take as long as the compiler. ANALYZE=1 runs them, as .ci/run does; so do editors and a plain `dotnet build`.
 export RunAnalyzers := $(if $(filter 1,$(ANALYZE)),true,false)
 
-.PHONY: help format build programs demo device enclave image test-image docs picture test-build test test-slow check chaos silos sites manifests kubernetes systemd fuzz mutate bench up install packages typescript clean setup
+.PHONY: help format build programs demo device enclave image test-image docs picture test-build precompiled test test-grids test-slow test-all check chaos silos sites manifests kubernetes systemd fuzz mutate bench up install packages typescript clean setup
 .DEFAULT_GOAL := help
 
 help: ## say what there is
@@ -43,23 +43,32 @@ image: ## a kernel and an initrd with the enclave alone, for confidential virtua
 	@eng/setup image
 	@eng/image artifacts/image
 
-test-image: test-build image ## boot that image under QEMU, and sign with it
+test-image: precompiled image ## boot that image under QEMU, and sign with it
 	@eng/setup qemu
 	@VAULTGRID_IMAGE=$(CURDIR)/artifacts/image eng/only VaultGrid.System.Tests -class '*.ImageTests'
 
 test-build:
 	@eng/setup run
 	@eng/setup test & eng/build; built=$$?; wait $$! && exit $$built
+
+# It pays only for the tiers that start many processes.
+precompiled: test-build
 	@eng/precompile
 
 check: setup ## build one AREA, such as AREA=Model, and run its tests that start no process
 	@eng/check "$(AREA)"
 
-test: test-build ## run all tests but the slow ones; ANALYZE=1 runs the analyzers too, SOAK=1 makes the long tests long
-	@eng/test
+test: test-build ## run the quick tests: all that start no process, the README, and a payment for each custody
+	@eng/test quick
 
-test-slow: test-build ## run the slow tests: chaos, silo churn, installation
+test-grids: precompiled ## run the tests that start processes: grids, the browser, the manual's pages
+	@eng/test grids
+
+test-slow: precompiled ## run the slow tests: chaos, keys' lives, released grids, installation
 	@eng/test slow
+
+test-all: precompiled ## run all three tiers; ANALYZE=1 runs the analyzers too, SOAK=1 makes the long tests long
+	@eng/test quick grids slow
 
 docs: build ## write docs/commands.md and docs/codes.md from the code
 	@VAULTGRID_RECORD=docs eng/only VaultGrid.Cli.Tests -class '*.ReferenceTests'

@@ -7,12 +7,22 @@ namespace VaultGrid.Tiers;
 /// <param name="EntryPoints">All that xUnit calls for it: the method, and the set-up and clean-up of its class and fixtures.</param>
 internal sealed record TestMethod(string Name, IReadOnlyList<MethodDefinition> EntryPoints)
 {
+    public bool IsMarkedQuick => EntryPoints[0].CustomAttributes.Any(attribute => attribute.AttributeType.Name == "QuickAttribute");
+
     public static IEnumerable<TestMethod> In(ModuleDefinition module) =>
         from type in module.GetTypes()
         where !type.IsAbstract
         from method in CallGraph.WithBaseTypes(type).SelectMany(each => each.Methods)
         where method.CustomAttributes.Any(attribute => attribute.AttributeType.Name is "FactAttribute" or "TheoryAttribute")
-        select new TestMethod($"{type.FullName.Replace('/', '+')}.{method.Name}", [method, .. Lifetime(type)]);
+        select new TestMethod($"{type.FullName.Replace('/', '+')}.{method.Name}", [method, .. Lifetime(type), .. AssemblySetUp(module)]);
+
+    // xUnit sets these fixtures up before any test, whether or not the test asks for them.
+    private static IEnumerable<MethodDefinition> AssemblySetUp(ModuleDefinition module) =>
+        from attribute in module.Assembly.CustomAttributes
+        where attribute.AttributeType.Name == "AssemblyFixtureAttribute"
+        from method in ((TypeReference)attribute.ConstructorArguments[0].Value).Resolve().Methods
+        where method.Name == "InitializeAsync"
+        select method;
 
     private static IEnumerable<MethodDefinition> Lifetime(TypeDefinition testClass)
     {

@@ -1,3 +1,5 @@
+using System.Text.Json;
+
 [assembly: AssemblyFixture(typeof(VaultGrid.Testing.Guards.ReachedRefusals))]
 
 namespace VaultGrid.Testing.Guards;
@@ -10,6 +12,9 @@ namespace VaultGrid.Testing.Guards;
 public sealed partial class ReachedRefusals : IDisposable
 {
     private static readonly string[] Filters = ["-class", "-method", "-namespace", "-trait", "-filter", "-id", "-list"];
+
+    // eng/test runs the tests in two tiers. The first leaves the numbers of the refusals that it reached in this file; the second judges.
+    private static readonly string? Handover = Environment.GetEnvironmentVariable("VAULTGRID_REACHED");
 
     public ReachedRefusals() => Refusals.Watch();
 
@@ -25,11 +30,36 @@ public sealed partial class ReachedRefusals : IDisposable
 
     public void Dispose()
     {
-        if (!IsWhole)
-            return;
+        if (Handover is null)
+        {
+            if (IsWhole)
+                Judge([]);
+        }
+        else if (File.Exists(Handover))
+        {
+            var earlier = JsonSerializer.Deserialize<HashSet<int>>(File.ReadAllText(Handover))!;
+            File.Delete(Handover);
+            Judge(earlier);
+        }
+        else
+        {
+            File.WriteAllText(Handover, JsonSerializer.Serialize(Refusals.TakeReached()));
+        }
+    }
+
+    private static void Judge(HashSet<int> earlier)
+    {
         var folders = new List<string>();
         LeaveOut(folders);
-        var sites = Refusals.All().Select(site => site with { IsReached = site.IsReached || folders.Contains(site.File.Split('/')[0]) });
+        var sites = Refusals
+            .All()
+            .Select(
+                (site, number) =>
+                    site with
+                    {
+                        IsReached = site.IsReached || earlier.Contains(number) || folders.Contains(site.File.Split('/')[0]),
+                    }
+            );
         string[] faults =
         [
             .. ExcusedRefusals.Faults(

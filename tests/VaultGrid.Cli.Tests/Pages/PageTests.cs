@@ -6,15 +6,12 @@ namespace VaultGrid.Cli.Tests.Pages;
 /// </summary>
 public sealed class PageTests(ITestOutputHelper output)
 {
+    private const string Readme = "../README.md";
+
     private static readonly string[]? Chosen = Environment.GetEnvironmentVariable("VAULTGRID_PAGE")?.Split(',');
 
     public static TheoryData<string> Pages =>
-        [
-            .. from page in Page.All
-            where page.Needs("continues") is null
-            where Chosen is null || page.WithSequels().Any(each => Chosen.Contains(Path.GetFileNameWithoutExtension(each.Name)))
-            select page.Name,
-        ];
+        [.. from page in Page.All where page.Needs("continues") is null && page.Name != Readme && IsChosen(page) select page.Name];
 
     [Fact]
     public void No_page_is_left_out_by_continuing_one_that_does_not_run() =>
@@ -23,10 +20,20 @@ public sealed class PageTests(ITestOutputHelper output)
                 .Select(page => page.Name)
         );
 
-    [Theory, MemberData(nameof(Pages))]
+    [Fact, Quick]
+    public Task Readme_works_as_written()
+    {
+        Assert.SkipUnless(IsChosen(Page.Named(Readme)), "VAULTGRID_PAGE names other pages.");
+        return Page_works_as_written(Readme);
+    }
+
+    [Theory(SkipTestWithoutData = true), MemberData(nameof(Pages))]
     public async Task Page_works_as_written(string name)
     {
         if (await new PageRun(Page.Named(name), Chosen is null ? null : output.WriteLine).FirstFaultAsync() is { } fault)
             Assert.Fail(fault);
     }
+
+    private static bool IsChosen(Page page) =>
+        Chosen is null || page.WithSequels().Any(each => Chosen.Contains(Path.GetFileNameWithoutExtension(each.Name)));
 }
