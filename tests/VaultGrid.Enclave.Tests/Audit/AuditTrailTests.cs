@@ -21,11 +21,11 @@ public sealed class AuditTrailTests : IDisposable
         var handle = _adapter.CreateDeviceKey(DeviceKeyAlgorithm.P256);
         _key = new GatedKey(_adapter.OpenDeviceKey(DeviceKeyAlgorithm.P256, handle).Value);
         var identity = new DeviceIdentity(NodeId.Parse("1/1"), DeviceKeyAlgorithm.P256, _key.PublicKey, default, default, _key, handle);
-        var state = VaultState.Fresh with { Identity = identity };
         _trail = AuditTrail
             .Open(
                 Path.Combine(_folder, "audit"),
-                state,
+                identity,
+                AuditMark.None,
                 new EnclaveClock(TimeProvider.System, DateTimeOffset.UnixEpoch),
                 AuditSpace.Unlimited
             )

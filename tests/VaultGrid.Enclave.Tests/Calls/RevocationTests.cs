@@ -180,7 +180,7 @@ public sealed class RevocationTests : IAsyncLifetime
     {
         _store.Stop();
         var adapter = new SoftwareAdapter(KeyFileSecret.Read(_store.KeyFile).Value);
-        var (sealing, state) = StoreSealing.Open(File.ReadAllBytes(_store.StoreFile), adapter).Value;
+        var (sealing, state) = StoreSealing.Open(File.ReadAllBytes(_store.StoreFile), adapter, StoreLayout.Fresh).Value;
         var request = state.Identity!.Request.ToArray();
         sealing.Dispose();
         adapter.Dispose();

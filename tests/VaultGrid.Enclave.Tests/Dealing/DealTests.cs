@@ -209,7 +209,7 @@ public sealed class DealTests : IAsyncLifetime
     private VaultState Stored(string id)
     {
         using var adapter = new SoftwareAdapter(KeyFileSecret.Read(_grid.Store(id).KeyFile).Value);
-        var (sealing, state) = StoreSealing.Open(File.ReadAllBytes(_grid.Store(id).StoreFile), adapter).Value;
+        var (sealing, state) = StoreSealing.Open(File.ReadAllBytes(_grid.Store(id).StoreFile), adapter, StoreLayout.Fresh).Value;
         sealing.Dispose();
         foreach (var key in state.Keys.All)
             key.Close();

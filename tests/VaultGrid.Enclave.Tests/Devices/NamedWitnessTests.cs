@@ -92,7 +92,7 @@ public sealed class NamedWitnessTests : IAsyncLifetime
         var half = Enumerable
             .Range(0, WitnessBook.Capacity / 2)
             .Aggregate(WitnessBook.None, (book, i) => book.With(new(Hash256.Sha256(BitConverter.GetBytes(i)), 1, default)).Value);
-        new CorePort(_cluster.Core(1)).Change(state => state with { Witnessed = half });
+        new CorePort(_cluster.Core(1)).Change(state => state.With(half));
         var request = new WitnessRequest(One.Id, 1, default, default);
 
         await Two.RefusesAsync(RefusalCode.NodeNotMember, new WitnessCall(Grid.Stranger("1/1").Sign(request.ToBytes())));

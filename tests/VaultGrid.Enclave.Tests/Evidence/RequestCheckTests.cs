@@ -28,7 +28,7 @@ public sealed class RequestCheckTests
             .Value;
     }
 
-    private VaultState State => VaultState.Fresh with { Authorities = _authorities };
+    private VaultState State => StoreLayout.Fresh with { Authorities = _authorities };
 
     [Fact]
     public void A_request_that_took_effect_elsewhere_needs_its_quorum_and_no_more()
@@ -100,7 +100,7 @@ public sealed class RequestCheckTests
     public void Without_a_list_of_the_Admin_CA_nothing_is_approved()
     {
         var bundle = _grid.Bundle([.. _grid.Authorities.Where(ca => ca != _grid.AdminCa).Select(ca => ca.List(1, _grid.Start))]);
-        var state = VaultState.Fresh with
+        var state = StoreLayout.Fresh with
         {
             Authorities = TrustedAuthorities.Pin(_grid.Root.Der).Value.TryAdd(AuthorityBundle.Parse(bundle).Value, _time.GetUtcNow()).Value,
         };

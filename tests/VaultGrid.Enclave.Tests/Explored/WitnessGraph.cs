@@ -251,7 +251,7 @@ internal sealed class WitnessGraph(MembershipRecord members, int steps)
                 : members.WriteWitnesses
         );
         var waiting = new WaitingVersion(
-            VaultState.Fresh with
+            StoreLayout.Fresh with
             {
                 Version = (ulong)world.VersionOf(world.Disk),
                 VersionedPart = PartOf(world.Disk),

@@ -35,7 +35,7 @@ internal sealed class WitnessReplay(int nodes) : IDisposable
     public async Task FollowAsync(IReadOnlyList<(Event By, World World)> way)
     {
         for (var witness = 1; witness <= _words.Length; witness++)
-            new CorePort(_cluster.Core(witness)).Change(state => state with { Witnessed = WitnessBook.None });
+            new CorePort(_cluster.Core(witness)).Change(state => state.With(WitnessBook.None));
         _cluster.PutBack(0, _first);
         Assert.Null(_cluster.Start(0));
         await _cluster.CarryAsync(0);

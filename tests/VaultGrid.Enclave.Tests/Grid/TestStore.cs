@@ -47,7 +47,11 @@ internal sealed class TestStore : IDisposable
     {
         var adapter = Adapter?.Invoke() ?? new SoftwareAdapter(KeyFileSecret.Read(KeyFile).Value);
         var directory = StoreDirectory.Take(StoreFolder).Value;
-        if (SealedVault.Open(directory, adapter, Guard, _time, Probe, Witnesses, Audit).Is(out var vault, out var refusal))
+        if (
+            SealedVault
+                .Open(directory, adapter, StoreLayout.Fresh, Guard, _time, Probe, Witnesses, Audit)
+                .Is(out var vault, out var refusal)
+        )
             return Core = new EnclaveCore(vault, adapter, _time, naming: Naming);
         directory.Dispose();
         adapter.Dispose();
@@ -61,7 +65,7 @@ internal sealed class TestStore : IDisposable
     public int CountJournals()
     {
         using var adapter = new SoftwareAdapter(KeyFileSecret.Read(KeyFile).Value);
-        using var vault = SealedVault.Open(StoreDirectory.Take(StoreFolder).Value, adapter, Guard, _time).Value;
+        using var vault = SealedVault.Open(StoreDirectory.Take(StoreFolder).Value, adapter, StoreLayout.Fresh, Guard, _time).Value;
         using var journals = vault.Journals();
         var found = journals.Open();
         foreach (var (journal, last) in found)

@@ -95,7 +95,7 @@ public sealed class KeyGuardTests(HolderSite site) : IClassFixture<HolderSite>
                 KeyValuePair.Create(Hash256.Sha256(BitConverter.GetBytes(i)), ImmutableArray.Create(new Spent(1, now.AddDays(1))))
             );
 
-        using (port.Showing(state => state with { Limits = state.Limits.With(many, now).Value }))
+        using (port.Showing(state => state.With(state.Limits.With(many, now).Value)))
             Assert.Contains("at most", port.Ask(key, Ruled.Pay(1, 1), Ruled.People(site.Grid, 2))?.Detail, StringComparison.Ordinal);
         Assert.Null(port.Ask(key, Ruled.Pay(1, 1), Ruled.People(site.Grid, 2)));
     }

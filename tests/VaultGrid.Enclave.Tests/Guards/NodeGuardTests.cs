@@ -103,7 +103,7 @@ public sealed class NodeGuardTests : IDisposable
         );
         await node.RefusesAsync(RefusalCode.InputMalformed, Asking("1/2", bytes => bytes[..^1]));
         await node.RefusesAsync(RefusalCode.NodeForeign, Asking("2/2", bytes => bytes), "another cluster");
-        using (node.Inside.Showing(state => state with { Witnessed = full }))
+        using (node.Inside.Showing(state => state.With(full)))
             await node.RefusesAsync(RefusalCode.InputTooLarge, asked);
         Assert.True(node.Inside.State.Witnessed.IsEmpty);
 

@@ -28,7 +28,7 @@ public sealed class OpenedStore : IAsyncLifetime
         _store.Stop();
         var file = File.ReadAllBytes(_store.StoreFile);
         (Adapter, Head) = (new SoftwareAdapter(KeyFileSecret.Read(_store.KeyFile).Value), StoreHeader.Read(file, out _).Value);
-        (_sealing, State) = StoreSealing.Open(file, Adapter).Value;
+        (_sealing, State) = StoreSealing.Open(file, Adapter, StoreLayout.Fresh).Value;
         using var buffer = new SecretBuffer();
         StoredSecrets.Write(buffer, State);
         var reader = new WireReader(BytesOf(buffer.ToSecret()));
@@ -75,7 +75,7 @@ public sealed class OpenedStore : IAsyncLifetime
             steps.Append(record);
         }
 
-        if (!StoreFiles.Open(_store.StoreFile, Adapter, null).Is(out var opened, out var refusal))
+        if (!StoreFiles.Open(_store.StoreFile, Adapter, StoreLayout.Fresh, null).Is(out var opened, out var refusal))
             return refusal;
         opened.Files.Dispose();
         return opened.State;

@@ -9,11 +9,11 @@ public sealed class StoredGuardTests(HolderSite site) : IClassFixture<HolderSite
     public async Task A_shared_key_is_read_whole_and_with_the_share_that_fits_it()
     {
         var key = site.Holder.Inside.Key((await site.Generate().RunAsync()).Key);
-        var state = VaultState.Fresh with { Keys = KeyRing.Empty.With(key) };
+        var state = StoreLayout.Fresh with { Keys = KeyRing.Empty.With(key) };
         byte[] section = [.. SharesSection.Write(state).SelectMany(piece => piece.ToArray())];
         using var none = new StoredSecrets();
-        Refused.With(RefusalCode.StoreTampered, SharesSection.Read(VaultState.Fresh, (byte[])[.. section, 0], none), "shared keys");
-        Refused.With(RefusalCode.StoreTampered, SharesSection.Read(VaultState.Fresh, section, none), "no share");
+        Refused.With(RefusalCode.StoreTampered, SharesSection.Read(StoreLayout.Fresh, (byte[])[.. section, 0], none), "shared keys");
+        Refused.With(RefusalCode.StoreTampered, SharesSection.Read(StoreLayout.Fresh, section, none), "no share");
 
         var reader = new WireReader(SharesSection.Encoded(key));
         var stored = SharesSection.ReadStored(ref reader);
@@ -46,7 +46,7 @@ public sealed class StoredGuardTests(HolderSite site) : IClassFixture<HolderSite
     {
         await site.Outsider.AskAsync(new ChainKeyCall(new TrustId(Guid.Empty), WrapKeyKind.P256));
         var chains = site.Outsider.Inside.State.Chains;
-        var (section, secret) = (TrustSection.Write(chains).ToArray(), SecretsOf(VaultState.Fresh with { Chains = chains }));
+        var (section, secret) = (TrustSection.Write(chains).ToArray(), SecretsOf(StoreLayout.Fresh.With(chains)));
 
         Refused.With(RefusalCode.StoreTampered, Read([.. section, 0], secret), "section of Trusts");
         Refused.With(RefusalCode.StoreTampered, Read(section, []), "no wrap key");

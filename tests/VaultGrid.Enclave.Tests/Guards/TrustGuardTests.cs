@@ -63,7 +63,7 @@ public sealed class TrustGuardTests : IAsyncLifetime
     {
         var trust = _grid.SignedBy(await _grid.BodyAsync(null, [1, 2]), 1, 2, 3);
         var chains = _grid[1].Inside.State.Chains;
-        _grid[1].Inside.Change(state => state with { Chains = HeldChains.Empty });
+        _grid[1].Inside.Change(state => state.With(HeldChains.Empty));
         chains.Close();
         await _grid.EntryAsync(1);
 

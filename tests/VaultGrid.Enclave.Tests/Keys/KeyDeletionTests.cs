@@ -202,8 +202,8 @@ public sealed class KeyDeletionTests
 
         for (var i = 1; i < EnclaveLimits.Names; i++)
             deleted = deleted.With(birth, record);
-        Assert.Equal(RefusalCode.InputTooLarge, Births.Room(VaultState.Fresh with { Deleted = deleted }).Refusal?.Code);
-        Assert.Null(Births.Room(VaultState.Fresh with { Deleted = DeletedKeys.None }).Refusal);
+        Assert.Equal(RefusalCode.InputTooLarge, Births.Room(StoreLayout.Fresh with { Deleted = deleted }).Refusal?.Code);
+        Assert.Null(Births.Room(StoreLayout.Fresh with { Deleted = DeletedKeys.None }).Refusal);
     }
 
     [Fact, ByChance]

@@ -46,7 +46,7 @@ public sealed class MemoryTests(ITestOutputHelper output) : IAsyncLifetime
     private byte[] Seed()
     {
         using var adapter = new SoftwareAdapter(KeyFileSecret.Read(_enclave.KeyFile).Value);
-        var (sealing, state) = StoreSealing.Open(File.ReadAllBytes(_enclave.StoreFile), adapter).Value;
+        var (sealing, state) = StoreSealing.Open(File.ReadAllBytes(_enclave.StoreFile), adapter, StoreLayout.Fresh).Value;
         using (sealing)
         {
             Assert.True(state.Keys.All.Single().Seed.TryTake(out var lease));

@@ -231,7 +231,7 @@ public sealed class RejectionTests : IAsyncLifetime
             filled = filled
                 .With(RequestDocument.Of(_grid.Sign(_key, _policy)), [PolicyAdmin.Of(_grid.Admins[2].Parsed)], _grid.Now, default)
                 .Value;
-        _node.Inside.Change(state => state with { Rejected = filled });
+        _node.Inside.Change(state => state.With(filled));
 
         await _node.RefusesAsync(RefusalCode.EnclaveBusy, _grid.Rejected(last.Request, 2));
         await _node.AskAsync(_grid.Rejected(last.Request, 2, 0));
@@ -248,7 +248,7 @@ public sealed class RejectionTests : IAsyncLifetime
         var filled = RejectedRequests.None;
         for (var i = 0; i < 4 * RejectedRequests.PerAdmin; i++)
             filled = filled.With(expired, [admin], _grid.Now, default).Value;
-        _node.Inside.Change(state => state with { Rejected = filled });
+        _node.Inside.Change(state => state.With(filled));
         var (doubted, later) = (Payment(), Payment());
 
         await _node.RefusesAsync(RefusalCode.EnclaveBusy, _grid.Rejected(doubted.Request, 2));

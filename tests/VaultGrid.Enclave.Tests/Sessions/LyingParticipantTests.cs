@@ -202,7 +202,7 @@ public sealed class LyingParticipantTests() : AccountSessions(clusters: 3, thres
     private AlarmCounters Alarms()
     {
         using var adapter = new SoftwareAdapter(KeyFileSecret.Read(Site.Store("2/1").KeyFile).Value);
-        var (sealing, state) = StoreSealing.Open(File.ReadAllBytes(Site.Store("2/1").StoreFile), adapter).Value;
+        var (sealing, state) = StoreSealing.Open(File.ReadAllBytes(Site.Store("2/1").StoreFile), adapter, StoreLayout.Fresh).Value;
         sealing.Dispose();
         foreach (var key in state.Keys.All)
             key.Close();

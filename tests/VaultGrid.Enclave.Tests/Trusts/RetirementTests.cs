@@ -75,7 +75,7 @@ public sealed class RetirementTests : IAsyncLifetime
         _grid.Store(1).Stop();
         using var adapter = new SoftwareAdapter(KeyFileSecret.Read(_grid.Store(1).KeyFile).Value);
         var (sealing, state) = StoreSealing
-            .Open(await File.ReadAllBytesAsync(_grid.Store(1).StoreFile, TestContext.Current.CancellationToken), adapter)
+            .Open(await File.ReadAllBytesAsync(_grid.Store(1).StoreFile, TestContext.Current.CancellationToken), adapter, StoreLayout.Fresh)
             .Value;
         sealing.Dispose();
         Assert.True(state.Chains.IsEmpty);

@@ -44,7 +44,7 @@ public sealed class TrustSealingTests : IAsyncLifetime
     public async Task An_HSM_whose_wrap_key_is_another_than_the_Trust_names_does_not_count_as_named()
     {
         var first = await _grid.FirstAsync(1, 2, 3);
-        ((CorePort)_grid[3].Port).Change(state => state with { Chains = state.Chains.Without(state.Chains.Find(_grid.Chain)!) });
+        ((CorePort)_grid[3].Port).Change(state => state.With(state.Chains.Without(state.Chains.Find(_grid.Chain)!)));
         Assert.Equal((null, false), ((await _grid.LearnAsync(3, first)).WrapKey, (await _grid.LearnAsync(3, first)).IsNamed));
         await _grid.EntryAsync(3);
         Assert.False((await _grid.LearnAsync(3, first)).IsNamed);

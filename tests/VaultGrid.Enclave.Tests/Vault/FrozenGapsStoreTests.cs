@@ -43,7 +43,7 @@ public sealed class FrozenGapsStoreTests
         // A copy: checked-out files are readable to others, which a sealing key may not be.
         using var adapter = new SoftwareAdapter(KeyFileSecret.Read(SecretFiles.Write(File.ReadAllBytes($"{frozen}.key"))).Value);
         var file = File.ReadAllBytes($"{frozen}.sealed");
-        var (sealing, state) = StoreSealing.Open(file, adapter).Value;
+        var (sealing, state) = StoreSealing.Open(file, adapter, StoreLayout.Fresh).Value;
         sealing.Dispose();
         Assert.Equal(state.VersionedPart, VersionedPart.Hash(state));
 

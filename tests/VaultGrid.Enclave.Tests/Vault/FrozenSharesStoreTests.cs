@@ -66,7 +66,7 @@ public sealed class FrozenSharesStoreTests
         // A copy: checked-out files are readable to others, which a sealing key may not be.
         var own = SecretFiles.Write(File.ReadAllBytes(keyFile));
         using var adapter = new SoftwareAdapter(KeyFileSecret.Read(own).Value);
-        var (sealing, state) = StoreSealing.Open(store, adapter).Value;
+        var (sealing, state) = StoreSealing.Open(store, adapter, StoreLayout.Fresh).Value;
         sealing.Dispose();
         var lines = new List<string> { $"node {state.Node}", $"part {state.VersionedPart}" };
         foreach (var key in state.Keys.All.OrderBy(key => key.Birth.KeyId.ToString(), StringComparer.Ordinal))

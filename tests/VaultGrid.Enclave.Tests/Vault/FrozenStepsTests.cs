@@ -47,7 +47,7 @@ public sealed class FrozenStepsTests
 
             // A copy: checked-out files are readable to others, which a sealing key may not be.
             using var adapter = new SoftwareAdapter(KeyFileSecret.Read(SecretFiles.Write(File.ReadAllBytes(keyFile))).Value);
-            var (files, state) = StoreFiles.Open(path, adapter, null).Value;
+            var (files, state) = StoreFiles.Open(path, adapter, StoreLayout.Fresh, null).Value;
             files.Dispose();
             List<string> lines =
             [

@@ -22,7 +22,7 @@ public sealed class FrozenStoreTests
         using var store = new TestStore();
         Thaw(store);
         using var adapter = new SoftwareAdapter(KeyFileSecret.Read(store.KeyFile).Value);
-        var (sealing, state) = StoreSealing.Open(File.ReadAllBytes(store.StoreFile), adapter).Value;
+        var (sealing, state) = StoreSealing.Open(File.ReadAllBytes(store.StoreFile), adapter, StoreLayout.Fresh).Value;
         using (sealing)
             Assert.Equal(state.VersionedPart, VersionedPart.Hash(state));
     }

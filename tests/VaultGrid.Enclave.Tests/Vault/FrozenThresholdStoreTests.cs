@@ -36,7 +36,9 @@ public sealed class FrozenThresholdStoreTests
         grid.Store("1/1").Stop();
 
         using var adapter = new SoftwareAdapter(KeyFileSecret.Read(grid.Store("1/1").KeyFile).Value);
-        var (sealing, state) = StoreSealing.Open(await File.ReadAllBytesAsync(grid.Store("1/1").StoreFile), adapter).Value;
+        var (sealing, state) = StoreSealing
+            .Open(await File.ReadAllBytesAsync(grid.Store("1/1").StoreFile), adapter, StoreLayout.Fresh)
+            .Value;
         using (sealing)
         {
             var alarmed = state with { Alarms = state.Alarms.Raise(state.Keys.All.Single().Hash, [NodeId.Parse("2/1")]) };
@@ -51,7 +53,7 @@ public sealed class FrozenThresholdStoreTests
     private static string Describe(byte[] store, string keyFile)
     {
         using var adapter = new SoftwareAdapter(KeyFileSecret.Read(keyFile).Value);
-        var (sealing, state) = StoreSealing.Open(store, adapter).Value;
+        var (sealing, state) = StoreSealing.Open(store, adapter, StoreLayout.Fresh).Value;
         sealing.Dispose();
         var key = state.Keys.All.Single();
         key.Close();

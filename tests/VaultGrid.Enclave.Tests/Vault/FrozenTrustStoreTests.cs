@@ -53,7 +53,7 @@ public sealed class FrozenTrustStoreTests
         // A copy: checked-out files are readable to others, which a sealing key may not be.
         var own = SecretFiles.Write(File.ReadAllBytes(keyFile));
         using var adapter = new SoftwareAdapter(KeyFileSecret.Read(own).Value);
-        var (sealing, state) = StoreSealing.Open(store, adapter).Value;
+        var (sealing, state) = StoreSealing.Open(store, adapter, StoreLayout.Fresh).Value;
         sealing.Dispose();
         var lines = state.Chains.All.Select(chain =>
             string.Join(

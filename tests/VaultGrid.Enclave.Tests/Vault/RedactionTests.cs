@@ -106,7 +106,7 @@ public sealed class RedactionTests : IDisposable
         await node.CreateKeyAsync();
         _store.Stop();
         var (_, state) = StoreSealing
-            .Open(File.ReadAllBytes(_store.StoreFile), new SoftwareAdapter(KeyFileSecret.Read(_store.KeyFile).Value))
+            .Open(File.ReadAllBytes(_store.StoreFile), new SoftwareAdapter(KeyFileSecret.Read(_store.KeyFile).Value), StoreLayout.Fresh)
             .Value;
         Assert.True(state.Keys.All.First().Seed.TryTake(out var lease));
         using (lease)

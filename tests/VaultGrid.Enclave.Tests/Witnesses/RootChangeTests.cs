@@ -92,10 +92,10 @@ public sealed class RootChangeTests : IAsyncLifetime
     public void Section_of_the_store_is_frozen()
     {
         const string Frozen = "00000001" + "0000000101" + "00000000" + "0000000102" + "0000000000000005" + "0000000103" + "0000000104";
-        var read = RootChangesSection.Read(VaultState.Fresh, Convert.FromHexString(Frozen)).Value.RootChanges;
+        var read = RootChangesSection.Read(StoreLayout.Fresh, Convert.FromHexString(Frozen)).Value.RootChanges;
         Assert.Equal(DateTimeOffset.FromUnixTimeSeconds(5), Assert.Single(read).Time);
         Assert.Equal(Frozen, Convert.ToHexString(RootChangesSection.Write(read)));
-        Refused.With(RefusalCode.StoreTampered, RootChangesSection.Read(VaultState.Fresh, Convert.FromHexString(Frozen + "00")));
+        Refused.With(RefusalCode.StoreTampered, RootChangesSection.Read(StoreLayout.Fresh, Convert.FromHexString(Frozen + "00")));
     }
 
     [Fact]

@@ -10,7 +10,7 @@ internal sealed class AuditModule(EnclaveServices services) : IEnclaveModule
         calls.Add(
             EnclaveCallKind.AuditHead,
             AuditHeadCall.Read,
-            (call, context) => vault.Trail.Head(call.Nonce, context.State),
+            (call, context) => vault.Trail.Head(call.Nonce, context.State.Certificate),
             SignedStatement.Write
         );
         calls.Add(EnclaveCallKind.AuditEntries, AuditEntriesCall.Read, (call, _) => AuditReading.Part(call, vault), AuditPart.Write);

@@ -67,24 +67,25 @@ internal sealed partial class AuditTrail : IDisposable
     }
 
     /// <summary>
-    /// Opens the log that belongs to a state, and writes what the store's last change had left to say. <c>audit.truncated</c>,
+    /// Opens the log that belongs to a store, and writes what the store's last change had left to say. <c>audit.truncated</c>,
     /// <c>audit.tampered</c>.
     /// </summary>
     /// <param name="path">The folder of the log.</param>
-    /// <param name="state">The store's state.</param>
+    /// <param name="identity">Who signs it; null before provisioning.</param>
+    /// <param name="mark">What the store knows of it.</param>
     /// <param name="clock">The enclave's clock.</param>
     /// <param name="space">How much room it takes.</param>
-    public static Outcome<AuditTrail> Open(string path, VaultState state, EnclaveClock clock, AuditSpace space)
+    public static Outcome<AuditTrail> Open(string path, DeviceIdentity? identity, AuditMark mark, EnclaveClock clock, AuditSpace space)
     {
-        var trail = new AuditTrail(new AuditFolder(path, space), clock, state.Audit.Steps);
-        if (state.Identity is not { } identity)
+        var trail = new AuditTrail(new AuditFolder(path, space), clock, mark.Steps);
+        if (identity is null)
             return trail;
-        if (!trail.Begin(identity, state.Audit).Is(out var found, out var refusal))
+        if (!trail.Begin(identity, mark).Is(out var found, out var refusal))
             return refusal;
         trail.Steps = Math.Max(trail.Steps, found.LastStep);
-        if (found.LastStep >= state.Audit.Steps || state.Audit.Pending is not { } pending || identity.Key is null)
+        if (found.LastStep >= mark.Steps || mark.Pending is not { } pending || identity.Key is null)
             return trail;
-        trail.Wait(trail.Write(pending, step: state.Audit.Steps));
+        trail.Wait(trail.Write(pending, step: mark.Steps));
         return trail;
     }
 
@@ -221,7 +222,7 @@ internal sealed partial class AuditTrail : IDisposable
     }
 
     /// <summary>The end of the log, signed with a verifier's nonce.</summary>
-    public Outcome<SignedStatement> Head(ReadOnlyMemory<byte> nonce, VaultState state)
+    public Outcome<SignedStatement> Head(ReadOnlyMemory<byte> nonce, RoleCertificate? certificate)
     {
         IDeviceKey key;
         AuditHead head;
@@ -233,7 +234,7 @@ internal sealed partial class AuditTrail : IDisposable
         }
 
         var statement = head.ToBytes();
-        return new SignedStatement(statement, state.Certificate?.Der ?? default, key.Sign(statement));
+        return new SignedStatement(statement, certificate?.Der ?? default, key.Sign(statement));
     }
 
     /// <summary>

@@ -206,12 +206,10 @@ internal sealed class ApprovedActions(
             IsHeld = false,
             Keys = KeyRing.Empty,
             WrapKeys = [],
-            Chains = HeldChains.Empty,
-            Limits = LimitBook.None,
-            Waiting = WaitingRequests.None,
             Identity = state.Identity.WithoutKey(),
             Moves = state.Moves.Add(new PhaseMove(document.Hash, EnclavePhase.Retired)),
         };
+        next = next.With(HeldChains.Empty).With(LimitBook.None).With(WaitingRequests.None);
         return new Step<Performed>(next, new Performed.Moved(EnclavePhase.Retired), () => destroy(state));
     }
 
@@ -227,11 +225,10 @@ internal sealed class ApprovedActions(
             return refusal;
 
         // What was signed since this store isn't known, so it counts as all that limits allow.
-        var next = state with
+        var next = state.With(state.Limits.Forgot(null, records.Now)) with
         {
             IsHeld = false,
             Moves = state.Moves.Add(new PhaseMove(document.Hash, state.StoredPhase)),
-            Limits = state.Limits.Forgot(null, records.Now),
         };
         return new Step<Performed>(next, new Performed.Moved(state.StoredPhase));
     }

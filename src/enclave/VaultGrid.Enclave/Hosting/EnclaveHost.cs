@@ -49,7 +49,7 @@ internal static class EnclaveHost
         {
             if (
                 !SealedVault
-                    .Open(directory, adapter, guard, time, witnesses: options.Witnesses, audit: options.Audit)
+                    .Open(directory, adapter, StoreLayout.Fresh, guard, time, witnesses: options.Witnesses, audit: options.Audit)
                     .Is(out var vault, out refusal)
             )
                 return Closed(refusal, adapter, directory);

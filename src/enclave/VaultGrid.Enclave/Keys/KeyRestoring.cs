@@ -54,10 +54,9 @@ internal sealed class KeyRestoring(
         // What was signed with it isn't known here, so it counts as all that limits allow.
         var taken = key.Take();
         return new Step<Performed>(
-            state with
+            state.With(state.Limits.Forgot(taken.Hash, clock.NowInSeconds)) with
             {
                 Keys = state.Keys.With(taken),
-                Limits = state.Limits.Forgot(taken.Hash, clock.NowInSeconds),
             },
             new Performed.KeyCreated(taken.Evidence)
         );

@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace VaultGrid.Enclave;
 
 /// <summary>The requests that administrators have rejected, as the sealed store keeps them (Enclave/SPEC.md, "Rejections").</summary>
-internal sealed class RejectedRequests
+internal sealed class RejectedRequests : IUnversionedSection
 {
     /// <summary>The most unexpired rejections that are charged to one administrator's key.</summary>
     public const int PerAdmin = 256;
@@ -89,5 +89,24 @@ internal sealed class RejectedRequests
             : refusal;
     }
 
+    StoreSections.Unversioned IUnversionedSection.Number => StoreSections.Unversioned.Rejected;
+
+    ReadOnlyMemory<byte> IModuleSection.Encode() => ToBytes();
+
+    Outcome<VaultState> IUnversionedSection.Load(VaultState state, ReadOnlySpan<byte> bytes) =>
+        Parse(bytes).Then<VaultState>(rejected => state.With(rejected));
+
     private readonly record struct Entry(Hash256 Request, DateTimeOffset Expires, Hash256 ChargedTo);
+}
+
+/// <summary>How code reads this section of a state.</summary>
+internal static class RejectedRequestsAccess
+{
+    extension(VaultState state)
+    {
+        /// <summary>
+        /// The requests that administrators have rejected. Outside the versioned part: no missing witness holds up a rejection.
+        /// </summary>
+        public RejectedRequests Rejected => state.Unversioned.Get<RejectedRequests>();
+    }
 }

@@ -46,7 +46,7 @@ internal sealed class RejectionModule(EnclaveClock clock, CertificateGate certif
         var rejected = new RejectionCheck(document, policy, certificates.Cache, admin => Counts(admin, state))
             .Check(own)
             .Then(rejecters => state.Rejected.With(document, rejecters, now, state.TimeFloor));
-        return rejected.Then<Step<Done>>(next => new Step<Done>(state with { Rejected = next }, default, Note: NoteOf(document, own)));
+        return rejected.Then<Step<Done>>(next => new Step<Done>(state.With(next), default, Note: NoteOf(document, own)));
     }
 
     // A node that was away needs it also after the expiry, while gaps can still be filled.

@@ -8,7 +8,7 @@ namespace VaultGrid.Enclave;
 /// What the store knows of limits over time: what this enclave has drawn of each, and since when it has to answer for a key. Part of the
 /// versioned part, so that whoever puts an older store back gets nothing back. Immutable.
 /// </summary>
-internal sealed class LimitBook
+internal sealed class LimitBook : IVersionedSection
 {
     /// <summary>The most limits that are counted at a time.</summary>
     public const int Capacity = 4096;
@@ -106,6 +106,13 @@ internal sealed class LimitBook
             : refusal;
     }
 
+    StoreSections.Versioned IVersionedSection.Number => StoreSections.Versioned.Limits;
+
+    ReadOnlyMemory<byte> IModuleSection.Encode() => ToBytes();
+
+    Outcome<VaultState> IVersionedSection.Load(VaultState state, ReadOnlySpan<byte> bytes, StoredSecrets secrets) =>
+        Parse(bytes).Then<VaultState>(limits => state.With(limits));
+
     private static bool Ascend<T>(IReadOnlyList<KeyValuePair<Hash256, T>> items) =>
         items.Zip(items.Skip(1)).All(pair => ByBytes.Compare(pair.First.Key, pair.Second.Key) < 0);
 
@@ -120,4 +127,14 @@ internal sealed class LimitBook
 
     private ImmutableSortedDictionary<Hash256, DateTimeOffset> Known(DateTimeOffset now) =>
         _since.RemoveRange(_since.Where(key => key.Value + LongestMemory < now).Select(key => key.Key));
+}
+
+/// <summary>How code reads this section of a state.</summary>
+internal static class LimitBookAccess
+{
+    extension(VaultState state)
+    {
+        /// <summary>What this enclave has drawn of limits over time.</summary>
+        public LimitBook Limits => state.Versioned.Get<LimitBook>();
+    }
 }

@@ -83,7 +83,7 @@ internal sealed class LimitKeeper(EnclaveClock clock)
                 state
                     .Limits.With(drawn.Select(count => KeyValuePair.Create(count.Key, count.Value.Stored)), now)
                     .Is(out var book, out var full)
-                    ? new Step<Done>(state with { Limits = book }, default)
+                    ? new Step<Done>(state.With(book), default)
                     : full,
             _ => new AuditNote(Drawn) { Key = key.Hash }
         );

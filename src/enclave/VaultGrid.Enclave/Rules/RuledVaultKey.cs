@@ -23,7 +23,7 @@ internal sealed class RuledVaultKey(VaultKey key, LimitKeeper limits, KeySigner 
 
     public Outcome<Done> BeginWaiting(Hash256 request, Func<WaitingRequests, WaitingRequests> add) =>
         context.Change<Done>(
-            state => new Step<Done>(state with { Waiting = add(state.Waiting) }, default),
+            state => new Step<Done>(state.With(add(state.Waiting)), default),
             _ => new AuditNote(WaitAction) { Key = key.Hash, Request = request }
         );
 }

@@ -6,7 +6,7 @@ namespace VaultGrid.Enclave;
 /// Since when approved requests wait for a permit's delay, by a name for both. Outside the versioned part: who puts an older store back
 /// makes them wait anew. A change of the policy ends them all, since they name the policy that they were approved under. Immutable.
 /// </summary>
-internal sealed class WaitingRequests
+internal sealed class WaitingRequests : IUnversionedSection
 {
     /// <summary>The most requests that wait; then the oldest begins anew.</summary>
     public const int Capacity = 1024;
@@ -51,5 +51,22 @@ internal sealed class WaitingRequests
         return reader.End("the store's waiting requests", out var refusal, RefusalCode.StoreTampered)
             ? new WaitingRequests([.. all])
             : refusal;
+    }
+
+    StoreSections.Unversioned IUnversionedSection.Number => StoreSections.Unversioned.Waiting;
+
+    ReadOnlyMemory<byte> IModuleSection.Encode() => ToBytes();
+
+    Outcome<VaultState> IUnversionedSection.Load(VaultState state, ReadOnlySpan<byte> bytes) =>
+        Parse(bytes).Then<VaultState>(waiting => state.With(waiting));
+}
+
+/// <summary>How code reads this section of a state.</summary>
+internal static class WaitingRequestsAccess
+{
+    extension(VaultState state)
+    {
+        /// <summary>Approved requests that wait for a permit's delay.</summary>
+        public WaitingRequests Waiting => state.Unversioned.Get<WaitingRequests>();
     }
 }

@@ -127,10 +127,7 @@ internal sealed class Duplication(
 
             // Another device may have been this node, and have signed with the key, unless this one is older than the key.
             var isFirst = state.Certificate!.NotBefore + RoleCertificate.ClockDifference <= taken.Evidence.Birth.Time;
-            return new Step<HeldKey>(
-                isFirst ? next : next with { Limits = state.Limits.Forgot(taken.Hash, clock.NowInSeconds) },
-                taken.Held
-            );
+            return new Step<HeldKey>(isFirst ? next : next.With(state.Limits.Forgot(taken.Hash, clock.NowInSeconds)), taken.Held);
         }
 
         // The holder's word is not enough here: it may have been kept from a change of administrators that this enclave knows.

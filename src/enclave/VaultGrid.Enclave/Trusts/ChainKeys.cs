@@ -35,10 +35,7 @@ internal sealed class ChainKeys(EnclaveClock clock, Standing standing, MasterKey
             MadeAt = clock.Now,
         };
         return new Step<ReadOnlyMemory<byte>>(
-            state with
-            {
-                Chains = room.Chains.With(made),
-            },
+            state.With(room.Chains.With(made)),
             Entry(made, state),
             () => room.Dropped?.Key?.Close(),
             Note("trust.wrap-key", call.Chain)
@@ -67,10 +64,7 @@ internal sealed class ChainKeys(EnclaveClock clock, Standing standing, MasterKey
         var signature = state.Identity!.Key!.Sign(Retirement.Statement(held.Id, newest.Hash, held.WrapKey.Hash, now));
         var statement = new Retirement(held.Id, newest.Hash, held.WrapKey.Hash, new HsmSeal(state.Certificate!, now, signature)).ToBytes();
         return new Step<ReadOnlyMemory<byte>>(
-            state with
-            {
-                Chains = state.Chains.With(held.Retired(statement)),
-            },
+            state.With(state.Chains.With(held.Retired(statement))),
             statement,
             () => Wipe(held),
             Note("trust.retire", call.Chain)

@@ -6,7 +6,7 @@ namespace VaultGrid.Enclave;
 /// The chains of Trusts that this enclave has wrap keys for, in order of their making, and the one Bootstrap Trust under its root.
 /// Immutable.
 /// </summary>
-internal sealed class HeldChains
+internal sealed class HeldChains : IVersionedSection
 {
     /// <summary>None.</summary>
     public static readonly HeldChains Empty = new([], null);
@@ -53,5 +53,26 @@ internal sealed class HeldChains
     {
         foreach (var chain in All)
             chain.Key?.Close();
+    }
+
+    StoreSections.Versioned IVersionedSection.Number => StoreSections.Versioned.Trusts;
+
+    int IVersionedSection.SecretsSize => All.Sum(TrustSection.SecretSize);
+
+    ReadOnlyMemory<byte> IModuleSection.Encode() => TrustSection.Write(this);
+
+    void IVersionedSection.WriteSecrets(SecretBuffer to) => TrustSection.WriteSecrets(to, this);
+
+    Outcome<VaultState> IVersionedSection.Load(VaultState state, ReadOnlySpan<byte> bytes, StoredSecrets secrets) =>
+        TrustSection.Read(bytes, secrets).Then<VaultState>(chains => state.With(chains));
+}
+
+/// <summary>How code reads this section of a state.</summary>
+internal static class HeldChainsAccess
+{
+    extension(VaultState state)
+    {
+        /// <summary>Chains of Trusts that this enclave has wrap keys for.</summary>
+        public HeldChains Chains => state.Versioned.Get<HeldChains>();
     }
 }

@@ -42,7 +42,7 @@ internal sealed class TrustLearning(
             return Verify(trusts, state).Is(out var known, out var refused) ? new Step<KnownChain>(state, known) : refused;
         if (!Learn(trusts, held, state.Chains, state).Is(out var chains, out var refusal))
             return refusal;
-        var next = ReferenceEquals(chains, state.Chains) ? state : state with { Chains = chains };
+        var next = ReferenceEquals(chains, state.Chains) ? state : state.With(chains);
         Shelve(trusts, chains.Find(held.Id)!);
         return new Step<KnownChain>(
             next,

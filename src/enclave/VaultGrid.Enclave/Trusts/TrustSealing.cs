@@ -49,10 +49,7 @@ internal sealed class TrustSealing(
             return refusal;
         var next =
             trust.Body.IsBootstrap && state.Chains.Bootstrap is null
-                ? made.Next with
-                {
-                    Chains = made.Next.Chains.WithBootstrap(trust.Hash),
-                }
+                ? made.Next.With(made.Next.Chains.WithBootstrap(trust.Hash))
                 : made.Next;
         return new Step<Performed>(next, new Performed.TrustSealed(made.Answer.ToBytes()), made.After);
     }
@@ -98,7 +95,7 @@ internal sealed class TrustSealing(
             chains = chains.With(after);
         learning.Shelve([.. before, made], after);
         return new Step<Trust>(
-            ReferenceEquals(chains, state.Chains) ? state : state with { Chains = chains },
+            ReferenceEquals(chains, state.Chains) ? state : state.With(chains),
             made,
             () => learning.Keep([.. before, made], after),
             TrustLearning.Note("trust.seal", after)

@@ -47,6 +47,27 @@ internal static class TrustSection
         return chains;
     }
 
+    /// <summary>How many bytes <see cref="WriteSecrets"/> appends for a chain.</summary>
+    public static int SecretSize(HeldChain chain)
+    {
+        if (chain.Key is null || !chain.Key.TryTake(out var key))
+            return 0;
+        using (key)
+            return StoredSecrets.SizeOf(key.Value.Stored);
+    }
+
+    /// <summary>Appends the private halves of the chains' wrap keys.</summary>
+    public static void WriteSecrets(SecretBuffer to, HeldChains chains)
+    {
+        foreach (var chain in chains.All.Where(chain => !chain.IsRetired))
+        {
+            if (!chain.Key!.TryTake(out var key))
+                throw new InvalidOperationException("A lineage's wrap key is gone while the lineage is held.");
+            using (key)
+                StoredSecrets.WriteChainKey(to, chain.WrapKey.Hash, key.Value.Stored);
+        }
+    }
+
     private static void Write(WireWriter to, HeldChain chain) =>
         to.Fixed(chain.Id.Value.ToByteArray(bigEndian: true))
             .U8((byte)chain.WrapKey.Kind)
@@ -89,7 +110,7 @@ internal static class TrustSection
             Leased<ChainKey>? key = null;
             if (Retirement.IsEmpty)
             {
-                if (!secrets.Chain(wrapKey).Is(out var opened, out refusal))
+                if (!secrets.TakeChainKey(wrapKey.Hash).Then(stored => ChainKey.Open(stored, wrapKey)).Is(out var opened, out refusal))
                     return refusal;
                 key = new Leased<ChainKey>(opened);
             }

@@ -8,6 +8,7 @@ internal sealed partial class SealedVault
     /// </summary>
     /// <param name="directory">The directory, taken; it belongs to the vault from now on.</param>
     /// <param name="adapter">Seals the store.</param>
+    /// <param name="fresh">The state of a new enclave, with the sections that the modules register.</param>
     /// <param name="guard">Remembers versions, or null.</param>
     /// <param name="time">The host's time.</param>
     /// <param name="probe">Tests only: called at each step of a save.</param>
@@ -16,6 +17,7 @@ internal sealed partial class SealedVault
     public static Outcome<SealedVault> Open(
         StoreDirectory directory,
         IVaultAdapter adapter,
+        VaultState fresh,
         IVersionGuard? guard,
         TimeProvider time,
         Action<SaveStep>? probe = null,
@@ -33,13 +35,13 @@ internal sealed partial class SealedVault
                 return new Refusal(RefusalCode.StoreTruncated, $"the store is gone: the version guard has seen version {guarded}");
             if (!StoreSealing.Create(adapter).Is(out var created, out refusal))
                 return refusal;
-            var fresh = new SealedVault(
+            var begun = new SealedVault(
                 directory,
                 new StoreFiles(directory.StorePath, created, probe),
                 adapter,
                 guard,
                 0,
-                VaultState.Fresh with
+                fresh with
                 {
                     IsGuarded = guard is not null,
                 },
@@ -49,11 +51,11 @@ internal sealed partial class SealedVault
             );
 
             // Without a D key there is no log that could be wrong.
-            fresh._trail = AuditTrail.Open(directory.AuditPath, fresh._state, fresh.Clock, audit ?? AuditSpace.Unlimited).Value;
-            return fresh;
+            begun._trail = AuditTrail.Open(directory.AuditPath, null, AuditMark.None, begun.Clock, audit ?? AuditSpace.Unlimited).Value;
+            return begun;
         }
 
-        if (!StoreFiles.Open(directory.StorePath, adapter, probe).Is(out var opened, out refusal))
+        if (!StoreFiles.Open(directory.StorePath, adapter, fresh, probe).Is(out var opened, out refusal))
             return refusal;
         var (files, state) = opened;
         if (state.IsGuarded && guard is null)
@@ -136,7 +138,9 @@ internal sealed partial class SealedVault
     }
 
     private Refusal? OpenTrail(AuditSpace? audit) =>
-        AuditTrail.Open(_directory.AuditPath, _state, Clock, audit ?? AuditSpace.Unlimited).Is(out _trail, out var refusal)
+        AuditTrail
+            .Open(_directory.AuditPath, _state.Identity, _state.Audit, Clock, audit ?? AuditSpace.Unlimited)
+            .Is(out _trail, out var refusal)
             ? null
             : refusal;
 

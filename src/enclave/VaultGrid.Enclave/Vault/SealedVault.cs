@@ -180,8 +180,8 @@ internal sealed partial class SealedVault : IDisposable
             _step?.Next.Keys.Destroy();
             foreach (var wrap in _state.WrapKeys)
                 wrap.Scalar.Close();
-            _state.Chains.Close();
-            _step?.Next.Chains.Close();
+            foreach (var section in _state.Versioned.All.Concat(_step?.Next.Versioned.All ?? []))
+                section.Close();
             _state.Identity?.Key?.Dispose();
             _state.Identity?.Handle?.Dispose();
             _files.Dispose();

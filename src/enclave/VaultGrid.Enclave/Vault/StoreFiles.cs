@@ -16,10 +16,15 @@ internal sealed class StoreFiles(string path, StoreSealing sealing, Action<SaveS
     private bool _mayStep;
 
     /// <summary>Reads both files; <c>store.*</c>.</summary>
-    public static Outcome<(StoreFiles Files, VaultState State)> Open(string path, IVaultAdapter adapter, Action<SaveStep>? probe)
+    public static Outcome<(StoreFiles Files, VaultState State)> Open(
+        string path,
+        IVaultAdapter adapter,
+        VaultState fresh,
+        Action<SaveStep>? probe
+    )
     {
         var file = File.ReadAllBytes(path);
-        if (!StoreSealing.Open(file, adapter).Is(out var opened, out var refusal))
+        if (!StoreSealing.Open(file, adapter, fresh).Is(out var opened, out var refusal))
             return refusal;
         var (sealing, state) = opened;
         var files = new StoreFiles(path, sealing, probe)

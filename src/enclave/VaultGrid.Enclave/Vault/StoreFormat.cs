@@ -58,11 +58,5 @@ internal static class StoreFormat
 
     // Every section that formats 1 and 2 don't know is named here.
     private static bool NeedsSections(VaultState state) =>
-        state.Audit != AuditMark.None
-        || !state.Witnessed.IsEmpty
-        || !state.Chains.IsEmpty
-        || !state.Limits.IsEmpty
-        || !state.Waiting.IsEmpty
-        || !state.Rejected.IsEmpty
-        || !state.Deleted.IsEmpty;
+        state.Audit != AuditMark.None || !state.Deleted.IsEmpty || !state.Versioned.IsEmpty || !state.Unversioned.IsEmpty;
 }

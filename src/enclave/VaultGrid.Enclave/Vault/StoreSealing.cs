@@ -44,7 +44,7 @@ internal sealed class StoreSealing : IDisposable
     }
 
     /// <summary>Opens a store's bytes; <c>store.truncated</c>, <c>store.tampered</c>, <c>store.version</c>, <c>store.sealed</c>.</summary>
-    public static Outcome<(StoreSealing Sealing, VaultState State)> Open(ReadOnlySpan<byte> file, IVaultAdapter adapter)
+    public static Outcome<(StoreSealing Sealing, VaultState State)> Open(ReadOnlySpan<byte> file, IVaultAdapter adapter, VaultState fresh)
     {
         if (!StoreHeader.Read(file, out var headSize).Is(out var header, out var refusal))
             return refusal;
@@ -64,7 +64,7 @@ internal sealed class StoreSealing : IDisposable
         var sealing = new StoreSealing(header.Adapter, header.Parameters, header.Salt, master);
         var state =
             sealing._check == header.KeyCheck
-                ? sealing.Open(file[..headSize], sealedBytes, header.Format, adapter)
+                ? sealing.Open(file[..headSize], sealedBytes, header.Format, adapter, fresh)
                 : new Refusal(RefusalCode.StoreSealed, "the store is sealed under another key or passphrase");
         if (state.Is(out var opened, out refusal))
             return opened.Version == header.Version
@@ -142,7 +142,13 @@ internal sealed class StoreSealing : IDisposable
 
     private static int WithSpare(int length) => length + (length / 8) + 1024;
 
-    private Outcome<VaultState> Open(ReadOnlySpan<byte> head, ReadOnlySpan<byte> sealedBytes, uint format, IVaultAdapter adapter)
+    private Outcome<VaultState> Open(
+        ReadOnlySpan<byte> head,
+        ReadOnlySpan<byte> sealedBytes,
+        uint format,
+        IVaultAdapter adapter,
+        VaultState fresh
+    )
     {
         if (!Aes256Gcm.Open(_key, sealedBytes, head).Is(out var plaintext, out _))
             return Tampered("its content does not authenticate");
@@ -155,7 +161,7 @@ internal sealed class StoreSealing : IDisposable
                 return refusal;
             using (secrets)
             {
-                if (!VersionedPart.Read(versioned, format, secrets, adapter).Is(out var state, out refusal))
+                if (!VersionedPart.Read(versioned, format, secrets, adapter, fresh).Is(out var state, out refusal))
                     return AsTampered(refusal);
                 return UnversionedPart.Read(unversioned, format, state).Is(out state, out refusal) ? state : AsTampered(refusal);
             }

@@ -17,13 +17,13 @@ internal sealed class StoreSections
         /// <summary>Wrap keys that wait for their dealers.</summary>
         WrapKeys = 1,
 
-        /// <summary><see cref="TrustSection"/>.</summary>
+        /// <summary><c>HeldChains</c>, a section of <c>Trusts/</c>.</summary>
         Trusts = 2,
 
         /// <summary><see cref="SharesSection"/>.</summary>
         Shares = 3,
 
-        /// <summary><see cref="LimitBook"/>.</summary>
+        /// <summary><c>LimitBook</c>, a section of <c>Rules/</c>.</summary>
         Limits = 4,
 
         /// <summary><see cref="DeletedKeys"/>.</summary>
@@ -48,13 +48,13 @@ internal sealed class StoreSections
         /// <summary><see cref="AuditMark"/>.</summary>
         Audit = 2,
 
-        /// <summary><see cref="WitnessBook"/>.</summary>
+        /// <summary><c>WitnessBook</c>, a section of <c>Witnesses/</c>.</summary>
         Witnesses = 3,
 
-        /// <summary><see cref="WaitingRequests"/>.</summary>
+        /// <summary><c>WaitingRequests</c>, a section of <c>Rules/</c>.</summary>
         Waiting = 4,
 
-        /// <summary><see cref="RejectedRequests"/>.</summary>
+        /// <summary><c>RejectedRequests</c>, a section of <c>Evidence/</c>.</summary>
         Rejected = 5,
     }
 

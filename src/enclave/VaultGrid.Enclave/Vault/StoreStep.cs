@@ -42,9 +42,7 @@ internal static class StoreStep
         next with
         {
             Alarms = before.Alarms,
-            Witnessed = before.Witnessed,
-            Waiting = before.Waiting,
-            Rejected = before.Rejected,
+            Unversioned = before.Unversioned,
             Audit = before.Audit,
             VersionedPart = before.VersionedPart,
             IsHeld = before.IsHeld,

@@ -20,10 +20,13 @@ internal sealed class StoredSecrets : IDisposable
 
     /// <summary>How many bytes <see cref="Write"/> appends.</summary>
     public static int SizeOf(VaultState state) =>
-        (state.Identity?.Handle is { } handle ? HeadSize + handle.Length : 0)
+        (state.Identity?.Handle is { } handle ? SizeOf(handle) : 0)
         + state.Keys.All.Sum(key => key.Material.SecretLength is > 0 and var length ? HeadSize + length : 0)
         + (state.WrapKeys.Length * (HeadSize + WrapKey.Length))
-        + state.Chains.All.Sum(SizeOf);
+        + state.Versioned.All.Sum(section => section.SecretsSize);
+
+    /// <summary>How many bytes the entry of one secret has.</summary>
+    public static int SizeOf(SecretBytes secret) => HeadSize + secret.Length;
 
     /// <summary>Appends all secrets of a state.</summary>
     public static void Write(SecretBuffer to, VaultState state)
@@ -41,14 +44,12 @@ internal sealed class StoredSecrets : IDisposable
                 Append(to, WrapKeyKind, wrap.Statement.Hash(), scalar.Value);
         }
 
-        foreach (var chain in state.Chains.All.Where(chain => !chain.IsRetired))
-        {
-            if (!chain.Key!.TryTake(out var key))
-                throw new InvalidOperationException("A lineage's wrap key is gone while the lineage is held.");
-            using (key)
-                Append(to, ChainKeyKind, chain.WrapKey.Hash, key.Value.Stored);
-        }
+        foreach (var section in state.Versioned.All)
+            section.WriteSecrets(to);
     }
+
+    /// <summary>Appends the private half of a chain's wrap key, under the hash of the public half.</summary>
+    public static void WriteChainKey(SecretBuffer to, Hash256 name, SecretBytes secret) => Append(to, ChainKeyKind, name, secret);
 
     /// <summary>Appends the secret of one key, where it has one.</summary>
     public static void WriteKey(SecretBuffer to, VaultKey key)
@@ -116,11 +117,9 @@ internal sealed class StoredSecrets : IDisposable
             ? new WrapKey(statement, new Leased<SecretBytes>(scalar))
             : Refused("no wrap key");
 
-    /// <summary>The private half of a chain's wrap key.</summary>
-    public Outcome<ChainKey> Chain(WrapPublicKey wrapKey) =>
-        _entries.Remove((ChainKeyKind, wrapKey.Hash), out var stored)
-            ? ChainKey.Open(stored, wrapKey)
-            : Refused("no wrap key for a lineage of Trusts");
+    /// <summary>The private half of a chain's wrap key, which is the caller's from now on.</summary>
+    public Outcome<SecretBytes> TakeChainKey(Hash256 name) =>
+        _entries.Remove((ChainKeyKind, name), out var stored) ? stored : Refused("no wrap key for a lineage of Trusts");
 
     /// <summary>Wipes what nobody asked for.</summary>
     public void Dispose()
@@ -132,14 +131,6 @@ internal sealed class StoredSecrets : IDisposable
 
     /// <summary>Always the same text.</summary>
     public override string ToString() => "StoredSecrets(redacted)";
-
-    private static int SizeOf(HeldChain chain)
-    {
-        if (chain.Key is null || !chain.Key.TryTake(out var key))
-            return 0;
-        using (key)
-            return HeadSize + key.Value.Stored.Length;
-    }
 
     private static byte KindOf(BirthRecord birth) =>
         birth.Kind.Custody() switch

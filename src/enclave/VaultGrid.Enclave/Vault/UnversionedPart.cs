@@ -11,14 +11,13 @@ internal static class UnversionedPart
     {
         if (!StoreFormat.HasSections(state))
             return state.Alarms.ToBytes();
-        var writer = new WireWriter();
-        new StoreSections()
+        var sections = new StoreSections()
             .With(StoreSections.Unversioned.Alarms, state.Alarms.ToBytes())
-            .With(StoreSections.Unversioned.Audit, state.Audit.ToBytes())
-            .With(StoreSections.Unversioned.Witnesses, state.Witnessed.ToBytes())
-            .With(StoreSections.Unversioned.Waiting, state.Waiting.ToBytes())
-            .With(StoreSections.Unversioned.Rejected, state.Rejected.ToBytes())
-            .Write(writer);
+            .With(StoreSections.Unversioned.Audit, state.Audit.ToBytes());
+        foreach (var section in state.Unversioned.All)
+            sections.With(section.Number, section.Encode());
+        var writer = new WireWriter();
+        sections.Write(writer);
         return writer.ToArray();
     }
 
@@ -39,21 +38,16 @@ internal static class UnversionedPart
             return refusal;
         if (!AuditMark.Parse(sections[StoreSections.Unversioned.Audit].Span).Is(out var audit, out refusal))
             return refusal;
-        if (!WitnessBook.Parse(sections[StoreSections.Unversioned.Witnesses].Span).Is(out var witnessed, out refusal))
-            return refusal;
-        if (!WaitingRequests.Parse(sections[StoreSections.Unversioned.Waiting].Span).Is(out var waiting, out refusal))
-            return refusal;
-        return RejectedRequests
-            .Parse(sections[StoreSections.Unversioned.Rejected].Span)
-            .Then<VaultState>(rejected =>
-                state with
-                {
-                    Alarms = alarms,
-                    Audit = audit,
-                    Witnessed = witnessed,
-                    Waiting = waiting,
-                    Rejected = rejected,
-                }
-            );
+        foreach (var section in state.Unversioned.All)
+        {
+            if (!section.Load(state, sections[section.Number].Span).Is(out state!, out refusal))
+                return refusal;
+        }
+
+        return state with
+        {
+            Alarms = alarms,
+            Audit = audit,
+        };
     }
 }

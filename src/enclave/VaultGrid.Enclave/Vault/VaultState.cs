@@ -5,8 +5,11 @@ namespace VaultGrid.Enclave;
 /// <summary>Everything an enclave knows, as one immutable snapshot: readers keep the one they started with.</summary>
 internal sealed record VaultState
 {
-    /// <summary>A fresh enclave.</summary>
-    public static VaultState Fresh { get; } = new();
+    /// <summary>The state of a new enclave.</summary>
+    /// <param name="versioned">The modules' sections of the versioned part, each empty.</param>
+    /// <param name="unversioned">Those of the unversioned part, likewise.</param>
+    public VaultState(ImmutableArray<IVersionedSection> versioned, ImmutableArray<IUnversionedSection> unversioned) =>
+        (Versioned, Unversioned) = (new(versioned), new(unversioned));
 
     /// <summary>How many irreversible steps were taken.</summary>
     public ulong Version { get; init; }
@@ -67,25 +70,14 @@ internal sealed record VaultState
     /// <summary>The wrap key that waits for a key of this name, or null.</summary>
     public WrapKey? WrapKeyFor(KeyId name) => WrapKeys.FirstOrDefault(wrap => wrap.Statement.KeyId == name);
 
-    /// <summary>Chains of Trusts that this enclave has wrap keys for.</summary>
-    public HeldChains Chains { get; init; } = HeldChains.Empty;
+    /// <summary>The modules' sections of the versioned part.</summary>
+    public ModuleSections<IVersionedSection> Versioned { get; init; }
 
-    /// <summary>What this enclave has drawn of limits over time.</summary>
-    public LimitBook Limits { get; init; } = LimitBook.None;
-
-    /// <summary>Approved requests that wait for a permit's delay; outside the versioned part.</summary>
-    public WaitingRequests Waiting { get; init; } = WaitingRequests.None;
-
-    /// <summary>
-    /// The requests that administrators have rejected. Outside the versioned part: no missing witness holds up a rejection.
-    /// </summary>
-    public RejectedRequests Rejected { get; init; } = RejectedRequests.None;
+    /// <summary>The modules' sections outside the versioned part.</summary>
+    public ModuleSections<IUnversionedSection> Unversioned { get; init; }
 
     /// <summary>Alarms about other nodes; outside the versioned part.</summary>
     public AlarmCounters Alarms { get; init; } = AlarmCounters.None;
-
-    /// <summary>What this enclave has recorded as a witness of others; outside the versioned part.</summary>
-    public WitnessBook Witnessed { get; init; } = WitnessBook.None;
 
     /// <summary>What the store knows of the audit log; outside the versioned part.</summary>
     public AuditMark Audit { get; init; } = AuditMark.None;
@@ -120,6 +112,12 @@ internal sealed record VaultState
     /// <summary>True if the record in force names a device of this cluster: by its key, or in version 1 by its number alone.</summary>
     public bool Admits(KeyHolder device) =>
         NamesDevices ? Membership!.DeviceOf(device.Node) == device.Device : Membership?.Nodes.Contains(device.Node.Index) is true;
+
+    /// <summary>The state with the next content of a module's section.</summary>
+    public VaultState With(IVersionedSection next) => this with { Versioned = Versioned.With(next) };
+
+    /// <inheritdoc cref="With(IVersionedSection)"/>
+    public VaultState With(IUnversionedSection next) => this with { Unversioned = Unversioned.With(next) };
 
     /// <summary>The state with the next membership record in force.</summary>
     public VaultState Under(MembershipRecord record) =>

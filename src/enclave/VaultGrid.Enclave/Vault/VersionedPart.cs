@@ -44,11 +44,18 @@ internal static class VersionedPart
     /// <param name="format">The store's format.</param>
     /// <param name="secrets">What lay beside it.</param>
     /// <param name="adapter">Opens the D key.</param>
-    public static Outcome<VaultState> Read(ReadOnlySpan<byte> bytes, uint format, StoredSecrets secrets, IVaultAdapter adapter)
+    /// <param name="fresh">The state of a new enclave, with the modules' sections.</param>
+    public static Outcome<VaultState> Read(
+        ReadOnlySpan<byte> bytes,
+        uint format,
+        StoredSecrets secrets,
+        IVaultAdapter adapter,
+        VaultState fresh
+    )
     {
         var reader = new WireReader(bytes);
         reader.Tag(Tag);
-        var state = VaultState.Fresh with
+        var state = fresh with
         {
             Version = reader.U64(),
             StoredPhase = (EnclavePhase)reader.U8(),
@@ -125,15 +132,8 @@ internal static class VersionedPart
             .Then(ReadMembership)
             .Then(next => ReadWraps(next, sections[StoreSections.Versioned.WrapKeys], secrets))
             .Then(next => ReadKeys(next, keys, secrets))
-            .Then(next =>
-                TrustSection
-                    .Read(sections[StoreSections.Versioned.Trusts].Span, secrets)
-                    .Then<VaultState>(chains => next with { Chains = chains })
-            )
+            .Then(next => ReadModules(next, sections, secrets))
             .Then(next => SharesSection.Read(next, sections[StoreSections.Versioned.Shares], secrets))
-            .Then(next =>
-                LimitBook.Parse(sections[StoreSections.Versioned.Limits].Span).Then<VaultState>(limits => next with { Limits = limits })
-            )
             .Then(next =>
                 DeletedKeys
                     .Parse(sections[StoreSections.Versioned.Deleted].Span)
@@ -189,14 +189,25 @@ internal static class VersionedPart
         var sections = new StoreSections();
         if (state.WrapKeys.Length > 0)
             sections.With(StoreSections.Versioned.WrapKeys, WriteWraps(new WireWriter(), state).ToArray());
+        foreach (var section in state.Versioned.All)
+            sections.With(section.Number, section.Encode());
         return sections
-            .With(StoreSections.Versioned.Trusts, TrustSection.Write(state.Chains))
             .WithPieces(StoreSections.Versioned.Shares, SharesSection.Write(state))
-            .With(StoreSections.Versioned.Limits, state.Limits.ToBytes())
             .With(StoreSections.Versioned.Deleted, state.Deleted.ToBytes())
             .With(StoreSections.Versioned.DroppedPolicies, DroppedPolicies.Write(state.Keys))
             .With(StoreSections.Versioned.RootChanges, RootChangesSection.Write(state.RootChanges))
             .With(StoreSections.Versioned.Steady, SteadySection.Write(state.Keys));
+    }
+
+    private static Outcome<VaultState> ReadModules(VaultState state, StoreSections sections, StoredSecrets secrets)
+    {
+        foreach (var section in state.Versioned.All)
+        {
+            if (!section.Load(state, sections[section.Number].Span, secrets).Is(out state!, out var refusal))
+                return refusal;
+        }
+
+        return state;
     }
 
     private static StoreSections ReadSections(ref WireReader reader, uint format)

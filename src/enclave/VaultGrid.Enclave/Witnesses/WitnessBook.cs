@@ -6,7 +6,7 @@ namespace VaultGrid.Enclave;
 /// The highest version of each other enclave's store that this one has recorded as its witness. Outside the versioned part: being a witness
 /// is no step of one's own. Immutable.
 /// </summary>
-internal sealed class WitnessBook
+internal sealed class WitnessBook : IUnversionedSection
 {
     /// <summary>The most records.</summary>
     public const int Capacity = 1024;
@@ -63,9 +63,26 @@ internal sealed class WitnessBook
             : refusal;
     }
 
+    StoreSections.Unversioned IUnversionedSection.Number => StoreSections.Unversioned.Witnesses;
+
+    ReadOnlyMemory<byte> IModuleSection.Encode() => ToBytes();
+
+    Outcome<VaultState> IUnversionedSection.Load(VaultState state, ReadOnlySpan<byte> bytes) =>
+        Parse(bytes).Then<VaultState>(book => state.With(book));
+
     /// <summary>One enclave's.</summary>
     /// <param name="DeviceKey">SHA-256 of its D key.</param>
     /// <param name="Version">The version.</param>
     /// <param name="Part">The hash of the versioned part.</param>
     internal sealed record Record(Hash256 DeviceKey, ulong Version, Hash256 Part);
+}
+
+/// <summary>How code reads this section of a state.</summary>
+internal static class WitnessBookAccess
+{
+    extension(VaultState state)
+    {
+        /// <summary>What this enclave has recorded as a witness of others.</summary>
+        public WitnessBook Witnessed => state.Unversioned.Get<WitnessBook>();
+    }
 }

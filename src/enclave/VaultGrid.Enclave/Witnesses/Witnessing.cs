@@ -34,7 +34,7 @@ internal sealed class Witnessing(SealedVault vault, CertificateGate certificates
                     return unnamed;
                 if (!state.Witnessed.With(new WitnessBook.Record(key, request.Version, request.Part)).Is(out var book, out var full))
                     return full;
-                var next = ReferenceEquals(book, state.Witnessed) ? state : state with { Witnessed = book };
+                var next = ReferenceEquals(book, state.Witnessed) ? state : state.With(book);
                 return new Step<WitnessBook.Record>(next, book.Find(key)!);
             },
             context

@@ -98,14 +98,10 @@ internal sealed class NodeLog(NodeSettings settings, LogFolders folders, NodeSta
             && opening.Previous == state.Audit.Hash
         )
             state.Audit = new AuditMark(opening.Number, AuditEntry.HashOf(opening.ToBytes()), 0, null);
-        var signer = VaultState.Fresh with
-        {
-            Identity = new DeviceIdentity(LogFile.Author, DeviceKeyAlgorithm.P256, key.PublicKey, default, default, key, null),
-            Audit = state.Audit,
-        };
+        var signer = new DeviceIdentity(LogFile.Author, DeviceKeyAlgorithm.P256, key.PublicKey, default, default, key, null);
         try
         {
-            return AuditTrail.Open(folders.Live, signer, new EnclaveClock(settings.Time, DateTimeOffset.UnixEpoch), Space);
+            return AuditTrail.Open(folders.Live, signer, state.Audit, new EnclaveClock(settings.Time, DateTimeOffset.UnixEpoch), Space);
         }
         catch (Exception failed) when (failed is IOException or UnauthorizedAccessException)
         {

@@ -1,0 +1,9 @@
+namespace VaultGrid.Enclave;
+
+/// <summary>Registers the modules' sections with the store.</summary>
+internal static class StoreLayout
+{
+    /// <summary>The state of a new enclave, with every section empty. A store is read into it.</summary>
+    public static VaultState Fresh { get; } =
+        new(versioned: [HeldChains.Empty, LimitBook.None], unversioned: [WitnessBook.None, WaitingRequests.None, RejectedRequests.None]);
+}
