@@ -32,14 +32,14 @@ public sealed class BitcoinBuilderTests
     public void The_enclave_is_shipped_without_NBitcoin() =>
         Assert.DoesNotContain(
             Library,
-            File.ReadAllText(Built("VaultGrid.Enclave", "vaultgrid-enclave.deps.json")),
+            File.ReadAllText(BuiltFiles.PathOf("VaultGrid.Enclave", "vaultgrid-enclave.deps.json")),
             StringComparison.Ordinal
         );
 
     [Fact]
     public void The_chain_client_builds_with_NBitcoin_and_with_nothing_of_the_enclaves()
     {
-        using var file = new PEReader(File.OpenRead(Built(Builder, $"{Builder}.dll")));
+        using var file = new PEReader(File.OpenRead(BuiltFiles.PathOf(Builder, $"{Builder}.dll")));
         var metadata = file.GetMetadataReader();
         var used = metadata
             .MemberReferences.Select(metadata.GetMemberReference)
@@ -62,11 +62,5 @@ public sealed class BitcoinBuilderTests
         ];
         Assert.Contains("PSBT.FromTransaction", used);
         Assert.DoesNotContain(used, member => enclaves.Any(own => member.StartsWith(own, StringComparison.Ordinal)));
-    }
-
-    private static string Built(string project, string file)
-    {
-        var binaries = Path.GetDirectoryName(typeof(BitcoinBuilderTests).Assembly.Location)!;
-        return Path.Combine(binaries, "..", "..", project, Path.GetFileName(binaries), file);
     }
 }

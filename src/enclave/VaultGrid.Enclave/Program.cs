@@ -8,7 +8,7 @@ if (args is ["--help" or "-h" or "help"] or ["run" or "preflight" or "probe", "-
 
 if (args is ["--version"])
 {
-    Console.Out.WriteLine(EnclaveCore.Software);
+    Console.Out.WriteLine(Software.Version);
     return ExitCodes.Done;
 }
 

@@ -174,7 +174,7 @@ public sealed class ProvisioningTests : IDisposable
             new HeldKey(policy.KeyId, KeyKind.Bip32, key, state.Keys.Find(key).Value.Birth.Fingerprint, policy.Hash(), 1),
             Assert.Single(status.Keys)
         );
-        Assert.Equal(EnclaveCore.Software, status.SoftwareVersion);
+        Assert.Equal(Software.Version, status.SoftwareVersion);
         Assert.Equal(
             ["admin-ca", "cluster-ca/1", "cluster-ca/2", "device-ca", "operator-ca", "relay-ca", "root"],
             status.RevocationLists.Select(list => list.Issuer).Order(StringComparer.Ordinal)

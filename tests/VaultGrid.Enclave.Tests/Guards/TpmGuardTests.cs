@@ -57,9 +57,9 @@ public sealed class TpmGuardTests
                 StoreFormat.Newest
             ).ToBytes()
         );
-        Refused.With(RefusalCode.StoreTampered, adapter.Guard(file).Read(out _), "while it was read");
+        Refused.With(RefusalCode.StoreTampered, new TpmVersionGuard(adapter, file).Read(out _), "while it was read");
         using var restarted = Open(tpm);
-        Refused.With(RefusalCode.StoreTampered, restarted.Guard(file).Read(out _), "where the store began");
+        Refused.With(RefusalCode.StoreTampered, new TpmVersionGuard(restarted, file).Read(out _), "where the store began");
     }
 
     private static TpmAdapter Open(SoftTpm tpm) => TpmAdapter.Open(tpm.Tcti, TpmPcrs.Parse("7")!.Value, TpmCounter.Usual).Value;

@@ -9,9 +9,12 @@ internal sealed class Attesting(IVaultAdapter adapter, EnclaveClock clock, Sessi
     private static readonly TimeSpan Skew = TimeSpan.FromMinutes(5);
 
     /// <summary>The answer to a call: signed by the D key.</summary>
-    public Outcome<SignedStatement> Say(AttestCall call, VaultState state)
+    /// <param name="call">The nonce and the collateral.</param>
+    /// <param name="chainKeys">The hashes of this enclave's wrap keys for lineages of Trusts, which the evidence names too.</param>
+    /// <param name="state">The state that they were read from.</param>
+    public Outcome<SignedStatement> Say(AttestCall call, IEnumerable<Hash256> chainKeys, VaultState state)
     {
-        var statement = WithEvidence(Of(call.Nonce, state), call.Collateral, state).ToBytes();
+        var statement = WithEvidence(Of(call.Nonce, state), call.Collateral, chainKeys, state).ToBytes();
         return new SignedStatement(statement, state.Certificate?.Der ?? default, state.Identity!.Key!.Sign(statement));
     }
 
@@ -50,7 +53,7 @@ internal sealed class Attesting(IVaultAdapter adapter, EnclaveClock clock, Sessi
         var said = new Model.Attestation(
             state.Node,
             adapter.Kind,
-            EnclaveCore.Software,
+            Software.Version,
             ProgramMeasurement.Value,
             state.Identity!.KeyHash,
             clock.NowInSeconds,
@@ -59,15 +62,15 @@ internal sealed class Attesting(IVaultAdapter adapter, EnclaveClock clock, Sessi
         return said with { Quote = adapter.Quote(said.Quoted()) };
     }
 
-    private Model.Attestation WithEvidence(Model.Attestation said, IReadOnlyList<ReadOnlyMemory<byte>> collateral, VaultState state)
+    private Model.Attestation WithEvidence(
+        Model.Attestation said,
+        IReadOnlyList<ReadOnlyMemory<byte>> collateral,
+        IEnumerable<Hash256> chainKeys,
+        VaultState state
+    )
     {
         // No caller can add to these keys, so evidence that names one shows where its private half is.
-        Hash256[] keys =
-        [
-            .. sessions.Names,
-            .. state.WrapKeys.Select(wrap => Hash256.Sha256(wrap.Statement.PublicKey.Span)),
-            .. state.Chains.All.Where(chain => !chain.IsRetired).Select(chain => chain.WrapKey.Hash),
-        ];
+        Hash256[] keys = [.. sessions.Names, .. state.WrapKeys.Select(wrap => Hash256.Sha256(wrap.Statement.PublicKey.Span)), .. chainKeys];
         var claims = new TeeProof(default, keys, adapter.SealedTcb, [])
         {
             Root = new Hash256(state.Authorities!.Root.Thumbprint.Span),

@@ -48,12 +48,7 @@ internal sealed class ProvisioningModule(EnclaveServices services, Func<int> ses
         calls.Add(EnclaveCallKind.Learn, LearnCall.Read, (call, context) =>
             context.Change(state => _learning.Learn(call, state), Says<Done>(AuditActions.Learn))
         );
-        calls.Add(
-            EnclaveCallKind.Attest,
-            AttestCall.Read,
-            (call, context) => services.Attesting.Say(call, context.State),
-            SignedStatement.Write
-        );
+        calls.Add(EnclaveCallKind.Attest, AttestCall.Read, (call, context) => Attest(call, context.State), SignedStatement.Write);
         calls.Add(
             EnclaveCallKind.PeerEvidence,
             PeerEvidenceCall.Read,
@@ -72,6 +67,9 @@ internal sealed class ProvisioningModule(EnclaveServices services, Func<int> ses
         return answer;
     }
 
+    private Outcome<SignedStatement> Attest(AttestCall call, VaultState state) =>
+        services.Attesting.Say(call, state.Chains.All.Where(chain => !chain.IsRetired).Select(chain => chain.WrapKey.Hash), state);
+
     private Outcome<EnclaveStatus> Status(VaultState state) =>
-        StatusReport.Of(state, services.Adapter.Kind, EnclaveCore.Software, services.Clock.NowInSeconds, sessions());
+        StatusReport.Of(state, services.Adapter.Kind, Software.Version, services.Clock.NowInSeconds, sessions());
 }

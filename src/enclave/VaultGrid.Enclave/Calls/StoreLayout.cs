@@ -1,6 +1,6 @@
 namespace VaultGrid.Enclave;
 
-/// <summary>Registers the modules' sections with the store.</summary>
+/// <summary>Registers the modules' sections with the store, so that the vault needs to know no module.</summary>
 internal static class StoreLayout
 {
     /// <summary>The state of a new enclave, with every section empty. A store is read into it.</summary>

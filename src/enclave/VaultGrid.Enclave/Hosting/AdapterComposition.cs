@@ -16,7 +16,7 @@ internal static class AdapterComposition
 
     /// <summary>What remembers the store's version; null for nothing.</summary>
     public static IVersionGuard? Guard(IVaultAdapter adapter, StoreDirectory directory, EnclaveOptions options) =>
-        adapter is TpmAdapter tpm ? tpm.Guard(directory.StorePath)
+        adapter is TpmAdapter tpm ? new TpmVersionGuard(tpm, directory.StorePath)
         : options.VersionGuard is { } path ? new FileVersionGuard(path)
         : null;
 

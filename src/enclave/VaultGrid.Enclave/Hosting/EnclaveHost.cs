@@ -53,7 +53,7 @@ internal static class EnclaveHost
                     .Is(out var vault, out refusal)
             )
                 return Closed(refusal, adapter, directory);
-            return new EnclaveCore(vault, adapter, time, witness, DeviceNaming.Of(options));
+            return new EnclaveCore(vault, adapter, time, witness, DeviceNaming.OnStandardError(options.RequiresNamedDevice));
         }
         catch (Exception failed) when (failed is AdapterException or CryptokiException or TssException)
         {

@@ -129,7 +129,7 @@ internal sealed class LimitBook : IVersionedSection
         _since.RemoveRange(_since.Where(key => key.Value + LongestMemory < now).Select(key => key.Key));
 }
 
-/// <summary>How code reads this section of a state.</summary>
+/// <summary>Adds this section to <see cref="VaultState"/> as a property.</summary>
 internal static class LimitBookAccess
 {
     extension(VaultState state)

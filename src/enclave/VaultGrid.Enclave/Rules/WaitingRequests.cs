@@ -61,7 +61,7 @@ internal sealed class WaitingRequests : IUnversionedSection
         Parse(bytes).Then<VaultState>(waiting => state.With(waiting));
 }
 
-/// <summary>How code reads this section of a state.</summary>
+/// <summary>Adds this section to <see cref="VaultState"/> as a property.</summary>
 internal static class WaitingRequestsAccess
 {
     extension(VaultState state)

@@ -40,7 +40,7 @@ internal sealed class BlsSessions : ISessionProtocol
             return new Refusal(RefusalCode.InputUnsupported, "a shared BLS key has no children");
         if (!Shareholders.Of((Share)key.Material, header).Is(out _, out var refusal))
             return refusal;
-        if (!Shareholders.Take(key, out var lease).Is(out _, out refusal))
+        if (!key.LeaseShare(out var lease).Is(out _, out refusal))
             return refusal;
         using (lease)
         {

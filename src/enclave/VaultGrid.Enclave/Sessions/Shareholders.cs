@@ -56,20 +56,11 @@ internal static class Shareholders
     {
         if (!Of((Share)key.Material, header).Is(out var indices, out var refusal))
             return refusal;
-        if (!Take(key, out var lease).Is(out _, out refusal))
+        if (!key.LeaseShare(out var lease).Is(out _, out refusal))
             return refusal;
         if (open(lease.Value, indices).Is(out var first, out refusal))
             return new SessionOpening(first, lease);
         lease.Dispose();
         return refusal;
-    }
-
-    /// <summary>A lease of this enclave's share; <c>state.conflict</c> where it is not here.</summary>
-    public static Outcome<Done> Take(VaultKey key, out Leased<OpenSharedShare>.Lease lease)
-    {
-        lease = default;
-        return key.Material is Share { Secret: { } secret } && secret.TryTake(out lease)
-            ? default(Done)
-            : new Refusal(RefusalCode.StateConflict, $"this enclave has no share of the version of '{key.Birth.KeyId}' that is in force");
     }
 }

@@ -29,7 +29,7 @@ internal sealed class DiseUse(Standing standing, CallGate calls)
             return new Refusal(RefusalCode.KeyUnknown, $"'{key.Birth.KeyId}' is no DiSE key");
         if (!DiseInput.Parse(call.Input.Span).Is(out var input, out refusal))
             return refusal;
-        if (!Shareholders.Take(key, out var lease).Is(out _, out refusal))
+        if (!key.LeaseShare(out var lease).Is(out _, out refusal))
             return refusal;
         using (lease)
         {

@@ -43,7 +43,7 @@ internal sealed class ShareUse(
             return refusal;
         if (call.Version != (key.Material as Share)?.VersionHash || call.Policy != key.Policies.CurrentHash)
             return new Refusal(RefusalCode.StateConflict, $"another version or policy of '{key.Birth.KeyId}' is in force here");
-        if (!Shareholders.Take(key, out var lease).Is(out _, out refusal))
+        if (!key.LeaseShare(out var lease).Is(out _, out refusal))
             return refusal;
         using (lease)
         {

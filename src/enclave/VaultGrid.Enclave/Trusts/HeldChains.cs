@@ -67,7 +67,7 @@ internal sealed class HeldChains : IVersionedSection
         TrustSection.Read(bytes, secrets).Then<VaultState>(chains => state.With(chains));
 }
 
-/// <summary>How code reads this section of a state.</summary>
+/// <summary>Adds this section to <see cref="VaultState"/> as a property.</summary>
 internal static class HeldChainsAccess
 {
     extension(VaultState state)

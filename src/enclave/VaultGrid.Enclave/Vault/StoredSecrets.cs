@@ -105,7 +105,7 @@ internal sealed class StoredSecrets : IDisposable
         return key.PublicKey.Equals(expected) ? (key, handle) : Refused("a device key that isn't the one it names");
     }
 
-    /// <summary>The seed or share of a key, which is the caller's from now on.</summary>
+    /// <summary>The seed or share of a key, which belongs to the caller from now on.</summary>
     public Outcome<SecretBytes> Take(BirthRecord birth) =>
         _entries.Remove((KindOf(birth), birth.Hash()), out var secret)
             ? secret
@@ -117,7 +117,7 @@ internal sealed class StoredSecrets : IDisposable
             ? new WrapKey(statement, new Leased<SecretBytes>(scalar))
             : Refused("no wrap key");
 
-    /// <summary>The private half of a chain's wrap key, which is the caller's from now on.</summary>
+    /// <summary>The private half of a chain's wrap key, which belongs to the caller from now on.</summary>
     public Outcome<SecretBytes> TakeChainKey(Hash256 name) =>
         _entries.Remove((ChainKeyKind, name), out var stored) ? stored : Refused("no wrap key for a lineage of Trusts");
 

@@ -77,7 +77,7 @@ internal sealed class WitnessBook : IUnversionedSection
     internal sealed record Record(Hash256 DeviceKey, ulong Version, Hash256 Part);
 }
 
-/// <summary>How code reads this section of a state.</summary>
+/// <summary>Adds this section to <see cref="VaultState"/> as a property.</summary>
 internal static class WitnessBookAccess
 {
     extension(VaultState state)

@@ -14,7 +14,7 @@ public static class NodeCommand
     {
         if (arguments is ["--version"] or ["help"] || arguments.Intersect(["--help", "-h"]).Any())
         {
-            Console.Out.WriteLine(arguments is ["--version"] ? EnclaveCore.Software : NodeHelp.Text);
+            Console.Out.WriteLine(arguments is ["--version"] ? Software.Version : NodeHelp.Text);
             return ExitCodes.Done;
         }
 

@@ -50,9 +50,6 @@ internal sealed class TpmAdapter : IVaultAdapter
         }
     }
 
-    /// <summary>The version guard for the store at a path.</summary>
-    public TpmVersionGuard Guard(string storePath) => new(this, storePath);
-
     /// <inheritdoc/>
     public byte[] NewParameters()
     {

@@ -21,7 +21,7 @@ internal sealed class ShareBackups(Standing standing, BackupSealing sealing)
     {
         if (key.Material is not Share part)
             return new Refusal(RefusalCode.KeyUnknown, $"'{key.Birth.KeyId}' is no shared key");
-        if (!Shareholders.Take(key, out var lease).Is(out _, out var refusal))
+        if (!key.LeaseShare(out var lease).Is(out _, out var refusal))
             return refusal;
         using (lease)
         {

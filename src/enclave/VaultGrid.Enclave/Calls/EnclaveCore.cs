@@ -1,4 +1,3 @@
-using System.Reflection;
 using VaultGrid.Protocols.Sessions;
 
 namespace VaultGrid.Enclave;
@@ -10,12 +9,6 @@ namespace VaultGrid.Enclave;
 internal sealed class EnclaveCore : IDisposable
 {
     private static readonly TimeSpan SweepEvery = TimeSpan.FromSeconds(30);
-
-    /// <summary>The program's version.</summary>
-    internal static readonly string Software = typeof(EnclaveCore)
-        .Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()
-        ?.InformationalVersion
-        ?? "unknown";
 
     private readonly SealedVault _vault;
     private readonly IVaultAdapter _adapter;
@@ -70,7 +63,7 @@ internal sealed class EnclaveCore : IDisposable
             module.Register(_calls);
         (_ceremonies, _filling) = (ceremonies.Table, sessions.Filling);
         _sweeping = time.CreateTimer(_ => Sweep(), null, SweepEvery, SweepEvery);
-        vault.Trail.Wait(vault.Trail.Write(new AuditNote(AuditActions.Start) { Subject = Software }));
+        vault.Trail.Wait(vault.Trail.Write(new AuditNote(AuditActions.Start) { Subject = Software.Version }));
         if (vault.State.Identity is { Key: not null } device)
             services.Naming.Show(device);
     }

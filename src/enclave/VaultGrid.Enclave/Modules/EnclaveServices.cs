@@ -26,7 +26,6 @@ internal sealed class EnclaveServices
         Attesting = new Attesting(adapter, Clock, SessionKeys);
         Recipients = new RecipientGate(Clock, Certificates, SessionKeys);
         Peers = new KnownPeers(Clock, Certificates);
-        Limits = new LimitKeeper(Clock);
     }
 
     public SealedVault Vault { get; }
@@ -66,9 +65,6 @@ internal sealed class EnclaveServices
 
     /// <summary>The enclave's own keys of this hour and the last.</summary>
     public SessionKeys SessionKeys { get; }
-
-    /// <summary>Counts what leaves under limits over time.</summary>
-    public LimitKeeper Limits { get; }
 
     /// <summary>Other enclaves' keys of the hour.</summary>
     public KnownPeers Peers { get; }

@@ -56,6 +56,15 @@ internal sealed class VaultKey
             ? (this, share)
             : new Refusal(RefusalCode.KeyUnknown, $"'{Birth.KeyId}' is no shared key, or was deleted");
 
+    /// <summary>A lease of this enclave's share; <c>state.conflict</c> where it is not here.</summary>
+    public Outcome<Done> LeaseShare(out Leased<OpenSharedShare>.Lease lease)
+    {
+        lease = default;
+        return Material is Share { Secret: { } secret } && secret.TryTake(out lease)
+            ? default(Done)
+            : new Refusal(RefusalCode.StateConflict, $"this enclave has no share of the version of '{Birth.KeyId}' that is in force");
+    }
+
     /// <inheritdoc cref="KeyMaterial.Destroy"/>
     public void Close() => Material.Destroy();
 

@@ -99,7 +99,7 @@ internal sealed class RejectedRequests : IUnversionedSection
     private readonly record struct Entry(Hash256 Request, DateTimeOffset Expires, Hash256 ChargedTo);
 }
 
-/// <summary>How code reads this section of a state.</summary>
+/// <summary>Adds this section to <see cref="VaultState"/> as a property.</summary>
 internal static class RejectedRequestsAccess
 {
     extension(VaultState state)

@@ -9,6 +9,6 @@ internal sealed record DeviceNaming(bool IsRequired, Action<DeviceIdentity> Show
     public static DeviceNaming None { get; } = new(IsRequired: false, _ => { });
 
     /// <summary>Shows the device key on standard error.</summary>
-    public static DeviceNaming Of(EnclaveOptions options) =>
-        new(options.RequiresNamedDevice, device => Notices.Say($"node {device.Node} has the device key {device.KeyHash}"));
+    public static DeviceNaming OnStandardError(bool isRequired) =>
+        new(isRequired, device => Notices.Say($"node {device.Node} has the device key {device.KeyHash}"));
 }
