@@ -9,7 +9,7 @@ export CONFIGURATION
 # Analyzers take as long as the compiler. ANALYZE=1 runs them, as .ci/run does; so do editors and a plain `dotnet build`.
 export RunAnalyzers := $(if $(filter 1,$(ANALYZE)),true,false)
 
-.PHONY: help format build programs demo device enclave image test-image docs picture test-build precompiled test test-grids test-slow test-all check chaos silos sites manifests kubernetes systemd fuzz mutate bench up install packages typescript clean setup
+.PHONY: help format build programs demo device enclave image test-image docs footprint picture test-build precompiled test test-grids test-slow test-all check chaos silos sites manifests kubernetes systemd fuzz mutate bench up install packages typescript clean setup
 .DEFAULT_GOAL := help
 
 help: ## say what there is
@@ -72,6 +72,10 @@ test-all: precompiled ## run all three tiers; ANALYZE=1 runs the analyzers too, 
 
 docs: build ## write docs/commands.md and docs/codes.md from the code
 	@VAULTGRID_RECORD=docs eng/only VaultGrid.Cli.Tests -class '*.ReferenceTests'
+
+footprint: setup ## write the enclave's footprint.txt from its call graph
+	@eng/build tests/VaultGrid.Architecture.Tests/VaultGrid.Architecture.Tests.csproj
+	@VAULTGRID_RECORD=footprint eng/only VaultGrid.Architecture.Tests -class '*.FootprintTests'
 
 picture: ## photograph the console of a development grid, as docs/console.png
 	@eng/setup test

@@ -12,5 +12,5 @@ public sealed class ContractTests
 
     [Fact]
     public void Every_grain_contract_is_the_one_that_was_recorded() =>
-        Recorded.Equals("VaultGrid.Engine.Tests/Contracts/OrleansContracts.txt", "contracts", ContractText.Of(Product));
+        Recorded.Equals("tests/VaultGrid.Engine.Tests/Contracts/OrleansContracts.txt", "contracts", ContractText.Of(Product));
 }

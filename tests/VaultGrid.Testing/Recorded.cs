@@ -1,14 +1,14 @@
-namespace VaultGrid.Engine.Tests.Contracts;
+namespace VaultGrid.Testing;
 
 /// <summary>
 /// Files that freeze something. They are written anew only by <c>VAULTGRID_RECORD=name</c>, and then looked at in the diff.
 /// </summary>
-internal static class Recorded
+public static class Recorded
 {
-    /// <summary>Compares the lines with a file below <c>tests/</c>; its own comment lines (#) stay as they are.</summary>
+    /// <summary>Compares the lines with a file of the checkout; its own comment lines (#) stay as they are.</summary>
     public static void Equals(string file, string name, IEnumerable<string> lines)
     {
-        var path = Path.Combine(Repository.Root, "tests", file);
+        var path = Repository.PathOf(file);
         string[] actual = [.. lines];
         var before = File.Exists(path) ? File.ReadAllLines(path) : [];
         if (Environment.GetEnvironmentVariable("VAULTGRID_RECORD") == name)
