@@ -33,7 +33,7 @@ public sealed class HoldingsTests(AnvilFixture anvil) : IClassFixture<AnvilFixtu
     [Fact]
     public async Task The_embedded_code_is_what_its_source_compiles_to()
     {
-        var source = Repository.PathOf("src", "chain", "VaultGrid.Chain", "Evm", "Holdings", "Holdings.sol");
+        var source = Repository.PathOf("src", "chain", "VaultGrid.Chain", "Families", "Evm", "Holdings", "Holdings.sol");
         var compiled = await NodeScripts.RunAsync("compile-contracts.mjs", source);
         Assert.True(compiled.ExitCode == 0, compiled.Error);
         Assert.Equal(
