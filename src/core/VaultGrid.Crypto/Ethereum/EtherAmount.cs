@@ -16,11 +16,5 @@ public static class EtherAmount
     public static string ToGwei(UInt256 wei) => Scale(wei, GweiDecimals);
 
     /// <summary>An amount in smallest units as whole units of 10^<paramref name="decimals"/>.</summary>
-    public static string Scale(UInt256 amount, int decimals)
-    {
-        var digits = amount.ToString().PadLeft(decimals + 1, '0');
-        var fraction = digits[^decimals..].TrimEnd('0');
-        var whole = digits[..^decimals];
-        return fraction.Length == 0 ? whole : $"{whole}.{fraction}";
-    }
+    public static string Scale(UInt256 amount, int decimals) => WrittenAmount.Format(amount, decimals);
 }

@@ -44,6 +44,15 @@ public static class WrittenAmount
         return UInt256.TryParse(digits, out var units) ? units : Malformed($"the amount is more {symbol} than there can be");
     }
 
+    /// <summary>Writes smallest units as the exact number of whole units that <see cref="Read"/> reads, such as <c>1.5</c>.</summary>
+    public static string Format(UInt256 units, int decimals)
+    {
+        var digits = units.ToString().PadLeft(decimals + 1, '0');
+        var fraction = digits[^decimals..].TrimEnd('0');
+        var whole = digits[..^decimals];
+        return fraction.Length == 0 ? whole : $"{whole}.{fraction}";
+    }
+
     private static string? FaultOf(string number)
     {
         if (number.Length == 0)

@@ -3,7 +3,6 @@ using System.Text;
 using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Model.Effects;
 using VaultGrid.Model.Json;
-using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Model;
 
@@ -27,7 +26,7 @@ public static class BriefText
         return line.ToString();
     }
 
-    /// <summary>An exact amount with its unit, such as <c>1.5 USDC</c>; in smallest units for a token that has no name.</summary>
+    /// <summary>An exact amount with its unit, such as <c>1.5 USDC</c>; in smallest units where the asset is not known.</summary>
     /// <param name="amount">In the asset's smallest unit; null for unlimited.</param>
     /// <param name="chain">As <see cref="Effect.Chain"/>.</param>
     /// <param name="asset">As <see cref="Effect.Asset"/>.</param>
@@ -37,7 +36,7 @@ public static class BriefText
         ArgumentNullException.ThrowIfNull(chain);
         ArgumentNullException.ThrowIfNull(tokens);
         var (decimals, unit) = UnitOf(chain, asset, tokens);
-        return $"{(amount is { } known ? EtherAmount.Scale(known, decimals) : "unlimited")} {unit}";
+        return $"{(amount is { } known ? WrittenAmount.Format(known, decimals) : "unlimited")} {unit}";
     }
 
     /// <summary>The sum; null where an amount is unlimited, or the sum is beyond any balance.</summary>
@@ -50,7 +49,7 @@ public static class BriefText
     public static string Chain(string chain)
     {
         ArgumentNullException.ThrowIfNull(chain);
-        return RuleNames.NumberOf(chain) is { } number ? EthereumChain.Label(number) : chain;
+        return ChainFamilies.Find(chain)?.Label(chain) ?? chain;
     }
 
     /// <summary>Such as <c>1 payout</c> or <c>2 payouts</c>.</summary>
@@ -59,12 +58,10 @@ public static class BriefText
 
     private static (int Decimals, string Unit) UnitOf(string chain, string asset, TokenBook tokens)
     {
-        if (chain.StartsWith("bitcoin:", StringComparison.Ordinal))
-            return (RuleNames.DecimalsOfCoin(chain), "BTC");
-        var number = RuleNames.NumberOf(chain);
+        var family = ChainFamilies.Find(chain);
         if (asset == Effect.Coin)
-            return (RuleNames.DecimalsOfCoin("eip155:*"), EthereumChain.CoinOf(number));
-        return EthereumAddress.Parse(asset).Is(out var contract, out _) && tokens.Find(number, contract) is { } token
+            return family is null ? (0, "smallest units of the chain's coin") : (family.CoinDecimals, family.CoinOf(chain));
+        return family?.SpellingOf(asset) is { } contract && tokens.Find(chain, contract) is { } token
             ? (token.Decimals, token.Symbol)
             : (0, $"smallest units of the token {asset}");
     }

@@ -21,7 +21,9 @@ public static class RequestReadings
         foreach (var item in batch.Items)
         {
             if (
-                !SigningReader.Read(new SigningSubject.EthereumTransaction(item.Bytes), request.Path, [], tokens).Is(out var reading, out _)
+                !item.SubjectFor(subject.Algorithm)
+                    .Then(one => SigningReader.Read(one, request.Path, [], tokens))
+                    .Is(out var reading, out _)
             )
                 return [];
             readings.Add(reading);

@@ -50,10 +50,7 @@ public sealed record SubjectParameters(SigningSubject.Document Subject, Derivati
             reader.Fail($"they are not of version {Version} to {VersionWithGaps}");
         var (name, path, hash) = (reader.Text(NameLimit), reader.Text(PathLimit), reader.Hash());
         var account = reader.Bytes(AccountLength);
-        if (
-            !SigningAlgorithms.TryParse(name, out var algorithm)
-            || !(algorithm == SigningAlgorithm.EthereumTransaction || SigningSubject.Document.IsFor(algorithm))
-        )
+        if (!SigningAlgorithms.TryParse(name, out var algorithm) || algorithm.Family() is null)
             reader.Fail("their algorithm signs no documents");
         if (!DerivationPath.Parse(path).Is(out var signer, out _))
             reader.Fail("their path is none");
@@ -67,8 +64,8 @@ public sealed record SubjectParameters(SigningSubject.Document Subject, Derivati
         )
             reader.Fail("their payee is no path, or they sign no transaction");
         var gaps = version == VersionWithGaps ? NonceGaps.Take(ref reader) : null;
-        if (gaps is not null && algorithm != SigningAlgorithm.EthereumTransaction)
-            reader.Fail("only an Ethereum transaction has gaps");
+        if (gaps is not null && algorithm.Form() is not { HasGaps: true })
+            reader.Fail($"{algorithm.Name()} has no gaps");
         return reader.End("the call's parameters", out var refusal, RefusalCode.CallMalformed)
             ? new SubjectParameters(new SigningSubject.Document(algorithm, hash, named) { PayeePath = payee }, signer!) { Gaps = gaps }
             : refusal;

@@ -11,6 +11,9 @@ public static class Lookalikes
     // What people compare, and what wallets show.
     private const int Compared = 4;
 
+    // Many sites begin with the same four characters, such as "www.", so one more is compared.
+    private const int SitePrefix = 1;
+
     /// <summary>Warnings about those who benefit.</summary>
     /// <param name="reading">What a signature lets happen.</param>
     /// <param name="known">The addresses that a policy lists.</param>
@@ -26,7 +29,7 @@ public static class Lookalikes
             .Where(address => !keys.Contains(RuleNames.KeyOf(address)))
             .SelectMany(address =>
                 known
-                    .Where(named => IsAlike(RuleNames.KeyOf(address), RuleNames.KeyOf(named.Address)))
+                    .Where(named => IsAlike(RuleNames.KeyOf(address), named.Address))
                     .Take(1)
                     .Select(named =>
                         $"{address} looks like {named.Address} of the list '{named.List}' and is another address: compare every character"
@@ -34,12 +37,12 @@ public static class Lookalikes
             );
     }
 
-    private static bool IsAlike(string one, string other)
+    private static bool IsAlike(string key, string known)
     {
-        var begin = one.StartsWith("0x", StringComparison.Ordinal) ? 2 : one.IndexOf('1', StringComparison.Ordinal) + 2;
-        return one.Length == other.Length
-            && one.Length > begin + (2 * Compared)
-            && one[..(begin + Compared)] == other[..(begin + Compared)]
-            && one[^Compared..] == other[^Compared..];
+        var other = RuleNames.KeyOf(known);
+        if (key.Length != other.Length || key.Length < Compared || key[^Compared..] != other[^Compared..])
+            return false;
+        var begin = ChainFamilies.All.FirstOrDefault(family => family.SpellingOf(known) is not null)?.PrefixLengthOf(other) ?? SitePrefix;
+        return key.Length > begin + (2 * Compared) && key[..(begin + Compared)] == other[..(begin + Compared)];
     }
 }

@@ -1,8 +1,4 @@
 using System.Collections.Immutable;
-using System.Text;
-using System.Text.Unicode;
-using VaultGrid.Crypto.Bitcoin;
-using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Model.Effects;
 
@@ -38,7 +34,7 @@ public static class SigningReader
                     ? [new SigningPart(path, new Hash256(message.Bytes.Span), tweak)]
                     : []
             ),
-            SigningSubject.EthereumTransaction transaction => ReadTransaction(path, transaction.Unsigned.Span, tokens),
+            IInlineTransaction inline => ReadAs(inline.Algorithm, path, account: null, inline.Unsigned.Span, tokens),
             SigningSubject.Document subject => ReadDocument(path, subject, document, tokens)
                 .Then<SigningReading>(reading => reading with { PayeePath = subject.PayeePath }),
             SigningSubject.Batch => new Refusal(RefusalCode.RequestAction, "a batch is read and judged item by item"),
@@ -71,49 +67,17 @@ public static class SigningReader
     {
         if (document.Length > SigningSubject.Document.Limit)
             return new Refusal(RefusalCode.InputTooLarge, $"what is signed has at most {SigningSubject.Document.Limit} bytes");
-        return subject.Algorithm switch
-        {
-            SigningAlgorithm.EthereumTransaction => ReadTransaction(path, document, tokens),
-            SigningAlgorithm.EthereumTypedData => TypedData
-                .Parse(document.ToArray())
-                .Then<SigningReading>(data => TypedDataReading.Of(data, path, tokens)),
-            SigningAlgorithm.EthereumMessage => PersonalMessageReading.Of(document, path),
-            SigningAlgorithm.BitcoinTransaction => ReadPsbt(path, subject.Account!, document),
-            SigningAlgorithm.BitcoinMessage => ReadMessage(path, subject.Account!, document, BitcoinMessageFormat.Simple),
-            SigningAlgorithm.BitcoinMessageLegacy => ReadMessage(path, subject.Account!, document, BitcoinMessageFormat.Legacy),
-            _ => new Refusal(RefusalCode.RequestMalformed, $"no document is signed with {subject.Algorithm.Name()}"),
-        };
+        return ReadAs(subject.Algorithm, path, subject.Account, document, tokens);
     }
 
-    private static Outcome<SigningReading> ReadTransaction(DerivationPath path, ReadOnlySpan<byte> unsigned, TokenBook tokens) =>
-        EthereumTransaction.DecodeUnsigned(unsigned).Then<SigningReading>(transaction => EthereumReading.Of(transaction, path, tokens));
-
-    private static Outcome<SigningReading> ReadPsbt(DerivationPath path, ExtendedPublicKey key, ReadOnlySpan<byte> document)
-    {
-        if (path.Depth > 0 && BitcoinAccount.Of(path, key).Refusal is { } noAccount)
-            return noAccount;
-        return Psbt.Parse(document).Then(psbt => PsbtReading.Of(psbt, path, key));
-    }
-
-    private static Outcome<SigningReading> ReadMessage(
+    private static Outcome<SigningReading> ReadAs(
+        SigningAlgorithm algorithm,
         DerivationPath path,
-        ExtendedPublicKey key,
+        ExtendedPublicKey? account,
         ReadOnlySpan<byte> document,
-        BitcoinMessageFormat format
-    )
-    {
-        if (key.Depth > path.Depth)
-            return new Refusal(RefusalCode.InputMalformed, $"{path} does not lead to an address");
-        if (
-            !BitcoinAccount.OfMessage(path, key, format).Is(out var account, out var refusal)
-            || !Text(document).Is(out var text, out refusal)
-        )
-            return refusal;
-        return BitcoinMessageReading.Of(text, account, path, format);
-    }
-
-    private static Outcome<string> Text(ReadOnlySpan<byte> document) =>
-        Utf8.IsValid(document)
-            ? Encoding.UTF8.GetString(document)
-            : new Refusal(RefusalCode.InputMalformed, "the message is no text in UTF-8");
+        TokenBook tokens
+    ) =>
+        algorithm.Family() is { } family
+            ? family.Read(algorithm, path, account, document, tokens)
+            : new Refusal(RefusalCode.RequestMalformed, $"no document is signed with {algorithm.Name()}");
 }

@@ -6,7 +6,7 @@ namespace VaultGrid.Model.Effects;
 /// <summary>
 /// What signing a subject means. Enclave and approvers compute it from the same bytes by the same code, so that they agree.
 /// </summary>
-public sealed record SigningReading
+public sealed partial record SigningReading
 {
     /// <summary>The most parts: more inputs than a Bitcoin transaction has room for that nodes pass on.</summary>
     public const int PartLimit = 2500;
@@ -47,9 +47,6 @@ public sealed record SigningReading
 
     /// <summary>True where it takes an approved transaction's place and pays nobody.</summary>
     public bool IsCancellation { get; init; }
-
-    /// <summary>The parts of a Bitcoin transaction that its replacements must keep; null for anything else.</summary>
-    internal PsbtLayout? Layout { get; init; }
 
     /// <summary>
     /// The same for an account whose address is known: effects on what the bytes say is that address's are on the signer's own.

@@ -1,12 +1,11 @@
 using System.Globalization;
-using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Model.Effects;
 
 /// <summary>
 /// What people call a token contract's units. Taken from a document that was approved, never from the contract, which could say anything.
 /// </summary>
-public sealed record Token
+public sealed partial record Token
 {
     /// <summary>The longest symbol, as in the schema of token lists.</summary>
     internal const int MaxSymbolLength = 20;
@@ -16,16 +15,15 @@ public sealed record Token
 
     // Tether writes its T so. No other character beyond ASCII is taken: many look like Latin letters.
     private const char Tugrik = '₮';
-    private const string Namespace = "eip155:";
 
-    internal Token(ulong chain, EthereumAddress address, string symbol, int decimals) =>
-        (Chain, Address, Symbol, Decimals) = (chain, address, symbol, decimals);
+    internal Token(string chain, string contract, string symbol, int decimals) =>
+        (ChainName, Contract, Symbol, Decimals) = (chain, contract, symbol, decimals);
 
-    /// <summary>The chain id (EIP-155).</summary>
-    public ulong Chain { get; }
+    /// <summary>Its chain, as <see cref="Effect.Chain"/> has it.</summary>
+    public string ChainName { get; }
 
-    /// <summary>The contract.</summary>
-    public EthereumAddress Address { get; }
+    /// <summary>Its contract, as <see cref="Effect.Asset"/> has it.</summary>
+    public string Contract { get; }
 
     /// <summary>The name of a whole unit, such as <c>USDC</c>: see <see cref="IsSymbol"/>.</summary>
     public string Symbol { get; }
@@ -57,21 +55,19 @@ public sealed record Token
         if (
             text.Split(' ') is [var place, var symbol, var decimals]
             && place.Split('/') is [var chain, var contract]
-            && chain.StartsWith(Namespace, StringComparison.Ordinal)
-            && Model.Decimals.TryParse(chain[Namespace.Length..], out var number)
-            && EthereumAddress.Parse(contract).Is(out var address, out _)
-            && address.ToString() == contract
+            && ChainFamilies.Find(chain) is { } family
+            && family.IsToken(chain, contract)
             && IsSymbol(symbol)
             && Model.Decimals.TryParse(decimals, out var count)
             && count <= MaxDecimals
         )
-            return new Token(number, address, symbol, (int)count);
+            return new Token(chain, contract, symbol, (int)count);
         return new Refusal(
             RefusalCode.InputMalformed,
-            "a token is its chain, contract with checksum, symbol and decimals: eip155:1/0xA0b86991c6218b36c1d19D4a2e9Eb0cE3606eB48 USDC 6"
+            $"a token is its chain, contract with checksum, symbol and decimals: {Rules.RuleHints.TokenExample}"
         );
     }
 
     /// <summary>Such as <c>eip155:1/0xA0b86991c6218b36c1d19D4a2e9Eb0cE3606eB48 USDC 6</c>.</summary>
-    public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"{Namespace}{Chain}/{Address} {Symbol} {Decimals}");
+    public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"{ChainName}/{Contract} {Symbol} {Decimals}");
 }

@@ -7,7 +7,7 @@ namespace VaultGrid.Model;
 /// The paths of an account's deposit addresses. An index follows from the customer's reference, so a client can tell whose address it is
 /// shown, and a database that has forgotten an address doesn't give it to the next customer (docs/deposits.md, "Whose address it is").
 /// </summary>
-public static class DepositPaths
+public static partial class DepositPaths
 {
     /// <summary>How many indices a reference has. It gets the first that no other has taken.</summary>
     public const int Attempts = 4;
@@ -16,15 +16,6 @@ public static class DepositPaths
     public const uint FirstIndex = 1 << 20;
 
     private const int LongestReference = 64;
-
-    /// <summary>The parent of all deposit addresses of an account: that of an Ethereum address, or Bitcoin's receiving branch.</summary>
-    public static DerivationPath BranchOf(DerivationPath account, bool isBitcoin)
-    {
-        ArgumentNullException.ThrowIfNull(account);
-        if (isBitcoin)
-            return account.Child(0);
-        return account.Steps is [.. var parent, < DerivationPath.Hardened] ? new DerivationPath(parent) : account;
-    }
 
     /// <summary>One of the indices of a reference.</summary>
     /// <param name="accountAddress">The account's own address, as the wallet spells it.</param>

@@ -8,30 +8,17 @@ namespace VaultGrid.Model;
 /// <summary>The properties of each <see cref="KeyKind"/>. Code asks for a property, so that a new kind is one row here.</summary>
 public static class KeyKinds
 {
-    private static readonly ImmutableArray<SigningAlgorithm> WithEcdsa =
-    [
-        EcdsaSecp256k1,
-        EthereumTransaction,
-        EthereumTypedData,
-        EthereumMessage,
-        BitcoinTransaction,
-        BitcoinMessage,
-        BitcoinMessageLegacy,
-    ];
-
-    private static readonly ImmutableArray<SigningAlgorithm> WithTaproot = [Taproot, BitcoinTransaction, BitcoinMessage];
-
     private static readonly Row[] Table =
     [
-        new(KeyKind.Bip32, "bip32", Copied, () => PrimeGroup.Secp256k1, null, [.. WithEcdsa, Taproot]),
-        new(KeyKind.ThresholdEcdsa, "threshold-ecdsa", Dealt, () => PrimeGroup.Secp256k1, "threshold-ecdsa", WithEcdsa),
-        new(KeyKind.FrostSecp256k1, "frost-secp256k1", Shared, () => PrimeGroup.Secp256k1, "frost", [Schnorr]),
-        new(KeyKind.Taproot, "taproot", Shared, () => PrimeGroup.Secp256k1, "frost", WithTaproot),
-        new(KeyKind.Ed25519, "ed25519", Shared, () => PrimeGroup.Ed25519, "frost", [SigningAlgorithm.Ed25519]),
-        new(KeyKind.Bls, "bls", Shared, () => PrimeGroup.Bls12381G1, "bls", [Bls], HasChildKeys: false),
+        new(KeyKind.Bip32, "bip32", Copied, () => PrimeGroup.Secp256k1, null, [.. With(EcdsaSecp256k1), Taproot]),
+        new(KeyKind.ThresholdEcdsa, "threshold-ecdsa", Dealt, () => PrimeGroup.Secp256k1, "threshold-ecdsa", With(EcdsaSecp256k1)),
+        new(KeyKind.FrostSecp256k1, "frost-secp256k1", Shared, () => PrimeGroup.Secp256k1, "frost", With(Schnorr)),
+        new(KeyKind.Taproot, "taproot", Shared, () => PrimeGroup.Secp256k1, "frost", With(Taproot)),
+        new(KeyKind.Ed25519, "ed25519", Shared, () => PrimeGroup.Ed25519, "frost", With(SigningAlgorithm.Ed25519)),
+        new(KeyKind.Bls, "bls", Shared, () => PrimeGroup.Bls12381G1, "bls", With(Bls), HasChildKeys: false),
         new(KeyKind.Dise, "dise", Shared, () => PrimeGroup.Ristretto255, null, [], HasChildKeys: false),
-        new(KeyKind.Ecdsa, "ecdsa", Shared, () => PrimeGroup.Secp256k1, "dkls", WithEcdsa),
-        new(KeyKind.EcdsaP256, "ecdsa-p256", Shared, () => PrimeGroup.P256, "dkls", [EcdsaP256], HasChildKeys: false),
+        new(KeyKind.Ecdsa, "ecdsa", Shared, () => PrimeGroup.Secp256k1, "dkls", With(EcdsaSecp256k1)),
+        new(KeyKind.EcdsaP256, "ecdsa-p256", Shared, () => PrimeGroup.P256, "dkls", With(EcdsaP256), HasChildKeys: false),
     ];
 
     /// <summary>The name in documents.</summary>
@@ -73,6 +60,16 @@ public static class KeyKinds
         kind = row?.Kind ?? default;
         return row is not null;
     }
+
+    // A raw algorithm, and those of the chain families that it makes the signatures of.
+    private static ImmutableArray<SigningAlgorithm> With(SigningAlgorithm raw) =>
+        [
+            raw,
+            .. ChainFamilies
+                .All.SelectMany(family => family.Forms)
+                .Where(form => form.SignedWith.Contains(raw))
+                .Select(form => form.Algorithm),
+        ];
 
     private static Row RowOf(KeyKind kind)
     {

@@ -32,8 +32,7 @@ public static class MessageSignatures
                 && key.Verify(message, read),
             SigningAlgorithm.EcdsaP256 => P256PublicKey.Parse(publicKey).Is(out var key, out _) && key.VerifyDigest(message, signature),
             SigningAlgorithm.EcdsaSecp256k1 => VerifyEcdsa(publicKey, message, signature),
-            SigningAlgorithm.EthereumTransaction => false,
-            _ when SigningSubject.Document.IsFor(algorithm) => false,
+            _ when algorithm.Family() is not null => false,
             _ => throw new ArgumentOutOfRangeException(nameof(algorithm), algorithm, "Not a signing algorithm."),
         };
 

@@ -1,13 +1,8 @@
-using VaultGrid.Crypto.Bitcoin;
-using VaultGrid.Model.Effects;
-
 namespace VaultGrid.Model;
 
 /// <summary>The accounts that may become shared keys. Enclaves decide by it; tools ask it before anybody approves.</summary>
-public static class MovableAccounts
+public static partial class MovableAccounts
 {
-    private const uint TaprootPurpose = 86;
-
     /// <summary>Checks an account of a key of the grid.</summary>
     /// <param name="kind">The key's kind.</param>
     /// <param name="policy">Its policy in force.</param>
@@ -35,35 +30,5 @@ public static class MovableAccounts
                 RefusalCode.PolicyPath,
                 $"the policy of '{policy.KeyId}' allows no path that is {path}, or lies below it without a hardened step"
             );
-    }
-
-    /// <summary>
-    /// Checks what an account at <c>m</c> is to sign. There the PSBT itself tells the network, and a signature is valid on every one, so
-    /// real coins could pass as test coins.
-    /// </summary>
-    /// <returns>Done, or <c>request.malformed</c>.</returns>
-    public static Outcome<Done> CheckNetwork(BirthRecord birth, SigningReading reading)
-    {
-        ArgumentNullException.ThrowIfNull(birth);
-        ArgumentNullException.ThrowIfNull(reading);
-        var isOfTest = birth.Imported is { } origin && BitcoinAccount.NetworkOf(origin.Path) != BitcoinNetwork.Mainnet;
-        return isOfTest || reading.Chain != $"bitcoin:{BitcoinNetwork.Testnet.Name()}"
-            ? default(Done)
-            : new Refusal(
-                RefusalCode.RequestMalformed,
-                $"the PSBT names its keys by paths of a test network, and '{birth.KeyId}' was not imported from one"
-            );
-    }
-
-    /// <summary>Checks that ECDSA can spend from an account, wherever it comes from; <c>input.unsupported</c>.</summary>
-    public static Outcome<Done> CheckSpendable(DerivationPath path)
-    {
-        ArgumentNullException.ThrowIfNull(path);
-        return path.Steps is [var purpose, ..] && (purpose & ~DerivationPath.Hardened) == TaprootPurpose
-            ? new Refusal(
-                RefusalCode.InputUnsupported,
-                $"{path} is a Taproot account, which ECDSA can't spend: send its coins to a shared key of scheme taproot"
-            )
-            : default(Done);
     }
 }

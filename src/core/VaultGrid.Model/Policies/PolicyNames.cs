@@ -53,8 +53,8 @@ internal static class PolicyNames
     private static bool Clashes(Token token, IEnumerable<Token> others) =>
         others.Any(other =>
             !ReferenceEquals(other, token)
-            && other.Chain == token.Chain
-            && (other.Address == token.Address || Token.AreAlike(other.Symbol, token.Symbol))
+            && other.ChainName == token.ChainName
+            && (other.Contract == token.Contract || Token.AreAlike(other.Symbol, token.Symbol))
         );
 
     private static bool IsAscending(IEnumerable<string> texts)

@@ -17,8 +17,8 @@ public sealed record BatchItem(ReadOnlyMemory<byte> Bytes, UInt256? FeeCeiling =
     /// <summary>The subject that a request for this item alone would have.</summary>
     public Outcome<SigningSubject> SubjectFor(SigningAlgorithm algorithm)
     {
-        if (algorithm == SigningAlgorithm.EthereumTransaction)
-            return new SigningSubject.EthereumTransaction(Bytes);
+        if (algorithm.Form()?.Inline is { } inline)
+            return inline(Bytes);
         return algorithm == SigningAlgorithm.EcdsaSecp256k1 && Bytes.Length == Hash256.Length && FeeCeiling is null
             ? new SigningSubject.Digest(new Hash256(Bytes.Span))
             : new Refusal(RefusalCode.RequestMalformed, "a batch's item is a transaction, or a digest of 32 bytes without a fee ceiling");

@@ -69,7 +69,7 @@ public sealed record ReplacementDocument(ReadOnlyMemory<byte> Request, ReadOnlyM
         var request = (SignRequest)document.Request;
         return request.Subject switch
         {
-            SigningSubject.EthereumTransaction inline => Of(new(request.Algorithm, Hash256.Sha256(inline.Unsigned.Span)), inline.Unsigned),
+            IInlineTransaction inline => Of(new(request.Algorithm, Hash256.Sha256(inline.Unsigned.Span)), inline.Unsigned),
             SigningSubject.Document named => Of(named, Approved),
             _ => new Refusal(RefusalCode.RequestAction, "a batch's gaps are filled under one of its items, and not under its request"),
         };

@@ -22,9 +22,13 @@ public sealed record SignRequest : Request
         Key = reader.Hash("key");
         Path = reader.Path("path");
         var algorithm = reader.Parsed<SigningAlgorithm>("algorithm", SigningAlgorithms.TryParse);
+        var form = algorithm.Form();
         Subject = algorithm switch
         {
-            SigningAlgorithm.EcdsaSecp256k1 or SigningAlgorithm.EthereumTransaction when reader.Has("batch") => Batch(reader, algorithm),
+            _ when (algorithm == SigningAlgorithm.EcdsaSecp256k1 || form is { Inline: not null }) && reader.Has("batch") => Batch(
+                reader,
+                algorithm
+            ),
             SigningAlgorithm.Taproot => new SigningSubject.Message(
                 algorithm,
                 Message(reader),
@@ -42,14 +46,14 @@ public sealed record SignRequest : Request
                 reader.Hash("document"),
                 SigningSubject.Document.HasAccount(algorithm) ? reader.Parsed<ExtendedPublicKey>("account", TryParseAccount) : null
             ),
-            SigningAlgorithm.EthereumTransaction => new SigningSubject.EthereumTransaction(
+            _ when form?.Inline is { } inline => inline(
                 reader.Parsed<byte[]>("transaction", Hex.TryDecode, CanonicalObject.SizeLimit) ?? []
             ),
             _ => throw new InvalidOperationException("An unlisted signing algorithm."),
         };
         if (Subject is SigningSubject.Document named && HasFee(algorithm) && reader.Has("payeePath"))
             Subject = named with { PayeePath = reader.Path("payeePath") };
-        if (algorithm == SigningAlgorithm.EthereumTransaction && reader.Has("gaps"))
+        if (form is { HasGaps: true } && reader.Has("gaps"))
             Gaps = NonceGaps.Take(reader, Expires);
         if (Subject is SigningSubject.Batch || !reader.Has("feeCeiling"))
             return;
@@ -80,15 +84,14 @@ public sealed record SignRequest : Request
     public NonceGaps? Gaps { get; init; }
 
     /// <summary>True where a fee is paid for what is signed.</summary>
-    public static bool HasFee(SigningAlgorithm algorithm) =>
-        algorithm is SigningAlgorithm.EthereumTransaction or SigningAlgorithm.BitcoinTransaction;
+    public static bool HasFee(SigningAlgorithm algorithm) => algorithm.Form() is { HasFee: true };
 
     /// <summary>How it is signed: given by the subject.</summary>
     public SigningAlgorithm Algorithm =>
         Subject switch
         {
             SigningSubject.Digest => SigningAlgorithm.EcdsaSecp256k1,
-            SigningSubject.EthereumTransaction => SigningAlgorithm.EthereumTransaction,
+            IInlineTransaction inline => inline.Algorithm,
             SigningSubject.Message message => message.Algorithm,
             SigningSubject.Document document => document.Algorithm,
             SigningSubject.Batch batch => batch.Algorithm,
@@ -101,7 +104,7 @@ public sealed record SignRequest : Request
         _ = Subject switch
         {
             SigningSubject.Digest digest => writer.Add("digest", digest.Value),
-            SigningSubject.EthereumTransaction transaction => writer.Add("transaction", Hex.Encode(transaction.Unsigned.Span)),
+            IInlineTransaction transaction => writer.Add("transaction", Hex.Encode(transaction.Unsigned.Span)),
             SigningSubject.Message message => WriteMessage(writer, message),
             SigningSubject.Document document => WriteDocument(writer, document),
             SigningSubject.Batch batch => writer.Add("batch", batch.Root).Add("items", (ulong)batch.Count),

@@ -1,27 +1,12 @@
 namespace VaultGrid.Model;
 
 /// <summary>What a key is asked to sign.</summary>
-public abstract record SigningSubject
+public abstract partial record SigningSubject
 {
     private SigningSubject() { }
 
     /// <summary>A digest (32 bytes) that the enclave can't look into; only for keys whose policy allows raw digests.</summary>
     public sealed record Digest(Hash256 Value) : SigningSubject;
-
-    /// <summary>An unsigned Ethereum transaction in its RLP or typed form; enclave and approvers decode it themselves.</summary>
-    public sealed record EthereumTransaction(ReadOnlyMemory<byte> Unsigned) : SigningSubject
-    {
-        /// <inheritdoc/>
-        public bool Equals(EthereumTransaction? other) => other is not null && PublicBytes.Equal(Unsigned.Span, other.Unsigned.Span);
-
-        /// <inheritdoc/>
-        public override int GetHashCode()
-        {
-            var hash = default(HashCode);
-            hash.AddBytes(Unsigned.Span);
-            return hash.ToHashCode();
-        }
-    }
 
     /// <summary>A message of at most <see cref="Limit"/> bytes, for a raw algorithm.</summary>
     /// <remarks>For <c>ecdsa-secp256k1</c> only calls have one; requests have a <see cref="Digest"/>.</remarks>
@@ -64,12 +49,10 @@ public abstract record SigningSubject
         /// <summary>
         /// True for algorithms whose subjects always travel so; an Ethereum transaction does where a request has no room for it.
         /// </summary>
-        public static bool IsFor(SigningAlgorithm algorithm) =>
-            algorithm is SigningAlgorithm.EthereumTypedData or SigningAlgorithm.EthereumMessage || HasAccount(algorithm);
+        public static bool IsFor(SigningAlgorithm algorithm) => algorithm.Form() is { Inline: null };
 
         /// <summary>True where a request names the account.</summary>
-        public static bool HasAccount(SigningAlgorithm algorithm) =>
-            algorithm is SigningAlgorithm.BitcoinTransaction or SigningAlgorithm.BitcoinMessage or SigningAlgorithm.BitcoinMessageLegacy;
+        public static bool HasAccount(SigningAlgorithm algorithm) => algorithm.Form() is { HasAccount: true };
     }
 
     /// <summary>Many subjects under one approval. Their list travels beside the request (<see cref="BatchDocument"/>).</summary>

@@ -31,7 +31,7 @@ public static class GapFilling
             EthereumTransaction.DecodeUnsigned(approved.Bytes.Span).Value,
             EthereumTransaction.DecodeUnsigned(bytes).Value
         );
-        if (!Replacement.Cancels(filler, EthereumAddress.Of(signer)))
+        if (!EvmReplacement.Cancels(filler, EthereumAddress.Of(signer)))
             return Refused("must send nothing to the account itself, and carry no data, access list, authorisation or blob");
         if (filler.ChainNumber is null || filler.ChainNumber != payment.ChainNumber)
             return Refused("must be bound to the approved transaction's chain");

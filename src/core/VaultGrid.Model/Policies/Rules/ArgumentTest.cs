@@ -26,7 +26,7 @@ public sealed record ArgumentTest(int Argument, string Operator, string Value)
             "in" => RuleNames.IsName(value) ? value : null,
             "<=" => UInt256.TryParse(value, out _) ? value : null,
             "=" => value == RuleNames.Self || UInt256.TryParse(value, out _) ? value
-            : WrittenAddress.ReadEthereum(value).Is(out var address, out _) ? address.ToString()
+            : ChainFamilies.ReadAddress(value).Is(out var address, out _) && RuleNames.WordOf(address) is not null ? address
             : null,
             _ => null,
         };

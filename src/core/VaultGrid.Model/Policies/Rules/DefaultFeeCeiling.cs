@@ -9,28 +9,15 @@ namespace VaultGrid.Model.Rules;
 /// <param name="Coin">The name of the chain's coin.</param>
 public sealed record DefaultFeeCeiling(string Chain, string Amount, string Coin)
 {
-    /// <summary>The ceiling in the coin's smallest unit.</summary>
-    internal UInt256 Most => WrittenAmount.Read(Amount, RuleNames.DecimalsOfCoin(Chain), Coin).Value;
-
-    /// <summary>The ceiling of a chain. Every enclave must decide alike, so it depends on no price and no setting.</summary>
-    /// <param name="chain">The chain.</param>
+    /// <summary>A chain's ceiling in its coin's smallest unit. No fee is allowed where the chain is of no known family.</summary>
+    /// <param name="chain">The chain; empty where nothing is paid.</param>
     /// <param name="declared">The policy's symbol for its coin; null where the policy has none.</param>
-    internal static DefaultFeeCeiling Of(string chain, string? declared)
+    internal static UInt256 MaxFeeOn(string chain, string? declared)
     {
-        // 500 satoshi for each of 1,000 virtual bytes.
-        if (!RuleNames.IsEvm(chain))
-            return new(chain, "0.005", declared ?? "BTC");
-
-        // What is bound to no chain can be sent to the dearest.
-        var coin = RuleNames.IsEveryChain(chain) ? "ETH" : RuleNames.WellKnownCoin(chain) ?? declared;
-        var amount = coin?.ToUpperInvariant() switch
-        {
-            // 200 gwei for each of 500,000 gas.
-            "ETH" or "BNB" => "0.1",
-            "POL" => "10",
-            _ => "1",
-        };
-        return new(chain, amount, declared ?? coin ?? EthereumChain.CoinOf(null));
+        if (ChainFamilies.Find(chain) is not { } family)
+            return UInt256.Zero;
+        var ceiling = family.DefaultFeeCeilingOf(chain, declared);
+        return WrittenAmount.Read(ceiling.Amount, family.CoinDecimals, ceiling.Coin).Value;
     }
 
     /// <summary>Such as <c>0.1 ETH on eip155:1</c>.</summary>

@@ -1,5 +1,3 @@
-using VaultGrid.Crypto.Bitcoin;
-using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Model.Effects;
 
 namespace VaultGrid.Model.Rules;
@@ -10,15 +8,9 @@ namespace VaultGrid.Model.Rules;
 /// </summary>
 public static class OwnPayees
 {
-    /// <summary>The address of a key on a reading's chain; in Bitcoin null where the path tells no type of address.</summary>
+    /// <summary>A key's address on a chain; null where its family is unknown, or the path tells no type of address.</summary>
     /// <param name="chain">The chain, as <see cref="Effect.Chain"/> has it.</param>
     /// <param name="path">Where the key is.</param>
     /// <param name="key">The key at that path.</param>
-    public static string? AddressOf(string chain, DerivationPath path, PublicKey key)
-    {
-        ArgumentNullException.ThrowIfNull(chain);
-        if (RuleNames.IsEvm(chain))
-            return EthereumAddress.Of(key).ToString();
-        return BitcoinAccount.TypeOf(path)?.AddressOf(key, BitcoinAccount.NetworkOf(path)).ToString();
-    }
+    public static string? AddressOf(string chain, DerivationPath path, PublicKey key) => ChainFamilies.Find(chain)?.AddressOf(path, key);
 }

@@ -166,7 +166,7 @@ public sealed class PolicyRule : IEquatable<PolicyRule>
     private static bool TryAddress(string text, [NotNullWhen(true)] out string? item)
     {
         item = text;
-        return text == RuleNames.Self || RuleNames.IsName(text) || WrittenAddress.Normalize(text).Is(out item, out _);
+        return text == RuleNames.Self || RuleNames.IsName(text) || ChainFamilies.ReadAddress(text).Is(out item, out _);
     }
 
     private static bool TryBeneficiary(string text, [NotNullWhen(true)] out string? item)

@@ -91,7 +91,12 @@ public sealed class PolicyRules
             return [];
         var limited = rule.Each.Concat(rule.Totals.Select(total => total.Amount)).Select(amount => amount.Symbol).ToList();
         var chains = rule.Chains.IsEmpty ? Tokens.Where(token => limited.Contains(token.Symbol)).Select(token => token.Chain) : rule.Chains;
-        return [.. chains.Distinct().Select(chain => DefaultFeeCeiling.Of(chain, Lookups.SymbolOf(chain, Effect.Coin)))];
+        return
+        [
+            .. chains
+                .Distinct()
+                .Select(chain => ChainFamilies.Of(chain).Value.DefaultFeeCeilingOf(chain, Lookups.SymbolOf(chain, Effect.Coin))),
+        ];
     }
 
     /// <summary>
@@ -242,6 +247,8 @@ public sealed class PolicyRules
     {
         if (rules.Length > RuleLimit || tokens.Length > NameLimit || groups.Length > NameLimit || addresses.Length > AddressLimit)
             return $"a policy has at most {RuleLimit} rules, {NameLimit} tokens, {NameLimit} groups and {AddressLimit} addresses";
+        if (tokens.Select(token => ChainFamilies.Of(token.Chain).Refusal).OfType<Refusal>().FirstOrDefault() is { } unknown)
+            return unknown.Detail;
         if (rules.Distinct().Count() != rules.Length)
             return "a rule stands twice";
         if (rules.Where(rule => rule.IsCounted).GroupBy(rule => rule.Scope).Any(same => same.Skip(1).Any()))
@@ -269,8 +276,7 @@ public sealed class PolicyRules
         {
             var way = lookups.SpellingOf(symbol) is { } declared
                 ? $"write {declared}, as it is declared"
-                : "declare it, as in 'token eip155:1/coin ETH 18', 'token bitcoin:mainnet/coin BTC 8' or "
-                    + "'token eip155:1/0xA0b86991c6218b36c1d19D4a2e9Eb0cE3606eB48 USDC 6'";
+                : $"declare it, as in {RuleHints.TokenLines}";
             return $"no token has the symbol {symbol}, which a rule names: {way}";
         }
 

@@ -14,9 +14,7 @@ namespace VaultGrid.Model.Rules;
 /// <param name="Decimals">How many decimals its unit has; rules write amounts in that unit, and count its smallest part.</param>
 public sealed record PolicyToken(string Chain, string Contract, string Symbol, int Decimals)
 {
-    private const string Form =
-        "a token is its chain, contract, symbol and decimals: "
-        + "token eip155:1/0xA0b86991c6218b36c1d19D4a2e9Eb0cE3606eB48 USDC 6, or token eip155:1/coin ETH 18";
+    private static string Form => $"a token is its chain, contract, symbol and decimals: {RuleHints.TokenLines}";
 
     /// <summary>The token as readings show it; null for a coin.</summary>
     public Token? Token => Contract == Effect.Coin ? null : Effects.Token.Parse(ToString()).Value;
@@ -31,14 +29,9 @@ public sealed record PolicyToken(string Chain, string Contract, string Symbol, i
             return false;
         if (Effects.Token.Parse(text).Is(out var known, out _))
         {
-            if (TokenBook.BuiltIn.Find(known.Chain, known.Address) is { } builtIn && builtIn.ToString() != text)
+            if (TokenBook.BuiltIn.Find(known.ChainName, known.Contract) is { } builtIn && builtIn.ToString() != text)
                 return false;
-            token = new PolicyToken(
-                $"eip155:{known.Chain.ToString(CultureInfo.InvariantCulture)}",
-                known.Address.ToString(),
-                known.Symbol,
-                known.Decimals
-            );
+            token = new PolicyToken(known.ChainName, known.Contract, known.Symbol, known.Decimals);
         }
         else if (
             text.Split(' ') is [var place, var symbol, var digits]
@@ -47,7 +40,7 @@ public sealed record PolicyToken(string Chain, string Contract, string Symbol, i
             && RuleNames.IsSymbol(symbol)
         )
         {
-            var decimals = RuleNames.DecimalsOfCoin(chain);
+            var decimals = ChainFamilies.Of(chain).Value.CoinDecimals;
             token =
                 digits == decimals.ToString(CultureInfo.InvariantCulture) ? new PolicyToken(chain, Effect.Coin, symbol, decimals) : null;
         }
@@ -68,14 +61,15 @@ public sealed record PolicyToken(string Chain, string Contract, string Symbol, i
         if (middle is not [var symbol] || !RuleNames.IsSymbol(symbol))
             return Malformed($"{RuleHints.Symbol}; it need not be the contract's own, so choose one that fits");
 
+        var family = ChainFamilies.Of(chain).Value;
         if (contract != Effect.Coin)
         {
-            if (!RuleNames.IsEvm(chain))
-                return Malformed($"Bitcoin has no tokens: write {chain}/coin");
-            if (!WrittenAddress.ReadEthereum(contract).Is(out var address, out var refusal))
+            if (!family.HasTokens)
+                return Malformed($"{family.Name} has no tokens: write {chain}/coin");
+            if (!family.ReadAddress(contract).Is(out var address, out var refusal))
                 return Malformed($"its contract is {refusal.Detail}");
-            contract = address.ToString();
-            if (TokenBook.BuiltIn.Find(RuleNames.NumberOf(chain), address) is { } known && known.ToString() != Spelled())
+            contract = address;
+            if (TokenBook.BuiltIn.Find(chain, contract) is { } known && known.ToString() != Spelled())
                 return Malformed($"a well-known token has its own symbol and decimals: token {known}");
         }
 
@@ -83,7 +77,7 @@ public sealed record PolicyToken(string Chain, string Contract, string Symbol, i
             return token;
         return Malformed(
             contract == Effect.Coin
-                ? $"the coin of {chain} has {RuleNames.DecimalsOfCoin(chain)} decimals"
+                ? $"the coin of {chain} has {family.CoinDecimals} decimals"
                 : $"a token's decimals are a number from 0 to {Effects.Token.MaxDecimals}"
         );
 

@@ -6,6 +6,9 @@ namespace VaultGrid.Model.Rules;
 /// <summary>The clauses <c>calling</c> and <c>where</c> of one rule, asked of one call at a time.</summary>
 internal sealed class RuleCalls
 {
+    // The greatest word that is an address: the ABI gives it 20 bytes.
+    private static readonly UInt256 GreatestAddress = UInt256.FromBigEndian(Enumerable.Repeat(byte.MaxValue, 20).ToArray());
+
     // By selector. The value is null where the rule gives no types.
     private readonly Dictionary<string, AbiFunction?> _functions;
     private readonly (int Place, Func<UInt256, RuleCase, Fit> Fits)[] _tests;
@@ -52,12 +55,13 @@ internal sealed class RuleCalls
         }
 
         if (test.Value == RuleNames.Self)
-            return (word, judged) => judged.Self is { } self ? IsAddress(word, word == RuleLookups.Word(self)) : Fit.Unknown;
+            return (word, judged) =>
+                judged.Self is { } self && RuleNames.WordOf(self) is { } own ? IsAddress(word, word == own) : Fit.Unknown;
         if (!UInt256.TryParse(test.Value, out var wanted))
-            return (word, _) => IsAddress(word, word == RuleLookups.Word(test.Value));
+            return (word, _) => IsAddress(word, word == RuleNames.WordOf(test.Value));
         return test.Operator == "=" ? (word, _) => Fits.Of(word == wanted) : (word, _) => Fits.Of(word <= wanted);
     }
 
     // A selector says nothing of types, so a word that is too large for an address may still be taken for one.
-    private static Fit IsAddress(UInt256 word, bool fits) => fits || word <= RuleLookups.GreatestAddress ? Fits.Of(fits) : Fit.Unknown;
+    private static Fit IsAddress(UInt256 word, bool fits) => fits || word <= GreatestAddress ? Fits.Of(fits) : Fit.Unknown;
 }

@@ -5,10 +5,20 @@ namespace VaultGrid.Model.Rules;
 /// <summary>Tells the author of a rule why something doesn't fit behind a clause, and what would.</summary>
 internal static class RuleHints
 {
-    public const string Chain = "a chain is eip155: and its id, bitcoin:mainnet, bitcoin:testnet or bitcoin:regtest";
+    public static readonly string Chain = $"a chain is {string.Join(", ", ChainFamilies.All.Select(family => family.ChainHint))}";
+
+    /// <summary>Examples of <c>token</c> lines, of every family.</summary>
+    public static readonly string TokenLines = string.Join(" or ", AssetExamples.Select(asset => $"'token {asset}'"));
+
+    /// <summary>An example of a token that is no coin.</summary>
+    public static readonly string TokenExample = AssetExamples.First(asset =>
+        !asset.Contains($"/{Effect.Coin} ", StringComparison.Ordinal)
+    );
 
     public static readonly string Symbol =
         $"a symbol is one word of up to {Token.MaxSymbolLength} ASCII letters, digits and the signs . - _ + $ ₮, and holds a letter";
+
+    private static IEnumerable<string> AssetExamples => ChainFamilies.All.SelectMany(family => family.AssetExamples);
 
     /// <summary>The hint for one item of a clause that was not understood.</summary>
     public static string Of(string clause, string item) =>
@@ -19,7 +29,7 @@ internal static class RuleHints
             "of" => Symbol,
             "to" when RuleNames.IsPath(item) => "the key's own addresses are a path with at most a last *, such as m/44'/60'/0'/2/*",
             "to" => Address(RuleNames.UnderstandAddress(item)),
-            "at" => Address(WrittenAddress.Normalize(item)),
+            "at" => Address(ChainFamilies.ReadAddress(item)),
             "on" => Chain,
             "from" => "an account is a path such as m/44'/60'/0'/0/*",
             "calling" =>

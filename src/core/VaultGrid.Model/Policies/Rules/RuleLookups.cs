@@ -7,11 +7,6 @@ namespace VaultGrid.Model.Rules;
 /// <summary>What the names in rules stand for, made ready for looking up.</summary>
 internal sealed class RuleLookups
 {
-    /// <summary>The greatest word that is an address.</summary>
-    public static readonly UInt256 GreatestAddress = UInt256.FromBigEndian(
-        Enumerable.Repeat(byte.MaxValue, EthereumAddress.Size).ToArray()
-    );
-
     private readonly ILookup<string, string> _lists;
     private readonly Dictionary<string, int> _decimals;
     private readonly Dictionary<(string Chain, string Contract), string> _symbols = [];
@@ -55,10 +50,7 @@ internal sealed class RuleLookups
         Expand(names).Select(RuleNames.MatchKeyOf).ToHashSet(StringComparer.Ordinal);
 
     /// <summary>The addresses of a list as they stand among arguments.</summary>
-    public HashSet<UInt256> Words(string list) => [.. _lists[list].Where(RuleNames.IsEvmAddress).Select(Word)];
-
-    /// <summary>An address of Ethereum as it stands among arguments.</summary>
-    public static UInt256 Word(string address) => UInt256.FromBigEndian(EthereumAddress.Parse(address).Value.AsSpan());
+    public HashSet<UInt256> Words(string list) => [.. _lists[list].Select(RuleNames.WordOf).OfType<UInt256>()];
 
     /// <summary>An amount in the smallest unit of its asset.</summary>
     public UInt256 Count(RuleAmount amount) =>

@@ -224,7 +224,7 @@ internal sealed class RuleMatcher
     {
         var coin = _lookups.CoinOf(reading);
         if (Rule.HasDefaultFeeCeiling)
-            return DefaultFeeCeiling.Of(reading.Chain, coin).Most;
+            return DefaultFeeCeiling.MaxFeeOn(reading.Chain, coin);
         return coin is null ? UInt256.Zero : _fees.GetValueOrDefault(coin);
     }
 
@@ -254,7 +254,7 @@ internal sealed class RuleMatcher
     {
         if (!RuleNames.IsEveryChain(chain))
             return Is(chains.Any(one => RuleNames.ChainKeyOf(one) == RuleNames.ChainKeyOf(chain)));
-        return chains.Any(one => RuleNames.AreOfOneKind(one, chain)) ? Fit.Unknown : Fit.No;
+        return chains.Any(one => RuleNames.AreOfOneFamily(one, chain)) ? Fit.Unknown : Fit.No;
     }
 
     private RuleLimit Limit(RuleTotal total, bool isOnFees)

@@ -1,4 +1,3 @@
-using VaultGrid.Crypto.Bitcoin;
 using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Model.Rules;
@@ -9,15 +8,8 @@ internal static class RuleNames
     /// <summary>The account that signs.</summary>
     public const string Self = "self";
 
-    private const int LongestName = 24,
-        DecimalsOfEvmCoins = 18,
-        DecimalsOfBitcoin = 8;
-    private const string Testnet = "bitcoin:testnet",
-        Regtest = "bitcoin:regtest",
-        RegtestPrefix = "bcrt1";
-    private const string EveryChain = ":*",
-        Evm = "eip155:",
-        Bitcoin = "bitcoin:";
+    private const int LongestName = 24;
+    private const string EveryChain = ":*";
 
     /// <summary>
     /// True for the name of a list or group: a lower-case letter, then letters, digits and hyphens. Shorter than any address.
@@ -35,56 +27,30 @@ internal static class RuleNames
     public static bool IsSymbol(string text) => Effects.Token.IsSymbol(text) && text.Any(char.IsAsciiLetter);
 
     /// <summary>True for one chain as <see cref="Effects.Effect.Chain"/> names it.</summary>
-    public static bool IsChain(string text) =>
-        text.StartsWith(Evm, StringComparison.Ordinal)
-            ? Decimals.TryParse(text[Evm.Length..], out var number) && number is > 0 and <= EthereumChain.MaxNumber
-            : text is "bitcoin:mainnet" or Testnet or Regtest;
+    public static bool IsChain(string text) => ChainFamilies.Find(text) is { } family && family.IsChain(text);
 
-    /// <summary>A chain as it is matched. Paths and signatures don't tell Bitcoin's test networks apart, so neither do rules.</summary>
-    public static string ChainKeyOf(string chain) => chain == Regtest ? Testnet : chain;
+    /// <summary>A chain as it is matched. Rules don't tell networks apart where signatures don't.</summary>
+    public static string ChainKeyOf(string chain) => ChainFamilies.Find(chain)?.ChainKeyOf(chain) ?? chain;
 
-    /// <summary>The id of one chain of Ethereum's kind; null for anything else.</summary>
-    public static ulong? NumberOf(string chain) => IsEvm(chain) && Decimals.TryParse(chain[Evm.Length..], out var number) ? number : null;
-
-    /// <summary>The coin's symbol of a well-known chain of Ethereum's kind; null for other chains.</summary>
-    public static string? WellKnownCoin(string chain) => NumberOf(chain) is { } number ? EthereumChain.Known(number)?.Coin : null;
-
-    /// <summary>The decimals of a chain's own coin.</summary>
-    public static int DecimalsOfCoin(string chain) => IsEvm(chain) ? DecimalsOfEvmCoins : DecimalsOfBitcoin;
-
-    /// <summary>True where a chain is of Ethereum's kind.</summary>
-    public static bool IsEvm(string chain) => chain.StartsWith(Evm, StringComparison.Ordinal);
-
-    /// <summary>True for <c>eip155:*</c>: what counts on every chain of a kind.</summary>
+    /// <summary>True for <c>eip155:*</c>: what counts on every chain of a family.</summary>
     public static bool IsEveryChain(string chain) => chain.EndsWith(EveryChain, StringComparison.Ordinal);
 
-    /// <summary>True where two chains are of one kind.</summary>
-    public static bool AreOfOneKind(string one, string other) =>
-        IsEvm(one) == IsEvm(other)
-        && one.StartsWith(Bitcoin, StringComparison.Ordinal) == other.StartsWith(Bitcoin, StringComparison.Ordinal);
+    /// <summary>True where two chains are of one family.</summary>
+    public static bool AreOfOneFamily(string one, string other) => ChainFamilies.Find(one) is { } family && family.Has(other);
 
-    /// <summary>
-    /// The one spelling of an address in policies, or null where it is none: of Ethereum with its checksum, of Bitcoin as wallets write it.
-    /// </summary>
-    public static string? Address(string text)
-    {
-        if (text.StartsWith("0x", StringComparison.Ordinal))
-            return EthereumAddress.Parse(text).Is(out var account, out _) ? account.ToString() : null;
-        return BitcoinAddress.Parse(text).Is(out var address, out _) ? address.ToString() : null;
-    }
+    /// <summary>The one spelling of an address in policies, or null where it is no family's.</summary>
+    public static string? Address(string text) =>
+        ChainFamilies.All.Select(family => family.SpellingOf(text)).OfType<string>().FirstOrDefault();
 
     /// <summary>What two spellings of one address have in common.</summary>
-    public static string KeyOf(string address) =>
-        address.StartsWith("0x", StringComparison.OrdinalIgnoreCase) ? address.ToLowerInvariant() : address;
+    public static string KeyOf(string address) => ChainFamilies.All.Aggregate(address, (key, family) => family.KeyOf(key));
 
-    /// <summary>An address as it is matched: one of regtest is the testnet address with the same script.</summary>
-    public static string MatchKeyOf(string address) =>
-        address.StartsWith(RegtestPrefix, StringComparison.Ordinal) && BitcoinAddress.Parse(address).Is(out var regtest, out _)
-            ? BitcoinAddress.Of(regtest.Script, BitcoinNetwork.Testnet)!.ToString()
-            : KeyOf(address);
+    /// <summary>An address as it is matched, on all chains with one <see cref="ChainKeyOf"/>.</summary>
+    public static string MatchKeyOf(string address) => ChainFamilies.All.Aggregate(KeyOf(address), (key, family) => family.MatchKeyOf(key));
 
-    /// <summary>True for an address of Ethereum, among the addresses and sites of a policy.</summary>
-    public static bool IsEvmAddress(string address) => address.StartsWith("0x", StringComparison.Ordinal) && !RuleSite.Is(address);
+    /// <summary>An address as it stands among a call's arguments; null for a site, and in a family without calls.</summary>
+    public static UInt256? WordOf(string address) =>
+        ChainFamilies.All.Select(family => family.WordOf(address)).FirstOrDefault(word => word is not null);
 
     /// <summary>The one spelling of an address or a site that a person wrote; or why it is neither.</summary>
     public static Outcome<string> UnderstandAddress(string text)
@@ -93,6 +59,6 @@ internal static class RuleNames
             return site;
         return text.Contains("://", StringComparison.Ordinal) || text.StartsWith("*.", StringComparison.Ordinal)
             ? new Refusal(RefusalCode.InputMalformed, "a site is one whole domain, without scheme and path, such as app.example.com")
-            : WrittenAddress.Normalize(text);
+            : ChainFamilies.ReadAddress(text);
     }
 }

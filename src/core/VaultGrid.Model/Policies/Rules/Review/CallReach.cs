@@ -60,7 +60,7 @@ internal static class CallReach
             _ => null,
         };
 
-    private static UInt256 NumberOf(string value) => UInt256.TryParse(value, out var number) ? number : RuleLookups.Word(value);
+    private static UInt256 NumberOf(string value) => UInt256.TryParse(value, out var number) ? number : RuleNames.WordOf(value)!.Value;
 
     // Null for a selector, and where an array or a text leaves the number open.
     private static int? WordsOf(RuleFunction function)

@@ -1,4 +1,3 @@
-using VaultGrid.Crypto.Bitcoin;
 using VaultGrid.Model.Effects;
 
 namespace VaultGrid.Model.Rules;
@@ -10,7 +9,7 @@ namespace VaultGrid.Model.Rules;
 internal sealed class RuleReach(PolicyRule rule, PolicyRules rules)
 {
     // They stand for the chains that neither the rule nor a token names.
-    private static readonly string[] UsualChains = ["eip155:1", "bitcoin:mainnet", "bitcoin:testnet"];
+    private static readonly string[] UsualChains = [.. ChainFamilies.All.SelectMany(family => family.UsualChains)];
 
     private readonly RuleMatcher _matcher = new(rule, rules.Lookups);
 
@@ -46,40 +45,19 @@ internal sealed class RuleReach(PolicyRule rule, PolicyRules rules)
         var possible = Cases().Where(one => Obstacle(one.Kind, one.Chain) is null).ToList();
         if (rule.Forbids || possible.Count == 0)
             return null;
-        var algorithms = possible.SelectMany(one => AlgorithmsOf(one.Kind, one.Chain)).Distinct().ToList();
+        var algorithms = possible.SelectMany(one => FamilyOf(one.Chain).AlgorithmsWith(one.Kind)).Distinct().ToList();
         return algorithms.Exists(policy.Allows)
             ? null
             : $"can never match: the key signs nothing of this kind; allow the algorithm {algorithms[0].Name()}, or remove the rule";
     }
 
-    private static SigningAlgorithm[] AlgorithmsOf(EffectKind kind, string chain) =>
-        (RuleNames.IsEvm(chain), kind) switch
-        {
-            (false, EffectKind.Message) => [SigningAlgorithm.BitcoinMessage, SigningAlgorithm.BitcoinMessageLegacy],
-            (false, _) => [SigningAlgorithm.BitcoinTransaction],
-            (_, EffectKind.Message) => [SigningAlgorithm.EthereumMessage],
-            (_, EffectKind.Call) =>
-            [
-                SigningAlgorithm.EthereumTransaction,
-                SigningAlgorithm.EthereumTypedData,
-                SigningAlgorithm.EthereumMessage,
-            ],
-            (_, EffectKind.Deployment) => [SigningAlgorithm.EthereumTransaction],
-            _ => [SigningAlgorithm.EthereumTransaction, SigningAlgorithm.EthereumTypedData],
-        };
+    // Rules and tokens name only chains of known families.
+    private static ChainFamily FamilyOf(string chain) => ChainFamilies.Of(chain).Value;
 
     private static bool HasAsset(EffectKind kind) => kind is EffectKind.Transfer or EffectKind.Allowance or EffectKind.Revocation;
 
-    private static bool IsOn(string address, string chain)
-    {
-        if (address == RuleNames.Self || RuleNames.IsPath(address))
-            return true;
-        if (RuleNames.IsEvm(chain))
-            return RuleNames.IsEvmAddress(address);
-        return !RuleNames.IsEvmAddress(address)
-            && BitcoinAddress.Parse(address).Is(out var bitcoin, out _)
-            && (bitcoin.Network == BitcoinNetwork.Mainnet) == (chain == "bitcoin:mainnet");
-    }
+    private static bool IsOn(string address, string chain) =>
+        address == RuleNames.Self || RuleNames.IsPath(address) || FamilyOf(chain).IsAddressOn(address, chain);
 
     private IEnumerable<(EffectKind Kind, string Chain)> Cases() =>
         from kind in Enum.GetValues<EffectKind>()
@@ -106,8 +84,8 @@ internal sealed class RuleReach(PolicyRule rule, PolicyRules rules)
 
     private Hindrance? Obstacle(EffectKind kind, string chain)
     {
-        if (!RuleNames.IsEvm(chain) && kind is not (EffectKind.Transfer or EffectKind.Call or EffectKind.Message))
-            return new Hindrance(0, $"Bitcoin has no {kind.Name()}; name another kind or chain");
+        if (FamilyOf(chain).AlgorithmsWith(kind).IsEmpty)
+            return new Hindrance(0, $"{FamilyOf(chain).Name} has no {kind.Name()}; name another kind or chain");
 
         // A forbid also stops what it can't judge.
         if (rule.Forbids && (kind == EffectKind.Call || (kind == EffectKind.Delegation && !rule.Names(kind))))
@@ -161,9 +139,9 @@ internal sealed class RuleReach(PolicyRule rule, PolicyRules rules)
         var named = rules.Lookups.Expand(rule.Beneficiaries);
         if (kind == EffectKind.Message)
         {
-            return RuleNames.IsEvm(chain) && named.Any(RuleSite.Is)
+            return FamilyOf(chain).HasSignIns && named.Any(RuleSite.Is)
                 ? null
-                : "only an Ethereum sign-in has a beneficiary, its domain; write 'to app.example.com', or leave out 'to'";
+                : "only a sign-in has a beneficiary, its domain; write 'to app.example.com', or leave out 'to'";
         }
 
         return named.Any(address => IsOn(address, chain))
@@ -175,13 +153,13 @@ internal sealed class RuleReach(PolicyRule rule, PolicyRules rules)
     {
         if (rule.Contracts.IsEmpty && rule.Functions.IsEmpty)
             return null;
-        if (!RuleNames.IsEvm(chain))
-            return "Bitcoin has no contracts; leave out 'at' and 'calling'";
+        if (!FamilyOf(chain).HasContracts)
+            return $"{FamilyOf(chain).Name} has no contracts; leave out 'at' and 'calling'";
         if (kind is EffectKind.Message or EffectKind.Deployment)
             return $"a {kind.Name()} calls no contract; leave out 'at' and 'calling'";
         return rule.Contracts.IsEmpty || rules.Lookups.Expand(rule.Contracts).Any(address => IsOn(address, chain))
             ? null
-            : "nothing behind 'at' is an Ethereum address; name a contract";
+            : $"nothing behind 'at' is {FamilyOf(chain).AddressHint}; name a contract";
     }
 
     private string? WhyNoFunction(EffectKind kind, string chain)

@@ -15,7 +15,7 @@ internal static class SymbolClashes
         var chain = RuleNames.ChainKeyOf(token.Chain);
         var neighbours = tokens.Where(other => other != token && RuleNames.ChainKeyOf(other.Chain) == chain).ToList();
         if (neighbours.Find(other => other.Contract == token.Contract && other.Symbol != token.Symbol) is { } twin)
-            return $"'{token}' and '{twin}' name one coin, since enclaves can't tell Bitcoin's test networks apart: keep one of them";
+            return $"'{token}' and '{twin}' name one coin, since enclaves can't tell their networks apart: keep one of them";
 
         return OtherMeaning(token, neighbours) is { } meaning
             ? $"the symbol of '{token}' already means {meaning}: give this one a symbol of its own, such as {token.Symbol}.e"
@@ -28,11 +28,11 @@ internal static class SymbolClashes
 
         if (neighbours.Find(other => other.Contract != token.Contract && IsAlike(other.Symbol)) is { } declared)
             return $"'{declared}'";
-        if (token.Contract != Effect.Coin && IsAlike(RuleNames.WellKnownCoin(token.Chain)))
+        if (token.Contract != Effect.Coin && IsAlike(ChainFamilies.Find(token.Chain)?.WellKnownCoin(token.Chain)))
             return "the chain's own coin";
         var known = TokenBook.BuiltIn.All.FirstOrDefault(other =>
-            other.Chain == RuleNames.NumberOf(token.Chain) && other.Address.ToString() != token.Contract && IsAlike(other.Symbol)
+            other.ChainName == token.Chain && other.Contract != token.Contract && IsAlike(other.Symbol)
         );
-        return known is null ? null : $"the well-known token {known.Address}";
+        return known is null ? null : $"the well-known token {known.Contract}";
     }
 }

@@ -6,7 +6,7 @@ namespace VaultGrid.Model.Effects;
 /// Whether a key can spend what is paid to one of its addresses. Where it can't, nothing shows the address: coins sent there would be
 /// stuck.
 /// </summary>
-public static class AddressUse
+public static partial class AddressUse
 {
     /// <summary>Checks a Bitcoin address: the key's kind, and its policy at the address's path.</summary>
     /// <param name="kind">The key's kind.</param>
@@ -31,15 +31,6 @@ public static class AddressUse
 
         // In a PSBT an account signs for its own type of output alone; whoever signs raw hashes can spend anything.
         return policy.CheckUse(IsAddressOf(type, path) && !policy.Allows(raw) ? SigningAlgorithm.BitcoinTransaction : raw, path);
-    }
-
-    /// <summary>Checks an Ethereum address in the same way.</summary>
-    public static Outcome<Done> CheckEthereum(KeyKind kind, KeyPolicy policy, DerivationPath path)
-    {
-        ArgumentNullException.ThrowIfNull(policy);
-        return kind.Signs(SigningAlgorithm.EthereumTransaction)
-            ? policy.CheckUse(SigningAlgorithm.EthereumTransaction, path)
-            : new Refusal(RefusalCode.InputUnsupported, $"a key of kind {kind.Name()} can't sign for Ethereum");
     }
 
     // m / purpose' / coin' / account' / branch / index, with or without the marks; or m / branch / index of an imported account.
