@@ -42,6 +42,35 @@ public sealed class ChainSettingsTests
         );
     }
 
+    [Fact]
+    public void Settings_name_their_chain_as_effects_do()
+    {
+        var chains = Example().Get<Dictionary<string, ChainSettings>>()!;
+        Assert.Equal(("eip155:1", "bitcoin:mainnet"), (chains["ethereum"].ChainName().Value, chains["bitcoin"].ChainName().Value));
+    }
+
+    [Fact]
+    public void Settings_of_no_family_have_no_coin()
+    {
+        var settings = Example().GetSection("ethereum").Get<ChainSettings>()!;
+        settings.ChainId = null;
+        Assert.Equal(RefusalCode.ChainUnknown, settings.AssetOf(null).Refusal?.Code);
+        Assert.Equal("a chain has either a ChainId (EVM) or a Network (Bitcoin)", settings.ChainName().Refusal?.Detail);
+    }
+
+    [Fact]
+    public void A_token_is_the_same_by_its_address_and_by_its_text()
+    {
+        const string Usdc = "0xA0b86991c6218b36c1d19D4a2e9Eb0cE3606eB48";
+        var address = Crypto.Ethereum.EthereumAddress.Parse(Usdc).Value;
+        Assert.Equal(new Asset("USDC", 6, address), Asset.Of("USDC", 6, Usdc));
+        Assert.Equal(address, Asset.Of("USDC", 6, Usdc).Contract);
+    }
+
+    [Fact]
+    public void Another_familys_token_does_not_pass_for_the_coin_of_an_EVM_chain() =>
+        Assert.Throws<InvalidOperationException>(() => Asset.Of("USDT", 6, "TR7NHqjeKQxGTCi8q8ZY4pL8otSzgjLj6t").Contract);
+
     [Theory]
     [
         InlineData("1.5", "1500000"),

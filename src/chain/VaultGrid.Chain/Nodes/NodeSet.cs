@@ -31,9 +31,7 @@ internal sealed class NodeSet : IDisposable
 
             // Without a propagator there are no HTTP traces, which would record the address with its API key.
             ActivityHeadersPropagator = null,
-
-            // Bitcoin Core queues 16 calls by default, and answers more with HTTP 503.
-            MaxConnectionsPerServer = settings.IsBitcoin ? 12 : 32,
+            MaxConnectionsPerServer = settings.NodeFamily.MaxConnections,
         };
         _http = new HttpClient(handler) { Timeout = Timeout.InfiniteTimeSpan, MaxResponseContentBufferSize = LongestAnswer };
         _nodes = [.. settings.Nodes.Select((node, index) => new RpcNode(node.Name ?? $"node {index + 1}", node, settings, _http, time))];

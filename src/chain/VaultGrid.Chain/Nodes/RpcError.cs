@@ -6,7 +6,6 @@ internal sealed class RpcError
     public const int MethodNotFound = -32601;
 
     private const int MethodNotSupported = -32004,
-        BitcoinWarmingUp = -28,
         TooManyRequests = 429;
 
     // Taken before redaction, which hides every word that is also in the node's address.
@@ -30,7 +29,7 @@ internal sealed class RpcError
 
     /// <summary>EIP-1474 has one code for too many calls and for too many logs, so the words decide.</summary>
     public bool IsBusy =>
-        Code is BitcoinWarmingUp or TooManyRequests
+        Code is TooManyRequests
         || (!Says("revert") && Says("rate limit", "rate exceeded", "request limit", "request count exceeded", "too many requests"));
 
     /// <summary>True where the node or its gateway doesn't offer the method.</summary>

@@ -15,9 +15,7 @@ internal sealed class RpcNode(string name, NodeSettings node, ChainSettings chai
 
     private readonly NodeEndpoint _endpoint = new(node.Url!, node.CredentialsFile);
     private readonly Pace _pace = new(node.RequestsPerSecond, chain.Timeout, time);
-
-    // The method by which a node is identified, which every usable node answers.
-    private readonly string _basicMethod = chain.IsBitcoin ? "getblockchaininfo" : "eth_chainId";
+    private readonly NodeFamily _family = chain.NodeFamily;
 
     public string Name => name;
 
@@ -71,10 +69,10 @@ internal sealed class RpcNode(string name, NodeSettings node, ChainSettings chai
                 IsSilent = false;
                 throw;
             }
-            catch (NodeException failure) when (failure.IsDenial && method != _basicMethod)
+            catch (NodeException failure) when (failure.IsDenial && method != _family.BasicMethod)
             {
                 // A node that bars the caller fails this call too.
-                await CallAsync(_basicMethod);
+                await CallAsync(_family.BasicMethod);
                 throw Forbidden(method, failure.Message, failure.Error);
             }
             catch (NodeException failure)
@@ -141,7 +139,7 @@ internal sealed class RpcNode(string name, NodeSettings node, ChainSettings chai
         var error = RpcError.Of(answer, _endpoint);
         if (status is HttpStatusCode.TooManyRequests)
             throw Silence("HTTP 429, too many calls: set its RequestsPerSecond", isTransient: true);
-        if (error is { IsBusy: true })
+        if (error is not null && (error.IsBusy || _family.IsBusy(error)))
             throw Silence(error.Message, isTransient: true);
         if (error is { ForbidsMethod: true } && status <= HttpStatusCode.NotImplemented)
             throw Forbidden(method, error.Message, error);

@@ -1,20 +1,12 @@
+using VaultGrid.Model;
 using VaultGrid.Model.Effects;
 
 namespace VaultGrid.Chain;
 
 /// <summary>A chain and the nodes that are asked about it. It binds from configuration, and must not change once a client has it.</summary>
-public sealed class ChainSettings
+public sealed partial class ChainSettings
 {
     private const int MostNodes = 16;
-
-    /// <summary>The id of an EVM chain (EIP-155). A node that reports another one isn't used.</summary>
-    public ulong? ChainId { get; set; }
-
-    /// <summary>The network, where the chain is Bitcoin. A node that reports another one isn't used.</summary>
-    public BitcoinNetwork? Network { get; set; }
-
-    /// <summary>True for Bitcoin, false for an EVM chain.</summary>
-    public bool IsBitcoin => Network is not null;
 
     /// <summary>The nodes, 1 to 16.</summary>
     public IList<NodeSettings> Nodes { get; set; } = [];
@@ -31,7 +23,7 @@ public sealed class ChainSettings
     /// <value>That of a well-known chain, else ETH.</value>
     public string? Coin { get; set; }
 
-    /// <summary>The tokens of an EVM chain by their symbols.</summary>
+    /// <summary>The tokens by their symbols, in a family that has tokens.</summary>
     public IDictionary<string, TokenSettings> Tokens { get; set; } =
         new Dictionary<string, TokenSettings>(StringComparer.OrdinalIgnoreCase);
 
@@ -53,71 +45,55 @@ public sealed class ChainSettings
     /// <summary>By how many blocks the nodes of a quorum may be apart.</summary>
     public int MaxLag { get; set; } = 16;
 
-    /// <summary>EVM: the most blocks in a page of logs.</summary>
-    public int LogRange { get; set; } = 2000;
+    internal NodeFamily NodeFamily => NamedFamily ?? throw new InvalidOperationException(FamilyFault);
 
-    /// <summary>EVM: whether blocks are traced, which finds the coin that contracts pay.</summary>
-    public bool Traces { get; set; } = true;
+    internal Asset CoinAsset =>
+        Asset.Of(Coin ?? Family.WellKnownCoin(NodeFamily.ChainOf(this)) ?? NodeFamily.DefaultCoin, Family.CoinDecimals, contract: null);
 
-    /// <summary>EVM: up to this many watched addresses, their balances stand in for the traces that a block lacks.</summary>
-    public int BalanceAddresses { get; set; } = 5000;
+    private static string FamilyFault =>
+        $"a chain has either {string.Join(" or ", NodeFamilies.All.Select(one => $"a {one.NamingSetting} ({one.Family.Name})"))}";
 
-    /// <summary>EVM: the contract whose <c>getL1Fee(bytes)</c> tells what a rollup charges for a transaction's data.</summary>
-    /// <value>The OP Stack's, where the chain has it.</value>
-    public string? DataFeeOracle
-    {
-        get;
-        set => field = WrittenAddress.ReadEthereum(value).Is(out var address, out _) ? address.ToString() : value;
-    }
+    private NodeFamily? NamedFamily => NodeFamilies.All.Where(one => one.IsNamedBy(this)).ToList() is [var only] ? only : null;
 
-    /// <summary>Bitcoin: how many receiving addresses of an account are watched, and as many for change.</summary>
-    public int Addresses { get; set; } = 1000;
+    private ChainFamily Family => NodeFamily.Family;
 
-    /// <summary>
-    /// Bitcoin: a time before the first payment to any account. A node searches the blocks from then on when it first hears of an account.
-    /// </summary>
-    /// <value>The chain's beginning.</value>
-    public DateTimeOffset? ScanFrom { get; set; }
-
-    /// <summary>Bitcoin: satoshi for a virtual byte where a node has no estimate yet.</summary>
-    /// <value>None on the main network; on others the least that the node takes.</value>
-    public decimal? FallbackFeeRate { get; set; }
-
-    internal Asset CoinAsset => IsBitcoin ? new(Coin ?? "BTC", 8) : new(Coin ?? EthereumChain.Known(ChainId ?? 0)?.Coin ?? "ETH", 18);
-
-    /// <summary>An EVM chain with these nodes and all defaults.</summary>
-    public static ChainSettings Evm(ulong chainId, params IEnumerable<Uri> nodes) =>
-        new() { ChainId = chainId, Nodes = [.. nodes.Select(url => new NodeSettings { Url = url })] };
+    /// <summary>The chain as effects and accounts name it, such as <c>eip155:1</c>; or the <see cref="Fault"/> of these settings.</summary>
+    public Outcome<string> ChainName() => Fault() is { } fault ? fault : NodeFamily.ChainOf(this);
 
     /// <summary>The coin, then the tokens.</summary>
+    /// <exception cref="InvalidOperationException">The settings name no chain, or chains of two families.</exception>
     public IReadOnlyList<Asset> Assets() => [CoinAsset, .. Tokens.Select(token => AssetOf(token.Key, token.Value))];
 
     /// <summary>The asset with a symbol, in any case; the coin for null. <c>chain.unknown</c> where there is none.</summary>
     public Outcome<Asset> AssetOf(string? symbol) =>
-        Assets().FirstOrDefault(asset => symbol is null || IsCalled(asset, symbol)) is { } found
-            ? found
-            : new Refusal(
-                RefusalCode.ChainUnknown,
-                $"the chain's settings have no such asset, only {string.Join(", ", Assets().Select(asset => asset.Symbol))}"
-            );
+        NamedFamily is null ? new Refusal(RefusalCode.ChainUnknown, FamilyFault)
+        : Assets().FirstOrDefault(asset => symbol is null || IsCalled(asset, symbol)) is { } found ? found
+        : new Refusal(
+            RefusalCode.ChainUnknown,
+            $"the chain's settings have no such asset, only {string.Join(", ", Assets().Select(asset => asset.Symbol))}"
+        );
 
     /// <summary>The first thing that is wrong with these settings, or null.</summary>
     public Refusal? Fault() =>
-        NodeFaults().Concat(NumberFaults()).Concat(ContractFaults()).Concat(SymbolFaults()).FirstOrDefault() is { } fault
+        (NamedFamily is null ? FamilyFault : Faults().FirstOrDefault()) is { } fault
             ? new Refusal(RefusalCode.InputMalformed, fault)
             : null;
 
-    private static Asset AssetOf(string symbol, TokenSettings token) =>
-        new(PastedText.Trim(symbol), token.Decimals.GetValueOrDefault(), WrittenAddress.ReadEthereum(token.Address).Value);
-
     private static bool IsCalled(Asset asset, string symbol) => Token.AreAlike(asset.Symbol, PastedText.Trim(symbol));
+
+    private Asset AssetOf(string symbol, TokenSettings token) =>
+        Asset.Of(PastedText.Trim(symbol), token.Decimals.GetValueOrDefault(), Family.ReadAddress(token.Address).Value);
+
+    // Each check may rely on those before it.
+    private IEnumerable<string> Faults() =>
+        NodeFaults()
+            .Concat(NumberFaults())
+            .Concat(NodeFamilies.All.SelectMany(one => one.Faults(this)))
+            .Concat(ContractFaults())
+            .Concat(SymbolFaults());
 
     private IEnumerable<string> NodeFaults()
     {
-        if (ChainId is null == Network is null)
-            yield return "a chain has either a ChainId (EVM) or a Network (Bitcoin)";
-        if (Network is { } network && !Enum.IsDefined(network))
-            yield return "Network is Mainnet, Testnet or Regtest";
         if (Nodes.Count is 0 or > MostNodes)
             yield return $"a chain has 1 to {MostNodes} Nodes";
         if (Nodes.Any(node => node is null))
@@ -138,14 +114,10 @@ public sealed class ChainSettings
 
     private IEnumerable<string> NumberFaults()
     {
-        if (ChainId is 0 or > EthereumChain.MaxNumber)
-            yield return $"ChainId is 1 to {EthereumChain.MaxNumber}";
         if (Confirmations < 1)
             yield return "Confirmations is at least 1";
         if (MaxFeeRate is <= 0 or > 1_000_000)
             yield return "MaxFeeRate is above 0 and at most 1000000, in gwei or sat/vB";
-        if (FallbackFeeRate <= 0 || FallbackFeeRate > MaxFeeRate)
-            yield return "FallbackFeeRate is above 0 and at most MaxFeeRate";
         if (Timeout.TotalHours is <= 0 or > 1)
             yield return "Timeout is a time of at most an hour, such as 00:00:15";
         if (PollInterval.TotalHours is <= 0 or > 1)
@@ -156,20 +128,12 @@ public sealed class ChainSettings
             yield return "Retries is 0 to 5";
         if (MaxLag < 0)
             yield return "MaxLag is at least 0";
-        if (BalanceAddresses is < 0 or > 100_000)
-            yield return "BalanceAddresses is 0 to 100000";
-        if (LogRange < 1)
-            yield return "LogRange is at least 1";
-        if (Addresses is < 1 or > 100_000)
-            yield return "Addresses is 1 to 100000";
     }
 
     private IEnumerable<string> ContractFaults()
     {
-        if (DataFeeOracle is not null && WrittenAddress.ReadEthereum(DataFeeOracle).Refusal is { } oracle)
-            yield return $"DataFeeOracle: {oracle.Detail}";
-        if (IsBitcoin && Tokens.Count > 0)
-            yield return "Bitcoin has no Tokens";
+        if (!Family.HasTokens && Tokens.Count > 0)
+            yield return $"{Family.Name} has no Tokens";
         foreach (var (key, token) in Tokens)
         {
             var symbol = PastedText.Trim(key);
@@ -177,7 +141,7 @@ public sealed class ChainSettings
                 yield return "a token's symbol is empty";
             if (Model.Json.PlainText.FirstUnseen(symbol) is { } unseen)
                 yield return $"in a token's symbol, {unseen}, which nobody sees";
-            if (WrittenAddress.ReadEthereum(token?.Address).Refusal is { } address)
+            if (Family.ReadAddress(token?.Address).Refusal is { } address)
                 yield return $"the Address of {symbol}: {address.Detail}";
             if (token?.Decimals is not (>= 0 and <= Asset.MostDecimals))
                 yield return $"{symbol} needs its Decimals, 0 to {Asset.MostDecimals}";
@@ -187,7 +151,8 @@ public sealed class ChainSettings
     // An order names its asset by a symbol in any case, and USD₮ as USDT, so each symbol has to mean one contract.
     private IEnumerable<string> SymbolFaults()
     {
-        var builtIn = TokenBook.BuiltIn.All.Where(token => token.Chain == ChainId).ToList();
+        var chain = NodeFamily.ChainOf(this);
+        var builtIn = TokenBook.BuiltIn.All.Where(token => token.ChainName == chain).ToList();
         var symbols = new HashSet<string>(StringComparer.OrdinalIgnoreCase);
         foreach (var asset in Assets())
         {
@@ -197,13 +162,17 @@ public sealed class ChainSettings
                 yield return $"the token {asset.Symbol} has the symbol of {other}; give it another, such as {asset.Symbol}.e";
             }
 
-            if (builtIn.Find(token => IsCalled(asset, token.Symbol) && token.Address != asset.Contract) is { } namesake)
+            if (builtIn.Find(token => IsCalled(asset, token.Symbol) && token.Contract != asset.ContractAddress) is { } namesake)
             {
-                yield return $"{asset.Symbol} is the symbol of the built-in token {namesake.Address} on chain {ChainId}; "
-                    + (asset.Contract is { } own ? $"give {own} another symbol, such as {asset.Symbol}.e" : "give the Coin another symbol");
+                yield return $"{asset.Symbol} is the symbol of the built-in token {namesake.Contract} on chain {chain.Split(':')[1]}; "
+                    + (
+                        asset.ContractAddress is { } own
+                            ? $"give {own} another symbol, such as {asset.Symbol}.e"
+                            : "give the Coin another symbol"
+                    );
             }
 
-            if (builtIn.Find(token => token.Address == asset.Contract && token.Decimals != asset.Decimals) is { } same)
+            if (builtIn.Find(token => token.Contract == asset.ContractAddress && token.Decimals != asset.Decimals) is { } same)
                 yield return $"{asset.Symbol} is the built-in token {same.Symbol} and has {same.Decimals} Decimals, not {asset.Decimals}";
         }
     }

@@ -14,7 +14,7 @@ internal sealed class Recorder(PlatformHome home) : IDisposable
 {
     private readonly List<EvmChain> _evm =
     [
-        .. home.Settings.Chains.Values.Where(chain => !chain.IsBitcoin).Select(chain => new EvmChain(chain)),
+        .. home.Settings.Chains.Values.Where(chain => chain.ChainId is not null).Select(chain => new EvmChain(chain)),
     ];
 
     private readonly List<(string Name, BitcoinChain Client)> _bitcoin =

@@ -24,9 +24,7 @@ internal static class WalletComposition
     {
         var chains = configuration.GetSection(Section).GetChildren().ToDictionary(chain => chain.Key, Bind);
         return
-            chains
-                .GroupBy(chain => (chain.Value.ChainId, chain.Value.Network), chain => chain.Key)
-                .FirstOrDefault(names => names.Count() > 1)
+            chains.GroupBy(chain => chain.Value.ChainName().Value, chain => chain.Key).FirstOrDefault(names => names.Count() > 1)
                 is { } same
             ? throw new SiloStartException(
                 $"{string.Join(" and ", same)} in {Section} are the same chain; list all its blockchain nodes under one name"

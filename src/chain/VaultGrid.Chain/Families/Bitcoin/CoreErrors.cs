@@ -5,7 +5,8 @@ internal static class CoreErrors
 {
     public const int WalletError = -4,
         NoSuchTransaction = -5,
-        InvalidParameter = -8;
+        InvalidParameter = -8,
+        WarmingUp = -28;
     public const int WalletNotFound = -18,
         WalletAlreadyLoaded = -35,
         WalletAlreadyExists = -36;

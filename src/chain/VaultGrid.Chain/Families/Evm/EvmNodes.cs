@@ -1,0 +1,31 @@
+using VaultGrid.Model;
+
+namespace VaultGrid.Chain.Evm;
+
+/// <summary>The nodes of EVM chains.</summary>
+internal sealed class EvmNodes : NodeFamily
+{
+    public override ChainFamily Family => EvmFamily.Instance;
+
+    public override string NamingSetting => nameof(ChainSettings.ChainId);
+
+    public override string DefaultCoin => "ETH";
+
+    public override string BasicMethod => "eth_chainId";
+
+    public override bool IsNamedBy(ChainSettings settings) => settings.ChainId is not null;
+
+    public override string ChainOf(ChainSettings settings) => $"{Family.Namespace}:{settings.ChainId}";
+
+    public override IEnumerable<string> Faults(ChainSettings settings)
+    {
+        if (settings.ChainId is 0 or > EthereumChain.MaxNumber)
+            yield return $"ChainId is 1 to {EthereumChain.MaxNumber}";
+        if (settings.BalanceAddresses is < 0 or > 100_000)
+            yield return "BalanceAddresses is 0 to 100000";
+        if (settings.LogRange < 1)
+            yield return "LogRange is at least 1";
+        if (settings.DataFeeOracle is not null && WrittenAddress.ReadEthereum(settings.DataFeeOracle).Refusal is { } oracle)
+            yield return $"DataFeeOracle: {oracle.Detail}";
+    }
+}
