@@ -37,8 +37,8 @@ public sealed class AssetTests(WalletSite site) : WalletTests(site)
     {
         var (coin, tether) = (new Asset("ETH", 18), Site.Usdc with { Symbol = "USD₮" });
         var namesake = new Asset("USDT", 6, new EthereumAddress(Enumerable.Repeat((byte)1, EthereumAddress.Size).ToArray()));
-        Assert.Equal(RefusalCode.InputMalformed, new ChainAssets([coin, tether, namesake]).Find("USDT").Refusal?.Code);
-        Assert.Equal(tether, new ChainAssets([coin, tether]).Find("usdt").Value);
+        Assert.Equal(RefusalCode.InputMalformed, new ChainAssets(EvmFamily.Instance, [coin, tether, namesake]).Find("USDT").Refusal?.Code);
+        Assert.Equal(tether, new ChainAssets(EvmFamily.Instance, [coin, tether]).Find("usdt").Value);
     }
 
     [Theory]

@@ -1,4 +1,3 @@
-using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Grains.Approvals;
 using VaultGrid.Grains.Authorities;
 using VaultGrid.Model.Effects;
@@ -171,7 +170,7 @@ internal sealed partial class AccountDesk
     private static Refusal Taken(Payment payment) =>
         new(
             RefusalCode.WalletConflict,
-            $"'{payment.Id}' is another order, of {EtherAmount.Scale(payment.Amount, payment.Asset.Decimals)} {payment.Asset.Symbol} to {payment.To}; take a new id only for a second payment"
+            $"'{payment.Id}' is another order, of {WrittenAmount.Format(payment.Amount, payment.Asset.Decimals)} {payment.Asset.Symbol} to {payment.To}; take a new id only for a second payment"
         );
 
     private static bool IsRepetition(Payment payment, ReplacePayment command) =>
@@ -230,8 +229,7 @@ internal sealed partial class AccountDesk
 
     private async Task<Outcome<Payment>> AddAsync(OrderPayment order, CancellationToken cancellationToken)
     {
-        // The account remembers its final nonces, but not its spent coins: nodes that lack a final block would offer those again.
-        if (await CatchUpAsync() is { } doubt && _chain is BitcoinLink)
+        if (await CatchUpAsync() is { } doubt && !_chain.RemembersSpends)
             return doubt;
         if (!(await _writer.PrepareAsync(order, cancellationToken)).Is(out var make, out var refusal))
             return refusal;

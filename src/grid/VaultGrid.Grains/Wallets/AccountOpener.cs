@@ -1,5 +1,3 @@
-using VaultGrid.Crypto.Bitcoin;
-
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>Opens accounts.</summary>
@@ -14,10 +12,14 @@ internal sealed class AccountOpener(IGrainFactory grains, IWalletStore store, Wa
         var described = command switch
         {
             { Cluster: { } cluster, KeyId: { } key, OwnKey: null } => await OfGridAsync(command, chain, cluster, key, cancellationToken),
-            { KeyId: null, OwnKey: not null } when chain is BitcoinLink => OfExport(command, chain),
-            { KeyId: null, OwnKey: { } own } => DerivationPath
-                .Parse(command.Path ?? chain.FirstPath(KeyKind.Bip32))
-                .Then(path => chain.AddressOf(own, path).Then<WalletAccount>(address => Describe(command, chain, path, address))),
+            { KeyId: null, OwnKey: { } key } => chain
+                .OwnAccountOf(key, command.Path)
+                .Then<WalletAccount>(own =>
+                    Describe(command, chain, own.Path, own.Address) with
+                    {
+                        MasterFingerprint = own.MasterFingerprint,
+                    }
+                ),
             _ => new Refusal(
                 RefusalCode.InputMalformed,
                 "an account is either of a key of the grid, given by cluster and name, or of a user's own key"
@@ -44,27 +46,6 @@ internal sealed class AccountOpener(IGrainFactory grains, IWalletStore store, Wa
             ),
             var stored => stored,
         };
-    }
-
-    private static Outcome<WalletAccount> OfExport(OpenAccount command, ChainLink chain)
-    {
-        DerivationPath? given = null;
-        if (command.Path is not null && !DerivationPath.Parse(command.Path).Is(out given, out var refusal))
-            return refusal;
-        if (!ExportedKey.From(command.OwnKey, given).Is(out var own, out refusal))
-            return refusal;
-        if (own.Path is not { } path)
-        {
-            return new Refusal(
-                RefusalCode.InputMalformed,
-                "the key doesn't say which addresses its holder signs for: "
-                    + $"give its origin or its path, such as {chain.FirstPath(KeyKind.Bip32)}"
-            );
-        }
-
-        return chain
-            .AddressOf(own.Key.ToString(), path)
-            .Then<WalletAccount>(address => Describe(command, chain, path, address) with { MasterFingerprint = own.MasterFingerprint });
     }
 
     // The fingerprint is only a hint for signers, so opening the account again may add or correct it.

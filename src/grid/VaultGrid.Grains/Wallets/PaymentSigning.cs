@@ -152,7 +152,7 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
             : new Refusal(
                 RefusalCode.WalletSignature,
                 $"this is not the transaction that the payment waits for, signed by {ledger.Account.Address}"
-                    + (payment.Nonce is null ? "" : "; sign every field as it is given (ethers wants 'gas' as 'gasLimit')")
+                    + (onChain.SigningHint is { } hint ? $"; {hint}" : "")
             );
     }
 
@@ -268,15 +268,14 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
             );
     }
 
+    // A signer answers the whole transaction, or else a signature for each of its parts.
     private static ReadOnlyMemory<byte> SignedOf(PaymentVersion version, RequestReport report)
     {
-        if (RequestOf(version) is not { Algorithm: SigningAlgorithm.BitcoinTransaction } request)
-            return report.Signature?.Transaction ?? default;
-        var joined = SignedBitcoin.Of(
-            request,
-            version.Transaction.Span,
-            [.. report.Signatures.Select(part => new KeySignature(part.PublicKey, part.Signature))]
-        );
-        return joined.Is(out var signed, out _) ? signed.Transaction ?? default : default;
+        if (report.Signature is { Transaction.IsEmpty: false } whole)
+            return whole.Transaction;
+        var request = RequestOf(version);
+        KeySignature[] signatures = [.. report.Signatures.Select(part => new KeySignature(part.PublicKey, part.Signature))];
+        var assembled = request.Algorithm.Family()!.Assemble(request.Subject, request.Path, version.Transaction.Span, signatures);
+        return assembled.Is(out var signed, out _) ? signed : default;
     }
 }

@@ -37,8 +37,8 @@ internal sealed partial class PaymentWriter(
             && (await TermsAsync(cancellationToken)).Is(out var terms, out _)
             && terms.Book.Find(order.To).Is(out var payee, out _)
             && TransferOf(order, payee.Address, terms).Is(out var transfer, out _)
-            && (transfer.To, transfer.Amount, transfer.Asset.Contract?.ToString()) == (payment.To, payment.Amount, payment.Asset.Contract)
-            && HasCallData(payment, order.Data.Span);
+            && (transfer.To, transfer.Amount, transfer.Asset.ContractAddress) == (payment.To, payment.Amount, payment.Asset.Contract)
+            && onChain.HasCallData(payment, order.Data.Span);
     }
 
     // The order as it was spelt. It still tells a repetition after a payee or a token has been renamed.
@@ -53,13 +53,6 @@ internal sealed partial class PaymentWriter(
                 .Bytes(order.Data.Span)
                 .ToArray()
         );
-
-    // Only a payment of an EVM chain's coin can have call data.
-    private static bool HasCallData(Payment payment, ReadOnlySpan<byte> data) =>
-        payment.Nonce is null || payment.Asset.Contract is not null
-            ? data.IsEmpty
-            : EthereumTransaction.DecodeUnsigned(payment.Versions[0].Transaction.Span).Is(out var first, out _)
-                && first.Data.Span.SequenceEqual(data);
 
     /// <summary>The hash of the key's policy when the terms were last looked up.</summary>
     public Hash256? Policy => _terms?.Key?.PolicyHash;
@@ -96,7 +89,9 @@ internal sealed partial class PaymentWriter(
             return refusal;
         if (!TransferOf(order, payee.Address, terms).Is(out var transfer, out refusal))
             return refusal;
-        if (!BuiltTransaction.AddTo(transfer, order, ledger.Account).Is(out transfer, out refusal))
+        if (order is { Transaction.IsEmpty: true, Nonce: not null })
+            return new Refusal(RefusalCode.InputMalformed, "a nonce is given only with a transaction");
+        if (!order.Transaction.IsEmpty && !chain.WithBuilt(transfer, order, ledger.Account).Is(out transfer, out refusal))
             return refusal;
         if (
             !(await onChain.DraftAsync(transfer with { Caller = order.Caller, Coins = order.Sweep?.Coins ?? [] }, cancellationToken)).Is(
@@ -183,7 +178,7 @@ internal sealed partial class PaymentWriter(
     {
         if (!chain.Assets(terms.Tokens).Find(order.Asset).Is(out var asset, out var refusal))
             return refusal;
-        if (!order.Data.IsEmpty && (asset.Contract is not null || order.Amount is null))
+        if (!order.Data.IsEmpty && (asset.ContractAddress is not null || order.Amount is null))
             return new Refusal(RefusalCode.InputMalformed, $"a call goes with an exact amount of {chain.Coin.Symbol}, which may be 0");
         return order.Amount is null
             ? new Transfer(to, asset, null, default)

@@ -89,7 +89,7 @@ internal sealed partial class AccountDesk
 
     private async Task<Refusal?> AddBatchAsync(OrderBatch order, CancellationToken cancellationToken)
     {
-        if (await CatchUpAsync() is { } doubt && _chain is BitcoinLink)
+        if (await CatchUpAsync() is { } doubt && !_chain.RemembersSpends)
             return doubt;
         if (!(await _writer.PrepareBatchAsync(order, cancellationToken)).Is(out var make, out var refusal))
             return refusal;

@@ -40,8 +40,8 @@ internal sealed partial class PaymentWriter
         }
 
         var drafted = await (
-            onChain is EvmAccount evm
-                ? DraftEachAsync(evm, batch, terms, lines, cancellationToken)
+            onChain is INonceAccount account
+                ? DraftEachAsync(account, batch, terms, lines, cancellationToken)
                 : DraftTogetherAsync(batch, terms, lines, cancellationToken)
         );
         if (!drafted.Is(out var make, out refusal) || terms.Rules is null)
@@ -103,22 +103,25 @@ internal sealed partial class PaymentWriter
     }
 
     private async Task<Outcome<Func<Outcome<WrittenBatch>>>> DraftEachAsync(
-        EvmAccount evm,
+        INonceAccount account,
         OrderBatch batch,
         PaymentTerms terms,
         List<PayoutLine> lines,
         CancellationToken cancellationToken
     )
     {
-        var drafted = await evm.DraftAllAsync([.. lines.Select(line => (line.Order.Id, line.Transfer))], cancellationToken);
+        var drafted = await account.DraftAllAsync([.. lines.Select(line => (line.Order.Id, line.Transfer))], cancellationToken);
         if (!drafted.Is(out var place, out var refusal))
             return refusal;
         if (!(await FillerFeeAsync(batch.FillGaps, terms, cancellationToken)).Is(out var fillerFee, out refusal))
             return refusal;
-        return new Func<Outcome<WrittenBatch>>(() => place().Then(drafts => WriteEach(batch, terms, lines, drafts, fillerFee)));
+        return new Func<Outcome<WrittenBatch>>(() =>
+            place().Then(drafts => WriteEach(account.Algorithm, batch, terms, lines, drafts, fillerFee))
+        );
     }
 
     private Outcome<WrittenBatch> WriteEach(
+        SigningAlgorithm algorithm,
         OrderBatch batch,
         PaymentTerms terms,
         List<PayoutLine> lines,
@@ -136,7 +139,7 @@ internal sealed partial class PaymentWriter
 
         var (first, expires) = (payments[0], payments[0].Versions[0].Expires);
         var items = new BatchDocument(payments.Select(one => new BatchItem(one.Versions[0].Transaction, one.Versions[0].FeeCeiling)));
-        var subject = items.SubjectFor(SigningAlgorithm.EthereumTransaction);
+        var subject = items.SubjectFor(algorithm);
         var gaps = GapsFor(payments, fillerFee, terms);
         var request = terms.RequestFor(subject, batch.Purpose!, expires, feeCeiling: null, gaps, first.Ordered);
         var record = RecordOf(batch, first, request.Request.Id) with { Request = request.Utf8, Document = items.ToBytes() };

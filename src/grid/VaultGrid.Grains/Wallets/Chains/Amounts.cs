@@ -11,7 +11,7 @@ internal static class Amounts
 
     public static UInt256 Total(this IEnumerable<UInt256> amounts) => amounts.Aggregate(UInt256.Zero, Saturating.Plus);
 
-    public static AssetUnit Unit(this Asset asset) => new(asset.Symbol, asset.Decimals, asset.Contract?.ToString());
+    public static AssetUnit Unit(this Asset asset) => new(asset.Symbol, asset.Decimals, asset.ContractAddress);
 
     public static string Words(this Asset asset, UInt256 amount) => $"{asset.Format(amount)} {asset.Symbol}";
 }

@@ -1,5 +1,4 @@
 using VaultGrid.Chain;
-using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Model.Effects;
 
 namespace VaultGrid.Grains.Wallets;
@@ -9,14 +8,17 @@ namespace VaultGrid.Grains.Wallets;
 /// </summary>
 internal sealed class ChainAssets
 {
+    private readonly ChainFamily _family;
+
     // Every name that any source gives, since two sources may give one symbol to two contracts.
     private readonly IReadOnlyList<Asset> _named;
 
     /// <summary>The coin comes first. Where a contract has several names, the first counts.</summary>
-    public ChainAssets(IEnumerable<Asset> named)
+    public ChainAssets(ChainFamily family, IEnumerable<Asset> named)
     {
+        _family = family;
         _named = [.. named];
-        All = [.. _named.DistinctBy(asset => asset.Contract)];
+        All = [.. _named.DistinctBy(asset => asset.ContractAddress)];
     }
 
     /// <summary>The coin, then each token once.</summary>
@@ -34,11 +36,11 @@ internal sealed class ChainAssets
         if (meant.Count > 1)
             return Clash(meant);
 
-        if (name.StartsWith("0x", StringComparison.OrdinalIgnoreCase))
+        if (_family.LooksLikeContract(name))
         {
-            if (!WrittenAddress.ReadEthereum(name).Is(out var contract, out var refusal))
+            if (!_family.ReadAddress(name).Is(out var contract, out var refusal))
                 return refusal with { Detail = $"the asset is neither a symbol nor a contract ({refusal.Detail})" };
-            if (All.FirstOrDefault(asset => asset.Contract == contract) is { } token)
+            if (All.FirstOrDefault(asset => asset.ContractAddress == contract) is { } token)
                 return token;
         }
 
@@ -51,32 +53,32 @@ internal sealed class ChainAssets
 
     /// <summary>An asset as payments record it. A token whose symbol also means another asset goes by its contract.</summary>
     public AssetUnit UnitOf(Asset asset) =>
-        asset.Contract is { } contract && Contracts(asset.Symbol).Skip(1).Any()
+        asset.ContractAddress is { } contract && Contracts(asset.Symbol).Skip(1).Any()
             ? asset.Unit() with
             {
-                Symbol = contract.ToString(),
+                Symbol = contract,
             }
             : asset.Unit();
 
     /// <summary>The same by contract, or the coin for null. Null for a token that isn't known.</summary>
     public AssetUnit? UnitOf(string? contract) =>
-        All.FirstOrDefault(asset => asset.Contract?.ToString() == contract) is { } known ? UnitOf(known) : null;
+        All.FirstOrDefault(asset => asset.ContractAddress == contract) is { } known ? UnitOf(known) : null;
 
     /// <summary>A move with the symbol and the decimals of its asset, where they are known.</summary>
     public AssetMove Named(AssetMove move) => move with { Asset = UnitOf(move.Asset.Contract) ?? move.Asset };
 
     private static Refusal Clash(List<Asset> meant)
     {
-        var each = string.Join(" and ", meant.Select(asset => asset.Contract?.ToString() ?? "the chain's coin"));
-        var orCoin = meant[0].Contract is null ? ", or no asset for the coin" : "";
+        var each = string.Join(" and ", meant.Select(asset => asset.ContractAddress ?? "the chain's coin"));
+        var orCoin = meant[0].ContractAddress is null ? ", or no asset for the coin" : "";
         return new Refusal(
             RefusalCode.InputMalformed,
             $"the asset's symbol stands for {each}: give the token's contract as the asset{orCoin}"
         );
     }
 
-    private Asset Of(EthereumAddress? contract) => All.First(asset => asset.Contract == contract);
+    private Asset Of(string? contract) => All.First(asset => asset.ContractAddress == contract);
 
-    private IEnumerable<EthereumAddress?> Contracts(string symbol) =>
-        _named.Where(asset => Token.AreAlike(asset.Symbol, symbol)).Select(asset => asset.Contract).Distinct();
+    private IEnumerable<string?> Contracts(string symbol) =>
+        _named.Where(asset => Token.AreAlike(asset.Symbol, symbol)).Select(asset => asset.ContractAddress).Distinct();
 }

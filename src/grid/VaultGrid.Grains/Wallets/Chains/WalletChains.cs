@@ -8,13 +8,7 @@ namespace VaultGrid.Grains.Wallets;
 public sealed class WalletChains(IReadOnlyDictionary<string, ChainSettings> settings, TimeProvider time) : IDisposable
 {
     internal ImmutableArray<ChainLink> All { get; } =
-    [
-        .. settings
-            .OrderBy(named => named.Key, StringComparer.Ordinal)
-            .Select(named =>
-                named.Value.IsBitcoin ? (ChainLink)new BitcoinLink(named.Key, named.Value, time) : new EvmLink(named.Key, named.Value, time)
-            ),
-    ];
+    [.. settings.OrderBy(named => named.Key, StringComparer.Ordinal).Select(named => ChainLinks.Open(named.Key, named.Value, time).Value)];
 
     /// <summary>How often the accounts of each chain are reconciled, by the chain's id; zero for never.</summary>
     public IReadOnlyDictionary<string, TimeSpan> ReconciliationPeriods => All.ToDictionary(link => link.Id, link => link.ReconcileEvery);

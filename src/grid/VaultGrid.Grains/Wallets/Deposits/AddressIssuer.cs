@@ -14,7 +14,7 @@ internal sealed class AddressIssuer(
 {
     private const int MostAtOnce = 500;
 
-    private readonly DerivationPath _branch = DepositPaths.BranchOf(DerivationPath.Parse(account.Path).Value, chain is BitcoinLink);
+    private readonly DerivationPath _branch = chain.Family.DepositBranchOf(DerivationPath.Parse(account.Path).Value);
 
     public async Task<Outcome<WalletPage<WatchedAddress>>> IssueAsync(
         ImmutableArray<string> references,

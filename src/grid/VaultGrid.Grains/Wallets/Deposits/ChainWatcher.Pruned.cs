@@ -1,6 +1,6 @@
 namespace VaultGrid.Grains.Wallets;
 
-// A rescan's way through Bitcoin blocks that the nodes have pruned.
+// A rescan's way through blocks that the nodes have pruned.
 internal sealed partial class ChainWatcher
 {
     // A node takes a request of at most 32 MiB.
@@ -10,15 +10,15 @@ internal sealed partial class ChainWatcher
     // A coin gets the id that its block gives it, so a later rescan with the block counts nothing twice.
     private async Task<Refusal?> SkipPrunedAsync(Refusal unread, CancellationToken cancellationToken)
     {
-        if (chain is not BitcoinLink { Client: var client } || _state.Rescan is not { } rescan)
+        if (chain.PrunedHistory is not { } pruned || _state.Rescan is not { } rescan)
             return unread;
-        if (!(await client.OldestBlockAsync(cancellationToken)).Is(out var oldest, out _) || oldest <= rescan.Next)
+        if (!(await pruned.OldestBlockAsync(cancellationToken)).Is(out var oldest, out _) || oldest <= rescan.Next)
             return unread;
 
         var (after, through) = ("", Math.Min(oldest - 1, _state.Tip.Number));
         while (await store.ListAddressesAsync(rescan.Account, after, AddressesInScan, cancellationToken) is [.., var last] page)
         {
-            var scanned = await client.UnspentActivityAsync(page.Select(one => one.Address), rescan.Next, through, cancellationToken);
+            var scanned = await pruned.UnspentActivityAsync(page.Select(one => one.Address), rescan.Next, through, cancellationToken);
             if (!scanned.Is(out var blocks, out var refusal))
                 return refusal;
             foreach (var block in blocks)

@@ -101,7 +101,7 @@ internal sealed class MovementFinder(ChainLink chain, IDepositStore store, Accou
     )
     {
         if (contract is null)
-            return new ChainAssets([chain.Coin]);
+            return new ChainAssets(chain.Family, [chain.Coin]);
         if (read.TryGetValue(account, out var assets))
             return assets;
         return (await tokens.OfAsync(account, cancellationToken)).Then<ChainAssets>(known => read[account] = known);

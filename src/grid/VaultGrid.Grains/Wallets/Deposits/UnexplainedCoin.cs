@@ -1,6 +1,4 @@
 using VaultGrid.Chain;
-using VaultGrid.Chain.Evm;
-using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Grains.Wallets;
 
@@ -27,14 +25,14 @@ internal sealed class UnexplainedCoin(ChainLink chain, IDepositStore store)
     /// <summary>The block with a transfer for each such gain. It still lacks traces unless all balances are then explained.</summary>
     public async Task<Outcome<BlockActivity>> CompleteAsync(BlockActivity block, CancellationToken cancellationToken)
     {
-        if (block is not { LacksTraces: true, LacksReceipts: false } || chain is not EvmLink { Client: var client })
+        if (block is not { LacksTraces: true, LacksReceipts: false } || chain.BalanceHistory is not { } history)
             return block;
-        var most = client.Settings.BalanceAddresses;
+        var most = history.MaxAddresses;
         var watched = await store.ListWatchedAsync(chain.Id, most + 1, cancellationToken);
         if (watched.Count > most)
             return block;
 
-        var completed = await CompareAsync(client, block, [.. watched.Distinct()], cancellationToken);
+        var completed = await CompareAsync(history, block, [.. watched.Distinct()], cancellationToken);
         _failures = completed.Refusal is null ? 0 : Math.Min(_failures + 1, Tries);
         return _failures == Tries ? block : completed;
     }
@@ -42,16 +40,15 @@ internal sealed class UnexplainedCoin(ChainLink chain, IDepositStore store)
     private static bool Is(Movement movement, string position) => movement.Position.StartsWith(position, StringComparison.Ordinal);
 
     private static async Task<Outcome<BlockActivity>> CompareAsync(
-        EvmChain client,
+        IBalanceHistory history,
         BlockActivity block,
         List<string> addresses,
         CancellationToken cancellationToken
     )
     {
-        var holders = addresses.ConvertAll(address => EthereumAddress.Parse(address).Value);
-        if (!(await client.BalancesAsync(holders, block.ParentHash, cancellationToken)).Is(out var opening, out var refusal))
+        if (!(await history.BalancesAsync(addresses, block.ParentHash, cancellationToken)).Is(out var opening, out var refusal))
             return refusal;
-        if (!(await client.BalancesAsync(holders, block.Hash, cancellationToken)).Is(out var closing, out refusal))
+        if (!(await history.BalancesAsync(addresses, block.Hash, cancellationToken)).Is(out var closing, out refusal))
             return refusal;
 
         var ofCoin = block.Transfers.Where(transfer => transfer.Contract is null).ToList();

@@ -49,9 +49,9 @@ internal sealed partial class PaymentWriter
     // The most that a filler costs at today's prices, or 0 where none is wanted. An order doesn't fail because no filler could be made.
     private async Task<Outcome<UInt256>> FillerFeeAsync(bool isWanted, PaymentTerms terms, CancellationToken cancellationToken)
     {
-        if (!isWanted || terms.Key is null || onChain is not EvmAccount evm)
+        if (!isWanted || terms.Key is null || onChain is not INonceAccount account)
             return UInt256.Zero;
-        var fee = await evm.FillerFeeAsync(cancellationToken);
+        var fee = await account.FillerFeeAsync(cancellationToken);
         return fee.Refusal is { } refusal && !refusal.Code.IsRetriable() ? UInt256.Zero : fee;
     }
 
@@ -71,7 +71,7 @@ internal sealed partial class PaymentWriter
 
         var latest = open.Append(last).Max(payment => payment.Versions[0].Expires);
         var until = terms.Expiry(latest + FillingTime, last.Ordered);
-        var nearestFirst = open.SelectMany(EvmAccount.NoncesOf).Distinct().OrderDescending().Take(NonceGaps.Limit).ToList();
+        var nearestFirst = open.SelectMany(INonceAccount.NoncesOf).Distinct().OrderDescending().Take(NonceGaps.Limit).ToList();
         var dearest = payments.MaxBy(payment => payment.Versions[0].MaxFee)!.Versions[0].Transaction;
         var reading = terms.Explain(onChain.SubjectOf(dearest), dearest).Value;
 

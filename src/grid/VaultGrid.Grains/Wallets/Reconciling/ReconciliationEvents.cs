@@ -1,4 +1,3 @@
-using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Grains.Events;
 
 namespace VaultGrid.Grains.Wallets;
@@ -30,6 +29,6 @@ internal static class ReconciliationEvents
     private static string Words(AssetAccounting figures)
     {
         var (amount, word) = figures.Surplus.IsZero ? (figures.Shortfall, "less") : (figures.Surplus, "more");
-        return $"{EtherAmount.Scale(amount, figures.Asset.Decimals)} {figures.Asset.Symbol} {word}";
+        return $"{WrittenAmount.Format(amount, figures.Asset.Decimals)} {figures.Asset.Symbol} {word}";
     }
 }

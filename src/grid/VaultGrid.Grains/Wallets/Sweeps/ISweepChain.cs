@@ -17,3 +17,6 @@ internal interface ISweepChain
 /// <param name="Place">As <see cref="Sweep.Place"/>.</param>
 /// <param name="Deposits">At least one, all of one asset.</param>
 internal sealed record SweepCandidate(string Place, IReadOnlyList<Movement> Deposits);
+
+/// <summary>What sweeps read and write.</summary>
+internal sealed record SweepStores(IWalletStore Wallet, ISweepStore Sweeps, IDepositStore Deposits);

@@ -44,9 +44,7 @@ internal sealed class SweepGrain(IWalletStore wallet, ISweepStore store, IDeposi
             return refusal;
 
         var payments = new SweepPayments(GrainFactory, wallet);
-        ISweepChain sweeps = chain is EvmLink evm
-            ? new EvmSweeps(evm.Client, chain.Coin, terms, payments, wallet, store, time)
-            : new BitcoinSweeps(((BitcoinLink)chain).Client, chain.Coin, terms, payments, store, deposits, time);
+        var sweeps = chain.OpenSweeps(terms, payments, new SweepStores(wallet, store, deposits), time);
         return new SweepPass(terms, sweeps, payments, store, time);
     }
 }

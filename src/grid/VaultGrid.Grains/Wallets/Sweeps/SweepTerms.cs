@@ -8,7 +8,7 @@ namespace VaultGrid.Grains.Wallets;
 /// <summary>A sweeper's order, checked against its account and its chain.</summary>
 /// <param name="Order">The order.</param>
 /// <param name="Account">The account whose deposits are swept.</param>
-/// <param name="To">Who gets them on an EVM chain.</param>
+/// <param name="To">Who gets them, unless the chain gathers them within the account.</param>
 /// <param name="Thresholds">The assets that are swept, each with its least amount.</param>
 internal sealed record SweepTerms(OrderSweeps Order, WalletAccount Account, string To, IReadOnlyDictionary<Asset, UInt256> Thresholds)
 {
@@ -46,7 +46,7 @@ internal sealed record SweepTerms(OrderSweeps Order, WalletAccount Account, stri
     }
 
     /// <summary>The asset of a deposit, unless the order leaves it where it is.</summary>
-    public Asset? AssetOf(AssetUnit unit) => Thresholds.Keys.FirstOrDefault(asset => asset.Contract?.ToString() == unit.Contract);
+    public Asset? AssetOf(AssetUnit unit) => Thresholds.Keys.FirstOrDefault(asset => asset.ContractAddress == unit.Contract);
 
     /// <summary>True where an amount of the coin is worth a fee.</summary>
     public bool IsWorth(UInt256 amount, UInt256 fee) => amount >= fee.Times((ulong)(Order.FeeMultiple ?? UsualFeeMultiple));
@@ -55,8 +55,8 @@ internal sealed record SweepTerms(OrderSweeps Order, WalletAccount Account, stri
     {
         if (order.FeeMultiple < LeastFeeMultiple)
             return $"the multiple of the fee is at least {LeastFeeMultiple}, not {order.FeeMultiple}";
-        if (chain is BitcoinLink && order is not { To: null, GasAccount: null })
-            return "Bitcoin deposits are gathered within their account and pay their own fee: give neither a payee nor a gas account";
+        if (chain.SweepFault(order) is { } fault)
+            return fault;
 
         // The caller's rights were checked for the swept account, and so for its key.
         var isApt = gas is { Parent: null } && gas.Name != account.Name && (gas.Key, gas.Chain) == (account.Key, account.Chain);

@@ -6,13 +6,15 @@ using VaultGrid.Model.Effects;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>A network of Bitcoin.</summary>
-internal sealed class BitcoinLink(string name, ChainSettings settings, TimeProvider time)
-    : ChainLink(name, $"bitcoin:{settings.Network!.Value.Name()}", settings, time)
+internal sealed class BitcoinLink(string name, ChainSettings settings, TimeProvider time) : ChainLink(name, settings, time), IPrunedHistory
 {
     private readonly BitcoinChain _client = new(settings, time);
     private readonly BitcoinNetwork _network = settings.Network!.Value;
 
-    public BitcoinChain Client => _client;
+    // An account keeps no list of its spent coins.
+    public override bool RemembersSpends => false;
+
+    public override IPrunedHistory PrunedHistory => this;
 
     public override string FirstImportedPath => "m";
 
@@ -45,8 +47,25 @@ internal sealed class BitcoinLink(string name, ChainSettings settings, TimeProvi
                     .Then(_ => AddressOf(account))
             );
 
-    public override Outcome<AccountAddress> AddressOf(string ownKey, DerivationPath path) =>
-        ExtendedPublicKey.Parse(ownKey).Then(extended => AccountAt(path, extended, importedPath: null)).Then(AddressOf);
+    public override Outcome<OwnAccount> OwnAccountOf(string ownKey, string? path)
+    {
+        DerivationPath? given = null;
+        if (path is not null && !DerivationPath.Parse(path).Is(out given, out var refusal))
+            return refusal;
+        if (!ExportedKey.From(ownKey, given).Is(out var own, out refusal))
+            return refusal;
+        if (own.Path is not { } origin)
+        {
+            return new Refusal(
+                RefusalCode.InputMalformed,
+                $"the key doesn't say which addresses its holder signs for: give its origin or its path, such as {FirstPath(KeyKind.Bip32)}"
+            );
+        }
+
+        return AccountAt(origin, own.Key, importedPath: null)
+            .Then(AddressOf)
+            .Then<OwnAccount>(address => new OwnAccount(origin, address, own.MasterFingerprint));
+    }
 
     public override Task<Outcome<ulong>> HeightAsync() => _client.HeightAsync();
 
@@ -92,6 +111,23 @@ internal sealed class BitcoinLink(string name, ChainSettings settings, TimeProvi
     }
 
     public override IChainAccount Open(AccountLedger ledger) => new UtxoAccount(_client, AccountOf(ledger.Account), ledger, Confirmations);
+
+    public override string? SweepFault(OrderSweeps order) =>
+        order is { To: null, GasAccount: null }
+            ? null
+            : "Bitcoin deposits are gathered within their account and pay their own fee: give neither a payee nor a gas account";
+
+    public override ISweepChain OpenSweeps(SweepTerms terms, SweepPayments payments, SweepStores stores, TimeProvider time) =>
+        new BitcoinSweeps(_client, Coin, terms, payments, stores.Sweeps, stores.Deposits, time);
+
+    public Task<Outcome<ulong>> OldestBlockAsync(CancellationToken cancellationToken) => _client.OldestBlockAsync(cancellationToken);
+
+    public Task<Outcome<List<BlockActivity>>> UnspentActivityAsync(
+        IEnumerable<string> addresses,
+        ulong from,
+        ulong through,
+        CancellationToken cancellationToken
+    ) => _client.UnspentActivityAsync(addresses, from, through, cancellationToken);
 
     public override void Dispose() => _client.Dispose();
 

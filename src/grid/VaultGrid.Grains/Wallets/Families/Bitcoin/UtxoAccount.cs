@@ -110,6 +110,8 @@ internal sealed class UtxoAccount(BitcoinChain chain, BitcoinAccount account, Ac
     public SigningSubject SubjectOf(ReadOnlyMemory<byte> transaction) =>
         new SigningSubject.Document(SigningAlgorithm.BitcoinTransaction, Hash256.Sha256(transaction.Span), Account.Key);
 
+    public bool HasCallData(Payment payment, ReadOnlySpan<byte> data) => data.IsEmpty;
+
     // Only the signatures are taken from what came: they are verified, and put into the PSBT that was built here.
     public PaymentVersion? Verify(PaymentVersion version, ReadOnlySpan<byte> signed)
     {

@@ -5,13 +5,9 @@ namespace VaultGrid.Grains.Wallets;
 /// <summary>An EVM transaction that its caller built, and the nonce that it must get, if any. The wallet changes nothing else.</summary>
 internal sealed record BuiltTransaction(EthereumTransaction Transaction, ulong? Nonce)
 {
-    /// <summary>
-    /// Adds an order's transaction to its transfer, if it brings one. The two must agree, since statements show the transfer.
-    /// </summary>
+    /// <summary>As <see cref="ChainLink.WithBuilt"/>.</summary>
     public static Outcome<Transfer> AddTo(Transfer transfer, OrderPayment order, WalletAccount account)
     {
-        if (order.Transaction.IsEmpty)
-            return order.Nonce is null ? transfer : Malformed("a nonce is given only with a transaction");
         if (order.Transaction.Length > WalletLimits.Transaction)
             return new Refusal(RefusalCode.InputTooLarge, $"the wallet takes a transaction of at most {WalletLimits.Transaction} bytes");
         if (!order.CallerSigns || !order.Data.IsEmpty || order.Nonce < 0)
@@ -39,4 +35,10 @@ internal sealed record BuiltTransaction(EthereumTransaction Transaction, ulong? 
         new(Keccak256.Hash(RlpItem.ListOf(RlpItem.Of(creator.AsSpan()), RlpItem.Of(nonce)).Encode()).AsSpan()[^EthereumAddress.Size..]);
 
     private static Refusal Malformed(string detail) => new(RefusalCode.InputMalformed, detail);
+}
+
+internal sealed partial record Transfer
+{
+    /// <summary>The transaction, where the caller built it.</summary>
+    public BuiltTransaction? Built { get; init; }
 }

@@ -7,7 +7,6 @@ namespace VaultGrid.Grains.Wallets;
 /// <content>Drafts the transactions of a batch.</content>
 internal sealed partial class EvmAccount
 {
-    /// <summary>As <see cref="DraftAsync"/> for many exact amounts, with one look at balances and fees. Their nonces ascend.</summary>
     public async Task<Outcome<Func<Outcome<List<Draft>>>>> DraftAllAsync(
         IReadOnlyList<(string Id, Transfer Transfer)> payouts,
         CancellationToken cancellationToken
@@ -17,11 +16,13 @@ internal sealed partial class EvmAccount
             return refusal;
         var transfers = payouts.Select(payout => payout.Transfer).ToList();
         var funds = new List<(Asset Asset, UInt256 Paid, UInt256 Held)>();
-        foreach (var asset in transfers.Select(transfer => transfer.Asset).Prepend(Coin).DistinctBy(asset => asset.Contract))
+        foreach (var asset in transfers.Select(transfer => transfer.Asset).Prepend(Coin).DistinctBy(asset => asset.ContractAddress))
         {
             if (!(await chain.BalanceAsync(_address, asset, cancellationToken: cancellationToken)).Is(out var held, out refusal))
                 return refusal with { Detail = $"the balance of {asset.Symbol} can't be read: {refusal.Detail}" };
-            var paid = transfers.Where(transfer => transfer.Asset.Contract == asset.Contract).Select(transfer => transfer.Amount!.Value);
+            var paid = transfers
+                .Where(transfer => transfer.Asset.ContractAddress == asset.ContractAddress)
+                .Select(transfer => transfer.Amount!.Value);
             funds.Add((asset, paid.Total(), held));
         }
 
@@ -41,7 +42,7 @@ internal sealed partial class EvmAccount
         {
             var others = Unmined(mined, transfers[0].Caller);
             return funds
-                .Select(one => Lack(one.Asset, one.Asset.Contract is null ? one.Paid.Plus(fees) : one.Paid, one.Held, others))
+                .Select(one => Lack(one.Asset, one.Asset.ContractAddress is null ? one.Paid.Plus(fees) : one.Paid, one.Held, others))
                 .FirstOrDefault(found => found is not null);
         }
 

@@ -8,7 +8,7 @@ namespace VaultGrid.Grains.Wallets;
 /// An address on an EVM chain. There is no counter that could run ahead: a payment takes the lowest nonce that neither the chain nor a
 /// payment under way has.
 /// </summary>
-internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLedger ledger) : IChainAccount
+internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLedger ledger) : INonceAccount
 {
     private readonly EthereumAddress _address = EthereumAddress.Parse(ledger.Account.Address).Value;
 
@@ -17,6 +17,10 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
     private ulong _refusedBelow;
 
     public bool DraftsInTurn => false;
+
+    public SigningAlgorithm Algorithm => SigningAlgorithm.EthereumTransaction;
+
+    public string SigningHint => "sign every field as it is given (ethers wants 'gas' as 'gasLimit')";
 
     private Asset Coin => link.Coin;
 
@@ -134,7 +138,6 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
             : new Draft(next.EncodeUnsigned(), fee);
     }
 
-    /// <summary>The most that a transfer of nothing to the account itself costs at today's prices.</summary>
     public async Task<Outcome<UInt256>> FillerFeeAsync(CancellationToken cancellationToken)
     {
         var prepared = await chain.PrepareAsync(
@@ -157,6 +160,13 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
     }
 
     public SigningSubject SubjectOf(ReadOnlyMemory<byte> transaction) => new SigningSubject.EthereumTransaction(transaction);
+
+    // Only a payment of the coin can have call data.
+    public bool HasCallData(Payment payment, ReadOnlySpan<byte> data) =>
+        payment.Nonce is null || payment.Asset.Contract is not null
+            ? data.IsEmpty
+            : EthereumTransaction.DecodeUnsigned(payment.Versions[0].Transaction.Span).Is(out var first, out _)
+                && first.Data.Span.SequenceEqual(data);
 
     public PaymentVersion? Verify(PaymentVersion version, ReadOnlySpan<byte> signed) =>
         EthereumTransaction.DecodeSigned(signed).Is(out var whole, out _)
@@ -213,14 +223,14 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
         return chain.PrepareAsync(call, nonce, cancellationToken: cancellationToken);
     }
 
-    public static IEnumerable<ulong> NoncesOf(Payment payment) =>
-        Enumerable.Range(0, 1 + payment.FurtherNonces).Select(step => payment.Nonce!.Value + (ulong)step);
-
     // A payment that is in a block holds none: where it was cancelled, its further nonces are free again.
     private ulong FirstBeside(IEnumerable<Payment> payments, ulong mined)
     {
         var nonce = Math.Max(mined, ledger.Account.FinalNonces);
-        var held = payments.Where(payment => payment.Nonce >= _mined || payment.Nonce >= mined).SelectMany(NoncesOf).ToHashSet();
+        var held = payments
+            .Where(payment => payment.Nonce >= _mined || payment.Nonce >= mined)
+            .SelectMany(INonceAccount.NoncesOf)
+            .ToHashSet();
         while (held.Contains(nonce))
             nonce++;
         return nonce;
@@ -230,7 +240,7 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
 
     private static UInt256 Promised(Asset asset, List<Payment> unmined)
     {
-        var contract = asset.Contract?.ToString();
+        var contract = asset.ContractAddress;
         var amounts = unmined.Where(payment => payment.Asset.Contract == contract).Select(payment => payment.Amount).Total();
         return contract is null
             ? amounts.Plus(unmined.Select(payment => payment.Versions.Max(version => version.MaxFee)).Total())

@@ -6,13 +6,13 @@ using VaultGrid.Model.Effects;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>An EVM chain.</summary>
-internal sealed class EvmLink : ChainLink
+internal sealed class EvmLink : ChainLink, IBalanceHistory
 {
     private readonly EvmChain _client;
     private readonly Recent<Outcome<GasPrice>> _baseFee;
 
     public EvmLink(string name, ChainSettings settings, TimeProvider time)
-        : base(name, $"eip155:{settings.ChainId}", settings, time)
+        : base(name, settings, time)
     {
         _client = new(settings, time);
         _baseFee = new(() => _client.BaseFeeAsync(), PollInterval, time);
@@ -20,9 +20,16 @@ internal sealed class EvmLink : ChainLink
 
     public EvmChain Client => _client;
 
+    // An account stores how many of its nonces are final.
+    public override bool RemembersSpends => true;
+
+    public override IBalanceHistory BalanceHistory => this;
+
+    public int MaxAddresses => _client.Settings.BalanceAddresses;
+
     public override string FirstImportedPath => "m/0/0";
 
-    public override Outcome<string> Spell(string address) => WrittenAddress.ReadEthereum(address).Then<string>(parsed => parsed.ToString());
+    public override Outcome<string> Spell(string address) => Family.ReadAddress(address);
 
     public override string FirstPath(KeyKind kind) => kind.Custody() == KeyCustody.Copied ? "m/44'/60'/0'/0/0" : "m/44/60/0/0/0";
 
@@ -32,8 +39,10 @@ internal sealed class EvmLink : ChainLink
             .Then(_ => key.Policy.CheckUse(SigningAlgorithm.EthereumTransaction, path))
             .Then<AccountAddress>(_ => new AccountAddress(EthereumAddress.Of(extended.PublicKey).ToString()));
 
-    public override Outcome<AccountAddress> AddressOf(string ownKey, DerivationPath path) =>
-        Spell(ownKey).Then<AccountAddress>(address => new AccountAddress(address));
+    public override Outcome<OwnAccount> OwnAccountOf(string ownKey, string? path) =>
+        DerivationPath
+            .Parse(path ?? FirstPath(KeyKind.Bip32))
+            .Then(parsed => Spell(ownKey).Then<OwnAccount>(address => new OwnAccount(parsed, new AccountAddress(address))));
 
     public override Task<Outcome<ulong>> HeightAsync() => _client.HeightAsync();
 
@@ -62,6 +71,18 @@ internal sealed class EvmLink : ChainLink
     ) => new EvmHoldings(_client, depositAddresses.Prepend(account.Address), assets).SumAsync(preferredBlock, cancellationToken);
 
     public override IChainAccount Open(AccountLedger ledger) => new EvmAccount(_client, this, ledger);
+
+    public override Outcome<Transfer> WithBuilt(Transfer transfer, OrderPayment order, WalletAccount account) =>
+        BuiltTransaction.AddTo(transfer, order, account);
+
+    public override ISweepChain OpenSweeps(SweepTerms terms, SweepPayments payments, SweepStores stores, TimeProvider time) =>
+        new EvmSweeps(_client, Coin, terms, payments, stores.Wallet, stores.Sweeps, time);
+
+    public Task<Outcome<List<UInt256>>> BalancesAsync(
+        IReadOnlyList<string> addresses,
+        string blockHash,
+        CancellationToken cancellationToken
+    ) => _client.BalancesAsync(addresses.Select(address => EthereumAddress.Parse(address).Value), blockHash, cancellationToken);
 
     public override void Dispose() => _client.Dispose();
 }

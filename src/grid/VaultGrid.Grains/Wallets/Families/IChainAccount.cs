@@ -11,6 +11,9 @@ internal interface IChainAccount
     /// <summary>True where a draft is made of what all drafts before it have left.</summary>
     bool DraftsInTurn { get; }
 
+    /// <summary>Advice for a caller who has signed another transaction than it was given; null where there is none.</summary>
+    string? SigningHint => null;
+
     /// <summary>What is held of each asset.</summary>
     Task<Outcome<ImmutableArray<BalanceReport>>> BalancesAsync(IReadOnlyList<Asset> assets, CancellationToken cancellationToken);
 
@@ -28,6 +31,9 @@ internal interface IChainAccount
 
     /// <summary>How a request names a transaction.</summary>
     SigningSubject SubjectOf(ReadOnlyMemory<byte> transaction);
+
+    /// <summary>True where a payment was ordered with this call data.</summary>
+    bool HasCallData(Payment payment, ReadOnlySpan<byte> data);
 
     /// <summary>The transaction with its signature; null unless the bytes are that very transaction, signed by this account.</summary>
     PaymentVersion? Verify(PaymentVersion version, ReadOnlySpan<byte> signed);
@@ -47,16 +53,13 @@ internal interface IChainAccount
 }
 
 /// <summary>What is to be paid; everything where there is no amount.</summary>
-internal sealed record Transfer(string To, Asset Asset, UInt256? Amount, ReadOnlyMemory<byte> Data)
+internal sealed partial record Transfer(string To, Asset Asset, UInt256? Amount, ReadOnlyMemory<byte> Data)
 {
     /// <summary>Who orders it, for <see cref="AccountLedger.Holding"/>.</summary>
     public string? Caller { get; init; }
 
     /// <summary>The deposits that a Bitcoin sweep gathers.</summary>
     public ImmutableArray<DepositCoin> Coins { get; init; } = [];
-
-    /// <summary>The transaction, where the caller built it.</summary>
-    public BuiltTransaction? Built { get; init; }
 
     /// <summary>In Bitcoin, the exact amounts that the same transaction pays besides.</summary>
     public IReadOnlyList<Transfer> Others { get; init; } = [];

@@ -11,9 +11,10 @@ internal abstract class ChainLink : IDisposable
     private readonly ChainSettings _settings;
     private readonly IReadOnlyList<Asset> _assets;
 
-    protected ChainLink(string name, string id, ChainSettings settings, TimeProvider time)
+    protected ChainLink(string name, ChainSettings settings, TimeProvider time)
     {
-        (Name, Id, _settings, _assets) = (name, id, settings, settings.Assets());
+        (Name, Id, _settings, _assets) = (name, settings.ChainName().Value, settings, settings.Assets());
+        Family = ChainFamilies.Of(Id).Value;
         Watch = new ChainWatch(this, time);
     }
 
@@ -21,6 +22,8 @@ internal abstract class ChainLink : IDisposable
 
     /// <summary>Such as <c>eip155:1</c>. Accounts are stored with it, so that a name that is given to another chain moves none.</summary>
     public string Id { get; }
+
+    public ChainFamily Family { get; }
 
     public ChainWatch Watch { get; }
 
@@ -32,6 +35,18 @@ internal abstract class ChainLink : IDisposable
 
     public bool WantsTraces => _settings.Traces;
 
+    /// <summary>
+    /// True where an account remembers what its final payments used up. Otherwise nodes that lack a final block would offer that again, so
+    /// no payment is made while finality is in doubt.
+    /// </summary>
+    public abstract bool RemembersSpends { get; }
+
+    /// <summary>Null where blocks tell all that they move.</summary>
+    public virtual IBalanceHistory? BalanceHistory => null;
+
+    /// <summary>Null where a rescan can't do without the blocks.</summary>
+    public virtual IPrunedHistory? PrunedHistory => null;
+
     /// <summary>The path of the first account of a key whose <c>m</c> is an imported account.</summary>
     public abstract string FirstImportedPath { get; }
 
@@ -41,11 +56,12 @@ internal abstract class ChainLink : IDisposable
     /// <summary>The coin and the tokens. What administrators approved comes before the silo's settings.</summary>
     public ChainAssets Assets(TokenBook approved) =>
         new(
+            Family,
             approved
-                .All.Where(token => token.Chain == _settings.ChainId)
+                .All.Where(token => token.ChainName == Id)
                 .OrderBy(token => token.Symbol, StringComparer.Ordinal)
-                .ThenBy(token => token.Address.ToString(), StringComparer.Ordinal)
-                .Select(token => new Asset(token.Symbol, token.Decimals, token.Address))
+                .ThenBy(token => token.Contract, StringComparer.Ordinal)
+                .Select(token => Asset.Of(token.Symbol, token.Decimals, token.Contract))
                 .Prepend(Coin)
                 .Concat(_assets)
         );
@@ -59,8 +75,8 @@ internal abstract class ChainLink : IDisposable
     /// <summary>An account of a key of the grid, unless the key could not spend what is paid there.</summary>
     public abstract Outcome<AccountAddress> AddressOf(WalletKey key, DerivationPath path, ExtendedPublicKey extended);
 
-    /// <summary>An account of a user's own key.</summary>
-    public abstract Outcome<AccountAddress> AddressOf(string ownKey, DerivationPath path);
+    /// <summary>An account of a user's own key, as the user gave key and path.</summary>
+    public abstract Outcome<OwnAccount> OwnAccountOf(string ownKey, string? path);
 
     /// <summary>The number of the newest block.</summary>
     public abstract Task<Outcome<ulong>> HeightAsync();
@@ -92,8 +108,20 @@ internal abstract class ChainLink : IDisposable
 
     public abstract IChainAccount Open(AccountLedger ledger);
 
+    /// <summary>Adds the transaction that the caller built to its transfer. They must agree: statements show the transfer.</summary>
+    public virtual Outcome<Transfer> WithBuilt(Transfer transfer, OrderPayment order, WalletAccount account) =>
+        new Refusal(RefusalCode.InputMalformed, $"on {Id} the wallet builds every transaction itself: give the order none");
+
+    /// <summary>Why this chain's deposits can't be swept as ordered; null where they can.</summary>
+    public virtual string? SweepFault(OrderSweeps order) => null;
+
+    public abstract ISweepChain OpenSweeps(SweepTerms terms, SweepPayments payments, SweepStores stores, TimeProvider time);
+
     public abstract void Dispose();
 }
 
 /// <summary>Where an account is paid, and in Bitcoin what its other addresses are derived from.</summary>
 internal sealed record AccountAddress(string Address, string? ExtendedKey = null);
+
+/// <summary>An account of a user's own key, with the fingerprint by which its signer finds the key.</summary>
+internal sealed record OwnAccount(DerivationPath Path, AccountAddress Address, uint? MasterFingerprint = null);

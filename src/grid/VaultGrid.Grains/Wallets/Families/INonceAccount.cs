@@ -1,0 +1,28 @@
+using VaultGrid.Crypto.Ethereum;
+
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>
+/// An account whose transactions take consecutive nonces. Each payout of a batch is a transaction of its own, and one that is never signed
+/// leaves a gap. On any other account a batch is one transaction.
+/// </summary>
+internal interface INonceAccount : IChainAccount
+{
+    /// <summary>The algorithm of a batch of its transactions.</summary>
+    SigningAlgorithm Algorithm { get; }
+
+    /// <summary>
+    /// As <see cref="IChainAccount.DraftAsync"/> for many exact amounts, with one look at balances and fees. Their nonces ascend.
+    /// </summary>
+    Task<Outcome<Func<Outcome<List<Draft>>>>> DraftAllAsync(
+        IReadOnlyList<(string Id, Transfer Transfer)> payouts,
+        CancellationToken cancellationToken
+    );
+
+    /// <summary>The most that a transfer of nothing to the account itself costs at today's prices.</summary>
+    Task<Outcome<UInt256>> FillerFeeAsync(CancellationToken cancellationToken);
+
+    /// <summary>The nonces that a payment takes.</summary>
+    static IEnumerable<ulong> NoncesOf(Payment payment) =>
+        Enumerable.Range(0, 1 + payment.FurtherNonces).Select(step => payment.Nonce!.Value + (ulong)step);
+}
