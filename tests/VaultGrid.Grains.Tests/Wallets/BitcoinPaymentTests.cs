@@ -124,6 +124,25 @@ public sealed class BitcoinPaymentTests(WalletSite site) : WalletTests(site)
     }
 
     [Fact]
+    public async Task A_client_signs_no_PSBT_for_an_account_on_another_familys_chain()
+    {
+        using var own = new TestWallet(48, coin: 1);
+        var account = await OpenAsync(
+            opening => opening with { KeyId = null, OwnKey = own.Account.Key.ToString(), Path = "m/84'/1'/0'" },
+            coins: 1
+        );
+        var order = account.Order("checked", "0.25");
+        var payment = (await account.TryAsync(order)).Value;
+
+        Assert.Null(RefusalOn(account.Status.Chain));
+        Assert.Equal(RefusalCode.InputUnsupported, RefusalOn("cosmos:cosmoshub-4"));
+        Assert.Equal(RefusalCode.WalletSignature, RefusalOn("eip155:1"));
+
+        RefusalCode? RefusalOn(string chain) =>
+            PaymentCheck.Check(account.Status with { Chain = chain }, payment, order, TokenBook.BuiltIn).Refusal?.Code;
+    }
+
+    [Fact]
     public async Task A_users_own_key_signs_the_PSBT_and_coins_that_it_spends_elsewhere_make_a_payment_unknown()
     {
         using var own = new TestWallet(7, coin: 1);

@@ -115,7 +115,7 @@ internal sealed class MemoryDeposits(MemoryAccount account)
 
     private DepositAddress Add(string reference)
     {
-        var branch = DepositPaths.BranchOf(account.Path, isBitcoin: false);
+        var branch = EvmFamily.Instance.DepositBranchOf(account.Path);
         var issued = Enumerable
             .Range(0, DepositPaths.Attempts)
             .Select(attempt => branch.Child(DepositPaths.IndexOf(account.Address, reference, attempt)))

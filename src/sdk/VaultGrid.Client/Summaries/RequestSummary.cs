@@ -11,8 +11,7 @@ namespace VaultGrid.Client;
 /// <summary>What a request asks, in plain words, from its own bytes: the command line and the web console say the same.</summary>
 public static class RequestSummary
 {
-    private const int BitcoinDecimals = 8,
-        LongestNonces = 80;
+    private const int LongestNonces = 80;
 
     /// <summary>
     /// The lines; <c>request.malformed</c> for another document than the request names, <c>request.action</c> for a deal or a key's backup,
@@ -61,7 +60,7 @@ public static class RequestSummary
                 if (sign.FeeCeiling is { } ceiling)
                     Add(
                         "fee ceiling",
-                        $"{Ceiling(ceiling, sign, document)}: up to that fee it may be sped up or cancelled without new approvals"
+                        $"{Coins(ceiling, ChainsOf(sign, document).First())}: up to that fee it may be sped up or cancelled without new approvals"
                     );
                 AddGaps(sign, document, Add);
                 break;
@@ -177,15 +176,14 @@ public static class RequestSummary
     private static Refusal NotNamed(string what, Hash256 hash) =>
         new(RefusalCode.RequestMalformed, $"this is not the {what} that the request names ({hash})");
 
-    private static string Ceiling(UInt256 amount, SignRequest request, byte[]? document) =>
-        request.Algorithm == SigningAlgorithm.BitcoinTransaction
-            ? $"{EtherAmount.Scale(amount, BitcoinDecimals)} BTC"
-            : Coins(amount, EvmChainsOf(request, document).First());
-
     private static string Coins(UInt256 amount, string chain) => BriefText.Amount(amount, chain, Effect.Coin, TokenBook.BuiltIn);
 
-    private static IEnumerable<string> EvmChainsOf(SignRequest request, byte[]? document) =>
-        RequestReadings.Of(request, document, TokenBook.BuiltIn).Select(reading => reading.Chain).Distinct().DefaultIfEmpty("eip155:*");
+    private static IEnumerable<string> ChainsOf(SignRequest request, byte[]? document) =>
+        RequestReadings
+            .Of(request, document, TokenBook.BuiltIn)
+            .Select(reading => reading.Chain)
+            .Distinct()
+            .DefaultIfEmpty($"{request.Algorithm.Family()?.Namespace}:*");
 
     // Each item of a batch fills the gaps on its own chain, so each chain may take the sum.
     private static void AddGaps(SignRequest request, byte[]? document, Action<string, object?> add)
@@ -198,7 +196,7 @@ public static class RequestSummary
             gaps.NoncesText.Length > LongestNonces
                 ? $"{gaps.Nonces.Length} nonces between {gaps.Nonces[0]} and {gaps.Nonces[^1]}"
                 : $"{(gaps.Nonces.Length == 1 ? "nonce" : "nonces")} {gaps.NoncesText}";
-        var chains = EvmChainsOf(request, document).ToList();
+        var chains = ChainsOf(request, document).ToList();
         foreach (var chain in chains)
         {
             var where = chains.Count > 1 ? $" on {BriefText.Chain(chain)}" : "";

@@ -30,7 +30,7 @@ public sealed partial class GridVerifier
         if (account.Key is not { } key)
             return Unverified.Because($"'{name}' is of a user's own key, which has no deposit addresses");
 
-        var branch = DepositPaths.BranchOf(DerivationPath.Parse(account.Path).Value, account.ExtendedPublicKey is not null);
+        var branch = ChainFamilies.Of(account.Chain).Value.DepositBranchOf(DerivationPath.Parse(account.Path).Value);
         var stated = await GetExtendedKeyAsync(key, account.Clusters, branch, cancellationToken).ConfigureAwait(false);
         if (!stated.Is(out var parent, out var refusal))
             return refusal;

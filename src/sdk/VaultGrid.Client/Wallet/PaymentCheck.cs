@@ -37,10 +37,14 @@ internal static class PaymentCheck
             Hash256.Sha256(bytes),
             extended
         );
+        if (!ChainFamilies.Of(account.Chain).Is(out var family, out refusal))
+            return refusal;
+        if (subject.Algorithm.Family() != family)
+            return new Refusal(RefusalCode.WalletSignature, $"the wallet's account doesn't fit its chain's family, {family.Name}");
         if (!SigningReader.Read(subject, path, bytes, tokens).Is(out var reading, out refusal))
             return refusal;
 
-        var decimals = extended is null ? EtherDecimals : BitcoinDecimals;
+        var decimals = family.CoinDecimals;
         if (!(reading.Fee <= UnitsOf(order?.FeeCeiling ?? payment.FeeCeiling, decimals)))
         {
             var fee = EtherAmount.Scale(reading.Fee, decimals);
@@ -96,8 +100,7 @@ internal static class PaymentCheck
         && PlaceOf(asset) is null
         && !tokens.All.Any(token => IsCalled(token, PastedText.Trim(asset)));
 
-    private static bool IsCalled(Token token, string name) =>
-        Token.AreAlike(token.Symbol, name) || token.Address.ToString() == PlaceOf(name);
+    private static bool IsCalled(Token token, string name) => Token.AreAlike(token.Symbol, name) || token.Contract == PlaceOf(name);
 
     private static bool Fits(EthereumTransaction transaction, SigningReading reading, Wanted wanted, TokenBook tokens)
     {
@@ -108,7 +111,7 @@ internal static class PaymentCheck
                 && (wanted.Data is not { } data || PublicBytes.Equal(data.Span, transaction.Data.Span));
 
         // Where a symbol means two tokens, the silo must not be the one to choose.
-        return tokens.All.Where(known => known.Chain == transaction.ChainNumber && IsCalled(known, wanted.Token)).ToList() is [var token]
+        return tokens.All.Where(known => known.ChainName == reading.Chain && IsCalled(known, wanted.Token)).ToList() is [var token]
             && token.Address == transaction.To
             && transaction.Value.IsZero
             && reading.Effects is [{ Kind: EffectKind.Transfer, Source: null, Amount: { } amount } effect]

@@ -170,7 +170,9 @@ public sealed class Sweeper
     private bool IsDeposit(DerivationPath path)
     {
         var own = DerivationPath.Parse(Account.Path).Value;
-        var branch = DepositPaths.BranchOf(own, isBitcoin: Account.ExtendedPublicKey is not null);
+        if (!ChainFamilies.Of(Account.Chain).Is(out var family, out _))
+            return false;
+        var branch = family.DepositBranchOf(own);
         return path.Depth == branch.Depth + 1
             && path.StartsWith(branch)
             && path.Steps[^1] is >= DepositPaths.FirstIndex and < DerivationPath.Hardened
