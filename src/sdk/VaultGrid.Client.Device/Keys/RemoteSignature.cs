@@ -1,5 +1,3 @@
-using VaultGrid.Crypto.Bitcoin;
-using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Model.Effects;
 
 namespace VaultGrid.Client.Device;
@@ -16,47 +14,26 @@ public sealed record RemoteSignature(
     SignedBitcoin? Bitcoin = null
 )
 {
-    private const int Compact = EcdsaSignature.CompactLength;
-
     internal static Outcome<RemoteSignature> Of(Signable subject, IReadOnlyList<PartSignature> parts)
     {
-        if (!subject.Explain().Is(out var reading, out var refusal))
+        if (subject.Explain().Refusal is { } unfit)
+            return unfit;
+        if (parts.Count == 0)
+            return ExpectedSignature.Wrong;
+
+        // The answer came through the node's own tunnel, so the node names the key. That key is tweaked already.
+        var named = new PublicKeyInfo(
+            subject.Algorithm == SigningAlgorithm.Ed25519 ? KeyType.Ed25519 : KeyType.Secp256k1,
+            parts[0].PublicKey
+        );
+        var asked = (subject with { Tweak = null }).AsRequest().Subject;
+        var input = new SignInput(subject.Algorithm, subject.Content) { Path = subject.Path };
+        if (!ExpectedSignature.Of(input, named, asked).Is(out var expected, out var refusal))
             return refusal;
-        var verifies =
-            subject.Algorithm == SigningAlgorithm.Ed25519
-                ? parts is [var only] && Ed25519.Verify(only.PublicKey, subject.Content, only.Signature)
-                : parts.Count > 0 && parts.Count == reading.Parts.Length && parts.Zip(reading.Parts, Verifies).All(holds => holds);
-        if (!verifies)
-            return new Refusal(RefusalCode.EnclaveFault, "what the node answered is no signature of what was asked");
-
-        var signature = new RemoteSignature(parts, reading.Chain);
-        if (subject.Algorithm == SigningAlgorithm.EthereumTransaction)
-            return signature with
-            {
-                Transaction = EthereumTransaction.DecodeUnsigned(subject.Content).Value.EncodeSigned(EcdsaOf(parts[0]).Value),
-            };
-        return subject.Account is null
-            ? signature
-            : SignedBitcoin
-                .Of(
-                    subject.AsRequest(),
-                    subject.Content,
-                    [.. parts.Select(part => new KeySignature(part.PublicKey, part.Signature.AsMemory(0, Compact)))]
-                )
-                .Then<RemoteSignature>(signed => signature with { Transaction = signed.Transaction?.ToArray(), Bitcoin = signed });
+        if (!expected.VerifyAll([.. parts.Select(part => new ReadOnlyMemory<byte>(part.Signature))]).Is(out var signed, out refusal))
+            return refusal;
+        return signed.Parts.Zip(parts).All(pair => PublicBytes.Equal(pair.First.PublicKey.Span, pair.Second.PublicKey))
+            ? new RemoteSignature(parts, expected.Reading.Chain, signed.Transaction?.ToArray(), signed.Bitcoin)
+            : ExpectedSignature.Wrong;
     }
-
-    private static Outcome<EcdsaSignature> EcdsaOf(PartSignature part) =>
-        EcdsaSignature.FromCompact(part.Signature.AsSpan(0, Compact), part.Signature[Compact]);
-
-    private static bool Verifies(PartSignature part, SigningPart asked) =>
-        asked.Tweak is null
-            ? part.Signature is { Length: Compact + 1 } and [.., 0 or 1]
-                && EcdsaOf(part).Is(out var signature, out _)
-                && signature.IsLowS
-                && signature.Recover(asked.Digest.ToArray()).Is(out var signer, out _)
-                && PublicBytes.Equal(signer.Compressed, part.PublicKey)
-            : part.Signature.Length == Compact
-                && XOnlyPublicKey.Parse(part.PublicKey).Is(out var key, out _)
-                && key.Verify(asked.Digest.ToArray(), part.Signature);
 }

@@ -21,9 +21,7 @@ internal sealed class SharedKeyHandle(GridCaller caller, SharedKeySource source,
             return unread;
         if (!LeadsTo(path))
             return new Refusal(RefusalCode.PolicyPath, $"the policy of '{Description.Name}' does not lead to the path {path}");
-        return Description.Type == KeyType.Secp256k1
-            ? _key.ExtendedKeyOf(path).Then(PublicKeyInfo.Of)
-            : _key.PublicKeyOf(path, null).Then<PublicKeyInfo>(bytes => new PublicKeyInfo(Description.Type, bytes));
+        return _key.KeyAt(path);
     }
 
     protected override async Task<Outcome<SignResult>> CallAsync(ExpectedSignature expected, CancellationToken cancellationToken)

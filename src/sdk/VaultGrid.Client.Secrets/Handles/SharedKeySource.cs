@@ -1,7 +1,7 @@
 namespace VaultGrid.Client.Secrets;
 
 /// <summary>The shared keys of a grid. The grid finds them; their holders' signatures prove them.</summary>
-internal sealed class SharedKeySource(GridCaller caller, SharedKeyCaller keys) : IKeySource
+internal sealed class SharedKeySource(GridCaller caller, SharedKeyCaller keys) : IKeySource, ISignerSource
 {
     public IReadOnlyList<KeyCustody> Custodies => [KeyCustody.Shared];
 
@@ -45,6 +45,9 @@ internal sealed class SharedKeySource(GridCaller caller, SharedKeyCaller keys) :
         return found;
     }
 
+    public async Task<Outcome<ExpectedSigner>> FindSignerAsync(Hash256 key, CancellationToken cancellationToken) =>
+        (await keys.VerifyAsync(key, cancellationToken).ConfigureAwait(false)).Then<ExpectedSigner>(found => found.Signer);
+
     /// <summary>The version in force, verified; <c>key.unknown</c> if the key was deleted.</summary>
     public Task<Outcome<VerifiedKey>> ReadAsync(Hash256 hash, CancellationToken cancellationToken) =>
         keys.AgreedAsync(cancel => ReadAtSiteAsync(hash, cancel), cancellationToken);
@@ -62,7 +65,9 @@ internal sealed class SharedKeySource(GridCaller caller, SharedKeyCaller keys) :
 
     private async Task<Outcome<List<SharedKeyStatus>>> InUseAsync(KeyId? name, CancellationToken cancellationToken)
     {
-        var listed = await Listing.AllAsync(page => caller.Grid.SharedKeys.ListAsync(page, cancellationToken), new SharedKeyQuery { Name = name }).ConfigureAwait(false);
+        var listed = await Listing
+            .AllAsync(page => caller.Grid.SharedKeys.ListAsync(page, cancellationToken), new SharedKeyQuery { Name = name })
+            .ConfigureAwait(false);
         return listed.Then<List<SharedKeyStatus>>(all => all.FindAll(IsInUse));
     }
 }

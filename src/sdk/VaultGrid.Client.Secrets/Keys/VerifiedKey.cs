@@ -40,6 +40,8 @@ public sealed class VerifiedKey
     /// <summary>The key as its verifiers have it.</summary>
     public ReadOnlyMemory<byte> PublicKey => Certified.Version.PublicKey;
 
+    internal ExpectedSigner Signer => new(KeyAt);
+
     /// <summary>
     /// Checks the evidence: the creation record has the hash that was asked for; f + 1 holders state the version now, under certificates
     /// that chain to the root and are not revoked; a quorum of its holders voted for it; its public side is that of the key whose
@@ -119,6 +121,20 @@ public sealed class VerifiedKey
             ? root.Derive(path.Steps)
             : new Refusal(RefusalCode.InputUnsupported, $"a key of kind '{Birth.Kind.Name()}' has no extended public keys");
     }
+
+    /// <summary>Verifies the whole answer to a call, as <see cref="SignatureVerifier"/> does for a request.</summary>
+    public Outcome<VerifiedSignature> VerifyAnswer(SignParameters asked, MessageSignatureStatus answer)
+    {
+        ArgumentNullException.ThrowIfNull(asked);
+        ArgumentNullException.ThrowIfNull(answer);
+        var input = new SignInput(asked.Subject.Algorithm, asked.Subject.Bytes) { Path = asked.Path };
+        return new ExpectedAnswer(asked.Subject, input, Signer).Verify(answer);
+    }
+
+    internal Outcome<PublicKeyInfo> KeyAt(DerivationPath path) =>
+        PolicyKeyState.TypeOf(Birth.Kind) is var type and not KeyType.Secp256k1
+            ? PublicKeyOf(path, null).Then<PublicKeyInfo>(bytes => new PublicKeyInfo(type, bytes))
+            : ExtendedKeyOf(path).Then(PublicKeyInfo.Of);
 
     private static FrostSuite? SuiteOf(KeyKind kind) =>
         kind switch

@@ -46,6 +46,9 @@ public sealed class KeyDirectory
     /// <summary>The verifier of its pins, for the grid's other answers; null without pins.</summary>
     public GridVerifier? Verifier => Caller?.Verifier;
 
+    /// <summary>The verifier of signatures that come without a handle, such as the answer to a request that you wrote.</summary>
+    public SignatureVerifier Signatures => field ??= new(Verifier, _sources.OfType<ISignerSource>().FirstOrDefault());
+
     /// <summary>The sites at which it looks for shared keys.</summary>
     public GridSites Sites => Caller is not null && Custodies.Contains(KeyCustody.Shared) ? Caller.Sites : GridSites.One;
 

@@ -39,9 +39,9 @@ internal sealed class DomainKeyHandle(DomainKeySource source, DomainClient domai
             )
         );
 
-    public static KeyDescription Describe(DomainId id, MasterKeyKind kind, ulong revision)
-    {
-        (KeyType Type, KeyAlgorithm[] Algorithms) key = kind switch
+    /// <summary>A master key's type and algorithms. The first algorithm is the one that an enclave uses unless told otherwise.</summary>
+    public static (KeyType Type, KeyAlgorithm[] Algorithms) SchemeOf(MasterKeyKind kind) =>
+        kind switch
         {
             MasterKeyKind.Aes256 => (KeyType.Symmetric, []),
             MasterKeyKind.Ed25519 => (KeyType.Ed25519, [SigningAlgorithm.Ed25519]),
@@ -51,6 +51,10 @@ internal sealed class DomainKeyHandle(DomainKeySource source, DomainClient domai
             MasterKeyKind.Rsa3072 => (KeyType.Rsa3072, [KeyAlgorithm.RsaPss, KeyAlgorithm.RsaPkcs1]),
             _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, "Not a kind of master key."),
         };
+
+    public static KeyDescription Describe(DomainId id, MasterKeyKind kind, ulong revision)
+    {
+        var key = SchemeOf(kind);
         return new KeyDescription
         {
             Reference = new KeyReference.OfDomain(id),

@@ -22,14 +22,7 @@ internal sealed record PolicyKeyState(
             Reference = Reference,
             Name = Policy.KeyId.ToString(),
             Custody = Kind.Custody(),
-            Type = Kind.Algorithms() switch
-            {
-                [] => KeyType.Symmetric,
-                [SigningAlgorithm.Ed25519, ..] => KeyType.Ed25519,
-                [SigningAlgorithm.Bls, ..] => KeyType.Bls12381,
-                [SigningAlgorithm.EcdsaP256, ..] => KeyType.P256,
-                _ => KeyType.Secp256k1,
-            },
+            Type = TypeOf(Kind),
             Algorithms = [.. Kind.Algorithms().Where(Policy.Allows).Select(KeyAlgorithm.Of)],
             Derivation =
                 !Kind.HasChildKeys() ? KeyDerivation.None
@@ -39,6 +32,16 @@ internal sealed record PolicyKeyState(
             Imported = Imported,
             Birth = Hash,
             Clusters = Clusters,
+        };
+
+    public static KeyType TypeOf(KeyKind kind) =>
+        kind.Algorithms() switch
+        {
+            [] => KeyType.Symmetric,
+            [SigningAlgorithm.Ed25519, ..] => KeyType.Ed25519,
+            [SigningAlgorithm.Bls, ..] => KeyType.Bls12381,
+            [SigningAlgorithm.EcdsaP256, ..] => KeyType.P256,
+            _ => KeyType.Secp256k1,
         };
 
     /// <summary>Describes the keys of a listing. One that a newer grid has made, and this version can't read, is left out.</summary>

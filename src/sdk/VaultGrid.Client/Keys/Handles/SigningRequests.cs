@@ -53,12 +53,14 @@ internal static class SigningRequests
     }
 
     /// <summary>The input of a request. Only its document comes from the grid, and the request names that by hash.</summary>
-    public static Outcome<SignInput> InputOf(RequestDocument document, RequestStatus filed)
+    public static Outcome<SignInput> InputOf(RequestDocument document, RequestStatus filed) =>
+        filed.Hash == document.Hash ? InputOf((SignRequest)document.Request, filed.Document ?? default) : OtherBytes(document.Request);
+
+    /// <summary>The same with the document at hand.</summary>
+    public static Outcome<SignInput> InputOf(SignRequest request, ReadOnlyMemory<byte> beside)
     {
-        var request = (SignRequest)document.Request;
-        var beside = filed.Document ?? default;
-        if (filed.Hash != document.Hash || (request.Subject is SigningSubject.Document named && named.Hash != Hash256.Sha256(beside.Span)))
-            return new Refusal(RefusalCode.RequestConflict, $"the grid has filed other bytes under the id {request.Id}");
+        if (request.Subject is SigningSubject.Document named && named.Hash != Hash256.Sha256(beside.Span))
+            return OtherBytes(request);
         var data = request.Subject switch
         {
             SigningSubject.Digest digest => digest.Value.ToArray(),
@@ -76,6 +78,9 @@ internal static class SigningRequests
                 $"a message has at most {SigningSubject.Message.Limit} bytes, not {length}: sign its hash"
             )
             : null;
+
+    private static Refusal OtherBytes(Request request) =>
+        new(RefusalCode.RequestConflict, $"the grid has filed other bytes under the id {request.Id}");
 
     private static Refusal? CheckTerms(string purpose, TimeSpan lifetime)
     {

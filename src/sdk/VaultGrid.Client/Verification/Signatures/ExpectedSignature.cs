@@ -18,6 +18,9 @@ internal sealed class ExpectedSignature
     private ExpectedSignature(SignInput input, PublicKeyInfo key, SigningSubject subject, SigningReading reading) =>
         (Input, Key, Subject, Reading) = (input, key, subject, reading);
 
+    public static Refusal Wrong { get; } =
+        new(RefusalCode.EnclaveFault, "the answer doesn't verify: it is not a signature of this input by this key, so don't use it");
+
     public SignInput Input { get; }
 
     /// <summary>The public key at <see cref="AccountPath"/>.</summary>
@@ -47,23 +50,29 @@ internal sealed class ExpectedSignature
             );
         if (input.Algorithm == KeyAlgorithm.RsaPkcs1 && DigestInfo.Split(input.Data.Span).Refusal is { } malformed)
             return malformed;
-        var subject = SubjectOf(input, key);
-        return SigningReader
-            .Read(subject, input.Path, input.Data.Span, TokenBook.BuiltIn)
-            .Then<ExpectedSignature>(reading => new ExpectedSignature(input, key, subject, reading));
+        return Of(input, key, SubjectOf(input, key));
     }
 
+    /// <summary>The same for an input whose subject a request or a call has named already.</summary>
+    public static Outcome<ExpectedSignature> Of(SignInput input, PublicKeyInfo key, SigningSubject subject) =>
+        SigningReader
+            .Read(subject, input.Path, input.Data.Span, TokenBook.BuiltIn)
+            .Then<ExpectedSignature>(reading => new ExpectedSignature(input, key, subject, reading));
+
     /// <summary>Verifies signatures, one for each part; ECDSA on secp256k1 is r ‖ s ‖ recovery id, which Bitcoin can do without.</summary>
-    public Outcome<SignResult> Verify(params IReadOnlyList<ReadOnlyMemory<byte>> signatures)
+    public Outcome<SignResult> Verify(params IReadOnlyList<ReadOnlyMemory<byte>> signatures) =>
+        VerifyAll(signatures).Then<SignResult>(signed => signed);
+
+    /// <summary>The same; with <paramref name="mayBePartial"/>, the last parts may still lack their signatures.</summary>
+    public Outcome<SignResult.Signed> VerifyAll(IReadOnlyList<ReadOnlyMemory<byte>> signatures, bool mayBePartial = false)
     {
+        var isCounted = signatures.Count == Reading.Parts.Length || (mayBePartial && signatures.Count < Reading.Parts.Length);
         SignaturePart?[] parts = Subject switch
         {
             SigningSubject.Message message => signatures is [var one] ? [VerifyMessage(message, one)] : [],
-            _ => signatures.Count == Reading.Parts.Length ? [.. Reading.Parts.Zip(signatures, VerifyPart)] : [],
+            _ => isCounted ? [.. Reading.Parts.Zip(signatures, VerifyPart)] : [],
         };
-        return parts.Length == 0 || parts.Contains(null)
-            ? new Refusal(RefusalCode.EnclaveFault, "the answer is not a signature of this input by this key: don't use it")
-            : Assemble(new SignResult.Signed([.. parts.OfType<SignaturePart>()]));
+        return parts.Length == 0 || parts.Contains(null) ? Wrong : Assemble(new SignResult.Signed([.. parts.OfType<SignaturePart>()]));
     }
 
     private static SigningSubject SubjectOf(SignInput input, PublicKeyInfo key) =>
@@ -83,7 +92,15 @@ internal sealed class ExpectedSignature
 
     private SignaturePart? VerifyMessage(SigningSubject.Message message, ReadOnlyMemory<byte> signature)
     {
-        var key = message.Tweak is { } tweak ? Tweaked(PublicKey.Parse(Key.Bytes.Span).Value, tweak) : Key.Bytes;
+        var key = Key.Bytes;
+        if (message.Tweak is { } tweak)
+        {
+            // A request that was read from the grid may ask a key on another curve for a Taproot signature.
+            if (!PublicKey.Parse(key.Span).Is(out var inner, out _))
+                return null;
+            key = Tweaked(inner, tweak);
+        }
+
         return MessageSignatures.Verify(message.Algorithm, key.Span, message.Bytes.Span, signature.Span)
             ? new SignaturePart(Input.Path, key, signature)
             : null;
@@ -96,9 +113,9 @@ internal sealed class ExpectedSignature
             return VerifiesRsa(digest, signature.Span) ? new SignaturePart(part.Path, Key.Bytes, signature) : null;
 
         var account = (Subject as SigningSubject.Document)?.Account;
-        var key = account is null
-            ? PublicKey.Parse(Key.Bytes.Span).Value
-            : account.Derive(part.Path.Steps[account.Depth..]).Value.PublicKey;
+        var derived = account?.Derive(part.Path.Steps[account.Depth..]).Then<PublicKey>(child => child.PublicKey);
+        if (Key.Type != KeyType.Secp256k1 || !(derived ?? PublicKey.Parse(Key.Bytes.Span)).Is(out var key, out _))
+            return null;
         if (part.Tweak is { } tweak)
         {
             var output = Tweaked(key, tweak);
@@ -140,7 +157,7 @@ internal sealed class ExpectedSignature
         return output.Bytes.ToArray();
     }
 
-    private Outcome<SignResult> Assemble(SignResult.Signed signed)
+    private Outcome<SignResult.Signed> Assemble(SignResult.Signed signed)
     {
         if (Input.Algorithm.InPolicies == SigningAlgorithm.EthereumTransaction)
         {
@@ -152,6 +169,6 @@ internal sealed class ExpectedSignature
             return signed;
         return SignedBitcoin
             .Of(document, Input.Path, Input.Data.Span, [.. signed.Parts.Select(part => new KeySignature(part.PublicKey, part.Signature))])
-            .Then<SignResult>(bitcoin => signed with { Transaction = bitcoin.Transaction, Bitcoin = bitcoin });
+            .Then<SignResult.Signed>(bitcoin => signed with { Transaction = bitcoin.Transaction, Bitcoin = bitcoin });
     }
 }

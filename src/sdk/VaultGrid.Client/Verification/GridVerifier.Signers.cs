@@ -1,0 +1,48 @@
+namespace VaultGrid.Client;
+
+// The key behind a signature. A refusal is the grid's word, so only what a member signs may leave the signer unverified.
+public sealed partial class GridVerifier
+{
+    internal async Task<Outcome<ExpectedSigner>> FindSignerAsync(
+        Hash256 key,
+        IReadOnlyList<ClusterId> clusters,
+        DerivationPath account,
+        CancellationToken cancellationToken
+    )
+    {
+        if ((await GetExtendedKeyAsync(key, clusters, account, cancellationToken).ConfigureAwait(false)).Is(out var found, out var refusal))
+            return ExpectedSigner.Below(found, account);
+        if (refusal.Code == RefusalCode.GridUnavailable)
+            return refusal;
+        if (!KeyOf(await StateAsync(key, null, clusters, _ => null, cancellationToken).ConfigureAwait(false)).Is(out var stated, out _))
+            return refusal;
+
+        var name = stated.Birth.KeyId;
+        if (stated.Standing == KeyStanding.Deleted)
+            return ExpectedSigner.Unknown($"'{name}' was deleted");
+        if (refusal.Code != RefusalCode.PolicyPath)
+            return refusal;
+        var report = await _grid.GetKeyAsync(clusters[0], name, cancellationToken).ConfigureAwait(false);
+        return
+            report.Then(told => KeyPolicy.Parse(told.PolicyDocument.Span)).Is(out var policy, out _)
+            && policy.Hash() == stated.Policy
+            && !policy.Paths.Any(pattern => pattern.AllowsAbove(account))
+            ? ExpectedSigner.Unknown($"the policy of '{name}' no longer leads to {account}")
+            : Unverified.Because($"the grid withholds the public key of '{name}' at {account}");
+    }
+
+    internal async Task<Outcome<ExpectedSigner>> FindAuditSignerAsync(ClusterId cluster, KeyId name, CancellationToken cancellationToken)
+    {
+        if (!(await _grid.GetKeyAsync(cluster, name, cancellationToken).ConfigureAwait(false)).Is(out var report, out var refusal))
+            return refusal;
+        if (!(await VerifyKeyAsync(cluster, name, report, cancellationToken).ConfigureAwait(false)).Is(out var key, out refusal))
+            return refusal;
+        var root = await GetExtendedKeyAsync(report.Key, [cluster, .. key.Clusters], DerivationPath.Master, cancellationToken)
+            .ConfigureAwait(false);
+
+        // The one exception: audits must go on while lists are overdue, when members state no public key. Their signatures move nothing.
+        return root.Refusal?.Code == RefusalCode.RevocationsOverdue
+            ? ExpectedSigner.Unknown("the grid says that a revocation list is overdue")
+            : root.Then<ExpectedSigner>(found => ExpectedSigner.Below(found, DerivationPath.Master));
+    }
+}

@@ -1,0 +1,130 @@
+using VaultGrid.Crypto.Ethereum;
+
+namespace VaultGrid.Client;
+
+/// <summary>
+/// Compares a grid's answer with what must be signed. <see cref="ExpectedSignature"/> verifies the signatures' bytes, and every other
+/// member of the answer must equal what follows from them. Pure.
+/// </summary>
+/// <param name="Subject">What must be signed.</param>
+/// <param name="Input">The same with its algorithm, path and document.</param>
+/// <param name="Signer">The key that must sign.</param>
+internal sealed record ExpectedAnswer(SigningSubject Subject, SignInput Input, ExpectedSigner Signer)
+{
+    private static Refusal Wrong => ExpectedSignature.Wrong;
+
+    public static Outcome<ExpectedAnswer> Of(SignRequest request, ReadOnlyMemory<byte> document, ExpectedSigner signer) =>
+        SigningRequests.InputOf(request, document).Then<ExpectedAnswer>(input => new ExpectedAnswer(request.Subject, input, signer));
+
+    /// <summary>For an answer without a request: the transaction or the digest that the answer itself names.</summary>
+    public static Outcome<ExpectedAnswer> NamedBy(SignatureStatus answer, ExpectedSigner signer)
+    {
+        if (!DerivationPath.Parse(answer.KeyPath).Is(out var path, out _))
+            return Wrong;
+        if (answer.RawTransaction is not { IsEmpty: false } raw)
+            return OfDigest(answer.Digest, path, signer);
+        if (!EthereumTransaction.DecodeSigned(raw.Span).Is(out var signed, out _))
+            return Wrong;
+        var input = new SignInput(SigningAlgorithm.EthereumTransaction, signed.Transaction.EncodeUnsigned()) { Path = path };
+        return new ExpectedAnswer(new SigningSubject.EthereumTransaction(input.Data), input, signer);
+    }
+
+    public static ExpectedAnswer OfDigest(Hash256 digest, DerivationPath path, ExpectedSigner signer) =>
+        new(new SigningSubject.Digest(digest), new SignInput(SigningAlgorithm.EcdsaSecp256k1, digest.ToArray()) { Path = path }, signer);
+
+    /// <summary>Verifies a request's status, which must have the one kind of signature that fits the subject.</summary>
+    /// <param name="status">The status.</param>
+    /// <param name="mayBePartial">True to accept the first inputs of a PSBT without the others.</param>
+    public Outcome<VerifiedSignature> Verify(RequestStatus status, bool mayBePartial) =>
+        (status.Signature, status.Message, status.Signatures, Subject) switch
+        {
+            ({ } ecdsa, null, null, _) => Verify(ecdsa),
+            (null, { } message, null, _) => Verify(message),
+            (null, null, { } parts, SigningSubject.Batch batch) => VerifyBatch(batch, parts),
+            (null, null, { } parts, SigningSubject.Document { Account: { } account }) => VerifyParts(account, parts, mayBePartial),
+            (null, null, null, _) => new Refusal(
+                RefusalCode.EnclaveFault,
+                $"request {status.RequestId} is {status.State}, and has no signature"
+            ),
+            _ => Wrong,
+        };
+
+    public Outcome<VerifiedSignature> Verify(SignatureStatus answer)
+    {
+        if (Subject is SigningSubject.Message or SigningSubject.Batch or SigningSubject.Document { Account: not null })
+            return Wrong;
+        if (!PublicKey.Parse(answer.PublicKey.Span).Is(out var named, out _) || answer is not { R.Length: 32, V: 0 or 1 })
+            return Wrong;
+        if (!Expect(Subject, named.Compressed.ToArray()).Is(out var expected, out var refusal))
+            return refusal;
+        if (!expected.VerifyAll([(byte[])[.. answer.R.Span, .. answer.S.Span, (byte)answer.V]]).Is(out var signed, out refusal))
+            return refusal;
+        var part = signed.Parts[0];
+        return
+            IsSame(part, answer.KeyPath, answer.PublicKey)
+            && answer.Digest == expected.Reading.Parts[0].Digest
+            && answer.Address == EthereumAddress.Of(named).ToString()
+            && PublicBytes.Equal(answer.Signature.Span, EcdsaSignature.FromCompact(part.Signature.Span).Value.ToDer())
+            && PublicBytes.Equal(answer.RawTransaction.GetValueOrDefault().Span, signed.Transaction.GetValueOrDefault().Span)
+            ? new VerifiedSignature(Input.Algorithm, signed, Signer.Unverified) { Ecdsa = answer }
+            : Wrong;
+    }
+
+    public Outcome<VerifiedSignature> Verify(MessageSignatureStatus answer)
+    {
+        if (Subject is not SigningSubject.Message message)
+            return Wrong;
+
+        // The key in an answer is tweaked already.
+        var subject = Signer.KeyAt is null ? message with { Tweak = null } : message;
+        if (!Expect(subject, answer.PublicKey).Then(expected => expected.VerifyAll([answer.Signature])).Is(out var signed, out var refusal))
+            return refusal;
+        return IsSame(signed.Parts[0], answer.KeyPath, answer.PublicKey) && answer.Algorithm == message.Algorithm.Name()
+            ? new VerifiedSignature(Input.Algorithm, signed, Signer.Unverified) { Message = answer }
+            : Wrong;
+    }
+
+    private static bool IsSame(SignaturePart part, string path, ReadOnlyMemory<byte> key) =>
+        path == part.Path.ToString() && PublicBytes.Equal(key.Span, part.PublicKey.Span);
+
+    private Outcome<ExpectedSignature> Expect(SigningSubject subject, ReadOnlyMemory<byte> keyInAnswer) =>
+        KeyAt(Input.Path, keyInAnswer).Then(key => ExpectedSignature.Of(Input, key, subject));
+
+    private Outcome<PublicKeyInfo> KeyAt(DerivationPath path, ReadOnlyMemory<byte> keyInAnswer) =>
+        Signer.KeyAt?.Invoke(path) ?? new PublicKeyInfo(KeyType.Secp256k1, keyInAnswer);
+
+    // A request that was read from the grid could name a stranger's account beside the key's hash.
+    private Outcome<VerifiedSignature> VerifyParts(ExtendedPublicKey account, IReadOnlyList<PartSignatureStatus> parts, bool mayBePartial)
+    {
+        if (!ExpectedSignature.Of(Input, PublicKeyInfo.Of(account).Value, Subject).Is(out var expected, out var refusal))
+            return refusal;
+        if (Signer.KeyAt is { } keyAt)
+        {
+            if (!keyAt(new DerivationPath(Input.Path.Steps[..Math.Min(account.Depth, Input.Path.Depth)])).Is(out var own, out refusal))
+                return refusal;
+            if (own.Extended?.PublicKey.Equals(account.PublicKey) != true || !PublicBytes.Equal(own.Extended.ChainCode, account.ChainCode))
+                return Wrong;
+        }
+
+        if (!expected.VerifyAll([.. parts.Select(part => part.Signature)], mayBePartial).Is(out var signed, out refusal))
+            return refusal;
+        return parts.Index().All(Fits) ? new VerifiedSignature(Input.Algorithm, signed, Signer.Unverified) { Parts = parts } : Wrong;
+
+        bool Fits((int Index, PartSignatureStatus Item) part) =>
+            IsSame(signed.Parts[part.Index], part.Item.KeyPath, part.Item.PublicKey)
+            && part.Item.Digest == expected.Reading.Parts[part.Index].Digest
+            && part.Item.Signature.Length == signed.Parts[part.Index].Signature.Length;
+    }
+
+    private Outcome<VerifiedSignature> VerifyBatch(SigningSubject.Batch batch, IReadOnlyList<PartSignatureStatus> parts)
+    {
+        if (!BatchSignatures.Verify(batch, parts).Is(out _, out var refusal))
+            return refusal;
+        if (!KeyAt(Input.Path, parts[0].PublicKey).Is(out var key, out refusal))
+            return refusal;
+        var signed = new SignResult.Signed([.. parts.Select(part => new SignaturePart(Input.Path, key.Bytes, part.Signature))]);
+        return signed.Parts.Zip(parts).All(pair => IsSame(pair.First, pair.Second.KeyPath, pair.Second.PublicKey))
+            ? new VerifiedSignature(Input.Algorithm, signed, Signer.Unverified) { Parts = parts }
+            : Wrong;
+    }
+}

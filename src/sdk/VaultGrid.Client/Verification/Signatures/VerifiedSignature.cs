@@ -1,0 +1,32 @@
+namespace VaultGrid.Client;
+
+/// <summary>
+/// An answer that has passed <see cref="SignatureVerifier"/>, and that nothing else can make. Signatures, digests, paths, keys, the
+/// address and the signed transaction are verified. Which nodes signed remains the grid's word.
+/// </summary>
+public sealed class VerifiedSignature
+{
+    internal VerifiedSignature(KeyAlgorithm algorithm, SignResult.Signed signed, string? unverified) =>
+        (Algorithm, Signed, Unverified) = (algorithm, signed, unverified);
+
+    /// <summary>The algorithm that was asked for.</summary>
+    public KeyAlgorithm Algorithm { get; }
+
+    /// <summary>The signatures and the signed transaction, in the form that <see cref="IKey"/> gives.</summary>
+    public SignResult.Signed Signed { get; }
+
+    /// <summary>
+    /// What could not be verified, and why: for example the signer, without pins or after the key's deletion. Null if the key that was
+    /// asked has signed what was asked.
+    /// </summary>
+    public string? Unverified { get; }
+
+    /// <summary>The answer for a digest or an Ethereum document; otherwise null.</summary>
+    public SignatureStatus? Ecdsa { get; internal init; }
+
+    /// <summary>The answer for a raw message; otherwise null.</summary>
+    public MessageSignatureStatus? Message { get; internal init; }
+
+    /// <summary>The answer for a Bitcoin document or a batch of digests; otherwise null.</summary>
+    public IReadOnlyList<PartSignatureStatus>? Parts { get; internal init; }
+}
