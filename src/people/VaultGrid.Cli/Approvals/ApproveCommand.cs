@@ -63,7 +63,7 @@ internal sealed class ApproveCommand : DecisionCommand
         var status = await FiledRequests.SendAsync(run, request.File, () =>
             run.Grid.ApproveAsync(request.Id, ApprovalFile.ForGrid(approval), run.Cancellation).OrEnd()
         );
-        json["status"] = StatusText.Json(status);
+        json["status"] = await ListedRequests.JsonAsync(run, status);
         return report.Field("the request has", status.Approvals == 1 ? "1 approval" : $"{status.Approvals} approvals");
     }
 

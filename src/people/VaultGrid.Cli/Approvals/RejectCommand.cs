@@ -48,7 +48,7 @@ internal sealed class RejectCommand : DecisionCommand
             return report.Line("it takes effect once the grid has it: vaultgrid request submit FILE --rejection FILE");
 
         var status = await FiledRequests.SendAsync(run, request.File, () => RejectionFile.SubmitAsync(run, request.File, rejection));
-        json["status"] = StatusText.Json(status);
+        json["status"] = await ListedRequests.JsonAsync(run, status);
         return report.Field("the request is", StateOf(status)).AddAll(StatusText.Behind(status));
     }
 

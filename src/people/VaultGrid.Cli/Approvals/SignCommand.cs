@@ -59,41 +59,19 @@ internal sealed class SignCommand : LeafCommand
             run.Get(_own) ? SigningOrder.OwnCall(run, file)
             : run.Get(_replace) is { } replacement ? SigningOrder.Replacing(run, file, replacement)
             : SigningOrder.Of(file);
-        var sign = order.Request;
-        var (status, isVerified) = await RequestSites.ExecuteAsync(run, sign, order.Document, ExecuteAsync);
-        if (sign.Subject is SigningSubject.Message)
-        {
-            var message = status.Message ?? throw Unsigned();
-
-            // Hardened accounts are a cluster's own: nobody can derive those of a key that several nodes share.
-            return HsmText.Signature(
-                isVerified || sign.Path.HasHardenedSteps
-                    ? MessageMatches.CheckAlone(sign, message)
-                    : await MessageMatches.CheckAsync(run, sign, message)
-            );
-        }
-
-        if (sign.Subject is SigningSubject.Document { Account: not null })
-            return WithBlame(SignedBitcoinText.Report(sign, order.Document!, status.Signatures ?? throw Unsigned(), run.Get(_out)));
-        var answer = status.Signature ?? throw Unsigned();
-        SignatureMatches.Check(sign, order.Document, answer);
-        return WithBlame(SignatureText.Report(answer, sign.Algorithm));
-
-        Report WithBlame(Report report) => HsmText.Blamed(report, status.Blamed ?? []);
+        var executed = await RequestSites.ExecuteAsync(run, order.Asked, order.Document, ExecuteAsync);
+        return HsmText.Blamed(SignatureText.Report(run, executed.Signed!, run.Get(_out)), executed.Status.Blamed ?? []);
 
         async Task<Client.RequestStatus> ExecuteAsync()
         {
-            var executed = await Client.PsbtSigning.FinishAsync(
+            var finished = await Client.PsbtSigning.FinishAsync(
                 run.Grid,
-                sign,
+                (SignRequest)order.Asked.Request,
                 () => run.Grid.ExecuteApprovedAsync(order.Submission, approvals, run.Cancellation),
                 signed => run.Screen.Progress($"{signed} inputs are signed"),
                 run.Cancellation
             );
-            return RequestExecuteCommand.Done(executed.OrEnd());
+            return RequestExecuteCommand.Done(finished.OrEnd());
         }
     }
-
-    private static CommandEndedException Unsigned() =>
-        CommandEndedException.Refused(new Refusal(RefusalCode.EnclaveFault, "the grid says 'done' without a signature"));
 }

@@ -10,12 +10,12 @@ namespace VaultGrid.Cli.Approvals;
 /// transaction.
 /// </summary>
 /// <param name="Submission">What is sent.</param>
-/// <param name="Request">What it asks, to compare the answer with.</param>
+/// <param name="Asked">What it asks, to compare the answer with.</param>
 /// <param name="Document">What is signed, where it travels beside the request.</param>
-internal sealed record SigningOrder(RequestSubmission Submission, SignRequest Request, byte[]? Document)
+internal sealed record SigningOrder(RequestSubmission Submission, RequestDocument Asked, byte[]? Document)
 {
     /// <summary>The request.</summary>
-    public static SigningOrder Of(RequestFile file) => new(file.ForGrid, (SignRequest)file.Request.Request, file.Document);
+    public static SigningOrder Of(RequestFile file) => new(file.ForGrid, file.Request, file.Document);
 
     /// <summary>A call of one's own. The request's approvals, purpose and time don't count for it; what it asks to sign does.</summary>
     public static SigningOrder OwnCall(Invocation run, RequestFile file)
@@ -99,5 +99,5 @@ internal sealed record SigningOrder(RequestSubmission Submission, SignRequest Re
         before.TryMultiply(11, out var least) && after.TryMultiply(10, out var most) && most >= least;
 
     private static SigningOrder Of(RequestSubmission submission, byte[] document) =>
-        new(submission, (SignRequest)RequestDocument.ParseAsked(submission.Request.Span).OrEnd().Request, document);
+        new(submission, RequestDocument.ParseAsked(submission.Request.Span).OrEnd(), document);
 }

@@ -111,7 +111,7 @@ internal sealed class BackupVerifyCommand : KeyVerb
         {
             byte[] challenge = [.. "VaultGrid/v1/backup-test\0"u8, .. RandomNumberGenerator.GetBytes(Hash256.Length)];
             var answer = await run.Domains.SignAsync(domain, 0, DomainInput.Digest(master.Kind, challenge), run.Cancellation).OrEnd();
-            if (answer.Result is not { } signature || !DomainSignatures.Verify(master, challenge, signature.ToArray()))
+            if (SignatureVerifier.Verify(master, challenge, answer.Result ?? default).Refusal is not null)
                 throw CommandEndedException.Refused(
                     new Refusal(RefusalCode.InputMalformed, $"the test signature is not one of the key in {path}")
                 );

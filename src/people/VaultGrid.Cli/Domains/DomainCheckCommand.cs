@@ -26,7 +26,7 @@ internal sealed class DomainCheckCommand : LeafCommand
     {
         var (message, signature) = (InputFile.Bytes(run.Get(_message), 16 * 1024 * 1024), InputFile.Bytes(run.Get(_signature), 1024));
         var domain = await DomainInput.ReadAsync(run, run.Get(_domain));
-        var made = domain.Keys.Masters.FirstOrDefault(master => DomainSignatures.Verify(master, message, signature));
+        var made = domain.Keys.Masters.FirstOrDefault(master => SignatureVerifier.Verify(master, message, signature).Refusal is null);
         var json = new JsonObject
         {
             ["domain"] = domain.Keys.Id.ToString(),

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Files;
+using VaultGrid.Cli.Keys;
 using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Domains;
@@ -35,25 +36,20 @@ internal sealed class DomainSignCommand : LeafCommand
                 new Refusal(RefusalCode.InputTooLarge, $"ed25519 signs the message itself: at most {DomainParameters.MessageLimit} bytes")
             );
         var answer = await run.Domains.SignAsync(domain, 0, DomainInput.Digest(kind, message), run.Cancellation).OrEnd();
-        var signature = answer.Result ?? default;
         var master = domain.Keys.Master(answer.Master).OrEnd();
-        if (!DomainSignatures.Verify(master, message, signature.Span))
-            throw CommandEndedException.Refused(
-                new Refusal(RefusalCode.EnclaveFault, "the grid's answer is not a signature of this file by this Domain")
-            );
-
+        var signature = SignatureVerifier.Verify(master, message, answer.Result ?? default).OrEnd().Signed.Parts[0].ToBytes();
         if (run.Get(_out) is { } target)
-            new OutputFiles().Add(target, signature.Span).Write();
+            new OutputFiles().Add(target, signature).Write();
         var json = new JsonObject
         {
             ["domain"] = domain.Keys.Id.ToString(),
             ["kind"] = MasterKeyKinds.Name(kind),
             ["version"] = answer.Master,
             ["node"] = answer.Node.ToString(),
-            ["signature"] = Hex.Encode(signature.Span),
+            ["signature"] = Hex.Encode(signature),
         };
         return new Report(json)
-            .Field("signature", Hex.Encode(signature.Span))
+            .Field("signature", Hex.Encode(signature))
             .Field("key", $"{MasterKeyKinds.Name(kind)} version {answer.Master}")
             .Field("signed by", $"node {answer.Node}");
     }

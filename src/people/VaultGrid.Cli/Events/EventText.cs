@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using VaultGrid.Cli.Requests;
 using VaultGrid.Client;
 using VaultGrid.Client.Json;
 using VaultGrid.Model.Json;
@@ -13,7 +14,15 @@ internal static class EventText
 
     public static string[] Row(GridEvent news) => [UtcTime.Format(news.Timestamp), news.Type, SubjectOf(news), news.Cursor];
 
-    public static JsonNode Json(GridEvent news) => JsonSerializer.SerializeToNode(news, VaultGridJson.Answers.GridEvent)!;
+    public static JsonNode Json(GridEvent news)
+    {
+        var json = JsonSerializer.SerializeToNode(news, VaultGridJson.Answers.GridEvent)!;
+
+        // An event has no signatures, unless a relay has put some in.
+        if (news.Data.Request is { } request)
+            json["data"]!["request"] = StatusText.Json(request, null);
+        return json;
+    }
 
     private static string SubjectOf(GridEvent news) =>
         news.Data switch

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using VaultGrid.Cli.Files;
+using VaultGrid.Cli.Requests;
 
 namespace VaultGrid.Cli.Hsm;
 
@@ -35,11 +36,10 @@ internal sealed class HsmSignCommand : LeafCommand
             _ = OutputFiles.Check(path);
         var (key, caller) = await _key.VerifyAsync(run);
         var subject = MessageInput.Subject(key, message, run.Get(_tweak));
-        var signed = await caller
-            .SignAsync(key, new SignParameters(subject, run.Get(_path) ?? DerivationPath.Master), run.Cancellation)
-            .OrEnd();
+        var asked = new SignParameters(subject, run.Get(_path) ?? DerivationPath.Master);
+        var signed = key.VerifyAnswer(asked, await caller.SignAsync(key, asked, run.Cancellation).OrEnd()).OrEnd();
         if (run.Get(_out) is { } file)
-            new OutputFiles().Add(file, signed.Signature.Span).Write();
-        return HsmText.Signature(signed);
+            new OutputFiles().Add(file, signed.Signed.Parts[0].Signature.Span).Write();
+        return SignatureText.Report(run, signed);
     }
 }

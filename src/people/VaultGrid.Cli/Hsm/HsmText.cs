@@ -41,17 +41,6 @@ internal static class HsmText
         return KeyPolicy.Parse(key.PolicyDocument.Span).Is(out var policy, out _) ? report.AddAll(PolicyText.Lines(policy)) : report;
     }
 
-    public static Report Signature(MessageSignatureStatus signature)
-    {
-        var report = new Report(JsonSerializer.SerializeToNode(signature, VaultGridJson.Answers.MessageSignatureStatus)!)
-            .Field("signature", Hex.Encode(signature.Signature.Span))
-            .Field("algorithm", signature.Algorithm)
-            .Field("public key", Hex.Encode(signature.PublicKey.Span))
-            .Field("path", signature.KeyPath)
-            .Field("signed by", string.Join(", ", signature.Signers));
-        return Blamed(report, signature.Blamed);
-    }
-
     public static Report Ceremony(CeremonyStatus ceremony)
     {
         var report = new Report(JsonSerializer.SerializeToNode(ceremony, VaultGridJson.Answers.CeremonyStatus)!)

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using VaultGrid.Cli.Requests;
+using VaultGrid.Enclave.Contracts;
 
 namespace VaultGrid.Cli.Keys;
 
@@ -37,6 +38,7 @@ internal sealed class KeyAuditCommand : LeafCommand
                 "'vaultgrid key show' lists its holders"
             );
         var answer = await run.Grid.AuditSignAsync(key.Cluster, key.Name, run.Get(_node), message, run.Cancellation).OrEnd();
-        return SignatureText.AuditReport(answer);
+        var verified = run.Signatures.VerifyAuditAsync(key.Cluster, key.Name, AuditSignCall.DigestOf(message), answer, run.Cancellation);
+        return SignatureText.AuditReport(run, await verified.OrEnd());
     }
 }

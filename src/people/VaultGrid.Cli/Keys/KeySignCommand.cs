@@ -38,6 +38,8 @@ internal sealed class KeySignCommand : LeafCommand
     {
         Check(run);
         var (key, file) = (await OpenAsync(run), run.IsGiven(_request.Out) ? run.Get(_request.Out) : null);
+        if (key.Description.Custody is KeyCustody.Copied or KeyCustody.Dealt && !run.IsGiven(_request.Purpose))
+            _ = run.PinsOrWarn();
         if (run.Get(_resume) is { } request)
             return SignResultText.Report(key.Description, await key.ResumeAsync(InputFile.Utf8(request), run.Cancellation).OrEnd(), file);
 

@@ -47,6 +47,10 @@ internal static class SignResultText
         }
     }
 
+    /// <summary>A signature as files hold it: followed by its recovery id, if it has one.</summary>
+    public static byte[] ToBytes(this SignaturePart part) =>
+        part.RecoveryId is { } recoveryId ? [.. part.Signature.Span, (byte)recoveryId] : part.Signature.ToArray();
+
     // No signature is no success, so that a script doesn't go on without one.
     private static Report Pending(JsonObject json, SignResult.AwaitingApproval pending)
     {
@@ -78,7 +82,6 @@ internal static class SignResultText
             { Bitcoin.Psbt: { } psbt } => Convert.FromBase64String(psbt),
             { Bitcoin.Message: { } proof } => Encoding.ASCII.GetBytes(proof),
             { Transaction: { } transaction } => transaction.ToArray(),
-            { Parts: [{ RecoveryId: { } recoveryId } part] } => (byte[])[.. part.Signature.Span, (byte)recoveryId],
-            _ => signed.Parts[0].Signature.ToArray(),
+            _ => signed.Parts[0].ToBytes(),
         };
 }

@@ -49,10 +49,8 @@ internal sealed class RequestExecuteCommand : LeafCommand
         RestorePins.Check(run, file);
         var given = approvals.Select(ApprovalFile.ForGrid).ToList();
         var request = file.Request.Request;
-        var (status, isAtAnySite) = await RequestSites.ExecuteAsync(run, request, file.Document, ExecuteAsync);
-        if (!isAtAnySite && status.Message is { } message && request is SignRequest sign)
-            _ = await MessageMatches.CheckAsync(run, sign, message);
-        return await RequestResult.ReportAsync(run, file, status, isExecuted: true, isAtAnySite);
+        var answer = await RequestSites.ExecuteAsync(run, file.Request, file.Document, ExecuteAsync);
+        return await RequestResult.ExecutedAsync(run, file, answer);
 
         async Task<Client.RequestStatus> ExecuteAsync() =>
             Done(

@@ -35,16 +35,20 @@ internal sealed class RequestListCommand : LeafCommand
     {
         if (run.Get(_cluster) is 0)
             throw CommandEndedException.Usage("--cluster is a cluster's number, such as 1");
-        var query = _page.Read(run, new RequestQuery {
-            Cluster = run.Get(_cluster) is { } cluster ? new ClusterId(cluster) : null,
-            State = run.Get(_state),
-            Caller = run.Get(_caller),
-            Customer = run.Get(_customer),
-        });
+        var query = _page.Read(
+            run,
+            new RequestQuery
+            {
+                Cluster = run.Get(_cluster) is { } cluster ? new ClusterId(cluster) : null,
+                State = run.Get(_state),
+                Caller = run.Get(_caller),
+                Customer = run.Get(_customer),
+            }
+        );
         var page = await run.Grid.ListRequestsAsync(query, run.Cancellation).OrEnd();
         var waiting = await WaitingAsync(run, page.Items);
         var report = new Report(
-            new JsonObject { ["requests"] = new JsonArray([.. page.Items.Select(StatusText.Json)]), ["next"] = page.Next }
+            new JsonObject { ["requests"] = await ListedRequests.JsonAsync(run, page.Items), ["next"] = page.Next }
         ).Table(
             ["filed", "request", "action", "cluster", "state", "approvals", "by", "waits for", "summary"],
             page.Items.Select(

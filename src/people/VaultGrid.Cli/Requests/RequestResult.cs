@@ -11,25 +11,31 @@ internal static class RequestResult
     private const int PausesForShares = 30;
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>For the user's own copy of the request.</summary>
-    public static Task<Report> ReportAsync(
-        Invocation run,
-        RequestFile file,
-        RequestStatus status,
-        bool isExecuted,
-        bool isAtAnySite = false
-    ) => ConfirmAsync(run, file.Request, status, file.ForGrid.Document, isExecuted, isAtAnySite);
+    /// <summary>For the user's own copy of a request that was executed.</summary>
+    public static Task<Report> ExecutedAsync(Invocation run, RequestFile file, RequestAnswer answer) =>
+        ConfirmAsync(run, file.Request, answer, file.ForGrid.Document, isExecuted: true);
+
+    /// <summary>For the user's own copy of a request that was filed, and that the grid may have had before.</summary>
+    public static async Task<Report> SubmittedAsync(Invocation run, RequestFile file, RequestStatus status)
+    {
+        var own = status with { Request = file.Request.Utf8, Document = file.ForGrid.Document };
+        var signed = SignatureVerifier.HasSignature(status)
+            ? await run.Signatures.VerifyFiledAsync(file.Request.Request.Id, own, run.Cancellation).OrEnd()
+            : null;
+        return await ConfirmAsync(run, file.Request, new(status, signed), file.ForGrid.Document, isExecuted: false);
+    }
 
     /// <summary>For a filed request. Its bytes come from the grid, so only its hash shows that it is the one that was approved.</summary>
-    public static Task<Report> ReportAsync(Invocation run, RequestId id, RequestStatus status, bool isExecuted)
+    public static async Task<Report> ReportAsync(Invocation run, RequestId id, RequestStatus status, bool isExecuted)
     {
-        if (
-            RequestDocument.ParseAsked((status.Request ?? default).Span).Is(out var filed, out _)
-            && (filed.Hash, filed.Request.Id, filed.Request.Action) == (status.Hash, id, status.Action)
-        )
-            return ConfirmAsync(run, filed, status, status.Document, isExecuted, isAtAnySite: false);
+        _ = RequestDocument.ParseAsked((status.Request ?? default).Span).Is(out var filed, out _);
+        var signed = RequestAnswer.NeedsVerifying(isExecuted ? filed?.Request : null, status)
+            ? await run.Signatures.VerifyFiledAsync(id, status, run.Cancellation).OrEnd()
+            : null;
+        if (filed is not null && (filed.Hash, filed.Request.Id, filed.Request.Action) == (status.Hash, id, status.Action))
+            return await ConfirmAsync(run, filed, new(status, signed), status.Document, isExecuted);
         return run.Verifier is null
-            ? Task.FromResult(StatusText.Report(status))
+            ? StatusText.Report(run, status, signed)
             : throw CommandEndedException.Unverified($"the grid answered for another request than {id}");
     }
 
@@ -37,18 +43,18 @@ internal static class RequestResult
     private static async Task<Report> ConfirmAsync(
         Invocation run,
         RequestDocument request,
-        RequestStatus status,
+        RequestAnswer answer,
         ReadOnlyMemory<byte>? document,
-        bool isExecuted,
-        bool isAtAnySite
+        bool isExecuted
     )
     {
+        var (status, signed, isAtAnySite) = answer;
         if (
             !(isExecuted || status.State == "done")
             || !GridVerifier.CanConfirm(request.Request)
             || run.VerifierOrWarn() is not { } verifier
         )
-            return StatusText.Report(status);
+            return StatusText.Report(run, status, signed);
         var pauses =
             isExecuted && request.Request is RefreshKeyRequest or ReshareKeyRequest or RestoreSharedKeyRequest ? PausesForShares : 0;
         var confirmation = await AskAsync();
@@ -58,7 +64,11 @@ internal static class RequestResult
             confirmation = await AskAsync();
         }
 
-        return ConfirmationText.Add(run, StatusText.Report(status, isUnconfirmed: confirmation.Unconfirmed.Count > 0), confirmation);
+        return ConfirmationText.Add(
+            run,
+            StatusText.Report(run, status, signed, isUnconfirmed: confirmation.Unconfirmed.Count > 0),
+            confirmation
+        );
 
         // One site could hold back members' statements.
         Task<ChangeConfirmation> AskAsync() =>

@@ -1,6 +1,4 @@
-using VaultGrid.Cli.Approvals;
 using VaultGrid.Client;
-using VaultGrid.Client.Secrets;
 
 namespace VaultGrid.Cli.Requests;
 
@@ -10,35 +8,49 @@ internal static class RequestSites
     /// <summary>A second coordinator does no harm, but no good either while the first one works.</summary>
     public static readonly TimeSpan CeremonyTimeout = TimeSpan.FromMinutes(1);
 
-    /// <summary>Has a request carried out.</summary>
+    /// <summary>Has a request carried out, and verifies the signature that it asks for.</summary>
     /// <param name="run">The run.</param>
-    /// <param name="request">The request.</param>
+    /// <param name="asked">The request.</param>
     /// <param name="document">The document that it names, if any.</param>
     /// <param name="execute">Brings it to the site whose turn it is.</param>
-    /// <returns>The answer, and whether any site may be asked about it.</returns>
-    public static async Task<(RequestStatus Status, bool IsAtAnySite)> ExecuteAsync(
+    public static async Task<RequestAnswer> ExecuteAsync(
         Invocation run,
-        Request request,
+        RequestDocument asked,
         byte[]? document,
         Func<Task<RequestStatus>> execute
     )
     {
-        var key = await SharedKeyAsync(run, request);
-        if (key is null && !(run.Sites.AreSeveral && request is ISharedKeyBirth))
-            return (await execute(), false);
-        if (request is SignRequest sign)
-            return (await run.Sites.AnyAsync(async () => SharedSignature.Verified(key!, sign, document, await execute())), true);
+        // A pins file that can't be read ends the command before anything is executed.
+        _ = run.Pins;
+        var request = asked.Request;
+        if (!await IsAtAnySiteAsync(run, request))
+        {
+            var status = await execute();
+            return RequestAnswer.NeedsVerifying(request, status)
+                ? new(status, await run.Signatures.VerifyAsync(asked, document, status, run.Cancellation).OrEnd())
+                : new(status, null);
+        }
+
+        if (request is SignRequest)
+        {
+            var verify = await run.Signatures.PrepareAsync(asked, document, run.Cancellation).OrEnd();
+            return await run.Sites.AnyAsync(async () =>
+            {
+                var status = await execute();
+                return new RequestAnswer(status, verify(status).OrEnd(), IsAtAnySite: true);
+            });
+        }
 
         // 'Done' is one site's word. The others repeat it once it is true, and do the work if it isn't.
         _ = await run.Sites.AnyAsync(execute, CeremonyTimeout);
-        return (await run.Sites.AgreedAsync(execute, status => (status.Hash, status.State, status.Key)), true);
+        return new(await run.Sites.AgreedAsync(execute, status => (status.Hash, status.State, status.Key)), null, IsAtAnySite: true);
     }
 
     /// <summary>Files a request about a shared key at the first of several sites that takes it.</summary>
     /// <returns>That site; null, with nothing sent, for a request that stays with the home site.</returns>
     public static async Task<int?> FileAsync(Invocation run, Request request, RequestSubmission submission)
     {
-        if (!run.Sites.AreSeveral || (request is not ISharedKeyBirth && await SharedKeyAsync(run, request) is null))
+        if (!await IsAtAnySiteAsync(run, request))
             return null;
         var site = await run.Sites.AnyAsync(async () =>
         {
@@ -53,12 +65,12 @@ internal static class RequestSites
     }
 
     // The request doesn't say whether its key is shared, and other sites are not to read those of the home site's own keys.
-    private static async Task<VerifiedKey?> SharedKeyAsync(Invocation run, Request request) =>
+    private static async Task<bool> IsAtAnySiteAsync(Invocation run, Request request) =>
         run.Sites.AreSeveral
-        && KeyOf(request) is { } hash
-        && (await run.SharedKeys.VerifyAsync(hash, run.Cancellation)).Is(out var key, out _)
-            ? key
-            : null;
+        && (
+            request is ISharedKeyBirth
+            || (KeyOf(request) is { } hash && (await run.SharedKeys.VerifyAsync(hash, run.Cancellation)).Refusal is null)
+        );
 
     private static Hash256? KeyOf(Request request) =>
         request switch

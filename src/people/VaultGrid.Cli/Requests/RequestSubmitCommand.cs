@@ -42,7 +42,7 @@ internal sealed class RequestSubmitCommand : LeafCommand
         if (sites.Count == 0 && await RequestSites.FileAsync(run, file.Request.Request, submission) is { } first)
             sites.Add(first);
         var filed = await FiledRequests.SendAsync(run, sites, SubmitAsync);
-        return await FiledRequests.AtAsync(run, filed.Site, () => RequestResult.ReportAsync(run, file, filed.Status, isExecuted: false));
+        return await FiledRequests.AtAsync(run, filed.Site, () => RequestResult.SubmittedAsync(run, file, filed.Status));
 
         async Task<Client.RequestStatus> SubmitAsync()
         {

@@ -1,86 +1,108 @@
 using System.Globalization;
 using System.Text.Json;
-using System.Text.Json.Nodes;
+using VaultGrid.Cli.Approvals;
+using VaultGrid.Cli.Hsm;
 using VaultGrid.Client;
 using VaultGrid.Client.Json;
 using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Cli.Requests;
 
-/// <summary>A signature answer as JSON and for people. It is verified here before it is shown.</summary>
+/// <summary>Signatures as JSON and for people. Only the SDK's verifier can make the type that is taken here.</summary>
 internal static class SignatureText
 {
+    public const string UnverifiedMember = "unverified";
+    public const string EthereumMember = "ethereumSignature";
+
     private const string AddressLabel = "address";
+    private const int EthereumV = 27;
 
-    public static JsonNode Json(SignatureStatus signature) =>
-        JsonSerializer.SerializeToNode(signature, VaultGridJson.Answers.SignatureStatus)!;
-
-    public static Report Report(SignatureStatus signature, SigningAlgorithm? algorithm = null)
+    /// <summary>A signature as a command's whole answer. A signed PSBT also goes to <paramref name="psbtFile"/>.</summary>
+    public static Report Report(Invocation run, VerifiedSignature signed, string? psbtFile = null)
     {
-        var json = Json(Verified(signature));
-        var report = new Report(json).AddAll(Lines(signature));
-        if (algorithm is not (SigningAlgorithm.EthereumTypedData or SigningAlgorithm.EthereumMessage))
-            return report;
-
-        // r, s, v in a row, as contracts and wallets take it.
-        var whole = Hex.Encode([.. signature.R.Span, .. signature.S.Span, (byte)(27 + signature.V)]);
-        json["ethereumSignature"] = whole;
-        return report.Field("ethereum signature", whole);
+        var report = signed switch
+        {
+            { Ecdsa: { } ecdsa } => new Report(JsonSerializer.SerializeToNode(ecdsa, VaultGridJson.Answers.SignatureStatus)!).AddAll(
+                Lines(signed)
+            ),
+            { Message: { } message } => MessageReport(message),
+            _ => SignedBitcoinText.Report(signed, psbtFile),
+        };
+        if (signed.Algorithm.InPolicies is SigningAlgorithm.EthereumTypedData or SigningAlgorithm.EthereumMessage)
+            report.Field("ethereum signature", EthereumSignature(signed)).Json[EthereumMember] = EthereumSignature(signed);
+        return Warned(run, report, signed);
     }
 
     /// <summary>The same of an audit signature. The key's own address is left out: few policies let it spend what is paid there.</summary>
-    public static Report AuditReport(SignatureStatus signature)
+    public static Report AuditReport(Invocation run, VerifiedSignature signed)
     {
-        var json = Json(Verified(signature));
-        _ = json.AsObject().Remove("address");
-        return new Report(json).AddAll(Lines(signature).Where(line => line is not Report.Part.Field { Label: AddressLabel }));
+        var report = Report(run, signed);
+        _ = report.Json.AsObject().Remove(AddressLabel);
+        return new Report(report.Json).AddAll(report.Parts.Where(line => line is not Running.Report.Part.Field { Label: AddressLabel }));
     }
 
-    public static IReadOnlyList<Report.Part> Lines(SignatureStatus signature)
-    {
-        var lines = new List<Report.Part>
+    /// <summary>A signature within a larger answer, which must also pass <see cref="Warned"/>.</summary>
+    public static IEnumerable<Report.Part> Lines(VerifiedSignature signed) =>
+        signed switch
         {
-            Field(
-                "signed by",
-                $"{(signature.Participants is { } together ? $"nodes {string.Join(", ", together)}" : $"node {signature.Node}")}, path {signature.KeyPath}"
-            ),
-            Field("digest", signature.Digest.ToString()),
-            Field("r", Hex.Encode(signature.R.Span)),
-            Field("s", Hex.Encode(signature.S.Span)),
-            Field("v", signature.V.ToString(CultureInfo.InvariantCulture)),
-            Field("public key", Hex.Encode(signature.PublicKey.Span)),
+            { Ecdsa: { } ecdsa } => EcdsaLines(ecdsa),
+            { Message: { } message } => MessageReport(message).Parts,
+            { Signed.Bitcoin: not null } => SignedBitcoinText.Lines(signed),
+            _ => BatchLines(signed.Parts!),
         };
-        if (signature.Session is { } session)
-            lines.Add(Field("session", session.ToString()));
-        if (signature.Address is { } address)
-            lines.Add(Field(AddressLabel, address));
-        if (signature.RawTransaction is { IsEmpty: false } raw)
+
+    /// <summary>r, s and v in a row, as contracts and wallets take them; null for a signature without a recovery id.</summary>
+    public static string? EthereumSignature(VerifiedSignature signed) =>
+        signed.Ecdsa is { } ecdsa ? Hex.Encode([.. ecdsa.R.Span, .. ecdsa.S.Span, (byte)(EthereumV + ecdsa.V)]) : null;
+
+    /// <summary>Says on stderr and in the JSON what could not be verified.</summary>
+    public static Report Warned(Invocation run, Report report, VerifiedSignature? signed)
+    {
+        if (signed?.Unverified is { } what)
         {
-            if (EthereumTransaction.DecodeSigned(raw.Span).Is(out var signed, out _))
-                lines.Add(Field("transaction hash", signed.Hash.ToString()));
-            lines.Add(Field("raw transaction", Hex.Encode(raw.Span)));
+            run.Screen.Progress($"warning: not verified: {what}");
+            report.Json[UnverifiedMember] = what;
         }
 
-        return lines;
+        return report;
     }
 
-    /// <summary>
-    /// A grid only carries signatures: this one has to hold under its own public key and digest, and the address has to be that key's.
-    /// </summary>
-    public static SignatureStatus Verified(SignatureStatus signature)
+    private static Report MessageReport(MessageSignatureStatus signature)
     {
-        var valid =
-            PublicKey.Parse(signature.PublicKey.Span).Is(out var key, out _)
-            && EcdsaSignature.FromCompact([.. signature.R.Span, .. signature.S.Span], signature.V).Is(out var parsed, out _)
-            && parsed.IsLowS
-            && parsed.Recover(signature.Digest.AsSpan()).Is(out var signer, out _)
-            && signer.Equals(key)
-            && (signature.Address is null || signature.Address == EthereumAddress.Of(key).ToString());
-        return valid
-            ? signature
-            : throw CommandEndedException.Refused(
-                new Refusal(RefusalCode.EnclaveFault, "the signature in the grid's answer doesn't verify: don't use it")
-            );
+        var report = new Report(JsonSerializer.SerializeToNode(signature, VaultGridJson.Answers.MessageSignatureStatus)!)
+            .Field("signature", Hex.Encode(signature.Signature.Span))
+            .Field("algorithm", signature.Algorithm)
+            .Field("public key", Hex.Encode(signature.PublicKey.Span))
+            .Field("path", signature.KeyPath)
+            .Field("signed by", string.Join(", ", signature.Signers));
+        return HsmText.Blamed(report, signature.Blamed);
+    }
+
+    private static Report.Part[] BatchLines(IReadOnlyList<PartSignatureStatus> signatures) =>
+        [
+            Field("public key", Hex.Encode(signatures[0].PublicKey.Span)),
+            new Report.Part.Table(
+                ["digest", "r and s"],
+                [.. signatures.Select(one => new[] { one.Digest.ToString(), Hex.Encode(one.Signature.Span) })]
+            ),
+        ];
+
+    private static IEnumerable<Report.Part> EcdsaLines(SignatureStatus signature)
+    {
+        var signers = signature.Participants is { } together ? $"nodes {string.Join(", ", together)}" : $"node {signature.Node}";
+        yield return Field("signed by", $"{signers}, path {signature.KeyPath}");
+        yield return Field("digest", signature.Digest.ToString());
+        yield return Field("r", Hex.Encode(signature.R.Span));
+        yield return Field("s", Hex.Encode(signature.S.Span));
+        yield return Field("v", signature.V.ToString(CultureInfo.InvariantCulture));
+        yield return Field("public key", Hex.Encode(signature.PublicKey.Span));
+        if (signature.Session is { } session)
+            yield return Field("session", session.ToString());
+        yield return Field(AddressLabel, signature.Address!);
+        if (signature.RawTransaction is not { IsEmpty: false } raw)
+            yield break;
+        yield return Field("transaction hash", EthereumTransaction.DecodeSigned(raw.Span).Value.Hash.ToString());
+        yield return Field("raw transaction", Hex.Encode(raw.Span));
     }
 
     private static Report.Part.Field Field(string label, string value) => new(label, value);

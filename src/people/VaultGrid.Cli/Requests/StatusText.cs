@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using VaultGrid.Cli.Approvals;
 using VaultGrid.Cli.Hsm;
 using VaultGrid.Client;
 using VaultGrid.Client.Json;
@@ -9,14 +8,30 @@ using VaultGrid.Model.Json;
 
 namespace VaultGrid.Cli.Requests;
 
-/// <summary>Where a filed request stands, as JSON and for people.</summary>
+/// <summary>
+/// Where a filed request stands, as JSON and for people. The status's own signatures are never shown: only the verifier's result is.
+/// </summary>
 internal static class StatusText
 {
-    public static JsonNode Json(RequestStatus status) => JsonSerializer.SerializeToNode(status, VaultGridJson.Answers.RequestStatus)!;
+    public const string BitcoinMember = "signedBitcoin";
 
-    public static Report Report(RequestStatus status, bool isUnconfirmed = false)
+    public static JsonNode Json(RequestStatus status, VerifiedSignature? signed)
     {
-        var report = new Report(Json(status))
+        var shown = status with { Signature = signed?.Ecdsa, Message = signed?.Message, Signatures = signed?.Parts };
+        var json = JsonSerializer.SerializeToNode(shown, VaultGridJson.Answers.RequestStatus)!.AsObject();
+
+        // The status put this together from the grid's copy of the request.
+        if (json.Remove(BitcoinMember) && signed is not null)
+            json[BitcoinMember] = BitcoinJson(signed);
+        return json;
+    }
+
+    public static JsonNode? BitcoinJson(VerifiedSignature signed) =>
+        signed.Signed.Bitcoin is { } bitcoin ? JsonSerializer.SerializeToNode(bitcoin, VaultGridJson.Answers.SignedBitcoin) : null;
+
+    public static Report Report(Invocation run, RequestStatus status, VerifiedSignature? signed, bool isUnconfirmed = false)
+    {
+        var report = new Report(Json(status, signed))
             .Field("request", status.RequestId)
             .Field("hash", status.Hash)
             .Field(
@@ -40,22 +55,18 @@ internal static class StatusText
                 $"cluster {part.Cluster}",
                 part.Node is { } doer ? $"done by node {doer}" : $"{part.Refusal?.Code}: {part.Refusal?.Detail}"
             );
-        if (status.Session is { } session && status.Signature is null)
+        if (status.Session is { } session && signed?.Ecdsa is null)
             report.Field("session", session);
         if (status.Key is { } key)
             report.Field("key", key);
-        if (status.Signature is { } signature)
-            report.AddAll(SignatureText.Lines(SignatureText.Verified(signature)));
         if (status.Ceremony is { } ceremony)
             report.Field("ceremony", ceremony);
-        if (status.Message is { } message)
-            report.AddAll(HsmText.Signature(Verified(status, message)).Parts);
-        if (status.Signatures is not null)
-            report.AddAll(SignedBatchText.Lines(status) ?? SignedBitcoinText.Lines(status));
+        if (signed is not null)
+            report.AddAll(SignatureText.Lines(signed));
         HsmText.Blamed(report, status.Blamed ?? []);
         if (status.Refusal is { } refusal)
             report.Field("last refusal", $"{refusal.Code}: {refusal.Detail}");
-        return report;
+        return SignatureText.Warned(run, report, signed);
     }
 
     /// <summary>A line for each rejection, by the grid's word.</summary>
@@ -80,17 +91,4 @@ internal static class StatusText
         : status.State;
 
     private static string Nodes(IReadOnlyList<NodeId> nodes) => $"{(nodes.Count == 1 ? "node" : "nodes")} {string.Join(", ", nodes)}";
-
-    // The request that was filed says what was to be signed; a status without it shows what can be checked later.
-    private static MessageSignatureStatus Verified(RequestStatus status, MessageSignatureStatus message)
-    {
-        if (status.Request is not { IsEmpty: false } bytes)
-            return message;
-        var document = RequestDocument.ParseAsked(bytes.Span).OrEnd();
-        return document.Hash == status.Hash && document.Request is SignRequest sign
-            ? MessageMatches.CheckAlone(sign, message)
-            : throw CommandEndedException.Refused(
-                new Refusal(RefusalCode.EnclaveFault, "the grid's answer tells of another request than the one that was signed")
-            );
-    }
 }

@@ -16,6 +16,7 @@ internal sealed class Invocation : IDisposable
     private readonly Invocation? _caller;
     private readonly ConcurrentDictionary<string, bool> _toldOfEnd = new();
     private GridVerifier? _verifier;
+    private SignatureVerifier? _signatures;
     private DomainClient? _domains;
     private bool _hasWarned;
 
@@ -83,6 +84,9 @@ internal sealed class Invocation : IDisposable
 
     /// <summary>Verifies the grid's answers; null without pins.</summary>
     public GridVerifier? Verifier => Pins is { } pins ? _verifier ??= new GridVerifier(Grid, pins, _door.Value.Authorities, Time) : null;
+
+    /// <summary>Verifies every signature before it is shown; with pins, under the key that enclaves state.</summary>
+    public SignatureVerifier Signatures => _signatures ??= Keys.Signatures;
 
     /// <summary>The use of Domains, under the caller's certificate.</summary>
     public DomainClient Domains => _domains ??= new DomainClient(Trusts, Identity, _door.Value.Authorities, Time) { Verifier = Verifier };

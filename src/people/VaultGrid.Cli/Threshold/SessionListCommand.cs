@@ -25,9 +25,7 @@ internal sealed class SessionListCommand : LeafCommand
     {
         var page = await run.Grid.ListRequestsAsync(_page.Read(run, new RequestQuery()), run.Cancellation).OrEnd();
         var held = page.Items.Where(item => item.Session is not null).ToList();
-        var report = new Report(
-            new JsonObject { ["requests"] = new JsonArray([.. held.Select(StatusText.Json)]), ["next"] = page.Next }
-        ).Table(
+        var report = new Report(new JsonObject { ["requests"] = await ListedRequests.JsonAsync(run, held), ["next"] = page.Next }).Table(
             ["filed", "session", "state", "participants", "request"],
             held.Select(item =>
                 new[]

@@ -26,6 +26,9 @@ internal sealed class SessionShowCommand : LeafCommand
     protected override async Task<Report> RunAsync(Invocation run)
     {
         var session = await run.Grid.GetSessionAsync(run.Get(_session), run.Cancellation).OrEnd();
+        if (session.Session != run.Get(_session))
+            throw CommandEndedException.Unverified($"the grid answered for another session than {run.Get(_session)}");
+        var signed = session.Signature is null ? null : await run.Signatures.VerifySessionAsync(session, run.Cancellation).OrEnd();
         var report = new Report(JsonSerializer.SerializeToNode(session, VaultGridJson.Answers.SessionStatus)!)
             .Field("session", session.Session)
             .Field("protocol", $"{session.Protocol}, {session.Purpose}")
@@ -35,11 +38,11 @@ internal sealed class SessionShowCommand : LeafCommand
             report.Field("request hash", request);
         for (var i = 0; i < session.Tries.Count; i++)
             Show(report, session.Tries[i], i + 1);
-        if (session.Signature is { } signature)
-            report.AddAll(SignatureText.Lines(SignatureText.Verified(signature)));
+        if (signed is not null)
+            report.AddAll(SignatureText.Lines(signed));
         if (session.Refusal is { } refusal)
             report.Field("refused", $"{refusal.Code}: {refusal.Detail}");
-        return report;
+        return SignatureText.Warned(run, report, signed);
     }
 
     private static void Show(Report report, SessionTryStatus tried, int number)

@@ -1,12 +1,8 @@
 using System.CommandLine;
-using System.Text.Json;
 using System.Text.Json.Nodes;
-using VaultGrid.Cli.Approvals;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Keys;
 using VaultGrid.Cli.Requests;
-using VaultGrid.Client;
-using VaultGrid.Client.Json;
 
 namespace VaultGrid.Cli.Verifying;
 
@@ -15,7 +11,10 @@ namespace VaultGrid.Cli.Verifying;
 /// </summary>
 internal sealed class VerifySignatureCommand : LeafCommand
 {
-    private readonly Argument<string> _answer = new("FILE") { Description = "The answer of 'sign --json' or 'key audit --json'" };
+    private readonly Argument<string> _answer = new("FILE")
+    {
+        Description = "The JSON of 'sign', 'key audit', 'request execute' or 'request status'",
+    };
     private readonly Option<string?> _request = new("--request") { Description = "The request that it answers", HelpName = "FILE" };
     private readonly Option<string?> _xpub = AccountKeyInput.Option("the signer must be below it");
     private readonly Option<DerivationPath?> _xpubPath = Inputs.Path("Path of --xpub [default: that of its origin]", "--xpub-path");
@@ -30,59 +29,38 @@ internal sealed class VerifySignatureCommand : LeafCommand
 
     protected override Task<Report> RunAsync(Invocation run)
     {
-        var answer = SignatureText.Verified(ReadAnswer(run.Get(_answer)));
-        var checks = new List<string> { "signature over digest", "low s", "address of key" };
-        if (run.Get(_request) is { } requestPath)
-        {
-            var file = RequestFile.Read(requestPath);
-            if (file.Request.Request is not SignRequest sign)
-                throw CommandEndedException.Refused(new Refusal(RefusalCode.RequestAction, $"{requestPath} asks for no signature"));
-            SignatureMatches.Check(sign, file.Document, answer);
-            checks.Add("what the request asked");
-        }
+        var answer = SavedAnswer.Read(run.Get(_answer));
+        var file = run.Get(_request) is { } requestPath ? RequestFile.Read(requestPath) : null;
+        if (file is { Request.Request: not SignRequest })
+            throw CommandEndedException.Refused(new Refusal(RefusalCode.RequestAction, $"{run.Get(_request)} asks for no signature"));
 
+        var signed = answer.Verify(file, null).OrEnd();
+        List<string> checks = signed.Ecdsa is null ? ["signature"] : ["signature over digest", "low s", "address of key"];
+        if (file is not null)
+            checks.Add("what the request asked");
         if (run.Get(_xpub) is { } xpub)
         {
             var account = AccountKeyInput.Read(xpub, run.Get(_xpubPath));
-            CheckKey(answer, account.Key, account.Path ?? run.Need(_xpubPath, "it says where --xpub belongs"));
+            var below = answer.Verify(file, account with { Path = account.Path ?? run.Need(_xpubPath, "it says where --xpub belongs") });
+
+            // All but the key has passed already.
+            signed = below.Refusal is { Code: RefusalCode.EnclaveFault } other
+                ? throw CommandEndedException.Refused(
+                    other with
+                    {
+                        Detail = $"the public key is not the one at {signed.Signed.Parts[0].Path} under this xpub",
+                    }
+                )
+                : below.OrEnd();
             checks.Add("key of xpub and path");
         }
 
-        return Task.FromResult(
-            new Report(new JsonObject { ["valid"] = true, ["checked"] = new JsonArray([.. checks.Select(check => (JsonNode)check)]) })
-                .Line("the signature is valid")
-                .Field("checked", string.Join(", ", checks))
-                .Field("public key", Hex.Encode(answer.PublicKey.Span))
-        );
+        var report = new Report(
+            new JsonObject { ["valid"] = true, ["checked"] = new JsonArray([.. checks.Select(check => (JsonNode)check)]) }
+        )
+            .Line("the signature is valid")
+            .Field("checked", string.Join(", ", checks))
+            .Field("public key", Hex.Encode(signed.Signed.Parts[0].PublicKey.Span));
+        return Task.FromResult(SignatureText.Warned(run, report, signed));
     }
-
-    private static SignatureStatus ReadAnswer(string path)
-    {
-        try
-        {
-            return JsonSerializer.Deserialize(
-                InputFile.Json(path, "a signature", RefusalCode.InputMalformed),
-                VaultGridJson.Answers.SignatureStatus
-            ) ?? throw Malformed(path);
-        }
-        catch (JsonException)
-        {
-            throw Malformed(path);
-        }
-    }
-
-    private static void CheckKey(SignatureStatus answer, ExtendedPublicKey extended, DerivationPath at)
-    {
-        var path = DerivationPath.Parse(answer.KeyPath).OrEnd();
-        if (!path.StartsWith(at))
-            throw CommandEndedException.Refused(new Refusal(RefusalCode.InputMalformed, $"the path {path} does not lie under {at}"));
-        var key = extended.Derive(path.Steps[at.Depth..]).OrEnd();
-        if (!PublicBytes.Equal(key.PublicKey.Compressed, answer.PublicKey.Span))
-            throw CommandEndedException.Refused(
-                new Refusal(RefusalCode.EnclaveFault, $"the public key is not the one at {path} under this xpub")
-            );
-    }
-
-    private static CommandEndedException Malformed(string path) =>
-        CommandEndedException.Refused(new Refusal(RefusalCode.InputMalformed, $"{path} is not the JSON answer of a signature"));
 }

@@ -1,0 +1,14 @@
+using VaultGrid.Client;
+
+namespace VaultGrid.Cli.Requests;
+
+/// <summary>A request's status with its verified signature.</summary>
+/// <param name="Status">The grid's answer.</param>
+/// <param name="Signed">The verifier's result; null if there is no signature to show.</param>
+/// <param name="IsAtAnySite">True if any site may be asked about the request.</param>
+internal sealed record RequestAnswer(RequestStatus Status, VerifiedSignature? Signed, bool IsAtAnySite = false)
+{
+    /// <summary>True if an execution has brought a signature, or should have. A batch whose items are signed one by one has none.</summary>
+    public static bool NeedsVerifying(Request? request, RequestStatus executed) =>
+        request is SignRequest { Subject: not SigningSubject.Batch } || SignatureVerifier.HasSignature(executed);
+}

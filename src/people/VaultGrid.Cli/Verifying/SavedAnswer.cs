@@ -1,0 +1,66 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using System.Text.Json.Serialization.Metadata;
+using VaultGrid.Cli.Files;
+using VaultGrid.Cli.Requests;
+using VaultGrid.Client;
+using VaultGrid.Client.Json;
+using VaultGrid.Crypto.Bitcoin;
+
+namespace VaultGrid.Cli.Verifying;
+
+/// <summary>A file with the JSON of a signature, or of a request's status that has one.</summary>
+internal sealed class SavedAnswer(string path, JsonObject json)
+{
+    public static SavedAnswer Read(string path)
+    {
+        try
+        {
+            var options = new JsonDocumentOptions { AllowDuplicateProperties = false };
+            var json = JsonNode.Parse(InputFile.Json(path, "a signature", RefusalCode.InputMalformed), null, options);
+            return new(path, json as JsonObject ?? throw Malformed(path));
+        }
+        catch (JsonException)
+        {
+            throw Malformed(path);
+        }
+    }
+
+    public Outcome<VerifiedSignature> Verify(RequestFile? file, ExportedKey? account)
+    {
+        var verified =
+            json.ContainsKey("requestId")
+                ? SignatureVerifier.Verify(As(VaultGridJson.Answers.RequestStatus), Needed(file), file!.Document, account)
+            : json.ContainsKey("algorithm")
+                ? SignatureVerifier.Verify(As(VaultGridJson.Answers.MessageSignatureStatus), Needed(file), account)
+            : SignatureVerifier.Verify(As(VaultGridJson.Answers.SignatureStatus), file?.Request, file?.Document, account);
+        return verified.Then<VerifiedSignature>(signed =>
+            IsPrintedFrom(signed)
+                ? signed
+                : new Refusal(RefusalCode.EnclaveFault, $"{path} doesn't verify: its members contradict its signature")
+        );
+    }
+
+    private static CommandEndedException Malformed(string path) =>
+        CommandEndedException.Refused(new Refusal(RefusalCode.InputMalformed, $"{path} is not the JSON answer of a signature"));
+
+    private static RequestDocument Needed(RequestFile? file) =>
+        file?.Request ?? throw CommandEndedException.Usage("--request is missing: only the request says what this answer signs");
+
+    // Scripts use these two members, which commands compute and the verifier doesn't read.
+    private bool IsPrintedFrom(VerifiedSignature signed) =>
+        (json[StatusText.BitcoinMember] is not { } bitcoin || JsonNode.DeepEquals(bitcoin, StatusText.BitcoinJson(signed)))
+        && (json[SignatureText.EthereumMember] is not { } whole || whole.ToString() == SignatureText.EthereumSignature(signed));
+
+    private T As<T>(JsonTypeInfo<T> type)
+    {
+        try
+        {
+            return json.Deserialize(type) ?? throw Malformed(path);
+        }
+        catch (JsonException)
+        {
+            throw Malformed(path);
+        }
+    }
+}

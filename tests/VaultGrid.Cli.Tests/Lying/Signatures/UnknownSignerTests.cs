@@ -1,0 +1,62 @@
+using VaultGrid.Model;
+
+namespace VaultGrid.Cli.Tests.Lying.Signatures;
+
+/// <summary>Where the signer can't be verified, the output says so. A relay can't bring that about.</summary>
+public sealed class UnknownSignerTests(LyingGrid grid) : LyingGridTest(grid)
+{
+    private const string Account = "m/44'/60'/0'";
+
+    private SigningDesk Desk => field ??= new(User, Real);
+
+    [Theory]
+    [InlineData(Signed.Transaction), InlineData(Signed.Taproot), InlineData(Signed.Psbt), InlineData(Signed.Batch)]
+    public async Task Without_pins_the_signer_is_called_unverified_and_the_document_is_still_compared(Signed what)
+    {
+        var (key, account) = (await Desk.KeyAsync(KeyCustody.Copied, what), SigningDesk.AccountOf(KeyCustody.Copied, what, 0));
+        var (asked, other) = (await Desk.SignAsync(key, what, account, 1), await Desk.SignAsync(key, what, account, 2));
+        var execute = $"unset VAULTGRID_PINS; vaultgrid request execute {asked.Approved}";
+
+        Assert.Contains("warning: not verified: which key signed", (await User.RunAsync(execute)).Error, StringComparison.Ordinal);
+        Relay.Answer("POST /requests/*", RelayAnswer.Of(AnswerSwaps.Signature(asked, other)));
+        await User.FailAsync($"{execute} --json", "enclave.fault");
+    }
+
+    [Theory]
+    [InlineData("signer-deleted", "key delete 1/signer-deleted", "'signer-deleted' was deleted")]
+    [InlineData("signer-narrowed", $"key policy 1/signer-narrowed {GridUser.Admins} --allow-path \"m/84'/0'/0'/0/*\"", "no longer leads")]
+    public async Task Signature_that_outlives_its_key_or_path_is_called_unverified(string key, string change, string cause)
+    {
+        await User.EnactAsync($"vaultgrid key create {key} --cluster 1 {GridUser.Admins}");
+        var asked = await Desk.SignAsync(key, Signed.Transaction, Account, 1);
+        await User.EnactAsync($"vaultgrid {change}");
+
+        var status = await User.JsonAsync($"vaultgrid request status {asked.Request.Id}");
+
+        Assert.Contains(cause, (string?)status["unverified"], StringComparison.Ordinal);
+        Assert.Equal((string?)asked.Status["signature"]!["rawTransaction"], (string?)status["signature"]!["rawTransaction"]);
+    }
+
+    [Theory]
+    [InlineData(RefusalCode.KeyUnknown), InlineData(RefusalCode.PolicyPath), InlineData(RefusalCode.InputUnsupported)]
+    [InlineData(RefusalCode.RevocationsOverdue)]
+    public async Task Relay_that_withholds_the_public_key_gets_no_signature_shown(RefusalCode excuse)
+    {
+        var asked = await Desk.SignAsync("treasury", Signed.Transaction, Account, 1);
+        var strangers = await Desk.SignAsync(
+            await Desk.KeyAsync(KeyCustody.Copied, Signed.Transaction, true),
+            Signed.Transaction,
+            Account,
+            1
+        );
+        Relay.Answer("POST /requests/*", RelayAnswer.Of(AnswerSwaps.Signature(asked, strangers)));
+        Relay.On("GET /clusters/*/state", call =>
+            call.Query.Contains("path=", StringComparison.Ordinal) ? Task.FromResult(RelayAnswer.Refused(excuse)) : Relay.PassAsync(call)
+        );
+
+        var run = await User.TryAsync($"vaultgrid sign {asked.Approved}");
+
+        Assert.NotEqual(0, run.ExitCode);
+        Assert.Empty(run.Output);
+    }
+}
