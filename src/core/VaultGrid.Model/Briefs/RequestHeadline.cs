@@ -22,14 +22,24 @@ public static class RequestHeadline
     /// <param name="keyPolicy">
     /// The policy with the hash <see cref="KeyPolicyOf"/>, which tells the key's name. Any other is ignored.
     /// </param>
-    public static string Of(Request request, ReadOnlySpan<byte> document, KeyPolicy? policy, KeyPolicy? keyPolicy)
+    public static string Of(Request request, ReadOnlySpan<byte> document, KeyPolicy? policy, KeyPolicy? keyPolicy) =>
+        Of(request, document, policy, keyPolicy, birth: null);
+
+    /// <summary>The same where the key's creation record may be at hand too.</summary>
+    /// <param name="request">The request.</param>
+    /// <param name="document">The document that it names, if any.</param>
+    /// <param name="policy">Its policy.</param>
+    /// <param name="keyPolicy">The policy with the hash <see cref="KeyPolicyOf"/>.</param>
+    /// <param name="birth">The creation record of the request's key, which tells its name. Any other is ignored.</param>
+    public static string Of(Request request, ReadOnlySpan<byte> document, KeyPolicy? policy, KeyPolicy? keyPolicy, BirthRecord? birth)
     {
         ArgumentNullException.ThrowIfNull(request);
         policy = policy?.Hash() == request.Policy ? policy : null;
         var key =
-            keyPolicy is not null && keyPolicy.KeyId != KeyId.Provisioning && keyPolicy.Hash() == KeyPolicyOf(request)
+            birth is not null && birth.Hash() == request.ExistingKey() ? $"the key {birth.KeyId}"
+            : keyPolicy is not null && keyPolicy.KeyId != KeyId.Provisioning && keyPolicy.Hash() == KeyPolicyOf(request)
                 ? $"the key {keyPolicy.KeyId}"
-                : "a key";
+            : "a key";
         var cluster = request.Cluster;
         var clusters = request.Clusters is { } several ? $"clusters {several}" : $"cluster {cluster}";
         return request switch

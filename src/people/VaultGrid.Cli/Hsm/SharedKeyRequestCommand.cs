@@ -41,8 +41,8 @@ internal abstract class SharedKeyRequestCommand : LeafCommand
         var terms = await _request.ReadAsync(run);
         var (request, context) = await _sites.ApplyAsync(run, await MakeAsync(run, key, terms));
 
-        // A refresh names nothing but hashes. The creation record has the key's name, and approvers can check it by the key's hash.
-        if (request is RefreshKeyRequest && (await run.Grid.SharedKeys.GetEvidenceAsync(key.Key, run.Cancellation)).Is(out var told, out _))
+        // The request names the key by its hash. The creation record has the key's name, and approvers can check it by the key's hash.
+        if ((await run.Grid.SharedKeys.GetEvidenceAsync(key.Key, run.Cancellation)).Is(out var told, out _))
             context = context with { InForce = [.. context.InForce, ToldKey.EvidenceOf(told).Birth.Document] };
         return _request.Write(run, HolderOptions.CheckDevices(request), document: null, context);
     }

@@ -10,6 +10,8 @@ internal static class ContextQueries
         var found = new List<ReadOnlyMemory<byte>>();
         if (KeyOf(request) is { } key && await KeyPolicyAsync(grid, request, key, cancellationToken).ConfigureAwait(false) is { } policy)
             found.Add(policy);
+        if (await CreationRecordAsync(grid, request, cancellationToken).ConfigureAwait(false) is { } record)
+            found.Add(record);
         if (request is SignRequest || found.Exists(utf8 => Hash256.Of("policy", utf8.Span) == request.Policy))
             return found;
 
@@ -61,6 +63,22 @@ internal static class ContextQueries
         }
 
         return new PaidPayees(paid, IsComplete: false);
+    }
+
+    // Requests about shares name their key by the hash of this record alone.
+    private static async Task<ReadOnlyMemory<byte>?> CreationRecordAsync(
+        IVaultGrid grid,
+        Request request,
+        CancellationToken cancellationToken
+    )
+    {
+        if (request is not (RefreshKeyRequest or ReshareKeyRequest or RepairShareRequest or RestoreShareRequest))
+            return null;
+        var key = request.ExistingKey()!.Value;
+        var told = await grid.SharedKeys.GetEvidenceAsync(key, cancellationToken).ConfigureAwait(false);
+        return told.Then(evidence => CreationEvidence.In(evidence, key)).Is(out var creation, out _)
+            ? creation.Record
+            : default(ReadOnlyMemory<byte>?);
     }
 
     private static Hash256? KeyOf(Request request) =>

@@ -79,14 +79,15 @@ public sealed record RequestBrief(
             facts.Add(new SummaryLine("changes", "can't be shown without the document that is replaced; the whole new one follows"));
         }
 
-        if (request.ExistingKey() is { } key && context.Birth(key) is { } birth)
+        var birth = request.ExistingKey() is { } key ? context.Birth(key) : null;
+        if (birth is not null)
             facts.Add(new SummaryLine("key's name", birth.KeyId.ToString()));
         facts.AddRange(rest.Where(line => !folds(line)));
         facts.AddRange(SiteSummary.Administrators(request, context));
         if (context.Status is { } status)
             facts.Add(new SummaryLine("asked by", $"{NamedAdmin.Short(status.Caller)}, {GridsWord}"));
         return new RequestBrief(
-            RequestHeadline.Of(request, document, policy, keyPolicy),
+            RequestHeadline.Of(request, document, policy, keyPolicy, birth),
             [.. facts.OrderBy(rank)],
             change?.Differences ?? [],
             warnings,

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Client;
 
@@ -110,22 +109,6 @@ public sealed partial class GridVerifier
             return known;
 
         var told = await _grid.SharedKeys.GetEvidenceAsync(key, cancellationToken).ConfigureAwait(false);
-        return told.Then(evidence => CreationIn(evidence.Evidence.Span, key)).Then<Request>(creation => _creations[key] = creation);
-    }
-
-    // Evidence begins with the approved record of the creation: request, approvals, creation record. Its type is in a package of enclaves.
-    private static Outcome<Request> CreationIn(ReadOnlySpan<byte> evidence, Hash256 key)
-    {
-        var reader = new WireReader(evidence);
-        var request = reader.Bytes(evidence.Length);
-        _ = reader.List(Approval.Limit, Approval.Read);
-        return
-            BirthRecord.Parse(reader.Bytes(evidence.Length)).Is(out var birth, out _)
-            && birth.Hash() == key
-            && RequestDocument.Parse(request).Is(out var document, out _)
-            && document.Hash == birth.Request
-            && document.Request is ISharedKeyBirth
-            ? document.Request
-            : Unverified.Because($"the grid doesn't show the request that made the key {key}");
+        return told.Then(evidence => CreationEvidence.In(evidence, key)).Then<Request>(creation => _creations[key] = creation.Request);
     }
 }
