@@ -11,6 +11,9 @@ internal sealed record BackedUpKey(
     /// <summary>Those of the grid that it was made in.</summary>
     public IReadOnlyList<ForgedCertificate> Openers { get; } = Shared.Grid.Admins;
 
+    /// <summary>Who approves a restore; null for the grid's administrators.</summary>
+    public Func<Request, PerformCall>? Approve { get; init; }
+
     public Hash256 Key => Certified.Version.Key;
 
     public KeyPolicy Policy => KeyPolicy.Parse(Evidence.Policy.Span).Value;
@@ -31,7 +34,7 @@ internal sealed record BackedUpKey(
     }
 
     public RestoreSharedKeyRequest Request(string[] holders, string[] dealers, int faulty = 1) =>
-        Shared.Ask([new ClusterId(1)], (id, cluster, several) => new RestoreSharedKeyRequest
+        Shared.Ask([.. holders.Select(node => NodeId.Parse(node).Cluster).Distinct()], (id, cluster, several) => new RestoreSharedKeyRequest
             {
                 Key = Key,
                 KeyId = Policy.KeyId,
@@ -56,7 +59,8 @@ internal sealed record BackedUpKey(
     {
         var unopened = shares.Select(number => new DealtBackup(Shares[number - 1], Shares[0], []));
         request = request with { Content = new SharedRestoreDocument(Evidence, [.. unopened]).Content() };
-        var hash = RequestDocument.Of(request).Hash;
+        var approved = Approve?.Invoke(request) ?? Shared.Grid.Approved(request);
+        var hash = Hash256.Sha256(approved.Request.Span);
         var dealt = new List<DealtBackup>();
         foreach (var (dealer, share) in request.Dealers.Zip(shares.Select(number => Shares[number - 1])))
         {
@@ -68,7 +72,7 @@ internal sealed record BackedUpKey(
             OpenedPiece Piece(int admin) => AdminPiece.Open(backup.Pieces, backup.Header(), Openers[admin], admin, session, use);
         }
 
-        return Shared.Grid.Approved(request, new SharedRestoreDocument(Evidence, dealt).ToBytes());
+        return approved with { Document = new SharedRestoreDocument(Evidence, dealt).ToBytes() };
     }
 
     public TestCeremony Restore(PerformCall approved)

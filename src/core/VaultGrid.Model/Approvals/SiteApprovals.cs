@@ -37,7 +37,7 @@ public static class SiteApprovals
 
     /// <summary>How many holders must have their own site's approval.</summary>
     /// <param name="request">The request.</param>
-    /// <param name="holders">The holders in force; for a creation, the new ones.</param>
+    /// <param name="holders">The holders in force; for a creation or a restore, the new ones.</param>
     public static int HoldersNeeded(Request request, HolderSet holders)
     {
         ArgumentNullException.ThrowIfNull(holders);
@@ -51,7 +51,7 @@ public static class SiteApprovals
 
     /// <summary>Whether enough sites have approved for the request to be carried out.</summary>
     /// <param name="request">The request.</param>
-    /// <param name="holders">The holders in force; for a creation, the new ones.</param>
+    /// <param name="holders">The holders in force; for a creation or a restore, the new ones.</param>
     /// <param name="hasApproved">Whether a cluster's administrators have reached their quorum.</param>
     public static bool AreEnough(Request request, HolderSet holders, Func<ClusterId, bool> hasApproved)
     {
@@ -59,6 +59,7 @@ public static class SiteApprovals
         return request switch
         {
             RestoreShareRequest restore => hasApproved(restore.Node.Cluster),
+            RestoreSharedKeyRequest restore when !restore.Dealers.All(dealer => hasApproved(dealer.Cluster)) => false,
             ReshareKeyRequest reshare when Approving(reshare.Holders) < QuorumOf(reshare.Holders) => false,
             _ => HoldersNeeded(request, holders) <= Approving(holders),
         };

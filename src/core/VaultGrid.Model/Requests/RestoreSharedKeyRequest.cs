@@ -18,7 +18,7 @@ public sealed record RestoreSharedKeyRequest : Request
 
     [SetsRequiredMembers]
     internal RestoreSharedKeyRequest(DocumentReader reader)
-        : base(reader, RequestScope.OneOrSeveral)
+        : base(reader, RequestScope.AcrossSites)
     {
         Key = reader.Hash("key");
         KeyId = reader.Parsed<KeyId>("keyId", KeyId.TryParse);

@@ -40,6 +40,8 @@ public sealed record ShareBackupFile(SignedStatement Signed, ShareBackup Backup,
             !reader.End("a backup of a share", out var refusal) || !ShareBackup.Parse(signed.Statement.Span).Is(out var backup, out refusal)
         )
             return refusal;
+        if (backup.Certified.Version.Holders.ElementAtOrDefault(backup.Share - 1)?.Node != backup.Node)
+            return new Refusal(RefusalCode.InputMalformed, $"node {backup.Node} doesn't hold share {backup.Share} of that version");
         return
             evidence is null || (backup.Policy is { } policy && evidence.Fits(backup.Certified.Version.Key, policy, new CertificateCache()))
             ? new ShareBackupFile(signed, backup, evidence)

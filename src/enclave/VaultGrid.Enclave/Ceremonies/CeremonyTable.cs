@@ -365,6 +365,13 @@ internal sealed partial class CeremonyTable(
     // be in force elsewhere.
     private Refusal? TakeTurn(CeremonySubject subject)
     {
+        // Its certificate may exist, and would undo whatever else came into force.
+        if (subject.Restored is null && SealedRestore(subject.Key) is { } restore)
+            return new Refusal(
+                RefusalCode.StateConflict,
+                $"this enclave has sealed a share in the restore {restore.Plan.Request} of this key: execute that again, or a new restore"
+            );
+
         foreach (var live in Competing(subject).Where(live => !live.IsSetAside))
         {
             if (!live.TrySetAside())
@@ -376,6 +383,11 @@ internal sealed partial class CeremonyTable(
 
         return null;
     }
+
+    private LiveDealing? SealedRestore(Hash256 key) =>
+        _undone.Find(live =>
+            live.Subject is { Restored: not null } of && of.Key == key && !of.IsOver(vault.Coming) && live.Binding is not null
+        );
 
     // What was set aside keeps its slot until another needs it, and then what was left.
     private void MakeRoom()

@@ -172,8 +172,8 @@ internal sealed partial class LiveDealing : LiveCeremony
         if (_hasWithdrawn)
             return CeremonyTable.Withdrawn();
         _directory.Take(call.Directory, state);
-        if (CheckMembers(state).Refusal is { } unattested)
-            return unattested;
+        if (CheckNotOvertaken(state).Then(_ => CheckMembers(state)).Refusal is { } refusal)
+            return refusal;
         foreach (var message in call.Messages)
             Receive(message, state);
         return Advance(call.Messages, call.Proposal, state, repeat: false, context);
@@ -182,7 +182,9 @@ internal sealed partial class LiveDealing : LiveCeremony
     protected override Outcome<CeremonyAnswer> Repeat(VaultState state, CallContext context) =>
         IsDone ? Answer(_words)
         : _hasWithdrawn ? CeremonyTable.Withdrawn()
-        : CheckMembers(state).Then(_ => Advance([], CeremonyProposal.None, state, repeat: true, context));
+        : CheckNotOvertaken(state)
+            .Then(_ => CheckMembers(state))
+            .Then(_ => Advance([], CeremonyProposal.None, state, repeat: true, context));
 
     protected override void Wipe(bool isForGood)
     {
@@ -285,6 +287,15 @@ internal sealed partial class LiveDealing : LiveCeremony
         _member.Kept();
         _isVoteKept = _isVoting;
     }
+
+    // A restore replaces any version with a lower number, so one that was left open could undo a later resharing.
+    private Outcome<Done> CheckNotOvertaken(VaultState state) =>
+        _opening.Restore is not null
+        && !IsBound
+        && state.Keys.FindShared(Plan.Key).Is(out var found, out _)
+        && found.Share.Since > _openedAt
+            ? new Refusal(RefusalCode.StateConflict, "another version has come into force since this restore began: make a new request")
+            : default(Done);
 
     // Members may be shown after the opening. If more than f of them fail the demand, they could be the only dealers that count.
     private Outcome<Done> CheckMembers(VaultState state) =>

@@ -28,7 +28,7 @@ internal sealed class ShareKeeper(EnclaveClock clock, RestoreGate restores, Acti
         context.Change<KeyEvidence>(state =>
         {
             var name = $"{birth.KeyId} version {certified.Version.Number}";
-            var resharing = opening is { Plan.Kind: CeremonyKind.Reshare, IsAcrossSites: true }
+            var resharing = opening is { Plan.Kind: CeremonyKind.Reshare or CeremonyKind.Restore, IsAcrossSites: true }
                 ? RecordMaker.At(openedAt, call.Request, call.Approvals, default, state)
                 : null;
             Share Part(Share? before) =>

@@ -88,7 +88,7 @@ internal sealed class ShareUse(
             return default(Done);
         if (!evidence.Verify(call.Certified, key.Birth, state).Is(out var shared, out refusal))
             return refusal;
-        var restore = RestoreOf(call, state);
+        var restore = MayStandForVoters(call, key, state) ? RestoreOf(call, state) : null;
         if (restore is not null && WentBack(restore, key.Policies))
             return RestoreGate.Superseded(key);
         if (!IsVouchedFor(call.Certified, part, state) && restore is null && !Follows(call, key, part, state).Is(out _, out refusal))
@@ -177,6 +177,11 @@ internal sealed class ShareUse(
     private bool IsVouchedFor(CertifiedVersion certified, Share part, VaultState state) =>
         evidence.Voters(certified, state).Count(voter => part.Holders.Contains(voter)) > part.Key.Parameters.Faulty;
 
+    // Across sites, this cluster's former administrators may be another site's by now, and could vote for any version with its devices.
+    private static bool MayStandForVoters(LearnVersionCall call, VaultKey key, VaultState state) =>
+        RequestDocument.Parse(call.Request.Span).Is(out var document, out _)
+        && (!key.IsAcrossSites(state) || document.Request.PolicyAt(state) == state.Admins!.CurrentHash);
+
     // A restore follows no version that is known here. Its plan, and so its voters, follow from the request that approves it.
     private RestoreSharedKeyRequest? RestoreOf(LearnVersionCall call, VaultState state)
     {
@@ -208,12 +213,11 @@ internal sealed class ShareUse(
             );
         var missing = new Refusal(
             RefusalCode.SessionMismatch,
-            "the version has other holders than the one in force, and the request for that didn't come"
+            "the version has other holders than the one in force, and the request for that didn't come, or is not of today's administrators"
         );
-        if (call.Request.IsEmpty)
+        if (!MayStandForVoters(call, key, state))
             return missing;
-        if (!RequestDocument.Parse(call.Request.Span).Is(out var document, out var refusal))
-            return refusal;
+        var document = RequestDocument.Parse(call.Request.Span).Value;
         if (
             document.Request is not ReshareKeyRequest request
             || request.Key != key.Hash

@@ -12,7 +12,7 @@ internal sealed class ApprovedHolders(RequestCheck requests, SharedEvidenceCheck
 
     /// <summary>True for a request that asks for the nodes and the f of a version.</summary>
     public static bool IsResharingTo(KeyVersion version, RequestDocument? document) =>
-        document?.Request is ReshareKeyRequest request && AreOf(version, request.Holders);
+        document is not null && document.Request.IsResharing() && AreOf(version, document.Request.NewHolders()!);
 
     /// <summary>The refusal of a version whose holders this site did not approve.</summary>
     public static Refusal NotApproved(KeyVersion version) =>
@@ -22,10 +22,10 @@ internal sealed class ApprovedHolders(RequestCheck requests, SharedEvidenceCheck
                 + "bring the approved resharing with it, or reshare the key"
         );
 
-    /// <summary>The resharing or replacement that came with a version, if it is of that key and this site approved it.</summary>
+    /// <summary>The resharing, restore or replacement that came with a version, if it is of that key and this site approved it.</summary>
     public RequestDocument? Beside(LearnVersionCall call, VaultState state) =>
         RequestDocument.Parse(call.Request.Span).Is(out var document, out _)
-        && document.Request is ReshareKeyRequest or RepairShareRequest
+        && (document.Request.IsResharing() || document.Request is RepairShareRequest)
         && document.Request.ExistingKey() == call.Certified.Version.Key
         && requests.Quorum(document, call.Approvals, state.Admins!, state).Refusal is null
             ? document
@@ -39,7 +39,8 @@ internal sealed class ApprovedHolders(RequestCheck requests, SharedEvidenceCheck
         var isVouchedFor =
             voters.Any(state.Devices.Contains)
             || Vouch(creation.Holders, creation.Devices)
-            || (beside?.Request is ReshareKeyRequest resharing && Vouch(resharing.Holders, resharing.Devices));
+            || (beside?.Request is ReshareKeyRequest resharing && Vouch(resharing.Holders, resharing.Devices))
+            || (beside?.Request is RestoreSharedKeyRequest restore && Vouch(restore.Holders, restore.Devices));
         return isVouchedFor ? default(Done) : NotApproved(certified.Version);
 
         bool Vouch(HolderSet holders, NamedDevices? devices) =>

@@ -15,7 +15,7 @@ internal static class KeySites
         key.Material is Share part
         && (
             MayBeAcrossSites(key.Evidence, part.Certified.Version, state)
-            || part.Records.Any(record => RequestOf(record) is ReshareKeyRequest or { Policies: not null })
+            || part.Records.Any(record => IsResharing(record) || RequestOf(record) is { Policies: not null })
         );
 
     /// <summary>
@@ -26,8 +26,8 @@ internal static class KeySites
         RequestOf(ofKey.Birth) is { } creation
         && (creation.Policies is not null || (state.NamesDevices && version.Holders.Any(holder => !creation.IsFor(holder.Node.Cluster))));
 
-    /// <summary>True for the record of a resharing. Only keys across sites keep one.</summary>
-    public static bool IsResharing(ApprovedRecord record) => RequestOf(record) is ReshareKeyRequest;
+    /// <summary>True for the record of a resharing or a restore. Only keys across sites keep one.</summary>
+    public static bool IsResharing(ApprovedRecord record) => RequestOf(record).IsResharing();
 
     /// <summary>The request of a record; null if it can't be read.</summary>
     public static Request? RequestOf(ApprovedRecord record) =>

@@ -287,7 +287,7 @@ internal sealed class Share : KeyMaterial
         foreach (var record in records)
         {
             var asked = KeySites.RequestOf(record);
-            if (asked is ReshareKeyRequest)
+            if (asked.IsResharing())
                 needed.Add(record);
             if (asked is not RepairShareRequest request)
                 continue;
