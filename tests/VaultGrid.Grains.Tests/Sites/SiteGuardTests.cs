@@ -161,7 +161,8 @@ public sealed class SiteGuardTests(TestSites sites) : IAsyncDisposable
         var time = new ManualTime(DateTimeOffset.UtcNow);
         var options = new GridGrainOptions { Sites = { Ceremonies = 1 } };
         var places = new SitePlaces(Node, sites[2].Grains.GetGrain<ICustomersGrain>(IGridGrain.Key));
-        var gate = new SiteGate(new GuardedEnclave(sites.Enclave(2, Node), places, options, sites[2].Service<SiteInstruments>(), time), 3);
+        var enclave = new GuardedEnclave(sites.Enclave(2, Node), places, options, sites[2].Service<SiteInstruments>(), time);
+        var gate = new SiteGate(enclave, 3, (_, key) => Task.FromResult<Refusal?>(SiteHoldings.Unknown(key)));
         async Task<Refusal?> PassAsync<T>(uint site, EnclaveCall<T> call)
             where T : notnull =>
             (

@@ -7,7 +7,7 @@ namespace VaultGrid.Grains.Approvals;
 /// only the holders decide.
 /// </summary>
 /// <param name="request">The request.</param>
-/// <param name="holders">The key's holders; for a creation, the new ones.</param>
+/// <param name="holders">The key's holders; for a creation or a restore, the new ones.</param>
 /// <param name="sites">Its sites, each with its policy; null for one that this site has not seen.</param>
 internal sealed class SiteTally(Request request, HolderSet holders, IReadOnlyList<(RequestSite Site, KeyPolicy? Policy)> sites)
 {
@@ -15,7 +15,8 @@ internal sealed class SiteTally(Request request, HolderSet holders, IReadOnlyLis
     public static async Task<SiteTally?> OfAsync(RequestDesk desk, Request request, CancellationToken cancellationToken)
     {
         if (
-            request is not (GenerateKeyRequest or RefreshKeyRequest or ReshareKeyRequest or RepairShareRequest or DeleteKeyRequest)
+            request is not (GenerateKeyRequest or RefreshKeyRequest or RepairShareRequest or DeleteKeyRequest)
+            && !request.IsResharing()
             && request.Policies is null
         )
             return null;
@@ -58,6 +59,8 @@ internal sealed class SiteTally(Request request, HolderSet holders, IReadOnlyLis
         return request switch
         {
             RestoreShareRequest restore => $"it takes the site of node {restore.Node}",
+            RestoreSharedKeyRequest restore =>
+                $"it takes the sites of {Of(holders)} holders, with those of {string.Join(", ", restore.Dealers)}",
             ReshareKeyRequest reshare => $"it takes the sites of {Of(holders)} old holders and of {Of(reshare.Holders)} new ones",
             _ => $"it takes the sites of {Of(holders)} holders",
         };
@@ -70,8 +73,8 @@ internal sealed class SiteTally(Request request, HolderSet holders, IReadOnlyLis
 
     private static async Task<HolderSet?> HoldersAsync(IGrainFactory grains, Request request, CancellationToken cancellationToken)
     {
-        if (request is ISharedKeyBirth creation)
-            return creation.Holders;
+        if (request is ISharedKeyBirth or RestoreSharedKeyRequest)
+            return request.NewHolders();
         var known = await grains.GetGrain<ISharedKeyGrain>(request.ExistingKey()!.Value.ToString()).GetAsync(cancellationToken);
         if (!known.ToOutcome().Then(report => EnclaveDocuments.Certified(report.Certified.Span)).Is(out var certified, out _))
             return null;

@@ -47,22 +47,26 @@ internal sealed class SiteBridgeGrain(OtherSites sites, IOptions<GridGrainOption
         if (!_allowances.TryGetValue(site, out var allowance))
             return Unnamed(site);
         return await allowance.RunAsync<Nothing>(async () =>
-        {
-            Refusal? refusal = null;
-            foreach (var node in (await AttachedAsync(cancellationToken)).Of(cluster))
-            {
-                if ((refusal = await GateOf(node).Holdings.CheckHoldsAsync(allowance.Site, key, cancellationToken)) is null)
-                    return Nothing.Value;
-            }
-
-            return refusal ?? SiteHoldings.Unknown(key);
-        });
+            await CheckClusterHoldsAsync(allowance.Site, cluster, key, cancellationToken) is { } refusal ? refusal : Nothing.Value
+        );
     }
 
     private static Refusal Unnamed(string site) => new(RefusalCode.CallerRefused, $"this silo's Remotes name no site '{site}'");
 
     private static Outcome<EnclaveReply> Reply(Outcome<ReadOnlyMemory<byte>> outcome) =>
         outcome.Then<EnclaveReply>(body => new EnclaveReply(body));
+
+    private async Task<Refusal?> CheckClusterHoldsAsync(OtherSite site, ClusterId cluster, Hash256 key, CancellationToken cancellationToken)
+    {
+        Refusal? refusal = null;
+        foreach (var node in (await AttachedAsync(cancellationToken)).Of(cluster))
+        {
+            if ((refusal = await GateOf(node).Holdings.CheckHoldsAsync(site, key, cancellationToken)) is null)
+                return null;
+        }
+
+        return refusal ?? SiteHoldings.Unknown(key);
+    }
 
     private async Task<Outcome<ReadOnlyMemory<byte>>> PassAsync(
         OtherSite site,
@@ -103,7 +107,8 @@ internal sealed class SiteBridgeGrain(OtherSites sites, IOptions<GridGrainOption
                     instruments,
                     time
                 ),
-                sites.All.Length
+                sites.All.Length,
+                (site, key) => CheckClusterHoldsAsync(site, node.Cluster, key, CancellationToken.None)
             );
 
     private async ValueTask<GridNodes> AttachedAsync(CancellationToken cancellationToken)

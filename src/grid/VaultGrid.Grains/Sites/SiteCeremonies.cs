@@ -99,7 +99,7 @@ internal sealed class SiteCeremonies(GuardedEnclave enclave, SiteHoldings holdin
             _ceremonies[plan.Id] = ceremony = new CarriedCeremony(plan, site, Now);
         ceremony.Open(site, Now);
         ceremony.Place ??= place;
-        if (plan.Kind == CeremonyKind.Reshare)
+        if (plan.Kind is CeremonyKind.Reshare or CeremonyKind.Restore)
             holdings.LetFollow(plan.Key, plan.Members.Select(member => member.Node.Cluster));
         _withdrawals.OnOpened(plan);
         Observe(ceremony, outcome);
@@ -166,12 +166,12 @@ internal sealed class SiteCeremonies(GuardedEnclave enclave, SiteHoldings holdin
             : await enclave.SendAsync(message, cancellationToken);
     }
 
-    // The enclave holds the members of a creation or resharing against the request that its administrators approved.
+    // The enclave holds the members of a creation, resharing or restore against the request that its administrators approved.
     private async ValueTask<Refusal?> CheckConcernsAsync(OtherSite site, CeremonyPlan plan, CancellationToken cancellationToken)
     {
         if (plan.IsOfPending)
             return _ceremonies.Values.Any(parent => parent.Hash == plan.Version && parent.WasOpenedBy(site)) ? null : Unknown();
-        if ((plan.IsBirth || plan.Kind == CeremonyKind.Reshare) && IsMember(site, plan))
+        if ((plan.IsBirth || plan.Kind is CeremonyKind.Reshare or CeremonyKind.Restore) && IsMember(site, plan))
             return null;
         return plan.IsBirth
             ? new Refusal(RefusalCode.CallerRefused, "the new key has no holder at the calling site")

@@ -12,13 +12,15 @@ internal sealed class SiteGate
 {
     private readonly GuardedEnclave _enclave;
     private readonly SiteSessions _sessions;
+    private readonly Func<OtherSite, Hash256, Task<Refusal?>> _checkClusterHolds;
     private Task _listing = Task.CompletedTask;
 
     /// <param name="enclave">The enclave.</param>
     /// <param name="sites">The number of sites that share its room.</param>
-    public SiteGate(GuardedEnclave enclave, int sites)
+    /// <param name="checkClusterHolds">Null where a node of the enclave's cluster holds a key together with a site.</param>
+    public SiteGate(GuardedEnclave enclave, int sites, Func<OtherSite, Hash256, Task<Refusal?>> checkClusterHolds)
     {
-        _enclave = enclave;
+        (_enclave, _checkClusterHolds) = (enclave, checkClusterHolds);
         Holdings = new SiteHoldings(enclave);
         _sessions = new SiteSessions(enclave, Holdings, sites);
         Ceremonies = new SiteCeremonies(enclave, Holdings, sites);
@@ -65,7 +67,6 @@ internal sealed class SiteGate
         {
             EnclaveCallKind.Vouch => SubjectOf(message),
             EnclaveCallKind.Aggregate when TryOpen(message.Body, AggregateCall.Read, out var call) => call.Plan.Key,
-            EnclaveCallKind.State when TryOpen(message.Body, StateCall.Read, out var call) => call.Query.Key,
             EnclaveCallKind.Reject when TryOpen(message.Body, RejectCall.Read, out var call) => RequestIn(call.Request)?.ExistingKey(),
             EnclaveCallKind.Evaluate
                 when TryOpen(message.Body, EvaluateCall.Read, out var call)
@@ -90,9 +91,19 @@ internal sealed class SiteGate
             ),
             EnclaveCallKind.Reject when TryOpen(message.Body, RejectCall.Read, out var call) && IsNamed(site, RequestIn(call.Request)) =>
                 default,
+
+            // A change is confirmed by all members, so one without a share has to sign that it has none.
+            EnclaveCallKind.State when TryOpen(message.Body, StateCall.Read, out var call) && call.Query.Key is { } key =>
+                CheckNodeOrClusterHoldsAsync(site, key, cancellationToken),
             _ when KeyOf(message) is { } key => Holdings.CheckHoldsAsync(site, key, cancellationToken),
             var kind => new(new Refusal(RefusalCode.CallerRefused, $"another site may not make this call of kind {kind}")),
         };
+
+    private async ValueTask<Refusal?> CheckNodeOrClusterHoldsAsync(OtherSite site, Hash256 key, CancellationToken cancellationToken)
+    {
+        var refusal = await Holdings.CheckHoldsAsync(site, key, cancellationToken);
+        return refusal?.Code == RefusalCode.KeyUnknown ? await _checkClusterHolds(site, key) : refusal;
+    }
 
     // A version that names the site proves itself: that is how a node hears of a key that it has missed.
     private async Task<Outcome<ReadOnlyMemory<byte>>> LearnAsync(

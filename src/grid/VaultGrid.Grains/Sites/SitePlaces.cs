@@ -13,7 +13,12 @@ internal sealed class SitePlaces(NodeId node, ICustomersGrain customers)
             return null;
         if (!RequestDocument.Parse(opening.Request.Span).Is(out var document, out _))
             return null;
-        var name = document.Request is ReshareKeyRequest ? NameIn(opening.Document.Span) : (document.Request as ISharedKeyBirth)?.KeyId;
+        var name = document.Request switch
+        {
+            ReshareKeyRequest => NameIn(opening.Document.Span),
+            RestoreSharedKeyRequest restore => restore.KeyId,
+            var other => (other as ISharedKeyBirth)?.KeyId,
+        };
         return name is { } key ? new KeyPlace(node.Cluster, document.Request.Id, key) : null;
     }
 

@@ -26,6 +26,7 @@ internal sealed class DoneElsewhere(SharedKeyDesk desk, IGrainFactory grains)
         {
             RefreshKeyRequest refresh => version.Previous == refresh.Replaces,
             ReshareKeyRequest reshare => version.Previous == reshare.Replaces && HasHolders(version, reshare),
+            RestoreSharedKeyRequest restore => version.Ceremony == CeremonyPlan.OfRestore(restore, hash).Hash(),
             RepairShareRequest replace => FreshDevices
                 .HoldersOf(version, known.Replacements)
                 .Contains(new KeyHolder(replace.Node, replace.Device)),

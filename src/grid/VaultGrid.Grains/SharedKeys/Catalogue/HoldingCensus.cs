@@ -46,9 +46,9 @@ internal sealed record HoldingCensus(ImmutableArray<HoldingStatement> Told, int 
             .OrderBy(same => same.Select(one => one.Record.Time).Order().ElementAt(same.Count() / 2))
             .Select(same => same.DistinctBy(one => one.Node).Select(one => (one.Node, one.Record)).ToList());
 
-    /// <summary>The newest resharing that each holder took part in.</summary>
+    /// <summary>The newest resharing or restore that each holder took part in.</summary>
     public IEnumerable<ApprovedRecord> Resharings() =>
-        Told.Select(said => said.Records.FirstOrDefault(record => RequestIn(record) is ReshareKeyRequest)).OfType<ApprovedRecord>();
+        Told.Select(said => said.Records.FirstOrDefault(record => RequestIn(record).IsResharing())).OfType<ApprovedRecord>();
 
     private static Request? RequestIn(ApprovedRecord record) =>
         RequestDocument.Parse(record.Request.Span).Is(out var document, out _) ? document.Request : null;

@@ -68,6 +68,10 @@ internal sealed partial class SharedKeyGrain
         var asking = HoldingCensus.AskAsync(desk, GrainFactory, key.Version, key.Holders, cancellationToken);
         var (census, holdings) = (await ShareCensus.AskAsync(desk, GrainFactory, key, cancellationToken), await asking);
         await LearnVersionAsync(census, key, cancellationToken);
+
+        // A restore that another site coordinated may have replaced all the devices that are known here, this site's own too.
+        foreach (var (node, _, _) in census.Told.Where(entry => entry is { Said: null, KnowsNothing: false } && IsOwnHolder(entry.Node)))
+            _ = await RejoinAsync(Known().Value, node, cancellationToken);
         if (Known().Value.Version.Number == key.Version.Number)
         {
             await LearnPolicyAsync(holdings, census, key, cancellationToken);
@@ -79,6 +83,8 @@ internal sealed partial class SharedKeyGrain
         return now.Version.Number > key.Version.Number || !now.Holders.SequenceEqual(key.Holders)
             ? await CatchUpAsync(now, cancellationToken)
             : _lastSurvey = new Survey(now, census, holdings);
+
+        bool IsOwnHolder(NodeId node) => IsAcrossSites(key) && desk.Sites.IsLocal(node);
     }
 
     private async Task LearnVersionAsync(ShareCensus census, KnownKey key, CancellationToken cancellationToken)

@@ -21,8 +21,8 @@ internal sealed class RestorePlanning(SharedKeyDesk desk, IGrainFactory grains)
         return refusal is null ? (CeremonyPlan.OfRestore(request, document.Hash), order.Document.ToArray()) : refusal;
     }
 
-    private static Refusal Deleted(SharedRestore restore) =>
-        new(RefusalCode.KeyUnknown, $"'{restore.Policy.KeyId}' was deleted, and no restore undoes that");
+    private static Refusal Deleted(SharedRestore restore, string who) =>
+        new(RefusalCode.KeyUnknown, $"{who} knows that '{restore.Policy.KeyId}' was deleted, and no restore undoes that");
 
     private static Refusal? Superseded(SharedRestore restore, string who, ulong number, Hash256 policy) =>
         number < restore.Policy.Number || policy == restore.Request.KeyPolicy
@@ -39,17 +39,19 @@ internal sealed class RestorePlanning(SharedKeyDesk desk, IGrainFactory grains)
         if ((await key.GetKnownAsync(cancellationToken)).Value is not { } known)
             return null;
         return known.IsDeleted
-            ? Deleted(restore)
+            ? Deleted(restore, "the grid")
             : Superseded(restore, "the grid", KeyPolicy.Parse(known.PolicyDocument.Span).Value.Number, known.Policy);
     }
 
     private async Task<Refusal?> AskNodesAsync(SharedRestore restore, CancellationToken cancellationToken)
     {
         var attached = await grains.GetGrain<IGridGrain>(IGridGrain.Key).GetNodesAsync(cancellationToken);
-        var nodes = attached.Nodes.ToList();
+
+        // Another site that lies here can stop only a restore that names it as a holder.
+        var nodes = attached.Nodes.Union(restore.Request.Holders.Nodes).ToList();
         var shares = await Task.WhenAll(nodes.Select(node => desk.ShareAsync(grains, node, restore.Request.Key, cancellationToken)));
-        if (shares.Any(told => told.Is(out var share, out _) && share.State == ShareState.Deleted))
-            return Deleted(restore);
+        if (Array.FindIndex(shares, told => told.Is(out var share, out _) && share.State == ShareState.Deleted) is >= 0 and var place)
+            return Deleted(restore, $"node {nodes[place]}");
 
         var statuses = await Task.WhenAll(nodes.Select(node => desk.AskAsync(grains, node, new StatusCall(), cancellationToken)));
         var objections =
