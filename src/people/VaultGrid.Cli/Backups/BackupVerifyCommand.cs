@@ -129,7 +129,9 @@ internal sealed class BackupVerifyCommand : KeyVerb
     private static async Task<Report> VerifyAsync(Invocation run, BackupBox box, IReadOnlyList<OpenedPiece> pieces, string held)
     {
         var (backup, node, document) = (box.Hash, box.Node, new RestoreDocument(box.Statement, pieces).ToBytes());
-        var said = await run.Grid.VerifyBackupAsync(node, new BackupTest(document), run.Cancellation).OrEnd();
+        var said = await run
+            .Sites.AtSiteOfAsync(node.Cluster, () => run.Grid.VerifyBackupAsync(node, new(document), run.Cancellation))
+            .OrEnd();
         await NodeSignature.CheckAsync(run, said, node, "the proof");
         var proof = BackupProof.Parse(said.Statement.Span).OrEnd("the proof");
         if (proof.Document != Hash256.Sha256(document))

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Grids;
@@ -8,7 +9,10 @@ namespace VaultGrid.Cli.Grids;
 /// </summary>
 internal sealed class SiteCalls(Invocation run)
 {
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
+
     private readonly AsyncLocal<CancellationToken?> _turn = new();
+    private readonly ConcurrentDictionary<int, Task<List<ClusterId>>> _clusters = new();
 
     /// <summary>Ends the try at a site once another has served; null outside a try.</summary>
     public CancellationToken? Cancellation => _turn.Value;
@@ -27,6 +31,40 @@ internal sealed class SiteCalls(Invocation run)
     /// <summary>At all sites, until more agree than may lie.</summary>
     public Task<T> AgreedAsync<T, TIdentity>(Func<Task<T>> part, Func<T, TIdentity> identity)
         where T : notnull => RunAsync(part, each => Sites.AgreedAsync(each, identity, run.Cancellation));
+
+    /// <summary>At the site that has a cluster, for what its nodes tell no other site; at the home site if no address shows it.</summary>
+    public async Task<T> AtSiteOfAsync<T>(ClusterId cluster, Func<Task<T>> part)
+    {
+        if (!AreSeveral || Cancellation is not null || !Sites.IsAtHome || await ShowsAsync(0, cluster))
+            return await part();
+
+        var others = Enumerable.Range(1, Sites.Standings.Count - 1).ToList();
+        var shown = await Task.WhenAll(others.Select(site => ShowsAsync(site, cluster)));
+        return others.FindAll(site => shown[site - 1]) switch
+        {
+            [] => await part(),
+            [var site] => await Sites.AtAsync(site, part),
+            var several => throw CommandEndedException.Usage(
+                $"{string.Join(" and ", several.Select(site => Sites.Standings[site].Address.Authority))} each show cluster {cluster}",
+                "leave the address that isn't its site's out of --grid"
+            ),
+        };
+    }
+
+    private async Task<bool> ShowsAsync(int site, ClusterId cluster) => (await _clusters.GetOrAdd(site, ClustersAtAsync)).Contains(cluster);
+
+    private async Task<List<ClusterId>> ClustersAtAsync(int site)
+    {
+        try
+        {
+            var shown = await Sites.AtAsync(site, () => run.Grid.GetGridAsync(run.Cancellation)).WaitAsync(Patience, run.Cancellation);
+            return shown.Is(out var grid, out _) ? [.. grid.Clusters.Select(each => each.Cluster)] : [];
+        }
+        catch (TimeoutException)
+        {
+            return [];
+        }
+    }
 
     private async Task<T> RunAsync<T>(Func<Task<T>> part, Func<Func<CancellationToken, Task<Outcome<T>>>, Task<Outcome<T>>> ask)
         where T : notnull

@@ -116,8 +116,7 @@ internal sealed class PieceOpening
         var (sessions, silent) = (new List<(BackupBox, SessionKeyStatement)>(), 0);
         foreach (var box in boxes)
         {
-            var answer = await run.Trusts.GetSessionKeyAsync(box.Node, run.Cancellation);
-
+            var answer = await SessionKeys.AskAsync(run, box.Node);
             if (answer.Refusal is { } refusal && ++silent < boxes.Count)
             {
                 run.Screen.Progress($"note: {box.Path} is left out, since node {box.Node} can't open it: {refusal.Detail}");

@@ -16,6 +16,10 @@ internal sealed class KeyBackupCommand : KeyVerb
 {
     private readonly KeyInput _key;
     private readonly BackupRecipientOptions _recipients = new();
+    private readonly Option<bool> _allSites = new("--all-sites")
+    {
+        Description = "Fetch the shares of every site in --grid, not only the first's",
+    };
     private readonly Option<string> _out = new("--out")
     {
         Description = "Where the backup goes; for a shared key a folder, with one file for each share",
@@ -30,6 +34,7 @@ internal sealed class KeyBackupCommand : KeyVerb
         _key.AddTo(this);
         Offer(ForPolicies, [_recipients.Request, _recipients.Approvals], needs: ForClusters);
         Offer(ForPolicies, [_recipients.Admins, _recipients.Recovery]);
+        Offer([KeyCustody.Shared], [_allSites]);
         Offer(ForAll, [_out]);
         if (only is null)
             Subcommands.Add(new BackupVerifyCommand());
@@ -56,7 +61,7 @@ internal sealed class KeyBackupCommand : KeyVerb
             { Custody: KeyCustody.Domain } => DomainText
                 .Saved(await _key.ReadDomainAsync(run), run.Get(_out))
                 .Line("only the nodes of its Trust open this document: it doesn't help if all of them are lost"),
-            { Shared: { } shared } => await ShareBackups.FetchAsync(run, shared, _recipients, run.Get(_out)),
+            { Shared: { } shared } => await ShareBackups.FetchAsync(run, shared, _recipients, run.Get(_out), run.Get(_allSites)),
             _ => await FetchApprovedAsync(run, key.Cluster, key.Name),
         };
     }

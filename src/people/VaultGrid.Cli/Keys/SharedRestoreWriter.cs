@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Backups;
 using VaultGrid.Cli.Hsm;
 using VaultGrid.Cli.Requests;
@@ -7,7 +6,7 @@ using VaultGrid.Enclave.Contracts;
 namespace VaultGrid.Cli.Keys;
 
 /// <summary>Writes the request to restore a shared key from the files of its backup.</summary>
-internal sealed class SharedRestoreWriter(Invocation run, HolderOptions holderOptions, RequestOptions options, Option<string?> admins)
+internal sealed class SharedRestoreWriter(Invocation run, HolderOptions holderOptions, RequestOptions options, SiteAdminsOption sites)
 {
     public async Task<Report> WriteAsync(IReadOnlyList<string> paths)
     {
@@ -30,7 +29,7 @@ internal sealed class SharedRestoreWriter(Invocation run, HolderOptions holderOp
             Id = terms.Id,
             Cluster = cluster,
             Clusters = clusters,
-            Policy = await AdminsInForce.HashAsync(run, admins, cluster),
+            Policy = default,
             Revocations = terms.Revocations,
             Expires = terms.Expires,
             Purpose = terms.Purpose,
@@ -51,10 +50,11 @@ internal sealed class SharedRestoreWriter(Invocation run, HolderOptions holderOp
                 "check the clocks"
             );
 
+        (request, var context) = await sites.ApplyAsync(run, request);
         var document = content.ToBytes();
         _ = SharedRestore.Of(request, document).OrEnd();
         return options
-            .Write(run, request, document)
+            .Write(run, request, document, context)
             .Line($"within an hour: have it approved, have {backup.Boxes[0].Quorum} of the backup's administrators 'key open' it,")
             .Line("and give their pieces to 'vaultgrid request execute --piece'");
     }
@@ -74,18 +74,36 @@ internal sealed class SharedRestoreWriter(Invocation run, HolderOptions holderOp
         return own with { Changes = [.. own.Changes, .. later] };
     }
 
-    // A share goes to its own node where that is a holder still, and the others to nodes that never had one of this version.
-    // A second try with the same files and holders deals alike, so that no enclave sees two.
+    // A share goes to its own node where that is a holder still. The others go to nodes that never had one of this version: in the share's
+    // own cluster, else in one that had none. A second try with the same files and holders deals alike, so that no enclave sees two.
+    private static List<(KeptShare Share, NodeId Node)> Openers(SharedBackup backup, HolderSet holders)
+    {
+        var (old, pairs) = (backup.Holders, new List<(KeptShare Share, NodeId Node)>());
+        Func<NodeId, NodeId, bool>[] choices =
+        [
+            (own, node) => node == own,
+            (own, node) => !old.Contains(node) && node.Cluster == own.Cluster,
+            (_, node) => !old.Clusters.Contains(node.Cluster),
+            (_, node) => !old.Contains(node),
+        ];
+        foreach (var fits in choices)
+        {
+            foreach (var share in backup.Shares.Except(pairs.ConvertAll(pair => pair.Share)))
+            {
+                var free = holders.Nodes.Except(pairs.ConvertAll(pair => pair.Node));
+                pairs.AddRange(free.Where(node => fits(share.File.Backup.Node, node)).Take(1).Select(node => (share, node)));
+            }
+        }
+
+        return pairs;
+    }
+
     private async Task<List<(NodeId Node, DealtBackup Share)>> DealersAsync(SharedBackup backup, HolderSet holders)
     {
-        var strangers = new Queue<NodeId>(holders.Nodes.Except(backup.Holders.Nodes));
         var (dealers, silent) = (new List<(NodeId, DealtBackup)>(), new List<string>());
-        foreach (var share in backup.Shares.TakeWhile(_ => dealers.Count < backup.Needed))
+        foreach (var (share, node) in Openers(backup, holders).TakeWhile(_ => dealers.Count < backup.Needed))
         {
-            var node = share.File.Backup.Node;
-            if (!holders.Contains(node) && !strangers.TryDequeue(out node))
-                continue;
-            if ((await run.Trusts.GetSessionKeyAsync(node, run.Cancellation)).Is(out var said, out var refusal))
+            if ((await SessionKeys.AskAsync(run, node)).Is(out var said, out var refusal))
                 dealers.Add((node, new DealtBackup(share.File.Signed, new(said.Statement, said.Certificate, said.Signature), [])));
             else
                 silent.Add($"; node {node}: {refusal.Detail}");

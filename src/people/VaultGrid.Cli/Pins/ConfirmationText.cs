@@ -33,7 +33,11 @@ internal static class ConfirmationText
         {
             var nodes = string.Join(", ", unconfirmed.Select(each => each.Node));
             run.Screen.Progress($"error: not confirmed by {nodes}: the old state may still count there");
-            run.Screen.Progress("hint: run 'vaultgrid cluster sync', then this again; revoke and remove a node that stays unconfirmed");
+            run.Screen.Progress(
+                run.Pins?.Current.HasSeveralSites is true
+                    ? "hint: another site catches up by itself, or once you run this there with its approvals; at yours, run 'cluster sync'"
+                    : "hint: run 'vaultgrid cluster sync', then this again; revoke and remove a node that stays unconfirmed"
+            );
         }
 
         return report;

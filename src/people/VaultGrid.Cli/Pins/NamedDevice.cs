@@ -13,7 +13,7 @@ internal static class NamedDevice
     {
         if (run.VerifierOrWarn() is not { } verifier)
             return;
-        var cluster = await verifier.GetClusterAsync(node.Cluster, run.Cancellation).OrEnd();
+        var cluster = await run.Sites.AtSiteOfAsync(node.Cluster, () => verifier.GetClusterAsync(node.Cluster, run.Cancellation)).OrEnd();
         if (!cluster.Names(device))
             throw NotNamed(node, device, $"membership record {cluster.Membership!.Number}");
     }

@@ -17,7 +17,7 @@ internal static class PinnedSites
     /// </summary>
     public static IReadOnlyList<SummaryLine> Warnings(Invocation run, Request request)
     {
-        if (request is not (GenerateKeyRequest or ReshareKeyRequest or RepairShareRequest) || request.Clusters is not { } clusters)
+        if (!(request is GenerateKeyRequest or RepairShareRequest || request.IsResharing()) || request.Clusters is not { } clusters)
             return [];
         if (run.Pins?.Current is not { HasSeveralSites: true } pins)
             return request.Policies is null ? [] : [Unchecked];

@@ -8,8 +8,8 @@ namespace VaultGrid.Client;
 /// <param name="Once">Each site, without: the next site is the repetition.</param>
 internal sealed record SiteTransport(GridSites Sites, RestTransport Home, IReadOnlyList<RestTransport> Once) : IOperationTransport
 {
-    // Shared keys, the evidence about them, and requests with their approvals. All else is the home site's own: at another site an
-    // order would be paid a second time.
+    // Shared keys with their evidence and backups, and requests with their approvals. All else is the home site's own: at another
+    // site an order would be paid a second time.
     private static readonly HashSet<IOperation> AtAnySite =
     [
         .. SharedKeyOperations.Group.Operations,
@@ -17,6 +17,8 @@ internal sealed record SiteTransport(GridSites Sites, RestTransport Home, IReadO
         AuthorityOperations.GetAuthorities,
         GridOperations.GetGrid,
         AuditOperations.AttestNode,
+        ChainOperations.GetSessionKey,
+        NodeOperations.VerifyBackup,
         RequestOperations.ExecuteApproved,
         RequestOperations.GetRequest,
         RequestOperations.SubmitRequest,

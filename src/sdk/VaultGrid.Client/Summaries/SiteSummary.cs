@@ -25,10 +25,10 @@ internal static class SiteSummary
                 $"the site of {site} would hold {site.SharesOf(holders!)} shares, more than f = {holders!.Faulty}: "
                     + "it can use the key alone, and stop it for all"
             );
-        if (request is ReshareKeyRequest { Holders: var next } && next.Nodes.Length <= 3 * next.Faulty)
+        if (request.IsResharing() && holders!.Nodes.Length <= 3 * holders.Faulty)
             yield return new SummaryLine(
                 SummaryLine.WarningLabel,
-                $"with fewer than 3f + 1 = {(3 * next.Faulty) + 1} holders, one faulty holder can stop a ceremony"
+                $"with fewer than 3f + 1 = {(3 * holders.Faulty) + 1} holders, one faulty holder can stop a ceremony"
             );
     }
 
@@ -66,6 +66,9 @@ internal static class SiteSummary
         {
             ISharedKeyBirth => "every site",
             RestoreShareRequest restore => $"the site of {restore.Node}",
+            RestoreSharedKeyRequest restore =>
+                $"the sites of {SiteApprovals.HoldersNeeded(request, restore.Holders)} of the {restore.Holders.Nodes.Length} holders, "
+                    + $"with those of {string.Join(", ", restore.Dealers)}",
             ReshareKeyRequest { Holders: var next } =>
                 $"the sites of n − f of the old holders, and of {SiteApprovals.HoldersNeeded(request, next)} of the {next.Nodes.Length} new ones",
             _ => "the sites of n − f holders",

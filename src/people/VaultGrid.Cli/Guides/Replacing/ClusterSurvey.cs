@@ -31,6 +31,20 @@ internal sealed class ClusterSurvey(MembershipRecord members, IReadOnlyList<Node
     /// <summary>Null for a node of another cluster.</summary>
     public Hash256? DeviceOf(NodeId node) => members.DeviceOf(node);
 
+    /// <summary>False where other administrators govern one of the clusters, or the grid doesn't show it.</summary>
+    public async Task<bool> IsAtOneSiteWithAsync(Invocation run, IEnumerable<ClusterId> clusters)
+    {
+        var own = nodes.Select(node => node.Admins).OfType<Hash256>().ToList();
+        foreach (var other in clusters.Except([Cluster]))
+        {
+            var shown = await run.Grid.GetClusterAsync(other, run.Cancellation);
+            if (!shown.Is(out var status, out _) || !status.Nodes.Any(node => node.Admins is { } admins && own.Contains(admins)))
+                return false;
+        }
+
+        return true;
+    }
+
     public string PhaseOf(NodeId node) => nodes.FirstOrDefault(status => status.Node == node)?.Phase ?? "detached";
 
     /// <summary>True for a node that has a key, and says nothing of its share only because it is held.</summary>

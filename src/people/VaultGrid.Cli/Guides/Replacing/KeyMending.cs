@@ -12,6 +12,9 @@ namespace VaultGrid.Cli.Guides.Replacing;
 /// </summary>
 internal sealed class KeyMending(Turn turn, ClusterSurvey cluster, Agenda agenda, ShareRepairs repairs)
 {
+    private const string RestoreAcrossSites =
+        "have the other sites start their holders; if those are lost too, replace them, and restore the key with 'vaultgrid key restore'";
+
     private readonly Dictionary<Hash256, CommandEndedException> _problems = [];
 
     private string BringBackup => $"put the files of its backup into {turn.Home[Places.OwnDirectory.Kit]}";
@@ -124,13 +127,15 @@ internal sealed class KeyMending(Turn turn, ClusterSurvey cluster, Agenda agenda
             return Problem(
                 RefusalCode.GridUnavailable,
                 key.Left > status.Faulty ? key.Unverified!.Detail : $"it takes {status.Faulty + 1} shares, and {key.Left} are there",
-                key.CanVote ? BringBackup : startThem
+                key.IsAcrossSites ? RestoreAcrossSites
+                    : key.CanVote ? BringBackup
+                    : startThem
             );
         if (key.Lost is [var lost, ..])
             return Problem(
                 RefusalCode.ApprovalQuorum,
                 $"other sites have to approve the new device key of node {lost.Node}",
-                $"write the request with 'vaultgrid hsm replace {lost.Key} --node {lost.Node}', and have it approved there and executed"
+                $"write the request with 'vaultgrid hsm replace {lost.Key} --node {lost.Node}', and have it approved by all, and executed"
             );
         return key is { NeedsRefresh: true, CanVote: false }
             ? Problem(RefusalCode.GridUnavailable, $"the lost share counts until a refresh, which needs node {silent}", startThem)

@@ -29,6 +29,9 @@ internal sealed class KeySurvey
 
     public SharedKeyStatus Status { get; }
 
+    /// <summary>True where other sites' administrators have a say, who have no part in the guide's folder.</summary>
+    public required bool IsAcrossSites { get; init; }
+
     /// <summary>With the devices that the key knows.</summary>
     public IReadOnlyList<Enclave.Contracts.KeyHolder> Holders { get; }
 
@@ -77,7 +80,10 @@ internal sealed class KeySurvey
     {
         var evidence = await run.Grid.SharedKeys.GetEvidenceAsync(key, run.Cancellation).OrEnd();
         var status = await Keys.SharedKeyLookup.GetAsync(run.Grid.SharedKeys, new KeyReference.Shared(key), run.Cancellation).OrEnd();
-        return new KeySurvey(cluster, status, evidence, VerifiedKey.Verify(key, evidence, run.GridAuthorities.Current, run.Now).Refusal);
+        return new KeySurvey(cluster, status, evidence, VerifiedKey.Verify(key, evidence, run.GridAuthorities.Current, run.Now).Refusal)
+        {
+            IsAcrossSites = !await cluster.IsAtOneSiteWithAsync(run, status.Clusters),
+        };
     }
 
     /// <summary>The shared keys in use of which a replaced node is a holder.</summary>

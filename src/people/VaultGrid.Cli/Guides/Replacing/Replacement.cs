@@ -78,17 +78,8 @@ internal sealed class Replacement
 
     private async Task<ReplacementPlan> NeededAsync(ClusterSurvey cluster)
     {
-        var keys = (await KeySurvey.ReadAllAsync(_turn.Run, cluster)).Where(key => key.Lost.Count > 0 || !key.CanBeRepaired).ToList();
-        var own = new HashSet<ClusterId> { cluster.Cluster };
-        foreach (var other in keys.SelectMany(key => key.Status.Clusters).Except(own).ToList())
-        {
-            var shown = await _turn.Run.Grid.GetClusterAsync(other, _turn.Run.Cancellation);
-            if (shown.Is(out var status, out _) && status.Nodes.Any(node => node.Admins == _admins!.Hash()))
-                _ = own.Add(other);
-        }
-
-        // Other sites' administrators have no part in this folder.
-        var mended = keys.Where(key => own.IsSupersetOf(key.Status.Clusters)).ToLookup(key => key.CanBeRepaired);
+        var keys = await KeySurvey.ReadAllAsync(_turn.Run, cluster);
+        var mended = keys.Where(key => !key.IsAcrossSites).ToLookup(key => key.CanBeRepaired);
         return new(cluster.Held, [.. mended[true].SelectMany(key => key.Lost)], await _restores.NeededAsync(cluster, mended[false]));
     }
 

@@ -80,6 +80,7 @@ internal sealed class NewNodes(Turn turn, IReadOnlyList<NodeId> nodes)
     {
         foreach (var node in nodes)
         {
+            await LearnPublishedAsync();
             var certification = new NodeCertification(CertificateOf(node).Der, Known());
             try
             {
@@ -135,6 +136,13 @@ internal sealed class NewNodes(Turn turn, IReadOnlyList<NodeId> nodes)
             : _requests[node] = SharedFolder.Sound(turn.Folder.NodePath(node, "csr"), CertificateFile.ReadDeviceRequest);
 
     private AuthorityFile Known() => new(turn.Run.GridAuthorities.Current.ToBundle().ToPem());
+
+    // The grid refuses older lists than its own, and other sites bring it theirs. A new grid has none yet.
+    private async Task LearnPublishedAsync()
+    {
+        var published = await turn.Run.Grid.GetAuthoritiesAsync(turn.Run.Cancellation);
+        _ = published.Then(file => AuthorityBundle.ParsePem(file.Pem)).Then(bundle => turn.Run.GridAuthorities.Take(bundle, turn.Run.Now));
+    }
 
     private RoleCertificate CertificateOf(NodeId node) => CertificateFile.Read(turn.Folder.NodePath(node, "pem"));
 

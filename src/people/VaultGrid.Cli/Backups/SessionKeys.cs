@@ -1,0 +1,11 @@
+using VaultGrid.Client;
+
+namespace VaultGrid.Cli.Backups;
+
+/// <summary>The keys for which administrators open their pieces of a backup.</summary>
+internal static class SessionKeys
+{
+    /// <summary>A node's, from the node's own site. It is not verified yet.</summary>
+    public static Task<Outcome<SessionKeyStatus>> AskAsync(Invocation run, NodeId node) =>
+        run.Sites.AtSiteOfAsync(node.Cluster, () => run.Trusts.GetSessionKeyAsync(node, run.Cancellation));
+}
