@@ -34,6 +34,13 @@ public sealed class KeyLifeTests(ITestOutputHelper output)
         await LiveAsync(seed, $"{Grid(life.Nodes, database)}\n{Source("life.sh")}", life.Mishaps);
     }
 
+    [Fact, Slow]
+    public Task Keys_across_sites_outlive_what_happens_to_the_sites()
+    {
+        var seed = Chosen ?? (IsSoak ? NewSeed() : 0);
+        return LiveAsync(seed, Source("sites.sh"), Life.AcrossSites(seed, Length));
+    }
+
     /// <summary>The stored grid is in the file that VAULTGRID_RELEASED_GRID_0_3 names, or beside the checkout.</summary>
     [Fact, Slow]
     public Task Keys_of_a_released_grid_get_a_backup_that_is_enough()

@@ -40,6 +40,23 @@ internal sealed record Life(int Nodes, bool IsOnPostgres, IReadOnlyList<string> 
             };
     }
 
+    /// <summary>The first day of four sites that hold a share each, and then lines for the functions of <c>sites.sh</c>.</summary>
+    public static IReadOnlyList<string> AcrossSites(int seed, int length)
+    {
+        var chance = new Random(seed);
+        Func<string>[] kinds =
+        [
+            () => $"lose_holders {Sites(1)}",
+            () => $"lose_holders {Sites(chance.Next(2, 5))}",
+            () => $"lose_database {Sites(1)}",
+            () => $"refresh {Sites(3)}",
+            () => "change_policies",
+        ];
+        return ["first_day", .. Rounds(kinds, chance).Take(length)];
+
+        string Sites(int count) => string.Join(' ', Enumerable.Range(1, 4).OrderBy(_ => chance.Next()).Take(count));
+    }
+
     // Each kind comes once before any comes again, so that few lives meet them all.
     private static IEnumerable<string> Rounds(Func<string>[] kinds, Random chance)
     {

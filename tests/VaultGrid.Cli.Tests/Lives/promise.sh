@@ -5,7 +5,7 @@ export VaultGrid__Grains__StatusTimeout=00:00:20 VaultGrid__Grains__EnclaveTimeo
 keys=(funds vault)
 admins=(admin-1 admin-2 admin-3) # their files without the ending; the first two approve
 declare -A first_path=([funds]=m/44/60/0/0/0 [vault]=m/0) born policy
-policy_number=1
+policy_number=1 backup_options=()
 
 set -E
 trap 'echo "failed in ${BASH_SOURCE##*/}:$LINENO: $BASH_COMMAND" >&2' ERR
@@ -56,7 +56,7 @@ change_policies() {
 back_up() {
   local key admin pieces
   for key; do
-    soon vaultgrid key backup "$key" $(certificates) --out recovery
+    soon vaultgrid key backup "$key" $(certificates) "${backup_options[@]}" --out recovery
     pieces=()
     for admin in "${admins[@]}"; do
       pieces+=(--piece "$(mktemp -d pieces-XXXXXX)/piece")
@@ -110,6 +110,14 @@ remember_birth() {
 # Not by its state: the grid forgets a backup's test with its database.
 is_whole() { vaultgrid grid status --json | jq -ec --arg key "$1" '.keys[] | select(.keyId == $key) | ., (.lacking == [] and .spare == (.holders | length) - 2)'; }
 
+# Every site has to serve, not only the first that answers.
+signs_at_other_sites() {
+  local site
+  for site in $(tr , '\n' <<<"$VAULTGRID_GRID" | tail -n +2); do
+    [ "$(VAULTGRID_GRID=$site soon signs "$1" "${first_path[$1]}")" = "${born[$1]}" ] || fail "$site doesn't sign with $1"
+  done
+}
+
 promise_holds() {
   local key
   for key in "${keys[@]}"; do
@@ -120,6 +128,7 @@ promise_holds() {
       if signs "$key" "$(own_path "$key" $((policy_number - 1)))" &>earlier.log; then fail "$key signs under an earlier policy"; fi
       grep -q 'error:.*path' earlier.log || { cat earlier.log; fail "$key refuses for another reason than its policy"; }
     fi
+    signs_at_other_sites "$key"
     [ "$(recovered "$key")" = "${born[$key.secret]}" ] || fail "the backup of $key doesn't open"
   done
 }
