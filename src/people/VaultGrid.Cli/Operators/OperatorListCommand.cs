@@ -1,6 +1,5 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using VaultGrid.Client;
 using VaultGrid.Client.Json;
 using VaultGrid.Model.Json;
 

@@ -1,7 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
 using System.Text.Json.Nodes;
-using VaultGrid.Client;
 using VaultGrid.Model.Json;
 
 namespace VaultGrid.Cli.Wallets;

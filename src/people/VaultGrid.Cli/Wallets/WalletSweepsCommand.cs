@@ -1,5 +1,4 @@
 using System.CommandLine;
-using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Wallets;
 
