@@ -42,7 +42,9 @@ internal sealed record OperationCall(IFieldSymbol Operation, IMethodSymbol? Meth
             return null;
 
         // By element, not by position: two strings in another order would compile.
-        var names = tuple.TupleElements.Select(element => passed.Find(one => IsElement(one.Value, element)) is { } from ? NameOf(from) : null);
+        var names = tuple.TupleElements.Select(element =>
+            passed.Find(one => IsElement(one.Value, element)) is { } from ? NameOf(from) : null
+        );
         return names.Contains(null) ? null : $"({string.Join(", ", names)})";
 
         bool IsWhole(IOperation? value) => value is IParameterReferenceOperation { Parameter.Ordinal: 1 };

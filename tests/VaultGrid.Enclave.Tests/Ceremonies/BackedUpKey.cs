@@ -72,7 +72,10 @@ internal sealed record BackedUpKey(
             OpenedPiece Piece(int admin) => AdminPiece.Open(backup.Pieces, backup.Header(), Openers[admin], admin, session, use);
         }
 
-        return approved with { Document = new SharedRestoreDocument(Evidence, dealt).ToBytes() };
+        return approved with
+        {
+            Document = new SharedRestoreDocument(Evidence, dealt).ToBytes(),
+        };
     }
 
     public TestCeremony Restore(PerformCall approved)

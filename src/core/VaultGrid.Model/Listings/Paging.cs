@@ -10,7 +10,8 @@ public static class Paging
     public const int MaxLimit = 500;
 
     /// <summary>The refusal of a cursor that the listing can't have given.</summary>
-    public static Refusal InvalidCursor { get; } = new(RefusalCode.PageInvalid, "invalid 'after' cursor: use the one from the previous page");
+    public static Refusal InvalidCursor { get; } =
+        new(RefusalCode.PageInvalid, "invalid 'after' cursor: use the one from the previous page");
 
     /// <summary>Null for a limit from 1 to <see cref="MaxLimit"/>; otherwise <c>page.invalid</c>.</summary>
     public static Refusal? CheckLimit(int limit) =>

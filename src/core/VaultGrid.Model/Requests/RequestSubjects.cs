@@ -17,7 +17,7 @@ public static class RequestSubjects
     public static HolderSet? NewHolders(this Request request) =>
         (request as ISharedKeyBirth)?.Holders ?? (request as ReshareKeyRequest)?.Holders ?? (request as RestoreSharedKeyRequest)?.Holders;
 
-    /// <summary>True if it gives an existing shared key new holders: by a resharing, or by a restore, which deals a backup to them.</summary>
+    /// <summary>True if it gives an existing shared key new holders: a resharing, or a restore, which deals a backup to them.</summary>
     public static bool IsResharing(this Request? request) => request is ReshareKeyRequest or RestoreSharedKeyRequest;
 
     /// <summary>The hash of the birth record of the key that it uses or changes; null where there is none.</summary>

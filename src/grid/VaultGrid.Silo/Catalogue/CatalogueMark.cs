@@ -52,7 +52,9 @@ internal static class CatalogueMark
             return refusal;
         if (after is null)
             return ("", []);
-        return after.Split(' ') is [var identity, var key] && Hash256.TryParse(key, out var hash) ? (identity, hash.ToArray()) : Paging.InvalidCursor;
+        return after.Split(' ') is [var identity, var key] && Hash256.TryParse(key, out var hash)
+            ? (identity, hash.ToArray())
+            : Paging.InvalidCursor;
     }
 
     public static string Of(DomainListing query, long number, long position) =>

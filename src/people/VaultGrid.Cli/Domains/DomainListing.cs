@@ -31,11 +31,15 @@ internal sealed class DomainListing(PageOptions paging)
             below = (await run.Trusts.GetChainAsync(chain, run.Cancellation).OrEnd()).Number;
         }
 
-        var query = paging.Read(run, new DomainQuery {
-            Chain = run.Get(_chain),
-            Owner = OperatorName.Uri(run.Get(_owner)),
-            Below = below,
-        });
+        var query = paging.Read(
+            run,
+            new DomainQuery
+            {
+                Chain = run.Get(_chain),
+                Owner = OperatorName.Uri(run.Get(_owner)),
+                Below = below,
+            }
+        );
         if (!(await run.Trusts.ListDomainsAsync(query, run.Cancellation)).Is(out var page, out var refusal))
             return refusal;
         return new Report(

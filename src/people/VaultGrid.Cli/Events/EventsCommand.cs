@@ -28,10 +28,7 @@ internal sealed class EventsCommand : LeafCommand
 
     protected override Task<Report> RunAsync(Invocation run)
     {
-        var query = _page.Read(run, new EventQuery {
-            Types = _filter.Types(run),
-            Account = run.Get(_filter.Account),
-        });
+        var query = _page.Read(run, new EventQuery { Types = _filter.Types(run), Account = run.Get(_filter.Account) });
         return run.Get(_follow) ? FollowAsync(run, query) : ListAsync(run, query);
     }
 

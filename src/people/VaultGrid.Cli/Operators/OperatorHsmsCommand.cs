@@ -20,9 +20,7 @@ internal sealed class OperatorHsmsCommand : LeafCommand
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
-        var query = _page.Read(run, new HsmKeyQuery {
-            Chain = run.Get(_chain),
-        });
+        var query = _page.Read(run, new HsmKeyQuery { Chain = run.Get(_chain) });
         var page = await run.Trusts.ListHsmKeysAsync(query, run.Cancellation).OrEnd();
         var report = new Report(
             new JsonObject

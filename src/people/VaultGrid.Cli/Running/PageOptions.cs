@@ -22,7 +22,11 @@ internal sealed class PageOptions(string counted = "How many")
     public TQuery Read<TQuery>(Invocation run, TQuery query)
         where TQuery : PageQuery =>
         Paging.CheckLimit(run.Get(_limit)) is null
-            ? query with { Limit = run.Get(_limit), After = run.Get(After) }
+            ? query with
+            {
+                Limit = run.Get(_limit),
+                After = run.Get(After),
+            }
             : throw CommandEndedException.Usage($"--limit is 1 to {PageQuery.LimitMax}");
 
     public PageQuery Read(Invocation run) => Read(run, new PageQuery());

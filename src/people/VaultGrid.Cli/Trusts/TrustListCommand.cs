@@ -36,11 +36,15 @@ internal sealed class TrustListCommand : LeafCommand
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
-        var query = _page.Read(run, new TrustQuery {
-            Chain = run.Get(_chain),
-            State = run.Get(_state),
-            Operator = OperatorName.Uri(run.Get(_operator)),
-        });
+        var query = _page.Read(
+            run,
+            new TrustQuery
+            {
+                Chain = run.Get(_chain),
+                State = run.Get(_state),
+                Operator = OperatorName.Uri(run.Get(_operator)),
+            }
+        );
         var page = await run.Trusts.ListTrustsAsync(query, run.Cancellation).OrEnd();
         var report = new Report(
             new JsonObject { ["trusts"] = new JsonArray([.. page.Items.Select(TrustStatusText.Json)]), ["next"] = page.Next }

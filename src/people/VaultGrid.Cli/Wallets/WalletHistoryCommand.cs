@@ -25,9 +25,7 @@ internal sealed class WalletHistoryCommand : LeafCommand
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
-        var query = _page.Read(run, new PaymentQuery {
-            State = run.Get(_state),
-        });
+        var query = _page.Read(run, new PaymentQuery { State = run.Get(_state) });
         var page = await run.Grid.Wallet.ListPaymentsAsync(run.Get(_account), query, run.Cancellation).OrEnd();
         var report = new Report(
             new JsonObject { ["payments"] = new JsonArray([.. page.Items.Select(WalletText.Json)]), ["next"] = page.Next }

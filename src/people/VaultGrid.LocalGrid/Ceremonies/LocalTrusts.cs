@@ -24,7 +24,10 @@ public sealed class LocalTrusts
     public static async Task<TrustId> BootstrapAsync(LocalVaultGrid grid, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(grid);
-        var pages = Listing.PagesAsync(page => grid.Client.Trusts.ListTrustsAsync(page, cancellationToken), new TrustQuery { State = "signed" });
+        var pages = Listing.PagesAsync(
+            page => grid.Client.Trusts.ListTrustsAsync(page, cancellationToken),
+            new TrustQuery { State = "signed" }
+        );
         await foreach (var listed in pages.ConfigureAwait(false))
         {
             if (Steps.Done(listed, "the Trusts").Items.FirstOrDefault(trust => trust.Operators.Count == 0) is { } begun)

@@ -32,7 +32,7 @@ internal sealed class Operation<TArguments, TAnswer> : IOperation
     /// <summary>The right that a call needs, and on what.</summary>
     public required Func<TArguments, Requirement> Needs { get; init; }
 
-    /// <summary>Calls the method of <see cref="IVaultGrid"/> that carries the operation out. The client's method is generated from it.</summary>
+    /// <summary>Calls the method of <see cref="IVaultGrid"/> that carries it out. The client's method is generated from this.</summary>
     public required Func<IVaultGrid, TArguments, CancellationToken, Task<Outcome<TAnswer>>> Call { get; init; }
 
     public Audience Audience { get; init; }

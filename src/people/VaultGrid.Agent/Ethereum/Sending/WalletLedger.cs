@@ -28,7 +28,6 @@ internal sealed class WalletLedger(IWallet wallet, string account, EthereumAddre
                     return found.Name;
                 claimed = claimed.Length == 0 ? found.Name : claimed;
             }
-
         }
 
         return claimed;

@@ -20,10 +20,7 @@ internal sealed class WalletAddressesCommand : LeafCommand
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
-        var query = _page.Read(run, new AddressQuery {
-            Reference = run.Get(_for),
-            Address = run.Get(_address),
-        });
+        var query = _page.Read(run, new AddressQuery { Reference = run.Get(_for), Address = run.Get(_address) });
         var page = await run.Grid.Wallet.ListAddressesAsync(run.Get(_account), query, run.Cancellation).OrEnd();
         if (!page.Items.All(address => Fits(address, query)))
             throw CommandEndedException.Unverified("the grid answered with another address than was asked for");

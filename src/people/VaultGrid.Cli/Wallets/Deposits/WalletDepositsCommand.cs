@@ -26,10 +26,7 @@ internal sealed class WalletDepositsCommand : LeafCommand
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
-        var query = _page.Read(run, new DepositQuery {
-            State = run.Get(_state),
-            Reference = run.Get(_for),
-        });
+        var query = _page.Read(run, new DepositQuery { State = run.Get(_state), Reference = run.Get(_for) });
         var page = await run.Grid.Wallet.ListDepositsAsync(run.Get(_account), query, run.Cancellation).OrEnd();
 
         // A list that lacks deposits must not look complete.

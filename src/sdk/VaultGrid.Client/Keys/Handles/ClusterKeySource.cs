@@ -12,7 +12,9 @@ internal sealed class ClusterKeySource(GridCaller caller) : IKeySource
         var all = new List<KeyStatus>();
         foreach (var cluster in clusters)
         {
-            var listed = await Listing.AllAsync(page => caller.Grid.ListKeysAsync(cluster, page, cancellationToken), new PageQuery()).ConfigureAwait(false);
+            var listed = await Listing
+                .AllAsync(page => caller.Grid.ListKeysAsync(cluster, page, cancellationToken), new PageQuery())
+                .ConfigureAwait(false);
             if (listed.Is(out var keys, out refusal))
                 all.AddRange(keys);
             else if (refusal.Code != RefusalCode.CallerRefused)

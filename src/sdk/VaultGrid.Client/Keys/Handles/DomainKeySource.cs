@@ -7,7 +7,9 @@ internal sealed class DomainKeySource(ITrustGrid grid, DomainClient domains) : I
 
     public async Task<Outcome<List<KeyDescription>>> ListAsync(CancellationToken cancellationToken)
     {
-        var listed = await Listing.AllAsync(page => grid.ListDomainsAsync(page, cancellationToken), new DomainQuery()).ConfigureAwait(false);
+        var listed = await Listing
+            .AllAsync(page => grid.ListDomainsAsync(page, cancellationToken), new DomainQuery())
+            .ConfigureAwait(false);
         if (!listed.Is(out var all, out var refusal))
             return refusal;
         var keys = new List<KeyDescription>();

@@ -182,12 +182,7 @@ internal static class Queries
                 "after",
                 query => query.After,
                 (query, text) =>
-                    text.Length is > 0 and <= CursorMax && PlainText.IsPlain(text)
-                        ? query with
-                        {
-                            After = text,
-                        }
-                        : Paging.InvalidCursor
+                    text.Length is > 0 and <= CursorMax && PlainText.IsPlain(text) ? query with { After = text } : Paging.InvalidCursor
             )
             .WithOptional(
                 "limit",
