@@ -14,6 +14,10 @@ public sealed partial class GridVerifier
             return ExpectedSigner.Below(found, account);
         if (refusal.Code == RefusalCode.GridUnavailable)
             return refusal;
+
+        // Each run asks under a new nonce, so repeating it, as this refusal advises, would never end.
+        if (refusal.Code == RefusalCode.ChannelWaiting)
+            return Unverified.Because("no member can state the signer across an air gap: sign without pins, and verify under your xpub");
         if (!KeyOf(await StateAsync(key, null, clusters, _ => null, cancellationToken).ConfigureAwait(false)).Is(out var stated, out _))
             return refusal;
 

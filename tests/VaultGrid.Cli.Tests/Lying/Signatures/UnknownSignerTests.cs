@@ -39,7 +39,7 @@ public sealed class UnknownSignerTests(LyingGrid grid) : LyingGridTest(grid)
 
     [Theory]
     [InlineData(RefusalCode.KeyUnknown), InlineData(RefusalCode.PolicyPath), InlineData(RefusalCode.InputUnsupported)]
-    [InlineData(RefusalCode.RevocationsOverdue)]
+    [InlineData(RefusalCode.RevocationsOverdue), InlineData(RefusalCode.ChannelWaiting)]
     public async Task Relay_that_withholds_the_public_key_gets_no_signature_shown(RefusalCode excuse)
     {
         var asked = await Desk.SignAsync("treasury", Signed.Transaction, Account, 1);
@@ -58,5 +58,6 @@ public sealed class UnknownSignerTests(LyingGrid grid) : LyingGridTest(grid)
 
         Assert.NotEqual(0, run.ExitCode);
         Assert.Empty(run.Output);
+        Assert.Equal(excuse == RefusalCode.ChannelWaiting, run.Error.Contains("across an air gap", StringComparison.Ordinal));
     }
 }
