@@ -88,7 +88,7 @@ internal sealed class ShareUse(
             return default(Done);
         if (!evidence.Verify(call.Certified, key.Birth, state).Is(out var shared, out refusal))
             return refusal;
-        var restore = MayStandForVoters(call, key, state) ? RestoreOf(call, state) : null;
+        var restore = RestoreOf(call, state) is { } approved && MayStandForVoters(approved, key, state) ? approved : null;
         if (restore is not null && WentBack(restore, key.Policies))
             return RestoreGate.Superseded(key);
         if (!IsVouchedFor(call.Certified, part, state) && restore is null && !Follows(call, key, part, state).Is(out _, out refusal))
@@ -178,9 +178,8 @@ internal sealed class ShareUse(
         evidence.Voters(certified, state).Count(voter => part.Holders.Contains(voter)) > part.Key.Parameters.Faulty;
 
     // Across sites, this cluster's former administrators may be another site's by now, and could vote for any version with its devices.
-    private static bool MayStandForVoters(LearnVersionCall call, VaultKey key, VaultState state) =>
-        RequestDocument.Parse(call.Request.Span).Is(out var document, out _)
-        && (!key.IsAcrossSites(state) || document.Request.PolicyAt(state) == state.Admins!.CurrentHash);
+    private static bool MayStandForVoters(Request request, VaultKey key, VaultState state) =>
+        !key.IsAcrossSites(state) || request.PolicyAt(state) == state.Admins!.CurrentHash;
 
     // A restore follows no version that is known here. Its plan, and so its voters, follow from the request that approves it.
     private RestoreSharedKeyRequest? RestoreOf(LearnVersionCall call, VaultState state)
@@ -215,11 +214,13 @@ internal sealed class ShareUse(
             RefusalCode.SessionMismatch,
             "the version has other holders than the one in force, and the request for that didn't come, or is not of today's administrators"
         );
-        if (!MayStandForVoters(call, key, state))
+        if (call.Request.IsEmpty)
             return missing;
-        var document = RequestDocument.Parse(call.Request.Span).Value;
+        if (!RequestDocument.Parse(call.Request.Span).Is(out var document, out var refusal))
+            return refusal;
         if (
             document.Request is not ReshareKeyRequest request
+            || !MayStandForVoters(request, key, state)
             || request.Key != key.Hash
             || request.Replaces != part.VersionHash
             || request.Holders.Faulty != call.Certified.Version.Faulty
