@@ -75,7 +75,7 @@ signs() {
   if [ "$1" = funds ]; then
     ask key sign funds --transaction "$REPOSITORY/samples/ethereum-transfer.json" --path "$2" &&
       vaultgrid sign "${approved[@]}" --json >signed.json &&
-      vaultgrid verify signature signed.json --request "$request" >/dev/null &&
+      vaultgrid verify signature signed.json --request "$request" &>verified.log &&
       jq -r .publicKey signed.json
   else
     ask key sign vault --message hello --path "$2" && vaultgrid sign "${approved[@]}" --json >signed.json || return
