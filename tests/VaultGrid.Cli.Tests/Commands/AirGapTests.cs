@@ -75,8 +75,7 @@ public sealed class AirGapTests(LiveGrid live) : IDisposable
 
     private async Task<int> SignAsync(string export, string read)
     {
-        var sign =
-            $"(unset VAULTGRID_PINS; vaultgrid sign pay.json --approval pay.1 --approval pay.2 --grid https://localhost:{_port} --json)";
+        var sign = $"vaultgrid sign pay.json --approval pay.1 --approval pay.2 --grid https://localhost:{_port} --json";
         Assert.Contains(
             "channel.waiting",
             await RunAsync(

@@ -252,7 +252,7 @@ public sealed class PinnedKeyTests(LyingGrid grid) : LyingGridTest(grid)
     }
 
     [Fact]
-    public async Task Verifying_adds_no_enclave_call_to_a_signature()
+    public async Task Verifying_adds_no_enclave_call_to_an_open_keys_signature_and_one_statement_to_a_command()
     {
         using var client = Connect();
         var key = (await Keys(client).OpenAsync("1/treasury", Cancel)).Value;
@@ -267,11 +267,11 @@ public sealed class PinnedKeyTests(LyingGrid grid) : LyingGridTest(grid)
         foreach (var approval in await Real.Requests.ApproveFiledAsync(RequestId.Parse(pending.Id), 2, Cancel))
             _ = (await Real.Client.ApproveAsync(RequestId.Parse(pending.Id), approval, Cancel)).Value;
         Assert.IsType<SignResult.Signed>((await key.ResumeAsync(pending.Request, Cancel)).Value);
-        await User.RunAsync($"vaultgrid sign {approved} && vaultgrid request execute {approved}");
+        Assert.DoesNotContain(Silo.Seen, seen => seen.Call.Kind is EnclaveCallKind.State or EnclaveCallKind.ClusterHistory);
 
-        var kinds = Silo.Seen.Select(seen => seen.Call.Kind).ToList();
-        Assert.Equal(2, kinds.Count(kind => kind == EnclaveCallKind.Perform));
-        Assert.DoesNotContain(kinds, kind => kind is EnclaveCallKind.State or EnclaveCallKind.ClusterHistory);
+        await User.RunAsync($"vaultgrid sign {approved} && vaultgrid request execute {approved}");
+        Assert.Equal(2, Silo.Seen.Count(seen => seen.Call.Kind == EnclaveCallKind.Perform));
+        Assert.Equal(2, Silo.Seen.Count(seen => seen.Call.Kind == EnclaveCallKind.State));
     }
 
     private static SignInput Digest() => new(SigningAlgorithm.EcdsaSecp256k1, new byte[32]) { Path = DerivationPath.Parse(Path).Value };

@@ -8,7 +8,10 @@ namespace VaultGrid.Cli.Requests;
 /// <param name="IsAtAnySite">True if any site may be asked about the request.</param>
 internal sealed record RequestAnswer(RequestStatus Status, VerifiedSignature? Signed, bool IsAtAnySite = false)
 {
-    /// <summary>True if an execution has brought a signature, or should have. A batch whose items are signed one by one has none.</summary>
+    /// <summary>True if the request's execution must bring a signature. A batch whose items are signed one by one has none.</summary>
+    public static bool AlwaysSigns(Request? request) => request is SignRequest { Subject: not SigningSubject.Batch };
+
+    /// <summary>True if an execution has brought a signature, or should have.</summary>
     public static bool NeedsVerifying(Request? request, RequestStatus executed) =>
-        request is SignRequest { Subject: not SigningSubject.Batch } || SignatureVerifier.HasSignature(executed);
+        AlwaysSigns(request) || SignatureVerifier.HasSignature(executed);
 }

@@ -25,8 +25,10 @@ internal static class RequestSites
         var request = asked.Request;
         if (!await IsAtAnySiteAsync(run, request))
         {
+            if (RequestAnswer.AlwaysSigns(request))
+                return await SignAtHomeAsync(run, asked, document, execute);
             var status = await execute();
-            return RequestAnswer.NeedsVerifying(request, status)
+            return SignatureVerifier.HasSignature(status)
                 ? new(status, await run.Signatures.VerifyAsync(asked, document, status, run.Cancellation).OrEnd())
                 : new(status, null);
         }
@@ -62,6 +64,21 @@ internal static class RequestSites
                 $"note: the request is filed at {FiledRequests.AddressOf(run, site)}, and only approvals that are given there count"
             );
         return site;
+    }
+
+    // Across an air gap each call waits for a trip, and its answer can be taken once. So both calls always go on the same trip.
+    private static async Task<RequestAnswer> SignAtHomeAsync(
+        Invocation run,
+        RequestDocument asked,
+        byte[]? document,
+        Func<Task<RequestStatus>> execute
+    )
+    {
+        var verify = await run.Signatures.PrepareAsync(asked, document, run.Cancellation);
+        var status = await execute();
+        if (verify.Refusal?.Code == RefusalCode.ChannelWaiting)
+            _ = await execute();
+        return new(status, verify.OrEnd()(status).OrEnd());
     }
 
     // The request doesn't say whether its key is shared, and other sites are not to read those of the home site's own keys.

@@ -10,6 +10,14 @@ public sealed partial class GridVerifier
         CancellationToken cancellationToken
     )
     {
+        if (!Pins.Current.HasSeveralSites && clusters is [var home, ..])
+        {
+            if ((await PinnedAccountAsync(key, home, account, cancellationToken).ConfigureAwait(false)).Is(out var pinned, out var none))
+                return ExpectedSigner.Below(pinned, account);
+            if (none.Code == RefusalCode.ChannelWaiting && PinSet.DemandOf(Pins.Current.Tee).IsEmpty)
+                return none;
+        }
+
         if ((await GetExtendedKeyAsync(key, clusters, account, cancellationToken).ConfigureAwait(false)).Is(out var found, out var refusal))
             return ExpectedSigner.Below(found, account);
         if (refusal.Code == RefusalCode.GridUnavailable)
@@ -17,7 +25,7 @@ public sealed partial class GridVerifier
 
         // Each run asks under a new nonce, so repeating it, as this refusal advises, would never end.
         if (refusal.Code == RefusalCode.ChannelWaiting)
-            return Unverified.Because("no member can state the signer across an air gap: sign without pins, and verify under your xpub");
+            return Unverified.Because("only a fresh statement can name the signer, and none crosses an air gap: see docs/air-gap.md");
         if (!KeyOf(await StateAsync(key, null, clusters, _ => null, cancellationToken).ConfigureAwait(false)).Is(out var stated, out _))
             return refusal;
 
@@ -48,5 +56,24 @@ public sealed partial class GridVerifier
         return root.Refusal?.Code == RefusalCode.RevocationsOverdue
             ? ExpectedSigner.Unknown("the grid says that a revocation list is overdue")
             : root.Then<ExpectedSigner>(found => ExpectedSigner.Below(found, DerivationPath.Master));
+    }
+
+    // A key's public side never changes, so an old statement of it is as good as a fresh one.
+    private async Task<Outcome<ExtendedPublicKey>> PinnedAccountAsync(
+        Hash256 key,
+        ClusterId home,
+        DerivationPath account,
+        CancellationToken cancellationToken
+    )
+    {
+        var question = new Question(Pins.Current, key, account);
+        var stated = await _members.AnyPinnedAsync(home, question, Check, cancellationToken).ConfigureAwait(false);
+        return stated.Then<ExtendedPublicKey>(state => state.Account!);
+
+        Refusal? Check(StateStatement state) =>
+            state is { Key: { Standing: KeyStanding.Held, Birth: var birth }, Account: { } found }
+            && (birth.Kind.Custody() == KeyCustody.Copied || KeyChecks.Descends(found, account, found, birth))
+                ? null
+                : Unverified.Because($"node {state.Node} states no public key that belongs to {key}");
     }
 }

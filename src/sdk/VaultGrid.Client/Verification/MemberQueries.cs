@@ -43,6 +43,34 @@ internal sealed class MemberQueries(IVaultGrid grid, GridPins pins, KnownAuthori
             : refusal;
     }
 
+    /// <summary>
+    /// The first statement of a pinned device that passes a check. It may be old, so it proves only what never changes. In return it takes
+    /// one call that is the same in every run, whose answer people can carry across an air gap.
+    /// </summary>
+    public Task<Outcome<StateStatement>> AnyPinnedAsync(
+        ClusterId cluster,
+        Question question,
+        Func<StateStatement, Refusal?> check,
+        CancellationToken cancellationToken
+    )
+    {
+        var devices = question.Pins.For(cluster).Devices.Where(device => device.Member).ToList();
+        var query = new StateQuery(new byte[32]) { Key = question.Key, Path = question.Path };
+        return FirstAsync(cluster, devices.Select(device => device.Node), AskPinnedAsync, check, cancellationToken);
+
+        async Task<Outcome<StateStatement>> AskPinnedAsync(NodeId node, CancellationToken cancel)
+        {
+            var answer = await grid.GetNodeStateAsync(node, query, cancel).ConfigureAwait(false);
+            if (!answer.Then(signed => MemberStatement.VerifySignature(signed, node, query)).Is(out var said, out var refusal))
+                return refusal;
+            if (!devices.Contains(new DevicePin(node, said.Device.Key.Hash, Member: true)))
+                return Unverified.Because($"the device key that signed for node {node} isn't pinned");
+            return await DistrustAsync(node, said.Device, question, cancel).ConfigureAwait(false) is { } distrusted
+                ? distrusted
+                : said.State;
+        }
+    }
+
     /// <summary>The statement of one node.</summary>
     public async Task<Outcome<MemberStatement>> AskAsync(
         NodeId node,
@@ -58,19 +86,21 @@ internal sealed class MemberQueries(IVaultGrid grid, GridPins pins, KnownAuthori
             return refusal;
         if (!(await RootsUpToAsync(statement, chains, question, cancellationToken).ConfigureAwait(false)).Is(out var roots, out refusal))
             return refusal;
-        if (
-            !question.IgnoresRevocation
-            && await CheckCertificateAsync(statement.Device, cancellationToken).ConfigureAwait(false) is { } revoked
-        )
-            return Unverified.Because(revoked.Detail);
-        if (
-            await _attested.CheckAsync(node, statement.Device.Key.Hash, question.Pins, cancellationToken).ConfigureAwait(false) is
-            { } unattested
-        )
-            return unattested;
+        if (await DistrustAsync(node, statement.Device, question, cancellationToken).ConfigureAwait(false) is { } distrusted)
+            return distrusted;
         pins.Update(current => current.With(current.For(node.Cluster).Advance(statement.Cluster)));
         return statement with { Roots = roots };
     }
+
+    private async Task<Refusal?> DistrustAsync(
+        NodeId node,
+        RoleCertificate device,
+        Question question,
+        CancellationToken cancellationToken
+    ) =>
+        !question.IgnoresRevocation && await CheckCertificateAsync(device, cancellationToken).ConfigureAwait(false) is { } revoked
+            ? Unverified.Because(revoked.Detail)
+            : await _attested.CheckAsync(node, device.Key.Hash, question.Pins, cancellationToken).ConfigureAwait(false);
 
     // The member's Root must be one of the client's that hasn't ended, or follow the client's newest by approved records.
     private async Task<Outcome<List<Hash256>>> RootsUpToAsync(
@@ -101,35 +131,45 @@ internal sealed class MemberQueries(IVaultGrid grid, GridPins pins, KnownAuthori
         _ = published.Then(file => AuthorityBundle.ParsePem(file.Pem)).Then(bundle => authorities.Take(bundle, time.GetUtcNow()));
     }
 
-    // A node that is silent for a moment is not given up: the next one is asked beside it.
-    private async Task<Outcome<MemberStatement>> FirstAsync(
+    private Task<Outcome<MemberStatement>> FirstAsync(
         RecordChains chains,
         Question question,
         Func<MemberStatement, Refusal?> check,
         CancellationToken cancellationToken
+    ) =>
+        FirstAsync(chains.Cluster, chains.Candidates, (node, cancel) => AskAsync(node, chains, question, cancel), check, cancellationToken);
+
+    // A node that is silent for a moment is not given up: the next one is asked beside it.
+    private async Task<Outcome<T>> FirstAsync<T>(
+        ClusterId cluster,
+        IEnumerable<NodeId> nodes,
+        Func<NodeId, CancellationToken, Task<Outcome<T>>> ask,
+        Func<T, Refusal?> check,
+        CancellationToken cancellationToken
     )
+        where T : notnull
     {
-        var preferred = _lastAnswered.GetValueOrDefault(chains.Cluster);
-        var waiting = new Queue<NodeId>(chains.Candidates.OrderBy(node => node != preferred));
-        var (running, refusals) = (new List<Task<Outcome<MemberStatement>>>(), new List<Refusal>());
+        var preferred = _lastAnswered.GetValueOrDefault(cluster);
+        var waiting = new Queue<NodeId>(nodes.OrderBy(node => node != preferred));
+        var (running, refusals) = (new List<(NodeId Node, Task<Outcome<T>> Call)>(), new List<Refusal>());
         using var rest = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         try
         {
             while (waiting.Count + running.Count > 0)
             {
                 if (waiting.TryDequeue(out var node))
-                    running.Add(AskAsync(node, chains, question, rest.Token));
+                    running.Add((node, ask(node, rest.Token)));
                 var hedge = Task.Delay(waiting.Count > 0 ? HedgingDelay : Timeout.InfiniteTimeSpan, time, rest.Token);
-                await Task.WhenAny([.. running, hedge]).ConfigureAwait(false);
+                await Task.WhenAny([.. running.Select(each => each.Call), hedge]).ConfigureAwait(false);
                 cancellationToken.ThrowIfCancellationRequested();
-                if (running.Find(call => call.IsCompleted) is not { } ended)
+                if (running.Find(each => each.Call.IsCompleted) is not (var asked, { } ended))
                     continue;
 
-                running.Remove(ended);
+                running.Remove((asked, ended));
                 var answer = await ended.ConfigureAwait(false);
                 if ((answer.Refusal ?? check(answer.Value)) is not { } refusal)
                 {
-                    _lastAnswered[chains.Cluster] = answer.Value.State.Node;
+                    _lastAnswered[cluster] = asked;
                     return answer;
                 }
 
@@ -144,10 +184,10 @@ internal sealed class MemberQueries(IVaultGrid grid, GridPins pins, KnownAuthori
         }
 
         return refusals.Count == 0
-            ? Unverified.Because($"the grid shows no membership record of cluster {chains.Cluster}")
+            ? Unverified.Because($"the grid shows no membership record of cluster {cluster}")
             : refusals.Find(refusal => refusal.Code == RefusalCode.GridUnverified)
                 ?? refusals.Find(refusal => !refusal.Code.IsRetriable())
-                ?? new Refusal(RefusalCode.GridUnavailable, $"no member of cluster {chains.Cluster} answers: {refusals[0].Detail}");
+                ?? new Refusal(RefusalCode.GridUnavailable, $"no member of cluster {cluster} answers: {refusals[0].Detail}");
     }
 
     // A CA can't name a device, but it can revoke one. The client's bundle may be older than the CA that issued the certificate.

@@ -14,6 +14,25 @@ internal sealed record MemberStatement(StateStatement State, VerifiedCluster Clu
     /// <summary>Checks signature, question, both chains and the signer's place in them. The certificate's chain is left. Pure.</summary>
     public static Outcome<MemberStatement> Verify(DeviceStatement signed, NodeId node, StateQuery query, RecordChains chains, PinSet pins)
     {
+        if (!VerifySignature(signed, node, query).Is(out var said, out var refusal))
+            return refusal;
+        var (state, device) = said;
+        if (!chains.Follow(state.Admins, state.Membership, pins).Is(out var cluster, out refusal))
+            return refusal;
+        if (cluster.Membership!.Devices is null)
+            return Unverified.Because($"the membership record of cluster {node.Cluster} names no device keys ('vaultgrid cluster pin')");
+        return cluster.Names(device)
+            ? new MemberStatement(state, cluster, device)
+            : Unverified.Because($"membership record {cluster.Membership.Number} doesn't name the device key that signed for node {node}");
+    }
+
+    /// <summary>Checks only that a certificate of this node signed the answer to this question. Pure.</summary>
+    public static Outcome<(StateStatement State, RoleCertificate Device)> VerifySignature(
+        DeviceStatement signed,
+        NodeId node,
+        StateQuery query
+    )
+    {
         if (!StateStatement.Parse(signed.Statement.Span).Is(out var state, out _))
             return Unverified.Because($"the statement of node {node} is malformed");
         if (
@@ -27,12 +46,6 @@ internal sealed record MemberStatement(StateStatement State, VerifiedCluster Clu
             return Unverified.Because($"the statement of node {node} answers another question, or has another nonce");
         if (state.Key is { } key && key.Birth.Hash() != query.Key)
             return Unverified.Because($"the statement of node {node} is of another key than {query.Key}");
-        if (!chains.Follow(state.Admins, state.Membership, pins).Is(out var cluster, out var refusal))
-            return refusal;
-        if (cluster.Membership!.Devices is null)
-            return Unverified.Because($"the membership record of cluster {node.Cluster} names no device keys ('vaultgrid cluster pin')");
-        return cluster.Names(device)
-            ? new MemberStatement(state, cluster, device)
-            : Unverified.Because($"membership record {cluster.Membership.Number} doesn't name the device key that signed for node {node}");
+        return (state, device);
     }
 }

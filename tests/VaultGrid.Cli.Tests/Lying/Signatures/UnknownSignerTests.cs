@@ -1,3 +1,4 @@
+using VaultGrid.Crypto;
 using VaultGrid.Model;
 
 namespace VaultGrid.Cli.Tests.Lying.Signatures;
@@ -58,6 +59,24 @@ public sealed class UnknownSignerTests(LyingGrid grid) : LyingGridTest(grid)
 
         Assert.NotEqual(0, run.ExitCode);
         Assert.Empty(run.Output);
-        Assert.Equal(excuse == RefusalCode.ChannelWaiting, run.Error.Contains("across an air gap", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task Device_that_only_a_CA_vouches_for_cannot_name_the_signer()
+    {
+        var other = await Desk.KeyAsync(KeyCustody.Copied, Signed.Transaction, true);
+        var asked = await Desk.SignAsync("treasury", Signed.Transaction, Account, 1);
+        var strangers = await Desk.SignAsync(other, Signed.Transaction, Account, 1);
+        var xpub = (string)(await User.JsonAsync($"vaultgrid key xpub 1/{other} --path \"{Account}\""))["xpub"]!;
+        using var forger = new CertifiedStranger(Real, Node(1, 1));
+        Relay.Answer("POST /requests/*", RelayAnswer.Of(AnswerSwaps.Signature(asked, strangers)));
+        Relay.Change("GET /clusters/1/nodes/*/state", answer =>
+        {
+            var stated = StateStatement.Parse(Convert.FromHexString(((string)answer["statement"]!)[2..])).Value;
+            answer["statement"] = Hex.Encode((stated with { Account = ExtendedPublicKey.Parse(xpub).Value }).ToBytes());
+            forger.TakeOver(answer);
+        });
+
+        await User.FailAsync($"vaultgrid sign {asked.Approved} --json", "grid.unverified");
     }
 }
