@@ -331,4 +331,20 @@ public sealed class CeremonyTurnTests
         foreach (var key in keys)
             Assert.True(await site.CanSignAsync(await site.VersionAsync(key), LeavingTests.Node(2), LeavingTests.Node(3)));
     }
+
+    [Fact]
+    public async Task A_fresh_device_is_helped_by_one_that_came_just_before_it()
+    {
+        await using var site = await VaultSite.StartClustersAsync(1, 4, null, ("VaultGrid:Grains:SharedKeys:TendEvery", "01:00:00"));
+        var (key, _) = await site.MakeSharedAsync("pair");
+        var (second, third) = (LeavingTests.Node(2), LeavingTests.Node(3));
+        var devices = (Second: await site.ReplaceDeviceAsync(second), Third: await site.ReplaceDeviceAsync(third));
+        _ = await site.DoAsync(site.ReplaceShared(key, second, devices.Second));
+
+        // Only nodes 1 and 2 can help now, and node 3 has not heard of the new device of node 2.
+        await site.Enclave("1/4").KillAsync();
+        _ = await site.DoAsync(site.ReplaceShared(key, third, devices.Third));
+
+        Assert.True(await site.CanSignAsync(await site.VersionAsync(key), second, third));
+    }
 }

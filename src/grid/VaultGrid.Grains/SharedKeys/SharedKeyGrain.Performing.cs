@@ -186,6 +186,14 @@ internal sealed partial class SharedKeyGrain
         }
     }
 
+    // A fresh device must know those that came before it, which may be its helpers. Tending would tell it too, but only in its next round.
+    private async Task BringReplacementsAsync(KnownKey key, NodeId node, CancellationToken cancellationToken)
+    {
+        var state = kept.State;
+        foreach (var command in state.Replacements.Where(command => state.Lacking(command, key.Version).Contains(node)))
+            _ = await CarryOutLateAsync(command, node, key, cancellationToken);
+    }
+
     // Who was away first needs the versions and policies that it missed; then what the others signed stands for an approval that has run
     // out.
     private async Task<Outcome<HolderRecord>> CarryOutLateAsync(

@@ -141,6 +141,7 @@ internal sealed partial class SharedKeyGrain(
         if (!(await FindCurrentAsync(cancellationToken)).Is(out var key, out var refusal))
             return refusal;
         await BringVersionsAsync(key, node, cancellationToken);
+        await BringReplacementsAsync(key, node, cancellationToken);
         var name = Hash256.Of("repair-ceremony", [.. key.Version.Hash().AsSpan(), .. System.Text.Encoding.ASCII.GetBytes(node.ToString())]);
 
         // Helpers give a fresh device a share only where enough sites have approved it.
