@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Security.Cryptography;
 using VaultGrid.Agent;
 using VaultGrid.Cli.Files;
@@ -11,32 +10,27 @@ internal sealed class AgentOptions
 {
     private static readonly TimeSpan LongestRefresh = TimeSpan.FromHours(1);
 
-    private readonly Option<string[]> _offers = new("--offer")
-    {
-        Description = "Offer only this key, under NAME if one is given; may be given again [default: all keys that the client may use]",
-        HelpName = "[NAME=]KEY",
-    };
-    private readonly Option<string?> _certificates = new("--certificates")
-    {
-        Description = "PEM files, each with the certificate of a key and then those of its CAs",
-        HelpName = "DIR",
-    };
-    private readonly Option<string?> _token = new("--token-file")
-    {
-        Description = "The token that callers of TCP ports send, as a bearer token or as the password of basic authentication",
-        HelpName = "FILE",
-    };
-    private readonly Option<string?> _tlsCertificate = new("--tls-cert")
-    {
-        Description = "Serve all TCP ports with TLS, under this certificate and those of its CAs (PEM); needed off loopback",
-        HelpName = "FILE",
-    };
-    private readonly Option<string?> _tlsKey = new("--tls-key") { Description = "The private key of --tls-cert (PEM)", HelpName = "FILE" };
-    private readonly Option<string?> _state = new("--state")
-    {
-        Description = "Where requests that wait for approval are kept [default: ~/.local/state/vaultgrid/agent]",
-        HelpName = "DIR",
-    };
+    private readonly Option<string[]> _offers = Inputs.Optional<string[]>(
+        "--offer [NAME=]KEY",
+        "Offer only this key, under NAME if one is given; may be given again [default: all keys that the client may use]"
+    );
+    private readonly Option<string?> _certificates = Inputs.Optional(
+        "--certificates DIR",
+        "PEM files, each with the certificate of a key and then those of its CAs"
+    );
+    private readonly Option<string?> _token = Inputs.Optional(
+        "--token-file FILE",
+        "The token that callers of TCP ports send, as a bearer token or as the password of basic authentication"
+    );
+    private readonly Option<string?> _tlsCertificate = Inputs.Optional(
+        "--tls-cert FILE",
+        "Serve all TCP ports with TLS, under this certificate and those of its CAs (PEM); needed off loopback"
+    );
+    private readonly Option<string?> _tlsKey = Inputs.Optional("--tls-key FILE", "The private key of --tls-cert (PEM)");
+    private readonly Option<string?> _state = Inputs.Optional(
+        "--state DIR",
+        "Where requests that wait for approval are kept [default: ~/.local/state/vaultgrid/agent]"
+    );
     private readonly Option<TimeSpan?> _refresh = Inputs.Span(
         "--refresh",
         "How often keys, certificates and revocation lists are read again [default: 30s]"

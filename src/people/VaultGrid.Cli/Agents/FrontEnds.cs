@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Agent;
 
 namespace VaultGrid.Cli.Agents;

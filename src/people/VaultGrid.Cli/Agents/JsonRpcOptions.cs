@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Net;
 using VaultGrid.Agent;
 using VaultGrid.Agent.Ethereum;
@@ -14,22 +13,18 @@ internal sealed class JsonRpcOptions : IFrontEndOptions
     private const string NodeVariable = "VAULTGRID_CHAIN_NODE";
 
     private readonly Option<IPEndPoint?> _address = ListenOption.Create("--ethereum", "Serve Ethereum's JSON-RPC here");
-    private readonly Option<string[]> _keys = new("--key")
-    {
-        Description = "An account of --ethereum: its key, and its path unless that is the wallet's default; may be given again",
-        HelpName = "KEY[@PATH]",
-    };
-    private readonly Option<string?> _node = new("--chain-node")
-    {
-        Description = $"The chain's node for --ethereum; one with an API key is better given in {NodeVariable}",
-        HelpName = "URL",
-    };
-    private readonly Option<ulong?> _chain = new("--chain-id")
-    {
-        Description =
-            "The only chain that --ethereum signs transactions for [default: the one that the blockchain node names at first contact]",
-        HelpName = "N",
-    };
+    private readonly Option<string[]> _keys = Inputs.Optional<string[]>(
+        "--key KEY[@PATH]",
+        "An account of --ethereum: its key, and its path unless that is the wallet's default; may be given again"
+    );
+    private readonly Option<string?> _node = Inputs.Optional(
+        "--chain-node URL",
+        $"The chain's node for --ethereum; one with an API key is better given in {NodeVariable}"
+    );
+    private readonly Option<ulong?> _chain = Inputs.Optional<ulong?>(
+        "--chain-id N",
+        "The only chain that --ethereum signs transactions for [default: the one that the blockchain node names at first contact]"
+    );
     private readonly Option<string> _maxFee = DpkInputs.Ether(
         "--max-fee",
         "The most that a transaction of --ethereum may pay for gas, in the chain's coin",

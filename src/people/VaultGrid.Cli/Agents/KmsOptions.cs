@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Net;
 using System.Security.Cryptography;
 using VaultGrid.Agent;
@@ -10,11 +9,10 @@ namespace VaultGrid.Cli.Agents;
 internal sealed class KmsOptions : IFrontEndOptions
 {
     private readonly Option<IPEndPoint?> _address = ListenOption.Create("--kms", "Serve the API of AWS KMS at this address");
-    private readonly Option<string?> _accessKeys = new("--kms-access-keys")
-    {
-        Description = "Who may call it: lines of 'ID SECRET', or an AWS credentials file",
-        HelpName = "FILE",
-    };
+    private readonly Option<string?> _accessKeys = Inputs.Optional(
+        "--kms-access-keys FILE",
+        "Who may call it: lines of 'ID SECRET', or an AWS credentials file"
+    );
 
     public IEnumerable<Option> All => [_address, _accessKeys];
 

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Agent;
 using VaultGrid.Agent.Pkcs11;
 
@@ -6,11 +5,10 @@ namespace VaultGrid.Cli.Agents;
 
 internal sealed class Pkcs11Options : IFrontEndOptions
 {
-    private readonly Option<string?> _socket = new("--socket")
-    {
-        Description = "Serve the PKCS#11 module at this Unix socket, which programs name in VAULTGRID_AGENT",
-        HelpName = "PATH",
-    };
+    private readonly Option<string?> _socket = Inputs.Optional(
+        "--socket PATH",
+        "Serve the PKCS#11 module at this Unix socket, which programs name in VAULTGRID_AGENT"
+    );
 
     public IEnumerable<Option> All => [_socket];
 

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 using VaultGrid.Model.Certificates;
 
@@ -7,19 +6,16 @@ namespace VaultGrid.Cli.Approvals;
 /// <summary>The options that say which administrator decides, and how they sign.</summary>
 internal sealed class AdminKeyOptions
 {
-    public Option<string?> Certificate { get; } =
-        new("--admin-cert") { Description = "Your administrator's certificate", HelpName = "FILE" };
+    public Option<string?> Certificate { get; } = Inputs.Optional("--admin-cert FILE", "Your administrator's certificate");
 
-    public Option<string?> Key { get; } =
-        new("--admin-key") { Description = "Its private key: a file or a PKCS#11 URI", HelpName = "FILE" };
+    public Option<string?> Key { get; } = Inputs.Optional("--admin-key FILE", "Its private key: a file or a PKCS#11 URI");
 
     public Option<string?> Passphrase { get; } =
-        new("--admin-passphrase-file") { Description = "File with that key's passphrase (else asked for)", HelpName = "FILE" };
+        Inputs.Optional("--admin-passphrase-file FILE", "File with that key's passphrase (else asked for)");
 
-    public Option<string?> Signature { get; } =
-        new("--signature") { Description = "A signature made with openssl, instead of a key", HelpName = "FILE" };
+    public Option<string?> Signature { get; } = Inputs.Optional("--signature FILE", "A signature made with openssl, instead of a key");
 
-    public Option<string?> Signer { get; } = new("--cert") { Description = "The certificate of who made --signature", HelpName = "FILE" };
+    public Option<string?> Signer { get; } = Inputs.Optional("--cert FILE", "The certificate of who made --signature");
 
     public IEnumerable<Option> All => [Certificate, Key, Passphrase, Signature, Signer];
 

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Ceremony.Approvals;
 using VaultGrid.Cli.Backups;
@@ -13,12 +12,10 @@ namespace VaultGrid.Cli.Approvals;
 /// </summary>
 internal sealed class ApproveCommand : DecisionCommand
 {
-    private readonly Option<string[]> _hashes = new("--hash")
-    {
-        Description = "Approve only a request with this hash; --yes needs it for an id; may be given again",
-        HelpName = "HASH",
-        DefaultValueFactory = _ => [],
-    };
+    private readonly Option<string[]> _hashes = Inputs.Repeated(
+        "--hash HASH",
+        "Approve only a request with this hash; --yes needs it for an id; may be given again"
+    );
 
     public ApproveCommand()
         : base(

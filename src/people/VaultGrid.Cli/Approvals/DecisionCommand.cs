@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Requests;
@@ -8,11 +7,11 @@ namespace VaultGrid.Cli.Approvals;
 /// <summary>What <c>approve</c> and <c>reject</c> share: their options, and the way through one request or several.</summary>
 internal abstract class DecisionCommand : LeafCommand
 {
-    private readonly Argument<string[]> _requests = new("FILE")
-    {
-        Description = "Requests: files, or ids of filed ones",
-        Arity = ArgumentArity.ZeroOrMore,
-    };
+    private readonly Argument<string[]> _requests = Inputs.Argument<string[]>(
+        "FILE",
+        "Requests: files, or ids of filed ones",
+        ArgumentArity.ZeroOrMore
+    );
 
     private readonly Option<string?> _document = new RequestFileInput().Document;
     private readonly NamesInput _names = new();
@@ -39,7 +38,7 @@ internal abstract class DecisionCommand : LeafCommand
 
     protected Option<bool> Submit { get; }
 
-    protected Option<bool> Yes { get; } = new("--yes") { Description = "Don't ask: for scripts" };
+    protected Option<bool> Yes { get; } = Inputs.Flag("--yes", "Don't ask: for scripts");
 
     protected sealed override async Task<Report> RunAsync(Invocation run)
     {

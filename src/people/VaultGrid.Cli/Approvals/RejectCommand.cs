@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Ceremony.Approvals;
 using VaultGrid.Cli.Files;
@@ -12,12 +11,10 @@ namespace VaultGrid.Cli.Approvals;
 /// <summary>Rejects requests on an administrator's own device, or takes in a rejection that was made with OpenSSL alone.</summary>
 internal sealed class RejectCommand : DecisionCommand
 {
-    private readonly Option<string> _reason = new("--reason")
-    {
-        Description = "Why, for the requester, the other administrators and the audit log",
-        HelpName = "TEXT",
-        Required = true,
-    };
+    private readonly Option<string> _reason = Inputs.Required(
+        "--reason TEXT",
+        "Why, for the requester, the other administrators and the audit log"
+    );
 
     public RejectCommand()
         : base(

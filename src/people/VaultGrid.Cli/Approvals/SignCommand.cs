@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Hsm;
 using VaultGrid.Cli.Requests;
@@ -8,19 +7,16 @@ namespace VaultGrid.Cli.Approvals;
 internal sealed class SignCommand : LeafCommand
 {
     private readonly RequestFileInput _input = new();
-    private readonly Option<bool> _own = new("--own-call")
-    {
-        Description =
-            "Sign by a call of your own instead of approvals, where the rules of the key's policy have a permit for your certificate",
-    };
-    private readonly Option<string?> _replace = new("--replace")
-    {
-        Description =
-            "Sign this transaction or PSBT in place of the approved one: the same payment for a higher fee, or a cancellation, up to the request's fee ceiling",
-        HelpName = "FILE",
-    };
+    private readonly Option<bool> _own = Inputs.Flag(
+        "--own-call",
+        "Sign by a call of your own instead of approvals, where the rules of the key's policy have a permit for your certificate"
+    );
+    private readonly Option<string?> _replace = Inputs.Optional(
+        "--replace FILE",
+        "Sign this transaction or PSBT in place of the approved one: the same payment for a higher fee, or a cancellation, up to the request's fee ceiling"
+    );
 
-    private readonly Option<string?> _out = new("--out") { Description = "Where a signed PSBT goes", HelpName = "FILE" };
+    private readonly Option<string?> _out = Inputs.Optional("--out FILE", "Where a signed PSBT goes");
 
     public SignCommand()
         : base(

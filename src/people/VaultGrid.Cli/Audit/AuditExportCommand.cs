@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Files;
 
@@ -7,12 +6,7 @@ namespace VaultGrid.Cli.Audit;
 internal sealed class AuditExportCommand : LeafCommand
 {
     private readonly Argument<ClusterId> _cluster = Inputs.ClusterArgument();
-    private readonly Option<string> _out = new("--out")
-    {
-        Description = "The file to write",
-        HelpName = "FILE",
-        Required = true,
-    };
+    private readonly Option<string> _out = Inputs.Required("--out FILE", "The file to write");
 
     public AuditExportCommand()
         : base(

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Globalization;
 using System.Text.Json;
 using VaultGrid.Client;
@@ -10,13 +9,8 @@ namespace VaultGrid.Cli.Audit;
 internal sealed class AuditListCommand : LeafCommand
 {
     private readonly Argument<ClusterId> _cluster = Inputs.ClusterArgument();
-    private readonly Option<string?> _after = new("--after") { Description = "Position to start at (else the beginning)", HelpName = "N" };
-    private readonly Option<int> _limit = new("--limit")
-    {
-        Description = "How many entries at most",
-        HelpName = "N",
-        DefaultValueFactory = _ => 50,
-    };
+    private readonly Option<string?> _after = Inputs.Optional("--after N", "Position to start at (else the beginning)");
+    private readonly Option<int> _limit = Inputs.Optional("--limit N", "How many entries at most", 50);
 
     public AuditListCommand()
         : base("list", "List a cluster's merged audit log, the oldest first", "vaultgrid audit list 1 --after 100 --limit 20")

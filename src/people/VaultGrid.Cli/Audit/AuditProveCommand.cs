@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Globalization;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Files;
@@ -10,19 +9,14 @@ namespace VaultGrid.Cli.Audit;
 internal sealed class AuditProveCommand : LeafCommand
 {
     private readonly Argument<ClusterId> _cluster = Inputs.ClusterArgument();
-    private readonly Option<ulong?> _position = new("--position") { Description = "Prove that this entry is in the log", HelpName = "N" };
-    private readonly Option<ulong?> _first = new("--first")
-    {
-        Description = "Prove that the log with so many entries is its beginning",
-        HelpName = "SIZE",
-    };
+    private readonly Option<ulong?> _position = Inputs.Optional<ulong?>("--position N", "Prove that this entry is in the log");
+    private readonly Option<ulong?> _first = Inputs.Optional<ulong?>(
+        "--first SIZE",
+        "Prove that the log with so many entries is its beginning"
+    );
     private readonly Option<Hash256?> _root = Inputs.Hash("--first-root", "With --first: the root that you know");
-    private readonly Option<ulong?> _size = new("--size")
-    {
-        Description = "Against the log with so many entries (else all of it)",
-        HelpName = "SIZE",
-    };
-    private readonly Option<string?> _out = new("--out") { Description = "Write the proof to a file", HelpName = "FILE" };
+    private readonly Option<ulong?> _size = Inputs.Optional<ulong?>("--size SIZE", "Against the log with so many entries (else all of it)");
+    private readonly Option<string?> _out = Inputs.Optional("--out FILE", "Write the proof to a file");
 
     public AuditProveCommand()
         : base(

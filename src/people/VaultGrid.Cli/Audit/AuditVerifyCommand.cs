@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Client;
 
@@ -21,12 +20,11 @@ internal sealed class AuditVerifyCommand : LeafCommand
         },
     };
 
-    private readonly Option<string?> _export = new("--export") { Description = "Verify an exported log instead", HelpName = "FILE" };
-    private readonly Option<string?> _authorities = new("--authorities")
-    {
-        Description = "CA bundle that the nodes' certificates are verified by (else --grid-authorities)",
-        HelpName = "FILE",
-    };
+    private readonly Option<string?> _export = Inputs.Optional("--export FILE", "Verify an exported log instead");
+    private readonly Option<string?> _authorities = Inputs.Optional(
+        "--authorities FILE",
+        "CA bundle that the nodes' certificates are verified by (else --grid-authorities)"
+    );
 
     public AuditVerifyCommand()
         : base(

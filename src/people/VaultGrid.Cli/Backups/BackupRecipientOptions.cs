@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Hsm;
 using VaultGrid.Client;
@@ -10,21 +9,9 @@ internal sealed class BackupRecipientOptions
 {
     private readonly RecoveryKeyOption _recovery = new();
 
-    public Option<string> Request { get; } =
-        new("--request")
-        {
-            Description = "The request of 'vaultgrid request new backup-key'",
-            HelpName = "FILE",
-            Required = true,
-        };
+    public Option<string> Request { get; } = Inputs.Required("--request FILE", "The request of 'vaultgrid request new backup-key'");
 
-    public Option<string[]> Approvals { get; } =
-        new("--approval")
-        {
-            Description = "An approval of it; given once for each",
-            HelpName = "FILE",
-            Required = true,
-        };
+    public Option<string[]> Approvals { get; } = Inputs.Required<string[]>("--approval FILE", "An approval of it; given once for each");
 
     public Option<string[]> Admins { get; } = PolicyAdministrators.Option();
 

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Domains;
@@ -15,19 +14,11 @@ namespace VaultGrid.Cli.Backups;
 internal sealed class BackupVerifyCommand : KeyVerb
 {
     private readonly Argument<string[]> _backup = KeyBackupFile.Argument();
-    private readonly Option<NodeId> _node = new("--node")
-    {
-        Description = "The node for which the pieces were opened, such as 1/1",
-        HelpName = "NODE",
-        Required = true,
-        CustomParser = Inputs.Node,
-    };
-    private readonly Option<string[]> _pieces = new("--piece")
-    {
-        Description = "A piece from 'vaultgrid key open'; at least a quorum, and each one given is tested",
-        HelpName = "FILE",
-        Required = true,
-    };
+    private readonly Option<NodeId> _node = Inputs.Node("The node for which the pieces were opened, such as 1/1");
+    private readonly Option<string[]> _pieces = Inputs.Required<string[]>(
+        "--piece FILE",
+        "A piece from 'vaultgrid key open'; at least a quorum, and each one given is tested"
+    );
 
     public BackupVerifyCommand()
         : base(

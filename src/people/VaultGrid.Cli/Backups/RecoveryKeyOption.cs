@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 using VaultGrid.Model.Certificates;
 
@@ -8,13 +7,10 @@ namespace VaultGrid.Cli.Backups;
 internal sealed class RecoveryKeyOption
 {
     public Option<string[]> Option { get; } =
-        new("--recovery-key")
-        {
-            Description =
-                "For an administrator whose own key can only sign: their number, '=', and a public key's file or a PKCS#11 URI; once for each",
-            HelpName = "ADMIN=KEY",
-            DefaultValueFactory = _ => [],
-        };
+        Inputs.Repeated(
+            "--recovery-key ADMIN=KEY",
+            "For an administrator whose own key can only sign: their number, '=', and a public key's file or a PKCS#11 URI; once for each"
+        );
 
     /// <summary>The keys, in the order that a request has them.</summary>
     public List<(PolicyAdmin Named, CertificateKey Key)> Read(Invocation run, KeyPolicy policy)

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Keys;
@@ -10,12 +9,7 @@ internal sealed class CaAdminsCommand : LeafCommand
     private readonly Option<int> _quorum = PolicyInputs.Quorum();
     private readonly Option<string[]> _admins = PolicyInputs.Admins();
     private readonly Option<string[]> _names = AdminNames.Option();
-    private readonly Option<string> _out = new("--out")
-    {
-        Description = "Where the policy goes",
-        HelpName = "FILE",
-        Required = true,
-    };
+    private readonly Option<string> _out = Inputs.Required("--out FILE", "Where the policy goes");
 
     public CaAdminsCommand()
         : base(

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Pins;
@@ -9,13 +8,12 @@ namespace VaultGrid.Cli.Ca;
 
 internal sealed class CaBundleCommand : LeafCommand
 {
-    private readonly Argument<string> _source = new("DIR") { Description = "Directory of the CAs, or a bundle that was written before" };
-    private readonly Option<string?> _out = new("--out") { Description = "Where the bundle goes (PEM)", HelpName = "FILE" };
-    private readonly Option<bool> _publish = new("--publish") { Description = "Hand the bundle to the grid: relays and every node" };
-    private readonly Option<string?> _only = new Option<string?>("--only")
-    {
-        Description = "Of each rotated CA only the old or the new one, for programs of version 0.2.0 and before",
-    }.Among("old", "new");
+    private readonly Argument<string> _source = Inputs.Argument("DIR", "Directory of the CAs, or a bundle that was written before");
+    private readonly Option<string?> _out = Inputs.Optional("--out FILE", "Where the bundle goes (PEM)");
+    private readonly Option<bool> _publish = Inputs.Flag("--publish", "Hand the bundle to the grid: relays and every node");
+    private readonly Option<string?> _only = Inputs
+        .Optional("--only", "Of each rotated CA only the old or the new one, for programs of version 0.2.0 and before")
+        .Among("old", "new");
 
     public CaBundleCommand()
         : base(

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Files;
 using VaultGrid.Model.Certificates;
@@ -8,12 +7,7 @@ namespace VaultGrid.Cli.Ca;
 internal sealed class CaCatchUpCommand : LeafCommand
 {
     private readonly Argument<string> _directory = CaDirectory.Argument();
-    private readonly Option<string> _bundle = new("--authorities")
-    {
-        Description = "The CA bundle that was published last",
-        HelpName = "FILE",
-        Required = true,
-    };
+    private readonly Option<string> _bundle = Inputs.Required("--authorities FILE", "The CA bundle that was published last");
 
     public CaCatchUpCommand()
         : base(

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Routine;
 
 namespace VaultGrid.Cli.Ca;

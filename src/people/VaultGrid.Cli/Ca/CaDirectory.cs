@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Ceremony.Authorities;
 using VaultGrid.Ceremony.Keys;
 using VaultGrid.Cli.Files;
@@ -10,19 +9,12 @@ internal static class CaDirectory
 {
     private const string ArgumentName = "DIR";
 
-    public static Argument<string> Argument() => new(ArgumentName) { Description = "Directory of the CAs" };
+    public static Argument<string> Argument() => Inputs.Argument(ArgumentName, "Directory of the CAs");
 
-    public static Option<string> KeyKind() =>
-        new Option<string>("--key-kind") { Description = "Kind of key to make", DefaultValueFactory = _ => "p256" }.Among(
-            "p256",
-            "rsa3072"
-        );
+    public static Option<string> KeyKind() => Inputs.Optional("--key-kind", "Kind of key to make", "p256").Among("p256", "rsa3072");
 
     public static Option<bool> UnsafeFast() =>
-        new("--unsafe-fast-passphrase")
-        {
-            Description = "Protect new key files with few rounds of PBKDF2: for tests and demonstrations only",
-        };
+        Inputs.Flag("--unsafe-fast-passphrase", "Protect new key files with few rounds of PBKDF2: for tests and demonstrations only");
 
     public static SigningKeyKind ParseKind(string text) => text == "rsa3072" ? SigningKeyKind.Rsa3072 : SigningKeyKind.P256;
 
@@ -38,16 +30,4 @@ internal static class CaDirectory
         file is null && AuthorityKeyFile.AreAllOnTokens(directory) ? SecretBytes.Take([]) : PassphraseSource.Read(file, "the CA");
 
     public static string? PassphraseFile(Invocation run) => PassphraseSource.FileOf(run, "the CA's passphrase");
-
-    public static Option<T> Among<T>(this Option<T> option, params string[] values)
-    {
-        option.AcceptOnlyFromAmong(values);
-        return option;
-    }
-
-    public static Argument<string> Among(this Argument<string> argument, params string[] values)
-    {
-        argument.AcceptOnlyFromAmong(values);
-        return argument;
-    }
 }

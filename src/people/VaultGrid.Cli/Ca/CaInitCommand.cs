@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Ceremony.Authorities;
 using VaultGrid.Ceremony.Keys;
@@ -9,23 +8,15 @@ namespace VaultGrid.Cli.Ca;
 internal sealed class CaInitCommand : LeafCommand
 {
     private readonly Argument<string> _directory = CaDirectory.Argument();
-    private readonly Option<int> _clusters = new("--clusters")
-    {
-        Description = "How many clusters get a CA, numbered from 1",
-        DefaultValueFactory = _ => 1,
-    };
-    private readonly Option<string> _organization = new("--organization")
-    {
-        Description = "Name in the certificates",
-        DefaultValueFactory = _ => "VaultGrid",
-    };
+    private readonly Option<int> _clusters = Inputs.Optional("--clusters", "How many clusters get a CA, numbered from 1", 1);
+    private readonly Option<string> _organization = Inputs.Optional("--organization", "Name in the certificates", "VaultGrid");
     private readonly Option<string> _kind = CaDirectory.KeyKind();
     private readonly Option<string[]> _keys = TokenKeyOptions.Several();
     private readonly Option<bool> _fast = CaDirectory.UnsafeFast();
-    private readonly Option<bool> _unqualified = new("--unqualified-uris")
-    {
-        Description = "Write URIs in the form that version 0.1.0 reads, until 'ca upgrade'",
-    };
+    private readonly Option<bool> _unqualified = Inputs.Flag(
+        "--unqualified-uris",
+        "Write URIs in the form that version 0.1.0 reads, until 'ca upgrade'"
+    );
     private readonly ListLifetimeOptions _lifetimes = new();
 
     public CaInitCommand()

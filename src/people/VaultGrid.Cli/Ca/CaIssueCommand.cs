@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Net;
 using VaultGrid.Ceremony.Authorities;
 using VaultGrid.Ceremony.Keys;
@@ -10,50 +9,25 @@ namespace VaultGrid.Cli.Ca;
 internal sealed class CaIssueCommand : LeafCommand
 {
     private readonly Argument<string> _directory = CaDirectory.Argument();
-    private readonly Argument<string> _role = new Argument<string>("ROLE") { Description = "admin, operator, client or relay" }.Among(
-        "admin",
-        "operator",
-        "client",
-        "relay"
+    private readonly Argument<string> _role = Inputs
+        .Argument("ROLE", "admin, operator, client or relay")
+        .Among("admin", "operator", "client", "relay");
+    private readonly Argument<string> _name = Inputs.Argument("NAME", "Number of an admin or Trust operator, name of a client or relay");
+    private readonly Option<string?> _publicKey = Inputs.Optional(
+        "--public-key FILE",
+        "Certify this public key instead of making a key here: a file, or the PKCS#11 URI of a key on a token"
     );
-    private readonly Argument<string> _name = new("NAME")
-    {
-        Description = "Number of an admin or Trust operator, name of a client or relay",
-    };
-    private readonly Option<string?> _publicKey = new("--public-key")
-    {
-        Description = "Certify this public key instead of making a key here: a file, or the PKCS#11 URI of a key on a token",
-        HelpName = "FILE",
-    };
-    private readonly Option<string> _out = new("--out")
-    {
-        Description = "Where the certificate goes (PEM, with the CAs above it)",
-        HelpName = "FILE",
-        Required = true,
-    };
-    private readonly Option<string?> _keyOut = new("--key-out")
-    {
-        Description = "Where the new private key goes (PEM, encrypted)",
-        HelpName = "FILE",
-    };
-    private readonly Option<string?> _keyPassphrase = new("--key-passphrase-file")
-    {
-        Description = "File with the new key's passphrase (else asked for)",
-        HelpName = "FILE",
-    };
+    private readonly Option<string> _out = Inputs.Required("--out FILE", "Where the certificate goes (PEM, with the CAs above it)");
+    private readonly Option<string?> _keyOut = Inputs.Optional("--key-out FILE", "Where the new private key goes (PEM, encrypted)");
+    private readonly Option<string?> _keyPassphrase = Inputs.Optional(
+        "--key-passphrase-file FILE",
+        "File with the new key's passphrase (else asked for)"
+    );
     private readonly Option<string> _kind = CaDirectory.KeyKind();
     private readonly Option<bool> _fast = CaDirectory.UnsafeFast();
-    private readonly Option<string[]> _dns = new("--dns")
-    {
-        Description = "DNS name of a relay; may be given again",
-        DefaultValueFactory = _ => [],
-    };
+    private readonly Option<string[]> _dns = Inputs.Repeated("--dns", "DNS name of a relay; may be given again");
     private readonly Option<string[]> _claims = ClaimOption.Option();
-    private readonly Option<string[]> _address = new("--address")
-    {
-        Description = "IP address of a relay; may be given again",
-        DefaultValueFactory = _ => [],
-    };
+    private readonly Option<string[]> _address = Inputs.Repeated("--address", "IP address of a relay; may be given again");
 
     public CaIssueCommand()
         : base(

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Ceremony.Authorities;
 using VaultGrid.Model.Certificates;
 using VaultGrid.Model.Json;
@@ -12,16 +11,15 @@ internal sealed class CaRefreshListsCommand : LeafCommand
 
     private readonly Argument<string> _directory = CaDirectory.Argument();
     private readonly ListLifetimeOptions _lifetimes = new();
-    private readonly Option<bool> _withoutRoot = new("--without-root")
-    {
-        Description = "Keep the Root's present list, so that its key isn't needed",
-    };
+    private readonly Option<bool> _withoutRoot = Inputs.Flag(
+        "--without-root",
+        "Keep the Root's present list, so that its key isn't needed"
+    );
 
-    private readonly Option<string?> _only = new("--only")
-    {
-        Description = "Only these CAs, with commas between them: root, admin-ca, operator-ca, relay-ca, device-ca or cluster-N",
-        HelpName = "CAS",
-    };
+    private readonly Option<string?> _only = Inputs.Optional(
+        "--only CAS",
+        "Only these CAs, with commas between them: root, admin-ca, operator-ca, relay-ca, device-ca or cluster-N"
+    );
 
     public CaRefreshListsCommand()
         : base(

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 
 namespace VaultGrid.Cli.Ca;
@@ -6,18 +5,11 @@ namespace VaultGrid.Cli.Ca;
 internal sealed class CaRenewCommand : LeafCommand
 {
     private readonly Argument<string> _directory = CaDirectory.Argument();
-    private readonly Option<string> _certificate = new("--certificate")
-    {
-        Description = "The certificate of an admin, Trust operator, client, relay or node; it may have expired",
-        HelpName = "FILE",
-        Required = true,
-    };
-    private readonly Option<string> _out = new("--out")
-    {
-        Description = "Where the new certificate goes",
-        HelpName = "FILE",
-        Required = true,
-    };
+    private readonly Option<string> _certificate = Inputs.Required(
+        "--certificate FILE",
+        "The certificate of an admin, Trust operator, client, relay or node; it may have expired"
+    );
+    private readonly Option<string> _out = Inputs.Required("--out FILE", "Where the new certificate goes");
 
     public CaRenewCommand()
         : base(

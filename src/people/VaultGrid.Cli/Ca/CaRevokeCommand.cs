@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Ceremony.Authorities;
 using VaultGrid.Cli.Files;
 using VaultGrid.Model.Certificates;
@@ -18,17 +17,12 @@ internal sealed class CaRevokeCommand : LeafCommand
     };
 
     private readonly Argument<string> _directory = CaDirectory.Argument();
-    private readonly Option<string?> _certificate = new("--certificate") { Description = "The certificate to revoke", HelpName = "FILE" };
-    private readonly Option<string?> _identity = new("--identity")
-    {
-        Description = "Revoke all certificates of this identity, such as vaultgrid://admin/3",
-        HelpName = "URI",
-    };
-    private readonly Option<string> _reason = new Option<string>("--reason")
-    {
-        Description = "Why",
-        DefaultValueFactory = _ => "unspecified",
-    }.Among([.. Reasons.Keys]);
+    private readonly Option<string?> _certificate = Inputs.Optional("--certificate FILE", "The certificate to revoke");
+    private readonly Option<string?> _identity = Inputs.Optional(
+        "--identity URI",
+        "Revoke all certificates of this identity, such as vaultgrid://admin/3"
+    );
+    private readonly Option<string> _reason = Inputs.Optional("--reason", "Why", "unspecified").Among([.. Reasons.Keys]);
 
     public CaRevokeCommand()
         : base(

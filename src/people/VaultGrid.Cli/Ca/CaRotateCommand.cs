@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text;
 using System.Text.Json.Nodes;
 using VaultGrid.Ceremony.Authorities;
@@ -11,12 +10,12 @@ namespace VaultGrid.Cli.Ca;
 internal sealed class CaRotateCommand : LeafCommand
 {
     private readonly Argument<string> _directory = CaDirectory.Argument();
-    private readonly Argument<string> _role = new("ROLE")
-    {
-        Description = "The CA: root, admin-ca, operator-ca, relay-ca, device-ca or cluster-N. The CAs below it are rotated with it",
-    };
-    private readonly Option<string?> _out = new("--out") { Description = "Directory for the new certificates", HelpName = "DIR" };
-    private readonly Option<bool> _finish = new("--finish") { Description = "Revoke the old CA, once everybody has the new certificate" };
+    private readonly Argument<string> _role = Inputs.Argument(
+        "ROLE",
+        "The CA: root, admin-ca, operator-ca, relay-ca, device-ca or cluster-N. The CAs below it are rotated with it"
+    );
+    private readonly Option<string?> _out = Inputs.Optional("--out DIR", "Directory for the new certificates");
+    private readonly Option<bool> _finish = Inputs.Flag("--finish", "Revoke the old CA, once everybody has the new certificate");
     private readonly Option<string[]> _keys = TokenKeyOptions.Several();
     private readonly Option<bool> _fast = CaDirectory.UnsafeFast();
 

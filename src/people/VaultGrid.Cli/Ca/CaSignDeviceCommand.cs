@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Nodes;
 
@@ -8,28 +7,13 @@ internal sealed class CaSignDeviceCommand : LeafCommand
 {
     private readonly Argument<string> _directory = CaDirectory.Argument();
     private readonly Argument<NodeId> _node = Inputs.NodeArgument();
-    private readonly Option<string> _request = new("--request")
-    {
-        Description = "The node's certificate request, from 'node provision'",
-        HelpName = "FILE",
-        Required = true,
-    };
-    private readonly Option<string> _admins = new("--admins")
-    {
-        Description = "The administrators' policy that the node must have pinned",
-        HelpName = "FILE",
-        Required = true,
-    };
+    private readonly Option<string> _request = Inputs.Required("--request FILE", "The node's certificate request, from 'node provision'");
+    private readonly Option<string> _admins = Inputs.Required("--admins FILE", "The administrators' policy that the node must have pinned");
     private readonly Option<Hash256?> _deviceKey = Inputs.Hash(
         "--device-key",
         "The node's device key, as its own host shows it; a request for another key is refused"
     );
-    private readonly Option<string> _out = new("--out")
-    {
-        Description = "Where the certificate goes",
-        HelpName = "FILE",
-        Required = true,
-    };
+    private readonly Option<string> _out = Inputs.Required("--out FILE", "Where the certificate goes");
 
     public CaSignDeviceCommand()
         : base(

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Cli.Ca;
@@ -19,12 +18,10 @@ internal static class ClaimOption
     ];
 
     public static Option<string[]> Option() =>
-        new("--claim")
-        {
-            Description = "What a client may do with a Domain: ID=create,encrypt,decrypt,sign,rotate or ID=all; may be given again",
-            HelpName = "ID=…",
-            DefaultValueFactory = _ => [],
-        };
+        Inputs.Repeated(
+            "--claim ID=…",
+            "What a client may do with a Domain: ID=create,encrypt,decrypt,sign,rotate or ID=all; may be given again"
+        );
 
     /// <summary>The claims; null where none are given, so that the certificate has no extension.</summary>
     public static ClientClaims? Read(IReadOnlyCollection<string> texts) =>

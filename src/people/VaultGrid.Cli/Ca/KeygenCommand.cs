@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Ceremony.Keys;
 using VaultGrid.Cli.Files;
@@ -9,7 +8,7 @@ namespace VaultGrid.Cli.Ca;
 /// <summary>Makes a key on its holder's machine, so that the CA only ever sees the public half.</summary>
 internal sealed class KeygenCommand : LeafCommand
 {
-    private readonly Argument<string> _name = new("FILE") { Description = "Name of the two files, without .key and .pub" };
+    private readonly Argument<string> _name = Inputs.Argument("FILE", "Name of the two files, without .key and .pub");
     private readonly Option<string> _kind = CaDirectory.KeyKind();
     private readonly Option<bool> _fast = CaDirectory.UnsafeFast();
 

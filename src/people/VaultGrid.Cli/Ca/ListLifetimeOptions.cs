@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Ceremony.Authorities;
 
 namespace VaultGrid.Cli.Ca;

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Crypto.Pkcs11;
 using VaultGrid.Model.Certificates;
 
@@ -17,16 +16,13 @@ internal static class TokenKeyOptions
     ];
 
     public static Option<string?> One() =>
-        new("--key") { Description = "PKCS#11 URI of the new CA's key on a token, instead of a new key file", HelpName = "URI" };
+        Inputs.Optional("--key URI", "PKCS#11 URI of the new CA's key on a token, instead of a new key file");
 
     public static Option<string[]> Several() =>
-        new("--key")
-        {
-            Description =
-                "A CA's key on a token, instead of a new key file: root, admin-ca, operator-ca, relay-ca, device-ca or cluster-N, '=' and a PKCS#11 URI; once for each",
-            HelpName = "CA=URI",
-            DefaultValueFactory = _ => [],
-        };
+        Inputs.Repeated(
+            "--key CA=URI",
+            "A CA's key on a token, instead of a new key file: root, admin-ca, operator-ca, relay-ca, device-ca or cluster-N, '=' and a PKCS#11 URI; once for each"
+        );
 
     /// <summary>The CAs of a new grid, by the names of their folders.</summary>
     public static Dictionary<string, CertificateIdentity> Names(IEnumerable<ClusterId> clusters) =>

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Nodes;
 using VaultGrid.Cli.Requests;
@@ -10,11 +9,10 @@ internal sealed class ChangeMembershipCommand : LeafCommand
 {
     private readonly Option<ClusterId> _cluster = Inputs.Cluster();
     private readonly MembershipOptions _membership = new();
-    private readonly Option<string?> _predecessor = new("--predecessor")
-    {
-        Description = "The membership record in force (else it is asked of the grid)",
-        HelpName = "FILE",
-    };
+    private readonly Option<string?> _predecessor = Inputs.Optional(
+        "--predecessor FILE",
+        "The membership record in force (else it is asked of the grid)"
+    );
     private readonly RequestOptions _request = new();
     private readonly Option<string?> _admins = AdminsInForce.Option();
 

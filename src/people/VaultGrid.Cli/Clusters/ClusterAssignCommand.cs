@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Rights;
 using VaultGrid.Client;
@@ -12,17 +11,15 @@ namespace VaultGrid.Cli.Clusters;
 internal sealed class ClusterAssignCommand : LeafCommand
 {
     private readonly Argument<ClusterId> _cluster = Inputs.ClusterArgument();
-    private readonly Option<string?> _customer = new("--customer")
-    {
-        Description = "The customer's name: a-z, 0-9 and '-', starting with a letter",
-        HelpName = "NAME",
-    };
-    private readonly Option<int?> _keys = new("--max-keys")
-    {
-        Description = "How many keys the cluster may have [default: as many as enclaves hold]",
-        HelpName = "N",
-    };
-    private readonly Option<bool> _nobody = new("--nobody") { Description = "Take the cluster back" };
+    private readonly Option<string?> _customer = Inputs.Optional(
+        "--customer NAME",
+        "The customer's name: a-z, 0-9 and '-', starting with a letter"
+    );
+    private readonly Option<int?> _keys = Inputs.Optional<int?>(
+        "--max-keys N",
+        "How many keys the cluster may have [default: as many as enclaves hold]"
+    );
+    private readonly Option<bool> _nobody = Inputs.Flag("--nobody", "Take the cluster back");
     private readonly RightsChange _change = new();
 
     public ClusterAssignCommand()

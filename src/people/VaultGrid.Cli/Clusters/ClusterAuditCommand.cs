@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
@@ -19,8 +18,8 @@ internal sealed class ClusterAuditCommand : LeafCommand
         Arity = ArgumentArity.ZeroOrOne,
         CustomParser = Parse,
     };
-    private readonly Option<bool> _all = new("--all") { Description = "Every cluster of the grid" };
-    private readonly Option<bool> _last = new("--last") { Description = "Show the last audit instead of making one" };
+    private readonly Option<bool> _all = Inputs.Flag("--all", "Every cluster of the grid");
+    private readonly Option<bool> _last = Inputs.Flag("--last", "Show the last audit instead of making one");
 
     public ClusterAuditCommand()
         : base(

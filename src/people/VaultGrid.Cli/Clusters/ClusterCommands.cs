@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace VaultGrid.Cli.Clusters;
 
 internal static class ClusterCommands

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Nodes;
 using VaultGrid.Cli.Requests;
 

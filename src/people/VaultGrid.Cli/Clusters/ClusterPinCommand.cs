@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Security.Cryptography;
 using VaultGrid.Cli.Nodes;
 using VaultGrid.Cli.Requests;
@@ -11,15 +10,14 @@ internal sealed class ClusterPinCommand : LeafCommand
 {
     private readonly Argument<ClusterId> _cluster = Inputs.ClusterArgument();
     private readonly DeviceOption _devices = new("A member's device key, as its own host shows it; given once for each");
-    private readonly Option<string?> _ca = new("--ca")
-    {
-        Description = "The CA directory, or a copy without its keys: its nodes' certificates are searched for strangers",
-        HelpName = "DIR",
-    };
-    private readonly Option<bool> _despiteFindings = new("--despite-findings")
-    {
-        Description = "Write the request although a stranger may have had the cluster's keys",
-    };
+    private readonly Option<string?> _ca = Inputs.Optional(
+        "--ca DIR",
+        "The CA directory, or a copy without its keys: its nodes' certificates are searched for strangers"
+    );
+    private readonly Option<bool> _despiteFindings = Inputs.Flag(
+        "--despite-findings",
+        "Write the request although a stranger may have had the cluster's keys"
+    );
     private readonly RequestOptions _request = new();
     private readonly Option<string?> _admins = AdminsInForce.Option();
 

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Globalization;
 using VaultGrid.Cli.Nodes;
 using VaultGrid.Model.Tee;
@@ -8,42 +7,31 @@ namespace VaultGrid.Cli.Clusters;
 /// <summary>How a membership record is given on the command line.</summary>
 internal sealed class MembershipOptions
 {
-    private readonly Option<string> _nodes = new("--nodes")
-    {
-        Description = "Numbers of the members, such as 1,2,3",
-        HelpName = "LIST",
-        Required = true,
-    };
-    private readonly Option<int?> _write = new("--write-witnesses")
-    {
-        Description =
-            "w: how many other members record a step before it takes effect [default: 1; as in force if the number of members stays]",
-        HelpName = "W",
-    };
-    private readonly Option<int?> _read = new("--read-witnesses")
-    {
-        Description = "r: how many other members a starting node asks [default: all but one of n, at least 1; as in force if n stays]",
-        HelpName = "R",
-    };
+    private readonly Option<string> _nodes = Inputs.Required("--nodes LIST", "Numbers of the members, such as 1,2,3");
+    private readonly Option<int?> _write = Inputs.Optional<int?>(
+        "--write-witnesses W",
+        "w: how many other members record a step before it takes effect [default: 1; as in force if the number of members stays]"
+    );
+    private readonly Option<int?> _read = Inputs.Optional<int?>(
+        "--read-witnesses R",
+        "r: how many other members a starting node asks [default: all but one of n, at least 1; as in force if n stays]"
+    );
 
-    private readonly Option<string?> _adapters = new("--adapters")
-    {
-        Description = "Only nodes that rest on one of these get keys, such as pkcs11,tpm, or any [default: as in force, at first any]",
-        HelpName = "LIST",
-    };
-    private readonly Option<string?> _measurements = new("--measurements")
-    {
-        Description =
-            "Only nodes that run one of these programs get keys (node attest tells the measurement), or any [default: as in force]",
-        HelpName = "LIST",
-    };
+    private readonly Option<string?> _adapters = Inputs.Optional(
+        "--adapters LIST",
+        "Only nodes that rest on one of these get keys, such as pkcs11,tpm, or any [default: as in force, at first any]"
+    );
+    private readonly Option<string?> _measurements = Inputs.Optional(
+        "--measurements LIST",
+        "Only nodes that run one of these programs get keys (node attest tells the measurement), or any [default: as in force]"
+    );
 
     private readonly TeeOption _tee = new("Only nodes whose evidence meets these clauses get keys and shares [default: as in force]");
-    private readonly Option<bool> _noTee = new("--no-tee") { Description = "Drop the demand that is in force" };
-    private readonly Option<bool> _despiteEvidence = new("--despite-evidence")
-    {
-        Description = "Write the request although no member meets its demand",
-    };
+    private readonly Option<bool> _noTee = Inputs.Flag("--no-tee", "Drop the demand that is in force");
+    private readonly Option<bool> _despiteEvidence = Inputs.Flag(
+        "--despite-evidence",
+        "Write the request although no member meets its demand"
+    );
 
     private readonly DeviceOption _devices = new("A new member's device key, as its own host shows it; given once for each");
 

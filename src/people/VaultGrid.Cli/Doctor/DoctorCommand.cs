@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Grids;
 using VaultGrid.Client;
 
@@ -7,13 +6,12 @@ namespace VaultGrid.Cli.Doctor;
 /// <summary>Checks each site against the manual. It only reads, and goes on past whatever doesn't answer.</summary>
 internal sealed class DoctorCommand : LeafCommand
 {
-    private readonly Option<string?> _skip = new("--skip")
-    {
-        Description = $"Leave out these checks, with commas between them: {string.Join(", ", Skippable)}",
-        HelpName = "CHECKS",
-    };
+    private readonly Option<string?> _skip = Inputs.Optional(
+        "--skip CHECKS",
+        $"Leave out these checks, with commas between them: {string.Join(", ", Skippable)}"
+    );
 
-    private readonly Option<bool> _quiet = new("--quiet") { Description = "Print only what isn't ok: nothing for a sound grid" };
+    private readonly Option<bool> _quiet = Inputs.Flag("--quiet", "Print only what isn't ok: nothing for a sound grid");
 
     public DoctorCommand()
         : base(

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Globalization;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Files;
@@ -11,16 +10,15 @@ namespace VaultGrid.Cli.Domains;
 /// </summary>
 internal sealed class DecryptCommand : LeafCommand
 {
-    private readonly Option<string?> _domain = new("--domain")
-    {
-        Description = DomainInput.Description + " (else the grid's, by the file's header)",
-        HelpName = "ID|FILE",
-    };
-    private readonly Argument<string> _input = new("IN") { Description = "The encrypted file ('-': standard input)" };
-    private readonly Argument<string> _output = new("OUT")
-    {
-        Description = "Where the plaintext goes ('-': standard output, each chunk once it is verified: mind the exit code)",
-    };
+    private readonly Option<string?> _domain = Inputs.Optional(
+        "--domain ID|FILE",
+        DomainInput.Description + " (else the grid's, by the file's header)"
+    );
+    private readonly Argument<string> _input = Inputs.Argument("IN", "The encrypted file ('-': standard input)");
+    private readonly Argument<string> _output = Inputs.Argument(
+        "OUT",
+        "Where the plaintext goes ('-': standard output, each chunk once it is verified: mind the exit code)"
+    );
 
     public DecryptCommand()
         : base(

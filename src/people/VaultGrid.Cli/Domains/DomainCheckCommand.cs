@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Files;
 using VaultGrid.Client;
@@ -7,9 +6,9 @@ namespace VaultGrid.Cli.Domains;
 
 internal sealed class DomainCheckCommand : LeafCommand
 {
-    private readonly Argument<string> _domain = new("DOMAIN") { Description = DomainInput.Description };
-    private readonly Argument<string> _message = new("FILE") { Description = "What was signed" };
-    private readonly Argument<string> _signature = new("SIGNATURE") { Description = "The signature" };
+    private readonly Argument<string> _domain = Inputs.Argument("DOMAIN", DomainInput.Description);
+    private readonly Argument<string> _message = Inputs.Argument("FILE", "What was signed");
+    private readonly Argument<string> _signature = Inputs.Argument("SIGNATURE", "The signature");
 
     public DomainCheckCommand()
         : base(

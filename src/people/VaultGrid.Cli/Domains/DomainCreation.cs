@@ -1,5 +1,3 @@
-using System.CommandLine;
-using VaultGrid.Cli.Ca;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Trusts;
 using VaultGrid.Client;
@@ -10,17 +8,14 @@ namespace VaultGrid.Cli.Domains;
 internal sealed class DomainCreation
 {
     private readonly Option<TrustId?> _chain = Inputs.Chain("Id of the lineage of Trusts that it stands under");
-    private readonly Option<string> _kind = new Option<string>("--kind")
-    {
-        Description = $"What its master key is: {string.Join(", ", MasterKeyKinds.Names)}",
-        DefaultValueFactory = _ => "aes-256",
-    }.Among([.. MasterKeyKinds.Names]);
+    private readonly Option<string> _kind = Inputs
+        .Optional("--kind", $"What its master key is: {string.Join(", ", MasterKeyKinds.Names)}", "aes-256")
+        .Among([.. MasterKeyKinds.Names]);
 
-    private readonly Option<string?> _owner = new("--owner")
-    {
-        Description = "The Trust operator whose signing key it will be: a number or an identity",
-        HelpName = "N|URI",
-    };
+    private readonly Option<string?> _owner = Inputs.Optional(
+        "--owner N|URI",
+        "The Trust operator whose signing key it will be: a number or an identity"
+    );
 
     private readonly Option<string[]> _users = UserOption.Option();
 

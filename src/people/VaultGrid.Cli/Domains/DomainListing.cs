@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Globalization;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Trusts;
@@ -10,15 +9,11 @@ namespace VaultGrid.Cli.Domains;
 internal sealed class DomainListing(PageOptions paging)
 {
     private readonly Option<TrustId?> _chain = Inputs.Chain("Only this lineage's");
-    private readonly Option<string?> _owner = new("--owner")
-    {
-        Description = "Only this Trust operator's: a number or an identity",
-        HelpName = "N|URI",
-    };
-    private readonly Option<bool> _behind = new("--behind")
-    {
-        Description = "Only those of --chain that stand under an older Trust than the newest",
-    };
+    private readonly Option<string?> _owner = Inputs.Optional("--owner N|URI", "Only this Trust operator's: a number or an identity");
+    private readonly Option<bool> _behind = Inputs.Flag(
+        "--behind",
+        "Only those of --chain that stand under an older Trust than the newest"
+    );
 
     public IEnumerable<Option> Options => [_chain, _owner, _behind];
 

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Security.Cryptography;
 using VaultGrid.Cli.Files;
 
@@ -6,14 +5,9 @@ namespace VaultGrid.Cli.Domains;
 
 internal sealed class DomainOpenCommand : LeafCommand
 {
-    private readonly Argument<string> _domain = new("DOMAIN") { Description = DomainInput.Description };
-    private readonly Argument<string> _ciphertext = new("FILE") { Description = "RSA-OAEP with SHA-256, as long as the modulus" };
-    private readonly Option<string> _out = new("--out")
-    {
-        Description = "Where the plaintext goes ('-': standard output)",
-        HelpName = "FILE",
-        Required = true,
-    };
+    private readonly Argument<string> _domain = Inputs.Argument("DOMAIN", DomainInput.Description);
+    private readonly Argument<string> _ciphertext = Inputs.Argument("FILE", "RSA-OAEP with SHA-256, as long as the modulus");
+    private readonly Option<string> _out = Inputs.Required("--out FILE", "Where the plaintext goes ('-': standard output)");
 
     public DomainOpenCommand()
         : base("decrypt", "Decrypt with an RSA Domain", "vaultgrid domain use decrypt 7d9b1c4e-… secret.bin --out secret.txt")

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Files;
@@ -8,12 +7,8 @@ namespace VaultGrid.Cli.Domains;
 
 internal sealed class DomainPublicKeyCommand : LeafCommand
 {
-    private readonly Argument<string> _domain = new("DOMAIN") { Description = DomainInput.Description };
-    private readonly Option<string?> _out = new("--out")
-    {
-        Description = "Where it goes (PEM), for 'ca issue --public-key' and openssl",
-        HelpName = "FILE",
-    };
+    private readonly Argument<string> _domain = Inputs.Argument("DOMAIN", DomainInput.Description);
+    private readonly Option<string?> _out = Inputs.Optional("--out FILE", "Where it goes (PEM), for 'ca issue --public-key' and openssl");
 
     public DomainPublicKeyCommand()
         : base("public-key", "Show the public key of a key-pair Domain", "vaultgrid domain public-key 7d9b1c4e-… --out operator-1.pub")

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 
 namespace VaultGrid.Cli.Domains;
@@ -6,12 +5,11 @@ namespace VaultGrid.Cli.Domains;
 /// <summary>Puts a file's key under the newest master key: 100 bytes of its header change, whatever size the file has.</summary>
 internal sealed class DomainRewrapFileCommand : LeafCommand
 {
-    private readonly Argument<string> _file = new("FILE") { Description = "An encrypted file; its header is changed in place" };
-    private readonly Option<string?> _domain = new("--domain")
-    {
-        Description = DomainInput.Description + " (else the grid's, by the file's header)",
-        HelpName = "ID|FILE",
-    };
+    private readonly Argument<string> _file = Inputs.Argument("FILE", "An encrypted file; its header is changed in place");
+    private readonly Option<string?> _domain = Inputs.Optional(
+        "--domain ID|FILE",
+        DomainInput.Description + " (else the grid's, by the file's header)"
+    );
 
     public DomainRewrapFileCommand()
         : base(

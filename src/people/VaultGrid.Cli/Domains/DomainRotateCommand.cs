@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 
 namespace VaultGrid.Cli.Domains;
@@ -7,22 +6,17 @@ internal sealed class DomainRotateCommand : LeafCommand
 {
     private const int Attempts = 5;
 
-    private readonly Argument<string> _domain = new("DOMAIN") { Description = DomainInput.Description };
-    private readonly Option<bool> _newMaster = new("--new-master")
-    {
-        Description = "Draw a new master key for new data: what a node knew that was removed opens none of it",
-    };
-    private readonly Option<uint> _oldest = new("--drop-below")
-    {
-        Description = "Drop master keys below this version: the files under them were re-wrapped",
-        HelpName = "VERSION",
-    };
+    private readonly Argument<string> _domain = Inputs.Argument("DOMAIN", DomainInput.Description);
+    private readonly Option<bool> _newMaster = Inputs.Flag(
+        "--new-master",
+        "Draw a new master key for new data: what a node knew that was removed opens none of it"
+    );
+    private readonly Option<uint> _oldest = Inputs.Optional<uint>(
+        "--drop-below VERSION",
+        "Drop master keys below this version: the files under them were re-wrapped"
+    );
     private readonly Option<string[]> _users = UserOption.Option();
-    private readonly Option<string?> _out = new("--out")
-    {
-        Description = "Where the next revision goes; the grid keeps it in any case",
-        HelpName = "FILE",
-    };
+    private readonly Option<string?> _out = Inputs.Optional("--out FILE", "Where the next revision goes; the grid keeps it in any case");
 
     public DomainRotateCommand()
         : base(

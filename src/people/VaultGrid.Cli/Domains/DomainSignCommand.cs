@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Keys;
@@ -11,9 +10,9 @@ internal sealed class DomainSignCommand : LeafCommand
 {
     private const int MessageLimit = 16 * 1024 * 1024;
 
-    private readonly Argument<string> _domain = new("DOMAIN") { Description = DomainInput.Description };
-    private readonly Argument<string> _message = new("FILE") { Description = "What is signed ('-': standard input)" };
-    private readonly Option<string?> _out = new("--out") { Description = "Where the signature goes, in binary", HelpName = "FILE" };
+    private readonly Argument<string> _domain = Inputs.Argument("DOMAIN", DomainInput.Description);
+    private readonly Argument<string> _message = Inputs.Argument("FILE", "What is signed ('-': standard input)");
+    private readonly Option<string?> _out = Inputs.Optional("--out FILE", "Where the signature goes, in binary");
 
     public DomainSignCommand(string example)
         : base("sign", "Sign a file with a key-pair Domain: ed25519 the file, all others its SHA-256", example)

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Trusts;
 
 namespace VaultGrid.Cli.Domains;
@@ -6,7 +5,7 @@ namespace VaultGrid.Cli.Domains;
 /// <summary>Verifies every signature of a Domain, of its Trust, and of the chain before that, here.</summary>
 internal sealed class DomainVerifyCommand : LeafCommand
 {
-    private readonly Argument<string> _domain = new("DOMAIN") { Description = DomainInput.Description };
+    private readonly Argument<string> _domain = Inputs.Argument("DOMAIN", DomainInput.Description);
     private readonly TrustInput _trust = new();
     private readonly ChainInput _chain = new();
 

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Files;
 
@@ -7,14 +6,9 @@ namespace VaultGrid.Cli.Domains;
 /// <summary>Encrypts a file here under a key that is drawn here; an HSM wraps that key for the Domain.</summary>
 internal sealed class EncryptCommand : LeafCommand
 {
-    private readonly Option<string> _domain = new("--domain")
-    {
-        Description = DomainInput.Description,
-        HelpName = "ID|FILE",
-        Required = true,
-    };
-    private readonly Argument<string> _input = new("IN") { Description = "The file ('-': standard input)" };
-    private readonly Argument<string> _output = new("OUT") { Description = "Where the encrypted file goes ('-': standard output)" };
+    private readonly Option<string> _domain = Inputs.Required("--domain ID|FILE", DomainInput.Description);
+    private readonly Argument<string> _input = Inputs.Argument("IN", "The file ('-': standard input)");
+    private readonly Argument<string> _output = Inputs.Argument("OUT", "Where the encrypted file goes ('-': standard output)");
 
     public EncryptCommand()
         : base(

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Ca;
 using VaultGrid.Cli.Files;
 using VaultGrid.Model.Certificates;
@@ -9,14 +8,11 @@ namespace VaultGrid.Cli.Domains;
 internal static class UserOption
 {
     public static Option<string[]> Option() =>
-        new("--user")
-        {
-            Description =
-                "Certificate of a client or Trust operator that may use the Domain, with =encrypt,decrypt,sign,rotate for those alone; "
-                + "give it once for each user; claims then count for nothing",
-            HelpName = "FILE[=OPERATIONS]",
-            DefaultValueFactory = _ => [],
-        };
+        Inputs.Repeated(
+            "--user FILE[=OPERATIONS]",
+            "Certificate of a client or Trust operator that may use the Domain, with =encrypt,decrypt,sign,rotate for those alone; "
+                + "give it once for each user; claims then count for nothing"
+        );
 
     /// <summary>The list; null if no user is given.</summary>
     public static DomainUsers? Read(string[] given) => given.Length == 0 ? null : DomainUsers.Of(given.Select(ReadOne)).OrEnd("--user");

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Net;
 using VaultGrid.Chain;
 using VaultGrid.Cli.Files;
@@ -10,32 +9,16 @@ namespace VaultGrid.Cli.Dpk;
 /// <summary>Options that several commands of DPK have, and how they are read.</summary>
 internal static class DpkInputs
 {
-    public static Option<string> Device() =>
-        new("--device")
-        {
-            Description = "The directory of this device's module",
-            HelpName = "DIR",
-            DefaultValueFactory = _ => "dpk-device",
-        };
+    public static Option<string> Device() => Inputs.Optional("--device DIR", "The directory of this device's module", "dpk-device");
 
     public static Option<string> Network(bool required = true) =>
-        new("--network")
-        {
-            Description = "The network file, from 'dpk init'",
-            HelpName = "FILE",
-            Required = required,
-        };
+        Inputs.Required("--network FILE", "The network file, from 'dpk init'").With(required: required);
 
     public static Argument<string> Identity(string name = "IDENTITY", string who = "The device") =>
-        new(name) { Description = $"{who}: a UUID, domain name or IP address" };
+        Inputs.Argument(name, $"{who}: a UUID, domain name or IP address");
 
     public static Option<string> Ether(string name, string description, string fallback) =>
-        new(name)
-        {
-            Description = description,
-            HelpName = "ETH",
-            DefaultValueFactory = _ => fallback,
-        };
+        Inputs.Optional($"{name} ETH", description, fallback);
 
     public static DpkNetwork ReadNetwork(string path) => DpkNetwork.Parse(InputFile.Bytes(path)).OrEnd(path);
 

@@ -1,17 +1,14 @@
-using System.CommandLine;
-
 namespace VaultGrid.Cli.Events;
 
 /// <summary>Selects events, for a listing or a webhook.</summary>
 internal sealed class EventFilterOptions
 {
-    private readonly Option<string?> _types = new("--type")
-    {
-        Description = "Only these types or resources, with commas: deposit.final,payment",
-        HelpName = "TYPES",
-    };
+    private readonly Option<string?> _types = Inputs.Optional(
+        "--type TYPES",
+        "Only these types or resources, with commas: deposit.final,payment"
+    );
 
-    public Option<string?> Account { get; } = new("--account") { Description = "Only this wallet account's events", HelpName = "NAME" };
+    public Option<string?> Account { get; } = Inputs.Optional("--account NAME", "Only this wallet account's events");
 
     public IEnumerable<Option> All => [_types, Account];
 

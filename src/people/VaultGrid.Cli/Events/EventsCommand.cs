@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Client;
 
@@ -8,10 +7,7 @@ internal sealed class EventsCommand : LeafCommand
 {
     private readonly PageOptions _page = new();
     private readonly EventFilterOptions _filter = new();
-    private readonly Option<bool> _follow = new("--follow")
-    {
-        Description = "Go on as events come, until Ctrl-C; with --json, each is one line",
-    };
+    private readonly Option<bool> _follow = Inputs.Flag("--follow", "Go on as events come, until Ctrl-C; with --json, each is one line");
 
     public EventsCommand()
         : base(

@@ -1,6 +1,4 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
-using VaultGrid.Cli.Ca;
 using VaultGrid.Client;
 using VaultGrid.LocalGrid;
 
@@ -9,47 +7,35 @@ namespace VaultGrid.Cli.Grids;
 /// <summary>A development grid on this machine that stays up until it is told to stop.</summary>
 internal sealed class GridUpCommand : LeafCommand
 {
-    private readonly Option<int> _clusters = new("--clusters") { Description = "How many clusters", DefaultValueFactory = _ => 1 };
-    private readonly Option<int> _nodes = new("--nodes") { Description = "How many nodes in each", DefaultValueFactory = _ => 3 };
-    private readonly Option<int> _sites = new("--sites")
-    {
-        Description = "Bring up this many whole grids under one Root, each with its own administrators and one node, and no key",
-        HelpName = "N",
-    };
-    private readonly Option<int> _port = new("--port")
-    {
-        Description = "Port of the relay; 0 takes a free one",
-        DefaultValueFactory = _ => 8443,
-    };
-    private readonly Option<int> _consolePort = new("--console-port")
-    {
-        Description = "Port of the web console on localhost [default: as before, 8444 beside 8443, or a free one]",
-        HelpName = "PORT",
-    };
-    private readonly Option<string?> _directory = new("--directory")
-    {
-        Description =
-            "Where the files go, and stay: a grid that was left there goes on [default: a temporary directory, removed at the end]",
-        HelpName = "DIR",
-    };
+    private readonly Option<int> _clusters = Inputs.Optional("--clusters", "How many clusters", 1);
+    private readonly Option<int> _nodes = Inputs.Optional("--nodes", "How many nodes in each", 3);
+    private readonly Option<int> _sites = Inputs.Optional<int>(
+        "--sites N",
+        "Bring up this many whole grids under one Root, each with its own administrators and one node, and no key"
+    );
+    private readonly Option<int> _port = Inputs.Optional("--port", "Port of the relay; 0 takes a free one", 8443);
+    private readonly Option<int> _consolePort = Inputs.Optional<int>(
+        "--console-port PORT",
+        "Port of the web console on localhost [default: as before, 8444 beside 8443, or a free one]"
+    );
+    private readonly Option<string?> _directory = Inputs.Optional(
+        "--directory DIR",
+        "Where the files go, and stay: a grid that was left there goes on [default: a temporary directory, removed at the end]"
+    );
 
-    private readonly Option<string> _adapter = new Option<string>("--adapter")
-    {
-        Description = "What the enclaves rest on; hardware is emulated by SoftHSM2 and swtpm",
-        DefaultValueFactory = _ => "software",
-    }.Among("software", "pkcs11", "tpm");
+    private readonly Option<string> _adapter = Inputs
+        .Optional("--adapter", "What the enclaves rest on; hardware is emulated by SoftHSM2 and swtpm", "software")
+        .Among("software", "pkcs11", "tpm");
 
-    private readonly Option<string?> _image = new("--image")
-    {
-        Description = "Boot the last node of cluster 1 under QEMU, from what 'make image' has made",
-        HelpName = "DIR",
-    };
+    private readonly Option<string?> _image = Inputs.Optional(
+        "--image DIR",
+        "Boot the last node of cluster 1 under QEMU, from what 'make image' has made"
+    );
 
-    private readonly Option<int?> _metricsPort = new("--metrics-port")
-    {
-        Description = "Port at which the silo's metrics can be fetched by Prometheus",
-        HelpName = "PORT",
-    };
+    private readonly Option<int?> _metricsPort = Inputs.Optional<int?>(
+        "--metrics-port PORT",
+        "Port at which the silo's metrics can be fetched by Prometheus"
+    );
     private readonly Option<Uri?> _collector = new("--collector")
     {
         Description = "Where traces and metrics go: OTLP over HTTP",
@@ -64,25 +50,26 @@ internal sealed class GridUpCommand : LeafCommand
     };
 
     private readonly Option<KeyId> _key = Inputs.KeyOption("--key", "Name of the key made in each cluster", "treasury");
-    private readonly Option<string> _custody = new Option<string>("--custody")
-    {
-        Description = "How the nodes hold that key: each a copy; or each a share, under rules and with a tested backup, as for funds",
-        DefaultValueFactory = _ => KeyCustody.Copied.Name(),
-    }.Among(KeyCustody.Copied.Name(), KeyCustody.Shared.Name());
+    private readonly Option<string> _custody = Inputs
+        .Optional(
+            "--custody",
+            "How the nodes hold that key: each a copy; or each a share, under rules and with a tested backup, as for funds",
+            KeyCustody.Copied.Name()
+        )
+        .Among(KeyCustody.Copied.Name(), KeyCustody.Shared.Name());
 
-    private readonly Option<bool> _bootstrap = new("--bootstrap-trust")
-    {
-        Description = "Make the Bootstrap Trust for Trust operators' own keys, of the nodes of cluster 1, unless there is one",
-    };
-    private readonly Option<bool> _chain = new("--chain")
-    {
-        Description = "Start a local EVM chain (anvil) too, and give the key a funded account for 'vaultgrid wallet'",
-    };
-    private readonly Option<int> _chainPort = new("--chain-port")
-    {
-        Description = "Port of that chain's node; implies --chain [default: a free one]",
-        HelpName = "PORT",
-    };
+    private readonly Option<bool> _bootstrap = Inputs.Flag(
+        "--bootstrap-trust",
+        "Make the Bootstrap Trust for Trust operators' own keys, of the nodes of cluster 1, unless there is one"
+    );
+    private readonly Option<bool> _chain = Inputs.Flag(
+        "--chain",
+        "Start a local EVM chain (anvil) too, and give the key a funded account for 'vaultgrid wallet'"
+    );
+    private readonly Option<int> _chainPort = Inputs.Optional<int>(
+        "--chain-port PORT",
+        "Port of that chain's node; implies --chain [default: a free one]"
+    );
 
     public GridUpCommand()
         : base(

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Ca;
 
 namespace VaultGrid.Cli.Guides;
@@ -8,41 +7,29 @@ internal sealed class GuideOptions
 {
     public const string ToldVariable = "VAULTGRID_TOLD_FILE";
 
-    public Argument<string> Folder { get; } = new("DIR") { Description = "The folder that goes from hand to hand; it gets no private key" };
+    public Argument<string> Folder { get; } = Inputs.Argument("DIR", "The folder that goes from hand to hand; it gets no private key");
 
     public Option<string?> As { get; } =
-        new("--as")
-        {
-            Description = "Do the part of officer, operator, admin/N, host/NAME or client/NAME; without it, show the steps",
-            HelpName = "WHO",
-        };
+        Inputs.Optional("--as WHO", "Do the part of officer, operator, admin/N, host/NAME or client/NAME; without it, show the steps");
 
-    public Option<string> Home { get; } =
-        new("--home")
-        {
-            Description = "Your own directory, with your key or the CAs",
-            HelpName = "DIR",
-            DefaultValueFactory = _ => ".",
-        };
+    public Option<string> Home { get; } = Inputs.Optional("--home DIR", "Your own directory, with your key or the CAs", ".");
 
     public Option<string?> Told { get; } =
-        new("--told")
-        {
-            Description = $"Fingerprints and device keys as their holders told you, instead of typing them (else {ToldVariable})",
-            HelpName = "FILE",
-        };
+        Inputs.Optional(
+            "--told FILE",
+            $"Fingerprints and device keys as their holders told you, instead of typing them (else {ToldVariable})"
+        );
 
     public Option<string?> Key { get; } =
-        new("--key") { Description = "Your private key, if it isn't in your directory: a file or a PKCS#11 URI", HelpName = "FILE" };
+        Inputs.Optional("--key FILE", "Your private key, if it isn't in your directory: a file or a PKCS#11 URI");
 
     public Option<string?> RecoveryKey { get; } =
-        new("--recovery-key")
-        {
-            Description = "For an administrator whose key can only sign: the private key that opens their piece of a backup",
-            HelpName = "FILE",
-        };
+        Inputs.Optional(
+            "--recovery-key FILE",
+            "For an administrator whose key can only sign: the private key that opens their piece of a backup"
+        );
 
-    public Option<bool> Yes { get; } = new("--yes") { Description = "Don't ask for confirmation; fingerprints are compared all the same" };
+    public Option<bool> Yes { get; } = Inputs.Flag("--yes", "Don't ask for confirmation; fingerprints are compared all the same");
 
     public Option<bool> Fast { get; } = CaDirectory.UnsafeFast();
 

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Guides.Hosts;
 using VaultGrid.Cli.Guides.Places;
 using VaultGrid.Cli.Guides.Replacing;
@@ -14,7 +13,7 @@ internal sealed class NodeReplaceCommand : GuideCommand
     private readonly Argument<string> _nodes;
 
     public NodeReplaceCommand()
-        : this(new Argument<string>("NODE") { Description = "The lost node, such as 1/3; or several of one cluster, such as 1/2,1/3" }) { }
+        : this(Inputs.Argument("NODE", "The lost node, such as 1/3; or several of one cluster, such as 1/2,1/3")) { }
 
     private NodeReplaceCommand(Argument<string> nodes)
         : base(

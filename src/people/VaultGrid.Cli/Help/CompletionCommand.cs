@@ -1,12 +1,10 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
-using VaultGrid.Cli.Ca;
 
 namespace VaultGrid.Cli.Help;
 
 internal sealed class CompletionCommand : LeafCommand
 {
-    private readonly Argument<string> _shell = new Argument<string>("SHELL") { Description = "bash or zsh" }.Among("bash", "zsh");
+    private readonly Argument<string> _shell = Inputs.Argument("SHELL", "bash or zsh").Among("bash", "zsh");
 
     public CompletionCommand()
         : base(

@@ -1,14 +1,13 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 
 namespace VaultGrid.Cli.Help;
 
 internal sealed class ManCommand : LeafCommand
 {
-    private readonly Argument<string> _directory = new("DIR")
-    {
-        Description = "A directory that man searches; earlier pages of VaultGrid in it are replaced",
-    };
+    private readonly Argument<string> _directory = Inputs.Argument(
+        "DIR",
+        "A directory that man searches; earlier pages of VaultGrid in it are replaced"
+    );
 
     public ManCommand()
         : base("man", "Install the man pages", "vaultgrid man ~/.local/share/man") => Arguments.Add(_directory);

@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace VaultGrid.Cli.Help;
 
 /// <summary>Man pages in roff: one for the program, and one for each of its top commands.</summary>

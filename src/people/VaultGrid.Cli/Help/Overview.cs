@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace VaultGrid.Cli.Help;
 
 /// <summary>The help of <c>vaultgrid</c> itself: the commands that a new reader needs first, then all by who uses them.</summary>

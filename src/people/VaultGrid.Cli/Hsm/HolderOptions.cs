@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Clusters;
 using VaultGrid.Cli.Nodes;
 
@@ -7,19 +6,12 @@ namespace VaultGrid.Cli.Hsm;
 /// <summary>Who is to hold shares.</summary>
 internal sealed class HolderOptions
 {
-    private readonly Option<string> _holders = new("--holders")
-    {
-        Description = "The nodes, as cluster/node with commas between, such as 1/1,1/2,2/1,2/2",
-        HelpName = "NODES",
-        Required = true,
-    };
+    private readonly Option<string> _holders = Inputs.Required(
+        "--holders NODES",
+        "The nodes, as cluster/node with commas between, such as 1/1,1/2,2/1,2/2"
+    );
 
-    private readonly Option<int> _faulty = new("--faulty")
-    {
-        Description = "How many of them may be malicious (f): f + 1 use the key",
-        HelpName = "F",
-        DefaultValueFactory = _ => 1,
-    };
+    private readonly Option<int> _faulty = Inputs.Optional("--faulty F", "How many of them may be malicious (f): f + 1 use the key", 1);
 
     private readonly DeviceOption _devices = new(
         "A holder's device key, as its own host shows it [default: the one in its cluster's membership record]"

@@ -1,7 +1,5 @@
-using System.CommandLine;
 using System.Globalization;
 using System.Text.Json.Nodes;
-using VaultGrid.Cli.Ca;
 using VaultGrid.LocalGrid;
 
 namespace VaultGrid.Cli.Hsm;
@@ -20,36 +18,15 @@ internal sealed class HsmBenchCommand : LeafCommand
         Description = "What is measured",
         DefaultValueFactory = _ => "all",
     }.Among("keygen", "sign", "valsign", "enc", "dec", "all");
-    private readonly Option<int> _callers = new("--callers")
-    {
-        Description = "How many call at a time",
-        HelpName = "N",
-        DefaultValueFactory = _ => 1,
-    };
-    private readonly Option<int> _nodes = new("--nodes")
-    {
-        Description = "How many nodes hold each key (n)",
-        HelpName = "N",
-        DefaultValueFactory = _ => 4,
-    };
-    private readonly Option<int> _faulty = new("--faulty")
-    {
-        Description = "How many of them may be malicious (f)",
-        HelpName = "F",
-        DefaultValueFactory = _ => 1,
-    };
-    private readonly Option<int> _operations = new("--operations")
-    {
-        Description = "How many operations each row is the mean of",
-        HelpName = "N",
-        DefaultValueFactory = _ => 1000,
-    };
-    private readonly Option<int> _generations = new("--generations")
-    {
-        Description = "How many keys of each scheme are generated, at most 400",
-        HelpName = "N",
-        DefaultValueFactory = _ => 100,
-    };
+    private readonly Option<int> _callers = Inputs.Optional("--callers N", "How many call at a time", 1);
+    private readonly Option<int> _nodes = Inputs.Optional("--nodes N", "How many nodes hold each key (n)", 4);
+    private readonly Option<int> _faulty = Inputs.Optional("--faulty F", "How many of them may be malicious (f)", 1);
+    private readonly Option<int> _operations = Inputs.Optional("--operations N", "How many operations each row is the mean of", 1000);
+    private readonly Option<int> _generations = Inputs.Optional(
+        "--generations N",
+        "How many keys of each scheme are generated, at most 400",
+        100
+    );
 
     public HsmBenchCommand()
         : base(

@@ -1,11 +1,9 @@
-using System.CommandLine;
-
 namespace VaultGrid.Cli.Hsm;
 
 /// <summary>Shows how far a ceremony has come.</summary>
 internal sealed class HsmCeremonyCommand : LeafCommand
 {
-    private readonly Argument<string> _ceremony = new("CEREMONY") { Description = "Its hash: for an approved request the request's" };
+    private readonly Argument<string> _ceremony = Inputs.Argument("CEREMONY", "Its hash: for an approved request the request's");
 
     public HsmCeremonyCommand()
         : base(

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Files;
@@ -12,18 +11,8 @@ namespace VaultGrid.Cli.Hsm;
 internal abstract class HsmFileCommand : LeafCommand
 {
     private readonly SharedKeyInput _key = new();
-    private readonly Option<string> _in = new("--in")
-    {
-        Description = "The file to read",
-        HelpName = "FILE",
-        Required = true,
-    };
-    private readonly Option<string> _out = new("--out")
-    {
-        Description = "The file to write; it must not exist",
-        HelpName = "FILE",
-        Required = true,
-    };
+    private readonly Option<string> _in = Inputs.Required("--in FILE", "The file to read");
+    private readonly Option<string> _out = Inputs.Required("--out FILE", "The file to write; it must not exist");
     private readonly Transform _transform;
 
     protected HsmFileCommand(string name, string description, string example, Transform transform)

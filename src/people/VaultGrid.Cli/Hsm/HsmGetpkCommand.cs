@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Files;
@@ -13,11 +12,10 @@ internal sealed class HsmGetpkCommand : LeafCommand
     private readonly SharedKeyInput _key = new();
     private readonly Option<DerivationPath?> _path = Inputs.Path("Path of an account below the key [default: m, the key itself]");
     private readonly Option<string?> _tweak = TweakOption.Option();
-    private readonly Option<string?> _out = new("--out")
-    {
-        Description = "Where the public key of an ecdsa-p256 key goes (PEM), for 'ca issue --public-key' and openssl",
-        HelpName = "FILE",
-    };
+    private readonly Option<string?> _out = Inputs.Optional(
+        "--out FILE",
+        "Where the public key of an ecdsa-p256 key goes (PEM), for 'ca issue --public-key' and openssl"
+    );
 
     public HsmGetpkCommand()
         : base(

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Keys;
 using VaultGrid.Client;
 
@@ -7,11 +6,11 @@ namespace VaultGrid.Cli.Hsm;
 /// <summary>The spelling of <c>key list --custody shared</c> and <c>key show</c> in earlier versions, with its own JSON.</summary>
 internal sealed class HsmKeysCommand : LeafCommand
 {
-    private readonly Argument<string?> _key = new("KEY")
-    {
-        Description = "Name of one key, or its hash; all keys where left out",
-        Arity = ArgumentArity.ZeroOrOne,
-    };
+    private readonly Argument<string?> _key = Inputs.Argument<string?>(
+        "KEY",
+        "Name of one key, or its hash; all keys where left out",
+        ArgumentArity.ZeroOrOne
+    );
     private readonly PageOptions _page = new();
     private readonly SharedKeyListing _listing;
 

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Requests;
 using VaultGrid.Client;
@@ -21,24 +20,12 @@ internal sealed class HsmReplaceCommand : SharedKeyRequestCommand
     public HsmReplaceCommand(string path)
         : this(
             path,
-            new Option<NodeId>("--node")
-            {
-                Description = "The holder that was lost, as cluster/node",
-                HelpName = "NODE",
-                Required = true,
-                CustomParser = Inputs.Node,
-            },
-            new Option<string?>("--certificate")
-            {
-                Description =
-                    "The node's new certificate (else its device key is the one that the members' record names; without pins, the grid's word)",
-                HelpName = "FILE",
-            },
-            new Option<string?>("--backup")
-            {
-                Description = "A backup of the version in force, where too few holders are left to tell of it",
-                HelpName = "FILE",
-            }
+            Inputs.Node("The holder that was lost, as cluster/node"),
+            Inputs.Optional(
+                "--certificate FILE",
+                "The node's new certificate (else its device key is the one that the members' record names; without pins, the grid's word)"
+            ),
+            Inputs.Optional("--backup FILE", "A backup of the version in force, where too few holders are left to tell of it")
         ) { }
 
     private HsmReplaceCommand(string path, Option<NodeId> node, Option<string?> certificate, Option<string?> backup)

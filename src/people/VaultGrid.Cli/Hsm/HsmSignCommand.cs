@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Requests;
 
@@ -11,7 +10,7 @@ internal sealed class HsmSignCommand : LeafCommand
     private readonly MessageInput _message = new();
     private readonly Option<DerivationPath?> _path = Inputs.Path("Path of the account that signs [default: m, the key itself]");
     private readonly Option<string?> _tweak = TweakOption.Option();
-    private readonly Option<string?> _out = new("--out") { Description = "Where the signature goes, as bare bytes", HelpName = "FILE" };
+    private readonly Option<string?> _out = Inputs.Optional("--out FILE", "Where the signature goes, as bare bytes");
 
     public HsmSignCommand()
         : base(

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Files;
 
@@ -8,18 +7,9 @@ namespace VaultGrid.Cli.Hsm;
 internal sealed class HsmValsignCommand : LeafCommand
 {
     private readonly Option<string?> _scheme = SchemeOption.Option(required: true);
-    private readonly Option<string> _publicKey = new("--public-key")
-    {
-        Description = "The public key, as 0x hex",
-        HelpName = "0x…",
-        Required = true,
-    };
-    private readonly Option<string?> _signature = new("--signature") { Description = "The signature, as 0x hex", HelpName = "0x…" };
-    private readonly Option<string?> _signatureFile = new("--signature-file")
-    {
-        Description = "The signature, a file of bare bytes",
-        HelpName = "FILE",
-    };
+    private readonly Option<string> _publicKey = Inputs.Required("--public-key 0x…", "The public key, as 0x hex");
+    private readonly Option<string?> _signature = Inputs.Optional("--signature 0x…", "The signature, as 0x hex");
+    private readonly Option<string?> _signatureFile = Inputs.Optional("--signature-file FILE", "The signature, a file of bare bytes");
     private readonly MessageInput _message = new();
 
     public HsmValsignCommand()

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text;
 using VaultGrid.Cli.Files;
 using VaultGrid.Client.Secrets;
@@ -10,13 +9,12 @@ internal sealed class MessageInput
 {
     private const int FileLimit = 16 * 1024 * 1024;
 
-    private readonly Option<string?> _text = new("--message") { Description = "The message, as text (UTF-8)", HelpName = "TEXT" };
-    private readonly Option<string?> _hex = new("--message-hex")
-    {
-        Description = "The message, as 0x hex; for a Taproot spend the signature hash of BIP-341",
-        HelpName = "0x…",
-    };
-    private readonly Option<string?> _file = new("--in") { Description = "The file that is the message", HelpName = "FILE" };
+    private readonly Option<string?> _text = Inputs.Optional("--message TEXT", "The message, as text (UTF-8)");
+    private readonly Option<string?> _hex = Inputs.Optional(
+        "--message-hex 0x…",
+        "The message, as 0x hex; for a Taproot spend the signature hash of BIP-341"
+    );
+    private readonly Option<string?> _file = Inputs.Optional("--in FILE", "The file that is the message");
 
     public IEnumerable<Option> All => [_text, _hex, _file];
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 
 namespace VaultGrid.Cli.Hsm;
@@ -8,13 +7,10 @@ namespace VaultGrid.Cli.Hsm;
 internal static class PermitOption
 {
     public static Option<string[]> Option() =>
-        new("--permit")
-        {
-            Description =
-                "Certificate of a client that may use the key by its own signed calls, without approvals; with =encrypt or =decrypt for that alone; may be given again",
-            HelpName = "FILE[=OPERATIONS]",
-            DefaultValueFactory = _ => [],
-        };
+        Inputs.Repeated(
+            "--permit FILE[=OPERATIONS]",
+            "Certificate of a client that may use the key by its own signed calls, without approvals; with =encrypt or =decrypt for that alone; may be given again"
+        );
 
     public static ImmutableArray<KeyGrant> Read(string[] given, KeyKind kind) =>
         [.. given.Select(one => Read(one, kind)).OrderBy(grant => grant.Identity, StringComparer.Ordinal)];

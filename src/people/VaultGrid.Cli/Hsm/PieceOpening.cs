@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Ceremony.Keys;
 using VaultGrid.Cli.Backups;
@@ -14,28 +13,19 @@ namespace VaultGrid.Cli.Hsm;
 /// </summary>
 internal sealed class PieceOpening
 {
-    private readonly Option<string?> _certificate = new("--admin-cert")
-    {
-        Description = "Your administrator's certificate; left out with a recovery key",
-        HelpName = "FILE",
-    };
-    private readonly Option<string> _key = new("--admin-key")
-    {
-        Description = "Its private key, or your recovery key: a file or a PKCS#11 URI",
-        HelpName = "FILE",
-        Required = true,
-    };
-    private readonly Option<string?> _passphrase = new("--admin-passphrase-file")
-    {
-        Description = "File with that key's passphrase (else asked for)",
-        HelpName = "FILE",
-    };
-    private readonly Option<string> _out = new("--out")
-    {
-        Description = "Where the opened piece goes, sealed to the node's enclave",
-        HelpName = "FILE",
-        Required = true,
-    };
+    private readonly Option<string?> _certificate = Inputs.Optional(
+        "--admin-cert FILE",
+        "Your administrator's certificate; left out with a recovery key"
+    );
+    private readonly Option<string> _key = Inputs.Required(
+        "--admin-key FILE",
+        "Its private key, or your recovery key: a file or a PKCS#11 URI"
+    );
+    private readonly Option<string?> _passphrase = Inputs.Optional(
+        "--admin-passphrase-file FILE",
+        "File with that key's passphrase (else asked for)"
+    );
+    private readonly Option<string> _out = Inputs.Required("--out FILE", "Where the opened piece goes, sealed to the node's enclave");
 
     public IEnumerable<Option> All => [_certificate, _key, _passphrase, _out];
 

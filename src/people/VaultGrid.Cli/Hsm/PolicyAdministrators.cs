@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 using VaultGrid.Client;
 
@@ -8,12 +7,7 @@ namespace VaultGrid.Cli.Hsm;
 internal static class PolicyAdministrators
 {
     public static Option<string[]> Option() =>
-        new("--admin")
-        {
-            Description = "Certificate of an administrator of the key's policy; all of them, given once for each",
-            HelpName = "FILE",
-            Required = true,
-        };
+        Inputs.Required<string[]>("--admin FILE", "Certificate of an administrator of the key's policy; all of them, given once for each");
 
     public static BackupOrder Order(string[] files, KeyPolicy policy)
     {

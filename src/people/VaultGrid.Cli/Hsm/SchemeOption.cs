@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace VaultGrid.Cli.Hsm;
 
 /// <summary>The scheme of a shared key as people name it.</summary>
@@ -18,17 +16,11 @@ internal static class SchemeOption
         ["symmetric"] = KeyKind.Dise,
     };
 
-    public static Option<string?> Option(bool required)
-    {
-        var option = new Option<string?>("--scheme")
-        {
-            Description = required ? Names : $"{Names}: the key must be of it [default: the key's own]",
-            HelpName = "SCHEME",
-            Required = required,
-        };
-        option.AcceptOnlyFromAmong([.. Known.Keys]);
-        return option;
-    }
+    public static Option<string?> Option(bool required) =>
+        Inputs
+            .Optional("--scheme SCHEME", required ? Names : $"{Names}: the key must be of it [default: the key's own]")
+            .With(required: required)
+            .Among([.. Known.Keys]);
 
     public static KeyKind? Read(string? name) => name is null ? null : Known[name];
 

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Keys;
 using VaultGrid.Client;
 using VaultGrid.Client.Secrets;
@@ -10,7 +9,7 @@ namespace VaultGrid.Cli.Hsm;
 /// </summary>
 internal sealed class SharedKeyInput
 {
-    public Argument<string> Key { get; } = new("KEY") { Description = "Name of the key, or its key hash" };
+    public Argument<string> Key { get; } = Inputs.Argument("KEY", "Name of the key, or its key hash");
 
     public Option<string?> Scheme { get; } = SchemeOption.Option(required: false);
 

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Globalization;
 using System.Text.Json.Nodes;
 using VaultGrid.Client;
@@ -9,7 +8,7 @@ namespace VaultGrid.Cli.Hsm;
 internal sealed class SharedKeyListing(PageOptions paging)
 {
     public Option<bool> Mine { get; } =
-        new("--mine") { Description = "Only keys whose policy lets your certificate use them without approvals, with what it may do" };
+        Inputs.Flag("--mine", "Only keys whose policy lets your certificate use them without approvals, with what it may do");
 
     public static Report Table(Page<SharedKeyStatus> page) =>
         new Report(new JsonObject { ["keys"] = new JsonArray([.. page.Items.Select(HsmText.Json)]), ["next"] = page.Next }).Table(

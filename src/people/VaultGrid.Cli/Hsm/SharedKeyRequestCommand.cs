@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Backups;
 using VaultGrid.Cli.Requests;
 using VaultGrid.Client;

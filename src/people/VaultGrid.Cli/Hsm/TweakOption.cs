@@ -1,17 +1,13 @@
-using System.CommandLine;
-
 namespace VaultGrid.Cli.Hsm;
 
 /// <summary>Which key of a Taproot key signs.</summary>
 internal static class TweakOption
 {
     public static Option<string?> Option() =>
-        new("--tweak")
-        {
-            Description =
-                "For taproot: none (the key itself), key (its BIP-86 output), or the Merkle root of its output's scripts [default: none]",
-            HelpName = "TWEAK",
-        };
+        Inputs.Optional(
+            "--tweak TWEAK",
+            "For taproot: none (the key itself), key (its BIP-86 output), or the Merkle root of its output's scripts [default: none]"
+        );
 
     public static TaprootTweak? Read(string? text, SigningAlgorithm? algorithm)
     {

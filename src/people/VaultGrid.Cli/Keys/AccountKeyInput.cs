@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 using VaultGrid.Crypto.Bitcoin;
 
@@ -11,11 +10,7 @@ internal static class AccountKeyInput
 
     /// <summary>The option <c>--xpub</c>; <paramref name="use"/> says what the command needs it for.</summary>
     public static Option<string?> Option(string use) =>
-        new(Name)
-        {
-            Description = $"The account's extended public key or descriptor, or a file that a wallet exported: {use}",
-            HelpName = "XPUB",
-        };
+        Inputs.Optional($"{Name} XPUB", $"The account's extended public key or descriptor, or a file that a wallet exported: {use}");
 
     /// <summary>The option of commands that write Bitcoin requests.</summary>
     public static Option<string?> RequestOption() => Option("else asked of the grid");

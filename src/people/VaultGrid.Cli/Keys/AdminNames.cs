@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.CommandLine;
 using System.Globalization;
 using VaultGrid.Model.Certificates;
 
@@ -9,12 +8,10 @@ namespace VaultGrid.Cli.Keys;
 internal static class AdminNames
 {
     public static Option<string[]> Option() =>
-        new("--admin-name")
-        {
-            Description = "An administrator's number and name, such as '1=Treasurer'; '1=' takes the name away; may be given again",
-            HelpName = "N=NAME",
-            DefaultValueFactory = _ => [],
-        };
+        Inputs.Repeated(
+            "--admin-name N=NAME",
+            "An administrator's number and name, such as '1=Treasurer'; '1=' takes the name away; may be given again"
+        );
 
     /// <summary>The given names, and the earlier ones of those who stay with the same key: another key may be another person.</summary>
     public static ImmutableArray<AdminName> Read(string[] given, ImmutableArray<PolicyAdmin> admins, KeyPolicy? before)

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Requests;
 
 namespace VaultGrid.Cli.Keys;
@@ -7,12 +6,7 @@ namespace VaultGrid.Cli.Keys;
 internal sealed class CopiedKeyCreation
 {
     private readonly Option<ClusterId> _cluster = Inputs.Cluster();
-    private readonly Option<uint> _node = new("--node")
-    {
-        Description = "Number of the node that makes it",
-        HelpName = "N",
-        DefaultValueFactory = _ => 1,
-    };
+    private readonly Option<uint> _node = Inputs.Optional<uint>("--node N", "Number of the node that makes it", 1);
 
     public IEnumerable<Option> Options => [_cluster, _node];
 

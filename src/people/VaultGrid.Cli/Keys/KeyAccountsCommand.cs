@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Crypto.Bitcoin;
 
@@ -20,28 +19,18 @@ internal sealed class KeyAccountsCommand : LeafCommand
     private const int Usual = 3;
 
     private readonly KeyInput _key = new();
-    private readonly Option<uint> _account = new("--account")
-    {
-        Description = "Which account, from 0",
-        HelpName = "N",
-        DefaultValueFactory = _ => 0,
-    };
-    private readonly Option<uint> _count = new("--count")
-    {
-        Description = "How many addresses of each kind, at most 100",
-        HelpName = "N",
-        DefaultValueFactory = _ => 1,
-    };
-    private readonly Option<string> _network = new("--network")
-    {
-        Description = "Whose Bitcoin accounts and addresses",
-        DefaultValueFactory = _ => BitcoinNetwork.Mainnet.Name(),
-    };
+    private readonly Option<uint> _account = Inputs.Optional<uint>("--account N", "Which account, from 0", 0);
+    private readonly Option<uint> _count = Inputs.Optional<uint>("--count N", "How many addresses of each kind, at most 100", 1);
+    private readonly Option<string> _network = Inputs.Optional(
+        "--network",
+        "Whose Bitcoin accounts and addresses",
+        BitcoinNetwork.Mainnet.Name()
+    );
 
-    private readonly Option<bool> _wallets = new("--wallets")
-    {
-        Description = "Also show what Bitcoin wallets import to watch the accounts: extended public keys and output descriptors",
-    };
+    private readonly Option<bool> _wallets = Inputs.Flag(
+        "--wallets",
+        "Also show what Bitcoin wallets import to watch the accounts: extended public keys and output descriptors"
+    );
 
     public KeyAccountsCommand()
         : base("accounts", "List derived accounts with their addresses", "vaultgrid key accounts treasury --cluster 1 --count 3")

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Requests;
 using VaultGrid.Enclave.Contracts;
 
@@ -7,13 +6,8 @@ namespace VaultGrid.Cli.Keys;
 internal sealed class KeyAuditCommand : LeafCommand
 {
     private readonly KeyInput _key = new();
-    private readonly Option<uint?> _node = new("--node") { Description = "Number of the node that is to sign (else any)", HelpName = "N" };
-    private readonly Option<string> _message = new("--message")
-    {
-        Description = "At most 8 bytes, 0x hex",
-        HelpName = "0x…",
-        Required = true,
-    };
+    private readonly Option<uint?> _node = Inputs.Optional<uint?>("--node N", "Number of the node that is to sign (else any)");
+    private readonly Option<string> _message = Inputs.Required("--message 0x…", "At most 8 bytes, 0x hex");
 
     public KeyAuditCommand()
         : base(

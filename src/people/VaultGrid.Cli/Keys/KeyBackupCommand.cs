@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Globalization;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Backups;
@@ -16,16 +15,11 @@ internal sealed class KeyBackupCommand : KeyVerb
 {
     private readonly KeyInput _key;
     private readonly BackupRecipientOptions _recipients = new();
-    private readonly Option<bool> _allSites = new("--all-sites")
-    {
-        Description = "Fetch the shares of every site in --grid, not only the first's",
-    };
-    private readonly Option<string> _out = new("--out")
-    {
-        Description = "Where the backup goes; for a shared key a folder, with one file for each share",
-        HelpName = "FILE",
-        Required = true,
-    };
+    private readonly Option<bool> _allSites = Inputs.Flag("--all-sites", "Fetch the shares of every site in --grid, not only the first's");
+    private readonly Option<string> _out = Inputs.Required(
+        "--out FILE",
+        "Where the backup goes; for a shared key a folder, with one file for each share"
+    );
 
     public KeyBackupCommand(string example, KeyCustody? only = null)
         : base("backup", "Fetch a key's backup, which a quorum of its administrators opens; of a Domain, its document", example, only)

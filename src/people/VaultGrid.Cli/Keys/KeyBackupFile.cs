@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Backups;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Hsm;
@@ -51,11 +50,7 @@ internal static class KeyBackupFile
 
     /// <summary>The argument for a backup's files.</summary>
     public static Argument<string[]> Argument(string more = "") =>
-        new("BACKUP")
-        {
-            Description = $"The backup's file; of a shared key, the files of its shares{more}",
-            Arity = ArgumentArity.OneOrMore,
-        };
+        Inputs.Argument<string[]>("BACKUP", $"The backup's file; of a shared key, the files of its shares{more}", ArgumentArity.OneOrMore);
 
     /// <summary>The backup beside a request that restores it.</summary>
     public static Outcome<ClusterKeyBackup> InDocument(ReadOnlySpan<byte> document) =>

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Domains;
 using VaultGrid.Cli.Hsm;
 using VaultGrid.Cli.Requests;
@@ -9,7 +8,7 @@ namespace VaultGrid.Cli.Keys;
 /// <summary>Writes the request for a new key and, beside it, its first policy; or has a Domain made, which takes no request.</summary>
 internal sealed class KeyCreateCommand : KeyVerb
 {
-    private readonly Argument<string> _key = new("KEY") { Description = "Name of the key; for a Domain its id, from 'domain new-id'" };
+    private readonly Argument<string> _key = Inputs.Argument("KEY", "Name of the key; for a Domain its id, from 'domain new-id'");
     private readonly Option<string?> _custody = CustodyOption(
         "Who holds it: every node of a cluster a copy, clusters a dealer's shares, nodes the shares that they generate, "
             + "or the nodes of a Trust a Domain [default: copied]"

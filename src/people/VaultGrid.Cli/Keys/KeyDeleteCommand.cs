@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Domains;
 using VaultGrid.Cli.Hsm;
 using VaultGrid.Cli.Requests;

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 using VaultGrid.Client;
 
@@ -8,17 +7,12 @@ namespace VaultGrid.Cli.Keys;
 internal sealed class KeyInForce
 {
     private readonly Option<Hash256?> _hash = Inputs.Hash("--key-hash", "The key hash (else asked of the grid)");
-    private readonly Option<string?> _policy = new("--policy")
-    {
-        Description = "The key's policy in force (else asked of the grid)",
-        HelpName = "FILE",
-    };
+    private readonly Option<string?> _policy = Inputs.Optional("--policy FILE", "The key's policy in force (else asked of the grid)");
 
-    private readonly Option<string?> _clusters = new("--clusters")
-    {
-        Description = "The clusters that hold the key, such as 1,2,3, where several do (else asked of the grid)",
-        HelpName = "LIST",
-    };
+    private readonly Option<string?> _clusters = Inputs.Optional(
+        "--clusters LIST",
+        "The clusters that hold the key, such as 1,2,3, where several do (else asked of the grid)"
+    );
 
     public IEnumerable<Option> All => [_hash, _policy, _clusters];
 

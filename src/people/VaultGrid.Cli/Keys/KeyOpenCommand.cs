@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Approvals;
 using VaultGrid.Cli.Backups;
 using VaultGrid.Cli.Files;
@@ -12,14 +11,8 @@ namespace VaultGrid.Cli.Keys;
 internal sealed class KeyOpenCommand : KeyVerb
 {
     private readonly Argument<string[]> _backup = KeyBackupFile.Argument(", or the request that restores it");
-    private readonly Option<NodeId> _node = new("--node")
-    {
-        Description = "The node that is to restore the key, such as 1/1",
-        HelpName = "NODE",
-        Required = true,
-        CustomParser = Inputs.Node,
-    };
-    private readonly Option<bool> _yes = new("--yes") { Description = "With a request: don't ask; for scripts that have checked it" };
+    private readonly Option<NodeId> _node = Inputs.Node("The node that is to restore the key, such as 1/1");
+    private readonly Option<bool> _yes = Inputs.Flag("--yes", "With a request: don't ask; for scripts that have checked it");
     private readonly Option<Hash256?> _hash = Inputs.Hash("--hash", "With a request: open only for the one with this hash");
     private readonly PieceOpening _opening = new();
 

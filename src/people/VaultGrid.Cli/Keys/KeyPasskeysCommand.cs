@@ -1,5 +1,3 @@
-using System.CommandLine;
-using VaultGrid.Cli.Ca;
 using VaultGrid.Cli.Requests;
 
 namespace VaultGrid.Cli.Keys;
@@ -8,35 +6,24 @@ namespace VaultGrid.Cli.Keys;
 internal sealed class KeyPasskeysCommand : LeafCommand
 {
     private readonly KeyInput _key = new();
-    private readonly Option<string[]> _add = new("--add")
-    {
-        Description = "Certificate of a passkey that may approve; may be given again",
-        HelpName = "FILE",
-        DefaultValueFactory = _ => [],
-    };
-    private readonly Option<string?> _origin = new("--origin")
-    {
-        Description = "Where the console is on which the added passkeys were made, such as https://vault.example:8443",
-        HelpName = "URL",
-    };
-    private readonly Option<string[]> _remove = new("--remove")
-    {
-        Description = "An administrator's number for all their passkeys, or the hash of one as 'key show' prints it; may be given again",
-        HelpName = "WHOSE",
-        DefaultValueFactory = _ => [],
-    };
+    private readonly Option<string[]> _add = Inputs.Repeated("--add FILE", "Certificate of a passkey that may approve; may be given again");
+    private readonly Option<string?> _origin = Inputs.Optional(
+        "--origin URL",
+        "Where the console is on which the added passkeys were made, such as https://vault.example:8443"
+    );
+    private readonly Option<string[]> _remove = Inputs.Repeated(
+        "--remove WHOSE",
+        "An administrator's number for all their passkeys, or the hash of one as 'key show' prints it; may be given again"
+    );
 
-    private readonly Option<uint?> _beside = new("--beside")
-    {
-        Description =
-            "How many must approve with 'vaultgrid approve' before passkeys count; 0 trusts whoever serves the console [default: as before, at first 1]",
-        HelpName = "N",
-    };
+    private readonly Option<uint?> _beside = Inputs.Optional<uint?>(
+        "--beside N",
+        "How many must approve with 'vaultgrid approve' before passkeys count; 0 trusts whoever serves the console [default: as before, at first 1]"
+    );
 
-    private readonly Option<string?> _kind = new Option<string?>("--kind")
-    {
-        Description = "device-bound refuses passkeys that are copied between devices [default: as before, at first any]",
-    }.Among("any", "device-bound");
+    private readonly Option<string?> _kind = Inputs
+        .Optional("--kind", "device-bound refuses passkeys that are copied between devices [default: as before, at first any]")
+        .Among("any", "device-bound");
 
     private readonly KeyInForce _inForce = new();
     private readonly RequestOptions _request = new();

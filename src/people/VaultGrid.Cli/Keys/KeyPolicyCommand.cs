@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Policies;
 using VaultGrid.Cli.Requests;
 
@@ -9,15 +8,9 @@ internal sealed class KeyPolicyCommand : KeyVerb
 {
     private readonly KeyInput _key;
     private readonly PolicyOptions _policy = new(isFirst: false);
-    private readonly Option<bool> _noRules = new("--no-rules") { Description = "The key signs whatever its quorum approves" };
-    private readonly Option<bool> _nobody = new("--permit-nobody")
-    {
-        Description = "No client may use the key without approvals from now on",
-    };
-    private readonly Option<bool> _never = new("--refresh-never")
-    {
-        Description = "Shares are refreshed only when administrators approve it",
-    };
+    private readonly Option<bool> _noRules = Inputs.Flag("--no-rules", "The key signs whatever its quorum approves");
+    private readonly Option<bool> _nobody = Inputs.Flag("--permit-nobody", "No client may use the key without approvals from now on");
+    private readonly Option<bool> _never = Inputs.Flag("--refresh-never", "Shares are refreshed only when administrators approve it");
     private readonly KeyInForce _inForce = new();
     private readonly RequestOptions _request = new();
 

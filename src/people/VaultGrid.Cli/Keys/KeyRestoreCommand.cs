@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Backups;
 using VaultGrid.Cli.Domains;
 using VaultGrid.Cli.Hsm;
@@ -16,19 +15,11 @@ namespace VaultGrid.Cli.Keys;
 internal sealed class KeyRestoreCommand : KeyVerb
 {
     private readonly Argument<string[]> _backup = KeyBackupFile.Argument();
-    private readonly Option<NodeId> _node = new("--node")
-    {
-        Description = "The node for which the pieces were opened, such as 1/1",
-        HelpName = "NODE",
-        Required = true,
-        CustomParser = Inputs.Node,
-    };
-    private readonly Option<string[]> _pieces = new("--piece")
-    {
-        Description = "An administrator's opened piece; as many as the quorum. With a share's file, that share alone is restored",
-        HelpName = "FILE",
-        Required = true,
-    };
+    private readonly Option<NodeId> _node = Inputs.Node("The node for which the pieces were opened, such as 1/1");
+    private readonly Option<string[]> _pieces = Inputs.Required<string[]>(
+        "--piece FILE",
+        "An administrator's opened piece; as many as the quorum. With a share's file, that share alone is restored"
+    );
     private readonly Option<string?> _admins = AdminsInForce.Option();
     private readonly HolderOptions _holders = HolderOptions.ForRestore();
     private readonly SiteAdminsOption _sites;

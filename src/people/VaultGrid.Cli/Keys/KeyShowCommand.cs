@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Backups;
 using VaultGrid.Cli.Domains;
 using VaultGrid.Cli.Hsm;
@@ -9,7 +8,7 @@ namespace VaultGrid.Cli.Keys;
 internal sealed class KeyShowCommand : KeyVerb
 {
     private readonly KeyInput _key;
-    private readonly Option<string?> _out = new("--out") { Description = "Where its document goes", HelpName = "FILE" };
+    private readonly Option<string?> _out = Inputs.Optional("--out FILE", "Where its document goes");
 
     public KeyShowCommand(string example, KeyCustody? only = null)
         : base("show", "Show a key, who holds it and its policy in force", example, only)

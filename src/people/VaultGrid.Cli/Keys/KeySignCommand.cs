@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Requests;
 using VaultGrid.Client;
@@ -11,11 +10,10 @@ internal sealed class KeySignCommand : LeafCommand
     private readonly KeyInput _key = new();
     private readonly SignInputOptions _input = new();
     private readonly RequestOptions _request = new();
-    private readonly Option<string?> _resume = new("--resume")
-    {
-        Description = "The request that --purpose wrote: signs if it has its approvals, else ends with exit code 1",
-        HelpName = "FILE",
-    };
+    private readonly Option<string?> _resume = Inputs.Optional(
+        "--resume FILE",
+        "The request that --purpose wrote: signs if it has its approvals, else ends with exit code 1"
+    );
 
     public KeySignCommand()
         : base(

@@ -1,5 +1,3 @@
-using System.CommandLine;
-using VaultGrid.Cli.Ca;
 using VaultGrid.Cli.Help;
 
 namespace VaultGrid.Cli.Keys;
@@ -22,7 +20,7 @@ internal abstract class KeyVerb : LeafCommand
     protected KeyCustody? Only { get; }
 
     protected static Option<string?> CustodyOption(string description) =>
-        new Option<string?>("--custody") { Description = description }.Among([.. ForAll.Select(custody => custody.Name())]);
+        Inputs.Optional("--custody", description).Among([.. ForAll.Select(custody => custody.Name())]);
 
     protected static KeyCustody? ReadCustody(Invocation run, Option<string?> option) =>
         run.Get(option) is { } name && KeyCustodies.TryParse(name, out var custody) ? custody : null;

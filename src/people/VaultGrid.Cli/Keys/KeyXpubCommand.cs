@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace VaultGrid.Cli.Keys;
 
 internal sealed class KeyXpubCommand : LeafCommand

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 using VaultGrid.Model.Certificates;
 using VaultGrid.Model.Effects;
@@ -14,37 +13,19 @@ internal static class PolicyInputs
 
     public static IEnumerable<string> AlgorithmNames => Enum.GetValues<SigningAlgorithm>().Select(algorithm => algorithm.Name());
 
-    public static Option<int> Quorum() =>
-        new("--quorum")
-        {
-            Description = "How many administrators must approve",
-            HelpName = "M",
-            Required = true,
-        };
+    public static Option<int> Quorum() => Inputs.Required<int>("--quorum M", "How many administrators must approve");
 
     public static Option<string[]> Admins() =>
-        new("--admin")
-        {
-            Description = "Certificate of an administrator; given once for each",
-            HelpName = "FILE",
-            Required = true,
-            AllowMultipleArgumentsPerToken = false,
-        };
+        Inputs.Required<string[]>("--admin FILE", "Certificate of an administrator; given once for each");
 
     public static Option<string?> Rules() =>
-        new("--rules")
-        {
-            Description = "What the key may do with what it signs: a file of rules, one a line (docs/policies.md)",
-            HelpName = "FILE",
-        };
+        Inputs.Optional("--rules FILE", "What the key may do with what it signs: a file of rules, one a line (docs/policies.md)");
 
     public static Option<string[]> TokenNames() =>
-        new("--token-name")
-        {
-            Description = "A token that approvers see by name, as 'eip155:1/0x… SYMBOL DECIMALS'; given once for each, or 'none'",
-            HelpName = "TOKEN",
-            DefaultValueFactory = _ => [],
-        };
+        Inputs.Repeated(
+            "--token-name TOKEN",
+            "A token that approvers see by name, as 'eip155:1/0x… SYMBOL DECIMALS'; given once for each, or 'none'"
+        );
 
     public static ImmutableArray<Token> ReadTokenNames(string[] texts) =>
         texts is ["none"]

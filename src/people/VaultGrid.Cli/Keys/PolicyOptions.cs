@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.CommandLine;
 using VaultGrid.Cli.Hsm;
 using VaultGrid.Cli.Policies;
 

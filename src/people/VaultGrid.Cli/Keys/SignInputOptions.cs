@@ -1,6 +1,4 @@
-using System.CommandLine;
 using System.Security.Cryptography;
-using VaultGrid.Cli.Ca;
 using VaultGrid.Cli.Hsm;
 using VaultGrid.Cli.Requests;
 using VaultGrid.Client;
@@ -12,16 +10,11 @@ internal sealed class SignInputOptions
 {
     private readonly MessageInput _message = new();
     private readonly Option<Hash256?> _digest = Inputs.Hash("--digest", "A digest for ECDSA or RSA; of a message they sign the SHA-256");
-    private readonly Option<string?> _transaction = new("--transaction")
-    {
-        Description = "An Ethereum transaction, as JSON or hex",
-        HelpName = "FILE",
-    };
-    private readonly Option<string?> _psbt = new("--psbt") { Description = "A PSBT; --path is that of its account", HelpName = "FILE" };
-    private readonly Option<string?> _algorithm = new Option<string?>("--algorithm")
-    {
-        Description = "How it is signed [default: the one of the key's algorithms that fits]",
-    }.Among([.. KeyAlgorithm.All.Select(algorithm => algorithm.Name)]);
+    private readonly Option<string?> _transaction = Inputs.Optional("--transaction FILE", "An Ethereum transaction, as JSON or hex");
+    private readonly Option<string?> _psbt = Inputs.Optional("--psbt FILE", "A PSBT; --path is that of its account");
+    private readonly Option<string?> _algorithm = Inputs
+        .Optional("--algorithm", "How it is signed [default: the one of the key's algorithms that fits]")
+        .Among([.. KeyAlgorithm.All.Select(algorithm => algorithm.Name)]);
     private readonly Option<DerivationPath?> _path = Inputs.Path("Path of the account that signs [default: m, the key itself]");
     private readonly Option<string?> _tweak = TweakOption.Option();
 

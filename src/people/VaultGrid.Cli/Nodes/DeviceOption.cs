@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace VaultGrid.Cli.Nodes;
 
 /// <summary>Device keys as an operator read them on the nodes' hosts.</summary>
@@ -8,7 +6,7 @@ internal sealed class DeviceOption(string description)
     /// <summary>Where the value comes from, for hints.</summary>
     public const string Source = "the enclave prints its device key on its own host, when it is provisioned and at each start";
 
-    public Option<string[]> Option { get; } = new("--device") { Description = description, HelpName = "NODE=HASH" };
+    public Option<string[]> Option { get; } = Inputs.Optional<string[]>("--device NODE=HASH", description);
 
     /// <summary>The keys that were given, each for one of these nodes. Within one cluster a node's number alone names it.</summary>
     public Dictionary<NodeId, Hash256> Read(Invocation run, IReadOnlyList<NodeId> nodes)

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Clusters;
@@ -12,21 +11,16 @@ namespace VaultGrid.Cli.Nodes;
 internal sealed class NodeAttestCommand : LeafCommand
 {
     private readonly Argument<NodeId> _node = Inputs.NodeArgument();
-    private readonly Option<string?> _authorities = new("--authorities")
-    {
-        Description = "CA bundle that the node's certificate is verified by (else --grid-authorities)",
-        HelpName = "FILE",
-    };
+    private readonly Option<string?> _authorities = Inputs.Optional(
+        "--authorities FILE",
+        "CA bundle that the node's certificate is verified by (else --grid-authorities)"
+    );
     private readonly Option<Hash256?> _measurement = Inputs.Hash("--measurement", "End with 1 where the enclave runs another program");
     private readonly Option<Hash256?> _deviceKey = Inputs.Hash(
         "--device-key",
         "The hash that the enclave printed on its host, for one that is not a member yet (else the pins must name it)"
     );
-    private readonly Option<string?> _adapter = new("--adapter")
-    {
-        Description = "End with 1 where the enclave rests on something else",
-        HelpName = "KIND",
-    };
+    private readonly Option<string?> _adapter = Inputs.Optional("--adapter KIND", "End with 1 where the enclave rests on something else");
     private readonly TeeOption _tee = new(
         "End with 1 unless its evidence meets these clauses [default: the cluster's and the pins' demands]"
     );

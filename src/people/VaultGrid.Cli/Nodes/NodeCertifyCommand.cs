@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 using VaultGrid.Client;
 
@@ -7,18 +6,8 @@ namespace VaultGrid.Cli.Nodes;
 internal sealed class NodeCertifyCommand : LeafCommand
 {
     private readonly Argument<NodeId> _node = Inputs.NodeArgument();
-    private readonly Option<string> _certificate = new("--certificate")
-    {
-        Description = "The node's certificate, from 'ca sign-device'",
-        HelpName = "FILE",
-        Required = true,
-    };
-    private readonly Option<string> _authorities = new("--authorities")
-    {
-        Description = "CA bundle, from 'ca bundle'",
-        HelpName = "FILE",
-        Required = true,
-    };
+    private readonly Option<string> _certificate = Inputs.Required("--certificate FILE", "The node's certificate, from 'ca sign-device'");
+    private readonly Option<string> _authorities = Inputs.Required("--authorities FILE", "CA bundle, from 'ca bundle'");
 
     public NodeCertifyCommand()
         : base(

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Requests;
 
 namespace VaultGrid.Cli.Nodes;

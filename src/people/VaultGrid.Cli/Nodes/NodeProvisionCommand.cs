@@ -1,6 +1,4 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
-using VaultGrid.Cli.Ca;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Requests;
 using VaultGrid.Client;
@@ -11,35 +9,21 @@ namespace VaultGrid.Cli.Nodes;
 internal sealed class NodeProvisionCommand : LeafCommand
 {
     private readonly Argument<NodeId> _node = Inputs.NodeArgument();
-    private readonly Option<string> _root = new("--root")
-    {
-        Description = "The Root CA's certificate, or a bundle that has it; after a rotation, all Roots",
-        HelpName = "FILE",
-        Required = true,
-    };
-    private readonly Option<string[]> _admins = new("--admins")
-    {
-        Description = "The administrators' policies from the first to the one in force; given once for each",
-        HelpName = "FILE",
-        Required = true,
-    };
+    private readonly Option<string> _root = Inputs.Required(
+        "--root FILE",
+        "The Root CA's certificate, or a bundle that has it; after a rotation, all Roots"
+    );
+    private readonly Option<string[]> _admins = Inputs.Required<string[]>(
+        "--admins FILE",
+        "The administrators' policies from the first to the one in force; given once for each"
+    );
 
-    private readonly Option<string> _deviceKey = new Option<string>("--device-key")
-    {
-        Description = "Kind of device key",
-        DefaultValueFactory = _ => "p256",
-    }.Among("p256", "rsa3072");
-    private readonly Option<string?> _adapter = new Option<string?>("--adapter")
-    {
-        Description = "What the enclave must rest on; an enclave on something else refuses and makes nothing [default: any]",
-    }.Among("software", "pkcs11", "tpm", "tee");
+    private readonly Option<string> _deviceKey = Inputs.Optional("--device-key", "Kind of device key", "p256").Among("p256", "rsa3072");
+    private readonly Option<string?> _adapter = Inputs
+        .Optional("--adapter", "What the enclave must rest on; an enclave on something else refuses and makes nothing [default: any]")
+        .Among("software", "pkcs11", "tpm", "tee");
 
-    private readonly Option<string> _out = new("--out")
-    {
-        Description = "Where the certificate request goes",
-        HelpName = "FILE",
-        Required = true,
-    };
+    private readonly Option<string> _out = Inputs.Required("--out FILE", "Where the certificate request goes");
 
     public NodeProvisionCommand()
         : base(

@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace VaultGrid.Cli.Nodes;
 
 internal sealed class NodeStatusCommand : LeafCommand

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Model.Tee;
 
 namespace VaultGrid.Cli.Nodes;

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json;
 using VaultGrid.Cli.Files;
 using VaultGrid.Client;
@@ -8,7 +7,7 @@ namespace VaultGrid.Cli.Operators;
 
 internal sealed class OperatorRegisterCommand : LeafCommand
 {
-    private readonly Argument<string> _certificate = new("CERT") { Description = "The Trust operator's certificate" };
+    private readonly Argument<string> _certificate = Inputs.Argument("CERT", "The Trust operator's certificate");
 
     public OperatorRegisterCommand()
         : base("register", "Make a Trust operator's certificate known to the grid", "vaultgrid operator register operator-1.pem") =>

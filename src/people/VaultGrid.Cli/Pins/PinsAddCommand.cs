@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Nodes;
 using VaultGrid.Cli.Trusts;
 
@@ -7,8 +6,8 @@ namespace VaultGrid.Cli.Pins;
 /// <summary>Chains, Domains and a demand of one's own descend from no administrator's approval, so the user brings them.</summary>
 internal sealed class PinsAddCommand : LeafCommand
 {
-    private readonly Option<string?> _trust = new("--trust") { Description = "The first Trust of a lineage", HelpName = "FILE" };
-    private readonly Option<string?> _domain = new("--domain") { Description = "A Domain, with its lineage", HelpName = "FILE" };
+    private readonly Option<string?> _trust = Inputs.Optional("--trust FILE", "The first Trust of a lineage");
+    private readonly Option<string?> _domain = Inputs.Optional("--domain FILE", "A Domain, with its lineage");
     private readonly TeeOption _tee = new("Believe only members whose evidence meets these clauses; replaces earlier ones");
 
     public PinsAddCommand()

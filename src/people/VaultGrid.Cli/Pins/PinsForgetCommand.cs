@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Pins;
@@ -8,16 +7,15 @@ internal sealed class PinsForgetCommand : LeafCommand
 {
     private readonly Option<ClusterId> _cluster = Inputs.Cluster();
     private readonly Option<Hash256?> _key = Inputs.Hash("--key-hash", "A key whose name now belongs to another key");
-    private readonly Option<string?> _account = new("--account")
-    {
-        Description = "A wallet account that was opened anew with another address",
-        HelpName = "NAME",
-    };
+    private readonly Option<string?> _account = Inputs.Optional(
+        "--account NAME",
+        "A wallet account that was opened anew with another address"
+    );
 
-    private readonly Option<bool> _keepPolicies = new("--keep-policies")
-    {
-        Description = "With --cluster: forgets only its members, so that no key comes back under an older policy unnoticed",
-    };
+    private readonly Option<bool> _keepPolicies = Inputs.Flag(
+        "--keep-policies",
+        "With --cluster: forgets only its members, so that no key comes back under an older policy unnoticed"
+    );
 
     public PinsForgetCommand()
         : base("forget", "Remove a pin that is no longer true", "vaultgrid pins forget --cluster 1")

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Requests;
 using VaultGrid.Client;
@@ -8,25 +7,14 @@ namespace VaultGrid.Cli.Pins;
 /// <summary>Asks no grid: the root of trust must come by another way.</summary>
 internal sealed class PinsNewCommand : LeafCommand
 {
-    private readonly Option<string> _admins = new("--admins")
-    {
-        Description = "The first administrators' policy, or its hash",
-        HelpName = "FILE",
-        Required = true,
-    };
+    private readonly Option<string> _admins = Inputs.Required("--admins FILE", "The first administrators' policy, or its hash");
 
-    private readonly Option<string[]> _own = new("--cluster-admins")
-    {
-        Description = "The policy that a cluster began under, if it is another, as at another site; once for each such cluster",
-        HelpName = "CLUSTER=FILE",
-    };
+    private readonly Option<string[]> _own = Inputs.Optional<string[]>(
+        "--cluster-admins CLUSTER=FILE",
+        "The policy that a cluster began under, if it is another, as at another site; once for each such cluster"
+    );
 
-    private readonly Option<string> _out = new("--out")
-    {
-        Description = "Where the pins go",
-        HelpName = "FILE",
-        Required = true,
-    };
+    private readonly Option<string> _out = Inputs.Required("--out FILE", "Where the pins go");
 
     public PinsNewCommand()
         : base("new", "Write a pins file from the first administrators' policy", "vaultgrid pins new --admins admins.json --out pins.json")

@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace VaultGrid.Cli.Policies;
 
 internal static class PolicyCommands

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Keys;
@@ -9,15 +8,14 @@ namespace VaultGrid.Cli.Policies;
 /// <summary>Shows a policy's document; or its rules as a file that can be changed and given to <c>key policy --rules</c>.</summary>
 internal sealed class PolicyShowCommand : LeafCommand
 {
-    private readonly Argument<string> _policy = new("POLICY")
-    {
-        Description = "The policy's document, such as create.document.json, or what 'key show --json' answered",
-    };
-    private readonly Option<string?> _rules = new("--rules-out")
-    {
-        Description = "Also write its rules to a file, one a line, to be changed and given to --rules",
-        HelpName = "FILE",
-    };
+    private readonly Argument<string> _policy = Inputs.Argument(
+        "POLICY",
+        "The policy's document, such as create.document.json, or what 'key show --json' answered"
+    );
+    private readonly Option<string?> _rules = Inputs.Optional(
+        "--rules-out FILE",
+        "Also write its rules to a file, one a line, to be changed and given to --rules"
+    );
 
     public PolicyShowCommand()
         : base("show", "Show a policy: who approves what, in words", "vaultgrid policy show create.document.json --rules-out rules.txt")

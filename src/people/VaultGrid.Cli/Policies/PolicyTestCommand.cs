@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Files;
@@ -12,40 +11,30 @@ namespace VaultGrid.Cli.Policies;
 /// </summary>
 internal sealed class PolicyTestCommand : LeafCommand
 {
-    private readonly Argument<string> _policy = new("POLICY")
-    {
-        Description = "A policy's document, what 'key show --json' answered, or a file of rules as --rules takes it",
-    };
-    private readonly Argument<string> _subject = new("FILE")
-    {
-        Description = "What would be signed: a request, a transaction (JSON or 0x hex), typed data or a PSBT",
-    };
+    private readonly Argument<string> _policy = Inputs.Argument(
+        "POLICY",
+        "A policy's document, what 'key show --json' answered, or a file of rules as --rules takes it"
+    );
+    private readonly Argument<string> _subject = Inputs.Argument(
+        "FILE",
+        "What would be signed: a request, a transaction (JSON or 0x hex), typed data or a PSBT"
+    );
     private readonly Option<DerivationPath?> _path = Inputs.Path(
         "The account that would sign; a request names its own [default: m/44'/60'/0'/0/0]"
     );
     private readonly Option<string?> _account = AccountKeyInput.Option("PSBTs are read with it");
-    private readonly Option<string?> _self = new("--address")
-    {
-        Description = "The account's address, where rules say 'self'",
-        HelpName = "0x…",
-    };
-    private readonly Option<string?> _payeePath = new("--payee-path")
-    {
-        Description = "Take the first payee for the key's own address at this path; a request names its own",
-        HelpName = "PATH",
-    };
+    private readonly Option<string?> _self = Inputs.Optional("--address 0x…", "The account's address, where rules say 'self'");
+    private readonly Option<string?> _payeePath = Inputs.Optional(
+        "--payee-path PATH",
+        "Take the first payee for the key's own address at this path; a request names its own"
+    );
 
-    private readonly Option<uint[]> _approvers = new("--approved-by")
-    {
-        Description = "Number of an administrator who approved; may be given again",
-        HelpName = "N",
-        DefaultValueFactory = _ => [],
-    };
-    private readonly Option<string?> _caller = new("--caller")
-    {
-        Description = "Name of a client who calls without people",
-        HelpName = "NAME",
-    };
+    private readonly Option<uint[]> _approvers = Inputs.Optional<uint[]>(
+        "--approved-by N",
+        "Number of an administrator who approved; may be given again",
+        []
+    );
+    private readonly Option<string?> _caller = Inputs.Optional("--caller NAME", "Name of a client who calls without people");
     private readonly Option<TimeSpan?> _waited = Inputs.Span("--waited", "How long the approved request has waited");
 
     public PolicyTestCommand()

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Globalization;
 using System.Text.Json.Nodes;
 using VaultGrid.Channels;
@@ -9,27 +8,16 @@ namespace VaultGrid.Cli.Relays;
 /// <summary>Takes what waits in a channel out to be carried: as lines of text, or as pictures for a reader of QR codes.</summary>
 internal sealed class RelayExportCommand : LeafCommand
 {
-    private readonly Argument<string> _channel = new("CHANNEL") { Description = "The channel's directory" };
-    private readonly Option<bool> _answers = new("--answers") { Description = "What goes back: answers instead of requests" };
-    private readonly Option<string?> _out = new("--out") { Description = "Where lines of text go", HelpName = "FILE" };
-    private readonly Option<string?> _pictures = new("--qr")
-    {
-        Description = "A new directory for pictures, one for each line",
-        HelpName = "DIR",
-    };
-    private readonly Option<string?> _moving = new("--gif")
-    {
-        Description = "Where one moving picture of all goes, for a camera",
-        HelpName = "FILE",
-    };
-    private readonly Option<bool> _whole = new("--whole")
-    {
-        Description = "Leave out nothing that pictures have carried before: for a side that has lost it",
-    };
-    private readonly Option<bool> _unpacked = new("--unpacked")
-    {
-        Description = "Pictures that version 0.1.0 reads: several times as many",
-    };
+    private readonly Argument<string> _channel = Inputs.Argument("CHANNEL", "The channel's directory");
+    private readonly Option<bool> _answers = Inputs.Flag("--answers", "What goes back: answers instead of requests");
+    private readonly Option<string?> _out = Inputs.Optional("--out FILE", "Where lines of text go");
+    private readonly Option<string?> _pictures = Inputs.Optional("--qr DIR", "A new directory for pictures, one for each line");
+    private readonly Option<string?> _moving = Inputs.Optional("--gif FILE", "Where one moving picture of all goes, for a camera");
+    private readonly Option<bool> _whole = Inputs.Flag(
+        "--whole",
+        "Leave out nothing that pictures have carried before: for a side that has lost it"
+    );
+    private readonly Option<bool> _unpacked = Inputs.Flag("--unpacked", "Pictures that version 0.1.0 reads: several times as many");
 
     public RelayExportCommand()
         : base(

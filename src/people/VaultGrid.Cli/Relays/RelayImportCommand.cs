@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Channels;
 using VaultGrid.Cli.Files;
@@ -12,12 +11,12 @@ internal sealed class RelayImportCommand : LeafCommand
 {
     private const int LongestFile = 64 << 20;
 
-    private readonly Argument<string> _channel = new("CHANNEL") { Description = "The channel's directory" };
-    private readonly Argument<string[]> _files = new("FILE")
-    {
-        Description = "Files of lines; - is standard input",
-        Arity = ArgumentArity.OneOrMore,
-    };
+    private readonly Argument<string> _channel = Inputs.Argument("CHANNEL", "The channel's directory");
+    private readonly Argument<string[]> _files = Inputs.Argument<string[]>(
+        "FILE",
+        "Files of lines; - is standard input",
+        ArgumentArity.OneOrMore
+    );
 
     public RelayImportCommand()
         : base(

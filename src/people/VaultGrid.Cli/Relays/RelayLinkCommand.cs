@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Channels;
 
@@ -10,25 +9,11 @@ internal sealed class RelayLinkCommand : LeafCommand
     private const int BaudMin = 300;
     private const int BaudMax = 4_000_000;
 
-    private readonly Argument<string> _channel = new("CHANNEL") { Description = "The channel's directory" };
-    private readonly Option<string> _side = new("--side")
-    {
-        Description = "This end: outer opens the device when requests wait, inner listens",
-        Required = true,
-    };
-    private readonly Option<string> _device = new("--device")
-    {
-        Description = "The serial device; it is waited for if it is missing",
-        HelpName = "FILE",
-        Required = true,
-    };
-    private readonly Option<int> _baud = new("--baud")
-    {
-        Description = "The baud rate, the same at both ends",
-        HelpName = "N",
-        DefaultValueFactory = _ => SerialOptions.DefaultBaudRate,
-    };
-    private readonly Option<bool> _once = new("--once") { Description = "End when the outer side has nothing left to carry" };
+    private readonly Argument<string> _channel = Inputs.Argument("CHANNEL", "The channel's directory");
+    private readonly Option<string> _side = Inputs.Required("--side", "This end: outer opens the device when requests wait, inner listens");
+    private readonly Option<string> _device = Inputs.Required("--device FILE", "The serial device; it is waited for if it is missing");
+    private readonly Option<int> _baud = Inputs.Optional("--baud N", "The baud rate, the same at both ends", SerialOptions.DefaultBaudRate);
+    private readonly Option<bool> _once = Inputs.Flag("--once", "End when the outer side has nothing left to carry");
 
     public RelayLinkCommand()
         : base(

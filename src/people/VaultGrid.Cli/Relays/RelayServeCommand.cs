@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Channels;
 using VaultGrid.Cli.Grids;
@@ -13,20 +12,16 @@ internal sealed class RelayServeCommand : LeafCommand
 {
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(200);
 
-    private readonly Argument<string> _channel = new("CHANNEL") { Description = "The channel's directory" };
-    private readonly Option<string> _memory = new("--memory")
-    {
-        Description = "A directory that remembers what was answered; the other side must not reach it",
-        HelpName = "DIR",
-        Required = true,
-    };
-    private readonly Option<string[]> _peers = new("--peer")
-    {
-        Description = "A relay whose messages are carried out, such as vaultgrid://relay/outer; may be given again",
-        HelpName = "URI",
-        Required = true,
-    };
-    private readonly Option<bool> _once = new("--once") { Description = "Serve what lies there and end" };
+    private readonly Argument<string> _channel = Inputs.Argument("CHANNEL", "The channel's directory");
+    private readonly Option<string> _memory = Inputs.Required(
+        "--memory DIR",
+        "A directory that remembers what was answered; the other side must not reach it"
+    );
+    private readonly Option<string[]> _peers = Inputs.Required<string[]>(
+        "--peer URI",
+        "A relay whose messages are carried out, such as vaultgrid://relay/outer; may be given again"
+    );
+    private readonly Option<bool> _once = Inputs.Flag("--once", "Serve what lies there and end");
 
     public RelayServeCommand()
         : base(

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 
 namespace VaultGrid.Cli.Requests;
@@ -7,7 +6,7 @@ namespace VaultGrid.Cli.Requests;
 internal static class AdminsInForce
 {
     public static Option<string?> Option() =>
-        new("--admins") { Description = "The administrators' policy in force (else its hash is asked of the grid)", HelpName = "FILE" };
+        Inputs.Optional("--admins FILE", "The administrators' policy in force (else its hash is asked of the grid)");
 
     /// <summary>From the option, else from the first of the acting clusters that the caller sees.</summary>
     public static async Task<Hash256> HashAsync(Invocation run, Option<string?> option, params IReadOnlyList<ClusterId> clusters)

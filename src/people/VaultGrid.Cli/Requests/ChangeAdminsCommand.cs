@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Keys;
 
 namespace VaultGrid.Cli.Requests;
@@ -7,12 +6,7 @@ namespace VaultGrid.Cli.Requests;
 internal sealed class ChangeAdminsCommand : LeafCommand
 {
     private readonly Option<ClusterId> _cluster = Inputs.Cluster();
-    private readonly Option<string> _inForce = new("--admins")
-    {
-        Description = "The administrators' policy in force",
-        HelpName = "FILE",
-        Required = true,
-    };
+    private readonly Option<string> _inForce = Inputs.Required("--admins FILE", "The administrators' policy in force");
     private readonly Option<int> _quorum = PolicyInputs.Quorum();
     private readonly Option<string[]> _next = PolicyInputs.Admins();
     private readonly Option<string[]> _names = AdminNames.Option();

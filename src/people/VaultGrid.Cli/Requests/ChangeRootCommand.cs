@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 
 namespace VaultGrid.Cli.Requests;
@@ -7,17 +6,11 @@ namespace VaultGrid.Cli.Requests;
 internal sealed class ChangeRootCommand : LeafCommand
 {
     private readonly Option<ClusterId> _cluster = Inputs.Cluster();
-    private readonly Option<string> _inForce = new("--admins")
-    {
-        Description = "The administrators' policy in force",
-        HelpName = "FILE",
-        Required = true,
-    };
-    private readonly Option<int?> _number = new("--number")
-    {
-        Description = "Which Root of the bundle, for a cluster that has missed one [default: the newest]",
-        HelpName = "N",
-    };
+    private readonly Option<string> _inForce = Inputs.Required("--admins FILE", "The administrators' policy in force");
+    private readonly Option<int?> _number = Inputs.Optional<int?>(
+        "--number N",
+        "Which Root of the bundle, for a cluster that has missed one [default: the newest]"
+    );
     private readonly RequestOptions _request = new();
 
     public ChangeRootCommand()

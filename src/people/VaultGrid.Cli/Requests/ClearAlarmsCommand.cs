@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace VaultGrid.Cli.Requests;
 
 /// <summary>Writes the request by which a node forgets its alarms about a set of other nodes.</summary>
@@ -10,12 +8,7 @@ internal sealed class ClearAlarmsCommand : LeafCommand
         "--key-hash",
         "The key's hash, as the node's status tells it with the alarm (else that of its only alarm about these nodes)"
     );
-    private readonly Option<string> _about = new("--about")
-    {
-        Description = "The nodes that the alarm is about, such as 2/1",
-        HelpName = "LIST",
-        Required = true,
-    };
+    private readonly Option<string> _about = Inputs.Required("--about LIST", "The nodes that the alarm is about, such as 2/1");
     private readonly Option<Hash256?> _state = Inputs.Hash("--alarms", "Hash of the alarms that the node has (else asked of the grid)");
     private readonly Option<string?> _admins = AdminsInForce.Option();
     private readonly RequestOptions _request = new();

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Cli.Requests;
@@ -10,12 +9,10 @@ internal static class FeeCeilingOption
         BitcoinDecimals = 8;
 
     public static Option<string?> Option() =>
-        new("--fee-ceiling")
-        {
-            Description =
-                "Most that the chain may take in the end, such as 0.01: up to it 'sign --replace' speeds the payment up or cancels it without new approvals",
-            HelpName = "AMOUNT",
-        };
+        Inputs.Optional(
+            "--fee-ceiling AMOUNT",
+            "Most that the chain may take in the end, such as 0.01: up to it 'sign --replace' speeds the payment up or cancels it without new approvals"
+        );
 
     /// <summary>The amount in the coin's smallest unit.</summary>
     public static UInt256? Read(string? text, SigningAlgorithm algorithm)

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 using VaultGrid.Client;
 
@@ -10,27 +9,23 @@ namespace VaultGrid.Cli.Requests;
 /// </summary>
 internal sealed class NamesInput
 {
-    private readonly Option<string?> _policy = new("--policy")
-    {
-        Description = "The policy in force: it names tokens, payees and people, and a new policy is compared with it",
-        HelpName = "FILE",
-    };
+    private readonly Option<string?> _policy = Inputs.Optional(
+        "--policy FILE",
+        "The policy in force: it names tokens, payees and people, and a new policy is compared with it"
+    );
 
-    private readonly Option<string?> _replaces = new("--replaces")
-    {
-        Description = "The membership record or the rights in force, to compare the new ones with",
-        HelpName = "FILE",
-    };
+    private readonly Option<string?> _replaces = Inputs.Optional(
+        "--replaces FILE",
+        "The membership record or the rights in force, to compare the new ones with"
+    );
 
-    private readonly Option<string[]> _descriptors = new("--descriptor")
-    {
-        Description = "What a contract's owner calls its functions (ERC-7730); the policy has the file's hash; may be given again",
-        HelpName = "FILE",
-        DefaultValueFactory = _ => [],
-    };
+    private readonly Option<string[]> _descriptors = Inputs.Repeated(
+        "--descriptor FILE",
+        "What a contract's owner calls its functions (ERC-7730); the policy has the file's hash; may be given again"
+    );
 
-    private readonly Option<bool> _details = new("--details") { Description = "Show the technical lines too [default: in a pipe]" };
-    private readonly Option<bool> _brief = new("--brief") { Description = "Fold the technical lines away [default: on a terminal]" };
+    private readonly Option<bool> _details = Inputs.Flag("--details", "Show the technical lines too [default: in a pipe]");
+    private readonly Option<bool> _brief = Inputs.Flag("--brief", "Fold the technical lines away [default: on a terminal]");
 
     public IEnumerable<Option> All => [_policy, _replaces, _descriptors, _details, _brief];
 

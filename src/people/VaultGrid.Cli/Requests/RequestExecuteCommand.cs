@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Backups;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Hsm;
@@ -9,12 +8,10 @@ namespace VaultGrid.Cli.Requests;
 internal sealed class RequestExecuteCommand : LeafCommand
 {
     private readonly RequestFileInput _input = new();
-    private readonly Option<string[]> _pieces = new("--piece")
-    {
-        Description = "For the restore of a shared key, an administrator's opened piece; as many as the quorum",
-        HelpName = "FILE",
-        DefaultValueFactory = _ => [],
-    };
+    private readonly Option<string[]> _pieces = Inputs.Repeated(
+        "--piece FILE",
+        "For the restore of a shared key, an administrator's opened piece; as many as the quorum"
+    );
 
     public RequestExecuteCommand()
         : base(

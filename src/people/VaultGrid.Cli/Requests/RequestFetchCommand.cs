@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 using VaultGrid.Client;
 
@@ -10,7 +9,7 @@ namespace VaultGrid.Cli.Requests;
 /// </summary>
 internal sealed class RequestFetchCommand : LeafCommand
 {
-    private readonly Argument<string> _id = new("ID") { Description = "Id of the filed request" };
+    private readonly Argument<string> _id = Inputs.Argument("ID", "Id of the filed request");
     private readonly RequestOptions _request = new();
 
     public RequestFetchCommand()

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 
 namespace VaultGrid.Cli.Requests;
@@ -6,18 +5,12 @@ namespace VaultGrid.Cli.Requests;
 /// <summary>A request file on the command line, with its document and approvals.</summary>
 internal sealed class RequestFileInput
 {
-    public Argument<string> File { get; } = new("FILE") { Description = "The request" };
+    public Argument<string> File { get; } = Inputs.Argument("FILE", "The request");
 
     public Option<string?> Document { get; } =
-        new("--document") { Description = "The document that the request names, if it isn't beside it", HelpName = "FILE" };
+        Inputs.Optional("--document FILE", "The document that the request names, if it isn't beside it");
 
-    public Option<string[]> Approvals { get; } =
-        new("--approval")
-        {
-            Description = "An approval; may be given again",
-            HelpName = "FILE",
-            DefaultValueFactory = _ => [],
-        };
+    public Option<string[]> Approvals { get; } = Inputs.Repeated("--approval FILE", "An approval; may be given again");
 
     public RequestFile Read(Invocation run) => RequestFile.Read(run.Get(File), run.Get(Document));
 

@@ -1,7 +1,5 @@
-using System.CommandLine;
 using System.Globalization;
 using System.Text.Json.Nodes;
-using VaultGrid.Cli.Ca;
 using VaultGrid.Client;
 using VaultGrid.Model.Json;
 
@@ -9,19 +7,16 @@ namespace VaultGrid.Cli.Requests;
 
 internal sealed class RequestListCommand : LeafCommand
 {
-    private readonly Option<uint?> _cluster = new("--cluster") { Description = "Only this cluster's", HelpName = "N" };
-    private readonly Option<string> _state = new Option<string>("--state")
-    {
-        Description = "Only those in this state: open, done, refused or expired",
-        HelpName = "STATE",
-    }.Among("open", "done", "refused", "expired");
+    private readonly Option<uint?> _cluster = Inputs.Optional<uint?>("--cluster N", "Only this cluster's");
+    private readonly Option<string> _state = Inputs
+        .Optional<string>("--state STATE", "Only those in this state: open, done, refused or expired")
+        .Among("open", "done", "refused", "expired");
 
-    private readonly Option<string?> _caller = new("--caller") { Description = "Only those filed by this identity", HelpName = "URI" };
-    private readonly Option<string?> _customer = new("--customer")
-    {
-        Description = "Only those of clusters that were assigned to this customer when they were filed",
-        HelpName = "NAME",
-    };
+    private readonly Option<string?> _caller = Inputs.Optional("--caller URI", "Only those filed by this identity");
+    private readonly Option<string?> _customer = Inputs.Optional(
+        "--customer NAME",
+        "Only those of clusters that were assigned to this customer when they were filed"
+    );
     private readonly PageOptions _page = new();
 
     public RequestListCommand()

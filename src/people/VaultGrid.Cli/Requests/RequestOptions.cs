@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Security.Cryptography;
 using VaultGrid.Cli.Backups;
 using VaultGrid.Cli.Files;
@@ -15,31 +14,15 @@ namespace VaultGrid.Cli.Requests;
 /// </summary>
 internal sealed class RequestOptions
 {
-    public Option<string> Out { get; } =
-        new("--out")
-        {
-            Description = "Where the request goes; a document that it names goes beside it",
-            HelpName = "FILE",
-            Required = true,
-        };
+    public Option<string> Out { get; } = Inputs.Required("--out FILE", "Where the request goes; a document that it names goes beside it");
 
-    public Option<string> Purpose { get; } =
-        new("--purpose")
-        {
-            Description = "What it is for, in your words",
-            HelpName = "TEXT",
-            Required = true,
-        };
+    public Option<string> Purpose { get; } = Inputs.Required("--purpose TEXT", "What it is for, in your words");
 
     public Option<TimeSpan?> Expires { get; } =
         Inputs.Span("--expires", "How long it may be used, at most 7d [default: 24h, and as long as rules have a signature wait]");
 
     public Option<string?> Authorities { get; } =
-        new("--authorities")
-        {
-            Description = "CA bundle whose Admin CA list number goes into the request (else the grid's)",
-            HelpName = "FILE",
-        };
+        Inputs.Optional("--authorities FILE", "CA bundle whose Admin CA list number goes into the request (else the grid's)");
 
     public IEnumerable<Option> All => [Out, Purpose, Expires, Authorities];
 

@@ -1,10 +1,8 @@
-using System.CommandLine;
-
 namespace VaultGrid.Cli.Requests;
 
 internal sealed class RequestStatusCommand : LeafCommand
 {
-    private readonly Argument<string> _id = new("ID") { Description = "Id of the filed request" };
+    private readonly Argument<string> _id = Inputs.Argument("ID", "Id of the filed request");
 
     public RequestStatusCommand()
         : base("status", "Show where a filed request stands", "vaultgrid request status 0b0e7c1e-6a0f-4f36-9d0c-6f1f1d1c2f10") =>

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 
 namespace VaultGrid.Cli.Requests;
@@ -7,17 +6,12 @@ internal sealed class RequestSubmitCommand : LeafCommand
 {
     private readonly RequestFileInput _input = new();
 
-    private readonly Option<string[]> _rejections = new("--rejection")
-    {
-        Description = "A rejection; may be given again",
-        HelpName = "FILE",
-        DefaultValueFactory = _ => [],
-    };
+    private readonly Option<string[]> _rejections = Inputs.Repeated("--rejection FILE", "A rejection; may be given again");
 
-    private readonly Option<bool> _execute = new("--execute-when-approved")
-    {
-        Description = "Have the grid execute it once it has its approvals; takes the right to execute",
-    };
+    private readonly Option<bool> _execute = Inputs.Flag(
+        "--execute-when-approved",
+        "Have the grid execute it once it has its approvals; takes the right to execute"
+    );
 
     public RequestSubmitCommand()
         : base(

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Keys;
 using VaultGrid.Model.Effects;
 
@@ -20,11 +19,7 @@ internal sealed class SignBitcoinMessageCommand : SignRequestCommand
     public SignBitcoinMessageCommand()
         : this(
             new TextInput(),
-            new Option<string?>("--format")
-            {
-                Description = $"{Simple} for addresses that start with bc1 [their default], {Legacy} for 1…, 3… and bc1q…",
-                HelpName = "FORMAT",
-            }
+            Inputs.Optional("--format FORMAT", $"{Simple} for addresses that start with bc1 [their default], {Legacy} for 1…, 3… and bc1q…")
         ) { }
 
     private SignBitcoinMessageCommand(TextInput message, Option<string?> format)

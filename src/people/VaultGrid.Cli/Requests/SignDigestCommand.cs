@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace VaultGrid.Cli.Requests;
 
 internal sealed class SignDigestCommand : SignRequestCommand

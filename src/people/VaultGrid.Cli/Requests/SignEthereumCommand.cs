@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace VaultGrid.Cli.Requests;
 
 internal sealed class SignEthereumCommand : SignRequestCommand
@@ -14,18 +12,16 @@ internal sealed class SignEthereumCommand : SignRequestCommand
 
     public SignEthereumCommand()
         : this(
-            new Option<string?>("--transaction")
-            {
-                Description = "The transaction as JSON (samples/ethereum-transfer.json shows the form), or unsigned in 0x hex",
-                HelpName = "FILE",
-            },
-            new Option<string?>("--raw") { Description = "The unsigned transaction as 0x hex, instead of a file", HelpName = "0x…" },
+            Inputs.Optional(
+                "--transaction FILE",
+                "The transaction as JSON (samples/ethereum-transfer.json shows the form), or unsigned in 0x hex"
+            ),
+            Inputs.Optional("--raw 0x…", "The unsigned transaction as 0x hex, instead of a file"),
             FeeCeilingOption.Option(),
-            new Option<string?>("--payee-path")
-            {
-                Description = "Where it pays an address of the same key: that address's path, for a permit with a path behind 'to'",
-                HelpName = "PATH",
-            }
+            Inputs.Optional(
+                "--payee-path PATH",
+                "Where it pays an address of the same key: that address's path, for a permit with a path behind 'to'"
+            )
         ) { }
 
     private SignEthereumCommand(Option<string?> transaction, Option<string?> raw, Option<string?> ceiling, Option<string?> payeePath)

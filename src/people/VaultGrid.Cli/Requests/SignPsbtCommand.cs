@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Keys;
 
 namespace VaultGrid.Cli.Requests;
@@ -11,12 +10,7 @@ internal sealed class SignPsbtCommand : SignRequestCommand
 
     public SignPsbtCommand()
         : this(
-            new Option<string>("--psbt")
-            {
-                Description = "The PSBT, version 0 or 2, binary, Base64 or hex, or a node's answer with it",
-                HelpName = "FILE",
-                Required = true,
-            },
+            Inputs.Required("--psbt FILE", "The PSBT, version 0 or 2, binary, Base64 or hex, or a node's answer with it"),
             FeeCeilingOption.Option()
         ) { }
 

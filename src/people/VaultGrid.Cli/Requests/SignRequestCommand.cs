@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Keys;
 using VaultGrid.Crypto.Ethereum;
 
@@ -8,12 +7,7 @@ namespace VaultGrid.Cli.Requests;
 internal abstract class SignRequestCommand : LeafCommand
 {
     private readonly Option<ClusterId> _cluster = Inputs.Cluster();
-    private readonly Option<string> _key = new("--key")
-    {
-        Description = "Name of the key",
-        HelpName = "KEY",
-        Required = true,
-    };
+    private readonly Option<string> _key = Inputs.Required("--key KEY", "Name of the key");
     private readonly Option<DerivationPath?> _path = Inputs.Path("Path of the account that signs, such as m/44'/60'/0'/0/0");
     private readonly KeyInForce _inForce = new();
     private readonly RequestOptions _request = new();

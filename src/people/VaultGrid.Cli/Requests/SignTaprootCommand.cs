@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Hsm;
 
 namespace VaultGrid.Cli.Requests;

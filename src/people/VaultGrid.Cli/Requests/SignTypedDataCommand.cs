@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace VaultGrid.Cli.Requests;
 
 internal sealed class SignTypedDataCommand : SignRequestCommand
@@ -7,14 +5,7 @@ internal sealed class SignTypedDataCommand : SignRequestCommand
     private readonly Option<string> _data;
 
     public SignTypedDataCommand()
-        : this(
-            new Option<string>("--data")
-            {
-                Description = "The typed data as JSON, as wallets and eth_signTypedData_v4 take it",
-                HelpName = "FILE",
-                Required = true,
-            }
-        ) { }
+        : this(Inputs.Required("--data FILE", "The typed data as JSON, as wallets and eth_signTypedData_v4 take it")) { }
 
     private SignTypedDataCommand(Option<string> data)
         : base(

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Clusters;
 using VaultGrid.Client;
 
@@ -9,11 +8,10 @@ namespace VaultGrid.Cli.Requests;
 internal sealed class SiteAdminsOption(Option<string?> common)
 {
     public Option<string[]> Option { get; } =
-        new("--cluster-admins")
-        {
-            Description = "The administrators' policy in force at another site, or its hash [default: from the pins and the grid]",
-            HelpName = "CLUSTER=FILE",
-        };
+        Inputs.Optional<string[]>(
+            "--cluster-admins CLUSTER=FILE",
+            "The administrators' policy in force at another site, or its hash [default: from the pins and the grid]"
+        );
 
     /// <summary>A request under each of its clusters' own administrators, and those of their policies that are at hand.</summary>
     public async Task<(T Request, ReadingContext Context)> ApplyAsync<T>(Invocation run, T request)

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text;
 using VaultGrid.Cli.Files;
 
@@ -7,12 +6,11 @@ namespace VaultGrid.Cli.Requests;
 /// <summary>A text that is to be signed: on the command line, or a file of exactly these bytes.</summary>
 internal sealed class TextInput
 {
-    private readonly Option<string?> _text = new("--message") { Description = "The text", HelpName = "TEXT" };
-    private readonly Option<string?> _file = new("--in")
-    {
-        Description = "A file with the text; every byte of it is signed, a last line end too",
-        HelpName = "FILE",
-    };
+    private readonly Option<string?> _text = Inputs.Optional("--message TEXT", "The text");
+    private readonly Option<string?> _file = Inputs.Optional(
+        "--in FILE",
+        "A file with the text; every byte of it is signed, a last line end too"
+    );
 
     public IEnumerable<Option> All => [_text, _file];
 

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 using VaultGrid.Client;
 using VaultGrid.Model.Rights;
@@ -7,16 +6,14 @@ namespace VaultGrid.Cli.Rights;
 
 internal sealed class ChangeRightsCommand : LeafCommand
 {
-    private readonly Argument<string> _file = new("FILE")
-    {
-        Description =
-            "All rights, a line each, such as 'grant auditor to client/books on cluster 1'; 'rights show --out' writes those in force",
-    };
-    private readonly Option<string?> _replaces = new("--replaces")
-    {
-        Description = "The approved document in force, or 'none' (else asked of the grid)",
-        HelpName = "FILE",
-    };
+    private readonly Argument<string> _file = Inputs.Argument(
+        "FILE",
+        "All rights, a line each, such as 'grant auditor to client/books on cluster 1'; 'rights show --out' writes those in force"
+    );
+    private readonly Option<string?> _replaces = Inputs.Optional(
+        "--replaces FILE",
+        "The approved document in force, or 'none' (else asked of the grid)"
+    );
     private readonly RightsChange _change = new();
 
     public ChangeRightsCommand(string name, string typed)

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Requests;
 using VaultGrid.Client;
 using VaultGrid.Model.Rights;

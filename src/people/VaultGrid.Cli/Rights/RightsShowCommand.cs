@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Files;
@@ -9,11 +8,7 @@ namespace VaultGrid.Cli.Rights;
 
 internal sealed class RightsShowCommand : LeafCommand
 {
-    private readonly Option<string?> _out = new("--out")
-    {
-        Description = "Write them to a file that can be edited for 'rights change'",
-        HelpName = "FILE",
-    };
+    private readonly Option<string?> _out = Inputs.Optional("--out FILE", "Write them to a file that can be edited for 'rights change'");
 
     public RightsShowCommand()
         : base("show", "Show your own rights, and everybody's if you see the whole grid", "vaultgrid rights show --out rights.txt") =>

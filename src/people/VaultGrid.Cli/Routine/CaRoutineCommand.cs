@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Ceremony.Authorities;
 using VaultGrid.Cli.Ca;
@@ -11,24 +10,17 @@ namespace VaultGrid.Cli.Routine;
 internal sealed class CaRoutineCommand : LeafCommand
 {
     private readonly Argument<string> _directory = CaDirectory.Argument();
-    private readonly Option<string?> _out = new("--out")
-    {
-        Description = "Where the parcel goes; an earlier parcel is replaced",
-        HelpName = "FILE",
-    };
-    private readonly Option<string?> _rootKey = new("--root-key")
-    {
-        Description = "The Root's key file from the safe: sign the Root's list too",
-        HelpName = "FILE",
-    };
-    private readonly Option<string[]> _lapse = new("--lapse")
-    {
-        Description = "Never renew the certificates of this identity, or the one with this serial number; remembered",
-        HelpName = "WHO",
-        DefaultValueFactory = _ => [],
-    };
-    private readonly Option<bool> _expired = new("--renew-expired") { Description = "Also renew the certificates that have expired" };
-    private readonly Option<bool> _dryRun = new("--dry-run") { Description = "Show what would be renewed, and change nothing" };
+    private readonly Option<string?> _out = Inputs.Optional("--out FILE", "Where the parcel goes; an earlier parcel is replaced");
+    private readonly Option<string?> _rootKey = Inputs.Optional(
+        "--root-key FILE",
+        "The Root's key file from the safe: sign the Root's list too"
+    );
+    private readonly Option<string[]> _lapse = Inputs.Repeated(
+        "--lapse WHO",
+        "Never renew the certificates of this identity, or the one with this serial number; remembered"
+    );
+    private readonly Option<bool> _expired = Inputs.Flag("--renew-expired", "Also renew the certificates that have expired");
+    private readonly Option<bool> _dryRun = Inputs.Flag("--dry-run", "Show what would be renewed, and change nothing");
     private readonly ListLifetimeOptions _lifetimes = new();
 
     public CaRoutineCommand()

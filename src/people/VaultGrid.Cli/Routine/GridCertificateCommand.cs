@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Grids;
@@ -9,16 +8,16 @@ namespace VaultGrid.Cli.Routine;
 
 internal sealed class GridCertificateCommand : LeafCommand
 {
-    private readonly Argument<string[]> _files = new("FILE")
-    {
-        Description = "Certificates to replace; without any, that of --client-cert. Somebody else's takes the right to see the grid",
-        Arity = ArgumentArity.ZeroOrMore,
-    };
+    private readonly Argument<string[]> _files = Inputs.Argument<string[]>(
+        "FILE",
+        "Certificates to replace; without any, that of --client-cert. Somebody else's takes the right to see the grid",
+        ArgumentArity.ZeroOrMore
+    );
 
-    private readonly Option<bool> _delivered = new("--delivered")
-    {
-        Description = "Tell the grid that the holders of these files have them, so that it no longer announces their old certificates",
-    };
+    private readonly Option<bool> _delivered = Inputs.Flag(
+        "--delivered",
+        "Tell the grid that the holders of these files have them, so that it no longer announces their old certificates"
+    );
 
     public GridCertificateCommand()
         : base(

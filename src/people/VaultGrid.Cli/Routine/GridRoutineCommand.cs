@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Grids;
 using VaultGrid.Cli.Pins;
 using VaultGrid.Client;
@@ -8,13 +7,12 @@ namespace VaultGrid.Cli.Routine;
 
 internal sealed class GridRoutineCommand : LeafCommand
 {
-    private readonly Argument<string> _parcel = new("FILE") { Description = "The parcel from 'ca routine'" };
-    private readonly Option<string> _renewed = new("--renewed")
-    {
-        Description = "Where the renewed certificates of people, clients and relays go",
-        HelpName = "DIR",
-        DefaultValueFactory = _ => "renewed",
-    };
+    private readonly Argument<string> _parcel = Inputs.Argument("FILE", "The parcel from 'ca routine'");
+    private readonly Option<string> _renewed = Inputs.Optional(
+        "--renewed DIR",
+        "Where the renewed certificates of people, clients and relays go",
+        "renewed"
+    );
 
     public GridRoutineCommand()
         : base(

@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace VaultGrid.Cli.Running;
 
 /// <summary>Options that every command has.</summary>

@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace VaultGrid.Cli.Running;
 
 /// <summary>A command that only holds others.</summary>

@@ -1,12 +1,12 @@
-using System.CommandLine;
 using System.Globalization;
 
 namespace VaultGrid.Cli.Running;
 
 /// <summary>Arguments and options of the model's own types: parsed with the command line, so a wrong one is wrong usage.</summary>
-internal static class Inputs
+internal static partial class Inputs
 {
     private const string NoKeyName = "is not a key's name: 1 to 64 of a-z, 0-9 and '-', starting with a letter";
+    private const string NoNode = "is not a node: expected cluster/node, such as 1/2";
 
     private delegate bool TryParse<T>(string text, out T value);
 
@@ -17,16 +17,25 @@ internal static class Inputs
             CustomParser = One<ClusterId>(ClusterId.TryParse, "is not a cluster's number, such as 1"),
         };
 
-    /// <summary>Reads a node, for options that need one.</summary>
-    public static Func<System.CommandLine.Parsing.ArgumentResult, NodeId> Node { get; } =
-        One<NodeId>(NodeId.TryParse, "is not a node: expected cluster/node, such as 1/2");
+    public static Option<NodeId> Node(string description) =>
+        new("--node")
+        {
+            Description = description,
+            HelpName = "NODE",
+            Required = true,
+            CustomParser = One<NodeId>(NodeId.TryParse, NoNode),
+        };
+
+    public static Option<NodeId?> OptionalNode(string description) =>
+        new("--node")
+        {
+            Description = description,
+            HelpName = "NODE",
+            CustomParser = result => One<NodeId>(NodeId.TryParse, NoNode)(result),
+        };
 
     public static Argument<NodeId> NodeArgument() =>
-        new("NODE")
-        {
-            Description = "The node, as cluster/node, such as 1/2",
-            CustomParser = One<NodeId>(NodeId.TryParse, "is not a node: expected cluster/node, such as 1/2"),
-        };
+        new("NODE") { Description = "The node, as cluster/node, such as 1/2", CustomParser = One<NodeId>(NodeId.TryParse, NoNode) };
 
     /// <summary>Reads the name of a key from an argument that may be something else too.</summary>
     public static KeyId KeyName(string text) =>

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 using VaultGrid.Client;
 using VaultGrid.Client.Secrets;

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Running;
@@ -7,14 +6,9 @@ namespace VaultGrid.Cli.Running;
 /// <param name="counted">What the limit counts, for the help.</param>
 internal sealed class PageOptions(string counted = "How many")
 {
-    private readonly Option<int> _limit = new("--limit")
-    {
-        Description = $"{counted}, at most {PageQuery.LimitMax}",
-        HelpName = "N",
-        DefaultValueFactory = _ => 50,
-    };
+    private readonly Option<int> _limit = Inputs.Optional("--limit N", $"{counted}, at most {PageQuery.LimitMax}", 50);
 
-    public Option<string?> After { get; } = new("--after") { Description = "The mark that the page before gave", HelpName = "MARK" };
+    public Option<string?> After { get; } = Inputs.Optional("--after MARK", "The mark that the page before gave");
 
     public IEnumerable<Option> All => [_limit, After];
 

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Security.Cryptography;
 using VaultGrid.Cli.Files;
 using VaultGrid.Dealing;
@@ -12,25 +11,22 @@ internal sealed class KeyToImport
 
     private static readonly DerivationPath FirstEthereumAccount = DerivationPath.Parse("m/44'/60'/0'").Value;
 
-    private readonly Option<string?> _key = new("--import-key")
-    {
-        Description = "Shard this private key instead of drawing one: 32 raw bytes, 64 hex digits, PEM, DER or PKCS#12",
-        HelpName = "FILE",
-    };
-    private readonly Option<string?> _mnemonic = new("--import-mnemonic")
-    {
-        Description = "Shard an account of the wallet with these English BIP-39 words; - asks for them and their passphrase",
-        HelpName = "FILE",
-    };
+    private readonly Option<string?> _key = Inputs.Optional(
+        "--import-key FILE",
+        "Shard this private key instead of drawing one: 32 raw bytes, 64 hex digits, PEM, DER or PKCS#12"
+    );
+    private readonly Option<string?> _mnemonic = Inputs.Optional(
+        "--import-mnemonic FILE",
+        "Shard an account of the wallet with these English BIP-39 words; - asks for them and their passphrase"
+    );
     private readonly Option<DerivationPath?> _account = Inputs.Path(
         "That account's path in the wallet; it becomes the key's m [default: m/44'/60'/0']",
         "--import-path"
     );
-    private readonly Option<string?> _passphrase = new("--import-passphrase-file")
-    {
-        Description = "File with the key's passphrase, if it is encrypted (else asked for), or with the mnemonic's (else it has none)",
-        HelpName = "FILE",
-    };
+    private readonly Option<string?> _passphrase = Inputs.Optional(
+        "--import-passphrase-file FILE",
+        "File with the key's passphrase, if it is encrypted (else asked for), or with the mnemonic's (else it has none)"
+    );
     private readonly Option<Hash256?> _chainCode = Inputs.Hash(
         "--chain-code",
         "BIP-32 chain code of the key that is imported [default: a random one]"

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Keys;
 
 namespace VaultGrid.Cli.Threshold;

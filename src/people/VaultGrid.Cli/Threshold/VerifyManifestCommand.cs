@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Requests;
 using VaultGrid.Dealing;
@@ -13,11 +12,7 @@ internal sealed class VerifyManifestCommand : LeafCommand
 {
     private readonly RequestFileInput _input = new();
     private readonly WrapKeyInputs _wrapKeys = new();
-    private readonly Option<string?> _authorities = new("--authorities")
-    {
-        Description = "CA bundle by which the wrap keys are verified",
-        HelpName = "FILE",
-    };
+    private readonly Option<string?> _authorities = Inputs.Optional("--authorities FILE", "CA bundle by which the wrap keys are verified");
 
     public VerifyManifestCommand()
         : base(

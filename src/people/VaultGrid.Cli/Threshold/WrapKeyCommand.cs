@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Pins;
@@ -21,18 +20,12 @@ internal sealed class WrapKeyCommand : LeafCommand
         CustomParser = result => KeyId.TryParse(result.Tokens[0].Value, out var key) ? key : Wrong(result),
     };
 
-    private readonly Option<string> _out = new("--out")
-    {
-        Description = "Where the wrap key goes",
-        HelpName = "FILE",
-        Required = true,
-    };
+    private readonly Option<string> _out = Inputs.Required("--out FILE", "Where the wrap key goes");
 
-    private readonly Option<string?> _challenge = new("--challenge")
-    {
-        Description = "A text that the dealer chose just now: a TEE's evidence is made over it",
-        HelpName = "TEXT",
-    };
+    private readonly Option<string?> _challenge = Inputs.Optional(
+        "--challenge TEXT",
+        "A text that the dealer chose just now: a TEE's evidence is made over it"
+    );
 
     public WrapKeyCommand()
         : base(

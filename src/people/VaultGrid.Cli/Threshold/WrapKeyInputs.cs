@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Pins;
 using VaultGrid.Dealing;
@@ -11,15 +10,10 @@ namespace VaultGrid.Cli.Threshold;
 internal sealed class WrapKeyInputs
 {
     public Option<string[]> Files { get; } =
-        new("--wrap-key")
-        {
-            Description = "Wrap key of a cluster's first node; given once for each cluster",
-            HelpName = "FILE",
-            DefaultValueFactory = _ => [],
-        };
+        Inputs.Repeated("--wrap-key FILE", "Wrap key of a cluster's first node; given once for each cluster");
 
     public Option<string?> Challenge { get; } =
-        new("--challenge") { Description = "The text that you chose for 'threshold wrap-key --challenge'", HelpName = "TEXT" };
+        Inputs.Optional("--challenge TEXT", "The text that you chose for 'threshold wrap-key --challenge'");
 
     /// <summary>Wrap keys that a secret will be sealed to: their nodes must also meet what the pins demand.</summary>
     public IReadOnlyList<VerifiedWrapKey> Read(Invocation run, KeyId key, TrustedAuthorities authorities)

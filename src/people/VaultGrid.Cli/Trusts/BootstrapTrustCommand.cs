@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Security.Cryptography;
 using VaultGrid.Cli.Requests;
 using VaultGrid.Client;
@@ -9,11 +8,11 @@ namespace VaultGrid.Cli.Trusts;
 /// <summary>Writes the request by which the administrators begin a grid's first chain, or end its bootstrap.</summary>
 internal sealed class BootstrapTrustCommand : LeafCommand
 {
-    private readonly Argument<string?> _trust = new("TRUST")
-    {
-        Description = "File of the Bootstrap Trust, or of its successor [default: a new Bootstrap Trust of the cluster's nodes]",
-        Arity = ArgumentArity.ZeroOrOne,
-    };
+    private readonly Argument<string?> _trust = Inputs.Argument<string?>(
+        "TRUST",
+        "File of the Bootstrap Trust, or of its successor [default: a new Bootstrap Trust of the cluster's nodes]",
+        ArgumentArity.ZeroOrOne
+    );
 
     private readonly Option<ClusterId> _cluster = Inputs.Cluster();
     private readonly Option<string?> _admins = AdminsInForce.Option();

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Ceremony.Trusts;
 using VaultGrid.Cli.Domains;
 using VaultGrid.Cli.Files;
@@ -11,32 +10,17 @@ namespace VaultGrid.Cli.Trusts;
 /// </summary>
 internal sealed class OperatorKey
 {
-    private readonly Option<string> _certificate = new("--operator-cert")
-    {
-        Description = "Your Trust operator's certificate",
-        HelpName = "FILE",
-        Required = true,
-    };
-    private readonly Option<string?> _key = new("--operator-key")
-    {
-        Description = "Its private key: a file or a PKCS#11 URI",
-        HelpName = "FILE",
-    };
-    private readonly Option<string?> _passphrase = new("--operator-passphrase-file")
-    {
-        Description = "File with that key's passphrase (else asked for)",
-        HelpName = "FILE",
-    };
-    private readonly Option<string?> _signature = new("--signature")
-    {
-        Description = "A signature made with openssl or a token, instead of a key",
-        HelpName = "FILE",
-    };
-    private readonly Option<string?> _domain = new("--domain")
-    {
-        Description = "Your own Domain, which holds the key: its id or file",
-        HelpName = "ID|FILE",
-    };
+    private readonly Option<string> _certificate = Inputs.Required("--operator-cert FILE", "Your Trust operator's certificate");
+    private readonly Option<string?> _key = Inputs.Optional("--operator-key FILE", "Its private key: a file or a PKCS#11 URI");
+    private readonly Option<string?> _passphrase = Inputs.Optional(
+        "--operator-passphrase-file FILE",
+        "File with that key's passphrase (else asked for)"
+    );
+    private readonly Option<string?> _signature = Inputs.Optional(
+        "--signature FILE",
+        "A signature made with openssl or a token, instead of a key"
+    );
+    private readonly Option<string?> _domain = Inputs.Optional("--domain ID|FILE", "Your own Domain, which holds the key: its id or file");
 
     public IEnumerable<Option> All => [_certificate, _key, _passphrase, _signature, _domain];
 

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 
 namespace VaultGrid.Cli.Trusts;
@@ -6,18 +5,11 @@ namespace VaultGrid.Cli.Trusts;
 internal sealed class TrustAddHsmCommand : LeafCommand
 {
     private readonly TrustInput _trust = new();
-    private readonly Option<string[]> _hsms = new("--hsm")
-    {
-        Description = "File of the node's public keys ('trust hsm-key'); may be given again",
-        HelpName = "FILE",
-        Required = true,
-    };
-    private readonly Option<string> _out = new("--out")
-    {
-        Description = "Where the unsigned successor goes",
-        HelpName = "FILE",
-        Required = true,
-    };
+    private readonly Option<string[]> _hsms = Inputs.Required<string[]>(
+        "--hsm FILE",
+        "File of the node's public keys ('trust hsm-key'); may be given again"
+    );
+    private readonly Option<string> _out = Inputs.Required("--out FILE", "Where the unsigned successor goes");
 
     public TrustAddHsmCommand()
         : base(

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 using VaultGrid.Client;
 
@@ -6,16 +5,14 @@ namespace VaultGrid.Cli.Trusts;
 
 internal sealed class TrustApproveCommand : LeafCommand
 {
-    private readonly Argument<string> _request = new("REQUEST")
-    {
-        Description = "The administrators' request ('request new bootstrap-trust'), its Trust beside it",
-    };
-    private readonly Option<string[]> _approvals = new("--approval")
-    {
-        Description = "An administrator's approval; may be given again",
-        HelpName = "FILE",
-        Required = true,
-    };
+    private readonly Argument<string> _request = Inputs.Argument(
+        "REQUEST",
+        "The administrators' request ('request new bootstrap-trust'), its Trust beside it"
+    );
+    private readonly Option<string[]> _approvals = Inputs.Required<string[]>(
+        "--approval FILE",
+        "An administrator's approval; may be given again"
+    );
 
     public TrustApproveCommand()
         : base(

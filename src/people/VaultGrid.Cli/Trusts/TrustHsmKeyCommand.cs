@@ -1,6 +1,4 @@
-using System.CommandLine;
 using System.Security.Cryptography;
-using VaultGrid.Cli.Ca;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Pins;
 using VaultGrid.Client;
@@ -13,17 +11,8 @@ internal sealed class TrustHsmKeyCommand : LeafCommand
 {
     private readonly Argument<NodeId> _node = Inputs.NodeArgument();
     private readonly Option<TrustId?> _chain = Inputs.Chain("Id of the lineage; without it a new one is drawn and shown");
-    private readonly Option<string> _kind = new Option<string>("--kind")
-    {
-        Description = "Kind of the wrap key",
-        DefaultValueFactory = _ => "p256",
-    }.Among("p256", "rsa3072");
-    private readonly Option<string> _out = new("--out")
-    {
-        Description = "Where the node's public keys go",
-        HelpName = "FILE",
-        Required = true,
-    };
+    private readonly Option<string> _kind = Inputs.Optional("--kind", "Kind of the wrap key", "p256").Among("p256", "rsa3072");
+    private readonly Option<string> _out = Inputs.Required("--out FILE", "Where the node's public keys go");
 
     public TrustHsmKeyCommand()
         : base(

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Grids;
 using VaultGrid.Model.Certificates;
 
@@ -9,17 +8,13 @@ namespace VaultGrid.Cli.Trusts;
 /// </summary>
 internal sealed class TrustInput
 {
-    public Argument<string> Argument { get; } = new("TRUST") { Description = "File of the Trust, or its hash (0x…): then the grid's" };
+    public Argument<string> Argument { get; } = Inputs.Argument("TRUST", "File of the Trust, or its hash (0x…): then the grid's");
 
     public Option<string?> After { get; } =
-        new("--after") { Description = "File of the Trust before it (else the grid's), for what is new", HelpName = "FILE" };
+        Inputs.Optional("--after FILE", "File of the Trust before it (else the grid's), for what is new");
 
     public Option<string?> Authorities { get; } =
-        new("--authorities")
-        {
-            Description = "Your CA bundle (else --grid-authorities): what certificates are verified by",
-            HelpName = "FILE",
-        };
+        Inputs.Optional("--authorities FILE", "Your CA bundle (else --grid-authorities): what certificates are verified by");
 
     public async Task<Trust> ReadAsync(Invocation run) => await ReadAsync(run, run.Get(Argument));
 

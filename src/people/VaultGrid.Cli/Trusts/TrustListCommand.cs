@@ -1,7 +1,5 @@
-using System.CommandLine;
 using System.Globalization;
 using System.Text.Json.Nodes;
-using VaultGrid.Cli.Ca;
 using VaultGrid.Client;
 using VaultGrid.Model.Json;
 
@@ -10,17 +8,14 @@ namespace VaultGrid.Cli.Trusts;
 internal sealed class TrustListCommand : LeafCommand
 {
     private readonly Option<TrustId?> _chain = Inputs.Chain("Only this lineage's");
-    private readonly Option<string> _state = new Option<string>("--state")
-    {
-        Description = "Only those in this state: unsigned, signed or passed",
-        HelpName = "STATE",
-    }.Among("unsigned", "signed", "passed");
+    private readonly Option<string> _state = Inputs
+        .Optional<string>("--state STATE", "Only those in this state: unsigned, signed or passed")
+        .Among("unsigned", "signed", "passed");
 
-    private readonly Option<string?> _operator = new("--operator")
-    {
-        Description = "Only those that name this Trust operator: a number or an identity",
-        HelpName = "N|URI",
-    };
+    private readonly Option<string?> _operator = Inputs.Optional(
+        "--operator N|URI",
+        "Only those that name this Trust operator: a number or an identity"
+    );
     private readonly PageOptions _page = new();
 
     public TrustListCommand()

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 using VaultGrid.Model.Certificates;
 
@@ -6,38 +5,24 @@ namespace VaultGrid.Cli.Trusts;
 
 internal sealed class TrustNewCommand : LeafCommand
 {
-    private readonly Option<string[]> _hsms = new("--hsm")
-    {
-        Description = "File of a node's public keys ('trust hsm-key'); may be given again",
-        HelpName = "FILE",
-        Required = true,
-    };
-    private readonly Option<string[]> _operators = new("--operator")
-    {
-        Description = "Certificate of a Trust operator; may be given again",
-        HelpName = "FILE",
-        DefaultValueFactory = _ => [],
-    };
-    private readonly Option<int> _quorum = new("--quorum")
-    {
-        Description = "How many Trust operators must sign: more than half of them",
-        HelpName = "N",
-    };
-    private readonly Option<bool> _bootstrap = new("--bootstrap")
-    {
-        Description = "A Bootstrap Trust: no Trust operators, approved by the administrators, for the Trust operators' own keys",
-    };
-    private readonly Option<string?> _after = new("--after")
-    {
-        Description = "File of the Trust that it follows; without it, it begins a lineage",
-        HelpName = "FILE",
-    };
-    private readonly Option<string> _out = new("--out")
-    {
-        Description = "Where the unsigned Trust goes",
-        HelpName = "FILE",
-        Required = true,
-    };
+    private readonly Option<string[]> _hsms = Inputs.Required<string[]>(
+        "--hsm FILE",
+        "File of a node's public keys ('trust hsm-key'); may be given again"
+    );
+    private readonly Option<string[]> _operators = Inputs.Repeated(
+        "--operator FILE",
+        "Certificate of a Trust operator; may be given again"
+    );
+    private readonly Option<int> _quorum = Inputs.Optional<int>("--quorum N", "How many Trust operators must sign: more than half of them");
+    private readonly Option<bool> _bootstrap = Inputs.Flag(
+        "--bootstrap",
+        "A Bootstrap Trust: no Trust operators, approved by the administrators, for the Trust operators' own keys"
+    );
+    private readonly Option<string?> _after = Inputs.Optional(
+        "--after FILE",
+        "File of the Trust that it follows; without it, it begins a lineage"
+    );
+    private readonly Option<string> _out = Inputs.Required("--out FILE", "Where the unsigned Trust goes");
 
     public TrustNewCommand()
         : base(

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 using VaultGrid.Model.Certificates;
 
@@ -7,19 +6,8 @@ namespace VaultGrid.Cli.Trusts;
 internal sealed class TrustRemoveHsmCommand : LeafCommand
 {
     private readonly TrustInput _trust = new();
-    private readonly Option<NodeId> _node = new("--node")
-    {
-        Description = "The node, as cluster/node",
-        HelpName = "NODE",
-        Required = true,
-        CustomParser = Inputs.Node,
-    };
-    private readonly Option<string> _out = new("--out")
-    {
-        Description = "Where the unsigned successor goes",
-        HelpName = "FILE",
-        Required = true,
-    };
+    private readonly Option<NodeId> _node = Inputs.Node("The node, as cluster/node");
+    private readonly Option<string> _out = Inputs.Required("--out FILE", "Where the unsigned successor goes");
 
     public TrustRemoveHsmCommand()
         : base(

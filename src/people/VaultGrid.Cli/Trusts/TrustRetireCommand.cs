@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Files;
 using VaultGrid.Model.Certificates;
@@ -10,7 +9,7 @@ internal sealed class TrustRetireCommand : LeafCommand
 {
     private readonly Argument<TrustId> _chain = Inputs.ChainArgument();
     private readonly Argument<NodeId> _node = Inputs.NodeArgument();
-    private readonly Option<string?> _out = new("--out") { Description = "Where its signed statement goes", HelpName = "FILE" };
+    private readonly Option<string?> _out = Inputs.Optional("--out FILE", "Where its signed statement goes");
 
     public TrustRetireCommand()
         : base(

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json;
 using VaultGrid.Client.Json;
 
@@ -7,10 +6,10 @@ namespace VaultGrid.Cli.Trusts;
 internal sealed class TrustRewrapCommand : LeafCommand
 {
     private readonly Argument<TrustId> _chain = Inputs.ChainArgument();
-    private readonly Option<bool> _start = new("--start")
-    {
-        Description = "Start it, or go on at once where it waits; a sealed Trust starts it by itself",
-    };
+    private readonly Option<bool> _start = Inputs.Flag(
+        "--start",
+        "Start it, or go on at once where it waits; a sealed Trust starts it by itself"
+    );
 
     public TrustRewrapCommand()
         : base(

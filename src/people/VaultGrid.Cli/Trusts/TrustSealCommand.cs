@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 using VaultGrid.Client;
 using VaultGrid.Model.Certificates;
@@ -8,14 +7,9 @@ namespace VaultGrid.Cli.Trusts;
 internal sealed class TrustSealCommand : LeafCommand
 {
     private readonly TrustInput _trust = new();
-    private readonly Option<NodeId?> _node = new("--node")
-    {
-        Description = "Which node (else any that this Trust and the one before name)",
-        HelpName = "NODE",
-        CustomParser = result => Inputs.Node(result),
-    };
+    private readonly Option<NodeId?> _node = Inputs.OptionalNode("Which node (else any that this Trust and the one before name)");
 
-    private readonly Option<string?> _out = new("--out") { Description = "Where the signed Trust goes", HelpName = "FILE" };
+    private readonly Option<string?> _out = Inputs.Optional("--out FILE", "Where the signed Trust goes");
 
     public TrustSealCommand()
         : base("seal", "Have a node sign a Trust that enough Trust operators have signed", "vaultgrid trust seal 0x… --node 1/1")

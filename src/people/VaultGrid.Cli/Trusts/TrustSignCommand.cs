@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Ceremony.Trusts;
 using VaultGrid.Cli.Approvals;
@@ -13,9 +12,9 @@ internal sealed class TrustSignCommand : LeafCommand
 {
     private readonly TrustInput _trust = new();
     private readonly OperatorKey _operator = new();
-    private readonly Option<string?> _out = new("--out") { Description = "Where the Trust with your signature goes", HelpName = "FILE" };
-    private readonly Option<bool> _submit = new("--submit") { Description = "Add your signature to the Trust that the grid keeps" };
-    private readonly Option<bool> _yes = new("--yes") { Description = "Don't ask: for scripts" };
+    private readonly Option<string?> _out = Inputs.Optional("--out FILE", "Where the Trust with your signature goes");
+    private readonly Option<bool> _submit = Inputs.Flag("--submit", "Add your signature to the Trust that the grid keeps");
+    private readonly Option<bool> _yes = Inputs.Flag("--yes", "Don't ask: for scripts");
 
     public TrustSignCommand()
         : base(

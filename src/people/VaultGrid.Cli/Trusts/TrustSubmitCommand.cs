@@ -1,11 +1,10 @@
-using System.CommandLine;
 using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Trusts;
 
 internal sealed class TrustSubmitCommand : LeafCommand
 {
-    private readonly Argument<string> _file = new("FILE") { Description = "The unsigned Trust, with the signatures that it has" };
+    private readonly Argument<string> _file = Inputs.Argument("FILE", "The unsigned Trust, with the signatures that it has");
 
     public TrustSubmitCommand()
         : base(

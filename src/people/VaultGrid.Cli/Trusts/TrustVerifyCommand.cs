@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Requests;
 using VaultGrid.Model.Certificates;
 
@@ -43,18 +42,14 @@ internal sealed class TrustVerifyCommand : LeafCommand
 /// </summary>
 internal sealed class ChainInput
 {
-    private readonly Option<string[]> _before = new("--before")
-    {
-        Description = "Files of the Trusts before it, from the first (else the grid's); may be given again",
-        HelpName = "FILE",
-        DefaultValueFactory = _ => [],
-    };
-    private readonly Option<string[]> _admins = new("--admins")
-    {
-        Description = "The administrators' policy, where the lineage begins with a Bootstrap Trust; may be given again",
-        HelpName = "FILE",
-        DefaultValueFactory = _ => [],
-    };
+    private readonly Option<string[]> _before = Inputs.Repeated(
+        "--before FILE",
+        "Files of the Trusts before it, from the first (else the grid's); may be given again"
+    );
+    private readonly Option<string[]> _admins = Inputs.Repeated(
+        "--admins FILE",
+        "The administrators' policy, where the lineage begins with a Bootstrap Trust; may be given again"
+    );
 
     public IEnumerable<Option> All => [_before, _admins];
 

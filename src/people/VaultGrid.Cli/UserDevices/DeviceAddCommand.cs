@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 using VaultGrid.Tunnels;
 
@@ -6,10 +5,10 @@ namespace VaultGrid.Cli.UserDevices;
 
 internal sealed class DeviceAddCommand : DeviceCommand
 {
-    private readonly Argument<string> _file = new("CARD")
-    {
-        Description = "A node's card, from its operator and never from a platform; or a platform's",
-    };
+    private readonly Argument<string> _file = Inputs.Argument(
+        "CARD",
+        "A node's card, from its operator and never from a platform; or a platform's"
+    );
 
     public DeviceAddCommand()
         : base("add", "Pin the keys of a node or a platform", "vaultgrid device add node.card") => Takes(_file);

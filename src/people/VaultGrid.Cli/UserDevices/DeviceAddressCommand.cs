@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Keys;
 using VaultGrid.Client.Device;
 using VaultGrid.Crypto.Bitcoin;

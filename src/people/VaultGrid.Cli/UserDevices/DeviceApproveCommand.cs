@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 using VaultGrid.Client.Device;
 using VaultGrid.Tunnels;
@@ -7,7 +6,7 @@ namespace VaultGrid.Cli.UserDevices;
 
 internal sealed class DeviceApproveCommand : UnlockedCommand
 {
-    private readonly Argument<string> _file = new("PROPOSAL") { Description = "What --propose wrote; the approval is added to this file" };
+    private readonly Argument<string> _file = Inputs.Argument("PROPOSAL", "What --propose wrote; the approval is added to this file");
     private readonly Option<bool> _yes = DeviceButton.Yes();
 
     public DeviceApproveCommand()

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 using VaultGrid.Client.Device;
 using VaultGrid.Tunnels;
@@ -7,17 +6,15 @@ namespace VaultGrid.Cli.UserDevices;
 
 internal sealed class DeviceApproversCommand : InstructingCommand
 {
-    private readonly Option<string[]> _add = new("--add")
-    {
-        Description = "The card of another device of yours; may be repeated",
-        HelpName = "CARD",
-    };
-    private readonly Option<string[]> _remove = new("--remove")
-    {
-        Description = "The name of a device that is lost or retired; may be repeated",
-        HelpName = "NAME",
-    };
-    private readonly Option<int?> _quorum = new("--quorum") { Description = "How many devices approve from then on", HelpName = "N" };
+    private readonly Option<string[]> _add = Inputs.Optional<string[]>(
+        "--add CARD",
+        "The card of another device of yours; may be repeated"
+    );
+    private readonly Option<string[]> _remove = Inputs.Optional<string[]>(
+        "--remove NAME",
+        "The name of a device that is lost or retired; may be repeated"
+    );
+    private readonly Option<int?> _quorum = Inputs.Optional<int?>("--quorum N", "How many devices approve from then on");
 
     public DeviceApproversCommand()
         : base(

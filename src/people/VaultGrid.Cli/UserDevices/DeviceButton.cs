@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Tunnels;
 
 namespace VaultGrid.Cli.UserDevices;
@@ -11,7 +10,7 @@ internal static class DeviceButton
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(10),
         Patience = TimeSpan.FromMinutes(2);
 
-    public static Option<bool> Yes() => new("--yes") { Description = "Approve without asking; not on a device with a button" };
+    public static Option<bool> Yes() => Inputs.Flag("--yes", "Approve without asking; not on a device with a button");
 
     /// <summary>The file that names the button's line.</summary>
     public static string SettingIn(string directory) => Path.Combine(directory, "button");

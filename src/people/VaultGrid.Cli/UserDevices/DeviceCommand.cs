@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Client.Device;
 
 namespace VaultGrid.Cli.UserDevices;
@@ -8,11 +7,10 @@ namespace VaultGrid.Cli.UserDevices;
 /// </summary>
 internal abstract class DeviceCommand : LeafCommand
 {
-    private readonly Option<string?> _directory = new("--dir")
-    {
-        Description = "The device's directory (else VAULTGRID_DEVICE, else ~/.config/vaultgrid/device)",
-        HelpName = "DIR",
-    };
+    private readonly Option<string?> _directory = Inputs.Optional(
+        "--dir DIR",
+        "The device's directory (else VAULTGRID_DEVICE, else ~/.config/vaultgrid/device)"
+    );
 
     protected DeviceCommand(string name, string description, string example)
         : base(name, description, example) => Options.Add(_directory);

@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace VaultGrid.Cli.UserDevices;
 
 internal static class DeviceCommands
@@ -38,5 +36,5 @@ internal static class DeviceCommands
             new DeviceStatementCommand()
         );
 
-    public static Argument<string> Key() => new("KEY") { Description = "Name of your key" };
+    public static Argument<string> Key() => Inputs.Argument("KEY", "Name of your key");
 }

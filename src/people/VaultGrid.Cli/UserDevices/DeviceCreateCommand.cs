@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Client.Device;
 using VaultGrid.Tunnels;
 
@@ -7,15 +6,13 @@ namespace VaultGrid.Cli.UserDevices;
 internal sealed class DeviceCreateCommand : InstructingCommand
 {
     private readonly Argument<string> _key = DeviceCommands.Key();
-    private readonly Option<int?> _signers = new("--signers")
-    {
-        Description = "Make it in shares, one on each node, of which so many sign",
-        HelpName = "N",
-    };
-    private readonly Option<string> _algorithm = new Option<string>("--algorithm")
-    {
-        Description = "What a key in shares signs with [default: taproot]",
-    }.AcceptOnlyFromAmong("taproot", "ed25519");
+    private readonly Option<int?> _signers = Inputs.Optional<int?>(
+        "--signers N",
+        "Make it in shares, one on each node, of which so many sign"
+    );
+    private readonly Option<string> _algorithm = Inputs
+        .Optional<string>("--algorithm", "What a key in shares signs with [default: taproot]")
+        .AcceptOnlyFromAmong("taproot", "ed25519");
 
     public DeviceCreateCommand()
         : base("create", "Have a node make a key of yours, or several nodes its shares", "vaultgrid device create savings --node alps") =>

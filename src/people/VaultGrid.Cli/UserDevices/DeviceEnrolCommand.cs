@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 using VaultGrid.Client.Device;
 using VaultGrid.Tunnels;
@@ -7,7 +6,7 @@ namespace VaultGrid.Cli.UserDevices;
 
 internal sealed class DeviceEnrolCommand : UnlockedCommand
 {
-    private readonly Argument<string> _file = new("INVITATION") { Description = "The file from the platform's operator" };
+    private readonly Argument<string> _file = Inputs.Argument("INVITATION", "The file from the platform's operator");
 
     public DeviceEnrolCommand()
         : base("enrol", "Enrol this device at a platform", "vaultgrid device enrol north.invitation") => Takes(_file);

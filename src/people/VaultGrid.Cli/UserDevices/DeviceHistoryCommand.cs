@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Model.Json;
 
@@ -6,12 +5,7 @@ namespace VaultGrid.Cli.UserDevices;
 
 internal sealed class DeviceHistoryCommand : DeviceCommand
 {
-    private readonly Option<int> _last = new("--last")
-    {
-        Description = "How many entries",
-        HelpName = "N",
-        DefaultValueFactory = _ => 50,
-    };
+    private readonly Option<int> _last = Inputs.Optional("--last N", "How many entries", 50);
 
     public DeviceHistoryCommand()
         : base("history", "Show what this device has had done, and what was recorded where", "vaultgrid device history") => Takes(_last);

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Client.Device;
 using VaultGrid.Tunnels;
 
@@ -6,20 +5,19 @@ namespace VaultGrid.Cli.UserDevices;
 
 internal sealed class DeviceInitCommand : DeviceCommand
 {
-    private readonly Argument<string> _name = new("NAME") { Description = "What you call this device" };
-    private readonly Option<string?> _button = new("--button")
-    {
-        Description = "The value file of the GPIO line that approves, 1 while pressed [default: Enter]",
-        HelpName = "FILE",
-    };
-    private readonly Option<bool> _fast = new("--unsafe-fast-passphrase")
-    {
-        Description = "For trying things out: guessing the passphrase costs next to nothing",
-    };
+    private readonly Argument<string> _name = Inputs.Argument("NAME", "What you call this device");
+    private readonly Option<string?> _button = Inputs.Optional(
+        "--button FILE",
+        "The value file of the GPIO line that approves, 1 while pressed [default: Enter]"
+    );
+    private readonly Option<bool> _fast = Inputs.Flag(
+        "--unsafe-fast-passphrase",
+        "For trying things out: guessing the passphrase costs next to nothing"
+    );
 
     private readonly Dictionary<string, Option<string?>> _hardware = HardwareLock.Options.ToDictionary(
         option => option.Name,
-        option => new Option<string?>(option.Name) { Description = option.Meaning, HelpName = option.Value }
+        option => Inputs.Optional($"{option.Name} {option.Value}", option.Meaning)
     );
 
     public DeviceInitCommand()

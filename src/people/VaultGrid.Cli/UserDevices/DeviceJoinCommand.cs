@@ -1,11 +1,10 @@
-using System.CommandLine;
 using VaultGrid.Client.Device;
 
 namespace VaultGrid.Cli.UserDevices;
 
 internal sealed class DeviceJoinCommand : UnlockedCommand
 {
-    private readonly Argument<string> _account = new("ACCOUNT") { Description = "The account, as 'device accounts' shows it" };
+    private readonly Argument<string> _account = Inputs.Argument("ACCOUNT", "The account, as 'device accounts' shows it");
 
     public DeviceJoinCommand()
         : base("join", "Use the account to which another device of yours has added this one", "vaultgrid device join 0x4f1c…") =>

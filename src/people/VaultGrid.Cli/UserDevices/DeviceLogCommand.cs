@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Client.Device;
 using VaultGrid.Model.Json;
@@ -8,12 +7,7 @@ namespace VaultGrid.Cli.UserDevices;
 
 internal sealed class DeviceLogCommand : UnlockedCommand
 {
-    private readonly Option<int> _last = new("--last")
-    {
-        Description = "How many entries of each node",
-        HelpName = "N",
-        DefaultValueFactory = _ => 50,
-    };
+    private readonly Option<int> _last = Inputs.Optional("--last N", "How many entries of each node", 50);
 
     public DeviceLogCommand()
         : base("log", "Verify your entries of the nodes' audit logs against this device's history", "vaultgrid device log") =>

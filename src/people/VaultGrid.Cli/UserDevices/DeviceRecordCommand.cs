@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Files;
 using VaultGrid.Client.Device;
@@ -9,12 +8,11 @@ namespace VaultGrid.Cli.UserDevices;
 
 internal sealed class DeviceRecordCommand : UnlockedCommand
 {
-    private readonly Argument<string> _file = new("FILE") { Description = "The signed transaction, in hex" };
-    private readonly Option<string?> _chain = new("--chain")
-    {
-        Description = "For Bitcoin: bitcoin:mainnet, bitcoin:testnet or bitcoin:regtest",
-        HelpName = "CHAIN",
-    };
+    private readonly Argument<string> _file = Inputs.Argument("FILE", "The signed transaction, in hex");
+    private readonly Option<string?> _chain = Inputs.Optional(
+        "--chain CHAIN",
+        "For Bitcoin: bitcoin:mainnet, bitcoin:testnet or bitcoin:regtest"
+    );
 
     public DeviceRecordCommand()
         : base(

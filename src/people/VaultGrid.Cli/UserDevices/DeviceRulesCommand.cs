@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Policies;
 using VaultGrid.Client.Device;
@@ -10,12 +9,11 @@ namespace VaultGrid.Cli.UserDevices;
 internal sealed class DeviceRulesCommand : InstructingCommand
 {
     private readonly Argument<string> _key = DeviceCommands.Key();
-    private readonly Option<string?> _set = new("--set")
-    {
-        Description = "Set the rules of this file; its groups name your devices by their numbers",
-        HelpName = "FILE",
-    };
-    private readonly Option<bool> _lift = new("--lift") { Description = "Lift all rules" };
+    private readonly Option<string?> _set = Inputs.Optional(
+        "--set FILE",
+        "Set the rules of this file; its groups name your devices by their numbers"
+    );
+    private readonly Option<bool> _lift = Inputs.Flag("--lift", "Lift all rules");
 
     public DeviceRulesCommand()
         : base("rules", "Show or set what your key may sign", "vaultgrid device rules savings --set savings.rules") =>

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 using VaultGrid.Client.Device;
 using VaultGrid.Tunnels;
@@ -7,7 +6,7 @@ namespace VaultGrid.Cli.UserDevices;
 
 internal sealed class DeviceSendCommand : UnlockedCommand
 {
-    private readonly Argument<string> _file = new("PROPOSAL") { Description = "The proposal with its approvals" };
+    private readonly Argument<string> _file = Inputs.Argument("PROPOSAL", "The proposal with its approvals");
     private readonly SignatureOutput _output = new("Write the signed transaction (hex), else the PSBT, the signature or the export");
 
     public DeviceSendCommand()

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text;
 using VaultGrid.Cli.Hsm;
 using VaultGrid.Cli.Requests;
@@ -12,21 +11,19 @@ namespace VaultGrid.Cli.UserDevices;
 internal sealed class DeviceSignCommand : InstructingCommand
 {
     private readonly Argument<string> _key = DeviceCommands.Key();
-    private readonly Argument<string?> _file = new("FILE")
-    {
-        Description = "An Ethereum transaction (JSON or hex), typed data or a PSBT",
-        Arity = ArgumentArity.ZeroOrOne,
-    };
-    private readonly Option<string?> _message = new("--message")
-    {
-        Description = "Sign a text: Ethereum's personal message, BIP-322 at a Bitcoin path, or Ed25519",
-        HelpName = "TEXT",
-    };
-    private readonly Option<string?> _raw = new("--raw")
-    {
-        Description = "Sign what nobody can read: a digest, or any bytes with an ed25519 key",
-        HelpName = "0xHEX",
-    };
+    private readonly Argument<string?> _file = Inputs.Argument<string?>(
+        "FILE",
+        "An Ethereum transaction (JSON or hex), typed data or a PSBT",
+        ArgumentArity.ZeroOrOne
+    );
+    private readonly Option<string?> _message = Inputs.Optional(
+        "--message TEXT",
+        "Sign a text: Ethereum's personal message, BIP-322 at a Bitcoin path, or Ed25519"
+    );
+    private readonly Option<string?> _raw = Inputs.Optional(
+        "--raw 0xHEX",
+        "Sign what nobody can read: a digest, or any bytes with an ed25519 key"
+    );
     private readonly Option<DerivationPath?> _path = DevicePaths.Option();
     private readonly Option<string?> _tweak = TweakOption.Option();
     private readonly SignatureOutput _output = new();

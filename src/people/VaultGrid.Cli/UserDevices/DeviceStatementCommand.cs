@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Client.Device;
 using VaultGrid.Tunnels;
 
@@ -6,8 +5,8 @@ namespace VaultGrid.Cli.UserDevices;
 
 internal sealed class DeviceStatementCommand : UnlockedCommand
 {
-    private readonly Option<string?> _month = new("--month") { Description = "Such as 2026-12 [default: this month]", HelpName = "MONTH" };
-    private readonly Option<bool> _csv = new("--csv") { Description = "Print CSV" };
+    private readonly Option<string?> _month = Inputs.Optional("--month MONTH", "Such as 2026-12 [default: this month]");
+    private readonly Option<bool> _csv = Inputs.Flag("--csv", "Print CSV");
 
     public DeviceStatementCommand()
         : base(

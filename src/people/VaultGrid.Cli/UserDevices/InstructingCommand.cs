@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 using VaultGrid.Client.Device;
 using VaultGrid.Tunnels;
@@ -8,11 +7,10 @@ namespace VaultGrid.Cli.UserDevices;
 /// <summary>A command that has the user approve an instruction, and sends it or writes it down for the other devices.</summary>
 internal abstract class InstructingCommand : UnlockedCommand
 {
-    private readonly Option<string?> _propose = new("--propose")
-    {
-        Description = "Don't send it: write it with this device's approval, for your other devices",
-        HelpName = "FILE",
-    };
+    private readonly Option<string?> _propose = Inputs.Optional(
+        "--propose FILE",
+        "Don't send it: write it with this device's approval, for your other devices"
+    );
     private readonly Option<TimeSpan?> _expires = Inputs.Span(
         "--expires",
         "How long the instruction holds, at most 7d [default: 15m; with --propose 1d]"

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Files;
 using VaultGrid.Client.Device;
@@ -11,11 +10,11 @@ internal sealed class SignatureOutput(string what = "Write the signed transactio
 {
     private const byte EthereumV = 27;
 
-    private readonly Option<string?> _out = new("--out") { Description = what, HelpName = "FILE" };
-    private readonly Option<bool> _record = new("--record")
-    {
-        Description = "Have the platform bring the transaction to its chain; it then sees the transaction",
-    };
+    private readonly Option<string?> _out = Inputs.Optional("--out FILE", what);
+    private readonly Option<bool> _record = Inputs.Flag(
+        "--record",
+        "Have the platform bring the transaction to its chain; it then sees the transaction"
+    );
 
     public Option[] Options => [_out, _record];
 

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Client.Device;
 using VaultGrid.Tunnels;
 
@@ -7,7 +6,7 @@ namespace VaultGrid.Cli.UserDevices;
 /// <summary>A command that needs the device's key.</summary>
 internal abstract class UnlockedCommand : DeviceCommand
 {
-    private readonly Option<string?> _platform = new("--platform") { Description = "The platform to try first", HelpName = "NAME" };
+    private readonly Option<string?> _platform = Inputs.Optional("--platform NAME", "The platform to try first");
     private readonly Option<TimeSpan?> _patience = Inputs.Span(
         "--patience",
         "How long each platform has to bring the node's answer [default: 1m]"
@@ -17,7 +16,7 @@ internal abstract class UnlockedCommand : DeviceCommand
         : base(name, description, example) => Takes(_platform, _patience);
 
     protected Option<string[]> Node { get; } =
-        new("--node") { Description = "A node by its name; may be repeated [default: all that are pinned]", HelpName = "NAME" };
+        Inputs.Optional<string[]>("--node NAME", "A node by its name; may be repeated [default: all that are pinned]");
 
     protected IReadOnlyList<NodeCard> NodesOf(Invocation run, UserDevice device) =>
         run.Get(Node) is { Length: > 0 } names ? [.. names.Distinct().Select(name => Named(device.Nodes, name, "node"))]

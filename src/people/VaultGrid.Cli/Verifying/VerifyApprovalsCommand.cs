@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Requests;
@@ -10,18 +9,11 @@ namespace VaultGrid.Cli.Verifying;
 internal sealed class VerifyApprovalsCommand : LeafCommand
 {
     private readonly RequestFileInput _input = new();
-    private readonly Option<string> _policy = new("--policy")
-    {
-        Description = "The policy under which the request is approved; across sites, one site's",
-        HelpName = "FILE",
-        Required = true,
-    };
-    private readonly Option<string> _authorities = new("--authorities")
-    {
-        Description = "CA bundle, from 'ca bundle'",
-        HelpName = "FILE",
-        Required = true,
-    };
+    private readonly Option<string> _policy = Inputs.Required(
+        "--policy FILE",
+        "The policy under which the request is approved; across sites, one site's"
+    );
+    private readonly Option<string> _authorities = Inputs.Required("--authorities FILE", "CA bundle, from 'ca bundle'");
 
     public VerifyApprovalsCommand()
         : base(

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Dpk;
 using VaultGrid.Cli.Files;
@@ -10,23 +9,16 @@ namespace VaultGrid.Cli.Verifying;
 
 internal sealed class VerifyCertificateCommand : LeafCommand
 {
-    private readonly Argument<string> _certificate = new("FILE") { Description = "The certificate" };
-    private readonly Option<string> _authorities = new("--authorities")
-    {
-        Description = "CA bundle, from 'ca bundle'",
-        HelpName = "FILE",
-        Required = true,
-    };
-    private readonly Option<string?> _dpk = new("--dpk")
-    {
-        Description = "Also demand that the key registry of this network file lists the certificate's key",
-        HelpName = "FILE",
-    };
-    private readonly Option<string?> _identity = new("--dpk-identity")
-    {
-        Description = "The entry that must list it; the UUID of the certificate's holder unless given",
-        HelpName = "IDENTITY",
-    };
+    private readonly Argument<string> _certificate = Inputs.Argument("FILE", "The certificate");
+    private readonly Option<string> _authorities = Inputs.Required("--authorities FILE", "CA bundle, from 'ca bundle'");
+    private readonly Option<string?> _dpk = Inputs.Optional(
+        "--dpk FILE",
+        "Also demand that the key registry of this network file lists the certificate's key"
+    );
+    private readonly Option<string?> _identity = Inputs.Optional(
+        "--dpk-identity IDENTITY",
+        "The entry that must list it; the UUID of the certificate's holder unless given"
+    );
 
     public VerifyCertificateCommand()
         : base(

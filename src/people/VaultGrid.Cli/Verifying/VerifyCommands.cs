@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace VaultGrid.Cli.Verifying;
 
 internal static class VerifyCommands

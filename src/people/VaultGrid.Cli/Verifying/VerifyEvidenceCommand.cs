@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Globalization;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Files;
@@ -11,34 +10,31 @@ internal sealed class VerifyEvidenceCommand : LeafCommand
 {
     private static readonly string[] TimeForms = ["yyyy-MM-dd", "yyyy-MM-dd'T'HH:mm:ssK"];
 
-    private readonly Argument<string> _evidence = new("FILE") { Description = "An SNP report, Azure's HCL report, or a TDX or SGX quote" };
+    private readonly Argument<string> _evidence = Inputs.Argument("FILE", "An SNP report, Azure's HCL report, or a TDX or SGX quote");
     private readonly Option<string[]> _collateral = new("--collateral")
     {
         Description = "The maker's certificates and revocation lists as PEM or DER, and Intel's documents as JSON",
         HelpName = "FILE",
         AllowMultipleArgumentsPerToken = true,
     };
-    private readonly Option<string?> _at = new("--at")
-    {
-        Description = "Verify at this time, such as 2026-06-01T00:00:00Z, instead of now",
-        HelpName = "TIME",
-    };
+    private readonly Option<string?> _at = Inputs.Optional(
+        "--at TIME",
+        "Verify at this time, such as 2026-06-01T00:00:00Z, instead of now"
+    );
     private readonly Option<string[]> _advisories = new("--accept-advisory")
     {
         Description = "An advisory of Intel that you have dealt with, where current firmware needs configuration or hardened software",
         HelpName = "ID",
         AllowMultipleArgumentsPerToken = true,
     };
-    private readonly Option<string?> _quote = new("--tpm-quote")
-    {
-        Description = "With Azure's report: a quote of its vTPM, as 'tpm2_quote --message' writes it",
-        HelpName = "FILE",
-    };
-    private readonly Option<string?> _quoteSignature = new("--tpm-signature")
-    {
-        Description = "That quote's signature, in the format 'plain'",
-        HelpName = "FILE",
-    };
+    private readonly Option<string?> _quote = Inputs.Optional(
+        "--tpm-quote FILE",
+        "With Azure's report: a quote of its vTPM, as 'tpm2_quote --message' writes it"
+    );
+    private readonly Option<string?> _quoteSignature = Inputs.Optional(
+        "--tpm-signature FILE",
+        "That quote's signature, in the format 'plain'"
+    );
 
     public VerifyEvidenceCommand()
         : base(

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Keys;
@@ -11,11 +10,11 @@ namespace VaultGrid.Cli.Verifying;
 /// </summary>
 internal sealed class VerifySignatureCommand : LeafCommand
 {
-    private readonly Argument<string> _answer = new("FILE")
-    {
-        Description = "The JSON of 'sign', 'key audit', 'request execute' or 'request status'",
-    };
-    private readonly Option<string?> _request = new("--request") { Description = "The request that it answers", HelpName = "FILE" };
+    private readonly Argument<string> _answer = Inputs.Argument(
+        "FILE",
+        "The JSON of 'sign', 'key audit', 'request execute' or 'request status'"
+    );
+    private readonly Option<string?> _request = Inputs.Optional("--request FILE", "The request that it answers");
     private readonly Option<string?> _xpub = AccountKeyInput.Option("the signer must be below it");
     private readonly Option<DerivationPath?> _xpubPath = Inputs.Path("Path of --xpub [default: that of its origin]", "--xpub-path");
 

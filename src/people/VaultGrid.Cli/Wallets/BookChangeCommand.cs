@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Keys;
 using VaultGrid.Cli.Policies;
 using VaultGrid.Cli.Requests;
@@ -19,11 +18,10 @@ internal sealed class BookChangeCommand : LeafCommand
 
     private readonly Argument<string> _account = WalletCommands.Account();
     private readonly Argument<string> _payee;
-    private readonly Option<string?> _name = new("--name")
-    {
-        Description = "What --to calls it: up to 24 lower-case letters, digits and hyphens",
-        HelpName = "NAME",
-    };
+    private readonly Option<string?> _name = Inputs.Optional(
+        "--name NAME",
+        "What --to calls it: up to 24 lower-case letters, digits and hyphens"
+    );
     private readonly RequestOptions _request = new();
     private readonly bool _adds;
 

@@ -1,15 +1,13 @@
-using System.CommandLine;
-
 namespace VaultGrid.Cli.Wallets;
 
 /// <summary>The command line asks that gaps be filled, unless it is told not to.</summary>
 internal sealed class GapOption
 {
     public Option<bool> Option { get; } =
-        new("--no-fill-gaps")
-        {
-            Description = "Don't let its approvals fill the nonces of earlier payments that end unsigned; needed for approvers on 0.2.0",
-        };
+        Inputs.Flag(
+            "--no-fill-gaps",
+            "Don't let its approvals fill the nonces of earlier payments that end unsigned; needed for approvers on 0.2.0"
+        );
 
     public bool? FillGaps(Invocation run) => run.Get(Option) ? null : true;
 }

@@ -1,5 +1,3 @@
-using System.CommandLine;
-using VaultGrid.Cli.Ca;
 using VaultGrid.Cli.Files;
 using VaultGrid.Client;
 
@@ -10,26 +8,22 @@ internal sealed class PaymentFollowing(string wait)
 {
     public const string NoWait = "none";
 
-    private readonly Option<string> _wait = new Option<string>("--wait")
-    {
-        Description = "Until when to wait: none, sent, included or final",
-        HelpName = "STATE",
-        DefaultValueFactory = _ => wait,
-    }.Among(NoWait, PaymentStates.Sent, PaymentStates.Included, PaymentStates.Final);
+    private readonly Option<string> _wait = Inputs
+        .Optional("--wait STATE", "Until when to wait: none, sent, included or final", wait)
+        .Among(NoWait, PaymentStates.Sent, PaymentStates.Included, PaymentStates.Final);
 
     private readonly Option<TimeSpan?> _waitFor = Inputs.Span(
         "--wait-for",
         "Stop waiting after this long; the payment goes on [default: no limit]"
     );
-    private readonly Option<string?> _out = new("--out")
-    {
-        Description = "Where the request to approve goes, or the transaction that your own key signs",
-        HelpName = "FILE",
-    };
-    private readonly Option<bool> _ownCall = new("--own-call")
-    {
-        Description = "Sign by a call of your own instead of approvals, where the key's rules have a permit for your certificate",
-    };
+    private readonly Option<string?> _out = Inputs.Optional(
+        "--out FILE",
+        "Where the request to approve goes, or the transaction that your own key signs"
+    );
+    private readonly Option<bool> _ownCall = Inputs.Flag(
+        "--own-call",
+        "Sign by a call of your own instead of approvals, where the key's rules have a permit for your certificate"
+    );
 
     public IEnumerable<Option> Waiting => [_wait, _waitFor];
 

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Client;
 
@@ -10,34 +9,29 @@ internal sealed class WalletCollectCommand : LeafCommand
 
     private readonly Argument<string> _account = WalletCommands.Account();
 
-    private readonly Option<string?> _to = new("--to")
-    {
-        Description = "The address that gets the deposits on an EVM chain [default: the account's own]",
-        HelpName = "ADDRESS",
-    };
+    private readonly Option<string?> _to = Inputs.Optional(
+        "--to ADDRESS",
+        "The address that gets the deposits on an EVM chain [default: the account's own]"
+    );
 
-    private readonly Option<string?> _gas = new("--gas-account")
-    {
-        Description = "Another account of the same key, which sends addresses the coin for their tokens' fees",
-        HelpName = "ACCOUNT",
-    };
+    private readonly Option<string?> _gas = Inputs.Optional(
+        "--gas-account ACCOUNT",
+        "Another account of the same key, which sends addresses the coin for their tokens' fees"
+    );
 
-    private readonly Option<string[]> _thresholds = new("--threshold")
-    {
-        Description = "The least amount that is swept, such as '100 USDC'; a token without one stays; may be given again",
-        HelpName = "AMOUNT",
-        DefaultValueFactory = _ => [],
-    };
+    private readonly Option<string[]> _thresholds = Inputs.Repeated(
+        "--threshold AMOUNT",
+        "The least amount that is swept, such as '100 USDC'; a token without one stays; may be given again"
+    );
 
-    private readonly Option<int?> _feeMultiple = new("--fee-multiple")
-    {
-        Description = "Sweep the coin only where it is at least this many times its fee [default: 10]",
-        HelpName = "N",
-    };
+    private readonly Option<int?> _feeMultiple = Inputs.Optional<int?>(
+        "--fee-multiple N",
+        "Sweep the coin only where it is at least this many times its fee [default: 10]"
+    );
 
-    private readonly Option<bool> _retry = new("--retry") { Description = "Try failed sweeps again, each with one more top-up" };
+    private readonly Option<bool> _retry = Inputs.Flag("--retry", "Try failed sweeps again, each with one more top-up");
 
-    private readonly Option<bool> _follow = new("--follow") { Description = "Make a pass every five seconds, until Ctrl-C" };
+    private readonly Option<bool> _follow = Inputs.Flag("--follow", "Make a pass every five seconds, until Ctrl-C");
 
     public WalletCollectCommand()
         : base(

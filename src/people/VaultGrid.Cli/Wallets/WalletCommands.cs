@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace VaultGrid.Cli.Wallets;
 
 internal static class WalletCommands
@@ -66,7 +64,7 @@ internal static class WalletCommands
             )
         );
 
-    public static Argument<string> Account() => new("ACCOUNT") { Description = "Name of the account" };
+    public static Argument<string> Account() => Inputs.Argument("ACCOUNT", "Name of the account");
 
-    public static Argument<string> Payment() => new("ID") { Description = "Id of the payment" };
+    public static Argument<string> Payment() => Inputs.Argument("ID", "Id of the payment");
 }

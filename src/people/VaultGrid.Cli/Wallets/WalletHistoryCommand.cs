@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Client;
 using VaultGrid.Model.Json;
@@ -9,11 +8,7 @@ internal sealed class WalletHistoryCommand : LeafCommand
 {
     private readonly Argument<string> _account = WalletCommands.Account();
     private readonly PageOptions _page = new();
-    private readonly Option<string?> _state = new("--state")
-    {
-        Description = "Only payments in this state, such as unsigned",
-        HelpName = "STATE",
-    };
+    private readonly Option<string?> _state = Inputs.Optional("--state STATE", "Only payments in this state, such as unsigned");
 
     public WalletHistoryCommand()
         : base("history", "List an account's payments by page, newest first", "vaultgrid wallet history treasury --limit 20")

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Keys;
 using VaultGrid.Client;
 using VaultGrid.Crypto.Bitcoin;
@@ -8,29 +7,25 @@ namespace VaultGrid.Cli.Wallets;
 internal sealed class WalletOpenCommand : LeafCommand
 {
     private readonly Argument<string> _account = WalletCommands.Account();
-    private readonly Option<string> _chain = new("--chain")
-    {
-        Description = "The chain, by its name in 'wallet list' or as eip155:1, bitcoin:mainnet",
-        HelpName = "CHAIN",
-        Required = true,
-    };
+    private readonly Option<string> _chain = Inputs.Required(
+        "--chain CHAIN",
+        "The chain, by its name in 'wallet list' or as eip155:1, bitcoin:mainnet"
+    );
     private readonly Option<ClusterId> _cluster = Inputs.Cluster();
-    private readonly Option<string?> _key = new("--key") { Description = "Name of the key in that cluster", HelpName = "KEY" };
+    private readonly Option<string?> _key = Inputs.Optional("--key KEY", "Name of the key in that cluster");
     private readonly Option<DerivationPath?> _path = Inputs.Path(
         "Path of an Ethereum address or a Bitcoin account [default: the key's first, or that of --own-key's origin]"
     );
 
-    private readonly Option<string?> _own = new("--own-key")
-    {
-        Description = "Instead of --key, one that you hold: its Ethereum address, or its Bitcoin account's xpub, descriptor or export file",
-        HelpName = "PUBLIC",
-    };
+    private readonly Option<string?> _own = Inputs.Optional(
+        "--own-key PUBLIC",
+        "Instead of --key, one that you hold: its Ethereum address, or its Bitcoin account's xpub, descriptor or export file"
+    );
 
-    private readonly Option<string?> _fingerprint = new("--fingerprint")
-    {
-        Description = "The master key's fingerprint, where --own-key lacks it: hardware signers find their inputs by it",
-        HelpName = "HEX",
-    };
+    private readonly Option<string?> _fingerprint = Inputs.Optional(
+        "--fingerprint HEX",
+        "The master key's fingerprint, where --own-key lacks it: hardware signers find their inputs by it"
+    );
 
     public WalletOpenCommand()
         : base("open", "Open an account of a key on a chain", "vaultgrid wallet open treasury --chain ethereum --cluster 1 --key treasury")

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Wallets;
@@ -6,7 +5,7 @@ namespace VaultGrid.Cli.Wallets;
 internal sealed class WalletReconcileCommand : LeafCommand
 {
     private readonly Argument<string> _account = WalletCommands.Account();
-    private readonly Option<bool> _noWait = new("--no-wait") { Description = "Only begin it; 'wallet reconciliations' shows its end" };
+    private readonly Option<bool> _noWait = Inputs.Flag("--no-wait", "Only begin it; 'wallet reconciliations' shows its end");
 
     public WalletReconcileCommand()
         : base("reconcile", "Compare an account's books with the chain at a final block", "vaultgrid wallet reconcile treasury")

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Wallets;
@@ -7,19 +6,12 @@ internal sealed class WalletReplaceCommand : LeafCommand
 {
     private readonly Argument<string> _account = WalletCommands.Account();
     private readonly Argument<string> _id = WalletCommands.Payment();
-    private readonly Option<string?> _ceiling = new("--fee-ceiling")
-    {
-        Description = "A higher ceiling, in the chain's coin; administrators approve it",
-        HelpName = "AMOUNT",
-    };
-    private readonly Option<bool> _freeId = new("--free-id")
-    {
-        Description = "Only drop it if it is not signed, and let its id be ordered again",
-    };
-    private readonly Option<bool> _giveUp = new("--give-up")
-    {
-        Description = "Stop following a payment whose state is 'unknown', paid or not",
-    };
+    private readonly Option<string?> _ceiling = Inputs.Optional(
+        "--fee-ceiling AMOUNT",
+        "A higher ceiling, in the chain's coin; administrators approve it"
+    );
+    private readonly Option<bool> _freeId = Inputs.Flag("--free-id", "Only drop it if it is not signed, and let its id be ordered again");
+    private readonly Option<bool> _giveUp = Inputs.Flag("--give-up", "Stop following a payment whose state is 'unknown', paid or not");
     private readonly PaymentFollowing _following = new(PaymentStates.Final);
     private readonly bool _cancels;
 

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Security.Cryptography;
 using VaultGrid.Client;
 
@@ -6,58 +5,38 @@ namespace VaultGrid.Cli.Wallets;
 
 internal sealed class WalletSendCommand : LeafCommand
 {
-    private readonly Argument<string?> _account = new("ACCOUNT")
-    {
-        Description = "Name of the account; may be left out where you see only one",
-        Arity = ArgumentArity.ZeroOrOne,
-    };
-    private readonly Option<string> _to = new("--to")
-    {
-        Description = "Who is paid: a name of the address book, or a whole address",
-        HelpName = "PAYEE",
-        Required = true,
-    };
-    private readonly Option<string> _amount = new("--amount")
-    {
-        Description = "How much, in whole units such as 1.5",
-        HelpName = "AMOUNT",
-        Required = true,
-    };
-    private readonly Option<string?> _asset = new("--asset")
-    {
-        Description = "A token's symbol or contract [default: the chain's coin]",
-        HelpName = "SYMBOL",
-    };
-    private readonly Option<string?> _id = new("--id")
-    {
-        Description = "Your name for the payment; the same id is never paid twice [default: a new one]",
-        HelpName = "ID",
-    };
-    private readonly Option<string?> _purpose = new("--purpose")
-    {
-        Description = "What it is for; approvers and the statement show it",
-        HelpName = "TEXT",
-    };
-    private readonly Option<string?> _data = new("--data") { Description = "Call data for the contract at --to", HelpName = "HEX" };
-    private readonly Option<string?> _ceiling = new("--fee-ceiling")
-    {
-        Description = "Most that the chain may take, speeding up included, in its coin [default: four times the fee]",
-        HelpName = "AMOUNT",
-    };
-    private readonly Option<bool> _raiseFees = new("--raise-fees")
-    {
-        Description = "Have the wallet speed it up by itself while it offers too little, below the fee ceiling",
-    };
+    private readonly Argument<string?> _account = Inputs.Argument<string?>(
+        "ACCOUNT",
+        "Name of the account; may be left out where you see only one",
+        ArgumentArity.ZeroOrOne
+    );
+    private readonly Option<string> _to = Inputs.Required("--to PAYEE", "Who is paid: a name of the address book, or a whole address");
+    private readonly Option<string> _amount = Inputs.Required("--amount AMOUNT", "How much, in whole units such as 1.5");
+    private readonly Option<string?> _asset = Inputs.Optional("--asset SYMBOL", "A token's symbol or contract [default: the chain's coin]");
+    private readonly Option<string?> _id = Inputs.Optional(
+        "--id ID",
+        "Your name for the payment; the same id is never paid twice [default: a new one]"
+    );
+    private readonly Option<string?> _purpose = Inputs.Optional("--purpose TEXT", "What it is for; approvers and the statement show it");
+    private readonly Option<string?> _data = Inputs.Optional("--data HEX", "Call data for the contract at --to");
+    private readonly Option<string?> _ceiling = Inputs.Optional(
+        "--fee-ceiling AMOUNT",
+        "Most that the chain may take, speeding up included, in its coin [default: four times the fee]"
+    );
+    private readonly Option<bool> _raiseFees = Inputs.Flag(
+        "--raise-fees",
+        "Have the wallet speed it up by itself while it offers too little, below the fee ceiling"
+    );
 
     private readonly Option<TimeSpan?> _expires = Inputs.Span(
         "--expires",
         "When it is dropped unless it is signed, at most 7d [default: 24h, and as long as rules have a signature wait]"
     );
-    private readonly Option<bool> _unlisted = new("--unlisted")
-    {
-        Description = "Pay an address that the address book lacks, where the key's rules allow that",
-    };
-    private readonly Option<bool> _dryRun = new("--dry-run") { Description = "Build and explain it, and order nothing" };
+    private readonly Option<bool> _unlisted = Inputs.Flag(
+        "--unlisted",
+        "Pay an address that the address book lacks, where the key's rules allow that"
+    );
+    private readonly Option<bool> _dryRun = Inputs.Flag("--dry-run", "Build and explain it, and order nothing");
     private readonly GapOption _gaps = new();
     private readonly PaymentFollowing _following = new(PaymentStates.Final);
     private readonly bool _sweeps;

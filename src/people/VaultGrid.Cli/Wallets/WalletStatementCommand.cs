@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Globalization;
 using System.Text;
 using System.Text.Json.Nodes;
@@ -10,14 +9,9 @@ namespace VaultGrid.Cli.Wallets;
 internal sealed class WalletStatementCommand : LeafCommand
 {
     private readonly Argument<string> _account = WalletCommands.Account();
-    private readonly Option<string> _out = new("--out")
-    {
-        Description = "Where the CSV goes; - for standard output",
-        HelpName = "FILE",
-        Required = true,
-    };
-    private readonly Option<string?> _from = new("--from") { Description = "First day, in UTC", HelpName = "YYYY-MM-DD" };
-    private readonly Option<string?> _through = new("--through") { Description = "Last day, in UTC", HelpName = "YYYY-MM-DD" };
+    private readonly Option<string> _out = Inputs.Required("--out FILE", "Where the CSV goes; - for standard output");
+    private readonly Option<string?> _from = Inputs.Optional("--from YYYY-MM-DD", "First day, in UTC");
+    private readonly Option<string?> _through = Inputs.Optional("--through YYYY-MM-DD", "Last day, in UTC");
 
     public WalletStatementCommand()
         : base(

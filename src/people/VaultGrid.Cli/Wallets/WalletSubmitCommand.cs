@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Wallets;
@@ -7,7 +6,7 @@ internal sealed class WalletSubmitCommand : LeafCommand
 {
     private readonly Argument<string> _account = WalletCommands.Account();
     private readonly Argument<string> _id = WalletCommands.Payment();
-    private readonly Argument<string> _file = new("FILE") { Description = "The signed transaction in hex, or the signed PSBT" };
+    private readonly Argument<string> _file = Inputs.Argument("FILE", "The signed transaction in hex, or the signed PSBT");
     private readonly PaymentFollowing _following = new(PaymentStates.Final);
 
     public WalletSubmitCommand()

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Events;
 using VaultGrid.Client;
 
@@ -7,18 +6,9 @@ namespace VaultGrid.Cli.Webhooks;
 internal sealed class WebhookAddCommand : LeafCommand
 {
     private readonly Argument<string> _name = WebhookCommands.Name();
-    private readonly Option<string> _url = new("--url")
-    {
-        Description = "The receiver's HTTPS URL",
-        HelpName = "URL",
-        Required = true,
-    };
+    private readonly Option<string> _url = Inputs.Required("--url URL", "The receiver's HTTPS URL");
     private readonly EventFilterOptions _filter = new();
-    private readonly Option<string?> _after = new("--after")
-    {
-        Description = "Start behind this cursor instead of now",
-        HelpName = "CURSOR",
-    };
+    private readonly Option<string?> _after = Inputs.Optional("--after CURSOR", "Start behind this cursor instead of now");
 
     public WebhookAddCommand()
         : base(

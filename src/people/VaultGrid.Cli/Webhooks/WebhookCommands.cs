@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace VaultGrid.Cli.Webhooks;
 
 internal static class WebhookCommands
@@ -21,5 +19,5 @@ internal static class WebhookCommands
             )
         );
 
-    public static Argument<string> Name() => new("NAME") { Description = "Name of the webhook" };
+    public static Argument<string> Name() => Inputs.Argument("NAME", "Name of the webhook");
 }

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Webhooks;
@@ -6,11 +5,7 @@ namespace VaultGrid.Cli.Webhooks;
 internal sealed class WebhookResendCommand : LeafCommand
 {
     private readonly Argument<string> _name = WebhookCommands.Name();
-    private readonly Option<string?> _event = new("--event")
-    {
-        Description = "Only this event, whether it arrived or not",
-        HelpName = "ID",
-    };
+    private readonly Option<string?> _event = Inputs.Optional("--event ID", "Only this event, whether it arrived or not");
 
     public WebhookResendCommand()
         : base("resend", "Deliver the events that were given up again, or one event", "vaultgrid webhook resend ledger")

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Webhooks;
@@ -10,7 +9,7 @@ internal sealed class WebhookRotateCommand : LeafCommand
         "--overlap",
         "How long the old secret signs too: a day unless given, 7 at most"
     );
-    private readonly Option<bool> _leaked = new("--leaked") { Description = "End the old secret at once" };
+    private readonly Option<bool> _leaked = Inputs.Flag("--leaked", "End the old secret at once");
 
     public WebhookRotateCommand()
         : base("rotate", "Give a webhook a new secret, and show it", "vaultgrid webhook rotate ledger --overlap 2h")

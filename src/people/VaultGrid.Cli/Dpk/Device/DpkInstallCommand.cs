@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 using VaultGrid.Dpk;
 
@@ -8,21 +7,18 @@ internal sealed class DpkInstallCommand : LeafCommand
 {
     private readonly Option<string> _device = DpkInputs.Device();
     private readonly Option<string> _network = DpkInputs.Network();
-    private readonly Option<string?> _identity = new("--identity")
-    {
-        Description = "A domain name, IP address or UUID; a new UUID unless given",
-        HelpName = "IDENTITY",
-    };
-    private readonly Option<string?> _certificate = new("--certificate")
-    {
-        Description = "List this certificate's key too, for 'verify certificate --dpk'",
-        HelpName = "FILE",
-    };
-    private readonly Option<string?> _authorities = new("--authorities")
-    {
-        Description = "The certificate's CA bundle: the identity is then the UUID of its holder",
-        HelpName = "FILE",
-    };
+    private readonly Option<string?> _identity = Inputs.Optional(
+        "--identity IDENTITY",
+        "A domain name, IP address or UUID; a new UUID unless given"
+    );
+    private readonly Option<string?> _certificate = Inputs.Optional(
+        "--certificate FILE",
+        "List this certificate's key too, for 'verify certificate --dpk'"
+    );
+    private readonly Option<string?> _authorities = Inputs.Optional(
+        "--authorities FILE",
+        "The certificate's CA bundle: the identity is then the UUID of its holder"
+    );
 
     public DpkInstallCommand()
         : base(

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Net;
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
@@ -9,27 +8,23 @@ namespace VaultGrid.Cli.Dpk;
 
 internal sealed class DpkServeCommand : DeviceCommand
 {
-    private readonly Option<string?> _listen = new("--listen")
-    {
-        Description = "Where other devices' modules are answered; [::] is every IPv4 and IPv6 address",
-        HelpName = "IP:PORT",
-        DefaultValueFactory = _ => $"[::]:{Endpoints.DevicePort}",
-    };
-    private readonly Option<string?> _socket = new("--socket")
-    {
-        Description = "The Unix socket of the API; api.sock in the device's directory unless given",
-        HelpName = "PATH",
-    };
-    private readonly Option<ushort?> _http = new("--http-port")
-    {
-        Description = "Serve the API on 127.0.0.1 too, to those who show api.token of the device's directory",
-        HelpName = "PORT",
-    };
-    private readonly Option<string?> _gateway = new("--gateway")
-    {
-        Description = "Where constrained devices get lookups and tickets, over TLS-PSK with their link keys",
-        HelpName = "IP:PORT",
-    };
+    private readonly Option<string?> _listen = Inputs.Optional<string?>(
+        "--listen IP:PORT",
+        "Where other devices' modules are answered; [::] is every IPv4 and IPv6 address",
+        $"[::]:{Endpoints.DevicePort}"
+    );
+    private readonly Option<string?> _socket = Inputs.Optional(
+        "--socket PATH",
+        "The Unix socket of the API; api.sock in the device's directory unless given"
+    );
+    private readonly Option<ushort?> _http = Inputs.Optional<ushort?>(
+        "--http-port PORT",
+        "Serve the API on 127.0.0.1 too, to those who show api.token of the device's directory"
+    );
+    private readonly Option<string?> _gateway = Inputs.Optional(
+        "--gateway IP:PORT",
+        "Where constrained devices get lookups and tickets, over TLS-PSK with their link keys"
+    );
 
     public DpkServeCommand()
         : base(

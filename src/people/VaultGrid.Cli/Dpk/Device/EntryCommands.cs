@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 using VaultGrid.Dpk;
 
@@ -11,7 +10,7 @@ internal sealed class DpkShowCommand() : DeviceCommand("show", "Show this device
 
 internal sealed class DpkRegisterCommand : DeviceCommand
 {
-    private readonly Argument<string> _token = new("TOKEN") { Description = "The token, or a file that holds it" };
+    private readonly Argument<string> _token = Inputs.Argument("TOKEN", "The token, or a file that holds it");
 
     public DpkRegisterCommand()
         : base(
@@ -32,11 +31,10 @@ internal sealed class DpkRegisterCommand : DeviceCommand
 
 internal sealed class DpkRotateCommand : DeviceCommand
 {
-    private readonly Option<string?> _certificate = new("--certificate")
-    {
-        Description = "A renewed certificate, whose key is listed from now on",
-        HelpName = "FILE",
-    };
+    private readonly Option<string?> _certificate = Inputs.Optional(
+        "--certificate FILE",
+        "A renewed certificate, whose key is listed from now on"
+    );
 
     public DpkRotateCommand()
         : base("rotate", "List new keys for this device, or finish a rotation that was interrupted", "vaultgrid dpk rotate") =>

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Dpk;
 
@@ -7,11 +6,10 @@ namespace VaultGrid.Cli.Dpk;
 internal sealed class DpkConnectCommand : DeviceCommand
 {
     private readonly Argument<string> _peer = DpkInputs.Identity("PEER");
-    private readonly Option<string?> _address = new("--address")
-    {
-        Description = $"Where its module listens; its identity and port {Endpoints.DevicePort} unless given",
-        HelpName = "HOST:PORT",
-    };
+    private readonly Option<string?> _address = Inputs.Optional(
+        "--address HOST:PORT",
+        $"Where its module listens; its identity and port {Endpoints.DevicePort} unless given"
+    );
 
     public DpkConnectCommand()
         : base("connect", "Agree on a pre-shared key with another device, and print it", "vaultgrid dpk connect pump.example.com")

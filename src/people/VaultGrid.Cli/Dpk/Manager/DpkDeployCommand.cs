@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Dpk;
 
@@ -6,7 +5,7 @@ namespace VaultGrid.Cli.Dpk;
 
 internal sealed class DpkDeployCommand : LeafCommand
 {
-    private readonly Argument<string> _directory = new("DIR") { Description = "The directory of 'dpk init'" };
+    private readonly Argument<string> _directory = Inputs.Argument("DIR", "The directory of 'dpk init'");
     private readonly OwnerOptions _owner;
 
     public DpkDeployCommand()

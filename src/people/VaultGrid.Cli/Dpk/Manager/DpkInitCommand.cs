@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Policies;
@@ -8,40 +7,22 @@ namespace VaultGrid.Cli.Dpk;
 
 internal sealed class DpkInitCommand : LeafCommand
 {
-    private readonly Argument<string> _directory = new("DIR") { Description = "Where the registry's files go" };
-    private readonly Option<ulong> _chain = new("--chain-id")
-    {
-        Description = "The chain; every blockchain node must confirm it",
-        HelpName = "N",
-        Required = true,
-    };
-    private readonly Option<string[]> _nodes = new("--node")
-    {
-        Description = "A JSON-RPC endpoint; repeat it for several providers",
-        HelpName = "URL",
-        Required = true,
-    };
-    private readonly Option<bool> _full = new("--full")
-    {
-        Description = "The blockchain node is your own and is believed; otherwise lookups are proven, which takes two nodes",
-    };
-    private readonly Option<int?> _confirmations = new("--confirmations")
-    {
-        Description = "For how many blocks a transaction is waited for, its own included [default: 1]",
-        HelpName = "N",
-    };
-    private readonly Option<string> _manager = new("--manager")
-    {
-        Description = "Where devices will reach the key manager",
-        HelpName = "HOST:PORT",
-        Required = true,
-    };
-    private readonly Option<string> _permit = new("--permit")
-    {
-        Description = "The key manager's client certificate",
-        HelpName = "FILE",
-        Required = true,
-    };
+    private readonly Argument<string> _directory = Inputs.Argument("DIR", "Where the registry's files go");
+    private readonly Option<ulong> _chain = Inputs.Required<ulong>("--chain-id N", "The chain; every blockchain node must confirm it");
+    private readonly Option<string[]> _nodes = Inputs.Required<string[]>(
+        "--node URL",
+        "A JSON-RPC endpoint; repeat it for several providers"
+    );
+    private readonly Option<bool> _full = Inputs.Flag(
+        "--full",
+        "The blockchain node is your own and is believed; otherwise lookups are proven, which takes two nodes"
+    );
+    private readonly Option<int?> _confirmations = Inputs.Optional<int?>(
+        "--confirmations N",
+        "For how many blocks a transaction is waited for, its own included [default: 1]"
+    );
+    private readonly Option<string> _manager = Inputs.Required("--manager HOST:PORT", "Where devices will reach the key manager");
+    private readonly Option<string> _permit = Inputs.Required("--permit FILE", "The key manager's client certificate");
     private readonly Option<string> _grant = DpkInputs.Ether(
         "--grant",
         "The most that the rules let a device be given, and one transaction cost",

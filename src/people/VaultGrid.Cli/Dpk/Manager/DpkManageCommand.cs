@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Net;
 using System.Text.Json;
 using System.Text.Json.Nodes;
@@ -12,50 +11,44 @@ namespace VaultGrid.Cli.Dpk;
 
 internal sealed class DpkManageCommand : LeafCommand
 {
-    private readonly Argument<string> _directory = new("DIR") { Description = "A directory with the registry's network.json" };
-    private readonly Option<string?> _listen = new("--listen")
-    {
-        Description = "Where devices are answered; [::] is every IPv4 and IPv6 address",
-        HelpName = "IP:PORT",
-        DefaultValueFactory = _ => "[::]:7460",
-    };
-    private readonly Option<string> _socket = new("--socket")
-    {
-        Description = "Where the relay is answered: its setting DpkSocket",
-        HelpName = "PATH",
-        DefaultValueFactory = _ => "dpk.sock",
-    };
+    private readonly Argument<string> _directory = Inputs.Argument("DIR", "A directory with the registry's network.json");
+    private readonly Option<string?> _listen = Inputs.Optional<string?>(
+        "--listen IP:PORT",
+        "Where devices are answered; [::] is every IPv4 and IPv6 address",
+        "[::]:7460"
+    );
+    private readonly Option<string> _socket = Inputs.Optional(
+        "--socket PATH",
+        "Where the relay is answered: its setting DpkSocket",
+        "dpk.sock"
+    );
     private readonly Option<string> _fee = DpkInputs.Ether("--fee", "What must be paid for an identity before it gets a token", "0.01");
     private readonly Option<string> _grant = DpkInputs.Ether(
         "--grant",
         "What a new device's wallet is given to store its key, at most its fee",
         "0.005"
     );
-    private readonly Option<string?> _resolver = new("--resolver")
-    {
-        Description = "The DNS resolver for proofs of control, instead of the system's",
-        HelpName = "IP:PORT",
-    };
-    private readonly Option<ushort> _port = new("--control-port")
-    {
-        Description = "The port on which a proof's file is asked for",
-        HelpName = "PORT",
-        DefaultValueFactory = _ => 80,
-    };
-    private readonly Option<string[]> _private = new("--private-network")
-    {
-        Description = "A network that may be asked for a proof although it is not public",
-        HelpName = "CIDR",
-    };
-    private readonly Option<string[]> _reinstate = new("--reinstate")
-    {
-        Description = "Let this new wallet register a revoked UUID, or the devices of a revoked gateway",
-        HelpName = "IDENTITY=WALLET",
-    };
-    private readonly Option<bool> _direct = new("--direct")
-    {
-        Description = "Send to the network file's blockchain nodes, although the grid's wallet has a chain with this id",
-    };
+    private readonly Option<string?> _resolver = Inputs.Optional(
+        "--resolver IP:PORT",
+        "The DNS resolver for proofs of control, instead of the system's"
+    );
+    private readonly Option<ushort> _port = Inputs.Optional<ushort>(
+        "--control-port PORT",
+        "The port on which a proof's file is asked for",
+        80
+    );
+    private readonly Option<string[]> _private = Inputs.Optional<string[]>(
+        "--private-network CIDR",
+        "A network that may be asked for a proof although it is not public"
+    );
+    private readonly Option<string[]> _reinstate = Inputs.Optional<string[]>(
+        "--reinstate IDENTITY=WALLET",
+        "Let this new wallet register a revoked UUID, or the devices of a revoked gateway"
+    );
+    private readonly Option<bool> _direct = Inputs.Flag(
+        "--direct",
+        "Send to the network file's blockchain nodes, although the grid's wallet has a chain with this id"
+    );
     private readonly OwnerOptions _owner;
     private readonly MonitorFlags _monitor;
 

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json;
 using VaultGrid.Cli.Files;
 using VaultGrid.Client;
@@ -10,13 +9,11 @@ namespace VaultGrid.Cli.Dpk;
 internal sealed class DpkTokenCommand : LeafCommand
 {
     private readonly Argument<string> _identity = DpkInputs.Identity();
-    private readonly Option<string> _wallet = new("--wallet")
-    {
-        Description = "The wallet of the device, or of its gateway, from 'dpk show'",
-        HelpName = "ADDRESS",
-        Required = true,
-    };
-    private readonly Option<string?> _out = new("--out") { Description = "Also write the token to this file", HelpName = "FILE" };
+    private readonly Option<string> _wallet = Inputs.Required(
+        "--wallet ADDRESS",
+        "The wallet of the device, or of its gateway, from 'dpk show'"
+    );
+    private readonly Option<string?> _out = Inputs.Optional("--out FILE", "Also write the token to this file");
 
     public DpkTokenCommand()
         : base(

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Chain.Evm;
 using VaultGrid.Cli.Files;
@@ -18,16 +17,14 @@ internal abstract class OwnerCommand : LeafCommand
         Address = "0x70997970C51812dc3A010C7d01b50e0d17dc79C8";
 
     private readonly Option<string> _network = DpkInputs.Network();
-    private readonly Option<string?> _out = new("--out")
-    {
-        Description = "With --cluster, the request to approve; otherwise the transaction, to be approved and signed",
-        HelpName = "FILE",
-    };
-    private readonly Option<string?> _purpose = new("--purpose")
-    {
-        Description = "With --cluster: why; approvers and the wallet's statement show it",
-        HelpName = "TEXT",
-    };
+    private readonly Option<string?> _out = Inputs.Optional(
+        "--out FILE",
+        "With --cluster, the request to approve; otherwise the transaction, to be approved and signed"
+    );
+    private readonly Option<string?> _purpose = Inputs.Optional(
+        "--purpose TEXT",
+        "With --cluster: why; approvers and the wallet's statement show it"
+    );
     private readonly OwnerOptions _owner;
 
     protected OwnerCommand(string name, string description, string example, Argument<string> subject)
@@ -42,7 +39,7 @@ internal abstract class OwnerCommand : LeafCommand
 
     protected Argument<string> Subject { get; }
 
-    protected static Argument<string> SuccessorArgument() => new("SUCCESSOR") { Description = "The address of the new owner" };
+    protected static Argument<string> SuccessorArgument() => Inputs.Argument("SUCCESSOR", "The address of the new owner");
 
     protected EthereumAddress Successor(Invocation run) => WrittenAddress.ReadEthereum(run.Get(Subject)).OrUsage(Subject);
 

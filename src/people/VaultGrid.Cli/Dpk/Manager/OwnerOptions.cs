@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Dpk;
 
 namespace VaultGrid.Cli.Dpk;

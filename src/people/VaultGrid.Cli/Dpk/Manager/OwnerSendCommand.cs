@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Chain;
 using VaultGrid.Cli.Files;
@@ -11,7 +10,7 @@ internal sealed class OwnerSendCommand : LeafCommand
 {
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(5);
 
-    private readonly Argument<string> _signed = new("FILE") { Description = "What 'sign' printed, or the raw transaction alone in hex" };
+    private readonly Argument<string> _signed = Inputs.Argument("FILE", "What 'sign' printed, or the raw transaction alone in hex");
     private readonly Option<string> _network = DpkInputs.Network();
 
     public OwnerSendCommand()

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Security.Cryptography;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Nodes;

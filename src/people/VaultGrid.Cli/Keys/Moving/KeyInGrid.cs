@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Keys;
@@ -6,22 +5,16 @@ namespace VaultGrid.Cli.Keys;
 /// <summary>The options that name an account of a copied key, or a dealt key, as the source of a move.</summary>
 internal sealed class KeyInGrid
 {
-    private readonly Option<string?> _from = new("--from")
-    {
-        Description = "The copied or dealt key to move, as CLUSTER/NAME",
-        HelpName = "KEY",
-    };
+    private readonly Option<string?> _from = Inputs.Optional("--from KEY", "The copied or dealt key to move, as CLUSTER/NAME");
     private readonly Option<DerivationPath?> _account = Inputs.Path(
         "The account of a copied key, ending in a hardened step; it becomes the new key's m",
         "--account"
     );
-    private readonly Option<string?> _exporters = new("--exporters")
-    {
-        Description =
-            "The nodes that take the key out: one that has a copied key, or one of each of t clusters of a dealt key. "
-            + "The last deals, and sees the whole key [default: nodes that have it, new holders first]",
-        HelpName = "NODES",
-    };
+    private readonly Option<string?> _exporters = Inputs.Optional(
+        "--exporters NODES",
+        "The nodes that take the key out: one that has a copied key, or one of each of t clusters of a dealt key. "
+            + "The last deals, and sees the whole key [default: nodes that have it, new holders first]"
+    );
 
     public IEnumerable<Option> All => [_from, _account, _exporters];
 

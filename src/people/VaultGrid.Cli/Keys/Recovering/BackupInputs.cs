@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 using VaultGrid.Dealing;
 
@@ -7,16 +6,12 @@ namespace VaultGrid.Cli.Keys.Recovering;
 /// <summary>The backups of one key, out of whatever a folder's pattern has matched.</summary>
 internal sealed class BackupInputs
 {
-    private readonly Argument<string[]> _files = new("FILE")
-    {
-        Description = "Files of 'key backup', or folders of them",
-        Arity = ArgumentArity.OneOrMore,
-    };
-    private readonly Option<string?> _key = new("--key")
-    {
-        Description = "The key's name or hash, where the files are of several",
-        HelpName = "KEY",
-    };
+    private readonly Argument<string[]> _files = Inputs.Argument<string[]>(
+        "FILE",
+        "Files of 'key backup', or folders of them",
+        ArgumentArity.OneOrMore
+    );
+    private readonly Option<string?> _key = Inputs.Optional("--key KEY", "The key's name or hash, where the files are of several");
 
     public static string KindOf(BackupSet set) => string.Join(" or ", set.Kinds.Select(kind => kind.Name()));
 

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Approvals;
 using VaultGrid.Cli.Files;
@@ -12,13 +11,11 @@ internal sealed class KeyRecoverCommand : LeafCommand
     private readonly BackupInputs _backups = new();
     private readonly PieceInputs _pieces = new();
     private readonly Option<DerivationPath?> _path = Inputs.Path("Write only the private key of this address, in hex");
-    private readonly Option<bool> _yes = new("--yes") { Description = "Don't ask before the key is put together" };
-    private readonly Option<string> _out = new("--out")
-    {
-        Description = "A new file for the private key, unencrypted; never standard output",
-        HelpName = "FILE",
-        Required = true,
-    };
+    private readonly Option<bool> _yes = Inputs.Flag("--yes", "Don't ask before the key is put together");
+    private readonly Option<string> _out = Inputs.Required(
+        "--out FILE",
+        "A new file for the private key, unencrypted; never standard output"
+    );
 
     public KeyRecoverCommand()
         : base(

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 using VaultGrid.Dealing;
 
@@ -9,34 +8,26 @@ internal sealed class PieceInputs
 {
     private const int MaxPieceFile = 8 << 20;
 
-    private readonly Option<string[]> _keys = new("--admin-key")
-    {
-        Description = "An administrator's private key or recovery key, as a file or a PKCS#11 URI; once for each",
-        HelpName = "FILE",
-        DefaultValueFactory = _ => [],
-    };
-    private readonly Option<string[]> _passphrases = new("--admin-passphrase-file")
-    {
-        Description = "File with the passphrase: one for all keys, or one for each in their order (else asked for)",
-        HelpName = "FILE",
-        DefaultValueFactory = _ => [],
-    };
-    private readonly Option<string[]> _pieces = new("--piece")
-    {
-        Description = "What an absent administrator wrote with 'key recover piece'; once for each",
-        HelpName = "FILE",
-        DefaultValueFactory = _ => [],
-    };
-    private readonly Option<string?> _recipient = new("--recipient-key")
-    {
-        Description = "Your private key that those pieces are sealed to",
-        HelpName = "FILE",
-    };
-    private readonly Option<string?> _recipientPassphrase = new("--recipient-passphrase-file")
-    {
-        Description = "File with that key's passphrase (else asked for)",
-        HelpName = "FILE",
-    };
+    private readonly Option<string[]> _keys = Inputs.Repeated(
+        "--admin-key FILE",
+        "An administrator's private key or recovery key, as a file or a PKCS#11 URI; once for each"
+    );
+    private readonly Option<string[]> _passphrases = Inputs.Repeated(
+        "--admin-passphrase-file FILE",
+        "File with the passphrase: one for all keys, or one for each in their order (else asked for)"
+    );
+    private readonly Option<string[]> _pieces = Inputs.Repeated(
+        "--piece FILE",
+        "What an absent administrator wrote with 'key recover piece'; once for each"
+    );
+    private readonly Option<string?> _recipient = Inputs.Optional(
+        "--recipient-key FILE",
+        "Your private key that those pieces are sealed to"
+    );
+    private readonly Option<string?> _recipientPassphrase = Inputs.Optional(
+        "--recipient-passphrase-file FILE",
+        "File with that key's passphrase (else asked for)"
+    );
 
     public IEnumerable<Option> All => [_keys, _passphrases, _pieces, _recipient, _recipientPassphrase];
 

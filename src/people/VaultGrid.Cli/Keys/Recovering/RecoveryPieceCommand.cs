@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Approvals;
 using VaultGrid.Cli.Files;
@@ -10,33 +9,20 @@ namespace VaultGrid.Cli.Keys.Recovering;
 internal sealed class RecoveryPieceCommand : LeafCommand
 {
     private readonly BackupInputs _backups = new();
-    private readonly Option<string> _key = new("--admin-key")
-    {
-        Description = "Your private key or recovery key: a file or a PKCS#11 URI",
-        HelpName = "FILE",
-        Required = true,
-    };
-    private readonly Option<string?> _passphrase = new("--admin-passphrase-file")
-    {
-        Description = "File with that key's passphrase (else asked for)",
-        HelpName = "FILE",
-    };
-    private readonly Option<string> _recipient = new("--recipient")
-    {
-        Description = "The public key of the person who recovers, from 'vaultgrid keygen'",
-        HelpName = "FILE",
-        Required = true,
-    };
+    private readonly Option<string> _key = Inputs.Required("--admin-key FILE", "Your private key or recovery key: a file or a PKCS#11 URI");
+    private readonly Option<string?> _passphrase = Inputs.Optional(
+        "--admin-passphrase-file FILE",
+        "File with that key's passphrase (else asked for)"
+    );
+    private readonly Option<string> _recipient = Inputs.Required(
+        "--recipient FILE",
+        "The public key of the person who recovers, from 'vaultgrid keygen'"
+    );
     private readonly Option<Hash256?> _fingerprint = Inputs.Hash(
         "--fingerprint",
         "That key's SHA-256, as its owner told you; nothing is asked then"
     );
-    private readonly Option<string> _out = new("--out")
-    {
-        Description = "Where your pieces go, sealed to the recipient",
-        HelpName = "FILE",
-        Required = true,
-    };
+    private readonly Option<string> _out = Inputs.Required("--out FILE", "Where your pieces go, sealed to the recipient");
 
     public RecoveryPieceCommand()
         : base(

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Runtime.Versioning;
 
 namespace VaultGrid.Cli.UserDevices;
@@ -6,11 +5,7 @@ namespace VaultGrid.Cli.UserDevices;
 /// <summary>A command on the installed program. It never opens the device's directory.</summary>
 internal abstract class InstallingCommand : LeafCommand
 {
-    private readonly Option<string?> _prefix = new("--prefix")
-    {
-        Description = "The directory above bin/ and lib/ (~/.local)",
-        HelpName = "DIR",
-    };
+    private readonly Option<string?> _prefix = Inputs.Optional("--prefix DIR", "The directory above bin/ and lib/ (~/.local)");
 
     protected InstallingCommand(string name, string description)
         : base(name, description, $"vaultgrid device {name} --prefix /usr/local") => Options.Add(_prefix);

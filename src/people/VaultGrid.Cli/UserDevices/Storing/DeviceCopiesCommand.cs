@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Client.Device;
 
 namespace VaultGrid.Cli.UserDevices;

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Client.Device;
 
 namespace VaultGrid.Cli.UserDevices;
@@ -6,12 +5,7 @@ namespace VaultGrid.Cli.UserDevices;
 internal sealed class DeviceCopyCommand : InstructingCommand
 {
     private readonly Argument<string> _key = DeviceCommands.Key();
-    private readonly Option<string> _to = new("--to")
-    {
-        Description = "The pinned node that gets the copy",
-        HelpName = "NODE",
-        Required = true,
-    };
+    private readonly Option<string> _to = Inputs.Required("--to NODE", "The pinned node that gets the copy");
 
     public DeviceCopyCommand()
         : base(

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 using VaultGrid.Client.Device;
 using VaultGrid.Tunnels;
@@ -8,12 +7,7 @@ namespace VaultGrid.Cli.UserDevices;
 internal sealed class DeviceExportCommand : InstructingCommand
 {
     private readonly Argument<string> _key = DeviceCommands.Key();
-    private readonly Option<string> _to = new("--to")
-    {
-        Description = "The card of your recovery key",
-        HelpName = "CARD",
-        Required = true,
-    };
+    private readonly Option<string> _to = Inputs.Required("--to CARD", "The card of your recovery key");
     private readonly SignatureOutput _output = new("Write the export");
 
     public DeviceExportCommand()

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Policies;
 using VaultGrid.Client.Device;
@@ -9,26 +8,13 @@ namespace VaultGrid.Cli.UserDevices;
 
 internal sealed class DeviceImportCommand : InstructingCommand
 {
-    private readonly Argument<string> _file = new("EXPORT") { Description = "What 'device export' wrote" };
-    private readonly Option<string> _recovery = new("--recovery-key")
-    {
-        Description = "The recovery key's directory",
-        HelpName = "DIR",
-        Required = true,
-    };
+    private readonly Argument<string> _file = Inputs.Argument("EXPORT", "What 'device export' wrote");
+    private readonly Option<string> _recovery = Inputs.Required("--recovery-key DIR", "The recovery key's directory");
     private readonly Option<string?> _passphrase = RecoveryKey.PassphraseFile();
-    private readonly Option<string?> _name = new("--name")
-    {
-        Description = "The key's name [default: the one that it had]",
-        HelpName = "NAME",
-    };
-    private readonly Option<string?> _rules = new("--rules")
-    {
-        Description = "The key's rules [default: those that it had]",
-        HelpName = "FILE",
-    };
-    private readonly Option<bool> _lift = new("--lift") { Description = "Give it no rules" };
-    private readonly Option<bool> _check = new("--check") { Description = "Only check that the export opens; needs no network" };
+    private readonly Option<string?> _name = Inputs.Optional("--name NAME", "The key's name [default: the one that it had]");
+    private readonly Option<string?> _rules = Inputs.Optional("--rules FILE", "The key's rules [default: those that it had]");
+    private readonly Option<bool> _lift = Inputs.Flag("--lift", "Give it no rules");
+    private readonly Option<bool> _check = Inputs.Flag("--check", "Only check that the export opens; needs no network");
 
     public DeviceImportCommand()
         : base(

@@ -1,24 +1,17 @@
-using System.CommandLine;
-
 namespace VaultGrid.Cli.UserDevices;
 
 internal sealed class DeviceRecoveryKeyCommand : LeafCommand
 {
-    private readonly Argument<string> _directory = new("DIR")
-    {
-        Description = "A new directory, on a medium that you keep apart from your devices",
-    };
-    private readonly Option<string> _name = new("--name")
-    {
-        Description = "What you call it",
-        HelpName = "NAME",
-        DefaultValueFactory = _ => "recovery",
-    };
+    private readonly Argument<string> _directory = Inputs.Argument(
+        "DIR",
+        "A new directory, on a medium that you keep apart from your devices"
+    );
+    private readonly Option<string> _name = Inputs.Optional("--name NAME", "What you call it", "recovery");
     private readonly Option<string?> _passphrase = RecoveryKey.PassphraseFile();
-    private readonly Option<bool> _fast = new("--unsafe-fast-passphrase")
-    {
-        Description = "For trying things out: guessing the passphrase costs next to nothing",
-    };
+    private readonly Option<bool> _fast = Inputs.Flag(
+        "--unsafe-fast-passphrase",
+        "For trying things out: guessing the passphrase costs next to nothing"
+    );
 
     public DeviceRecoveryKeyCommand()
         : base(

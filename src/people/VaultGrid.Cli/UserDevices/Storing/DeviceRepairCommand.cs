@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Client.Device;
 
 namespace VaultGrid.Cli.UserDevices;
@@ -6,17 +5,8 @@ namespace VaultGrid.Cli.UserDevices;
 internal sealed class DeviceRepairCommand : InstructingCommand
 {
     private readonly Argument<string> _key = DeviceCommands.Key();
-    private readonly Option<string> _to = new("--to")
-    {
-        Description = "The node that lost its share, or a pinned node that never had one",
-        HelpName = "NODE",
-        Required = true,
-    };
-    private readonly Option<int?> _share = new("--share")
-    {
-        Description = "Which share, if several are lost [default: the first]",
-        HelpName = "N",
-    };
+    private readonly Option<string> _to = Inputs.Required("--to NODE", "The node that lost its share, or a pinned node that never had one");
+    private readonly Option<int?> _share = Inputs.Optional<int?>("--share N", "Which share, if several are lost [default: the first]");
 
     public DeviceRepairCommand()
         : base("repair", "Have the other holders rebuild a lost share of your key", "vaultgrid device repair reserve --to jura") =>

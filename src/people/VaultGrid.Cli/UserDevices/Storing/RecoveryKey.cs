@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 using VaultGrid.Tunnels;
 
@@ -10,7 +9,7 @@ internal static class RecoveryKey
     private const string Owner = "the recovery key";
 
     public static Option<string?> PassphraseFile() =>
-        new("--recovery-passphrase-file") { Description = "The file with the recovery key's passphrase [default: ask]", HelpName = "FILE" };
+        Inputs.Optional("--recovery-passphrase-file FILE", "The file with the recovery key's passphrase [default: ask]");
 
     public static string CardIn(string directory) => Path.Combine(directory, "recovery.card");
 

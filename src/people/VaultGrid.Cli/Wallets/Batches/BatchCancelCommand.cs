@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Wallets;
@@ -7,19 +6,15 @@ internal sealed class BatchCancelCommand : LeafCommand
 {
     private readonly Argument<string> _account = WalletCommands.Account();
     private readonly Argument<string> _id = BatchCommands.Batch();
-    private readonly Option<string?> _ceiling = new("--fee-ceiling")
-    {
-        Description = "A higher ceiling for each cancellation, in the chain's coin; administrators approve each",
-        HelpName = "AMOUNT",
-    };
-    private readonly Option<bool> _freeId = new("--free-id")
-    {
-        Description = "Only drop payouts that are not signed, and let their ids be ordered again",
-    };
-    private readonly Option<bool> _giveUp = new("--give-up")
-    {
-        Description = "Stop following payouts whose state is 'unknown', paid or not",
-    };
+    private readonly Option<string?> _ceiling = Inputs.Optional(
+        "--fee-ceiling AMOUNT",
+        "A higher ceiling for each cancellation, in the chain's coin; administrators approve each"
+    );
+    private readonly Option<bool> _freeId = Inputs.Flag(
+        "--free-id",
+        "Only drop payouts that are not signed, and let their ids be ordered again"
+    );
+    private readonly Option<bool> _giveUp = Inputs.Flag("--give-up", "Stop following payouts whose state is 'unknown', paid or not");
 
     public BatchCancelCommand()
         : base("cancel", "Cancel each payout of a batch that is in no block", "vaultgrid wallet batch cancel treasury payroll-03")

@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace VaultGrid.Cli.Wallets;
 
 internal static class BatchCommands
@@ -13,5 +11,5 @@ internal static class BatchCommands
             new BatchCancelCommand()
         );
 
-    public static Argument<string> Batch() => new("ID") { Description = "Id of the batch" };
+    public static Argument<string> Batch() => Inputs.Argument("ID", "Id of the batch");
 }

@@ -1,5 +1,3 @@
-using System.CommandLine;
-using VaultGrid.Cli.Ca;
 using VaultGrid.Cli.Files;
 using VaultGrid.Client;
 
@@ -8,18 +6,15 @@ namespace VaultGrid.Cli.Wallets;
 /// <summary>What commands do with a batch that is under way: write its request out for those who approve, and wait.</summary>
 internal sealed class BatchFollowing(string wait)
 {
-    private readonly Option<string> _wait = new Option<string>("--wait")
-    {
-        Description = "Until when to wait, for every payout: none, sent, included or final",
-        HelpName = "STATE",
-        DefaultValueFactory = _ => wait,
-    }.Among(PaymentFollowing.NoWait, PaymentStates.Sent, PaymentStates.Included, PaymentStates.Final);
+    private readonly Option<string> _wait = Inputs
+        .Optional("--wait STATE", "Until when to wait, for every payout: none, sent, included or final", wait)
+        .Among(PaymentFollowing.NoWait, PaymentStates.Sent, PaymentStates.Included, PaymentStates.Final);
 
     private readonly Option<TimeSpan?> _waitFor = Inputs.Span(
         "--wait-for",
         "Stop waiting after this long; the batch goes on [default: no limit]"
     );
-    private readonly Option<string?> _out = new("--out") { Description = "Where the request to approve goes", HelpName = "FILE" };
+    private readonly Option<string?> _out = Inputs.Optional("--out FILE", "Where the request to approve goes");
 
     public IEnumerable<Option> All => [_wait, _waitFor, _out];
 

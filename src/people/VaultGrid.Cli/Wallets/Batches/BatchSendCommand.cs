@@ -1,5 +1,3 @@
-using System.CommandLine;
-using VaultGrid.Cli.Ca;
 using VaultGrid.Cli.Files;
 using VaultGrid.Client;
 
@@ -11,45 +9,33 @@ internal sealed class BatchSendCommand : LeafCommand
         Comma = "comma";
 
     private readonly Argument<string> _account = WalletCommands.Account();
-    private readonly Argument<string> _file = new("FILE")
-    {
-        Description = "CSV with the columns to and amount; optionally id, asset, purpose",
-    };
-    private readonly Option<string> _id = new("--id")
-    {
-        Description = "Your name for the batch; the same id is never paid twice",
-        HelpName = "ID",
-        Required = true,
-    };
-    private readonly Option<string?> _asset = new("--asset")
-    {
-        Description = "The asset of rows that name none [default: the chain's coin]",
-        HelpName = "SYMBOL",
-    };
-    private readonly Option<string> _decimal = new Option<string>("--decimal")
-    {
-        Description = "The file's decimal mark, point or comma [default: what its amounts show]",
-        HelpName = "MARK",
-    }.Among(Point, Comma);
-    private readonly Option<string?> _purpose = new("--purpose") { Description = "What it is for; approvers see it", HelpName = "TEXT" };
-    private readonly Option<string?> _ceiling = new("--fee-ceiling")
-    {
-        Description = "Most that the chain may take for each transaction, speeding up included [default: four times the fee]",
-        HelpName = "AMOUNT",
-    };
+    private readonly Argument<string> _file = Inputs.Argument("FILE", "CSV with the columns to and amount; optionally id, asset, purpose");
+    private readonly Option<string> _id = Inputs.Required("--id ID", "Your name for the batch; the same id is never paid twice");
+    private readonly Option<string?> _asset = Inputs.Optional(
+        "--asset SYMBOL",
+        "The asset of rows that name none [default: the chain's coin]"
+    );
+    private readonly Option<string> _decimal = Inputs
+        .Optional<string>("--decimal MARK", "The file's decimal mark, point or comma [default: what its amounts show]")
+        .Among(Point, Comma);
+    private readonly Option<string?> _purpose = Inputs.Optional("--purpose TEXT", "What it is for; approvers see it");
+    private readonly Option<string?> _ceiling = Inputs.Optional(
+        "--fee-ceiling AMOUNT",
+        "Most that the chain may take for each transaction, speeding up included [default: four times the fee]"
+    );
     private readonly Option<TimeSpan?> _expires = Inputs.Span(
         "--expires",
         "When payouts are dropped unless they are signed, at most 7d [default: 24h, and as long as rules have a signature wait]"
     );
-    private readonly Option<bool> _unlisted = new("--unlisted")
-    {
-        Description = "Pay addresses that the address book lacks, where the key's rules allow that",
-    };
-    private readonly Option<bool> _raiseFees = new("--raise-fees")
-    {
-        Description = "Speed up transactions that offer too little, up to their fee ceilings",
-    };
-    private readonly Option<bool> _dryRun = new("--dry-run") { Description = "Build and check it, and order nothing" };
+    private readonly Option<bool> _unlisted = Inputs.Flag(
+        "--unlisted",
+        "Pay addresses that the address book lacks, where the key's rules allow that"
+    );
+    private readonly Option<bool> _raiseFees = Inputs.Flag(
+        "--raise-fees",
+        "Speed up transactions that offer too little, up to their fee ceilings"
+    );
+    private readonly Option<bool> _dryRun = Inputs.Flag("--dry-run", "Build and check it, and order nothing");
     private readonly GapOption _gaps = new();
     private readonly BatchFollowing _following = new(PaymentStates.Final);
 

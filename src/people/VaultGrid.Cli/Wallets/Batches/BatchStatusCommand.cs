@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace VaultGrid.Cli.Wallets;
 
 internal sealed class BatchStatusCommand : LeafCommand

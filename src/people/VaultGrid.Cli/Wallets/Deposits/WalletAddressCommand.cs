@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Cli.Files;
 using VaultGrid.Client;
 
@@ -10,8 +9,8 @@ internal sealed class WalletAddressCommand : LeafCommand
     private const int LongestFile = 66 << 20;
 
     private readonly Argument<string> _account = WalletCommands.Account();
-    private readonly Option<string?> _for = new("--for") { Description = "Your name for the customer", HelpName = "REFERENCE" };
-    private readonly Option<string?> _file = new("--for-each") { Description = "A file with one reference to a line", HelpName = "FILE" };
+    private readonly Option<string?> _for = Inputs.Optional("--for REFERENCE", "Your name for the customer");
+    private readonly Option<string?> _file = Inputs.Optional("--for-each FILE", "A file with one reference to a line");
 
     public WalletAddressCommand()
         : base(

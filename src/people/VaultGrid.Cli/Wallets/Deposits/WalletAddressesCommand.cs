@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Wallets;
@@ -6,8 +5,8 @@ namespace VaultGrid.Cli.Wallets;
 internal sealed class WalletAddressesCommand : LeafCommand
 {
     private readonly Argument<string> _account = WalletCommands.Account();
-    private readonly Option<string?> _for = new("--for") { Description = "Only that of this customer", HelpName = "REFERENCE" };
-    private readonly Option<string?> _address = new("--address") { Description = "Only this address", HelpName = "ADDRESS" };
+    private readonly Option<string?> _for = Inputs.Optional("--for REFERENCE", "Only that of this customer");
+    private readonly Option<string?> _address = Inputs.Optional("--address ADDRESS", "Only this address");
     private readonly PageOptions _page = new();
 
     public WalletAddressesCommand()

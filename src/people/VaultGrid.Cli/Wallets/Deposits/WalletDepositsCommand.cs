@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Text.Json.Nodes;
 using VaultGrid.Client;
 using VaultGrid.Model.Json;
@@ -8,12 +7,8 @@ namespace VaultGrid.Cli.Wallets;
 internal sealed class WalletDepositsCommand : LeafCommand
 {
     private readonly Argument<string> _account = WalletCommands.Account();
-    private readonly Option<string?> _state = new("--state")
-    {
-        Description = "Only those that are seen, final or lost",
-        HelpName = "STATE",
-    };
-    private readonly Option<string?> _for = new("--for") { Description = "Only those of this customer", HelpName = "REFERENCE" };
+    private readonly Option<string?> _state = Inputs.Optional("--state STATE", "Only those that are seen, final or lost");
+    private readonly Option<string?> _for = Inputs.Optional("--for REFERENCE", "Only those of this customer");
     private readonly PageOptions _page = new();
 
     public WalletDepositsCommand()

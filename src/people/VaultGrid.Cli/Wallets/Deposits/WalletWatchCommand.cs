@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Wallets;
@@ -6,15 +5,14 @@ namespace VaultGrid.Cli.Wallets;
 internal sealed class WalletWatchCommand : LeafCommand
 {
     private readonly Argument<string> _account = WalletCommands.Account();
-    private readonly Option<long?> _rescanFrom = new("--rescan-from")
-    {
-        Description = "Read the blocks from this height on again; no deposit is counted twice",
-        HelpName = "BLOCK",
-    };
-    private readonly Option<bool> _resume = new("--resume")
-    {
-        Description = "After a final block was lost: accept the chain that the blockchain nodes have now, for all its accounts",
-    };
+    private readonly Option<long?> _rescanFrom = Inputs.Optional<long?>(
+        "--rescan-from BLOCK",
+        "Read the blocks from this height on again; no deposit is counted twice"
+    );
+    private readonly Option<bool> _resume = Inputs.Flag(
+        "--resume",
+        "After a final block was lost: accept the chain that the blockchain nodes have now, for all its accounts"
+    );
 
     public WalletWatchCommand()
         : base(
