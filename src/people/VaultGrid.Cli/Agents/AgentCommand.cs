@@ -4,21 +4,15 @@ using VaultGrid.Cli.Grids;
 
 namespace VaultGrid.Cli.Agents;
 
-internal sealed class AgentCommand : LeafCommand
+internal sealed class AgentCommand()
+    : LeafCommand(
+        "agent",
+        "Offer this client's keys to other software: PKCS#11, Ethereum JSON-RPC, a KMS API",
+        "vaultgrid agent --socket agent.sock --offer 1/treasury"
+    )
 {
-    private readonly IReadOnlyList<IFrontEndOptions> _frontEnds = FrontEnds.Create();
+    private readonly IReadOnlyList<FrontEndOptions> _frontEnds = FrontEnds.Create();
     private readonly AgentOptions _options = new();
-
-    public AgentCommand()
-        : base(
-            "agent",
-            "Offer this client's keys to other software: PKCS#11, Ethereum JSON-RPC, a KMS API",
-            "vaultgrid agent --socket agent.sock --offer 1/treasury"
-        )
-    {
-        foreach (var option in _frontEnds.SelectMany(frontEnd => frontEnd.All).Concat(_options.All))
-            Options.Add(option);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

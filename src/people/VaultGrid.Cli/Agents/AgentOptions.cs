@@ -6,7 +6,7 @@ using VaultGrid.Client;
 namespace VaultGrid.Cli.Agents;
 
 /// <summary>The options that all front ends share.</summary>
-internal sealed class AgentOptions
+internal sealed class AgentOptions : OptionGroup
 {
     private static readonly TimeSpan LongestRefresh = TimeSpan.FromHours(1);
 
@@ -35,8 +35,6 @@ internal sealed class AgentOptions
         "--refresh",
         "How often keys, certificates and revocation lists are read again [default: 30s]"
     );
-
-    public IEnumerable<Option> All => [_offers, _certificates, _token, _tlsCertificate, _tlsKey, _state, _refresh];
 
     private static string DefaultState =>
         Path.Combine(

@@ -2,19 +2,16 @@ using VaultGrid.Agent;
 
 namespace VaultGrid.Cli.Agents;
 
-/// <summary>The options of one front end of the agent.</summary>
-internal interface IFrontEndOptions
+/// <summary>The options of one front end of the agent. The first one switches it on.</summary>
+internal abstract class FrontEndOptions : OptionGroup
 {
-    /// <summary>Its options; the first one switches it on.</summary>
-    IEnumerable<Option> All { get; }
-
     /// <summary>Registers the front end if it was asked for. It must not call the grid, which may be down.</summary>
-    void AddTo(AgentHost host, AgentCore core, Invocation run);
+    public abstract void AddTo(AgentHost host, AgentCore core, Invocation run);
 }
 
 internal static class FrontEnds
 {
-    public static IReadOnlyList<IFrontEndOptions> Create() =>
+    public static IReadOnlyList<FrontEndOptions> Create() =>
         [
             // In the order of '--help'.
             new Pkcs11Options(),

@@ -8,7 +8,7 @@ using VaultGrid.Crypto.Ethereum;
 namespace VaultGrid.Cli.Agents;
 
 /// <summary>The options of the Ethereum front end.</summary>
-internal sealed class JsonRpcOptions : IFrontEndOptions
+internal sealed class JsonRpcOptions : FrontEndOptions
 {
     private const string NodeVariable = "VAULTGRID_CHAIN_NODE";
 
@@ -31,9 +31,7 @@ internal sealed class JsonRpcOptions : IFrontEndOptions
         EtherAmount.ToEther(EthereumOptions.DefaultMaxFee)
     );
 
-    public IEnumerable<Option> All => [_address, _keys, _node, _chain, _maxFee];
-
-    public void AddTo(AgentHost host, AgentCore core, Invocation run)
+    public override void AddTo(AgentHost host, AgentCore core, Invocation run)
     {
         if (run.Get(_address) is not { } address)
         {

@@ -6,7 +6,7 @@ using VaultGrid.Agent.Kms;
 namespace VaultGrid.Cli.Agents;
 
 /// <summary>The agent's options for the API of AWS KMS.</summary>
-internal sealed class KmsOptions : IFrontEndOptions
+internal sealed class KmsOptions : FrontEndOptions
 {
     private readonly Option<IPEndPoint?> _address = ListenOption.Create("--kms", "Serve the API of AWS KMS at this address");
     private readonly Option<string?> _accessKeys = Inputs.Optional(
@@ -14,9 +14,7 @@ internal sealed class KmsOptions : IFrontEndOptions
         "Who may call it: lines of 'ID SECRET', or an AWS credentials file"
     );
 
-    public IEnumerable<Option> All => [_address, _accessKeys];
-
-    public void AddTo(AgentHost host, AgentCore core, Invocation run)
+    public override void AddTo(AgentHost host, AgentCore core, Invocation run)
     {
         var (address, path) = (run.Get(_address), run.Get(_accessKeys));
         if (address is null && path is null)

@@ -3,16 +3,14 @@ using VaultGrid.Agent.Pkcs11;
 
 namespace VaultGrid.Cli.Agents;
 
-internal sealed class Pkcs11Options : IFrontEndOptions
+internal sealed class Pkcs11Options : FrontEndOptions
 {
     private readonly Option<string?> _socket = Inputs.Optional(
         "--socket PATH",
         "Serve the PKCS#11 module at this Unix socket, which programs name in VAULTGRID_AGENT"
     );
 
-    public IEnumerable<Option> All => [_socket];
-
-    public void AddTo(AgentHost host, AgentCore core, Invocation run)
+    public override void AddTo(AgentHost host, AgentCore core, Invocation run)
     {
         if (run.Get(_socket) is not { } path)
             return;

@@ -4,7 +4,7 @@ using VaultGrid.Model.Certificates;
 namespace VaultGrid.Cli.Approvals;
 
 /// <summary>The options that say which administrator decides, and how they sign.</summary>
-internal sealed class AdminKeyOptions
+internal sealed class AdminKeyOptions : OptionGroup
 {
     public Option<string?> Certificate { get; } = Inputs.Optional("--admin-cert FILE", "Your administrator's certificate");
 
@@ -16,8 +16,6 @@ internal sealed class AdminKeyOptions
     public Option<string?> Signature { get; } = Inputs.Optional("--signature FILE", "A signature made with openssl, instead of a key");
 
     public Option<string?> Signer { get; } = Inputs.Optional("--cert FILE", "The certificate of who made --signature");
-
-    public IEnumerable<Option> All => [Certificate, Key, Passphrase, Signature, Signer];
 
     /// <summary>Reads a signature that was made elsewhere, and verifies it.</summary>
     /// <param name="run">The command.</param>

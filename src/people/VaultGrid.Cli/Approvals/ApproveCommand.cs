@@ -10,27 +10,25 @@ namespace VaultGrid.Cli.Approvals;
 /// Approves requests on an administrator's own device, or takes in an approval that was made with OpenSSL alone. The administrator sees
 /// what a request asks as decoded here, and confirms it. Without a request it lists what waits.
 /// </summary>
-internal sealed class ApproveCommand : DecisionCommand
+internal sealed class ApproveCommand()
+    : DecisionCommand(
+        "approve",
+        "approval",
+        "Approve requests after showing what they ask, or list those that wait for you",
+        "vaultgrid approve request.json --admin-cert admin-1.pem --admin-key admin-1.key --out admin-1.approval\n"
+            + "what waits for you, and one of those:\n"
+            + "  vaultgrid approve --admin-cert admin-1.pem --admin-key admin-1.key\n"
+            + "  vaultgrid approve 0b0e7c1e-6a0f-4f36-9d0c-6f1f1d1c2f10 --admin-cert admin-1.pem --admin-key admin-1.key\n"
+            + "with openssl alone (RSA: add -sigopt rsa_padding_mode:pss -sigopt rsa_pss_saltlen:32):\n"
+            + "  { printf 'VaultGrid/v1/approve\\0'; openssl dgst -sha256 -binary request.json; } \\\n"
+            + "    | openssl dgst -sha256 -sign admin-1.key -out admin-1.sig\n"
+            + "  vaultgrid approve request.json --signature admin-1.sig --cert admin-1.pem --out admin-1.approval"
+    )
 {
     private readonly Option<string[]> _hashes = Inputs.Repeated(
         "--hash HASH",
         "Approve only a request with this hash; --yes needs it for an id; may be given again"
     );
-
-    public ApproveCommand()
-        : base(
-            "approve",
-            "approval",
-            "Approve requests after showing what they ask, or list those that wait for you",
-            "vaultgrid approve request.json --admin-cert admin-1.pem --admin-key admin-1.key --out admin-1.approval\n"
-                + "what waits for you, and one of those:\n"
-                + "  vaultgrid approve --admin-cert admin-1.pem --admin-key admin-1.key\n"
-                + "  vaultgrid approve 0b0e7c1e-6a0f-4f36-9d0c-6f1f1d1c2f10 --admin-cert admin-1.pem --admin-key admin-1.key\n"
-                + "with openssl alone (RSA: add -sigopt rsa_padding_mode:pss -sigopt rsa_pss_saltlen:32):\n"
-                + "  { printf 'VaultGrid/v1/approve\\0'; openssl dgst -sha256 -binary request.json; } \\\n"
-                + "    | openssl dgst -sha256 -sign admin-1.key -out admin-1.sig\n"
-                + "  vaultgrid approve request.json --signature admin-1.sig --cert admin-1.pem --out admin-1.approval"
-        ) => Options.Add(_hashes);
 
     // A script whose variable for the file is empty must not take a listing for an approval.
     protected override Task<Report> RunWithoutRequestsAsync(Invocation run, Sitting sitting) =>

@@ -5,40 +5,29 @@ using VaultGrid.Cli.Requests;
 namespace VaultGrid.Cli.Approvals;
 
 /// <summary>What <c>approve</c> and <c>reject</c> share: their options, and the way through one request or several.</summary>
-internal abstract class DecisionCommand : LeafCommand
+/// <param name="name">The command's name.</param>
+/// <param name="noun">What it makes: an approval or a rejection.</param>
+/// <param name="description">What it does.</param>
+/// <param name="example">How it is called.</param>
+internal abstract class DecisionCommand(string name, string noun, string description, string example)
+    : LeafCommand(name, description, example)
 {
     private readonly Argument<string[]> _requests = Inputs.Argument<string[]>(
         "FILE",
         "Requests: files, or ids of filed ones",
         ArgumentArity.ZeroOrMore
     );
-
     private readonly Option<string?> _document = new RequestFileInput().Document;
-    private readonly NamesInput _names = new();
-    private readonly string _noun;
-
-    /// <param name="name">The command's name.</param>
-    /// <param name="noun">What it makes: an approval or a rejection.</param>
-    /// <param name="description">What it does.</param>
-    /// <param name="example">How it is called.</param>
-    protected DecisionCommand(string name, string noun, string description, string example)
-        : base(name, description, example)
-    {
-        _noun = noun;
-        Out = new("--out") { Description = $"Where the {noun} goes", HelpName = "FILE" };
-        Submit = new("--submit") { Description = $"Send the {noun} to the grid; implied by an id without --out" };
-        Arguments.Add(_requests);
-        foreach (var option in (Option[])[_document, .. Admin.All, Out, Submit, Yes, .. _names.All])
-            Options.Add(option);
-    }
 
     protected AdminKeyOptions Admin { get; } = new();
 
-    protected Option<string?> Out { get; }
+    protected Option<string?> Out { get; } = Inputs.Optional("--out FILE", $"Where the {noun} goes");
 
-    protected Option<bool> Submit { get; }
+    protected Option<bool> Submit { get; } = Inputs.Flag("--submit", $"Send the {noun} to the grid; implied by an id without --out");
 
     protected Option<bool> Yes { get; } = Inputs.Flag("--yes", "Don't ask: for scripts");
+
+    private readonly NamesInput _names = new();
 
     protected sealed override async Task<Report> RunAsync(Invocation run)
     {
@@ -91,7 +80,7 @@ internal abstract class DecisionCommand : LeafCommand
             return report;
         new OutputFiles().Add(path, text).Write();
         json["file"] = path;
-        return report.Field(_noun, path);
+        return report.Field(noun, path);
     }
 
     // A file wins, as it did before ids were taken.
@@ -126,7 +115,7 @@ internal abstract class DecisionCommand : LeafCommand
             {
                 var error = new JsonObject { ["code"] = ended.Code, ["detail"] = ended.Message };
                 results.Add((JsonNode)new JsonObject { ["request"] = argument, ["error"] = error });
-                lines.Add(new Report.Part.Line($"no {_noun} of {argument}: {ended.Message}"));
+                lines.Add(new Report.Part.Line($"no {noun} of {argument}: {ended.Message}"));
                 exit = ended.Exit;
                 if (ended.Exit != ExitCode.Refused || sitting.IsLocked)
                     break;

@@ -9,24 +9,22 @@ using VaultGrid.Model.Json;
 namespace VaultGrid.Cli.Approvals;
 
 /// <summary>Rejects requests on an administrator's own device, or takes in a rejection that was made with OpenSSL alone.</summary>
-internal sealed class RejectCommand : DecisionCommand
+internal sealed class RejectCommand()
+    : DecisionCommand(
+        "reject",
+        "rejection",
+        "Reject requests, so that no enclave carries them out",
+        "vaultgrid reject request.json --reason 'nobody knows this payee' --admin-cert admin-1.pem --admin-key admin-1.key --submit\n"
+            + "with openssl alone (RSA: add -sigopt rsa_padding_mode:pss -sigopt rsa_pss_saltlen:32):\n"
+            + "  { printf 'VaultGrid/v1/reject\\0'; openssl dgst -sha256 -binary request.json; \\\n"
+            + "    printf %s 'paid already' | openssl dgst -sha256 -binary; } | openssl dgst -sha256 -sign admin-1.key -out admin-1.sig\n"
+            + "  vaultgrid reject request.json --reason 'paid already' --signature admin-1.sig --cert admin-1.pem --submit"
+    )
 {
     private readonly Option<string> _reason = Inputs.Required(
         "--reason TEXT",
         "Why, for the requester, the other administrators and the audit log"
     );
-
-    public RejectCommand()
-        : base(
-            "reject",
-            "rejection",
-            "Reject requests, so that no enclave carries them out",
-            "vaultgrid reject request.json --reason 'nobody knows this payee' --admin-cert admin-1.pem --admin-key admin-1.key --submit\n"
-                + "with openssl alone (RSA: add -sigopt rsa_padding_mode:pss -sigopt rsa_pss_saltlen:32):\n"
-                + "  { printf 'VaultGrid/v1/reject\\0'; openssl dgst -sha256 -binary request.json; \\\n"
-                + "    printf %s 'paid already' | openssl dgst -sha256 -binary; } | openssl dgst -sha256 -sign admin-1.key -out admin-1.sig\n"
-                + "  vaultgrid reject request.json --reason 'paid already' --signature admin-1.sig --cert admin-1.pem --submit"
-        ) => Options.Add(_reason);
 
     protected override Task<Report> RunWithoutRequestsAsync(Invocation run, Sitting sitting) =>
         throw CommandEndedException.Usage("give a request's file or its id", "'vaultgrid approve' without a file lists what waits for you");

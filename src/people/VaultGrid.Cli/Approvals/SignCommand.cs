@@ -4,7 +4,12 @@ using VaultGrid.Cli.Requests;
 
 namespace VaultGrid.Cli.Approvals;
 
-internal sealed class SignCommand : LeafCommand
+internal sealed class SignCommand()
+    : LeafCommand(
+        "sign",
+        "Have an approved signing request carried out; prints the signature and, for a transaction, the signed bytes",
+        "vaultgrid sign request.json --approval admin-1.approval --approval admin-2.approval"
+    )
 {
     private readonly RequestFileInput _input = new();
     private readonly Option<bool> _own = Inputs.Flag(
@@ -17,18 +22,6 @@ internal sealed class SignCommand : LeafCommand
     );
 
     private readonly Option<string?> _out = Inputs.Optional("--out FILE", "Where a signed PSBT goes");
-
-    public SignCommand()
-        : base(
-            "sign",
-            "Have an approved signing request carried out; prints the signature and, for a transaction, the signed bytes",
-            "vaultgrid sign request.json --approval admin-1.approval --approval admin-2.approval"
-        )
-    {
-        Arguments.Add(_input.File);
-        foreach (var option in new Option[] { _input.Document, _input.Approvals, _own, _replace, _out })
-            Options.Add(option);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

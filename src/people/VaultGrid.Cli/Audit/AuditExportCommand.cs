@@ -3,21 +3,15 @@ using VaultGrid.Cli.Files;
 
 namespace VaultGrid.Cli.Audit;
 
-internal sealed class AuditExportCommand : LeafCommand
+internal sealed class AuditExportCommand()
+    : LeafCommand(
+        "export",
+        "Write a cluster's merged audit log as JSON lines, with the ends that its enclaves sign",
+        "vaultgrid audit export 1 --out audit-1.jsonl"
+    )
 {
     private readonly Argument<ClusterId> _cluster = Inputs.ClusterArgument();
     private readonly Option<string> _out = Inputs.Required("--out FILE", "The file to write");
-
-    public AuditExportCommand()
-        : base(
-            "export",
-            "Write a cluster's merged audit log as JSON lines, with the ends that its enclaves sign",
-            "vaultgrid audit export 1 --out audit-1.jsonl"
-        )
-    {
-        Arguments.Add(_cluster);
-        Options.Add(_out);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -6,19 +6,12 @@ using VaultGrid.Model.Json;
 
 namespace VaultGrid.Cli.Audit;
 
-internal sealed class AuditListCommand : LeafCommand
+internal sealed class AuditListCommand()
+    : LeafCommand("list", "List a cluster's merged audit log, the oldest first", "vaultgrid audit list 1 --after 100 --limit 20")
 {
     private readonly Argument<ClusterId> _cluster = Inputs.ClusterArgument();
     private readonly Option<string?> _after = Inputs.Optional("--after N", "Position to start at (else the beginning)");
     private readonly Option<int> _limit = Inputs.Optional("--limit N", "How many entries at most", 50);
-
-    public AuditListCommand()
-        : base("list", "List a cluster's merged audit log, the oldest first", "vaultgrid audit list 1 --after 100 --limit 20")
-    {
-        Arguments.Add(_cluster);
-        foreach (var option in new Option[] { _after, _limit })
-            Options.Add(option);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -6,7 +6,12 @@ using VaultGrid.Crypto.Merkle;
 
 namespace VaultGrid.Cli.Audit;
 
-internal sealed class AuditProveCommand : LeafCommand
+internal sealed class AuditProveCommand()
+    : LeafCommand(
+        "prove",
+        "Prove, and check, that an entry is in a cluster's merged log, or that a smaller log is its beginning",
+        "vaultgrid audit prove 1 --position 17 --out proof.json"
+    )
 {
     private readonly Argument<ClusterId> _cluster = Inputs.ClusterArgument();
     private readonly Option<ulong?> _position = Inputs.Optional<ulong?>("--position N", "Prove that this entry is in the log");
@@ -17,18 +22,6 @@ internal sealed class AuditProveCommand : LeafCommand
     private readonly Option<Hash256?> _root = Inputs.Hash("--first-root", "With --first: the root that you know");
     private readonly Option<ulong?> _size = Inputs.Optional<ulong?>("--size SIZE", "Against the log with so many entries (else all of it)");
     private readonly Option<string?> _out = Inputs.Optional("--out FILE", "Write the proof to a file");
-
-    public AuditProveCommand()
-        : base(
-            "prove",
-            "Prove, and check, that an entry is in a cluster's merged log, or that a smaller log is its beginning",
-            "vaultgrid audit prove 1 --position 17 --out proof.json"
-        )
-    {
-        Arguments.Add(_cluster);
-        foreach (var option in new Option[] { _position, _first, _root, _size, _out })
-            Options.Add(option);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -3,7 +3,12 @@ using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Audit;
 
-internal sealed class AuditVerifyCommand : LeafCommand
+internal sealed class AuditVerifyCommand()
+    : LeafCommand(
+        "verify",
+        "Verify a merged audit log: each node's entries, signatures, Merkle root, checkpoints, and the ends that enclaves sign",
+        "vaultgrid audit verify 1 --authorities authorities.pem"
+    )
 {
     private readonly Argument<ClusterId?> _cluster = new("CLUSTER")
     {
@@ -25,18 +30,6 @@ internal sealed class AuditVerifyCommand : LeafCommand
         "--authorities FILE",
         "CA bundle that the nodes' certificates are verified by (else --grid-authorities)"
     );
-
-    public AuditVerifyCommand()
-        : base(
-            "verify",
-            "Verify a merged audit log: each node's entries, signatures, Merkle root, checkpoints, and the ends that enclaves sign",
-            "vaultgrid audit verify 1 --authorities authorities.pem"
-        )
-    {
-        Arguments.Add(_cluster);
-        foreach (var option in new Option[] { _export, _authorities })
-            Options.Add(option);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -5,7 +5,7 @@ using VaultGrid.Client;
 namespace VaultGrid.Cli.Backups;
 
 /// <summary>The options of <c>key backup</c> that say whom it is for, and who approved that.</summary>
-internal sealed class BackupRecipientOptions
+internal sealed class BackupRecipientOptions : OptionGroup
 {
     private readonly RecoveryKeyOption _recovery = new();
 

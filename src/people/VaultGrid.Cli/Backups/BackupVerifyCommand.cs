@@ -28,7 +28,6 @@ internal sealed class BackupVerifyCommand : KeyVerb
             only: null
         )
     {
-        Arguments.Add(_backup);
         Offer(ForClusters, [_node]);
         Offer(ForPolicies, [_pieces]);
     }

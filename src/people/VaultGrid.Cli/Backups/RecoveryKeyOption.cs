@@ -4,7 +4,7 @@ using VaultGrid.Model.Certificates;
 namespace VaultGrid.Cli.Backups;
 
 /// <summary><c>--recovery-key</c>: an administrator's piece of a backup is encrypted to another key than their own.</summary>
-internal sealed class RecoveryKeyOption
+internal sealed class RecoveryKeyOption : OptionGroup
 {
     public Option<string[]> Option { get; } =
         Inputs.Repeated(

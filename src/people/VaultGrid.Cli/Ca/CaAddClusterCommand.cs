@@ -4,19 +4,12 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Cli.Ca;
 
-internal sealed class CaAddClusterCommand : LeafCommand
+internal sealed class CaAddClusterCommand()
+    : LeafCommand("add-cluster", "Make the CA of one more cluster", "vaultgrid ca add-cluster ca 4 --passphrase-file ca.pass")
 {
     private readonly Argument<string> _directory = CaDirectory.Argument();
     private readonly Argument<ClusterId> _cluster = Inputs.ClusterArgument();
     private readonly Option<string?> _key = TokenKeyOptions.One();
-
-    public CaAddClusterCommand()
-        : base("add-cluster", "Make the CA of one more cluster", "vaultgrid ca add-cluster ca 4 --passphrase-file ca.pass")
-    {
-        Arguments.Add(_directory);
-        Arguments.Add(_cluster);
-        Options.Add(_key);
-    }
 
     protected override Task<Report> RunAsync(Invocation run)
     {

@@ -4,23 +4,17 @@ using VaultGrid.Cli.Keys;
 
 namespace VaultGrid.Cli.Ca;
 
-internal sealed class CaAdminsCommand : LeafCommand
+internal sealed class CaAdminsCommand()
+    : LeafCommand(
+        "admins",
+        "Write the administrators' first policy, which every node pins when it is provisioned",
+        "vaultgrid ca admins --quorum 2 --admin admin-1.pem --admin admin-2.pem --admin admin-3.pem --out admins.json"
+    )
 {
     private readonly Option<int> _quorum = PolicyInputs.Quorum();
     private readonly Option<string[]> _admins = PolicyInputs.Admins();
     private readonly Option<string[]> _names = AdminNames.Option();
     private readonly Option<string> _out = Inputs.Required("--out FILE", "Where the policy goes");
-
-    public CaAdminsCommand()
-        : base(
-            "admins",
-            "Write the administrators' first policy, which every node pins when it is provisioned",
-            "vaultgrid ca admins --quorum 2 --admin admin-1.pem --admin admin-2.pem --admin admin-3.pem --out admins.json"
-        )
-    {
-        foreach (var option in new Option[] { _quorum, _admins, _names, _out })
-            Options.Add(option);
-    }
 
     protected override Task<Report> RunAsync(Invocation run)
     {

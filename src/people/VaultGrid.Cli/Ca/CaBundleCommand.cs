@@ -6,7 +6,12 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Cli.Ca;
 
-internal sealed class CaBundleCommand : LeafCommand
+internal sealed class CaBundleCommand()
+    : LeafCommand(
+        "bundle",
+        "Write all CA certificates and newest revocation lists to one file, or publish them",
+        "vaultgrid ca bundle ca --out authorities.pem"
+    )
 {
     private readonly Argument<string> _source = Inputs.Argument("DIR", "Directory of the CAs, or a bundle that was written before");
     private readonly Option<string?> _out = Inputs.Optional("--out FILE", "Where the bundle goes (PEM)");
@@ -14,19 +19,6 @@ internal sealed class CaBundleCommand : LeafCommand
     private readonly Option<string?> _only = Inputs
         .Optional("--only", "Of each rotated CA only the old or the new one, for programs of version 0.2.0 and before")
         .Among("old", "new");
-
-    public CaBundleCommand()
-        : base(
-            "bundle",
-            "Write all CA certificates and newest revocation lists to one file, or publish them",
-            "vaultgrid ca bundle ca --out authorities.pem"
-        )
-    {
-        Arguments.Add(_source);
-        Options.Add(_out);
-        Options.Add(_publish);
-        Options.Add(_only);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -4,21 +4,15 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Cli.Ca;
 
-internal sealed class CaCatchUpCommand : LeafCommand
+internal sealed class CaCatchUpCommand()
+    : LeafCommand(
+        "catch-up",
+        "Bring a CA directory from a backup up to date with the lists and revocations published since",
+        "vaultgrid ca catch-up ca --authorities authorities.pem"
+    )
 {
     private readonly Argument<string> _directory = CaDirectory.Argument();
     private readonly Option<string> _bundle = Inputs.Required("--authorities FILE", "The CA bundle that was published last");
-
-    public CaCatchUpCommand()
-        : base(
-            "catch-up",
-            "Bring a CA directory from a backup up to date with the lists and revocations published since",
-            "vaultgrid ca catch-up ca --authorities authorities.pem"
-        )
-    {
-        Arguments.Add(_directory);
-        Options.Add(_bundle);
-    }
 
     protected override Task<Report> RunAsync(Invocation run)
     {

@@ -5,7 +5,12 @@ using VaultGrid.Cli.Files;
 
 namespace VaultGrid.Cli.Ca;
 
-internal sealed class CaInitCommand : LeafCommand
+internal sealed class CaInitCommand()
+    : LeafCommand(
+        "init",
+        "Make the Root, Admin, Operator, Relay, Device and Cluster CAs, each with its first revocation list",
+        "vaultgrid ca init ca --clusters 3 --passphrase-file ca.pass"
+    )
 {
     private readonly Argument<string> _directory = CaDirectory.Argument();
     private readonly Option<int> _clusters = Inputs.Optional("--clusters", "How many clusters get a CA, numbered from 1", 1);
@@ -18,20 +23,6 @@ internal sealed class CaInitCommand : LeafCommand
         "Write URIs in the form that version 0.1.0 reads, until 'ca upgrade'"
     );
     private readonly ListLifetimeOptions _lifetimes = new();
-
-    public CaInitCommand()
-        : base(
-            "init",
-            "Make the Root, Admin, Operator, Relay, Device and Cluster CAs, each with its first revocation list",
-            "vaultgrid ca init ca --clusters 3 --passphrase-file ca.pass"
-        )
-    {
-        Arguments.Add(_directory);
-        foreach (
-            var option in new Option[] { _clusters, _organization, _kind, _keys, _fast, _unqualified, _lifetimes.Others, _lifetimes.Root }
-        )
-            Options.Add(option);
-    }
 
     protected override Task<Report> RunAsync(Invocation run)
     {

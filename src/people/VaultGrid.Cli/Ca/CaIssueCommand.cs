@@ -6,7 +6,12 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Cli.Ca;
 
-internal sealed class CaIssueCommand : LeafCommand
+internal sealed class CaIssueCommand()
+    : LeafCommand(
+        "issue",
+        "Certify an admin, Trust operator, client or relay",
+        "vaultgrid ca issue ca admin 1 --out admin-1.pem --key-out admin-1.key --key-passphrase-file admin-1.pass --passphrase-file ca.pass"
+    )
 {
     private readonly Argument<string> _directory = CaDirectory.Argument();
     private readonly Argument<string> _role = Inputs
@@ -26,21 +31,8 @@ internal sealed class CaIssueCommand : LeafCommand
     private readonly Option<string> _kind = CaDirectory.KeyKind();
     private readonly Option<bool> _fast = CaDirectory.UnsafeFast();
     private readonly Option<string[]> _dns = Inputs.Repeated("--dns", "DNS name of a relay; may be given again");
-    private readonly Option<string[]> _claims = ClaimOption.Option();
     private readonly Option<string[]> _address = Inputs.Repeated("--address", "IP address of a relay; may be given again");
-
-    public CaIssueCommand()
-        : base(
-            "issue",
-            "Certify an admin, Trust operator, client or relay",
-            "vaultgrid ca issue ca admin 1 --out admin-1.pem --key-out admin-1.key --key-passphrase-file admin-1.pass --passphrase-file ca.pass"
-        )
-    {
-        foreach (var argument in new Argument[] { _directory, _role, _name })
-            Arguments.Add(argument);
-        foreach (var option in new Option[] { _publicKey, _out, _keyOut, _keyPassphrase, _kind, _fast, _dns, _address, _claims })
-            Options.Add(option);
-    }
+    private readonly Option<string[]> _claims = ClaimOption.Option();
 
     protected override Task<Report> RunAsync(Invocation run)
     {

@@ -4,34 +4,26 @@ using VaultGrid.Model.Json;
 
 namespace VaultGrid.Cli.Ca;
 
-internal sealed class CaRefreshListsCommand : LeafCommand
+internal sealed class CaRefreshListsCommand()
+    : LeafCommand(
+        "refresh-lists",
+        "Write the next revocation list of every CA, before the present ones are overdue",
+        "vaultgrid ca refresh-lists ca --passphrase-file ca.pass"
+    )
 {
     // Time enough to get a key out of a safe.
     private static readonly TimeSpan Notice = TimeSpan.FromDays(30);
 
     private readonly Argument<string> _directory = CaDirectory.Argument();
-    private readonly ListLifetimeOptions _lifetimes = new();
     private readonly Option<bool> _withoutRoot = Inputs.Flag(
         "--without-root",
         "Keep the Root's present list, so that its key isn't needed"
     );
-
     private readonly Option<string?> _only = Inputs.Optional(
         "--only CAS",
         "Only these CAs, with commas between them: root, admin-ca, operator-ca, relay-ca, device-ca or cluster-N"
     );
-
-    public CaRefreshListsCommand()
-        : base(
-            "refresh-lists",
-            "Write the next revocation list of every CA, before the present ones are overdue",
-            "vaultgrid ca refresh-lists ca --passphrase-file ca.pass"
-        )
-    {
-        Arguments.Add(_directory);
-        foreach (var option in new Option[] { _withoutRoot, _only, _lifetimes.Others, _lifetimes.Root })
-            Options.Add(option);
-    }
+    private readonly ListLifetimeOptions _lifetimes = new();
 
     protected override Task<Report> RunAsync(Invocation run)
     {

@@ -2,7 +2,12 @@ using VaultGrid.Cli.Files;
 
 namespace VaultGrid.Cli.Ca;
 
-internal sealed class CaRenewCommand : LeafCommand
+internal sealed class CaRenewCommand()
+    : LeafCommand(
+        "renew",
+        "Issue a certificate again for a year, with the same key, names and claims",
+        "vaultgrid ca renew ca --certificate admin-1.pem --out admin-1.new.pem --passphrase-file ca.pass"
+    )
 {
     private readonly Argument<string> _directory = CaDirectory.Argument();
     private readonly Option<string> _certificate = Inputs.Required(
@@ -10,18 +15,6 @@ internal sealed class CaRenewCommand : LeafCommand
         "The certificate of an admin, Trust operator, client, relay or node; it may have expired"
     );
     private readonly Option<string> _out = Inputs.Required("--out FILE", "Where the new certificate goes");
-
-    public CaRenewCommand()
-        : base(
-            "renew",
-            "Issue a certificate again for a year, with the same key, names and claims",
-            "vaultgrid ca renew ca --certificate admin-1.pem --out admin-1.new.pem --passphrase-file ca.pass"
-        )
-    {
-        Arguments.Add(_directory);
-        Options.Add(_certificate);
-        Options.Add(_out);
-    }
 
     protected override Task<Report> RunAsync(Invocation run)
     {

@@ -4,7 +4,12 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Cli.Ca;
 
-internal sealed class CaRevokeCommand : LeafCommand
+internal sealed class CaRevokeCommand()
+    : LeafCommand(
+        "revoke",
+        "Revoke a certificate and write its CA's next revocation list",
+        "vaultgrid ca revoke ca --identity vaultgrid://admin/3 --reason key-compromise --passphrase-file ca.pass"
+    )
 {
     private static readonly Dictionary<string, RevocationReason> Reasons = new(StringComparer.Ordinal)
     {
@@ -23,18 +28,6 @@ internal sealed class CaRevokeCommand : LeafCommand
         "Revoke all certificates of this identity, such as vaultgrid://admin/3"
     );
     private readonly Option<string> _reason = Inputs.Optional("--reason", "Why", "unspecified").Among([.. Reasons.Keys]);
-
-    public CaRevokeCommand()
-        : base(
-            "revoke",
-            "Revoke a certificate and write its CA's next revocation list",
-            "vaultgrid ca revoke ca --identity vaultgrid://admin/3 --reason key-compromise --passphrase-file ca.pass"
-        )
-    {
-        Arguments.Add(_directory);
-        foreach (var option in new Option[] { _certificate, _identity, _reason })
-            Options.Add(option);
-    }
 
     protected override Task<Report> RunAsync(Invocation run)
     {

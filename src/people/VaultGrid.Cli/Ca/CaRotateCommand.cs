@@ -7,7 +7,12 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Cli.Ca;
 
-internal sealed class CaRotateCommand : LeafCommand
+internal sealed class CaRotateCommand()
+    : LeafCommand(
+        "rotate",
+        "Replace a CA by one with a new key, and issue its certificates again; the old key isn't needed",
+        "vaultgrid ca rotate ca admin-ca --out renewed --passphrase-file ca.pass"
+    )
 {
     private readonly Argument<string> _directory = CaDirectory.Argument();
     private readonly Argument<string> _role = Inputs.Argument(
@@ -18,19 +23,6 @@ internal sealed class CaRotateCommand : LeafCommand
     private readonly Option<bool> _finish = Inputs.Flag("--finish", "Revoke the old CA, once everybody has the new certificate");
     private readonly Option<string[]> _keys = TokenKeyOptions.Several();
     private readonly Option<bool> _fast = CaDirectory.UnsafeFast();
-
-    public CaRotateCommand()
-        : base(
-            "rotate",
-            "Replace a CA by one with a new key, and issue its certificates again; the old key isn't needed",
-            "vaultgrid ca rotate ca admin-ca --out renewed --passphrase-file ca.pass"
-        )
-    {
-        Arguments.Add(_directory);
-        Arguments.Add(_role);
-        foreach (var option in new Option[] { _out, _finish, _keys, _fast })
-            Options.Add(option);
-    }
 
     protected override Task<Report> RunAsync(Invocation run)
     {

@@ -4,20 +4,14 @@ using VaultGrid.Model.Json;
 
 namespace VaultGrid.Cli.Ca;
 
-internal sealed class CaShowCommand : LeafCommand
+internal sealed class CaShowCommand()
+    : LeafCommand("show", "List the CAs, their revocation lists and what they certified", "vaultgrid ca show ca")
 {
     private readonly Argument<string> _directory = CaDirectory.Argument();
     private readonly Option<TimeSpan?> _expiring = Inputs.Span(
         "--expiring",
         "List only certificates that expire within this time, such as 60d, and were neither renewed nor revoked"
     );
-
-    public CaShowCommand()
-        : base("show", "List the CAs, their revocation lists and what they certified", "vaultgrid ca show ca")
-    {
-        Arguments.Add(_directory);
-        Options.Add(_expiring);
-    }
 
     protected override Task<Report> RunAsync(Invocation run)
     {

@@ -3,7 +3,12 @@ using VaultGrid.Cli.Nodes;
 
 namespace VaultGrid.Cli.Ca;
 
-internal sealed class CaSignDeviceCommand : LeafCommand
+internal sealed class CaSignDeviceCommand()
+    : LeafCommand(
+        "sign-device",
+        "Certify a node's device key, if its enclave obeys the administrators that are meant",
+        "vaultgrid ca sign-device ca 1/2 --request node-1-2.csr --admins admins.json --device-key 0x… --out node-1-2.pem --passphrase-file ca.pass"
+    )
 {
     private readonly Argument<string> _directory = CaDirectory.Argument();
     private readonly Argument<NodeId> _node = Inputs.NodeArgument();
@@ -14,19 +19,6 @@ internal sealed class CaSignDeviceCommand : LeafCommand
         "The node's device key, as its own host shows it; a request for another key is refused"
     );
     private readonly Option<string> _out = Inputs.Required("--out FILE", "Where the certificate goes");
-
-    public CaSignDeviceCommand()
-        : base(
-            "sign-device",
-            "Certify a node's device key, if its enclave obeys the administrators that are meant",
-            "vaultgrid ca sign-device ca 1/2 --request node-1-2.csr --admins admins.json --device-key 0x… --out node-1-2.pem --passphrase-file ca.pass"
-        )
-    {
-        Arguments.Add(_directory);
-        Arguments.Add(_node);
-        foreach (var option in new Option[] { _request, _admins, _deviceKey, _out })
-            Options.Add(option);
-    }
 
     protected override Task<Report> RunAsync(Invocation run)
     {

@@ -2,16 +2,14 @@ using System.Text.Json.Nodes;
 
 namespace VaultGrid.Cli.Ca;
 
-internal sealed class CaUpgradeCommand : LeafCommand
+internal sealed class CaUpgradeCommand()
+    : LeafCommand(
+        "upgrade",
+        "Have CAs of version 0.1.0 write URIs as RFC 5280 asks, once no program of that version is left in the grid",
+        "vaultgrid ca upgrade ca"
+    )
 {
     private readonly Argument<string> _directory = CaDirectory.Argument();
-
-    public CaUpgradeCommand()
-        : base(
-            "upgrade",
-            "Have CAs of version 0.1.0 write URIs as RFC 5280 asks, once no program of that version is left in the grid",
-            "vaultgrid ca upgrade ca"
-        ) => Arguments.Add(_directory);
 
     protected override Task<Report> RunAsync(Invocation run)
     {

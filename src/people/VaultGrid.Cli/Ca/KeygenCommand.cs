@@ -6,19 +6,16 @@ using VaultGrid.Model.Certificates;
 namespace VaultGrid.Cli.Ca;
 
 /// <summary>Makes a key on its holder's machine, so that the CA only ever sees the public half.</summary>
-internal sealed class KeygenCommand : LeafCommand
+internal sealed class KeygenCommand()
+    : LeafCommand(
+        "keygen",
+        "Make your own key as an administrator, client or relay, for 'ca issue --public-key'",
+        "vaultgrid keygen admin-4"
+    )
 {
     private readonly Argument<string> _name = Inputs.Argument("FILE", "Name of the two files, without .key and .pub");
     private readonly Option<string> _kind = CaDirectory.KeyKind();
     private readonly Option<bool> _fast = CaDirectory.UnsafeFast();
-
-    public KeygenCommand()
-        : base("keygen", "Make your own key as an administrator, client or relay, for 'ca issue --public-key'", "vaultgrid keygen admin-4")
-    {
-        Arguments.Add(_name);
-        Options.Add(_kind);
-        Options.Add(_fast);
-    }
 
     /// <summary>Writes <c>NAME.key</c>, encrypted, and <c>NAME.pub</c>.</summary>
     public static CertificateKey Make(string name, SigningKeyKind kind, string? passphraseFile, bool isFast)

@@ -5,7 +5,7 @@ namespace VaultGrid.Cli.Ca;
 /// <summary>
 /// How long revocation lists last: so long a hostile silo can withhold a revocation, and so often the CA's key is needed.
 /// </summary>
-internal sealed class ListLifetimeOptions
+internal sealed class ListLifetimeOptions : OptionGroup
 {
     private static readonly TimeSpan Shortest = TimeSpan.FromHours(1);
     private static readonly TimeSpan Longest = TimeSpan.FromDays(730);

@@ -5,7 +5,12 @@ using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Clusters;
 
-internal sealed class ChangeMembershipCommand : LeafCommand
+internal sealed class ChangeMembershipCommand()
+    : LeafCommand(
+        "change-membership",
+        "Write the request that sets which nodes a cluster has, or replaces a node's device key",
+        "vaultgrid request new change-membership --cluster 1 --nodes 1,2,4 --device 4=0x… --purpose 'node 4 replaces node 3' --out members.json"
+    )
 {
     private readonly Option<ClusterId> _cluster = Inputs.Cluster();
     private readonly MembershipOptions _membership = new();
@@ -13,19 +18,8 @@ internal sealed class ChangeMembershipCommand : LeafCommand
         "--predecessor FILE",
         "The membership record in force (else it is asked of the grid)"
     );
-    private readonly RequestOptions _request = new();
     private readonly Option<string?> _admins = AdminsInForce.Option();
-
-    public ChangeMembershipCommand()
-        : base(
-            "change-membership",
-            "Write the request that sets which nodes a cluster has, or replaces a node's device key",
-            "vaultgrid request new change-membership --cluster 1 --nodes 1,2,4 --device 4=0x… --purpose 'node 4 replaces node 3' --out members.json"
-        )
-    {
-        foreach (var option in _membership.All.Prepend(_cluster).Append(_predecessor).Append(_admins).Concat(_request.All))
-            Options.Add(option);
-    }
+    private readonly RequestOptions _request = new();
 
     public static async Task<Report> WriteAsync(
         Invocation run,

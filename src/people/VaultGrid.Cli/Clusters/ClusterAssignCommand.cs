@@ -27,13 +27,7 @@ internal sealed class ClusterAssignCommand : LeafCommand
             "assign",
             "Write the request to assign a cluster to a customer, with a limit of keys; a grid that is open does it at once",
             "vaultgrid cluster assign 1 --customer acme --max-keys 100 --purpose 'a new customer' --out assign.json"
-        )
-    {
-        Arguments.Add(_cluster);
-        _change.Request.Out.Required = _change.Request.Purpose.Required = false;
-        foreach (var option in new Option[] { _customer, _keys, _nobody }.Concat(_change.All))
-            Options.Add(option);
-    }
+        ) => _change.Request.Out.Required = _change.Request.Purpose.Required = false;
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

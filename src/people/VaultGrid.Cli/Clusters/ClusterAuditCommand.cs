@@ -8,7 +8,12 @@ using VaultGrid.Model.Json;
 namespace VaultGrid.Cli.Clusters;
 
 /// <summary>Has clusters check and use every node's part of every key, waits, and names what works no more.</summary>
-internal sealed class ClusterAuditCommand : LeafCommand
+internal sealed class ClusterAuditCommand()
+    : LeafCommand(
+        "audit",
+        "Check every key on every node, and every share of keys that several clusters hold",
+        "vaultgrid cluster audit --all"
+    )
 {
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(300);
 
@@ -20,18 +25,6 @@ internal sealed class ClusterAuditCommand : LeafCommand
     };
     private readonly Option<bool> _all = Inputs.Flag("--all", "Every cluster of the grid");
     private readonly Option<bool> _last = Inputs.Flag("--last", "Show the last audit instead of making one");
-
-    public ClusterAuditCommand()
-        : base(
-            "audit",
-            "Check every key on every node, and every share of keys that several clusters hold",
-            "vaultgrid cluster audit --all"
-        )
-    {
-        Arguments.Add(_cluster);
-        foreach (var option in new Option[] { _all, _last })
-            Options.Add(option);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

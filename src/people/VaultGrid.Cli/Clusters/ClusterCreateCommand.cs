@@ -4,24 +4,17 @@ using VaultGrid.Cli.Requests;
 namespace VaultGrid.Cli.Clusters;
 
 /// <summary>A cluster comes to be with its first membership record, approved like every other.</summary>
-internal sealed class ClusterCreateCommand : LeafCommand
+internal sealed class ClusterCreateCommand()
+    : LeafCommand(
+        "create",
+        "Write the request that gives a cluster its first members",
+        "vaultgrid cluster create 1 --nodes 1,2,3 --device 1=0x… --device 2=0x… --device 3=0x… --admins admins.json --authorities authorities.pem --purpose 'first members' --out members.json"
+    )
 {
     private readonly Argument<ClusterId> _cluster = Inputs.ClusterArgument();
     private readonly MembershipOptions _membership = new();
-    private readonly RequestOptions _request = new();
     private readonly Option<string?> _admins = AdminsInForce.Option();
-
-    public ClusterCreateCommand()
-        : base(
-            "create",
-            "Write the request that gives a cluster its first members",
-            "vaultgrid cluster create 1 --nodes 1,2,3 --device 1=0x… --device 2=0x… --device 3=0x… --admins admins.json --authorities authorities.pem --purpose 'first members' --out members.json"
-        )
-    {
-        Arguments.Add(_cluster);
-        foreach (var option in _membership.All.Append(_admins).Concat(_request.All))
-            Options.Add(option);
-    }
+    private readonly RequestOptions _request = new();
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

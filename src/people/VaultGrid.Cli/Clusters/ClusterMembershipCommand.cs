@@ -4,16 +4,14 @@ using VaultGrid.Cli.Nodes;
 
 namespace VaultGrid.Cli.Clusters;
 
-internal sealed class ClusterMembershipCommand : LeafCommand
+internal sealed class ClusterMembershipCommand()
+    : LeafCommand(
+        "membership",
+        "Show the membership record in force (to change it: 'vaultgrid request new change-membership')",
+        "vaultgrid cluster membership 1"
+    )
 {
     private readonly Argument<ClusterId> _cluster = Inputs.ClusterArgument();
-
-    public ClusterMembershipCommand()
-        : base(
-            "membership",
-            "Show the membership record in force (to change it: 'vaultgrid request new change-membership')",
-            "vaultgrid cluster membership 1"
-        ) => Arguments.Add(_cluster);
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -6,7 +6,12 @@ using VaultGrid.Model.Certificates;
 namespace VaultGrid.Cli.Clusters;
 
 /// <summary>Brings a cluster from membership records of version 1 to version 2. Nothing else in the record changes.</summary>
-internal sealed class ClusterPinCommand : LeafCommand
+internal sealed class ClusterPinCommand()
+    : LeafCommand(
+        "pin",
+        "Write the request that names the device keys of a cluster's members, after looking for strangers",
+        "vaultgrid cluster pin 1 --device 1=0x… --device 2=0x… --device 3=0x… --ca ca --purpose 'name the device keys' --out pin.json"
+    )
 {
     private readonly Argument<ClusterId> _cluster = Inputs.ClusterArgument();
     private readonly DeviceOption _devices = new("A member's device key, as its own host shows it; given once for each");
@@ -18,20 +23,8 @@ internal sealed class ClusterPinCommand : LeafCommand
         "--despite-findings",
         "Write the request although a stranger may have had the cluster's keys"
     );
-    private readonly RequestOptions _request = new();
     private readonly Option<string?> _admins = AdminsInForce.Option();
-
-    public ClusterPinCommand()
-        : base(
-            "pin",
-            "Write the request that names the device keys of a cluster's members, after looking for strangers",
-            "vaultgrid cluster pin 1 --device 1=0x… --device 2=0x… --device 3=0x… --ca ca --purpose 'name the device keys' --out pin.json"
-        )
-    {
-        Arguments.Add(_cluster);
-        foreach (var option in new Option[] { _devices.Option, _ca, _despiteFindings, _admins }.Concat(_request.All))
-            Options.Add(option);
-    }
+    private readonly RequestOptions _request = new();
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -5,12 +5,10 @@ using VaultGrid.Model.Json;
 
 namespace VaultGrid.Cli.Clusters;
 
-internal sealed class ClusterStatusCommand : LeafCommand
+internal sealed class ClusterStatusCommand()
+    : LeafCommand("status", "Show a cluster and how each of its nodes answers", "vaultgrid cluster status 1")
 {
     private readonly Argument<ClusterId> _cluster = Inputs.ClusterArgument();
-
-    public ClusterStatusCommand()
-        : base("status", "Show a cluster and how each of its nodes answers", "vaultgrid cluster status 1") => Arguments.Add(_cluster);
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -4,15 +4,12 @@ using VaultGrid.Client.Json;
 
 namespace VaultGrid.Cli.Clusters;
 
-internal sealed class ClusterSyncCommand : LeafCommand
+internal sealed class ClusterSyncCommand()
+    : LeafCommand("sync", "Bring every node of a cluster to the same records, lists and keys", "vaultgrid cluster sync 1")
 {
     private const string BehindHint = "start, upgrade or replace each of these nodes, or remove it from the membership; then sync again";
 
     private readonly Argument<ClusterId> _cluster = Inputs.ClusterArgument();
-
-    public ClusterSyncCommand()
-        : base("sync", "Bring every node of a cluster to the same records, lists and keys", "vaultgrid cluster sync 1") =>
-        Arguments.Add(_cluster);
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

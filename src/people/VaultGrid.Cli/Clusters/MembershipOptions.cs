@@ -5,9 +5,10 @@ using VaultGrid.Model.Tee;
 namespace VaultGrid.Cli.Clusters;
 
 /// <summary>How a membership record is given on the command line.</summary>
-internal sealed class MembershipOptions
+internal sealed class MembershipOptions : OptionGroup
 {
     private readonly Option<string> _nodes = Inputs.Required("--nodes LIST", "Numbers of the members, such as 1,2,3");
+    private readonly DeviceOption _devices = new("A new member's device key, as its own host shows it; given once for each");
     private readonly Option<int?> _write = Inputs.Optional<int?>(
         "--write-witnesses W",
         "w: how many other members record a step before it takes effect [default: 1; as in force if the number of members stays]"
@@ -16,7 +17,6 @@ internal sealed class MembershipOptions
         "--read-witnesses R",
         "r: how many other members a starting node asks [default: all but one of n, at least 1; as in force if n stays]"
     );
-
     private readonly Option<string?> _adapters = Inputs.Optional(
         "--adapters LIST",
         "Only nodes that rest on one of these get keys, such as pkcs11,tpm, or any [default: as in force, at first any]"
@@ -25,18 +25,12 @@ internal sealed class MembershipOptions
         "--measurements LIST",
         "Only nodes that run one of these programs get keys (node attest tells the measurement), or any [default: as in force]"
     );
-
     private readonly TeeOption _tee = new("Only nodes whose evidence meets these clauses get keys and shares [default: as in force]");
     private readonly Option<bool> _noTee = Inputs.Flag("--no-tee", "Drop the demand that is in force");
     private readonly Option<bool> _despiteEvidence = Inputs.Flag(
         "--despite-evidence",
         "Write the request although no member meets its demand"
     );
-
-    private readonly DeviceOption _devices = new("A new member's device key, as its own host shows it; given once for each");
-
-    public IEnumerable<Option> All =>
-        [_nodes, _devices.Option, _write, _read, _adapters, _measurements, _tee.Option, _noTee, _despiteEvidence];
 
     /// <summary>The record, with its device keys, and with the demand that was given or else the one in force.</summary>
     public async Task<MembershipRecord> WithDemandAsync(Invocation run, MembershipRecord record, TeeDemand? inForce)

@@ -4,7 +4,12 @@ using VaultGrid.Client;
 namespace VaultGrid.Cli.Doctor;
 
 /// <summary>Checks each site against the manual. It only reads, and goes on past whatever doesn't answer.</summary>
-internal sealed class DoctorCommand : LeafCommand
+internal sealed class DoctorCommand()
+    : LeafCommand(
+        "doctor",
+        "Check a grid against the manual: pins, backups, expiries, clocks, disks, versions, hosts",
+        "vaultgrid doctor\nvaultgrid doctor --quiet --skip domain-files,hosts"
+    )
 {
     private readonly Option<string?> _skip = Inputs.Optional(
         "--skip CHECKS",
@@ -12,17 +17,6 @@ internal sealed class DoctorCommand : LeafCommand
     );
 
     private readonly Option<bool> _quiet = Inputs.Flag("--quiet", "Print only what isn't ok: nothing for a sound grid");
-
-    public DoctorCommand()
-        : base(
-            "doctor",
-            "Check a grid against the manual: pins, backups, expiries, clocks, disks, versions, hosts",
-            "vaultgrid doctor\nvaultgrid doctor --quiet --skip domain-files,hosts"
-        )
-    {
-        Options.Add(_skip);
-        Options.Add(_quiet);
-    }
 
     private static IEnumerable<string> Skippable => Check.All.Where(check => check != Check.Grid).Select(check => check.Name);
 

@@ -8,7 +8,12 @@ namespace VaultGrid.Cli.Domains;
 /// Decrypts a file here; an HSM opens its key. A chunk's plaintext is written only after the chunk was verified, and a file gets its name
 /// only when its end was.
 /// </summary>
-internal sealed class DecryptCommand : LeafCommand
+internal sealed class DecryptCommand()
+    : LeafCommand(
+        "decrypt",
+        "Decrypt a file of a Domain",
+        "vaultgrid decrypt report.pdf.vault report.pdf\nvaultgrid decrypt - - < folder.tar.vault | tar x"
+    )
 {
     private readonly Option<string?> _domain = Inputs.Optional(
         "--domain ID|FILE",
@@ -19,18 +24,6 @@ internal sealed class DecryptCommand : LeafCommand
         "OUT",
         "Where the plaintext goes ('-': standard output, each chunk once it is verified: mind the exit code)"
     );
-
-    public DecryptCommand()
-        : base(
-            "decrypt",
-            "Decrypt a file of a Domain",
-            "vaultgrid decrypt report.pdf.vault report.pdf\nvaultgrid decrypt - - < folder.tar.vault | tar x"
-        )
-    {
-        Options.Add(_domain);
-        Arguments.Add(_input);
-        Arguments.Add(_output);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -4,22 +4,16 @@ using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Domains;
 
-internal sealed class DomainCheckCommand : LeafCommand
+internal sealed class DomainCheckCommand()
+    : LeafCommand(
+        "verify",
+        "Verify what a key-pair Domain signed; with the Domain's file no grid is needed",
+        "vaultgrid domain use verify d.json contract.pdf contract.sig"
+    )
 {
     private readonly Argument<string> _domain = Inputs.Argument("DOMAIN", DomainInput.Description);
     private readonly Argument<string> _message = Inputs.Argument("FILE", "What was signed");
     private readonly Argument<string> _signature = Inputs.Argument("SIGNATURE", "The signature");
-
-    public DomainCheckCommand()
-        : base(
-            "verify",
-            "Verify what a key-pair Domain signed; with the Domain's file no grid is needed",
-            "vaultgrid domain use verify d.json contract.pdf contract.sig"
-        )
-    {
-        foreach (var argument in new[] { _domain, _message, _signature })
-            Arguments.Add(argument);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

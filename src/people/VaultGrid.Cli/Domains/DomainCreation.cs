@@ -5,9 +5,9 @@ using VaultGrid.Client;
 namespace VaultGrid.Cli.Domains;
 
 /// <summary>Has an HSM make a Domain, for an operator of the Trust or a client that claims <c>create</c> for its id.</summary>
-internal sealed class DomainCreation
+internal sealed class DomainCreation : OptionGroup
 {
-    private readonly Option<TrustId?> _chain = Inputs.Chain("Id of the lineage of Trusts that it stands under");
+    private readonly Option<TrustId?> _chain = Inputs.Chain("Id of the lineage of Trusts that it stands under").With(required: true);
     private readonly Option<string> _kind = Inputs
         .Optional("--kind", $"What its master key is: {string.Join(", ", MasterKeyKinds.Names)}", "aes-256")
         .Among([.. MasterKeyKinds.Names]);
@@ -18,10 +18,6 @@ internal sealed class DomainCreation
     );
 
     private readonly Option<string[]> _users = UserOption.Option();
-
-    public DomainCreation() => _chain.Required = true;
-
-    public IEnumerable<Option> Options => [_chain, _kind, _owner, _users];
 
     public async Task<Report> RunAsync(Invocation run, string text, string? file)
     {

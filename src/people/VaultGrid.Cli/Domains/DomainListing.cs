@@ -6,7 +6,7 @@ using VaultGrid.Client;
 namespace VaultGrid.Cli.Domains;
 
 /// <summary>A page of Domains, and the options that choose them.</summary>
-internal sealed class DomainListing(PageOptions paging)
+internal sealed class DomainListing : OptionGroup
 {
     private readonly Option<TrustId?> _chain = Inputs.Chain("Only this lineage's");
     private readonly Option<string?> _owner = Inputs.Optional("--owner N|URI", "Only this Trust operator's: a number or an identity");
@@ -15,9 +15,7 @@ internal sealed class DomainListing(PageOptions paging)
         "Only those of --chain that stand under an older Trust than the newest"
     );
 
-    public IEnumerable<Option> Options => [_chain, _owner, _behind];
-
-    public async Task<Outcome<Report>> ReadAsync(Invocation run)
+    public async Task<Outcome<Report>> ReadAsync(Invocation run, PageOptions paging)
     {
         ulong? below = null;
         if (run.Get(_behind))

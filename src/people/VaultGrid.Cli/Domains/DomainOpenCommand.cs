@@ -3,19 +3,12 @@ using VaultGrid.Cli.Files;
 
 namespace VaultGrid.Cli.Domains;
 
-internal sealed class DomainOpenCommand : LeafCommand
+internal sealed class DomainOpenCommand()
+    : LeafCommand("decrypt", "Decrypt with an RSA Domain", "vaultgrid domain use decrypt 7d9b1c4e-… secret.bin --out secret.txt")
 {
     private readonly Argument<string> _domain = Inputs.Argument("DOMAIN", DomainInput.Description);
     private readonly Argument<string> _ciphertext = Inputs.Argument("FILE", "RSA-OAEP with SHA-256, as long as the modulus");
     private readonly Option<string> _out = Inputs.Required("--out FILE", "Where the plaintext goes ('-': standard output)");
-
-    public DomainOpenCommand()
-        : base("decrypt", "Decrypt with an RSA Domain", "vaultgrid domain use decrypt 7d9b1c4e-… secret.bin --out secret.txt")
-    {
-        Arguments.Add(_domain);
-        Arguments.Add(_ciphertext);
-        Options.Add(_out);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

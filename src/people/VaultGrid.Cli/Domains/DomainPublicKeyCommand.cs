@@ -5,17 +5,11 @@ using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Domains;
 
-internal sealed class DomainPublicKeyCommand : LeafCommand
+internal sealed class DomainPublicKeyCommand()
+    : LeafCommand("public-key", "Show the public key of a key-pair Domain", "vaultgrid domain public-key 7d9b1c4e-… --out operator-1.pub")
 {
     private readonly Argument<string> _domain = Inputs.Argument("DOMAIN", DomainInput.Description);
     private readonly Option<string?> _out = Inputs.Optional("--out FILE", "Where it goes (PEM), for 'ca issue --public-key' and openssl");
-
-    public DomainPublicKeyCommand()
-        : base("public-key", "Show the public key of a key-pair Domain", "vaultgrid domain public-key 7d9b1c4e-… --out operator-1.pub")
-    {
-        Arguments.Add(_domain);
-        Options.Add(_out);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

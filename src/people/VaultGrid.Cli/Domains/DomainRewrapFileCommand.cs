@@ -3,24 +3,18 @@ using System.Text.Json.Nodes;
 namespace VaultGrid.Cli.Domains;
 
 /// <summary>Puts a file's key under the newest master key: 100 bytes of its header change, whatever size the file has.</summary>
-internal sealed class DomainRewrapFileCommand : LeafCommand
+internal sealed class DomainRewrapFileCommand()
+    : LeafCommand(
+        "rewrap-file",
+        "Put a file's key under the Domain's newest master key; the chunks stay as they are",
+        "vaultgrid domain rewrap-file report.pdf.vault"
+    )
 {
     private readonly Argument<string> _file = Inputs.Argument("FILE", "An encrypted file; its header is changed in place");
     private readonly Option<string?> _domain = Inputs.Optional(
         "--domain ID|FILE",
         DomainInput.Description + " (else the grid's, by the file's header)"
     );
-
-    public DomainRewrapFileCommand()
-        : base(
-            "rewrap-file",
-            "Put a file's key under the Domain's newest master key; the chunks stay as they are",
-            "vaultgrid domain rewrap-file report.pdf.vault"
-        )
-    {
-        Arguments.Add(_file);
-        Options.Add(_domain);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -2,7 +2,12 @@ using VaultGrid.Cli.Files;
 
 namespace VaultGrid.Cli.Domains;
 
-internal sealed class DomainRotateCommand : LeafCommand
+internal sealed class DomainRotateCommand()
+    : LeafCommand(
+        "rotate",
+        "Re-wrap a Domain for the nodes of the newest Trust, or replace its list of users; data stay readable",
+        "vaultgrid domain rotate 7d9b1c4e-… --out d-2.json\nvaultgrid domain rotate 7d9b1c4e-… --new-master   then 'vaultgrid domain rewrap-file' for each file"
+    )
 {
     private const int Attempts = 5;
 
@@ -17,18 +22,6 @@ internal sealed class DomainRotateCommand : LeafCommand
     );
     private readonly Option<string[]> _users = UserOption.Option();
     private readonly Option<string?> _out = Inputs.Optional("--out FILE", "Where the next revision goes; the grid keeps it in any case");
-
-    public DomainRotateCommand()
-        : base(
-            "rotate",
-            "Re-wrap a Domain for the nodes of the newest Trust, or replace its list of users; data stay readable",
-            "vaultgrid domain rotate 7d9b1c4e-… --out d-2.json\nvaultgrid domain rotate 7d9b1c4e-… --new-master   then 'vaultgrid domain rewrap-file' for each file"
-        )
-    {
-        Arguments.Add(_domain);
-        foreach (var option in new Option[] { _newMaster, _oldest, _users, _out })
-            Options.Add(option);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

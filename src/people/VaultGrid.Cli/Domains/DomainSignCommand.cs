@@ -15,13 +15,7 @@ internal sealed class DomainSignCommand : LeafCommand
     private readonly Option<string?> _out = Inputs.Optional("--out FILE", "Where the signature goes, in binary");
 
     public DomainSignCommand(string example)
-        : base("sign", "Sign a file with a key-pair Domain: ed25519 the file, all others its SHA-256", example)
-    {
-        Hidden = true;
-        Arguments.Add(_domain);
-        Arguments.Add(_message);
-        Options.Add(_out);
-    }
+        : base("sign", "Sign a file with a key-pair Domain: ed25519 the file, all others its SHA-256", example) => Hidden = true;
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

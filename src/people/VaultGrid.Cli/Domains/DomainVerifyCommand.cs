@@ -14,12 +14,7 @@ internal sealed class DomainVerifyCommand : LeafCommand
             "verify",
             "Verify all signatures of a Domain and of its lineage of Trusts, by your own copy of the root",
             "vaultgrid domain verify d.json --before trust-1.json --authorities authorities.pem"
-        )
-    {
-        Arguments.Add(_domain);
-        foreach (var option in new Option[] { _trust.Authorities }.Concat(_chain.All))
-            Options.Add(option);
-    }
+        ) => Omit(_trust.Argument, _trust.After);
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

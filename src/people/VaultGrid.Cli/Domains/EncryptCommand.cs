@@ -4,23 +4,16 @@ using VaultGrid.Cli.Files;
 namespace VaultGrid.Cli.Domains;
 
 /// <summary>Encrypts a file here under a key that is drawn here; an HSM wraps that key for the Domain.</summary>
-internal sealed class EncryptCommand : LeafCommand
+internal sealed class EncryptCommand()
+    : LeafCommand(
+        "encrypt",
+        "Encrypt a file of any size for a Domain",
+        "vaultgrid encrypt --domain d.json report.pdf report.pdf.vault\ntar c folder | vaultgrid encrypt --domain 7d9b1c4e-… - - > folder.tar.vault"
+    )
 {
     private readonly Option<string> _domain = Inputs.Required("--domain ID|FILE", DomainInput.Description);
     private readonly Argument<string> _input = Inputs.Argument("IN", "The file ('-': standard input)");
     private readonly Argument<string> _output = Inputs.Argument("OUT", "Where the encrypted file goes ('-': standard output)");
-
-    public EncryptCommand()
-        : base(
-            "encrypt",
-            "Encrypt a file of any size for a Domain",
-            "vaultgrid encrypt --domain d.json report.pdf report.pdf.vault\ntar c folder | vaultgrid encrypt --domain 7d9b1c4e-… - - > folder.tar.vault"
-        )
-    {
-        Options.Add(_domain);
-        Arguments.Add(_input);
-        Arguments.Add(_output);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -1,7 +1,7 @@
 namespace VaultGrid.Cli.Events;
 
 /// <summary>Selects events, for a listing or a webhook.</summary>
-internal sealed class EventFilterOptions
+internal sealed class EventFilterOptions : OptionGroup
 {
     private readonly Option<string?> _types = Inputs.Optional(
         "--type TYPES",
@@ -9,8 +9,6 @@ internal sealed class EventFilterOptions
     );
 
     public Option<string?> Account { get; } = Inputs.Optional("--account NAME", "Only this wallet account's events");
-
-    public IEnumerable<Option> All => [_types, Account];
 
     public string[]? Types(Invocation run) => run.Get(_types) is { } list ? Inputs.Items(list) : null;
 }

@@ -18,8 +18,6 @@ internal sealed class EventsCommand : LeafCommand
     {
         _page.After.Description = "A cursor, or 'now'; without it, the oldest event is first";
         _page.After.HelpName = "CURSOR";
-        foreach (var option in _page.All.Concat(_filter.All).Append(_follow))
-            Options.Add(option);
     }
 
     protected override Task<Report> RunAsync(Invocation run)

@@ -8,15 +8,13 @@ using VaultGrid.Client.Json;
 
 namespace VaultGrid.Cli.Grids;
 
-internal sealed class GridStatusCommand : LeafCommand
+internal sealed class GridStatusCommand()
+    : LeafCommand(
+        "status",
+        "Show the grid: its engine, its clusters, the other sites, its keys' safety, and what expires next",
+        "vaultgrid grid status --json"
+    )
 {
-    public GridStatusCommand()
-        : base(
-            "status",
-            "Show the grid: its engine, its clusters, the other sites, its keys' safety, and what expires next",
-            "vaultgrid grid status --json"
-        ) { }
-
     protected override async Task<Report> RunAsync(Invocation run)
     {
         var status = await run.Grid.GetGridAsync(run.Cancellation).OrEnd();

@@ -5,7 +5,12 @@ using VaultGrid.LocalGrid;
 namespace VaultGrid.Cli.Grids;
 
 /// <summary>A development grid on this machine that stays up until it is told to stop.</summary>
-internal sealed class GridUpCommand : LeafCommand
+internal sealed class GridUpCommand()
+    : LeafCommand(
+        "up",
+        "Bring up a development grid on this machine; Ctrl-C stops it",
+        "vaultgrid grid up --clusters 3 --nodes 3 --directory .grid"
+    )
 {
     private readonly Option<int> _clusters = Inputs.Optional("--clusters", "How many clusters", 1);
     private readonly Option<int> _nodes = Inputs.Optional("--nodes", "How many nodes in each", 3);
@@ -22,16 +27,33 @@ internal sealed class GridUpCommand : LeafCommand
         "--directory DIR",
         "Where the files go, and stay: a grid that was left there goes on [default: a temporary directory, removed at the end]"
     );
-
+    private readonly Option<KeyId> _key = Inputs.KeyOption("--key", "Name of the key made in each cluster", "treasury");
+    private readonly Option<string> _custody = Inputs
+        .Optional(
+            "--custody",
+            "How the nodes hold that key: each a copy; or each a share, under rules and with a tested backup, as for funds",
+            KeyCustody.Copied.Name()
+        )
+        .Among(KeyCustody.Copied.Name(), KeyCustody.Shared.Name());
+    private readonly Option<bool> _bootstrap = Inputs.Flag(
+        "--bootstrap-trust",
+        "Make the Bootstrap Trust for Trust operators' own keys, of the nodes of cluster 1, unless there is one"
+    );
+    private readonly Option<bool> _chain = Inputs.Flag(
+        "--chain",
+        "Start a local EVM chain (anvil) too, and give the key a funded account for 'vaultgrid wallet'"
+    );
+    private readonly Option<int> _chainPort = Inputs.Optional<int>(
+        "--chain-port PORT",
+        "Port of that chain's node; implies --chain [default: a free one]"
+    );
     private readonly Option<string> _adapter = Inputs
         .Optional("--adapter", "What the enclaves rest on; hardware is emulated by SoftHSM2 and swtpm", "software")
         .Among("software", "pkcs11", "tpm");
-
     private readonly Option<string?> _image = Inputs.Optional(
         "--image DIR",
         "Boot the last node of cluster 1 under QEMU, from what 'make image' has made"
     );
-
     private readonly Option<int?> _metricsPort = Inputs.Optional<int?>(
         "--metrics-port PORT",
         "Port at which the silo's metrics can be fetched by Prometheus"
@@ -48,58 +70,6 @@ internal sealed class GridUpCommand : LeafCommand
             return null;
         },
     };
-
-    private readonly Option<KeyId> _key = Inputs.KeyOption("--key", "Name of the key made in each cluster", "treasury");
-    private readonly Option<string> _custody = Inputs
-        .Optional(
-            "--custody",
-            "How the nodes hold that key: each a copy; or each a share, under rules and with a tested backup, as for funds",
-            KeyCustody.Copied.Name()
-        )
-        .Among(KeyCustody.Copied.Name(), KeyCustody.Shared.Name());
-
-    private readonly Option<bool> _bootstrap = Inputs.Flag(
-        "--bootstrap-trust",
-        "Make the Bootstrap Trust for Trust operators' own keys, of the nodes of cluster 1, unless there is one"
-    );
-    private readonly Option<bool> _chain = Inputs.Flag(
-        "--chain",
-        "Start a local EVM chain (anvil) too, and give the key a funded account for 'vaultgrid wallet'"
-    );
-    private readonly Option<int> _chainPort = Inputs.Optional<int>(
-        "--chain-port PORT",
-        "Port of that chain's node; implies --chain [default: a free one]"
-    );
-
-    public GridUpCommand()
-        : base(
-            "up",
-            "Bring up a development grid on this machine; Ctrl-C stops it",
-            "vaultgrid grid up --clusters 3 --nodes 3 --directory .grid"
-        )
-    {
-        foreach (
-            var option in new Option[]
-            {
-                _clusters,
-                _nodes,
-                _sites,
-                _port,
-                _consolePort,
-                _directory,
-                _key,
-                _custody,
-                _bootstrap,
-                _chain,
-                _chainPort,
-                _adapter,
-                _image,
-                _metricsPort,
-                _collector,
-            }
-        )
-            Options.Add(option);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

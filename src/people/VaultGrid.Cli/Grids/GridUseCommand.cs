@@ -3,15 +3,13 @@ using VaultGrid.Crypto.Pkcs11;
 
 namespace VaultGrid.Cli.Grids;
 
-internal sealed class GridUseCommand : LeafCommand
+internal sealed class GridUseCommand()
+    : LeafCommand(
+        "use",
+        "Remember a grid's address and your client identity for later commands; without options, show them",
+        "vaultgrid grid use --grid https://grid.example:8443 --grid-authorities authorities.pem --client-cert ops.pem --client-key ops.key"
+    )
 {
-    public GridUseCommand()
-        : base(
-            "use",
-            "Remember a grid's address and your client identity for later commands; without options, show them",
-            "vaultgrid grid use --grid https://grid.example:8443 --grid-authorities authorities.pem --client-cert ops.pem --client-key ops.key"
-        ) { }
-
     protected override Task<Report> RunAsync(Invocation run)
     {
         var settings = GridSettings.Of(run);

@@ -11,14 +11,8 @@ internal abstract class GuideCommand : LeafCommand
 {
     private readonly GuideOptions _options = new();
 
-    protected GuideCommand(string name, string description, string example, params IEnumerable<Argument> first)
-        : base(name, description, example)
-    {
-        foreach (var argument in first.Append(_options.Folder))
-            Arguments.Add(argument);
-        foreach (var option in _options.All)
-            Options.Add(option);
-    }
+    protected GuideCommand(string name, string description, string example)
+        : base(name, description, example) => ListLast(_options.Folder);
 
     /// <summary>The steps, as far as the folder tells them.</summary>
     protected abstract IReadOnlyList<Step> Plan(Turn turn);

@@ -3,7 +3,7 @@ using VaultGrid.Cli.Ca;
 namespace VaultGrid.Cli.Guides;
 
 /// <summary>What all guides take.</summary>
-internal sealed class GuideOptions
+internal sealed class GuideOptions : OptionGroup
 {
     public const string ToldVariable = "VAULTGRID_TOLD_FILE";
 
@@ -32,6 +32,4 @@ internal sealed class GuideOptions
     public Option<bool> Yes { get; } = Inputs.Flag("--yes", "Don't ask for confirmation; fingerprints are compared all the same");
 
     public Option<bool> Fast { get; } = CaDirectory.UnsafeFast();
-
-    public IEnumerable<Option> All => [As, Home, Told, Key, RecoveryKey, Yes, Fast];
 }

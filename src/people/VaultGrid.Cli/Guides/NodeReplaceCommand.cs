@@ -6,22 +6,19 @@ using VaultGrid.Cli.Guides.Steps;
 namespace VaultGrid.Cli.Guides;
 
 /// <summary>After the loss of nodes (docs/backup.md): empty enclaves take their numbers, their keys and their shares.</summary>
-internal sealed class NodeReplaceCommand : GuideCommand
+internal sealed class NodeReplaceCommand()
+    : GuideCommand(
+        "replace",
+        "Replace lost nodes by empty enclaves, with their keys and shares: does your part, and says who is next",
+        "vaultgrid node replace 1/3 replace --as operator"
+    )
 {
     private const string Described = "the description";
 
-    private readonly Argument<string> _nodes;
-
-    public NodeReplaceCommand()
-        : this(Inputs.Argument("NODE", "The lost node, such as 1/3; or several of one cluster, such as 1/2,1/3")) { }
-
-    private NodeReplaceCommand(Argument<string> nodes)
-        : base(
-            "replace",
-            "Replace lost nodes by empty enclaves, with their keys and shares: does your part, and says who is next",
-            "vaultgrid node replace 1/3 replace --as operator",
-            nodes
-        ) => _nodes = nodes;
+    private readonly Argument<string> _nodes = Inputs.Argument(
+        "NODE",
+        "The lost node, such as 1/3; or several of one cluster, such as 1/2,1/3"
+    );
 
     protected override string Typed(Invocation run) => $"vaultgrid node replace {string.Join(',', LostNodes(run))}";
 

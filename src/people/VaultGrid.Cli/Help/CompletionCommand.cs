@@ -2,16 +2,14 @@ using System.Text.Json.Nodes;
 
 namespace VaultGrid.Cli.Help;
 
-internal sealed class CompletionCommand : LeafCommand
+internal sealed class CompletionCommand()
+    : LeafCommand(
+        "completion",
+        "Print the script that completes commands and options in a shell",
+        "vaultgrid completion bash\nin ~/.bashrc:  source <(vaultgrid completion bash)"
+    )
 {
     private readonly Argument<string> _shell = Inputs.Argument("SHELL", "bash or zsh").Among("bash", "zsh");
-
-    public CompletionCommand()
-        : base(
-            "completion",
-            "Print the script that completes commands and options in a shell",
-            "vaultgrid completion bash\nin ~/.bashrc:  source <(vaultgrid completion bash)"
-        ) => Arguments.Add(_shell);
 
     protected override Task<Report> RunAsync(Invocation run)
     {

@@ -2,15 +2,12 @@ using System.Text.Json.Nodes;
 
 namespace VaultGrid.Cli.Help;
 
-internal sealed class ManCommand : LeafCommand
+internal sealed class ManCommand() : LeafCommand("man", "Install the man pages", "vaultgrid man ~/.local/share/man")
 {
     private readonly Argument<string> _directory = Inputs.Argument(
         "DIR",
         "A directory that man searches; earlier pages of VaultGrid in it are replaced"
     );
-
-    public ManCommand()
-        : base("man", "Install the man pages", "vaultgrid man ~/.local/share/man") => Arguments.Add(_directory);
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -4,7 +4,7 @@ using VaultGrid.Cli.Nodes;
 namespace VaultGrid.Cli.Hsm;
 
 /// <summary>Who is to hold shares.</summary>
-internal sealed class HolderOptions
+internal sealed class HolderOptions : OptionGroup
 {
     private readonly Option<string> _holders = Inputs.Required(
         "--holders NODES",
@@ -16,8 +16,6 @@ internal sealed class HolderOptions
     private readonly DeviceOption _devices = new(
         "A holder's device key, as its own host shows it [default: the one in its cluster's membership record]"
     );
-
-    public IEnumerable<Option> All => [_holders, _faulty, _devices.Option];
 
     /// <summary>For a key that has had holders: they are the default.</summary>
     public static HolderOptions ForRestore()

@@ -7,7 +7,12 @@ namespace VaultGrid.Cli.Hsm;
 /// <summary>
 /// Measures shared keys on a grid of its own on this machine, and prints the table beside what was published of another system.
 /// </summary>
-internal sealed class HsmBenchCommand : LeafCommand
+internal sealed class HsmBenchCommand()
+    : LeafCommand(
+        "bench",
+        "Measure generation, signatures, validation, encryption and decryption for an (n, f) on this machine",
+        "vaultgrid hsm bench sign --callers 8 --nodes 7 --faulty 2"
+    )
 {
     private const int LocalGridLimit = 16;
     private const int PreparedSessions = 64;
@@ -27,18 +32,6 @@ internal sealed class HsmBenchCommand : LeafCommand
         "How many keys of each scheme are generated, at most 400",
         100
     );
-
-    public HsmBenchCommand()
-        : base(
-            "bench",
-            "Measure generation, signatures, validation, encryption and decryption for an (n, f) on this machine",
-            "vaultgrid hsm bench sign --callers 8 --nodes 7 --faulty 2"
-        )
-    {
-        Arguments.Add(_operation);
-        foreach (var option in new Option[] { _callers, _nodes, _faulty, _operations, _generations })
-            Options.Add(option);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -1,16 +1,14 @@
 namespace VaultGrid.Cli.Hsm;
 
 /// <summary>Shows how far a ceremony has come.</summary>
-internal sealed class HsmCeremonyCommand : LeafCommand
+internal sealed class HsmCeremonyCommand()
+    : LeafCommand(
+        "ceremony",
+        "Show how far a generation, refresh, resharing or repair has come, and who is blamed",
+        "vaultgrid hsm ceremony 0x…"
+    )
 {
     private readonly Argument<string> _ceremony = Inputs.Argument("CEREMONY", "Its hash: for an approved request the request's");
-
-    public HsmCeremonyCommand()
-        : base(
-            "ceremony",
-            "Show how far a generation, refresh, resharing or repair has come, and who is blamed",
-            "vaultgrid hsm ceremony 0x…"
-        ) => Arguments.Add(_ceremony);
 
     protected override async Task<Report> RunAsync(Invocation run) =>
         Hash256.TryParse(run.Get(_ceremony), out var hash)

@@ -8,21 +8,12 @@ using VaultGrid.Client.Secrets;
 namespace VaultGrid.Cli.Hsm;
 
 /// <summary>From file to file under a symmetric key. The result has its name only once it is whole.</summary>
-internal abstract class HsmFileCommand : LeafCommand
+internal abstract class HsmFileCommand(string name, string description, string example, HsmFileCommand.Transform transform)
+    : LeafCommand(name, description, example)
 {
     private readonly SharedKeyInput _key = new();
     private readonly Option<string> _in = Inputs.Required("--in FILE", "The file to read");
     private readonly Option<string> _out = Inputs.Required("--out FILE", "The file to write; it must not exist");
-    private readonly Transform _transform;
-
-    protected HsmFileCommand(string name, string description, string example, Transform transform)
-        : base(name, description, example)
-    {
-        _transform = transform;
-        Arguments.Add(_key.Key);
-        foreach (var option in new Option[] { _key.Scheme, _in, _out })
-            Options.Add(option);
-    }
 
     protected delegate Task<Outcome<IReadOnlyList<Blame>>> Transform(
         SharedKeyCaller caller,
@@ -38,7 +29,7 @@ internal abstract class HsmFileCommand : LeafCommand
         await using var from = InputFile.Open(run.Get(_in));
         var (key, caller) = await _key.VerifyAsync(run);
         await using var to = OutputData.Open(output);
-        var blamed = await _transform(caller, key, from, to.Stream, run.Cancellation).OrEnd();
+        var blamed = await transform(caller, key, from, to.Stream, run.Cancellation).OrEnd();
         await to.CommitAsync(run.Cancellation);
 
         var json = new JsonObject

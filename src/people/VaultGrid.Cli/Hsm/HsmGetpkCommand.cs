@@ -7,7 +7,12 @@ using VaultGrid.Model.Effects;
 namespace VaultGrid.Cli.Hsm;
 
 /// <summary>A public key, from its holders' signatures.</summary>
-internal sealed class HsmGetpkCommand : LeafCommand
+internal sealed class HsmGetpkCommand()
+    : LeafCommand(
+        "getpk",
+        "Show a public key, verified by its holders' signatures",
+        "vaultgrid hsm getpk vault --scheme taproot --path m/0/7 --tweak key"
+    )
 {
     private readonly SharedKeyInput _key = new();
     private readonly Option<DerivationPath?> _path = Inputs.Path("Path of an account below the key [default: m, the key itself]");
@@ -16,18 +21,6 @@ internal sealed class HsmGetpkCommand : LeafCommand
         "--out FILE",
         "Where the public key of an ecdsa-p256 key goes (PEM), for 'ca issue --public-key' and openssl"
     );
-
-    public HsmGetpkCommand()
-        : base(
-            "getpk",
-            "Show a public key, verified by its holders' signatures",
-            "vaultgrid hsm getpk vault --scheme taproot --path m/0/7 --tweak key"
-        )
-    {
-        Arguments.Add(_key.Key);
-        foreach (var option in new Option[] { _key.Scheme, _path, _tweak, _out })
-            Options.Add(option);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

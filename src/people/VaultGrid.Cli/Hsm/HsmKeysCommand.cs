@@ -11,23 +11,21 @@ internal sealed class HsmKeysCommand : LeafCommand
         "Name of one key, or its hash; all keys where left out",
         ArgumentArity.ZeroOrOne
     );
+    private readonly SharedKeyListing _listing = new();
     private readonly PageOptions _page = new();
-    private readonly SharedKeyListing _listing;
 
     public HsmKeysCommand()
-        : base("keys", "List the keys that nodes generated together, or show one with its holders and versions", "vaultgrid hsm keys vault")
-    {
-        (_listing, Hidden) = (new SharedKeyListing(_page), true);
-        Arguments.Add(_key);
-        foreach (var option in _page.All.Prepend(_listing.Mine))
-            Options.Add(option);
-    }
+        : base(
+            "keys",
+            "List the keys that nodes generated together, or show one with its holders and versions",
+            "vaultgrid hsm keys vault"
+        ) => Hidden = true;
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
         if (run.Get(_listing.Mine))
             return run.Get(_key) is null
-                ? await _listing.ReadAsync(run, null).OrEnd()
+                ? await _listing.ReadAsync(run, _page, null).OrEnd()
                 : throw CommandEndedException.Usage("--mine lists all of your keys: it takes no KEY, --limit or --after");
         if (Hash256.TryParse(run.Get(_key), out var hash))
         {
@@ -40,7 +38,7 @@ internal sealed class HsmKeysCommand : LeafCommand
                 ? parsed
                 : throw CommandEndedException.Usage($"'{text}' is neither a key's name nor a hash")
             : null;
-        var query = _listing.Query(run) with { Name = name };
+        var query = _page.Read(run, new SharedKeyQuery { Name = name });
         var page = await run.Grid.SharedKeys.ListAsync(query, run.Cancellation).OrEnd();
         if (name is { } asked && page.Items is [var one] && one.KeyId == asked)
         {

@@ -8,9 +8,15 @@ namespace VaultGrid.Cli.Hsm;
 /// <summary>Writes the request that a holder's fresh device takes the place of the one that was lost with its share.</summary>
 internal sealed class HsmReplaceCommand : SharedKeyRequestCommand
 {
-    private readonly Option<NodeId> _node;
-    private readonly Option<string?> _certificate;
-    private readonly Option<string?> _backup;
+    private readonly Option<NodeId> _node = Inputs.Node("The holder that was lost, as cluster/node");
+    private readonly Option<string?> _certificate = Inputs.Optional(
+        "--certificate FILE",
+        "The node's new certificate (else its device key is the one that the members' record names; without pins, the grid's word)"
+    );
+    private readonly Option<string?> _backup = Inputs.Optional(
+        "--backup FILE",
+        "A backup of the version in force, where too few holders are left to tell of it"
+    );
     private readonly Option<Hash256?> _device = Inputs.Hash(
         "--device",
         "The new device key as its host shows it, instead of --certificate"
@@ -18,30 +24,11 @@ internal sealed class HsmReplaceCommand : SharedKeyRequestCommand
     private readonly Option<Hash256?> _replaces = Inputs.Hash("--replaces", "The device key that was lost (else it is asked of the grid)");
 
     public HsmReplaceCommand(string path)
-        : this(
-            path,
-            Inputs.Node("The holder that was lost, as cluster/node"),
-            Inputs.Optional(
-                "--certificate FILE",
-                "The node's new certificate (else its device key is the one that the members' record names; without pins, the grid's word)"
-            ),
-            Inputs.Optional("--backup FILE", "A backup of the version in force, where too few holders are left to tell of it")
-        ) { }
-
-    private HsmReplaceCommand(string path, Option<NodeId> node, Option<string?> certificate, Option<string?> backup)
         : base(
             path.Split(' ')[^1],
             "Write the request that a replaced holder gets the lost one's share, which f + 1 others repair",
-            $"{path} vault --node 1/3 --certificate node-1-3.pem --purpose 'the disk of 1/3 was lost' --out replace.json",
-            node,
-            certificate,
-            backup
-        )
-    {
-        (_node, _certificate, _backup) = (node, certificate, backup);
-        Options.Add(_device);
-        Options.Add(_replaces);
-    }
+            $"{path} vault --node 1/3 --certificate node-1-3.pem --purpose 'the disk of 1/3 was lost' --out replace.json"
+        ) => ListLast(_device, _replaces);
 
     protected override async Task<Request> MakeAsync(Invocation run, SharedKeyStatus key, RequestTerms terms)
     {

@@ -5,20 +5,14 @@ using VaultGrid.Client;
 namespace VaultGrid.Cli.Hsm;
 
 /// <summary>Writes the request to share a key anew among other nodes.</summary>
-internal sealed class HsmReshareCommand : SharedKeyRequestCommand
+internal sealed class HsmReshareCommand(string name)
+    : SharedKeyRequestCommand(
+        name,
+        "Write the request to share a key among other nodes, or with another number of faulty ones; the public key stays",
+        "vaultgrid hsm reshare vault --holders 1/1,1/2,1/3,2/1,2/2,2/3,2/4 --faulty 2 --purpose 'second site' --out reshare.json"
+    )
 {
-    private readonly HolderOptions _holders;
-
-    public HsmReshareCommand(string name)
-        : this(name, new HolderOptions()) { }
-
-    private HsmReshareCommand(string name, HolderOptions holders)
-        : base(
-            name,
-            "Write the request to share a key among other nodes, or with another number of faulty ones; the public key stays",
-            "vaultgrid hsm reshare vault --holders 1/1,1/2,1/3,2/1,2/2,2/3,2/4 --faulty 2 --purpose 'second site' --out reshare.json",
-            holders.All
-        ) => _holders = holders;
+    private readonly HolderOptions _holders = new();
 
     protected override async Task<Request> MakeAsync(Invocation run, SharedKeyStatus key, RequestTerms terms)
     {

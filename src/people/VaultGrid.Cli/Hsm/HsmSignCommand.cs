@@ -4,29 +4,18 @@ using VaultGrid.Cli.Requests;
 namespace VaultGrid.Cli.Hsm;
 
 /// <summary>The spelling of <c>key sign</c> for a shared key in earlier versions, with its own output.</summary>
-internal sealed class HsmSignCommand : LeafCommand
+internal sealed class HsmSignCommand()
+    : LeafCommand(
+        "sign",
+        "Have a message signed, where the key's policy permits your certificate",
+        "vaultgrid hsm sign vault --scheme taproot --message-hex 0x00… --tweak key"
+    )
 {
     private readonly SharedKeyInput _key = new();
     private readonly MessageInput _message = new();
     private readonly Option<DerivationPath?> _path = Inputs.Path("Path of the account that signs [default: m, the key itself]");
     private readonly Option<string?> _tweak = TweakOption.Option();
     private readonly Option<string?> _out = Inputs.Optional("--out FILE", "Where the signature goes, as bare bytes");
-
-    public HsmSignCommand()
-        : base(
-            "sign",
-            "Have a message signed, where the key's policy permits your certificate",
-            "vaultgrid hsm sign vault --scheme taproot --message-hex 0x00… --tweak key"
-        )
-    {
-        Arguments.Add(_key.Key);
-        foreach (
-            var option in new Option[] { _key.Scheme }
-                .Concat(_message.All)
-                .Concat([_path, _tweak, _out])
-        )
-            Options.Add(option);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -4,24 +4,18 @@ using VaultGrid.Cli.Files;
 namespace VaultGrid.Cli.Hsm;
 
 /// <summary>Checks a signature on this machine alone.</summary>
-internal sealed class HsmValsignCommand : LeafCommand
+internal sealed class HsmValsignCommand()
+    : LeafCommand(
+        "valsign",
+        "Check a signature, without a grid",
+        "vaultgrid hsm valsign --scheme ed25519 --public-key 0x… --message hello --signature 0x…"
+    )
 {
     private readonly Option<string?> _scheme = SchemeOption.Option(required: true);
     private readonly Option<string> _publicKey = Inputs.Required("--public-key 0x…", "The public key, as 0x hex");
     private readonly Option<string?> _signature = Inputs.Optional("--signature 0x…", "The signature, as 0x hex");
     private readonly Option<string?> _signatureFile = Inputs.Optional("--signature-file FILE", "The signature, a file of bare bytes");
     private readonly MessageInput _message = new();
-
-    public HsmValsignCommand()
-        : base(
-            "valsign",
-            "Check a signature, without a grid",
-            "vaultgrid hsm valsign --scheme ed25519 --public-key 0x… --message hello --signature 0x…"
-        )
-    {
-        foreach (var option in new Option[] { _scheme, _publicKey, _signature, _signatureFile }.Concat(_message.All))
-            Options.Add(option);
-    }
 
     protected override Task<Report> RunAsync(Invocation run)
     {

@@ -5,7 +5,7 @@ using VaultGrid.Client.Secrets;
 namespace VaultGrid.Cli.Hsm;
 
 /// <summary>A message to be signed or checked: as text, as hex, or a file.</summary>
-internal sealed class MessageInput
+internal sealed class MessageInput : OptionGroup
 {
     private const int FileLimit = 16 * 1024 * 1024;
 
@@ -15,8 +15,6 @@ internal sealed class MessageInput
         "The message, as 0x hex; for a Taproot spend the signature hash of BIP-341"
     );
     private readonly Option<string?> _file = Inputs.Optional("--in FILE", "The file that is the message");
-
-    public IEnumerable<Option> All => [_text, _hex, _file];
 
     /// <summary>The message, of any size that is worth hashing here.</summary>
     public byte[] ReadAny(Invocation run) =>

@@ -11,7 +11,7 @@ namespace VaultGrid.Cli.Hsm;
 /// <summary>
 /// An administrator opens their piece of a backup on their own machine and seals it to the enclave that restores, for an hour or two.
 /// </summary>
-internal sealed class PieceOpening
+internal sealed class PieceOpening : OptionGroup
 {
     private readonly Option<string?> _certificate = Inputs.Optional(
         "--admin-cert FILE",
@@ -26,8 +26,6 @@ internal sealed class PieceOpening
         "File with that key's passphrase (else asked for)"
     );
     private readonly Option<string> _out = Inputs.Required("--out FILE", "Where the opened piece goes, sealed to the node's enclave");
-
-    public IEnumerable<Option> All => [_certificate, _key, _passphrase, _out];
 
     /// <summary>Opens the administrator's piece of each box. Shares whose nodes don't answer are left out, while one does.</summary>
     public Task<Report> OpenAsync(Invocation run, IReadOnlyList<BackupBox> boxes) =>

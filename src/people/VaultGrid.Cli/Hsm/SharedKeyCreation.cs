@@ -4,21 +4,15 @@ using VaultGrid.Cli.Requests;
 namespace VaultGrid.Cli.Hsm;
 
 /// <summary>Writes the request for a key that nodes generate together.</summary>
-internal sealed class SharedKeyCreation
+internal sealed class SharedKeyCreation : OptionGroup
 {
     private readonly Option<string?> _scheme = SchemeOption.Option(required: true);
     private readonly HolderOptions _holders = new();
-    private readonly SiteAdminsOption _sites;
+    private readonly SiteAdminsOption _sites = new();
 
-    public SharedKeyCreation(bool needsScheme, Option<string?> admins)
-    {
-        _sites = new SiteAdminsOption(admins);
-        _scheme.Required = needsScheme;
-        if (!needsScheme)
-            _scheme.Description += " [default: the one that signs with --algorithm, else ecdsa]";
-    }
-
-    public IEnumerable<Option> Options => _holders.All.Prepend(_scheme).Append(_sites.Option);
+    /// <summary>For <c>key create</c>, where the algorithm can tell the scheme.</summary>
+    public void MakeSchemeOptional() =>
+        _scheme.With(required: false, $"{_scheme.Description} [default: the one that signs with --algorithm, else ecdsa]");
 
     public async Task<Report> RunAsync(Invocation run, KeyId name, NewKeyOptions options)
     {
@@ -49,7 +43,7 @@ internal sealed class SharedKeyCreation
             Holders = holders,
             FirstPolicy = policy.Hash(),
         };
-        var (approved, context) = await _sites.ApplyAsync(run, request);
+        var (approved, context) = await _sites.ApplyAsync(run, options.Admins, request);
         await FreeName.CheckAsync(run, policy.KeyId, holders.Nodes);
         var devices = await _holders.DevicesAsync(run, holders, spansClusters: clusters is not null);
         return options.Request.Write(run, HolderOptions.CheckDevices(approved with { Devices = devices }), policy.ToUtf8(), context);

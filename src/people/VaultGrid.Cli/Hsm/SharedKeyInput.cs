@@ -7,7 +7,7 @@ namespace VaultGrid.Cli.Hsm;
 /// <summary>
 /// A shared key on the command line: its name, or the hash of its birth record where a name is not unique or not to be trusted to the grid.
 /// </summary>
-internal sealed class SharedKeyInput
+internal sealed class SharedKeyInput : OptionGroup
 {
     public Argument<string> Key { get; } = Inputs.Argument("KEY", "Name of the key, or its key hash");
 

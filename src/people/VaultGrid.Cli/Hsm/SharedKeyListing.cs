@@ -5,7 +5,7 @@ using VaultGrid.Client;
 namespace VaultGrid.Cli.Hsm;
 
 /// <summary>A page of shared keys, or all that the caller may use by its own calls.</summary>
-internal sealed class SharedKeyListing(PageOptions paging)
+internal sealed class SharedKeyListing : OptionGroup
 {
     public Option<bool> Mine { get; } =
         Inputs.Flag("--mine", "Only keys whose policy lets your certificate use them without approvals, with what it may do");
@@ -26,14 +26,12 @@ internal sealed class SharedKeyListing(PageOptions paging)
             )
         );
 
-    public SharedKeyQuery Query(Invocation run) => paging.Read(run, new SharedKeyQuery());
-
     /// <summary>The listing; with a cluster, only the keys that have a holder there.</summary>
-    public async Task<Outcome<Report>> ReadAsync(Invocation run, ClusterId? cluster)
+    public async Task<Outcome<Report>> ReadAsync(Invocation run, PageOptions paging, ClusterId? cluster)
     {
         if (run.Get(Mine))
-            return await MineAsync(run, cluster);
-        var listed = await run.Grid.SharedKeys.ListAsync(Query(run), run.Cancellation);
+            return await MineAsync(run, paging, cluster);
+        var listed = await run.Grid.SharedKeys.ListAsync(paging.Read(run, new SharedKeyQuery()), run.Cancellation);
         return listed.Then<Report>(page => Table(page with { Items = [.. page.Items.Where(key => IsIn(key, cluster))] }));
     }
 
@@ -48,7 +46,7 @@ internal sealed class SharedKeyListing(PageOptions paging)
     private static bool IsIn(SharedKeyStatus key, ClusterId? cluster) =>
         cluster is null || key.Holders.Any(holder => holder.Node.Cluster == cluster);
 
-    private async Task<Report> MineAsync(Invocation run, ClusterId? cluster)
+    private static async Task<Report> MineAsync(Invocation run, PageOptions paging, ClusterId? cluster)
     {
         if (paging.All.Any(run.IsGiven))
             throw CommandEndedException.Usage("--mine lists all of your keys: it takes no --limit or --after");

@@ -9,22 +9,11 @@ internal abstract class SharedKeyRequestCommand : LeafCommand
 {
     private readonly SharedKeyInput _key = new();
     private readonly Option<string?> _admins = AdminsInForce.Option();
-    private readonly SiteAdminsOption _sites;
+    private readonly SiteAdminsOption _sites = new();
     private readonly RequestOptions _request = new();
 
-    protected SharedKeyRequestCommand(string name, string description, string example, params IEnumerable<Option> options)
-        : base(name, description, example)
-    {
-        _sites = new SiteAdminsOption(_admins);
-        Arguments.Add(_key.Key);
-        foreach (
-            var option in new Option[] { _key.Scheme }
-                .Concat(options)
-                .Concat([_admins, _sites.Option])
-                .Concat(_request.All)
-        )
-            Options.Add(option);
-    }
+    protected SharedKeyRequestCommand(string name, string description, string example)
+        : base(name, description, example) => ListLast([_admins, _sites.Option, .. _request.All]);
 
     /// <summary>The request, but for its administrators' policies.</summary>
     /// <param name="run">The run.</param>
@@ -38,7 +27,7 @@ internal abstract class SharedKeyRequestCommand : LeafCommand
     {
         var key = await _key.ReadAsync(run);
         var terms = await _request.ReadAsync(run);
-        var (request, context) = await _sites.ApplyAsync(run, await MakeAsync(run, key, terms));
+        var (request, context) = await _sites.ApplyAsync(run, _admins, await MakeAsync(run, key, terms));
 
         // The request names the key by its hash. The creation record has the key's name, and approvers can check it by the key's hash.
         if ((await run.Grid.SharedKeys.GetEvidenceAsync(key.Key, run.Cancellation)).Is(out var told, out _))

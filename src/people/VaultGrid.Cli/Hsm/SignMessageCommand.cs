@@ -3,30 +3,18 @@ using VaultGrid.Cli.Requests;
 namespace VaultGrid.Cli.Hsm;
 
 /// <summary>Writes the request to sign a message, for keys and callers whose use the policy leaves to approvals.</summary>
-internal sealed class SignMessageCommand : LeafCommand
+internal sealed class SignMessageCommand()
+    : LeafCommand(
+        "sign-message",
+        "Write a request that a key of several nodes signs a message; the quorum of the key's policy approves it",
+        "vaultgrid request new sign-message vault --message-hex 0x00 --tweak key --purpose 'withdrawal 17' --out request.json"
+    )
 {
     private readonly SharedKeyInput _key = new();
     private readonly MessageInput _message = new();
     private readonly Option<DerivationPath?> _path = Inputs.Path("Path of the account that signs [default: m, the key itself]");
     private readonly Option<string?> _tweak = TweakOption.Option();
     private readonly RequestOptions _request = new();
-
-    public SignMessageCommand()
-        : base(
-            "sign-message",
-            "Write a request that a key of several nodes signs a message; the quorum of the key's policy approves it",
-            "vaultgrid request new sign-message vault --message-hex 0x00 --tweak key --purpose 'withdrawal 17' --out request.json"
-        )
-    {
-        Arguments.Add(_key.Key);
-        foreach (
-            var option in new Option[] { _key.Scheme }
-                .Concat(_message.All)
-                .Concat([_path, _tweak])
-                .Concat(_request.All)
-        )
-            Options.Add(option);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

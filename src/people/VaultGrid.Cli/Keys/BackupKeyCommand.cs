@@ -4,26 +4,19 @@ using VaultGrid.Cli.Requests;
 namespace VaultGrid.Cli.Keys;
 
 /// <summary>Writes the request for the backup of a key, with which <c>key backup</c> fetches it.</summary>
-internal sealed class BackupKeyCommand : LeafCommand
+internal sealed class BackupKeyCommand()
+    : LeafCommand(
+        "backup-key",
+        "Write the request for a backup of a key, which a quorum of the key's administrators can open",
+        "vaultgrid request new backup-key treasury --cluster 1 --purpose 'for the safe' --out backup.json"
+    )
 {
     private readonly Argument<KeyId> _key = Inputs.KeyArgument();
     private readonly Option<ClusterId> _cluster = Inputs.Cluster();
-    private readonly KeyInForce _inForce = new();
-    private readonly Option<string?> _admins = AdminsInForce.Option();
     private readonly RecoveryKeyOption _recovery = new();
+    private readonly Option<string?> _admins = AdminsInForce.Option();
+    private readonly KeyInForce _inForce = new();
     private readonly RequestOptions _request = new();
-
-    public BackupKeyCommand()
-        : base(
-            "backup-key",
-            "Write the request for a backup of a key, which a quorum of the key's administrators can open",
-            "vaultgrid request new backup-key treasury --cluster 1 --purpose 'for the safe' --out backup.json"
-        )
-    {
-        Arguments.Add(_key);
-        foreach (var option in (Option[])[_cluster, _recovery.Option, _admins, .. _inForce.All, .. _request.All])
-            Options.Add(option);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

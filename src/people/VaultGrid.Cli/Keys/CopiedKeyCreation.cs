@@ -3,12 +3,10 @@ using VaultGrid.Cli.Requests;
 namespace VaultGrid.Cli.Keys;
 
 /// <summary>Writes the request for a key that one node makes, and copies to the others of its cluster.</summary>
-internal sealed class CopiedKeyCreation
+internal sealed class CopiedKeyCreation : OptionGroup
 {
     private readonly Option<ClusterId> _cluster = Inputs.Cluster();
     private readonly Option<uint> _node = Inputs.Optional<uint>("--node N", "Number of the node that makes it", 1);
-
-    public IEnumerable<Option> Options => [_cluster, _node];
 
     public async Task<Report> RunAsync(Invocation run, KeyId name, NewKeyOptions options)
     {

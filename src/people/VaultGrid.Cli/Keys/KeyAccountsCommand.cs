@@ -3,7 +3,8 @@ using VaultGrid.Crypto.Bitcoin;
 
 namespace VaultGrid.Cli.Keys;
 
-internal sealed class KeyAccountsCommand : LeafCommand
+internal sealed class KeyAccountsCommand()
+    : LeafCommand("accounts", "List derived accounts with their addresses", "vaultgrid key accounts treasury --cluster 1 --count 3")
 {
     // The account levels of BIP-44; what is below is derived here from their extended public keys. Null is Ethereum. The first three are
     // what most keys are for: where there are none, that is said.
@@ -21,25 +22,14 @@ internal sealed class KeyAccountsCommand : LeafCommand
     private readonly KeyInput _key = new();
     private readonly Option<uint> _account = Inputs.Optional<uint>("--account N", "Which account, from 0", 0);
     private readonly Option<uint> _count = Inputs.Optional<uint>("--count N", "How many addresses of each kind, at most 100", 1);
-    private readonly Option<string> _network = Inputs.Optional(
-        "--network",
-        "Whose Bitcoin accounts and addresses",
-        BitcoinNetwork.Mainnet.Name()
-    );
+    private readonly Option<string> _network = Inputs
+        .Optional("--network", "Whose Bitcoin accounts and addresses", BitcoinNetwork.Mainnet.Name())
+        .Among([.. Enum.GetValues<BitcoinNetwork>().Select(network => network.Name())]);
 
     private readonly Option<bool> _wallets = Inputs.Flag(
         "--wallets",
         "Also show what Bitcoin wallets import to watch the accounts: extended public keys and output descriptors"
     );
-
-    public KeyAccountsCommand()
-        : base("accounts", "List derived accounts with their addresses", "vaultgrid key accounts treasury --cluster 1 --count 3")
-    {
-        _network.AcceptOnlyFromAmong([.. Enum.GetValues<BitcoinNetwork>().Select(network => network.Name())]);
-        _key.AddTo(this);
-        foreach (var option in new Option[] { _account, _count, _network, _wallets })
-            Options.Add(option);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

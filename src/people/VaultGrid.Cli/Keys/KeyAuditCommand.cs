@@ -3,23 +3,16 @@ using VaultGrid.Enclave.Contracts;
 
 namespace VaultGrid.Cli.Keys;
 
-internal sealed class KeyAuditCommand : LeafCommand
+internal sealed class KeyAuditCommand()
+    : LeafCommand(
+        "audit",
+        "Have a key sign at most 8 bytes under its audit tag: shows that a node holds the key, and can be nothing else",
+        "vaultgrid key audit treasury --cluster 1 --node 2 --message 0x0102030405060708"
+    )
 {
     private readonly KeyInput _key = new();
     private readonly Option<uint?> _node = Inputs.Optional<uint?>("--node N", "Number of the node that is to sign (else any)");
     private readonly Option<string> _message = Inputs.Required("--message 0x…", "At most 8 bytes, 0x hex");
-
-    public KeyAuditCommand()
-        : base(
-            "audit",
-            "Have a key sign at most 8 bytes under its audit tag: shows that a node holds the key, and can be nothing else",
-            "vaultgrid key audit treasury --cluster 1 --node 2 --message 0x0102030405060708"
-        )
-    {
-        _key.AddTo(this);
-        foreach (var option in new Option[] { _node, _message })
-            Options.Add(option);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -11,9 +11,8 @@ using VaultGrid.Model.Wire;
 namespace VaultGrid.Cli.Keys;
 
 /// <summary>Fetches the backup of a copied key, of a cluster's part of a dealt one, of a shared key's shares, or of a Domain.</summary>
-internal sealed class KeyBackupCommand : KeyVerb
+internal sealed class KeyBackupCommand : ExistingKeyVerb
 {
-    private readonly KeyInput _key;
     private readonly BackupRecipientOptions _recipients = new();
     private readonly Option<bool> _allSites = Inputs.Flag("--all-sites", "Fetch the shares of every site in --grid, not only the first's");
     private readonly Option<string> _out = Inputs.Required(
@@ -24,8 +23,6 @@ internal sealed class KeyBackupCommand : KeyVerb
     public KeyBackupCommand(string example, KeyCustody? only = null)
         : base("backup", "Fetch a key's backup, which a quorum of its administrators opens; of a Domain, its document", example, only)
     {
-        _key = new KeyInput(only);
-        _key.AddTo(this);
         Offer(ForPolicies, [_recipients.Request, _recipients.Approvals], needs: ForClusters);
         Offer(ForPolicies, [_recipients.Admins, _recipients.Recovery]);
         Offer([KeyCustody.Shared], [_allSites]);
@@ -36,7 +33,7 @@ internal sealed class KeyBackupCommand : KeyVerb
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
-        var key = await _key.LocateAsync(run);
+        var key = await Key.LocateAsync(run);
         if (ForClusters.Contains(key.Custody) && !run.IsGiven(_recipients.Request))
             throw CommandEndedException.Usage(
                 $"option '--request' is required: administrators approve each backup of a {key.Custody.Name()} key",
@@ -45,7 +42,7 @@ internal sealed class KeyBackupCommand : KeyVerb
         CheckOptions(run, key.Custody);
 
         // One request is good in all of the key's clusters, so it doesn't say which part is meant.
-        if (key.Custody == KeyCustody.Dealt && _key.Reference(run) is KeyReference.Named { Cluster: null })
+        if (key.Custody == KeyCustody.Dealt && Key.Reference(run) is KeyReference.Named { Cluster: null })
             throw CommandEndedException.Usage(
                 $"'{key.Name}' is a dealt key, and each of its clusters backs up its own part: name one, such as {key.Cluster}/{key.Name}",
                 "repeat the command for each cluster, with the same request and approvals and another --out"
@@ -53,7 +50,7 @@ internal sealed class KeyBackupCommand : KeyVerb
         return key switch
         {
             { Custody: KeyCustody.Domain } => DomainText
-                .Saved(await _key.ReadDomainAsync(run), run.Get(_out))
+                .Saved(await Key.ReadDomainAsync(run), run.Get(_out))
                 .Line("only the nodes of its Trust open this document: it doesn't help if all of them are lost"),
             { Shared: { } shared } => await ShareBackups.FetchAsync(run, shared, _recipients, run.Get(_out), run.Get(_allSites)),
             _ => await FetchApprovedAsync(run, key.Cluster, key.Name),

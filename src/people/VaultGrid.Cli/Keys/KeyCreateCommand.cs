@@ -13,24 +13,24 @@ internal sealed class KeyCreateCommand : KeyVerb
         "Who holds it: every node of a cluster a copy, clusters a dealer's shares, nodes the shares that they generate, "
             + "or the nodes of a Trust a Domain [default: copied]"
     );
-    private readonly NewKeyOptions _new = new(new PolicyOptions(isFirst: true), AdminsInForce.Option(), new RequestOptions());
+    private readonly NewKeyOptions _new = new();
     private readonly CopiedKeyCreation _copied = new();
     private readonly DealtKeyCreation _dealt = new();
-    private readonly SharedKeyCreation _shared;
+    private readonly SharedKeyCreation _shared = new();
     private readonly DomainCreation _domain = new();
 
     public KeyCreateCommand(string name, string example, KeyCustody? only = null)
         : base(name, "Write the request for a new key and its first policy, or have a Domain made", example, only)
     {
-        var (policy, admins, request) = _new;
-        _shared = new SharedKeyCreation(needsScheme: only is not null, admins);
-        Arguments.Add(_key);
+        var (policy, admins, request) = (_new.Policy, _new.Admins, _new.Request);
         if (only is null)
-            Options.Add(_custody);
-        Offer([KeyCustody.Copied], _copied.Options);
-        Offer([KeyCustody.Shared], [.. _shared.Options, policy.Refresh]);
-        Offer([KeyCustody.Dealt], _dealt.Options);
-        Offer([KeyCustody.Domain], _domain.Options);
+            _shared.MakeSchemeOptional();
+        else
+            Omit(_custody);
+        Offer([KeyCustody.Copied], _copied.All);
+        Offer([KeyCustody.Shared], [.. _shared.All, policy.Refresh]);
+        Offer([KeyCustody.Dealt], _dealt.All);
+        Offer([KeyCustody.Domain], _domain.All);
         Offer(ForPolicies, [.. policy.Common, request.Purpose, request.Expires]);
         Offer(ForPolicies, [policy.Rules]);
 
@@ -56,7 +56,14 @@ internal sealed class KeyCreateCommand : KeyVerb
 }
 
 /// <summary>The options that requests for a new key of any custody have.</summary>
-/// <param name="Policy">The key's first policy.</param>
-/// <param name="Admins">The administrators' policy in force, which approves the request.</param>
-/// <param name="Request">The request's terms and file.</param>
-internal sealed record NewKeyOptions(PolicyOptions Policy, Option<string?> Admins, RequestOptions Request);
+internal sealed class NewKeyOptions : OptionGroup
+{
+    /// <summary>The key's first policy.</summary>
+    public PolicyOptions Policy { get; } = new(isFirst: true);
+
+    /// <summary>The administrators' policy in force, which approves the request.</summary>
+    public Option<string?> Admins { get; } = AdminsInForce.Option();
+
+    /// <summary>The request's terms and file.</summary>
+    public RequestOptions Request { get; } = new();
+}

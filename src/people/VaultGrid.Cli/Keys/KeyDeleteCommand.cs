@@ -6,20 +6,16 @@ using VaultGrid.Client;
 namespace VaultGrid.Cli.Keys;
 
 /// <summary>Writes the request to destroy a key, which its clusters' administrators approve; or retires a Domain.</summary>
-internal sealed class KeyDeleteCommand : KeyVerb
+internal sealed class KeyDeleteCommand : ExistingKeyVerb
 {
-    private readonly KeyInput _key;
     private readonly Option<string?> _admins = AdminsInForce.Option();
-    private readonly SiteAdminsOption _sites;
+    private readonly SiteAdminsOption _sites = new();
     private readonly KeyInForce _inForce = new();
     private readonly RequestOptions _request = new();
 
     public KeyDeleteCommand(string name, string example, KeyCustody? only = null)
         : base(name, "Write the request to destroy a key on all its nodes, for good. A Domain is retired at once", example, only)
     {
-        _key = new KeyInput(only);
-        _sites = new SiteAdminsOption(_admins);
-        _key.AddTo(this);
         Offer(ForClusters, _inForce.All);
         Offer(ForPolicies, _request.All.Prepend(_admins));
         Offer([KeyCustody.Shared], [_sites.Option]);
@@ -31,7 +27,7 @@ internal sealed class KeyDeleteCommand : KeyVerb
     protected override async Task<Report> RunAsync(Invocation run)
     {
         var asksGrid = run.HasGrid && !_inForce.All.Any(run.IsGiven);
-        var located = asksGrid ? await _key.LocateAsync(run) : await _key.LocateForRequestAsync(run);
+        var located = asksGrid ? await Key.LocateAsync(run) : await Key.LocateForRequestAsync(run);
         CheckOptions(run, located.Custody);
         if (located.Custody == KeyCustody.Domain && OnlyWrites)
             throw CommandEndedException.Usage("a Domain is retired without a request", "'vaultgrid key delete' retires it at once");
@@ -54,7 +50,7 @@ internal sealed class KeyDeleteCommand : KeyVerb
         };
         if (located.Shared is not null)
         {
-            var (approved, context) = await _sites.ApplyAsync(run, request);
+            var (approved, context) = await _sites.ApplyAsync(run, _admins, request);
             return _request.Write(run, approved, document: null, context with { InForce = [key.Policy.ToUtf8(), .. context.InForce] });
         }
 
@@ -72,7 +68,7 @@ internal sealed class KeyDeleteCommand : KeyVerb
 
     private async Task<Report> RetireAsync(Invocation run)
     {
-        var domain = await _key.ReadDomainAsync(run);
+        var domain = await Key.ReadDomainAsync(run);
         var status = await run.Domains.RetireAsync(domain, run.Cancellation).OrEnd();
         return new Report(DomainText.Json(status))
             .Line($"the grid serves Domain {status.Domain} no more")

@@ -4,7 +4,7 @@ using VaultGrid.Client;
 namespace VaultGrid.Cli.Keys;
 
 /// <summary>The hash of a key's birth record and its policy in force: from options, which need no grid, or asked of the grid.</summary>
-internal sealed class KeyInForce
+internal sealed class KeyInForce : OptionGroup
 {
     private readonly Option<Hash256?> _hash = Inputs.Hash("--key-hash", "The key hash (else asked of the grid)");
     private readonly Option<string?> _policy = Inputs.Optional("--policy FILE", "The key's policy in force (else asked of the grid)");
@@ -13,8 +13,6 @@ internal sealed class KeyInForce
         "--clusters LIST",
         "The clusters that hold the key, such as 1,2,3, where several do (else asked of the grid)"
     );
-
-    public IEnumerable<Option> All => [_hash, _policy, _clusters];
 
     /// <summary>True where options say all of it, as on a machine without a grid.</summary>
     public bool IsGiven(Invocation run) => run.Get(_hash) is not null && run.Get(_policy) is not null;

@@ -5,31 +5,23 @@ using VaultGrid.Client;
 namespace VaultGrid.Cli.Keys;
 
 /// <summary>An existing key on the command line, of any custody or, for a spelling of earlier versions, of one.</summary>
-internal sealed class KeyInput(KeyCustody? only = null)
+internal sealed class KeyInput(KeyCustody? only = null) : OptionGroup
 {
-    private readonly SharedKeyInput _shared = new();
-    private readonly Option<ClusterId> _cluster = Inputs.Cluster();
+    private const string AnyKey = "The key: NAME, CLUSTER/NAME, the hash of a shared key, or the id or file of a Domain";
+
+    private readonly SharedKeyInput _shared =
+        only == KeyCustody.Shared ? new() : new() { Key = { Description = only == KeyCustody.Domain ? DomainInput.Description : AnyKey } };
+    private readonly Option<ClusterId> _cluster = Inputs.Cluster().With(required: false, "The key's cluster; the same as CLUSTER/NAME");
+
+    public override IEnumerable<Symbol> Symbols =>
+        only switch
+        {
+            KeyCustody.Shared => _shared.Symbols,
+            KeyCustody.Domain => [Key],
+            _ => [Key, _cluster],
+        };
 
     private Argument<string> Key => _shared.Key;
-
-    public void AddTo(Command command)
-    {
-        command.Arguments.Add(Key);
-        if (only == KeyCustody.Shared)
-        {
-            command.Options.Add(_shared.Scheme);
-        }
-        else if (only == KeyCustody.Domain)
-        {
-            Key.Description = DomainInput.Description;
-        }
-        else
-        {
-            Key.Description = "The key: NAME, CLUSTER/NAME, the hash of a shared key, or the id or file of a Domain";
-            (_cluster.Required, _cluster.Description) = (false, "The key's cluster; the same as CLUSTER/NAME");
-            command.Options.Add(_cluster);
-        }
-    }
 
     public bool HasClusterOption(Invocation run) => run.IsGiven(_cluster);
 

@@ -9,19 +9,17 @@ namespace VaultGrid.Cli.Keys;
 internal sealed class KeyListCommand : KeyVerb
 {
     private readonly Option<string?> _custody = CustodyOption("Only the keys of this custody");
-    private readonly Option<ClusterId> _cluster = Inputs.Cluster();
+    private readonly Option<ClusterId> _cluster = Inputs.Cluster().With(required: false);
     private readonly PageOptions _page = new();
-    private readonly SharedKeyListing _shared;
-    private readonly DomainListing _domains;
+    private readonly SharedKeyListing _shared = new();
+    private readonly DomainListing _domains = new();
 
     public KeyListCommand()
         : base("list", "List the keys that you have rights on, of one cluster or of all", "vaultgrid key list --cluster 1", null)
     {
-        (_shared, _domains, _cluster.Required) = (new SharedKeyListing(_page), new DomainListing(_page), false);
-        Options.Add(_custody);
         Offer(ForPolicies, [_cluster]);
         Offer([KeyCustody.Shared], [_shared.Mine]);
-        Offer([KeyCustody.Domain], _domains.Options);
+        Offer([KeyCustody.Domain], _domains.All);
         Offer([KeyCustody.Shared, KeyCustody.Domain], _page.All);
     }
 
@@ -43,7 +41,7 @@ internal sealed class KeyListCommand : KeyVerb
             }
         );
         var keys = custody is null or KeyCustody.Copied or KeyCustody.Dealt ? await ClusterKeysAsync(run, cluster, custody) : null;
-        var shared = custody is null or KeyCustody.Shared ? await _shared.ReadAsync(run, cluster) : default(Outcome<Report>?);
+        var shared = custody is null or KeyCustody.Shared ? await _shared.ReadAsync(run, _page, cluster) : default(Outcome<Report>?);
         if (keys is not null)
         {
             // Clusters report shared keys too. The JSON has always had those, but people need to see each key once.
@@ -58,7 +56,7 @@ internal sealed class KeyListCommand : KeyVerb
         if (shared is { } sharedKeys)
             Append(KeyCustody.Shared, sharedKeys, "keys", "sharedKeys");
         if (custody is null or KeyCustody.Domain && cluster is null)
-            Append(KeyCustody.Domain, await _domains.ReadAsync(run), "domains", "domains");
+            Append(KeyCustody.Domain, await _domains.ReadAsync(run, _page), "domains", "domains");
         return report;
 
         // A custody that wasn't asked for by name is left out where it has no keys, or the caller may not see them.

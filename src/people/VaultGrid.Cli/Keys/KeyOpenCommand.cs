@@ -19,7 +19,6 @@ internal sealed class KeyOpenCommand : KeyVerb
     public KeyOpenCommand(string example, KeyCustody? only = null)
         : base("open", "Open your piece of a backup for the enclaves that test or restore it", example, only)
     {
-        Arguments.Add(_backup);
         Offer(ForClusters, [_node]);
         Offer([KeyCustody.Shared], [_yes, _hash]);
         Offer(ForAll, _opening.All);

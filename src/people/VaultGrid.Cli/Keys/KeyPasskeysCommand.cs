@@ -3,7 +3,12 @@ using VaultGrid.Cli.Requests;
 namespace VaultGrid.Cli.Keys;
 
 /// <summary>Writes the request for a policy that differs from the one in force in its passkeys alone.</summary>
-internal sealed class KeyPasskeysCommand : LeafCommand
+internal sealed class KeyPasskeysCommand()
+    : LeafCommand(
+        "passkeys",
+        "Write the request that says which passkeys approve a key's signatures in the web console",
+        "vaultgrid key passkeys treasury --cluster 1 --add passkey-1.pem --origin https://vault.example:8443 --purpose 'a passkey for admin 1' --out passkeys.json"
+    )
 {
     private readonly KeyInput _key = new();
     private readonly Option<string[]> _add = Inputs.Repeated("--add FILE", "Certificate of a passkey that may approve; may be given again");
@@ -27,22 +32,6 @@ internal sealed class KeyPasskeysCommand : LeafCommand
 
     private readonly KeyInForce _inForce = new();
     private readonly RequestOptions _request = new();
-
-    public KeyPasskeysCommand()
-        : base(
-            "passkeys",
-            "Write the request that says which passkeys approve a key's signatures in the web console",
-            "vaultgrid key passkeys treasury --cluster 1 --add passkey-1.pem --origin https://vault.example:8443 --purpose 'a passkey for admin 1' --out passkeys.json"
-        )
-    {
-        _key.AddTo(this);
-        foreach (
-            var option in new Option[] { _add, _origin, _remove, _beside, _kind }
-                .Concat(_inForce.All)
-                .Concat(_request.All)
-        )
-            Options.Add(option);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

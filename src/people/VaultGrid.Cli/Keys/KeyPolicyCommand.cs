@@ -4,9 +4,8 @@ using VaultGrid.Cli.Requests;
 namespace VaultGrid.Cli.Keys;
 
 /// <summary>Writes the request to replace a key's policy and, beside it, the next policy. The quorum in force approves it.</summary>
-internal sealed class KeyPolicyCommand : KeyVerb
+internal sealed class KeyPolicyCommand : ExistingKeyVerb
 {
-    private readonly KeyInput _key;
     private readonly PolicyOptions _policy = new(isFirst: false);
     private readonly Option<bool> _noRules = Inputs.Flag("--no-rules", "The key signs whatever its quorum approves");
     private readonly Option<bool> _nobody = Inputs.Flag("--permit-nobody", "No client may use the key without approvals from now on");
@@ -17,8 +16,6 @@ internal sealed class KeyPolicyCommand : KeyVerb
     public KeyPolicyCommand(string name, string example, KeyCustody? only = null)
         : base(name, "Write the request to change a key's policy; what isn't given stays", example, only)
     {
-        _key = new KeyInput(only);
-        _key.AddTo(this);
         Offer(ForPolicies, [.. _policy.Common, _nobody, _policy.Rules, _noRules]);
         Offer([KeyCustody.Shared], [_policy.Refresh, _never]);
         Offer(ForPolicies, [.. _inForce.All, .. _request.All]);
@@ -29,7 +26,7 @@ internal sealed class KeyPolicyCommand : KeyVerb
         CheckEither(run, _policy.Rules, _noRules);
         CheckEither(run, _policy.Clients, _nobody);
         CheckEither(run, _policy.Refresh, _never);
-        var located = await _key.LocateForRequestAsync(run);
+        var located = await Key.LocateForRequestAsync(run);
         if (located.Custody == KeyCustody.Domain)
             throw new CommandEndedException(
                 ExitCode.Refused,

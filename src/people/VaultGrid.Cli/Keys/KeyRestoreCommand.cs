@@ -22,14 +22,12 @@ internal sealed class KeyRestoreCommand : KeyVerb
     );
     private readonly Option<string?> _admins = AdminsInForce.Option();
     private readonly HolderOptions _holders = HolderOptions.ForRestore();
-    private readonly SiteAdminsOption _sites;
+    private readonly SiteAdminsOption _sites = new();
     private readonly RequestOptions _request = new();
 
     public KeyRestoreCommand(string name, string example, KeyCustody? only = null)
         : base(name, "Write the request to restore a lost key from its backup, or give the grid a Domain's document", example, only)
     {
-        _sites = new SiteAdminsOption(_admins);
-        Arguments.Add(_backup);
         Offer(ForClusters, [_node]);
         Offer(ForPolicies, [_pieces], needs: ForClusters);
         Offer([KeyCustody.Shared], [.. _holders.All, _sites.Option]);
@@ -44,7 +42,7 @@ internal sealed class KeyRestoreCommand : KeyVerb
         {
             KeyCustody.Domain => StoreDomainAsync(run),
             KeyCustody.Shared when run.IsGiven(_pieces) => RestoreShareAsync(run),
-            KeyCustody.Shared => new SharedRestoreWriter(run, _holders, _request, _sites).WriteAsync(run.Get(_backup)),
+            KeyCustody.Shared => new SharedRestoreWriter(run, _holders, _request, _admins, _sites).WriteAsync(run.Get(_backup)),
             _ => RestoreKeyAsync(run),
         };
     }

@@ -5,22 +5,16 @@ using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Keys;
 
-internal sealed class KeyShowCommand : KeyVerb
+internal sealed class KeyShowCommand : ExistingKeyVerb
 {
-    private readonly KeyInput _key;
     private readonly Option<string?> _out = Inputs.Optional("--out FILE", "Where its document goes");
 
     public KeyShowCommand(string example, KeyCustody? only = null)
-        : base("show", "Show a key, who holds it and its policy in force", example, only)
-    {
-        _key = new KeyInput(only);
-        _key.AddTo(this);
-        Offer([KeyCustody.Domain], [_out]);
-    }
+        : base("show", "Show a key, who holds it and its policy in force", example, only) => Offer([KeyCustody.Domain], [_out]);
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
-        var key = await _key.LocateAsync(run);
+        var key = await Key.LocateAsync(run);
         CheckOptions(run, key.Custody);
         var report = await DescribeAsync(run, key);
         return key.Custody == KeyCustody.Domain ? report : await BackupHistoryText.AddAsync(run, report, key);
@@ -31,8 +25,8 @@ internal sealed class KeyShowCommand : KeyVerb
         // With --cluster, a shared key has always been shown as that cluster reports it.
         if (
             key.Shared is not null
-            && _key.HasClusterOption(run)
-            && _key.Reference(run) is KeyReference.Named { Cluster: { } cluster }
+            && Key.HasClusterOption(run)
+            && Key.Reference(run) is KeyReference.Named { Cluster: { } cluster }
             && (await run.Grid.GetKeyAsync(cluster, key.Name, run.Cancellation)).Is(out var reported, out _)
         )
             return await ShowAsync(run, cluster, key.Name, reported);
@@ -54,9 +48,9 @@ internal sealed class KeyShowCommand : KeyVerb
     // A document doesn't know that its Domain is retired; only the grid does, and a file is shown without one.
     private async Task<Report> ShowDomainAsync(Invocation run)
     {
-        var domain = await _key.ReadDomainAsync(run);
+        var domain = await Key.ReadDomainAsync(run);
         var report = DomainText.Saved(domain, run.Get(_out));
-        if (_key.Reference(run) is not KeyReference.OfDomain)
+        if (Key.Reference(run) is not KeyReference.OfDomain)
             return report;
         var status = await run.Trusts.GetDomainAsync(domain.Keys.Id, run.Cancellation).OrEnd();
         report.Json["retired"] = status.Retired;

@@ -24,12 +24,11 @@ internal sealed class KeySignCommand : LeafCommand
                 + "vaultgrid key sign treasury --resume request.json"
         )
     {
-        _key.AddTo(this);
         (_request.Purpose.Required, _request.Out.Required) = (false, false);
         _request.Purpose.Description = "Files a request for approval with this purpose, in place of a call of your own";
         _request.Out.Description = "Where the signature, the signed transaction or the PSBT goes, in binary; with --purpose, the request";
-        foreach (var option in (Option[])[.. _input.All, _request.Purpose, _request.Expires, _resume, _request.Out])
-            Options.Add(option);
+        Omit(_request.Authorities);
+        ListLast(_request.Out);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)

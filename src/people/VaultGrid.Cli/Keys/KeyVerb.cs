@@ -25,7 +25,7 @@ internal abstract class KeyVerb : LeafCommand
     protected static KeyCustody? ReadCustody(Invocation run, Option<string?> option) =>
         run.Get(option) is { } name && KeyCustodies.TryParse(name, out var custody) ? custody : null;
 
-    /// <summary>Adds options that some custodies take.</summary>
+    /// <summary>Says which custodies take some of the options. The help lists them in the order of these calls.</summary>
     /// <param name="takes">The custodies.</param>
     /// <param name="options">The options.</param>
     /// <param name="needs">The custodies for which a required option is required; null for all that take it.</param>
@@ -35,7 +35,7 @@ internal abstract class KeyVerb : LeafCommand
         {
             var needed = option.Required ? needs ?? takes : [];
             _options.Add((option, takes, needed));
-            Options.Add(option);
+            ListLast(option);
             option.Required = Only is { } only ? needed.Contains(only) : needed.Length == ForAll.Length;
             option.Hidden = Only is { } custody && !takes.Contains(custody);
             if (Only is null && !option.Required && Label(takes, needed) is { } label)

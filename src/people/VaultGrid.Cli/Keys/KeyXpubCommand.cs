@@ -1,21 +1,14 @@
 namespace VaultGrid.Cli.Keys;
 
-internal sealed class KeyXpubCommand : LeafCommand
+internal sealed class KeyXpubCommand()
+    : LeafCommand(
+        "xpub",
+        "Export the extended public key at a path; of a Bitcoin account also as wallets import it",
+        "vaultgrid key xpub treasury --cluster 1 --path \"m/84'/0'/0'\""
+    )
 {
     private readonly KeyInput _key = new();
-    private readonly Option<DerivationPath?> _path = Inputs.Path("Where, such as m/44'/60'/0'");
-
-    public KeyXpubCommand()
-        : base(
-            "xpub",
-            "Export the extended public key at a path; of a Bitcoin account also as wallets import it",
-            "vaultgrid key xpub treasury --cluster 1 --path \"m/84'/0'/0'\""
-        )
-    {
-        _path.Required = true;
-        _key.AddTo(this);
-        Options.Add(_path);
-    }
+    private readonly Option<DerivationPath?> _path = Inputs.Path("Where, such as m/44'/60'/0'").With(required: true);
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

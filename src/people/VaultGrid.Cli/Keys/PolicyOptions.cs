@@ -5,50 +5,33 @@ using VaultGrid.Cli.Policies;
 namespace VaultGrid.Cli.Keys;
 
 /// <summary>The options that write a key's first policy, or change the one in force.</summary>
-internal sealed class PolicyOptions
+internal sealed class PolicyOptions(bool isFirst) : OptionGroup
 {
-    private readonly Option<int> _quorum = PolicyInputs.Quorum();
-    private readonly Option<string[]> _admins = PolicyInputs.Admins();
+    private readonly Option<int> _quorum = PolicyInputs.Quorum().With(required: isFirst);
+    private readonly Option<string[]> _admins = PolicyInputs.Admins().With(required: isFirst);
     private readonly Option<string[]> _names = AdminNames.Option();
-    private readonly Option<string[]> _tokens = PolicyInputs.TokenNames();
+    private readonly Option<string[]> _algorithms = Inputs.Repeated(
+        "--algorithm ALGORITHM",
+        $"What the key may sign: {string.Join(", ", PolicyInputs.AlgorithmNames)}; raw digests are ecdsa-secp256k1, ecdsa-p256 and taproot; "
+            + $"may be given again {Default(isFirst, "ethereum-transaction; for a shared key what its scheme signs")}"
+    );
+    private readonly Option<string[]> _paths = Inputs.Repeated(
+        "--allow-path PATTERN",
+        "Where the key may sign, * for any index; only a copied key has hardened steps; may be given again "
+            + Default(isFirst, $"{PolicyInputs.EthereumPaths}; dealt m/44/60/*/0/*; shared m")
+    );
     private readonly Option<string[]> _clients = PermitOption.Option();
-    private readonly Option<string[]> _algorithms;
-    private readonly Option<string[]> _paths;
-
-    public PolicyOptions(bool isFirst)
-    {
-        string Default(string first) => $"[default: {(isFirst ? first : "as before")}]";
-        (_quorum.Required, _admins.Required) = (isFirst, isFirst);
-        _algorithms = new("--algorithm")
-        {
-            Description =
-                $"What the key may sign: {string.Join(", ", PolicyInputs.AlgorithmNames)}; raw digests are ecdsa-secp256k1, ecdsa-p256 and taproot; "
-                + $"may be given again {Default("ethereum-transaction; for a shared key what its scheme signs")}",
-            HelpName = "ALGORITHM",
-            DefaultValueFactory = _ => [],
-        };
-        _paths = new("--allow-path")
-        {
-            Description =
-                "Where the key may sign, * for any index; only a copied key has hardened steps; may be given again "
-                + Default($"{PolicyInputs.EthereumPaths}; dealt m/44/60/*/0/*; shared m"),
-            HelpName = "PATTERN",
-            DefaultValueFactory = _ => [],
-        };
-        Refresh = Inputs.Span(
-            "--refresh",
-            $"How old shares may get before their holders refresh them by themselves [default: {(isFirst ? "never" : "as before")}]"
-        );
-    }
+    private readonly Option<string[]> _tokens = PolicyInputs.TokenNames();
 
     public Option<string?> Rules { get; } = PolicyInputs.Rules();
 
-    public Option<TimeSpan?> Refresh { get; }
+    public Option<TimeSpan?> Refresh { get; } =
+        Inputs.Span("--refresh", $"How old shares may get before their holders refresh them by themselves {Default(isFirst, "never")}");
 
     public Option Clients => _clients;
 
     /// <summary>Those that every key with a policy takes.</summary>
-    public IEnumerable<Option> Common => [_quorum, _admins, _names, _algorithms, _paths, _clients, _tokens];
+    public IEnumerable<Option> Common => All.Except([Rules, Refresh]);
 
     public ImmutableArray<SigningAlgorithm> GivenAlgorithms(Invocation run) => PolicyInputs.ReadAlgorithms(run.Get(_algorithms));
 
@@ -102,4 +85,6 @@ internal sealed class PolicyOptions
     /// <summary>The same for paths.</summary>
     public KeyPolicy WithUsablePaths(Invocation run, KeyPolicy policy, KeyKind kind) =>
         run.IsGiven(_paths) && !kind.Algorithms().IsEmpty ? policy with { Paths = KindLimits.Usable(run, kind, policy.Paths) } : policy;
+
+    private static string Default(bool isFirst, string first) => $"[default: {(isFirst ? first : "as before")}]";
 }

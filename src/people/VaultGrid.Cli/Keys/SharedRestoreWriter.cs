@@ -6,7 +6,13 @@ using VaultGrid.Enclave.Contracts;
 namespace VaultGrid.Cli.Keys;
 
 /// <summary>Writes the request to restore a shared key from the files of its backup.</summary>
-internal sealed class SharedRestoreWriter(Invocation run, HolderOptions holderOptions, RequestOptions options, SiteAdminsOption sites)
+internal sealed class SharedRestoreWriter(
+    Invocation run,
+    HolderOptions holderOptions,
+    RequestOptions options,
+    Option<string?> admins,
+    SiteAdminsOption sites
+)
 {
     public async Task<Report> WriteAsync(IReadOnlyList<string> paths)
     {
@@ -50,7 +56,7 @@ internal sealed class SharedRestoreWriter(Invocation run, HolderOptions holderOp
                 "check the clocks"
             );
 
-        (request, var context) = await sites.ApplyAsync(run, request);
+        (request, var context) = await sites.ApplyAsync(run, admins, request);
         var document = content.ToBytes();
         _ = SharedRestore.Of(request, document).OrEnd();
         return options

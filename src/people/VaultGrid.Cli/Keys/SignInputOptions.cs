@@ -6,7 +6,7 @@ using VaultGrid.Client;
 namespace VaultGrid.Cli.Keys;
 
 /// <summary>The data to sign on the command line: a message, a digest, an Ethereum transaction or a PSBT.</summary>
-internal sealed class SignInputOptions
+internal sealed class SignInputOptions : OptionGroup
 {
     private readonly MessageInput _message = new();
     private readonly Option<Hash256?> _digest = Inputs.Hash("--digest", "A digest for ECDSA or RSA; of a message they sign the SHA-256");
@@ -17,8 +17,6 @@ internal sealed class SignInputOptions
         .Among([.. KeyAlgorithm.All.Select(algorithm => algorithm.Name)]);
     private readonly Option<DerivationPath?> _path = Inputs.Path("Path of the account that signs [default: m, the key itself]");
     private readonly Option<string?> _tweak = TweakOption.Option();
-
-    public IEnumerable<Option> All => [.. Sources, _algorithm, _path, _tweak];
 
     private IEnumerable<Option> Sources => [.. _message.All, _digest, _transaction, _psbt];
 

@@ -1,7 +1,7 @@
 namespace VaultGrid.Cli.Nodes;
 
 /// <summary>Device keys as an operator read them on the nodes' hosts.</summary>
-internal sealed class DeviceOption(string description)
+internal sealed class DeviceOption(string description) : OptionGroup
 {
     /// <summary>Where the value comes from, for hints.</summary>
     public const string Source = "the enclave prints its device key on its own host, when it is provisioned and at each start";

@@ -8,7 +8,12 @@ using VaultGrid.Model.Tee;
 
 namespace VaultGrid.Cli.Nodes;
 
-internal sealed class NodeAttestCommand : LeafCommand
+internal sealed class NodeAttestCommand()
+    : LeafCommand(
+        "attest",
+        "Ask an enclave what it is: adapter, program, device key; signed with a fresh nonce, with the evidence of its TPM or TEE",
+        "vaultgrid node attest 1/2 --adapter tpm"
+    )
 {
     private readonly Argument<NodeId> _node = Inputs.NodeArgument();
     private readonly Option<string?> _authorities = Inputs.Optional(
@@ -16,26 +21,14 @@ internal sealed class NodeAttestCommand : LeafCommand
         "CA bundle that the node's certificate is verified by (else --grid-authorities)"
     );
     private readonly Option<Hash256?> _measurement = Inputs.Hash("--measurement", "End with 1 where the enclave runs another program");
+    private readonly Option<string?> _adapter = Inputs.Optional("--adapter KIND", "End with 1 where the enclave rests on something else");
     private readonly Option<Hash256?> _deviceKey = Inputs.Hash(
         "--device-key",
         "The hash that the enclave printed on its host, for one that is not a member yet (else the pins must name it)"
     );
-    private readonly Option<string?> _adapter = Inputs.Optional("--adapter KIND", "End with 1 where the enclave rests on something else");
     private readonly TeeOption _tee = new(
         "End with 1 unless its evidence meets these clauses [default: the cluster's and the pins' demands]"
     );
-
-    public NodeAttestCommand()
-        : base(
-            "attest",
-            "Ask an enclave what it is: adapter, program, device key; signed with a fresh nonce, with the evidence of its TPM or TEE",
-            "vaultgrid node attest 1/2 --adapter tpm"
-        )
-    {
-        Arguments.Add(_node);
-        foreach (var option in new Option[] { _authorities, _measurement, _adapter, _deviceKey, _tee.Option })
-            Options.Add(option);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -3,23 +3,16 @@ using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Nodes;
 
-internal sealed class NodeCertifyCommand : LeafCommand
+internal sealed class NodeCertifyCommand()
+    : LeafCommand(
+        "certify",
+        "Install or renew a node's certificate",
+        "vaultgrid node certify 1/2 --certificate node-1-2.pem --authorities authorities.pem"
+    )
 {
     private readonly Argument<NodeId> _node = Inputs.NodeArgument();
     private readonly Option<string> _certificate = Inputs.Required("--certificate FILE", "The node's certificate, from 'ca sign-device'");
     private readonly Option<string> _authorities = Inputs.Required("--authorities FILE", "CA bundle, from 'ca bundle'");
-
-    public NodeCertifyCommand()
-        : base(
-            "certify",
-            "Install or renew a node's certificate",
-            "vaultgrid node certify 1/2 --certificate node-1-2.pem --authorities authorities.pem"
-        )
-    {
-        Arguments.Add(_node);
-        Options.Add(_certificate);
-        Options.Add(_authorities);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -6,7 +6,12 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Cli.Nodes;
 
-internal sealed class NodeProvisionCommand : LeafCommand
+internal sealed class NodeProvisionCommand()
+    : LeafCommand(
+        "provision",
+        "Give a fresh node its identity and pins; it makes its device key and asks for a certificate",
+        "vaultgrid node provision 1/2 --adapter tpm --root authorities.pem --admins admins.json --out node-1-2.csr"
+    )
 {
     private readonly Argument<NodeId> _node = Inputs.NodeArgument();
     private readonly Option<string> _root = Inputs.Required(
@@ -24,18 +29,6 @@ internal sealed class NodeProvisionCommand : LeafCommand
         .Among("software", "pkcs11", "tpm", "tee");
 
     private readonly Option<string> _out = Inputs.Required("--out FILE", "Where the certificate request goes");
-
-    public NodeProvisionCommand()
-        : base(
-            "provision",
-            "Give a fresh node its identity and pins; it makes its device key and asks for a certificate",
-            "vaultgrid node provision 1/2 --adapter tpm --root authorities.pem --admins admins.json --out node-1-2.csr"
-        )
-    {
-        Arguments.Add(_node);
-        foreach (var option in new Option[] { _root, _admins, _deviceKey, _adapter, _out })
-            Options.Add(option);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -3,7 +3,7 @@ using VaultGrid.Model.Tee;
 namespace VaultGrid.Cli.Nodes;
 
 /// <summary>A demand on the command line, clause by clause.</summary>
-internal sealed class TeeOption(string description)
+internal sealed class TeeOption(string description) : OptionGroup
 {
     public Option<string[]> Option { get; } =
         new("--tee")

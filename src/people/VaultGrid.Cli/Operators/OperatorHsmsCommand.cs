@@ -5,17 +5,11 @@ using VaultGrid.Client.Json;
 
 namespace VaultGrid.Cli.Operators;
 
-internal sealed class OperatorHsmsCommand : LeafCommand
+internal sealed class OperatorHsmsCommand()
+    : LeafCommand("hsms", "List nodes' public keys by page", "vaultgrid operator hsms --chain 3f0c…")
 {
     private readonly Option<TrustId?> _chain = Inputs.Chain("Only this lineage's");
     private readonly PageOptions _page = new();
-
-    public OperatorHsmsCommand()
-        : base("hsms", "List nodes' public keys by page", "vaultgrid operator hsms --chain 3f0c…")
-    {
-        foreach (var option in new Option[] { _chain }.Concat(_page.All))
-            Options.Add(option);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

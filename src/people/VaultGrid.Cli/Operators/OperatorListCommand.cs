@@ -5,16 +5,9 @@ using VaultGrid.Model.Json;
 
 namespace VaultGrid.Cli.Operators;
 
-internal sealed class OperatorListCommand : LeafCommand
+internal sealed class OperatorListCommand() : LeafCommand("list", "List Trust operators' public keys by page", "vaultgrid operator list")
 {
     private readonly PageOptions _page = new();
-
-    public OperatorListCommand()
-        : base("list", "List Trust operators' public keys by page", "vaultgrid operator list")
-    {
-        foreach (var option in _page.All)
-            Options.Add(option);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

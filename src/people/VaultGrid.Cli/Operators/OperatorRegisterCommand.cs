@@ -5,13 +5,10 @@ using VaultGrid.Client.Json;
 
 namespace VaultGrid.Cli.Operators;
 
-internal sealed class OperatorRegisterCommand : LeafCommand
+internal sealed class OperatorRegisterCommand()
+    : LeafCommand("register", "Make a Trust operator's certificate known to the grid", "vaultgrid operator register operator-1.pem")
 {
     private readonly Argument<string> _certificate = Inputs.Argument("CERT", "The Trust operator's certificate");
-
-    public OperatorRegisterCommand()
-        : base("register", "Make a Trust operator's certificate known to the grid", "vaultgrid operator register operator-1.pem") =>
-        Arguments.Add(_certificate);
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

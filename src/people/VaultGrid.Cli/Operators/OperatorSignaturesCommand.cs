@@ -10,7 +10,7 @@ internal sealed class OperatorSignaturesCommand : LeafCommand
 
     public OperatorSignaturesCommand()
         : base("signatures", "Show the Trust operators' signatures under a Trust, each checked", "vaultgrid operator signatures 0x…") =>
-        Arguments.Add(_trust.Argument);
+        Omit(_trust.All);
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -4,23 +4,16 @@ using VaultGrid.Cli.Trusts;
 namespace VaultGrid.Cli.Pins;
 
 /// <summary>Chains, Domains and a demand of one's own descend from no administrator's approval, so the user brings them.</summary>
-internal sealed class PinsAddCommand : LeafCommand
+internal sealed class PinsAddCommand()
+    : LeafCommand(
+        "add",
+        "Pin a lineage of Trusts or a Domain, by a file from somebody you trust; or demand a TEE",
+        "vaultgrid pins add --domain salaries.json"
+    )
 {
     private readonly Option<string?> _trust = Inputs.Optional("--trust FILE", "The first Trust of a lineage");
     private readonly Option<string?> _domain = Inputs.Optional("--domain FILE", "A Domain, with its lineage");
     private readonly TeeOption _tee = new("Believe only members whose evidence meets these clauses; replaces earlier ones");
-
-    public PinsAddCommand()
-        : base(
-            "add",
-            "Pin a lineage of Trusts or a Domain, by a file from somebody you trust; or demand a TEE",
-            "vaultgrid pins add --domain salaries.json"
-        )
-    {
-        Options.Add(_trust);
-        Options.Add(_domain);
-        Options.Add(_tee.Option);
-    }
 
     protected override Task<Report> RunAsync(Invocation run)
     {

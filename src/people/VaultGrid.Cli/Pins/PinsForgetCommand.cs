@@ -3,27 +3,21 @@ using VaultGrid.Client;
 namespace VaultGrid.Cli.Pins;
 
 /// <summary>The only way in which pins go back. Administrators are never forgotten: that takes a new file.</summary>
-internal sealed class PinsForgetCommand : LeafCommand
+internal sealed class PinsForgetCommand()
+    : LeafCommand("forget", "Remove a pin that is no longer true", "vaultgrid pins forget --cluster 1")
 {
-    private readonly Option<ClusterId> _cluster = Inputs.Cluster();
+    private readonly Option<ClusterId> _cluster = Inputs
+        .Cluster()
+        .With(required: false, "A cluster that was formed anew: forgets its members and its keys' policies");
+    private readonly Option<bool> _keepPolicies = Inputs.Flag(
+        "--keep-policies",
+        "With --cluster: forgets only its members, so that no key comes back under an older policy unnoticed"
+    );
     private readonly Option<Hash256?> _key = Inputs.Hash("--key-hash", "A key whose name now belongs to another key");
     private readonly Option<string?> _account = Inputs.Optional(
         "--account NAME",
         "A wallet account that was opened anew with another address"
     );
-
-    private readonly Option<bool> _keepPolicies = Inputs.Flag(
-        "--keep-policies",
-        "With --cluster: forgets only its members, so that no key comes back under an older policy unnoticed"
-    );
-
-    public PinsForgetCommand()
-        : base("forget", "Remove a pin that is no longer true", "vaultgrid pins forget --cluster 1")
-    {
-        (_cluster.Required, _cluster.Description) = (false, "A cluster that was formed anew: forgets its members and its keys' policies");
-        foreach (var option in new Option[] { _cluster, _keepPolicies, _key, _account })
-            Options.Add(option);
-    }
 
     protected override Task<Report> RunAsync(Invocation run)
     {

@@ -5,7 +5,12 @@ using VaultGrid.Client;
 namespace VaultGrid.Cli.Pins;
 
 /// <summary>Asks no grid: the root of trust must come by another way.</summary>
-internal sealed class PinsNewCommand : LeafCommand
+internal sealed class PinsNewCommand()
+    : LeafCommand(
+        "new",
+        "Write a pins file from the first administrators' policy",
+        "vaultgrid pins new --admins admins.json --out pins.json"
+    )
 {
     private readonly Option<string> _admins = Inputs.Required("--admins FILE", "The first administrators' policy, or its hash");
 
@@ -15,13 +20,6 @@ internal sealed class PinsNewCommand : LeafCommand
     );
 
     private readonly Option<string> _out = Inputs.Required("--out FILE", "Where the pins go");
-
-    public PinsNewCommand()
-        : base("new", "Write a pins file from the first administrators' policy", "vaultgrid pins new --admins admins.json --out pins.json")
-    {
-        foreach (var option in new Option[] { _admins, _own, _out })
-            Options.Add(option);
-    }
 
     protected override Task<Report> RunAsync(Invocation run)
     {

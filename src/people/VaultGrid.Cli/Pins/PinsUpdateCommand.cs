@@ -3,15 +3,13 @@ using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Pins;
 
-internal sealed class PinsUpdateCommand : LeafCommand
+internal sealed class PinsUpdateCommand()
+    : LeafCommand(
+        "update",
+        "Verify and pin each cluster and key that you can see: before the file is handed out",
+        "vaultgrid pins update --pins pins.json"
+    )
 {
-    public PinsUpdateCommand()
-        : base(
-            "update",
-            "Verify and pin each cluster and key that you can see: before the file is handed out",
-            "vaultgrid pins update --pins pins.json"
-        ) { }
-
     protected override async Task<Report> RunAsync(Invocation run)
     {
         var (pins, verifier) = (PinsCommands.Need(run), run.Verifier!);

@@ -6,7 +6,8 @@ using VaultGrid.Model.Rules;
 namespace VaultGrid.Cli.Policies;
 
 /// <summary>Shows a policy's document; or its rules as a file that can be changed and given to <c>key policy --rules</c>.</summary>
-internal sealed class PolicyShowCommand : LeafCommand
+internal sealed class PolicyShowCommand()
+    : LeafCommand("show", "Show a policy: who approves what, in words", "vaultgrid policy show create.document.json --rules-out rules.txt")
 {
     private readonly Argument<string> _policy = Inputs.Argument(
         "POLICY",
@@ -16,13 +17,6 @@ internal sealed class PolicyShowCommand : LeafCommand
         "--rules-out FILE",
         "Also write its rules to a file, one a line, to be changed and given to --rules"
     );
-
-    public PolicyShowCommand()
-        : base("show", "Show a policy: who approves what, in words", "vaultgrid policy show create.document.json --rules-out rules.txt")
-    {
-        Arguments.Add(_policy);
-        Options.Add(_rules);
-    }
 
     protected override Task<Report> RunAsync(Invocation run)
     {

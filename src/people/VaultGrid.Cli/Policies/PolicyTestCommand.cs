@@ -9,7 +9,12 @@ namespace VaultGrid.Cli.Policies;
 /// <summary>
 /// Says what a policy's rules would make of something, and which of them decides: enclaves tell nobody. Uses no grid and counts nothing.
 /// </summary>
-internal sealed class PolicyTestCommand : LeafCommand
+internal sealed class PolicyTestCommand()
+    : LeafCommand(
+        "test",
+        "Say what a policy's rules would make of something, and which rule decides",
+        "vaultgrid policy test rules.txt transfer.json --approved-by 1 --approved-by 3"
+    )
 {
     private readonly Argument<string> _policy = Inputs.Argument(
         "POLICY",
@@ -36,19 +41,6 @@ internal sealed class PolicyTestCommand : LeafCommand
     );
     private readonly Option<string?> _caller = Inputs.Optional("--caller NAME", "Name of a client who calls without people");
     private readonly Option<TimeSpan?> _waited = Inputs.Span("--waited", "How long the approved request has waited");
-
-    public PolicyTestCommand()
-        : base(
-            "test",
-            "Say what a policy's rules would make of something, and which rule decides",
-            "vaultgrid policy test rules.txt transfer.json --approved-by 1 --approved-by 3"
-        )
-    {
-        Arguments.Add(_policy);
-        Arguments.Add(_subject);
-        foreach (var option in new Option[] { _path, _account, _self, _payeePath, _approvers, _caller, _waited })
-            Options.Add(option);
-    }
 
     protected override Task<Report> RunAsync(Invocation run)
     {

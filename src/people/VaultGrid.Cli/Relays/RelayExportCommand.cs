@@ -6,7 +6,12 @@ using VaultGrid.Cli.Files;
 namespace VaultGrid.Cli.Relays;
 
 /// <summary>Takes what waits in a channel out to be carried: as lines of text, or as pictures for a reader of QR codes.</summary>
-internal sealed class RelayExportCommand : LeafCommand
+internal sealed class RelayExportCommand()
+    : LeafCommand(
+        "export",
+        "Write a channel's messages as text or QR pictures, to be carried by hand",
+        "vaultgrid relay export channel --qr pictures"
+    )
 {
     private readonly Argument<string> _channel = Inputs.Argument("CHANNEL", "The channel's directory");
     private readonly Option<bool> _answers = Inputs.Flag("--answers", "What goes back: answers instead of requests");
@@ -18,18 +23,6 @@ internal sealed class RelayExportCommand : LeafCommand
         "Leave out nothing that pictures have carried before: for a side that has lost it"
     );
     private readonly Option<bool> _unpacked = Inputs.Flag("--unpacked", "Pictures that version 0.1.0 reads: several times as many");
-
-    public RelayExportCommand()
-        : base(
-            "export",
-            "Write a channel's messages as text or QR pictures, to be carried by hand",
-            "vaultgrid relay export channel --qr pictures"
-        )
-    {
-        Arguments.Add(_channel);
-        foreach (var option in new Option[] { _answers, _out, _pictures, _moving, _whole, _unpacked })
-            Options.Add(option);
-    }
 
     protected override Task<Report> RunAsync(Invocation run)
     {

@@ -7,7 +7,12 @@ namespace VaultGrid.Cli.Relays;
 /// <summary>
 /// Puts carried lines into a channel: what a reader of QR codes wrote, or an exported file; in any order, as often as they come.
 /// </summary>
-internal sealed class RelayImportCommand : LeafCommand
+internal sealed class RelayImportCommand()
+    : LeafCommand(
+        "import",
+        "Put messages into a channel that were carried as text or read from QR pictures",
+        "vaultgrid relay import channel lines.txt\nfrom pictures: zbarimg -q --raw pictures/*.png | vaultgrid relay import channel -"
+    )
 {
     private const int LongestFile = 64 << 20;
 
@@ -17,17 +22,6 @@ internal sealed class RelayImportCommand : LeafCommand
         "Files of lines; - is standard input",
         ArgumentArity.OneOrMore
     );
-
-    public RelayImportCommand()
-        : base(
-            "import",
-            "Put messages into a channel that were carried as text or read from QR pictures",
-            "vaultgrid relay import channel lines.txt\nfrom pictures: zbarimg -q --raw pictures/*.png | vaultgrid relay import channel -"
-        )
-    {
-        Arguments.Add(_channel);
-        Arguments.Add(_files);
-    }
 
     protected override Task<Report> RunAsync(Invocation run)
     {

@@ -4,29 +4,23 @@ using VaultGrid.Channels;
 namespace VaultGrid.Cli.Relays;
 
 /// <summary>Carries a channel over a serial device, such as a data cable or Bluetooth RFCOMM.</summary>
-internal sealed class RelayLinkCommand : LeafCommand
+internal sealed class RelayLinkCommand()
+    : LeafCommand(
+        "link",
+        "Carry a channel's messages over a serial line or Bluetooth",
+        "vaultgrid relay link channel --side outer --device /dev/ttyUSB0"
+    )
 {
     private const int BaudMin = 300;
     private const int BaudMax = 4_000_000;
 
     private readonly Argument<string> _channel = Inputs.Argument("CHANNEL", "The channel's directory");
-    private readonly Option<string> _side = Inputs.Required("--side", "This end: outer opens the device when requests wait, inner listens");
+    private readonly Option<string> _side = Inputs
+        .Required("--side", "This end: outer opens the device when requests wait, inner listens")
+        .Among("outer", "inner");
     private readonly Option<string> _device = Inputs.Required("--device FILE", "The serial device; it is waited for if it is missing");
     private readonly Option<int> _baud = Inputs.Optional("--baud N", "The baud rate, the same at both ends", SerialOptions.DefaultBaudRate);
     private readonly Option<bool> _once = Inputs.Flag("--once", "End when the outer side has nothing left to carry");
-
-    public RelayLinkCommand()
-        : base(
-            "link",
-            "Carry a channel's messages over a serial line or Bluetooth",
-            "vaultgrid relay link channel --side outer --device /dev/ttyUSB0"
-        )
-    {
-        _side.AcceptOnlyFromAmong("outer", "inner");
-        Arguments.Add(_channel);
-        foreach (var option in new Option[] { _side, _device, _baud, _once })
-            Options.Add(option);
-    }
 
     protected override Task<Report> RunAsync(Invocation run)
     {

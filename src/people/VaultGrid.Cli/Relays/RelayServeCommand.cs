@@ -8,7 +8,12 @@ namespace VaultGrid.Cli.Relays;
 /// <summary>
 /// The internal relay's hand at a channel: carries out verified messages at the internal relay and puts signed answers back.
 /// </summary>
-internal sealed class RelayServeCommand : LeafCommand
+internal sealed class RelayServeCommand()
+    : LeafCommand(
+        "serve",
+        "Carry out a channel's messages at the internal relay, with a relay's certificate (--client-cert, --client-key)",
+        "vaultgrid relay serve channel --memory answered --peer vaultgrid://relay/outer --grid https://inner:8443 --client-cert inner.pem --client-key inner.key"
+    )
 {
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(200);
 
@@ -22,18 +27,6 @@ internal sealed class RelayServeCommand : LeafCommand
         "A relay whose messages are carried out, such as vaultgrid://relay/outer; may be given again"
     );
     private readonly Option<bool> _once = Inputs.Flag("--once", "Serve what lies there and end");
-
-    public RelayServeCommand()
-        : base(
-            "serve",
-            "Carry out a channel's messages at the internal relay, with a relay's certificate (--client-cert, --client-key)",
-            "vaultgrid relay serve channel --memory answered --peer vaultgrid://relay/outer --grid https://inner:8443 --client-cert inner.pem --client-key inner.key"
-        )
-    {
-        Arguments.Add(_channel);
-        foreach (var option in new Option[] { _memory, _peers, _once })
-            Options.Add(option);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

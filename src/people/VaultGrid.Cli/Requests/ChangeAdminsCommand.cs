@@ -3,26 +3,19 @@ using VaultGrid.Cli.Keys;
 namespace VaultGrid.Cli.Requests;
 
 /// <summary>Writes the request to replace the administrators that nodes pinned at provisioning and, beside it, their next policy.</summary>
-internal sealed class ChangeAdminsCommand : LeafCommand
+internal sealed class ChangeAdminsCommand()
+    : LeafCommand(
+        "change-admins",
+        "Write the request to change the administrators of a cluster's nodes; what isn't given stays",
+        "vaultgrid request new change-admins --cluster 1 --admins admins.json --quorum 2 --admin admin-1.pem --admin admin-4.pem --purpose 'admin 2 left' --out admins-2.json"
+    )
 {
     private readonly Option<ClusterId> _cluster = Inputs.Cluster();
     private readonly Option<string> _inForce = Inputs.Required("--admins FILE", "The administrators' policy in force");
-    private readonly Option<int> _quorum = PolicyInputs.Quorum();
-    private readonly Option<string[]> _next = PolicyInputs.Admins();
+    private readonly Option<int> _quorum = PolicyInputs.Quorum().With(required: false);
+    private readonly Option<string[]> _next = PolicyInputs.Admins().With(required: false);
     private readonly Option<string[]> _names = AdminNames.Option();
     private readonly RequestOptions _request = new();
-
-    public ChangeAdminsCommand()
-        : base(
-            "change-admins",
-            "Write the request to change the administrators of a cluster's nodes; what isn't given stays",
-            "vaultgrid request new change-admins --cluster 1 --admins admins.json --quorum 2 --admin admin-1.pem --admin admin-4.pem --purpose 'admin 2 left' --out admins-2.json"
-        )
-    {
-        (_quorum.Required, _next.Required) = (false, false);
-        foreach (var option in new Option[] { _cluster, _inForce, _quorum, _next, _names }.Concat(_request.All))
-            Options.Add(option);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

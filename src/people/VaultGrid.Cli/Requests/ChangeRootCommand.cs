@@ -22,8 +22,6 @@ internal sealed class ChangeRootCommand : LeafCommand
     {
         _request.Authorities.Required = true;
         _request.Authorities.Description = "CA bundle with the old and the new Root, from 'ca bundle'";
-        foreach (var option in new Option[] { _cluster, _inForce, _number }.Concat(_request.All))
-            Options.Add(option);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)

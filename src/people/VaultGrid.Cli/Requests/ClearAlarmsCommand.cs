@@ -1,7 +1,12 @@
 namespace VaultGrid.Cli.Requests;
 
 /// <summary>Writes the request by which a node forgets its alarms about a set of other nodes.</summary>
-internal sealed class ClearAlarmsCommand : LeafCommand
+internal sealed class ClearAlarmsCommand()
+    : LeafCommand(
+        "alarm-clear",
+        "Write the request by which a node takes part again in sessions with nodes that it has alarms about",
+        "vaultgrid request new alarm-clear 1/1 --about 2/1 --purpose 'the cable of 2/1 was replaced' --out clear.json"
+    )
 {
     private readonly Argument<NodeId> _node = Inputs.NodeArgument();
     private readonly Option<Hash256?> _key = Inputs.Hash(
@@ -12,18 +17,6 @@ internal sealed class ClearAlarmsCommand : LeafCommand
     private readonly Option<Hash256?> _state = Inputs.Hash("--alarms", "Hash of the alarms that the node has (else asked of the grid)");
     private readonly Option<string?> _admins = AdminsInForce.Option();
     private readonly RequestOptions _request = new();
-
-    public ClearAlarmsCommand()
-        : base(
-            "alarm-clear",
-            "Write the request by which a node takes part again in sessions with nodes that it has alarms about",
-            "vaultgrid request new alarm-clear 1/1 --about 2/1 --purpose 'the cable of 2/1 was replaced' --out clear.json"
-        )
-    {
-        Arguments.Add(_node);
-        foreach (var option in new Option[] { _key, _about, _state, _admins }.Concat(_request.All))
-            Options.Add(option);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

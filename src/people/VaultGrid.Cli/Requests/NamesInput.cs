@@ -7,7 +7,7 @@ namespace VaultGrid.Cli.Requests;
 /// The options of those who read a request: the documents in force, what owners call their contracts' functions (ERC-7730) as far as the
 /// policy has approved that by hash, and how much is shown.
 /// </summary>
-internal sealed class NamesInput
+internal sealed class NamesInput : OptionGroup
 {
     private readonly Option<string?> _policy = Inputs.Optional(
         "--policy FILE",
@@ -26,8 +26,6 @@ internal sealed class NamesInput
 
     private readonly Option<bool> _details = Inputs.Flag("--details", "Show the technical lines too [default: in a pipe]");
     private readonly Option<bool> _brief = Inputs.Flag("--brief", "Fold the technical lines away [default: on a terminal]");
-
-    public IEnumerable<Option> All => [_policy, _replaces, _descriptors, _details, _brief];
 
     /// <summary>From the options and from the file beside the request, without a grid.</summary>
     public RequestView Read(Invocation run, RequestDocument request, string? path = null) =>

@@ -3,21 +3,13 @@ using VaultGrid.Client;
 namespace VaultGrid.Cli.Requests;
 
 /// <summary>Writes a request about one node that names a state of it by hash.</summary>
-internal abstract class NodeRequestCommand : LeafCommand
+internal abstract class NodeRequestCommand(string name, string description, string example, Option<Hash256?> state)
+    : LeafCommand(name, description, example)
 {
     private readonly Argument<NodeId> _node = Inputs.NodeArgument();
-    private readonly Option<Hash256?> _state;
+    private readonly Option<Hash256?> _state = state;
     private readonly Option<string?> _admins = AdminsInForce.Option();
     private readonly RequestOptions _request = new();
-
-    protected NodeRequestCommand(string name, string description, string example, Option<Hash256?> state)
-        : base(name, description, example)
-    {
-        _state = state;
-        Arguments.Add(_node);
-        foreach (var option in new Option[] { _state, _admins }.Concat(_request.All))
-            Options.Add(option);
-    }
 
     /// <summary>What the request replaces, as the node's status has it.</summary>
     protected abstract Hash256? StateOf(NodeStatus status);

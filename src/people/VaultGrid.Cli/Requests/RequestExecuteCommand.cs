@@ -18,14 +18,7 @@ internal sealed class RequestExecuteCommand : LeafCommand
             "execute",
             "Have an approved request carried out: a file with its approvals, or a filed request by its id",
             "vaultgrid request execute create.json --approval admin-1.approval --approval admin-2.approval"
-        )
-    {
-        _input.File.Description = "The request, or the id of a filed one";
-        Arguments.Add(_input.File);
-        Options.Add(_input.Document);
-        Options.Add(_input.Approvals);
-        Options.Add(_pieces);
-    }
+        ) => _input.File.Description = "The request, or the id of a filed one";
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -17,11 +17,7 @@ internal sealed class RequestFetchCommand : LeafCommand
             "fetch",
             "Save a filed request for 'approve', and show what it asks",
             "vaultgrid request fetch 0b0e7c1e-6a0f-4f36-9d0c-6f1f1d1c2f10 --out request.json"
-        )
-    {
-        Arguments.Add(_id);
-        Options.Add(_request.Out);
-    }
+        ) => Omit(_request.Purpose, _request.Expires, _request.Authorities);
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

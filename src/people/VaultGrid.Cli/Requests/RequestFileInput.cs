@@ -3,7 +3,7 @@ using VaultGrid.Cli.Files;
 namespace VaultGrid.Cli.Requests;
 
 /// <summary>A request file on the command line, with its document and approvals.</summary>
-internal sealed class RequestFileInput
+internal sealed class RequestFileInput : OptionGroup
 {
     public Argument<string> File { get; } = Inputs.Argument("FILE", "The request");
 

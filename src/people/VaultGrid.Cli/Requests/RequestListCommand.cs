@@ -5,7 +5,8 @@ using VaultGrid.Model.Json;
 
 namespace VaultGrid.Cli.Requests;
 
-internal sealed class RequestListCommand : LeafCommand
+internal sealed class RequestListCommand()
+    : LeafCommand("list", "List filed requests by page, newest first", "vaultgrid request list --cluster 1 --state done --limit 20")
 {
     private readonly Option<uint?> _cluster = Inputs.Optional<uint?>("--cluster N", "Only this cluster's");
     private readonly Option<string> _state = Inputs
@@ -18,13 +19,6 @@ internal sealed class RequestListCommand : LeafCommand
         "Only those of clusters that were assigned to this customer when they were filed"
     );
     private readonly PageOptions _page = new();
-
-    public RequestListCommand()
-        : base("list", "List filed requests by page, newest first", "vaultgrid request list --cluster 1 --state done --limit 20")
-    {
-        foreach (var option in new Option[] { _cluster, _state, _caller, _customer }.Concat(_page.All))
-            Options.Add(option);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -12,7 +12,7 @@ namespace VaultGrid.Cli.Requests;
 /// <summary>
 /// Options of every command that writes a request. What they don't say is asked of the grid; with all of them no grid is needed.
 /// </summary>
-internal sealed class RequestOptions
+internal sealed class RequestOptions : OptionGroup
 {
     public Option<string> Out { get; } = Inputs.Required("--out FILE", "Where the request goes; a document that it names goes beside it");
 
@@ -23,8 +23,6 @@ internal sealed class RequestOptions
 
     public Option<string?> Authorities { get; } =
         Inputs.Optional("--authorities FILE", "CA bundle whose Admin CA list number goes into the request (else the grid's)");
-
-    public IEnumerable<Option> All => [Out, Purpose, Expires, Authorities];
 
     /// <summary>What all actions have in common.</summary>
     /// <param name="run">The command's options.</param>

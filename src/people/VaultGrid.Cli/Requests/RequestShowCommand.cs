@@ -9,10 +9,7 @@ internal sealed class RequestShowCommand : LeafCommand
         : base("show", "Show what a request asks, decoded here from its own bytes", "vaultgrid request show request.json")
     {
         _input.File.Description = "The request, or the id of a filed one";
-        Arguments.Add(_input.File);
-        Options.Add(_input.Document);
-        foreach (var option in _names.All)
-            Options.Add(option);
+        Omit(_input.Approvals);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)

@@ -1,12 +1,9 @@
 namespace VaultGrid.Cli.Requests;
 
-internal sealed class RequestStatusCommand : LeafCommand
+internal sealed class RequestStatusCommand()
+    : LeafCommand("status", "Show where a filed request stands", "vaultgrid request status 0b0e7c1e-6a0f-4f36-9d0c-6f1f1d1c2f10")
 {
     private readonly Argument<string> _id = Inputs.Argument("ID", "Id of the filed request");
-
-    public RequestStatusCommand()
-        : base("status", "Show where a filed request stands", "vaultgrid request status 0b0e7c1e-6a0f-4f36-9d0c-6f1f1d1c2f10") =>
-        Arguments.Add(_id);
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

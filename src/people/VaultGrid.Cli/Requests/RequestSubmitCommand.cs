@@ -2,30 +2,19 @@ using VaultGrid.Cli.Files;
 
 namespace VaultGrid.Cli.Requests;
 
-internal sealed class RequestSubmitCommand : LeafCommand
+internal sealed class RequestSubmitCommand()
+    : LeafCommand(
+        "submit",
+        "File a request with the grid, and approvals or rejections that are at hand",
+        "vaultgrid request submit request.json --approval admin-1.approval"
+    )
 {
     private readonly RequestFileInput _input = new();
-
-    private readonly Option<string[]> _rejections = Inputs.Repeated("--rejection FILE", "A rejection; may be given again");
-
     private readonly Option<bool> _execute = Inputs.Flag(
         "--execute-when-approved",
         "Have the grid execute it once it has its approvals; takes the right to execute"
     );
-
-    public RequestSubmitCommand()
-        : base(
-            "submit",
-            "File a request with the grid, and approvals or rejections that are at hand",
-            "vaultgrid request submit request.json --approval admin-1.approval"
-        )
-    {
-        Arguments.Add(_input.File);
-        Options.Add(_input.Document);
-        Options.Add(_input.Approvals);
-        Options.Add(_execute);
-        Options.Add(_rejections);
-    }
+    private readonly Option<string[]> _rejections = Inputs.Repeated("--rejection FILE", "A rejection; may be given again");
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -12,27 +12,19 @@ internal sealed class SignBitcoinMessageCommand : SignRequestCommand
     private const int AddressDepth = 5,
         BelowAccount = 2;
 
-    private readonly TextInput _message;
-    private readonly Option<string?> _format;
+    private readonly TextInput _message = new();
+    private readonly Option<string?> _format = Inputs.Optional(
+        "--format FORMAT",
+        $"{Simple} for addresses that start with bc1 [their default], {Legacy} for 1…, 3… and bc1q…"
+    );
     private readonly Option<string?> _account = AccountKeyInput.RequestOption();
 
     public SignBitcoinMessageCommand()
-        : this(
-            new TextInput(),
-            Inputs.Optional("--format FORMAT", $"{Simple} for addresses that start with bc1 [their default], {Legacy} for 1…, 3… and bc1q…")
-        ) { }
-
-    private SignBitcoinMessageCommand(TextInput message, Option<string?> format)
         : base(
             "sign-bitcoin-message",
             "Write a request to sign a text as the owner of a Bitcoin address",
-            "vaultgrid request new sign-bitcoin-message --cluster 1 --key treasury --path \"m/84'/0'/0'/0/0\" --message 'this address is ours' --purpose 'proof for the auditor' --out request.json",
-            message.All.Append(format)
-        )
-    {
-        (_message, _format) = (message, format);
-        Options.Add(_account);
-    }
+            "vaultgrid request new sign-bitcoin-message --cluster 1 --key treasury --path \"m/84'/0'/0'/0/0\" --message 'this address is ours' --purpose 'proof for the auditor' --out request.json"
+        ) => ListLast(_account);
 
     protected override async Task<SubjectInput> ReadAsync(Invocation run, ClusterId cluster, KeyId key, DerivationPath path)
     {

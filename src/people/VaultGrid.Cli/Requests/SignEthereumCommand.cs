@@ -1,39 +1,25 @@
 namespace VaultGrid.Cli.Requests;
 
-internal sealed class SignEthereumCommand : SignRequestCommand
+internal sealed class SignEthereumCommand()
+    : SignRequestCommand(
+        "sign-ethereum",
+        "Write a request to sign an Ethereum transaction",
+        "vaultgrid request new sign-ethereum --cluster 1 --key treasury --path \"m/44'/60'/0'/0/0\" --transaction samples/ethereum-transfer.json --purpose 'invoice 17' --out request.json"
+    )
 {
     // Longer ones, which create contracts, travel beside the request: in hex they would fill it.
     private const int LongestInline = 16 * 1024;
 
-    private readonly Option<string?> _transaction;
-    private readonly Option<string?> _raw;
-    private readonly Option<string?> _ceiling;
-    private readonly Option<string?> _payeePath;
-
-    public SignEthereumCommand()
-        : this(
-            Inputs.Optional(
-                "--transaction FILE",
-                "The transaction as JSON (samples/ethereum-transfer.json shows the form), or unsigned in 0x hex"
-            ),
-            Inputs.Optional("--raw 0x…", "The unsigned transaction as 0x hex, instead of a file"),
-            FeeCeilingOption.Option(),
-            Inputs.Optional(
-                "--payee-path PATH",
-                "Where it pays an address of the same key: that address's path, for a permit with a path behind 'to'"
-            )
-        ) { }
-
-    private SignEthereumCommand(Option<string?> transaction, Option<string?> raw, Option<string?> ceiling, Option<string?> payeePath)
-        : base(
-            "sign-ethereum",
-            "Write a request to sign an Ethereum transaction",
-            "vaultgrid request new sign-ethereum --cluster 1 --key treasury --path \"m/44'/60'/0'/0/0\" --transaction samples/ethereum-transfer.json --purpose 'invoice 17' --out request.json",
-            transaction,
-            raw,
-            ceiling,
-            payeePath
-        ) => (_transaction, _raw, _ceiling, _payeePath) = (transaction, raw, ceiling, payeePath);
+    private readonly Option<string?> _transaction = Inputs.Optional(
+        "--transaction FILE",
+        "The transaction as JSON (samples/ethereum-transfer.json shows the form), or unsigned in 0x hex"
+    );
+    private readonly Option<string?> _raw = Inputs.Optional("--raw 0x…", "The unsigned transaction as 0x hex, instead of a file");
+    private readonly Option<string?> _ceiling = FeeCeilingOption.Option();
+    private readonly Option<string?> _payeePath = Inputs.Optional(
+        "--payee-path PATH",
+        "Where it pays an address of the same key: that address's path, for a permit with a path behind 'to'"
+    );
 
     protected override Task<SubjectInput> ReadAsync(Invocation run, ClusterId cluster, KeyId key, DerivationPath path)
     {

@@ -4,28 +4,19 @@ namespace VaultGrid.Cli.Requests;
 
 internal sealed class SignPsbtCommand : SignRequestCommand
 {
-    private readonly Option<string> _psbt;
-    private readonly Option<string?> _ceiling;
+    private readonly Option<string> _psbt = Inputs.Required(
+        "--psbt FILE",
+        "The PSBT, version 0 or 2, binary, Base64 or hex, or a node's answer with it"
+    );
+    private readonly Option<string?> _ceiling = FeeCeilingOption.Option();
     private readonly Option<string?> _account = AccountKeyInput.RequestOption();
 
     public SignPsbtCommand()
-        : this(
-            Inputs.Required("--psbt FILE", "The PSBT, version 0 or 2, binary, Base64 or hex, or a node's answer with it"),
-            FeeCeilingOption.Option()
-        ) { }
-
-    private SignPsbtCommand(Option<string> psbt, Option<string?> ceiling)
         : base(
             "sign-psbt",
             "Write a request to sign all inputs of a Bitcoin transaction that an account can spend",
-            "vaultgrid request new sign-psbt --cluster 1 --key treasury --path \"m/84'/0'/0'\" --psbt payout.psbt --purpose 'withdrawal 17' --out request.json",
-            psbt,
-            ceiling
-        )
-    {
-        (_psbt, _ceiling) = (psbt, ceiling);
-        Options.Add(_account);
-    }
+            "vaultgrid request new sign-psbt --cluster 1 --key treasury --path \"m/84'/0'/0'\" --psbt payout.psbt --purpose 'withdrawal 17' --out request.json"
+        ) => ListLast(_account);
 
     protected override async Task<SubjectInput> ReadAsync(Invocation run, ClusterId cluster, KeyId key, DerivationPath path)
     {

@@ -8,22 +8,14 @@ internal abstract class SignRequestCommand : LeafCommand
 {
     private readonly Option<ClusterId> _cluster = Inputs.Cluster();
     private readonly Option<string> _key = Inputs.Required("--key KEY", "Name of the key");
-    private readonly Option<DerivationPath?> _path = Inputs.Path("Path of the account that signs, such as m/44'/60'/0'/0/0");
+    private readonly Option<DerivationPath?> _path = Inputs
+        .Path("Path of the account that signs, such as m/44'/60'/0'/0/0")
+        .With(required: true);
     private readonly KeyInForce _inForce = new();
     private readonly RequestOptions _request = new();
 
-    protected SignRequestCommand(string name, string description, string example, params IEnumerable<Option> options)
-        : base(name, description, example)
-    {
-        _path.Required = true;
-        foreach (
-            var option in new Option[] { _cluster, _key, _path }
-                .Concat(options)
-                .Concat(_inForce.All)
-                .Concat(_request.All)
-        )
-            Options.Add(option);
-    }
+    protected SignRequestCommand(string name, string description, string example)
+        : base(name, description, example) => ListLast([.. _inForce.All, .. _request.All]);
 
     /// <summary>What is to be signed by a key at a path.</summary>
     protected abstract Task<SubjectInput> ReadAsync(Invocation run, ClusterId cluster, KeyId key, DerivationPath path);

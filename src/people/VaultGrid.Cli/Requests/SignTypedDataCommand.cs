@@ -1,19 +1,16 @@
 namespace VaultGrid.Cli.Requests;
 
-internal sealed class SignTypedDataCommand : SignRequestCommand
+internal sealed class SignTypedDataCommand()
+    : SignRequestCommand(
+        "sign-typed-data",
+        "Write a request to sign typed data of Ethereum (EIP-712): permits, orders, Safe transactions",
+        "vaultgrid request new sign-typed-data --cluster 1 --key treasury --path \"m/44'/60'/0'/0/0\" --data permit.json --purpose 'deposit 12' --out request.json"
+    )
 {
-    private readonly Option<string> _data;
-
-    public SignTypedDataCommand()
-        : this(Inputs.Required("--data FILE", "The typed data as JSON, as wallets and eth_signTypedData_v4 take it")) { }
-
-    private SignTypedDataCommand(Option<string> data)
-        : base(
-            "sign-typed-data",
-            "Write a request to sign typed data of Ethereum (EIP-712): permits, orders, Safe transactions",
-            "vaultgrid request new sign-typed-data --cluster 1 --key treasury --path \"m/44'/60'/0'/0/0\" --data permit.json --purpose 'deposit 12' --out request.json",
-            data
-        ) => _data = data;
+    private readonly Option<string> _data = Inputs.Required(
+        "--data FILE",
+        "The typed data as JSON, as wallets and eth_signTypedData_v4 take it"
+    );
 
     protected override Task<SubjectInput> ReadAsync(Invocation run, ClusterId cluster, KeyId key, DerivationPath path)
     {

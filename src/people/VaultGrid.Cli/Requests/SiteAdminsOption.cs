@@ -4,8 +4,7 @@ using VaultGrid.Client;
 namespace VaultGrid.Cli.Requests;
 
 /// <summary>The administrators' policy in force in each cluster of a request about a shared key. They differ between sites.</summary>
-/// <param name="common">The option for the administrators of the first cluster's site.</param>
-internal sealed class SiteAdminsOption(Option<string?> common)
+internal sealed class SiteAdminsOption : OptionGroup
 {
     public Option<string[]> Option { get; } =
         Inputs.Optional<string[]>(
@@ -14,7 +13,10 @@ internal sealed class SiteAdminsOption(Option<string?> common)
         );
 
     /// <summary>A request under each of its clusters' own administrators, and those of their policies that are at hand.</summary>
-    public async Task<(T Request, ReadingContext Context)> ApplyAsync<T>(Invocation run, T request)
+    /// <param name="run">The run.</param>
+    /// <param name="common">The option for the administrators of the first cluster's site.</param>
+    /// <param name="request">The request.</param>
+    public async Task<(T Request, ReadingContext Context)> ApplyAsync<T>(Invocation run, Option<string?> common, T request)
         where T : Request
     {
         var clusters = request.Clusters?.All ?? [request.Cluster];

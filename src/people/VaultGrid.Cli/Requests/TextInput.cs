@@ -4,15 +4,13 @@ using VaultGrid.Cli.Files;
 namespace VaultGrid.Cli.Requests;
 
 /// <summary>A text that is to be signed: on the command line, or a file of exactly these bytes.</summary>
-internal sealed class TextInput
+internal sealed class TextInput : OptionGroup
 {
     private readonly Option<string?> _text = Inputs.Optional("--message TEXT", "The text");
     private readonly Option<string?> _file = Inputs.Optional(
         "--in FILE",
         "A file with the text; every byte of it is signed, a last line end too"
     );
-
-    public IEnumerable<Option> All => [_text, _file];
 
     public byte[] Read(Invocation run) =>
         (run.Get(_text), run.Get(_file)) switch

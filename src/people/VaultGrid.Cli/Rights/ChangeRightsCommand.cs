@@ -4,25 +4,22 @@ using VaultGrid.Model.Rights;
 
 namespace VaultGrid.Cli.Rights;
 
-internal sealed class ChangeRightsCommand : LeafCommand
+internal sealed class ChangeRightsCommand(string name, string typed)
+    : LeafCommand(
+        name,
+        "Write the request to replace the grid's rights",
+        $"{typed} rights.txt --purpose 'the desk of acme' --out rights.json"
+    )
 {
     private readonly Argument<string> _file = Inputs.Argument(
         "FILE",
         "All rights, a line each, such as 'grant auditor to client/books on cluster 1'; 'rights show --out' writes those in force"
     );
+    private readonly RightsChange _change = new();
     private readonly Option<string?> _replaces = Inputs.Optional(
         "--replaces FILE",
         "The approved document in force, or 'none' (else asked of the grid)"
     );
-    private readonly RightsChange _change = new();
-
-    public ChangeRightsCommand(string name, string typed)
-        : base(name, "Write the request to replace the grid's rights", $"{typed} rights.txt --purpose 'the desk of acme' --out rights.json")
-    {
-        Arguments.Add(_file);
-        foreach (var option in _change.All.Append(_replaces))
-            Options.Add(option);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -5,13 +5,11 @@ using VaultGrid.Model.Rights;
 namespace VaultGrid.Cli.Rights;
 
 /// <summary>Writes the request to replace a grid's rights and, beside it, their next document.</summary>
-internal sealed class RightsChange
+internal sealed class RightsChange : OptionGroup
 {
-    private readonly Option<string?> _admins = AdminsInForce.Option();
-
     public RequestOptions Request { get; } = new();
 
-    public IEnumerable<Option> All => Request.All.Append(_admins);
+    private readonly Option<string?> _admins = AdminsInForce.Option();
 
     /// <param name="run">The command's options.</param>
     /// <param name="inForce">What is replaced.</param>

@@ -6,13 +6,10 @@ using VaultGrid.Model.Rights;
 
 namespace VaultGrid.Cli.Rights;
 
-internal sealed class RightsShowCommand : LeafCommand
+internal sealed class RightsShowCommand()
+    : LeafCommand("show", "Show your own rights, and everybody's if you see the whole grid", "vaultgrid rights show --out rights.txt")
 {
     private readonly Option<string?> _out = Inputs.Optional("--out FILE", "Write them to a file that can be edited for 'rights change'");
-
-    public RightsShowCommand()
-        : base("show", "Show your own rights, and everybody's if you see the whole grid", "vaultgrid rights show --out rights.txt") =>
-        Options.Add(_out);
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

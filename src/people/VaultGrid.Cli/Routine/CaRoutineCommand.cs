@@ -7,7 +7,12 @@ using VaultGrid.Model.Json;
 
 namespace VaultGrid.Cli.Routine;
 
-internal sealed class CaRoutineCommand : LeafCommand
+internal sealed class CaRoutineCommand()
+    : LeafCommand(
+        "routine",
+        "The weekly visit: sign new revocation lists, renew the certificates that are due, and write one parcel for 'grid routine'",
+        "vaultgrid ca routine ca --out parcel.pem --passphrase-file ca.pass"
+    )
 {
     private readonly Argument<string> _directory = CaDirectory.Argument();
     private readonly Option<string?> _out = Inputs.Optional("--out FILE", "Where the parcel goes; an earlier parcel is replaced");
@@ -22,18 +27,6 @@ internal sealed class CaRoutineCommand : LeafCommand
     private readonly Option<bool> _expired = Inputs.Flag("--renew-expired", "Also renew the certificates that have expired");
     private readonly Option<bool> _dryRun = Inputs.Flag("--dry-run", "Show what would be renewed, and change nothing");
     private readonly ListLifetimeOptions _lifetimes = new();
-
-    public CaRoutineCommand()
-        : base(
-            "routine",
-            "The weekly visit: sign new revocation lists, renew the certificates that are due, and write one parcel for 'grid routine'",
-            "vaultgrid ca routine ca --out parcel.pem --passphrase-file ca.pass"
-        )
-    {
-        Arguments.Add(_directory);
-        foreach (var option in new Option[] { _out, _rootKey, _lapse, _expired, _dryRun, _lifetimes.Others, _lifetimes.Root })
-            Options.Add(option);
-    }
 
     protected override Task<Report> RunAsync(Invocation run)
     {

@@ -6,7 +6,12 @@ using VaultGrid.Model.Json;
 
 namespace VaultGrid.Cli.Routine;
 
-internal sealed class GridCertificateCommand : LeafCommand
+internal sealed class GridCertificateCommand()
+    : LeafCommand(
+        "certificate",
+        "Replace a certificate's file by its renewal from the grid, if there is one",
+        "vaultgrid grid certificate --client-cert admin-1.pem --client-key admin-1.key"
+    )
 {
     private readonly Argument<string[]> _files = Inputs.Argument<string[]>(
         "FILE",
@@ -18,17 +23,6 @@ internal sealed class GridCertificateCommand : LeafCommand
         "--delivered",
         "Tell the grid that the holders of these files have them, so that it no longer announces their old certificates"
     );
-
-    public GridCertificateCommand()
-        : base(
-            "certificate",
-            "Replace a certificate's file by its renewal from the grid, if there is one",
-            "vaultgrid grid certificate --client-cert admin-1.pem --client-key admin-1.key"
-        )
-    {
-        Arguments.Add(_files);
-        Options.Add(_delivered);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -5,7 +5,12 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Cli.Routine;
 
-internal sealed class GridRoutineCommand : LeafCommand
+internal sealed class GridRoutineCommand()
+    : LeafCommand(
+        "routine",
+        "Bring the parcel of 'ca routine' to the grid: publish its lists, install renewed certificates, and show what expires next",
+        "vaultgrid grid routine parcel.pem"
+    )
 {
     private readonly Argument<string> _parcel = Inputs.Argument("FILE", "The parcel from 'ca routine'");
     private readonly Option<string> _renewed = Inputs.Optional(
@@ -13,17 +18,6 @@ internal sealed class GridRoutineCommand : LeafCommand
         "Where the renewed certificates of people, clients and relays go",
         "renewed"
     );
-
-    public GridRoutineCommand()
-        : base(
-            "routine",
-            "Bring the parcel of 'ca routine' to the grid: publish its lists, install renewed certificates, and show what expires next",
-            "vaultgrid grid routine parcel.pem"
-        )
-    {
-        Arguments.Add(_parcel);
-        Options.Add(_renewed);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -1,10 +1,13 @@
 using System.CommandLine.Parsing;
+using System.Diagnostics.CodeAnalysis;
 
 namespace VaultGrid.Cli.Running;
 
 /// <summary>
 /// A command that does something. Every one has an example, one answer, and ends in one of the ways of <see cref="ExitCode"/>.
+/// Its arguments and options are those in its fields (<see cref="DeclaredInputs"/>).
 /// </summary>
+[DynamicallyAccessedMembers(DynamicallyAccessedMemberTypes.AllFields)]
 internal abstract class LeafCommand : Command
 {
     protected LeafCommand(string name, string description, string example)
@@ -12,6 +15,10 @@ internal abstract class LeafCommand : Command
     {
         Example = example;
         SetAction(RunGuardedAsync);
+
+        // The initializers of all derived classes have run by now; their constructors have not.
+        foreach (var symbol in DeclaredInputs.Of(this, GetType()))
+            Append(symbol);
 
         // A mistyped option must not pass for a file's name.
         Validators.Add(result =>
@@ -42,11 +49,36 @@ internal abstract class LeafCommand : Command
 
     protected abstract Task<Report> RunAsync(Invocation run);
 
+    /// <summary>Leaves out what this command doesn't take of a group, or in this form. It then reads as not given.</summary>
+    protected void Omit(params IEnumerable<Symbol> symbols)
+    {
+        foreach (var symbol in symbols)
+            _ = symbol is Option option ? Options.Remove(option) : Arguments.Remove((Argument)symbol);
+    }
+
+    /// <summary>Moves arguments or options behind the others, where the order of the fields can't say so.</summary>
+    protected void ListLast(params IEnumerable<Symbol> symbols)
+    {
+        foreach (var symbol in symbols)
+        {
+            Omit(symbol);
+            Append(symbol);
+        }
+    }
+
     private static string NameOf(SymbolResult given) =>
         given is OptionResult option ? option.Option.Name : ((ArgumentResult)given).Argument.Name;
 
     private static bool IsPath(SymbolResult given) =>
         given is OptionResult { Option.HelpName: "FILE" or "DIR" } or ArgumentResult { Argument.Name: "FILE" or "DIR" };
+
+    private void Append(Symbol symbol)
+    {
+        if (symbol is Option option)
+            Options.Add(option);
+        else
+            Arguments.Add((Argument)symbol);
+    }
 
     private async Task<int> RunGuardedAsync(ParseResult parsed, CancellationToken cancellationToken)
     {

@@ -4,13 +4,11 @@ namespace VaultGrid.Cli.Running;
 
 /// <summary>Which page of a listing.</summary>
 /// <param name="counted">What the limit counts, for the help.</param>
-internal sealed class PageOptions(string counted = "How many")
+internal sealed class PageOptions(string counted = "How many") : OptionGroup
 {
     private readonly Option<int> _limit = Inputs.Optional("--limit N", $"{counted}, at most {PageQuery.LimitMax}", 50);
 
     public Option<string?> After { get; } = Inputs.Optional("--after MARK", "The mark that the page before gave");
-
-    public IEnumerable<Option> All => [_limit, After];
 
     /// <summary>A query with the page that the command line asks for.</summary>
     public TQuery Read<TQuery>(Invocation run, TQuery query)

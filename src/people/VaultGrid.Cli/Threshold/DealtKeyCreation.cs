@@ -11,13 +11,11 @@ namespace VaultGrid.Cli.Threshold;
 /// Deals a key to several clusters: needs no grid and opens no connection. Leaves the request to be approved and beside it the package
 /// (policy, manifest, sealed parts); the key itself is gone when the command ends.
 /// </summary>
-internal sealed class DealtKeyCreation
+internal sealed class DealtKeyCreation : OptionGroup
 {
     private readonly DealOptions _deal = new();
     private readonly WrapKeyInputs _wrapKeys = new();
     private readonly KeyToImport _existing = new();
-
-    public IEnumerable<Option> Options => [.. _deal.All, _wrapKeys.Files, _wrapKeys.Challenge, .. _existing.All];
 
     public async Task<Report> RunAsync(Invocation run, KeyId name, NewKeyOptions options)
     {

@@ -5,7 +5,7 @@ using VaultGrid.Dealing;
 namespace VaultGrid.Cli.Threshold;
 
 /// <summary>The options that name an existing key: a file with the key itself, or an account of a BIP-39 mnemonic.</summary>
-internal sealed class KeyToImport
+internal sealed class KeyToImport : OptionGroup
 {
     private const string Terminal = "-";
 
@@ -31,8 +31,6 @@ internal sealed class KeyToImport
         "--chain-code",
         "BIP-32 chain code of the key that is imported [default: a random one]"
     );
-
-    public IEnumerable<Option> All => [_key, _mnemonic, _account, _passphrase, _chainCode];
 
     /// <summary>Says where the whole key remains after the deal, and what to do about it; null where none is imported.</summary>
     public string? Warning(Invocation run, string done = "all clusters have imported their parts") =>

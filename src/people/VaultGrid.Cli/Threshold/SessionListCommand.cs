@@ -6,20 +6,14 @@ using VaultGrid.Model.Json;
 namespace VaultGrid.Cli.Threshold;
 
 /// <summary>The sessions that requests were held in, by way of the request history.</summary>
-internal sealed class SessionListCommand : LeafCommand
+internal sealed class SessionListCommand()
+    : LeafCommand(
+        "sessions",
+        "List requests that several clusters signed, or refused to, newest first",
+        "vaultgrid threshold sessions --limit 200"
+    )
 {
     private readonly PageOptions _page = new("How many requests to look at");
-
-    public SessionListCommand()
-        : base(
-            "sessions",
-            "List requests that several clusters signed, or refused to, newest first",
-            "vaultgrid threshold sessions --limit 200"
-        )
-    {
-        foreach (var option in _page.All)
-            Options.Add(option);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -7,20 +7,18 @@ using VaultGrid.Model.Json;
 
 namespace VaultGrid.Cli.Threshold;
 
-internal sealed class SessionShowCommand : LeafCommand
+internal sealed class SessionShowCommand()
+    : LeafCommand(
+        "show",
+        "Show a signing session: who took part, how long rounds took, who failed",
+        "vaultgrid threshold show 0x5f0c4d5d6a5b3f0e8a1c2b3d4e5f60718293a4b5c6d7e8f90a1b2c3d4e5f6071"
+    )
 {
     private readonly Argument<Hash256> _session = new("SESSION")
     {
         Description = "The session's id, as a signature names it",
         CustomParser = result => Hash256.TryParse(result.Tokens[0].Value, out var id) ? id : Wrong(result),
     };
-
-    public SessionShowCommand()
-        : base(
-            "show",
-            "Show a signing session: who took part, how long rounds took, who failed",
-            "vaultgrid threshold show 0x5f0c4d5d6a5b3f0e8a1c2b3d4e5f60718293a4b5c6d7e8f90a1b2c3d4e5f6071"
-        ) => Arguments.Add(_session);
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -19,12 +19,7 @@ internal sealed class VerifyManifestCommand : LeafCommand
             "verify-manifest",
             "Check a dealer's manifest: every proof, and to whom the parts are sealed",
             "vaultgrid threshold verify-manifest deal.json --wrap-key wrap-1.json --wrap-key wrap-2.json --authorities authorities.pem"
-        )
-    {
-        Arguments.Add(_input.File);
-        foreach (var option in new Option[] { _input.Document, _wrapKeys.Files, _authorities })
-            Options.Add(option);
-    }
+        ) => Omit(_input.Approvals, _wrapKeys.Challenge);
 
     protected override Task<Report> RunAsync(Invocation run)
     {

@@ -9,7 +9,12 @@ using VaultGrid.Model.Json;
 namespace VaultGrid.Cli.Threshold;
 
 /// <summary>Fetches a node's wrap key, to be carried to the dealer.</summary>
-internal sealed class WrapKeyCommand : LeafCommand
+internal sealed class WrapKeyCommand()
+    : LeafCommand(
+        "wrap-key",
+        "Fetch a node's wrap key for a key that will be dealt; the same until the import",
+        "vaultgrid threshold wrap-key 1/1 --key shared --out wrap-1.json"
+    )
 {
     private readonly Argument<NodeId> _node = Inputs.NodeArgument();
     private readonly Option<KeyId> _key = new("--key")
@@ -26,18 +31,6 @@ internal sealed class WrapKeyCommand : LeafCommand
         "--challenge TEXT",
         "A text that the dealer chose just now: a TEE's evidence is made over it"
     );
-
-    public WrapKeyCommand()
-        : base(
-            "wrap-key",
-            "Fetch a node's wrap key for a key that will be dealt; the same until the import",
-            "vaultgrid threshold wrap-key 1/1 --key shared --out wrap-1.json"
-        )
-    {
-        Arguments.Add(_node);
-        foreach (var option in new Option[] { _key, _out, _challenge })
-            Options.Add(option);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

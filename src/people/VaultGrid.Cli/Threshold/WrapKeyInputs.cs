@@ -7,7 +7,7 @@ using VaultGrid.Model.Certificates;
 namespace VaultGrid.Cli.Threshold;
 
 /// <summary>Wrap keys on the command line, verified against a CA bundle and the pins.</summary>
-internal sealed class WrapKeyInputs
+internal sealed class WrapKeyInputs : OptionGroup
 {
     public Option<string[]> Files { get; } =
         Inputs.Repeated("--wrap-key FILE", "Wrap key of a cluster's first node; given once for each cluster");

@@ -25,12 +25,7 @@ internal sealed class BootstrapTrustCommand : LeafCommand
         ) { }
 
     public BootstrapTrustCommand(string name, string example)
-        : base(name, "Write the request by which administrators approve a Bootstrap Trust, or its first successor", example)
-    {
-        Arguments.Add(_trust);
-        foreach (var option in new Option[] { _cluster, _admins }.Concat(_request.All))
-            Options.Add(option);
-    }
+        : base(name, "Write the request by which administrators approve a Bootstrap Trust, or its first successor", example) { }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -8,7 +8,7 @@ namespace VaultGrid.Cli.Trusts;
 /// Where an operator's signature comes from: a key file, a signature made elsewhere (OpenSSL, a PIV token), or the operator's own Domain,
 /// whose key no operator ever sees. The operator's certificate is named in each case.
 /// </summary>
-internal sealed class OperatorKey
+internal sealed class OperatorKey : OptionGroup
 {
     private readonly Option<string> _certificate = Inputs.Required("--operator-cert FILE", "Your Trust operator's certificate");
     private readonly Option<string?> _key = Inputs.Optional("--operator-key FILE", "Its private key: a file or a PKCS#11 URI");
@@ -21,8 +21,6 @@ internal sealed class OperatorKey
         "A signature made with openssl or a token, instead of a key"
     );
     private readonly Option<string?> _domain = Inputs.Optional("--domain ID|FILE", "Your own Domain, which holds the key: its id or file");
-
-    public IEnumerable<Option> All => [_certificate, _key, _passphrase, _signature, _domain];
 
     /// <summary>Ends the command where not exactly one source is named.</summary>
     public void Check(Invocation run)

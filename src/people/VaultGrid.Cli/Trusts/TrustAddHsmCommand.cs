@@ -16,12 +16,7 @@ internal sealed class TrustAddHsmCommand : LeafCommand
             "add-hsm",
             "Write the unsigned successor of a Trust with one more node, all else the same",
             "vaultgrid trust add-hsm trust.json --hsm hsm-4.json --out trust-2.json"
-        )
-    {
-        Arguments.Add(_trust.Argument);
-        foreach (var option in new Option[] { _hsms, _out })
-            Options.Add(option);
-    }
+        ) => Omit(_trust.All);
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -3,7 +3,12 @@ using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Trusts;
 
-internal sealed class TrustApproveCommand : LeafCommand
+internal sealed class TrustApproveCommand()
+    : LeafCommand(
+        "approve",
+        "Bring the administrators' approval to a Bootstrap Trust, or to its successor",
+        "vaultgrid trust approve bootstrap.json --approval admin-1.approval --approval admin-2.approval"
+    )
 {
     private readonly Argument<string> _request = Inputs.Argument(
         "REQUEST",
@@ -13,17 +18,6 @@ internal sealed class TrustApproveCommand : LeafCommand
         "--approval FILE",
         "An administrator's approval; may be given again"
     );
-
-    public TrustApproveCommand()
-        : base(
-            "approve",
-            "Bring the administrators' approval to a Bootstrap Trust, or to its successor",
-            "vaultgrid trust approve bootstrap.json --approval admin-1.approval --approval admin-2.approval"
-        )
-    {
-        Arguments.Add(_request);
-        Options.Add(_approvals);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -3,16 +3,14 @@ using VaultGrid.Client.Json;
 
 namespace VaultGrid.Cli.Trusts;
 
-internal sealed class TrustChainCommand : LeafCommand
+internal sealed class TrustChainCommand()
+    : LeafCommand(
+        "chain",
+        "Show a lineage: its newest Trust, its nodes, and how many Domains wait to be re-wrapped",
+        "vaultgrid trust chain 3f0c…"
+    )
 {
     private readonly Argument<TrustId> _chain = Inputs.ChainArgument();
-
-    public TrustChainCommand()
-        : base(
-            "chain",
-            "Show a lineage: its newest Trust, its nodes, and how many Domains wait to be re-wrapped",
-            "vaultgrid trust chain 3f0c…"
-        ) => Arguments.Add(_chain);
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -7,24 +7,17 @@ using VaultGrid.Model.Certificates;
 namespace VaultGrid.Cli.Trusts;
 
 /// <summary>A new HSM for a chain: its enclave makes a wrap key and signs it with its D key.</summary>
-internal sealed class TrustHsmKeyCommand : LeafCommand
+internal sealed class TrustHsmKeyCommand()
+    : LeafCommand(
+        "hsm-key",
+        "Have a node join a lineage: it makes its wrap key, once, and shows its public keys",
+        "vaultgrid trust hsm-key 1/1 --chain 3f0c… --out hsm-1-1.json"
+    )
 {
     private readonly Argument<NodeId> _node = Inputs.NodeArgument();
     private readonly Option<TrustId?> _chain = Inputs.Chain("Id of the lineage; without it a new one is drawn and shown");
     private readonly Option<string> _kind = Inputs.Optional("--kind", "Kind of the wrap key", "p256").Among("p256", "rsa3072");
     private readonly Option<string> _out = Inputs.Required("--out FILE", "Where the node's public keys go");
-
-    public TrustHsmKeyCommand()
-        : base(
-            "hsm-key",
-            "Have a node join a lineage: it makes its wrap key, once, and shows its public keys",
-            "vaultgrid trust hsm-key 1/1 --chain 3f0c… --out hsm-1-1.json"
-        )
-    {
-        Arguments.Add(_node);
-        foreach (var option in new Option[] { _chain, _kind, _out })
-            Options.Add(option);
-    }
 
     /// <summary>A node's keys for a chain, signed by it.</summary>
     public static async Task<HsmKey> AskAsync(Invocation run, TrustId chain, NodeId node, string kind)

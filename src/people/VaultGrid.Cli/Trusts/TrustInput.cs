@@ -6,7 +6,7 @@ namespace VaultGrid.Cli.Trusts;
 /// <summary>
 /// A Trust that a command is about: a file, or the hash of one that the grid keeps. The document is what is believed, not the grid.
 /// </summary>
-internal sealed class TrustInput
+internal sealed class TrustInput : OptionGroup
 {
     public Argument<string> Argument { get; } = Inputs.Argument("TRUST", "File of the Trust, or its hash (0x…): then the grid's");
 

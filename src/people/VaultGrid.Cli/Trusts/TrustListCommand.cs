@@ -5,7 +5,12 @@ using VaultGrid.Model.Json;
 
 namespace VaultGrid.Cli.Trusts;
 
-internal sealed class TrustListCommand : LeafCommand
+internal sealed class TrustListCommand()
+    : LeafCommand(
+        "list",
+        "List Trusts by page, newest first: unsigned ones, signed ones, a Trust operator's own",
+        "vaultgrid trust list --state unsigned --operator 3"
+    )
 {
     private readonly Option<TrustId?> _chain = Inputs.Chain("Only this lineage's");
     private readonly Option<string> _state = Inputs
@@ -17,17 +22,6 @@ internal sealed class TrustListCommand : LeafCommand
         "Only those that name this Trust operator: a number or an identity"
     );
     private readonly PageOptions _page = new();
-
-    public TrustListCommand()
-        : base(
-            "list",
-            "List Trusts by page, newest first: unsigned ones, signed ones, a Trust operator's own",
-            "vaultgrid trust list --state unsigned --operator 3"
-        )
-    {
-        foreach (var option in new Option[] { _chain, _state, _operator }.Concat(_page.All))
-            Options.Add(option);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

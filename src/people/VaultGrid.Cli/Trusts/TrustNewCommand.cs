@@ -3,7 +3,12 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Cli.Trusts;
 
-internal sealed class TrustNewCommand : LeafCommand
+internal sealed class TrustNewCommand()
+    : LeafCommand(
+        "new",
+        "Write an unsigned Trust; needs no grid",
+        "vaultgrid trust new --hsm hsm-1.json --hsm hsm-2.json --operator operator-1.pem --operator operator-2.pem --operator operator-3.pem --quorum 2 --out trust.json"
+    )
 {
     private readonly Option<string[]> _hsms = Inputs.Required<string[]>(
         "--hsm FILE",
@@ -23,17 +28,6 @@ internal sealed class TrustNewCommand : LeafCommand
         "File of the Trust that it follows; without it, it begins a lineage"
     );
     private readonly Option<string> _out = Inputs.Required("--out FILE", "Where the unsigned Trust goes");
-
-    public TrustNewCommand()
-        : base(
-            "new",
-            "Write an unsigned Trust; needs no grid",
-            "vaultgrid trust new --hsm hsm-1.json --hsm hsm-2.json --operator operator-1.pem --operator operator-2.pem --operator operator-3.pem --quorum 2 --out trust.json"
-        )
-    {
-        foreach (var option in new Option[] { _hsms, _operators, _quorum, _bootstrap, _after, _out })
-            Options.Add(option);
-    }
 
     protected override Task<Report> RunAsync(Invocation run)
     {

@@ -14,12 +14,7 @@ internal sealed class TrustRemoveHsmCommand : LeafCommand
             "remove-hsm",
             "Write the unsigned successor of a Trust without one of its nodes, all else the same",
             "vaultgrid trust remove-hsm trust.json --node 1/3 --out trust-2.json"
-        )
-    {
-        Arguments.Add(_trust.Argument);
-        foreach (var option in new Option[] { _node, _out })
-            Options.Add(option);
-    }
+        ) => Omit(_trust.All);
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -5,23 +5,16 @@ using VaultGrid.Model.Json;
 
 namespace VaultGrid.Cli.Trusts;
 
-internal sealed class TrustRetireCommand : LeafCommand
+internal sealed class TrustRetireCommand()
+    : LeafCommand(
+        "retire",
+        "Have a node that the newest Trust doesn't name any more wipe its wrap key of the lineage, for good",
+        "vaultgrid trust retire 3f0c… 1/3 --out retirement.json"
+    )
 {
     private readonly Argument<TrustId> _chain = Inputs.ChainArgument();
     private readonly Argument<NodeId> _node = Inputs.NodeArgument();
     private readonly Option<string?> _out = Inputs.Optional("--out FILE", "Where its signed statement goes");
-
-    public TrustRetireCommand()
-        : base(
-            "retire",
-            "Have a node that the newest Trust doesn't name any more wipe its wrap key of the lineage, for good",
-            "vaultgrid trust retire 3f0c… 1/3 --out retirement.json"
-        )
-    {
-        Arguments.Add(_chain);
-        Arguments.Add(_node);
-        Options.Add(_out);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

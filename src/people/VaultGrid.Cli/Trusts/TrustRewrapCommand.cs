@@ -3,24 +3,18 @@ using VaultGrid.Client.Json;
 
 namespace VaultGrid.Cli.Trusts;
 
-internal sealed class TrustRewrapCommand : LeafCommand
+internal sealed class TrustRewrapCommand()
+    : LeafCommand(
+        "rewrap",
+        "Show how far the Domains of a lineage are on their way under its newest Trust",
+        "vaultgrid trust rewrap 3f0c…\nvaultgrid trust rewrap 3f0c… --start"
+    )
 {
     private readonly Argument<TrustId> _chain = Inputs.ChainArgument();
     private readonly Option<bool> _start = Inputs.Flag(
         "--start",
         "Start it, or go on at once where it waits; a sealed Trust starts it by itself"
     );
-
-    public TrustRewrapCommand()
-        : base(
-            "rewrap",
-            "Show how far the Domains of a lineage are on their way under its newest Trust",
-            "vaultgrid trust rewrap 3f0c…\nvaultgrid trust rewrap 3f0c… --start"
-        )
-    {
-        Arguments.Add(_chain);
-        Options.Add(_start);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

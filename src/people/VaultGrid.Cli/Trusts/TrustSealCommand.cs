@@ -12,12 +12,8 @@ internal sealed class TrustSealCommand : LeafCommand
     private readonly Option<string?> _out = Inputs.Optional("--out FILE", "Where the signed Trust goes");
 
     public TrustSealCommand()
-        : base("seal", "Have a node sign a Trust that enough Trust operators have signed", "vaultgrid trust seal 0x… --node 1/1")
-    {
-        Arguments.Add(_trust.Argument);
-        foreach (var option in new Option[] { _node, _out })
-            Options.Add(option);
-    }
+        : base("seal", "Have a node sign a Trust that enough Trust operators have signed", "vaultgrid trust seal 0x… --node 1/1") =>
+        Omit(_trust.All);
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

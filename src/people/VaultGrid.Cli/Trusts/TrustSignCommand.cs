@@ -8,32 +8,21 @@ using VaultGrid.Client;
 namespace VaultGrid.Cli.Trusts;
 
 /// <summary>Signs a Trust as an operator, after every HSM and operator in it was verified here and shown.</summary>
-internal sealed class TrustSignCommand : LeafCommand
+internal sealed class TrustSignCommand()
+    : LeafCommand(
+        "sign",
+        "Sign a Trust as a Trust operator, after what it says was verified and shown",
+        "vaultgrid trust sign trust.json --operator-cert operator-1.pem --operator-key operator-1.key --out trust-signed.json\n"
+            + "with openssl alone, HASH being 'trust show --json' without 0x (a PIV token: add -provider pkcs11 or -engine pkcs11):\n"
+            + "  { printf 'VaultGrid/v1/trust\\0'; printf HASH | xxd -r -p; } | openssl dgst -sha256 -sign operator-1.key -out operator-1.sig\n"
+            + "  vaultgrid trust sign trust.json --operator-cert operator-1.pem --signature operator-1.sig --out trust-signed.json"
+    )
 {
     private readonly TrustInput _trust = new();
     private readonly OperatorKey _operator = new();
     private readonly Option<string?> _out = Inputs.Optional("--out FILE", "Where the Trust with your signature goes");
     private readonly Option<bool> _submit = Inputs.Flag("--submit", "Add your signature to the Trust that the grid keeps");
     private readonly Option<bool> _yes = Inputs.Flag("--yes", "Don't ask: for scripts");
-
-    public TrustSignCommand()
-        : base(
-            "sign",
-            "Sign a Trust as a Trust operator, after what it says was verified and shown",
-            "vaultgrid trust sign trust.json --operator-cert operator-1.pem --operator-key operator-1.key --out trust-signed.json\n"
-                + "with openssl alone, HASH being 'trust show --json' without 0x (a PIV token: add -provider pkcs11 or -engine pkcs11):\n"
-                + "  { printf 'VaultGrid/v1/trust\\0'; printf HASH | xxd -r -p; } | openssl dgst -sha256 -sign operator-1.key -out operator-1.sig\n"
-                + "  vaultgrid trust sign trust.json --operator-cert operator-1.pem --signature operator-1.sig --out trust-signed.json"
-        )
-    {
-        Arguments.Add(_trust.Argument);
-        foreach (
-            var option in new Option[] { _trust.After, _trust.Authorities }
-                .Concat(_operator.All)
-                .Concat([_out, _submit, _yes])
-        )
-            Options.Add(option);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -2,16 +2,14 @@ using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Trusts;
 
-internal sealed class TrustSubmitCommand : LeafCommand
+internal sealed class TrustSubmitCommand()
+    : LeafCommand(
+        "submit",
+        "File an unsigned Trust with the grid, where Trust operators find and sign it; again adds new signatures",
+        "vaultgrid trust submit trust.json"
+    )
 {
     private readonly Argument<string> _file = Inputs.Argument("FILE", "The unsigned Trust, with the signatures that it has");
-
-    public TrustSubmitCommand()
-        : base(
-            "submit",
-            "File an unsigned Trust with the grid, where Trust operators find and sign it; again adds new signatures",
-            "vaultgrid trust submit trust.json"
-        ) => Arguments.Add(_file);
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

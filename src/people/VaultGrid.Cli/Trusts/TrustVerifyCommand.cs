@@ -14,12 +14,7 @@ internal sealed class TrustVerifyCommand : LeafCommand
             "verify",
             "Verify all signatures of a Trust and of the lineage before it, by your own copy of the root",
             "vaultgrid trust verify trust-2.json --before trust-1.json --authorities authorities.pem"
-        )
-    {
-        Arguments.Add(_trust.Argument);
-        foreach (var option in new Option[] { _trust.Authorities }.Concat(_chain.All))
-            Options.Add(option);
-    }
+        ) => Omit(_trust.After);
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
@@ -40,7 +35,7 @@ internal sealed class TrustVerifyCommand : LeafCommand
 /// <summary>
 /// The Trusts before one: from files, else from the grid; and the administrators' policies for chains that begin with a Bootstrap Trust.
 /// </summary>
-internal sealed class ChainInput
+internal sealed class ChainInput : OptionGroup
 {
     private readonly Option<string[]> _before = Inputs.Repeated(
         "--before FILE",
@@ -50,8 +45,6 @@ internal sealed class ChainInput
         "--admins FILE",
         "The administrators' policy, where the lineage begins with a Bootstrap Trust; may be given again"
     );
-
-    public IEnumerable<Option> All => [_before, _admins];
 
     /// <summary>
     /// Verifies the chain up to a Trust; <paramref name="first"/> is the hash that it must begin with, where a document names one.

@@ -2,11 +2,9 @@ using VaultGrid.Client.Device;
 
 namespace VaultGrid.Cli.UserDevices;
 
-internal sealed class DeviceAccountsCommand : UnlockedCommand
+internal sealed class DeviceAccountsCommand()
+    : NodesCommand("accounts", "Ask the nodes which accounts have this device, to join one", "vaultgrid device accounts")
 {
-    public DeviceAccountsCommand()
-        : base("accounts", "Ask the nodes which accounts have this device, to join one", "vaultgrid device accounts") => Takes(Node);
-
     protected override async Task<Report> WorkAsync(Invocation run, UserDevice device)
     {
         var nodes = NodesOf(run, device);

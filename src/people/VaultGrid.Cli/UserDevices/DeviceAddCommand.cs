@@ -3,15 +3,12 @@ using VaultGrid.Tunnels;
 
 namespace VaultGrid.Cli.UserDevices;
 
-internal sealed class DeviceAddCommand : DeviceCommand
+internal sealed class DeviceAddCommand() : DeviceCommand("add", "Pin the keys of a node or a platform", "vaultgrid device add node.card")
 {
     private readonly Argument<string> _file = Inputs.Argument(
         "CARD",
         "A node's card, from its operator and never from a platform; or a platform's"
     );
-
-    public DeviceAddCommand()
-        : base("add", "Pin the keys of a node or a platform", "vaultgrid device add node.card") => Takes(_file);
 
     protected override Task<Report> WorkAsync(Invocation run) =>
         Task.FromResult(

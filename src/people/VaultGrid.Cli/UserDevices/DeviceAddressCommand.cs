@@ -6,14 +6,14 @@ using VaultGrid.Model.Effects;
 
 namespace VaultGrid.Cli.UserDevices;
 
-internal sealed class DeviceAddressCommand : UnlockedCommand
+internal sealed class DeviceAddressCommand : NodesCommand
 {
     private readonly Argument<string> _key = DeviceCommands.Key();
     private readonly Option<DerivationPath?> _path = DevicePaths.Option();
 
     public DeviceAddressCommand()
         : base("address", "Show the address and public keys of an account of your key", "vaultgrid device address savings") =>
-        Takes(_key, _path, Node);
+        ListLast(Node);
 
     protected override async Task<Report> WorkAsync(Invocation run, UserDevice device)
     {

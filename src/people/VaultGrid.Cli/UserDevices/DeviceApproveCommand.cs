@@ -4,17 +4,15 @@ using VaultGrid.Tunnels;
 
 namespace VaultGrid.Cli.UserDevices;
 
-internal sealed class DeviceApproveCommand : UnlockedCommand
+internal sealed class DeviceApproveCommand()
+    : UnlockedCommand(
+        "approve",
+        "Read what another device of yours proposes, and approve it; needs no network",
+        "vaultgrid device approve rent.proposal"
+    )
 {
     private readonly Argument<string> _file = Inputs.Argument("PROPOSAL", "What --propose wrote; the approval is added to this file");
     private readonly Option<bool> _yes = DeviceButton.Yes();
-
-    public DeviceApproveCommand()
-        : base(
-            "approve",
-            "Read what another device of yours proposes, and approve it; needs no network",
-            "vaultgrid device approve rent.proposal"
-        ) => Takes(_file, _yes);
 
     protected override async Task<Report> WorkAsync(Invocation run, UserDevice device)
     {

@@ -4,7 +4,12 @@ using VaultGrid.Tunnels;
 
 namespace VaultGrid.Cli.UserDevices;
 
-internal sealed class DeviceApproversCommand : InstructingCommand
+internal sealed class DeviceApproversCommand()
+    : InstructingCommand(
+        "approvers",
+        "Show or change which of your devices approve, and how many",
+        "vaultgrid device approvers --add phone.card --add spare.card --quorum 2"
+    )
 {
     private readonly Option<string[]> _add = Inputs.Optional<string[]>(
         "--add CARD",
@@ -15,13 +20,6 @@ internal sealed class DeviceApproversCommand : InstructingCommand
         "The name of a device that is lost or retired; may be repeated"
     );
     private readonly Option<int?> _quorum = Inputs.Optional<int?>("--quorum N", "How many devices approve from then on");
-
-    public DeviceApproversCommand()
-        : base(
-            "approvers",
-            "Show or change which of your devices approve, and how many",
-            "vaultgrid device approvers --add phone.card --add spare.card --quorum 2"
-        ) => Takes(_add, _remove, _quorum);
 
     protected override async Task<Report> WorkAsync(Invocation run, UserDevice device)
     {

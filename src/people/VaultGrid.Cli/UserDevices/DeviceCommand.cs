@@ -5,26 +5,12 @@ namespace VaultGrid.Cli.UserDevices;
 /// <summary>
 /// A command on a device's directory. Its hints speak of platforms and devices, where other commands speak of grids and administrators.
 /// </summary>
-internal abstract class DeviceCommand : LeafCommand
+internal abstract class DeviceCommand(string name, string description, string example) : LeafCommand(name, description, example)
 {
     private readonly Option<string?> _directory = Inputs.Optional(
         "--dir DIR",
         "The device's directory (else VAULTGRID_DEVICE, else ~/.config/vaultgrid/device)"
     );
-
-    protected DeviceCommand(string name, string description, string example)
-        : base(name, description, example) => Options.Add(_directory);
-
-    protected void Takes(params ReadOnlySpan<Symbol> symbols)
-    {
-        foreach (var symbol in symbols)
-        {
-            if (symbol is Option option)
-                Options.Add(option);
-            else
-                Arguments.Add((Argument)symbol);
-        }
-    }
 
     protected string DirectoryOf(Invocation run) =>
         new[] { run.Get(_directory), Environment.GetEnvironmentVariable("VAULTGRID_DEVICE") }.FirstOrDefault(named =>

@@ -3,7 +3,12 @@ using VaultGrid.Tunnels;
 
 namespace VaultGrid.Cli.UserDevices;
 
-internal sealed class DeviceCreateCommand : InstructingCommand
+internal sealed class DeviceCreateCommand()
+    : InstructingCommand(
+        "create",
+        "Have a node make a key of yours, or several nodes its shares",
+        "vaultgrid device create savings --node alps"
+    )
 {
     private readonly Argument<string> _key = DeviceCommands.Key();
     private readonly Option<int?> _signers = Inputs.Optional<int?>(
@@ -13,10 +18,6 @@ internal sealed class DeviceCreateCommand : InstructingCommand
     private readonly Option<string> _algorithm = Inputs
         .Optional<string>("--algorithm", "What a key in shares signs with [default: taproot]")
         .AcceptOnlyFromAmong("taproot", "ed25519");
-
-    public DeviceCreateCommand()
-        : base("create", "Have a node make a key of yours, or several nodes its shares", "vaultgrid device create savings --node alps") =>
-        Takes(_key, _signers, _algorithm);
 
     protected override Task<Report> WorkAsync(Invocation run, UserDevice device)
     {

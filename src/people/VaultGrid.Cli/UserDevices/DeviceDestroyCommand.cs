@@ -3,12 +3,10 @@ using VaultGrid.Tunnels;
 
 namespace VaultGrid.Cli.UserDevices;
 
-internal sealed class DeviceDestroyCommand : InstructingCommand
+internal sealed class DeviceDestroyCommand()
+    : InstructingCommand("destroy", "Destroy your key with its copies or shares, for good", "vaultgrid device destroy savings")
 {
     private readonly Argument<string> _key = DeviceCommands.Key();
-
-    public DeviceDestroyCommand()
-        : base("destroy", "Destroy your key with its copies or shares, for good", "vaultgrid device destroy savings") => Takes(_key);
 
     protected override async Task<Report> WorkAsync(Invocation run, UserDevice device) =>
         await InstructAsync(run, device, new UserCommand.DestroyKey(run.Get(_key)), (await FindAllAsync(run, device, _key)).Nodes);

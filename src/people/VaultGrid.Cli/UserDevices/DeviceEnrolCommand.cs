@@ -4,12 +4,10 @@ using VaultGrid.Tunnels;
 
 namespace VaultGrid.Cli.UserDevices;
 
-internal sealed class DeviceEnrolCommand : UnlockedCommand
+internal sealed class DeviceEnrolCommand()
+    : UnlockedCommand("enrol", "Enrol this device at a platform", "vaultgrid device enrol north.invitation")
 {
     private readonly Argument<string> _file = Inputs.Argument("INVITATION", "The file from the platform's operator");
-
-    public DeviceEnrolCommand()
-        : base("enrol", "Enrol this device at a platform", "vaultgrid device enrol north.invitation") => Takes(_file);
 
     protected override async Task<Report> WorkAsync(Invocation run, UserDevice device)
     {

@@ -3,12 +3,10 @@ using VaultGrid.Model.Json;
 
 namespace VaultGrid.Cli.UserDevices;
 
-internal sealed class DeviceHistoryCommand : DeviceCommand
+internal sealed class DeviceHistoryCommand()
+    : DeviceCommand("history", "Show what this device has had done, and what was recorded where", "vaultgrid device history")
 {
     private readonly Option<int> _last = Inputs.Optional("--last N", "How many entries", 50);
-
-    public DeviceHistoryCommand()
-        : base("history", "Show what this device has had done, and what was recorded where", "vaultgrid device history") => Takes(_last);
 
     protected override Task<Report> WorkAsync(Invocation run) =>
         Task.FromResult(

@@ -3,26 +3,22 @@ using VaultGrid.Tunnels;
 
 namespace VaultGrid.Cli.UserDevices;
 
-internal sealed class DeviceInitCommand : DeviceCommand
+internal sealed class DeviceInitCommand()
+    : DeviceCommand("init", "Make this device's keys, under a passphrase, a PKCS#11 token or a TPM", "vaultgrid device init laptop")
 {
     private readonly Argument<string> _name = Inputs.Argument("NAME", "What you call this device");
     private readonly Option<string?> _button = Inputs.Optional(
         "--button FILE",
         "The value file of the GPIO line that approves, 1 while pressed [default: Enter]"
     );
+    private readonly Option<string?>[] _hardware =
+    [
+        .. HardwareLock.Options.Select(option => Inputs.Optional($"{option.Name} {option.Value}", option.Meaning)),
+    ];
     private readonly Option<bool> _fast = Inputs.Flag(
         "--unsafe-fast-passphrase",
         "For trying things out: guessing the passphrase costs next to nothing"
     );
-
-    private readonly Dictionary<string, Option<string?>> _hardware = HardwareLock.Options.ToDictionary(
-        option => option.Name,
-        option => Inputs.Optional($"{option.Name} {option.Value}", option.Meaning)
-    );
-
-    public DeviceInitCommand()
-        : base("init", "Make this device's keys, under a passphrase, a PKCS#11 token or a TPM", "vaultgrid device init laptop") =>
-        Takes([_name, _button, .. _hardware.Values, _fast]);
 
     protected override Task<Report> WorkAsync(Invocation run)
     {
@@ -31,7 +27,7 @@ internal sealed class DeviceInitCommand : DeviceCommand
             throw CommandEndedException.Refused(obstacle);
         if (button is not null && new GpioLine(button).IsHigh)
             throw CommandEndedException.Usage($"{button} says that the button is pressed", "release it, or set the line's active_low");
-        HardwareLock.Choose(directory, option => run.Get(_hardware[option]));
+        HardwareLock.Choose(directory, name => run.Get(_hardware.Single(option => option.Name == name)));
         using var identity = DeviceKey.Create(run, directory, run.Get(_fast));
         if (button is not null)
             OwnFiles.Write(DeviceButton.SettingIn(directory), Path.GetFullPath(button));

@@ -2,13 +2,10 @@ using VaultGrid.Client.Device;
 
 namespace VaultGrid.Cli.UserDevices;
 
-internal sealed class DeviceJoinCommand : UnlockedCommand
+internal sealed class DeviceJoinCommand()
+    : NodesCommand("join", "Use the account to which another device of yours has added this one", "vaultgrid device join 0x4f1c…")
 {
     private readonly Argument<string> _account = Inputs.Argument("ACCOUNT", "The account, as 'device accounts' shows it");
-
-    public DeviceJoinCommand()
-        : base("join", "Use the account to which another device of yours has added this one", "vaultgrid device join 0x4f1c…") =>
-        Takes(_account, Node);
 
     protected override async Task<Report> WorkAsync(Invocation run, UserDevice device)
     {

@@ -2,11 +2,8 @@ using VaultGrid.Client.Device;
 
 namespace VaultGrid.Cli.UserDevices;
 
-internal sealed class DeviceKeysCommand : UnlockedCommand
+internal sealed class DeviceKeysCommand() : NodesCommand("keys", "Ask the nodes for your keys", "vaultgrid device keys")
 {
-    public DeviceKeysCommand()
-        : base("keys", "Ask the nodes for your keys", "vaultgrid device keys") => Takes(Node);
-
     protected override async Task<Report> WorkAsync(Invocation run, UserDevice device)
     {
         var answering = await AnsweringAsync(run, device);

@@ -5,13 +5,10 @@ using VaultGrid.Tunnels;
 
 namespace VaultGrid.Cli.UserDevices;
 
-internal sealed class DeviceLogCommand : UnlockedCommand
+internal sealed class DeviceLogCommand()
+    : NodesCommand("log", "Verify your entries of the nodes' audit logs against this device's history", "vaultgrid device log")
 {
     private readonly Option<int> _last = Inputs.Optional("--last N", "How many entries of each node", 50);
-
-    public DeviceLogCommand()
-        : base("log", "Verify your entries of the nodes' audit logs against this device's history", "vaultgrid device log") =>
-        Takes(Node, _last);
 
     protected override async Task<Report> WorkAsync(Invocation run, UserDevice device)
     {

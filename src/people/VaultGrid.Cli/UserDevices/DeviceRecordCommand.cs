@@ -6,20 +6,18 @@ using VaultGrid.Tunnels;
 
 namespace VaultGrid.Cli.UserDevices;
 
-internal sealed class DeviceRecordCommand : UnlockedCommand
+internal sealed class DeviceRecordCommand()
+    : UnlockedCommand(
+        "record",
+        "Have a platform bring a signed transaction to its chain, or say how far it is",
+        "vaultgrid device record signed.hex"
+    )
 {
     private readonly Argument<string> _file = Inputs.Argument("FILE", "The signed transaction, in hex");
     private readonly Option<string?> _chain = Inputs.Optional(
         "--chain CHAIN",
         "For Bitcoin: bitcoin:mainnet, bitcoin:testnet or bitcoin:regtest"
     );
-
-    public DeviceRecordCommand()
-        : base(
-            "record",
-            "Have a platform bring a signed transaction to its chain, or say how far it is",
-            "vaultgrid device record signed.hex"
-        ) => Takes(_file, _chain);
 
     public static byte[] BytesOf(string hex, string source) =>
         WrittenHex.TryRead(hex, out var bytes) ? bytes : throw CommandEndedException.Usage($"{source} is not hex");

@@ -6,7 +6,8 @@ using VaultGrid.Tunnels;
 
 namespace VaultGrid.Cli.UserDevices;
 
-internal sealed class DeviceRulesCommand : InstructingCommand
+internal sealed class DeviceRulesCommand()
+    : InstructingCommand("rules", "Show or set what your key may sign", "vaultgrid device rules savings --set savings.rules")
 {
     private readonly Argument<string> _key = DeviceCommands.Key();
     private readonly Option<string?> _set = Inputs.Optional(
@@ -14,10 +15,6 @@ internal sealed class DeviceRulesCommand : InstructingCommand
         "Set the rules of this file; its groups name your devices by their numbers"
     );
     private readonly Option<bool> _lift = Inputs.Flag("--lift", "Lift all rules");
-
-    public DeviceRulesCommand()
-        : base("rules", "Show or set what your key may sign", "vaultgrid device rules savings --set savings.rules") =>
-        Takes(_key, _set, _lift);
 
     public static KeyRules RulesIn(string file, bool isLifted, string option)
     {

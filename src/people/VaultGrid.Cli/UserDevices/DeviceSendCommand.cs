@@ -4,14 +4,15 @@ using VaultGrid.Tunnels;
 
 namespace VaultGrid.Cli.UserDevices;
 
-internal sealed class DeviceSendCommand : UnlockedCommand
+internal sealed class DeviceSendCommand()
+    : UnlockedCommand(
+        "send",
+        "Have an approved proposal carried out; safe to repeat",
+        "vaultgrid device send rent.proposal --out signed.hex"
+    )
 {
     private readonly Argument<string> _file = Inputs.Argument("PROPOSAL", "The proposal with its approvals");
     private readonly SignatureOutput _output = new("Write the signed transaction (hex), else the PSBT, the signature or the export");
-
-    public DeviceSendCommand()
-        : base("send", "Have an approved proposal carried out; safe to repeat", "vaultgrid device send rent.proposal --out signed.hex") =>
-        Takes([_file, .. _output.Options]);
 
     public static async Task<Report> SendAsync(Invocation run, UserDevice device, Proposal proposal, SignatureOutput? output)
     {

@@ -8,7 +8,12 @@ using VaultGrid.Tunnels;
 
 namespace VaultGrid.Cli.UserDevices;
 
-internal sealed class DeviceSignCommand : InstructingCommand
+internal sealed class DeviceSignCommand()
+    : InstructingCommand(
+        "sign",
+        "Sign with your key, after this device has shown what that does",
+        "vaultgrid device sign savings transfer.json --record"
+    )
 {
     private readonly Argument<string> _key = DeviceCommands.Key();
     private readonly Argument<string?> _file = Inputs.Argument<string?>(
@@ -28,18 +33,11 @@ internal sealed class DeviceSignCommand : InstructingCommand
     private readonly Option<string?> _tweak = TweakOption.Option();
     private readonly SignatureOutput _output = new();
 
-    public DeviceSignCommand()
-        : base(
-            "sign",
-            "Sign with your key, after this device has shown what that does",
-            "vaultgrid device sign savings transfer.json --record"
-        ) => Takes([_key, _file, _message, _raw, _path, _tweak, .. _output.Options]);
-
     protected override async Task<Report> WorkAsync(Invocation run, UserDevice device)
     {
         if (new[] { run.Get(_file), run.Get(_message), run.Get(_raw) }.Count(given => given is not null) != 1)
             throw CommandEndedException.Usage("give one of FILE, --message and --raw");
-        if (IsProposed(run) && _output.Options.Any(run.IsGiven))
+        if (IsProposed(run) && _output.All.Any(run.IsGiven))
             throw CommandEndedException.Usage("--propose signs nothing yet", "give --out and --record to 'vaultgrid device send'");
         var key = await FindAsync(run, device, _key);
         var (algorithm, content, from) = Read(run, key);

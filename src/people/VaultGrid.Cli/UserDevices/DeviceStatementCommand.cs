@@ -3,17 +3,15 @@ using VaultGrid.Tunnels;
 
 namespace VaultGrid.Cli.UserDevices;
 
-internal sealed class DeviceStatementCommand : UnlockedCommand
+internal sealed class DeviceStatementCommand()
+    : UnlockedCommand(
+        "statement",
+        "Show what you have used of a platform, and what it costs",
+        "vaultgrid device statement --platform north --month 2026-12"
+    )
 {
     private readonly Option<string?> _month = Inputs.Optional("--month MONTH", "Such as 2026-12 [default: this month]");
     private readonly Option<bool> _csv = Inputs.Flag("--csv", "Print CSV");
-
-    public DeviceStatementCommand()
-        : base(
-            "statement",
-            "Show what you have used of a platform, and what it costs",
-            "vaultgrid device statement --platform north --month 2026-12"
-        ) => Takes(_month, _csv);
 
     protected override async Task<Report> WorkAsync(Invocation run, UserDevice device)
     {

@@ -5,7 +5,7 @@ using VaultGrid.Tunnels;
 namespace VaultGrid.Cli.UserDevices;
 
 /// <summary>A command that has the user approve an instruction, and sends it or writes it down for the other devices.</summary>
-internal abstract class InstructingCommand : UnlockedCommand
+internal abstract class InstructingCommand(string name, string description, string example) : NodesCommand(name, description, example)
 {
     private readonly Option<string?> _propose = Inputs.Optional(
         "--propose FILE",
@@ -16,9 +16,6 @@ internal abstract class InstructingCommand : UnlockedCommand
         "How long the instruction holds, at most 7d [default: 15m; with --propose 1d]"
     );
     private readonly Option<bool> _yes = DeviceButton.Yes();
-
-    protected InstructingCommand(string name, string description, string example)
-        : base(name, description, example) => Takes(Node, _propose, _expires, _yes);
 
     protected bool IsProposed(Invocation run) => run.Get(_propose) is not null;
 

@@ -6,7 +6,7 @@ using VaultGrid.Tunnels;
 namespace VaultGrid.Cli.UserDevices;
 
 /// <summary>Where a signature goes: to the screen, into a file, onto the chain. An export goes into the file.</summary>
-internal sealed class SignatureOutput(string what = "Write the signed transaction (hex), else the PSBT or the signature")
+internal sealed class SignatureOutput(string what = "Write the signed transaction (hex), else the PSBT or the signature") : OptionGroup
 {
     private const byte EthereumV = 27;
 
@@ -15,8 +15,6 @@ internal sealed class SignatureOutput(string what = "Write the signed transactio
         "--record",
         "Have the platform bring the transaction to its chain; it then sees the transaction"
     );
-
-    public Option[] Options => [_out, _record];
 
     public Option<string?> Out => _out;
 

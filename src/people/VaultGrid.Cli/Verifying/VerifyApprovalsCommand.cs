@@ -6,7 +6,12 @@ using VaultGrid.Model.Certificates;
 namespace VaultGrid.Cli.Verifying;
 
 /// <summary>The check that enclaves make, made here: certificates, listing in the policy, distinctness, signatures, quorum.</summary>
-internal sealed class VerifyApprovalsCommand : LeafCommand
+internal sealed class VerifyApprovalsCommand()
+    : LeafCommand(
+        "approvals",
+        "Verify that approvals satisfy a policy's quorum for a request, as an enclave would",
+        "vaultgrid verify approvals request.json --approval admin-1.approval --approval admin-2.approval --policy policy.json --authorities authorities.pem"
+    )
 {
     private readonly RequestFileInput _input = new();
     private readonly Option<string> _policy = Inputs.Required(
@@ -14,18 +19,6 @@ internal sealed class VerifyApprovalsCommand : LeafCommand
         "The policy under which the request is approved; across sites, one site's"
     );
     private readonly Option<string> _authorities = Inputs.Required("--authorities FILE", "CA bundle, from 'ca bundle'");
-
-    public VerifyApprovalsCommand()
-        : base(
-            "approvals",
-            "Verify that approvals satisfy a policy's quorum for a request, as an enclave would",
-            "vaultgrid verify approvals request.json --approval admin-1.approval --approval admin-2.approval --policy policy.json --authorities authorities.pem"
-        )
-    {
-        Arguments.Add(_input.File);
-        foreach (var option in new Option[] { _input.Document, _input.Approvals, _policy, _authorities })
-            Options.Add(option);
-    }
 
     protected override Task<Report> RunAsync(Invocation run)
     {

@@ -7,7 +7,12 @@ using VaultGrid.Model.Json;
 
 namespace VaultGrid.Cli.Verifying;
 
-internal sealed class VerifyCertificateCommand : LeafCommand
+internal sealed class VerifyCertificateCommand()
+    : LeafCommand(
+        "certificate",
+        "Verify a certificate's path, role, validity and revocation, as an enclave would",
+        "vaultgrid verify certificate admin-1.pem --authorities authorities.pem"
+    )
 {
     private readonly Argument<string> _certificate = Inputs.Argument("FILE", "The certificate");
     private readonly Option<string> _authorities = Inputs.Required("--authorities FILE", "CA bundle, from 'ca bundle'");
@@ -19,19 +24,6 @@ internal sealed class VerifyCertificateCommand : LeafCommand
         "--dpk-identity IDENTITY",
         "The entry that must list it; the UUID of the certificate's holder unless given"
     );
-
-    public VerifyCertificateCommand()
-        : base(
-            "certificate",
-            "Verify a certificate's path, role, validity and revocation, as an enclave would",
-            "vaultgrid verify certificate admin-1.pem --authorities authorities.pem"
-        )
-    {
-        Arguments.Add(_certificate);
-        Options.Add(_authorities);
-        Options.Add(_dpk);
-        Options.Add(_identity);
-    }
 
     protected override Task<Report> RunAsync(Invocation run)
     {

@@ -6,7 +6,12 @@ using VaultGrid.Model.Tee;
 
 namespace VaultGrid.Cli.Verifying;
 
-internal sealed class VerifyEvidenceCommand : LeafCommand
+internal sealed class VerifyEvidenceCommand()
+    : LeafCommand(
+        "evidence",
+        "Verify that evidence of AMD SEV-SNP, Intel TDX or SGX is genuine, current and not of a debug machine",
+        "vaultgrid verify evidence report.bin --collateral vcek.pem ask.pem"
+    )
 {
     private static readonly string[] TimeForms = ["yyyy-MM-dd", "yyyy-MM-dd'T'HH:mm:ssK"];
 
@@ -35,18 +40,6 @@ internal sealed class VerifyEvidenceCommand : LeafCommand
         "--tpm-signature FILE",
         "That quote's signature, in the format 'plain'"
     );
-
-    public VerifyEvidenceCommand()
-        : base(
-            "evidence",
-            "Verify that evidence of AMD SEV-SNP, Intel TDX or SGX is genuine, current and not of a debug machine",
-            "vaultgrid verify evidence report.bin --collateral vcek.pem ask.pem"
-        )
-    {
-        Arguments.Add(_evidence);
-        foreach (var option in new Option[] { _collateral, _at, _advisories, _quote, _quoteSignature })
-            Options.Add(option);
-    }
 
     protected override Task<Report> RunAsync(Invocation run)
     {

@@ -8,7 +8,8 @@ namespace VaultGrid.Cli.Verifying;
 /// <summary>
 /// Verifies a signature answer; with the request also that it is what was asked, with an xpub also that the key is that path's.
 /// </summary>
-internal sealed class VerifySignatureCommand : LeafCommand
+internal sealed class VerifySignatureCommand()
+    : LeafCommand("signature", "Verify a signature answer", "vaultgrid verify signature answer.json --request request.json")
 {
     private readonly Argument<string> _answer = Inputs.Argument(
         "FILE",
@@ -17,14 +18,6 @@ internal sealed class VerifySignatureCommand : LeafCommand
     private readonly Option<string?> _request = Inputs.Optional("--request FILE", "The request that it answers");
     private readonly Option<string?> _xpub = AccountKeyInput.Option("the signer must be below it");
     private readonly Option<DerivationPath?> _xpubPath = Inputs.Path("Path of --xpub [default: that of its origin]", "--xpub-path");
-
-    public VerifySignatureCommand()
-        : base("signature", "Verify a signature answer", "vaultgrid verify signature answer.json --request request.json")
-    {
-        Arguments.Add(_answer);
-        foreach (var option in new Option[] { _request, _xpub, _xpubPath })
-            Options.Add(option);
-    }
 
     protected override Task<Report> RunAsync(Invocation run)
     {

@@ -17,7 +17,8 @@ internal sealed class BookChangeCommand : LeafCommand
     private const string FirstRule = "permit transfer to book, self";
 
     private readonly Argument<string> _account = WalletCommands.Account();
-    private readonly Argument<string> _payee;
+    private readonly Argument<string> _address = Inputs.Argument("ADDRESS", "The payee's whole address");
+    private readonly Argument<string> _payee = Inputs.Argument("PAYEE", "The payee's name or address");
     private readonly Option<string?> _name = Inputs.Optional(
         "--name NAME",
         "What --to calls it: up to 24 lower-case letters, digits and hyphens"
@@ -28,16 +29,8 @@ internal sealed class BookChangeCommand : LeafCommand
     public BookChangeCommand(string name, string description, string example, bool adds)
         : base(name, description, example)
     {
-        (_adds, _payee) = (
-            adds,
-            adds
-                ? new("ADDRESS") { Description = "The payee's whole address" }
-                : new("PAYEE") { Description = "The payee's name or address" }
-        );
-        Arguments.Add(_account);
-        Arguments.Add(_payee);
-        foreach (var option in adds ? _request.All.Prepend(_name) : _request.All)
-            Options.Add(option);
+        _adds = adds;
+        Omit(adds ? [_payee] : [_address, _name]);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)
@@ -94,9 +87,9 @@ internal sealed class BookChangeCommand : LeafCommand
     private List<NamedAddress> With(Invocation run, WalletAccountStatus account, PolicyRules? rules)
     {
         var listed = rules?.Addresses ?? [];
-        if (Spelled(run.Get(_payee), account) is not { } address)
+        if (Spelled(run.Get(_address), account) is not { } address)
         {
-            var cause = WrittenAddress.Normalize(run.Get(_payee)).Refusal?.Detail ?? "it belongs to another chain";
+            var cause = WrittenAddress.Normalize(run.Get(_address)).Refusal?.Detail ?? "it belongs to another chain";
             throw CommandEndedException.Usage($"the payee is no address on {account.Chain}: {cause}");
         }
 

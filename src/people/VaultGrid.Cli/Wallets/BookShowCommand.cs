@@ -7,12 +7,9 @@ using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Cli.Wallets;
 
-internal sealed class BookShowCommand : LeafCommand
+internal sealed class BookShowCommand() : LeafCommand("show", "List whom an account pays", "vaultgrid wallet book show treasury")
 {
     private readonly Argument<string> _account = WalletCommands.Account();
-
-    public BookShowCommand()
-        : base("show", "List whom an account pays", "vaultgrid wallet book show treasury") => Arguments.Add(_account);
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -1,7 +1,7 @@
 namespace VaultGrid.Cli.Wallets;
 
 /// <summary>The command line asks that gaps be filled, unless it is told not to.</summary>
-internal sealed class GapOption
+internal sealed class GapOption : OptionGroup
 {
     public Option<bool> Option { get; } =
         Inputs.Flag(

@@ -4,7 +4,7 @@ using VaultGrid.Client;
 namespace VaultGrid.Cli.Wallets;
 
 /// <summary>What every command does with a payment that is under way: signs it or writes it out for those who do, and waits.</summary>
-internal sealed class PaymentFollowing(string wait)
+internal sealed class PaymentFollowing(string wait) : OptionGroup
 {
     public const string NoWait = "none";
 
@@ -26,8 +26,6 @@ internal sealed class PaymentFollowing(string wait)
     );
 
     public IEnumerable<Option> Waiting => [_wait, _waitFor];
-
-    public IEnumerable<Option> All => [.. Waiting, _out, _ownCall];
 
     public bool IsOwnCall(Invocation run) => run.Get(_ownCall);
 

@@ -3,7 +3,12 @@ using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Wallets;
 
-internal sealed class WalletCollectCommand : LeafCommand
+internal sealed class WalletCollectCommand()
+    : LeafCommand(
+        "collect",
+        "Sweep final deposits from their addresses, signing by calls of your own",
+        "vaultgrid wallet collect exchange --gas-account gas --threshold '100 USDC' --follow"
+    )
 {
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(5);
 
@@ -32,18 +37,6 @@ internal sealed class WalletCollectCommand : LeafCommand
     private readonly Option<bool> _retry = Inputs.Flag("--retry", "Try failed sweeps again, each with one more top-up");
 
     private readonly Option<bool> _follow = Inputs.Flag("--follow", "Make a pass every five seconds, until Ctrl-C");
-
-    public WalletCollectCommand()
-        : base(
-            "collect",
-            "Sweep final deposits from their addresses, signing by calls of your own",
-            "vaultgrid wallet collect exchange --gas-account gas --threshold '100 USDC' --follow"
-        )
-    {
-        Arguments.Add(_account);
-        foreach (var option in new Option[] { _to, _gas, _thresholds, _feeMultiple, _retry, _follow })
-            Options.Add(option);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -4,19 +4,12 @@ using VaultGrid.Model.Json;
 
 namespace VaultGrid.Cli.Wallets;
 
-internal sealed class WalletHistoryCommand : LeafCommand
+internal sealed class WalletHistoryCommand()
+    : LeafCommand("history", "List an account's payments by page, newest first", "vaultgrid wallet history treasury --limit 20")
 {
     private readonly Argument<string> _account = WalletCommands.Account();
     private readonly PageOptions _page = new();
     private readonly Option<string?> _state = Inputs.Optional("--state STATE", "Only payments in this state, such as unsigned");
-
-    public WalletHistoryCommand()
-        : base("history", "List an account's payments by page, newest first", "vaultgrid wallet history treasury --limit 20")
-    {
-        Arguments.Add(_account);
-        foreach (var option in _page.All.Append(_state))
-            Options.Add(option);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -5,16 +5,9 @@ using VaultGrid.Client.Json;
 
 namespace VaultGrid.Cli.Wallets;
 
-internal sealed class WalletListCommand : LeafCommand
+internal sealed class WalletListCommand() : LeafCommand("list", "List the grid's chains and the accounts on them", "vaultgrid wallet list")
 {
     private readonly PageOptions _page = new();
-
-    public WalletListCommand()
-        : base("list", "List the grid's chains and the accounts on them", "vaultgrid wallet list")
-    {
-        foreach (var option in _page.All)
-            Options.Add(option);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -4,14 +4,19 @@ using VaultGrid.Crypto.Bitcoin;
 
 namespace VaultGrid.Cli.Wallets;
 
-internal sealed class WalletOpenCommand : LeafCommand
+internal sealed class WalletOpenCommand()
+    : LeafCommand(
+        "open",
+        "Open an account of a key on a chain",
+        "vaultgrid wallet open treasury --chain ethereum --cluster 1 --key treasury"
+    )
 {
     private readonly Argument<string> _account = WalletCommands.Account();
     private readonly Option<string> _chain = Inputs.Required(
         "--chain CHAIN",
         "The chain, by its name in 'wallet list' or as eip155:1, bitcoin:mainnet"
     );
-    private readonly Option<ClusterId> _cluster = Inputs.Cluster();
+    private readonly Option<ClusterId> _cluster = Inputs.Cluster().With(required: false);
     private readonly Option<string?> _key = Inputs.Optional("--key KEY", "Name of the key in that cluster");
     private readonly Option<DerivationPath?> _path = Inputs.Path(
         "Path of an Ethereum address or a Bitcoin account [default: the key's first, or that of --own-key's origin]"
@@ -26,15 +31,6 @@ internal sealed class WalletOpenCommand : LeafCommand
         "--fingerprint HEX",
         "The master key's fingerprint, where --own-key lacks it: hardware signers find their inputs by it"
     );
-
-    public WalletOpenCommand()
-        : base("open", "Open an account of a key on a chain", "vaultgrid wallet open treasury --chain ethereum --cluster 1 --key treasury")
-    {
-        _cluster.Required = false;
-        Arguments.Add(_account);
-        foreach (var option in new Option[] { _chain, _cluster, _key, _path, _own, _fingerprint })
-            Options.Add(option);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

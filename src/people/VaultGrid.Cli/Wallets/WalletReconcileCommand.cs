@@ -2,17 +2,11 @@ using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Wallets;
 
-internal sealed class WalletReconcileCommand : LeafCommand
+internal sealed class WalletReconcileCommand()
+    : LeafCommand("reconcile", "Compare an account's books with the chain at a final block", "vaultgrid wallet reconcile treasury")
 {
     private readonly Argument<string> _account = WalletCommands.Account();
     private readonly Option<bool> _noWait = Inputs.Flag("--no-wait", "Only begin it; 'wallet reconciliations' shows its end");
-
-    public WalletReconcileCommand()
-        : base("reconcile", "Compare an account's books with the chain at a final block", "vaultgrid wallet reconcile treasury")
-    {
-        Arguments.Add(_account);
-        Options.Add(_noWait);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -4,22 +4,15 @@ using VaultGrid.Model.Json;
 
 namespace VaultGrid.Cli.Wallets;
 
-internal sealed class WalletReconciliationsCommand : LeafCommand
+internal sealed class WalletReconciliationsCommand()
+    : LeafCommand(
+        "reconciliations",
+        "List an account's reconciliations by page, newest first",
+        "vaultgrid wallet reconciliations treasury --limit 31"
+    )
 {
     private readonly Argument<string> _account = WalletCommands.Account();
     private readonly PageOptions _page = new();
-
-    public WalletReconciliationsCommand()
-        : base(
-            "reconciliations",
-            "List an account's reconciliations by page, newest first",
-            "vaultgrid wallet reconciliations treasury --limit 31"
-        )
-    {
-        Arguments.Add(_account);
-        foreach (var option in _page.All)
-            Options.Add(option);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -1,15 +1,13 @@
 namespace VaultGrid.Cli.Wallets;
 
-internal sealed class WalletRepairCommand : LeafCommand
+internal sealed class WalletRepairCommand()
+    : LeafCommand(
+        "repair",
+        "Compare final payments with the chain, send lost ones again, and end the alarm",
+        "vaultgrid wallet repair treasury"
+    )
 {
     private readonly Argument<string> _account = WalletCommands.Account();
-
-    public WalletRepairCommand()
-        : base(
-            "repair",
-            "Compare final payments with the chain, send lost ones again, and end the alarm",
-            "vaultgrid wallet repair treasury"
-        ) => Arguments.Add(_account);
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

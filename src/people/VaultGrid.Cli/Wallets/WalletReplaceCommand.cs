@@ -19,11 +19,8 @@ internal sealed class WalletReplaceCommand : LeafCommand
         : base(name, description, $"vaultgrid wallet {name} treasury invoice-17")
     {
         _cancels = cancels;
-        Arguments.Add(_account);
-        Arguments.Add(_id);
-        Option[] own = cancels ? [_ceiling, _freeId, _giveUp] : [_ceiling];
-        foreach (var option in own.Concat(_following.All))
-            Options.Add(option);
+        if (!cancels)
+            Omit(_freeId, _giveUp);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)

@@ -13,12 +13,12 @@ internal sealed class WalletSendCommand : LeafCommand
     private readonly Option<string> _to = Inputs.Required("--to PAYEE", "Who is paid: a name of the address book, or a whole address");
     private readonly Option<string> _amount = Inputs.Required("--amount AMOUNT", "How much, in whole units such as 1.5");
     private readonly Option<string?> _asset = Inputs.Optional("--asset SYMBOL", "A token's symbol or contract [default: the chain's coin]");
+    private readonly Option<string?> _data = Inputs.Optional("--data HEX", "Call data for the contract at --to");
     private readonly Option<string?> _id = Inputs.Optional(
         "--id ID",
         "Your name for the payment; the same id is never paid twice [default: a new one]"
     );
     private readonly Option<string?> _purpose = Inputs.Optional("--purpose TEXT", "What it is for; approvers and the statement show it");
-    private readonly Option<string?> _data = Inputs.Optional("--data HEX", "Call data for the contract at --to");
     private readonly Option<string?> _ceiling = Inputs.Optional(
         "--fee-ceiling AMOUNT",
         "Most that the chain may take, speeding up included, in its coin [default: four times the fee]"
@@ -27,7 +27,7 @@ internal sealed class WalletSendCommand : LeafCommand
         "--raise-fees",
         "Have the wallet speed it up by itself while it offers too little, below the fee ceiling"
     );
-
+    private readonly GapOption _gaps = new();
     private readonly Option<TimeSpan?> _expires = Inputs.Span(
         "--expires",
         "When it is dropped unless it is signed, at most 7d [default: 24h, and as long as rules have a signature wait]"
@@ -37,7 +37,6 @@ internal sealed class WalletSendCommand : LeafCommand
         "Pay an address that the address book lacks, where the key's rules allow that"
     );
     private readonly Option<bool> _dryRun = Inputs.Flag("--dry-run", "Build and explain it, and order nothing");
-    private readonly GapOption _gaps = new();
     private readonly PaymentFollowing _following = new(PaymentStates.Final);
     private readonly bool _sweeps;
 
@@ -45,13 +44,8 @@ internal sealed class WalletSendCommand : LeafCommand
         : base(name, description, example)
     {
         _sweeps = sweeps;
-        Arguments.Add(_account);
-        Option[] what = sweeps ? [_to, _asset] : [_to, _amount, _asset, _data];
-        foreach (
-            var option in what.Concat([_id, _purpose, _ceiling, _raiseFees, _gaps.Option, _expires, _unlisted, _dryRun])
-                .Concat(_following.All)
-        )
-            Options.Add(option);
+        if (sweeps)
+            Omit(_amount, _data);
     }
 
     protected override async Task<Report> RunAsync(Invocation run)

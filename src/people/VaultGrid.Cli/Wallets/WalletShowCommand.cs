@@ -3,12 +3,9 @@ using VaultGrid.Client.Json;
 
 namespace VaultGrid.Cli.Wallets;
 
-internal sealed class WalletShowCommand : LeafCommand
+internal sealed class WalletShowCommand() : LeafCommand("show", "Show an account with its balances", "vaultgrid wallet show treasury")
 {
     private readonly Argument<string> _account = WalletCommands.Account();
-
-    public WalletShowCommand()
-        : base("show", "Show an account with its balances", "vaultgrid wallet show treasury") => Arguments.Add(_account);
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -6,24 +6,17 @@ using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Wallets;
 
-internal sealed class WalletStatementCommand : LeafCommand
+internal sealed class WalletStatementCommand()
+    : LeafCommand(
+        "statement",
+        "Write an account's payments and deposits as CSV for bookkeeping",
+        "vaultgrid wallet statement treasury --from 2027-01-01 --through 2027-01-31 --out january.csv"
+    )
 {
     private readonly Argument<string> _account = WalletCommands.Account();
     private readonly Option<string> _out = Inputs.Required("--out FILE", "Where the CSV goes; - for standard output");
     private readonly Option<string?> _from = Inputs.Optional("--from YYYY-MM-DD", "First day, in UTC");
     private readonly Option<string?> _through = Inputs.Optional("--through YYYY-MM-DD", "Last day, in UTC");
-
-    public WalletStatementCommand()
-        : base(
-            "statement",
-            "Write an account's payments and deposits as CSV for bookkeeping",
-            "vaultgrid wallet statement treasury --from 2027-01-01 --through 2027-01-31 --out january.csv"
-        )
-    {
-        Arguments.Add(_account);
-        foreach (var option in new Option[] { _out, _from, _through })
-            Options.Add(option);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

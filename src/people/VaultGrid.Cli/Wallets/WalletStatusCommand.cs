@@ -2,20 +2,12 @@ using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Wallets;
 
-internal sealed class WalletStatusCommand : LeafCommand
+internal sealed class WalletStatusCommand()
+    : LeafCommand("status", "Show where a payment stands, or wait for it", "vaultgrid wallet status treasury invoice-17 --wait final")
 {
     private readonly Argument<string> _account = WalletCommands.Account();
     private readonly Argument<string> _id = WalletCommands.Payment();
     private readonly PaymentFollowing _following = new(PaymentFollowing.NoWait);
-
-    public WalletStatusCommand()
-        : base("status", "Show where a payment stands, or wait for it", "vaultgrid wallet status treasury invoice-17 --wait final")
-    {
-        Arguments.Add(_account);
-        Arguments.Add(_id);
-        foreach (var option in _following.All)
-            Options.Add(option);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run) =>
         await _following.FollowAsync(

@@ -10,13 +10,11 @@ internal sealed class WalletSubmitCommand : LeafCommand
     private readonly PaymentFollowing _following = new(PaymentStates.Final);
 
     public WalletSubmitCommand()
-        : base("submit", "Bring a payment's transaction that your own key has signed", "vaultgrid wallet submit savings rent-3 signed.hex")
-    {
-        foreach (var argument in new Argument[] { _account, _id, _file })
-            Arguments.Add(argument);
-        foreach (var option in _following.Waiting)
-            Options.Add(option);
-    }
+        : base(
+            "submit",
+            "Bring a payment's transaction that your own key has signed",
+            "vaultgrid wallet submit savings rent-3 signed.hex"
+        ) => Omit(_following.All.Except(_following.Waiting));
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -1,17 +1,10 @@
 namespace VaultGrid.Cli.Wallets;
 
-internal sealed class WalletSweepsCommand : LeafCommand
+internal sealed class WalletSweepsCommand()
+    : LeafCommand("sweeps", "List the sweeps of an account's deposits by page, newest first", "vaultgrid wallet sweeps exchange --limit 20")
 {
     private readonly Argument<string> _account = WalletCommands.Account();
     private readonly PageOptions _page = new();
-
-    public WalletSweepsCommand()
-        : base("sweeps", "List the sweeps of an account's deposits by page, newest first", "vaultgrid wallet sweeps exchange --limit 20")
-    {
-        Arguments.Add(_account);
-        foreach (var option in _page.All)
-            Options.Add(option);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -3,24 +3,17 @@ using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Webhooks;
 
-internal sealed class WebhookAddCommand : LeafCommand
+internal sealed class WebhookAddCommand()
+    : LeafCommand(
+        "add",
+        "Add a webhook for the events that you may see, and show its secret",
+        "vaultgrid webhook add ledger --url https://backend.example/events --type deposit.final,payment"
+    )
 {
     private readonly Argument<string> _name = WebhookCommands.Name();
     private readonly Option<string> _url = Inputs.Required("--url URL", "The receiver's HTTPS URL");
     private readonly EventFilterOptions _filter = new();
     private readonly Option<string?> _after = Inputs.Optional("--after CURSOR", "Start behind this cursor instead of now");
-
-    public WebhookAddCommand()
-        : base(
-            "add",
-            "Add a webhook for the events that you may see, and show its secret",
-            "vaultgrid webhook add ledger --url https://backend.example/events --type deposit.final,payment"
-        )
-    {
-        Arguments.Add(_name);
-        foreach (var option in _filter.All.Prepend(_url).Append(_after))
-            Options.Add(option);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -2,17 +2,11 @@ using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Webhooks;
 
-internal sealed class WebhookResendCommand : LeafCommand
+internal sealed class WebhookResendCommand()
+    : LeafCommand("resend", "Deliver the events that were given up again, or one event", "vaultgrid webhook resend ledger")
 {
     private readonly Argument<string> _name = WebhookCommands.Name();
     private readonly Option<string?> _event = Inputs.Optional("--event ID", "Only this event, whether it arrived or not");
-
-    public WebhookResendCommand()
-        : base("resend", "Deliver the events that were given up again, or one event", "vaultgrid webhook resend ledger")
-    {
-        Arguments.Add(_name);
-        Options.Add(_event);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run) =>
         WebhookText.Report(

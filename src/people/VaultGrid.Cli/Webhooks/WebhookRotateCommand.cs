@@ -2,7 +2,8 @@ using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Webhooks;
 
-internal sealed class WebhookRotateCommand : LeafCommand
+internal sealed class WebhookRotateCommand()
+    : LeafCommand("rotate", "Give a webhook a new secret, and show it", "vaultgrid webhook rotate ledger --overlap 2h")
 {
     private readonly Argument<string> _name = WebhookCommands.Name();
     private readonly Option<TimeSpan?> _overlap = Inputs.Span(
@@ -10,14 +11,6 @@ internal sealed class WebhookRotateCommand : LeafCommand
         "How long the old secret signs too: a day unless given, 7 at most"
     );
     private readonly Option<bool> _leaked = Inputs.Flag("--leaked", "End the old secret at once");
-
-    public WebhookRotateCommand()
-        : base("rotate", "Give a webhook a new secret, and show it", "vaultgrid webhook rotate ledger --overlap 2h")
-    {
-        Arguments.Add(_name);
-        Options.Add(_overlap);
-        Options.Add(_leaked);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

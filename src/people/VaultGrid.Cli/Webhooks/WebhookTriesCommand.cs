@@ -6,18 +6,11 @@ using VaultGrid.Model.Json;
 
 namespace VaultGrid.Cli.Webhooks;
 
-internal sealed class WebhookTriesCommand : LeafCommand
+internal sealed class WebhookTriesCommand()
+    : LeafCommand("tries", "List a webhook's tries by page, newest first", "vaultgrid webhook tries ledger")
 {
     private readonly Argument<string> _name = WebhookCommands.Name();
     private readonly PageOptions _page = new();
-
-    public WebhookTriesCommand()
-        : base("tries", "List a webhook's tries by page, newest first", "vaultgrid webhook tries ledger")
-    {
-        Arguments.Add(_name);
-        foreach (var option in _page.All)
-            Options.Add(option);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -3,11 +3,8 @@ using VaultGrid.Dpk;
 namespace VaultGrid.Cli.Dpk;
 
 /// <summary>A command of an installed module. None of them needs a grid.</summary>
-internal abstract class DeviceCommand : LeafCommand
+internal abstract class DeviceCommand(string name, string description, string example) : LeafCommand(name, description, example)
 {
-    protected DeviceCommand(string name, string description, string example)
-        : base(name, description, example) => Options.Add(Folder);
-
     protected Option<string> Folder { get; } = DpkInputs.Device();
 
     protected abstract Task<Report> RunAsync(Invocation run, DeviceModule device);

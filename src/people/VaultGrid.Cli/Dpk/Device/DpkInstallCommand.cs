@@ -3,7 +3,12 @@ using VaultGrid.Dpk;
 
 namespace VaultGrid.Cli.Dpk;
 
-internal sealed class DpkInstallCommand : LeafCommand
+internal sealed class DpkInstallCommand()
+    : LeafCommand(
+        "install",
+        "Make a device's keys and its empty wallet",
+        "vaultgrid dpk install --network network.json --identity pump.example.com"
+    )
 {
     private readonly Option<string> _device = DpkInputs.Device();
     private readonly Option<string> _network = DpkInputs.Network();
@@ -19,17 +24,6 @@ internal sealed class DpkInstallCommand : LeafCommand
         "--authorities FILE",
         "The certificate's CA bundle: the identity is then the UUID of its holder"
     );
-
-    public DpkInstallCommand()
-        : base(
-            "install",
-            "Make a device's keys and its empty wallet",
-            "vaultgrid dpk install --network network.json --identity pump.example.com"
-        )
-    {
-        foreach (var option in (Option[])[_device, _network, _identity, _certificate, _authorities])
-            Options.Add(option);
-    }
 
     protected override Task<Report> RunAsync(Invocation run)
     {

@@ -2,23 +2,16 @@ using VaultGrid.Dpk;
 
 namespace VaultGrid.Cli.Dpk;
 
-internal sealed class DpkLookupCommand : LeafCommand
+internal sealed class DpkLookupCommand()
+    : LeafCommand(
+        "lookup",
+        "Read a device's public key from the chain, by this device's network file or another",
+        "vaultgrid dpk lookup pump.example.com"
+    )
 {
     private readonly Argument<string> _identity = DpkInputs.Identity();
     private readonly Option<string> _device = DpkInputs.Device();
     private readonly Option<string> _network = DpkInputs.Network(required: false);
-
-    public DpkLookupCommand()
-        : base(
-            "lookup",
-            "Read a device's public key from the chain, by this device's network file or another",
-            "vaultgrid dpk lookup pump.example.com"
-        )
-    {
-        Arguments.Add(_identity);
-        Options.Add(_device);
-        Options.Add(_network);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -6,7 +6,12 @@ using VaultGrid.Dpk;
 
 namespace VaultGrid.Cli.Dpk;
 
-internal sealed class DpkServeCommand : DeviceCommand
+internal sealed class DpkServeCommand()
+    : DeviceCommand(
+        "serve",
+        "Run the device's module: answer other devices, and serve the API to applications",
+        "vaultgrid dpk serve --http-port 7462"
+    )
 {
     private readonly Option<string?> _listen = Inputs.Optional<string?>(
         "--listen IP:PORT",
@@ -25,17 +30,6 @@ internal sealed class DpkServeCommand : DeviceCommand
         "--gateway IP:PORT",
         "Where constrained devices get lookups and tickets, over TLS-PSK with their link keys"
     );
-
-    public DpkServeCommand()
-        : base(
-            "serve",
-            "Run the device's module: answer other devices, and serve the API to applications",
-            "vaultgrid dpk serve --http-port 7462"
-        )
-    {
-        foreach (var option in (Option[])[_listen, _socket, _http, _gateway])
-            Options.Add(option);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run, DeviceModule device)
     {

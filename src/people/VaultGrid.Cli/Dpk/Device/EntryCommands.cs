@@ -8,16 +8,14 @@ internal sealed class DpkShowCommand() : DeviceCommand("show", "Show this device
     protected override Task<Report> RunAsync(Invocation run, DeviceModule device) => Task.FromResult(DpkText.Fields(DpkText.Json(device)));
 }
 
-internal sealed class DpkRegisterCommand : DeviceCommand
+internal sealed class DpkRegisterCommand()
+    : DeviceCommand(
+        "register",
+        "Enter the registry with a token; on a gateway, also enter a device that it speaks for",
+        "vaultgrid dpk register pump.token"
+    )
 {
     private readonly Argument<string> _token = Inputs.Argument("TOKEN", "The token, or a file that holds it");
-
-    public DpkRegisterCommand()
-        : base(
-            "register",
-            "Enter the registry with a token; on a gateway, also enter a device that it speaks for",
-            "vaultgrid dpk register pump.token"
-        ) => Arguments.Add(_token);
 
     protected override async Task<Report> RunAsync(Invocation run, DeviceModule device)
     {
@@ -29,16 +27,13 @@ internal sealed class DpkRegisterCommand : DeviceCommand
     }
 }
 
-internal sealed class DpkRotateCommand : DeviceCommand
+internal sealed class DpkRotateCommand()
+    : DeviceCommand("rotate", "List new keys for this device, or finish a rotation that was interrupted", "vaultgrid dpk rotate")
 {
     private readonly Option<string?> _certificate = Inputs.Optional(
         "--certificate FILE",
         "A renewed certificate, whose key is listed from now on"
     );
-
-    public DpkRotateCommand()
-        : base("rotate", "List new keys for this device, or finish a rotation that was interrupted", "vaultgrid dpk rotate") =>
-        Options.Add(_certificate);
 
     protected override async Task<Report> RunAsync(Invocation run, DeviceModule device)
     {
@@ -49,13 +44,10 @@ internal sealed class DpkRotateCommand : DeviceCommand
     }
 }
 
-internal sealed class DpkRevokeCommand : DeviceCommand
+internal sealed class DpkRevokeCommand()
+    : DeviceCommand("revoke", "Revoke this device, or one that it speaks for", "vaultgrid dpk revoke pump.example.com")
 {
     private readonly Argument<string> _identity = DpkInputs.Identity();
-
-    public DpkRevokeCommand()
-        : base("revoke", "Revoke this device, or one that it speaks for", "vaultgrid dpk revoke pump.example.com") =>
-        Arguments.Add(_identity);
 
     protected override async Task<Report> RunAsync(Invocation run, DeviceModule device) =>
         DpkText.Fields(DpkText.Json(await device.Entry.RevokeAsync(run.Id(_identity), run.Cancellation).OrEnd()));

@@ -3,20 +3,14 @@ using VaultGrid.Dpk;
 
 namespace VaultGrid.Cli.Dpk;
 
-internal sealed class DpkConnectCommand : DeviceCommand
+internal sealed class DpkConnectCommand()
+    : DeviceCommand("connect", "Agree on a pre-shared key with another device, and print it", "vaultgrid dpk connect pump.example.com")
 {
     private readonly Argument<string> _peer = DpkInputs.Identity("PEER");
     private readonly Option<string?> _address = Inputs.Optional(
         "--address HOST:PORT",
         $"Where its module listens; its identity and port {Endpoints.DevicePort} unless given"
     );
-
-    public DpkConnectCommand()
-        : base("connect", "Agree on a pre-shared key with another device, and print it", "vaultgrid dpk connect pump.example.com")
-    {
-        Arguments.Add(_peer);
-        Options.Add(_address);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run, DeviceModule device)
     {
@@ -25,21 +19,15 @@ internal sealed class DpkConnectCommand : DeviceCommand
     }
 }
 
-internal sealed class DpkTicketCommand : DeviceCommand
+internal sealed class DpkTicketCommand()
+    : DeviceCommand(
+        "ticket",
+        "On a gateway: print a key and a ticket for a device that can't read a chain",
+        "vaultgrid dpk ticket 6f1c2a52-8d0e-4b7a-9c35-0e4d7a1b9f20 pump.example.com"
+    )
 {
     private readonly Argument<string> _device = DpkInputs.Identity("DEVICE", "The constrained device");
     private readonly Argument<string> _server = DpkInputs.Identity("SERVER", "Whom it wants to reach");
-
-    public DpkTicketCommand()
-        : base(
-            "ticket",
-            "On a gateway: print a key and a ticket for a device that can't read a chain",
-            "vaultgrid dpk ticket 6f1c2a52-8d0e-4b7a-9c35-0e4d7a1b9f20 pump.example.com"
-        )
-    {
-        Arguments.Add(_device);
-        Arguments.Add(_server);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run, DeviceModule device)
     {
@@ -48,16 +36,14 @@ internal sealed class DpkTicketCommand : DeviceCommand
     }
 }
 
-internal sealed class DpkLinkKeyCommand : DeviceCommand
+internal sealed class DpkLinkKeyCommand()
+    : DeviceCommand(
+        "link-key",
+        "On a gateway: print the key with which a constrained device reaches it",
+        "vaultgrid dpk link-key 6f1c2a52-8d0e-4b7a-9c35-0e4d7a1b9f20"
+    )
 {
     private readonly Argument<string> _device = DpkInputs.Identity("DEVICE", "The constrained device");
-
-    public DpkLinkKeyCommand()
-        : base(
-            "link-key",
-            "On a gateway: print the key with which a constrained device reaches it",
-            "vaultgrid dpk link-key 6f1c2a52-8d0e-4b7a-9c35-0e4d7a1b9f20"
-        ) => Arguments.Add(_device);
 
     protected override Task<Report> RunAsync(Invocation run, DeviceModule device)
     {

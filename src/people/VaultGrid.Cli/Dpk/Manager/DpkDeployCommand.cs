@@ -3,21 +3,15 @@ using VaultGrid.Dpk;
 
 namespace VaultGrid.Cli.Dpk;
 
-internal sealed class DpkDeployCommand : LeafCommand
+internal sealed class DpkDeployCommand()
+    : LeafCommand(
+        "deploy",
+        "Deploy the registry for a key of the vault, and pass the founder's ether on to that key",
+        "vaultgrid dpk deploy registry --cluster 1 --key dpk"
+    )
 {
     private readonly Argument<string> _directory = Inputs.Argument("DIR", "The directory of 'dpk init'");
-    private readonly OwnerOptions _owner;
-
-    public DpkDeployCommand()
-        : base(
-            "deploy",
-            "Deploy the registry for a key of the vault, and pass the founder's ether on to that key",
-            "vaultgrid dpk deploy registry --cluster 1 --key dpk"
-        )
-    {
-        Arguments.Add(_directory);
-        _owner = new OwnerOptions(this);
-    }
+    private readonly OwnerOptions _owner = new();
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -5,7 +5,12 @@ using VaultGrid.Dpk;
 
 namespace VaultGrid.Cli.Dpk;
 
-internal sealed class DpkInitCommand : LeafCommand
+internal sealed class DpkInitCommand()
+    : LeafCommand(
+        "init",
+        "Plan a key registry: write its network file and the rules of its owner's key",
+        "vaultgrid dpk init registry --chain-id 31337 --node http://127.0.0.1:8545 --full --manager 127.0.0.1:7460 --permit client.pem"
+    )
 {
     private readonly Argument<string> _directory = Inputs.Argument("DIR", "Where the registry's files go");
     private readonly Option<ulong> _chain = Inputs.Required<ulong>("--chain-id N", "The chain; every blockchain node must confirm it");
@@ -29,18 +34,6 @@ internal sealed class DpkInitCommand : LeafCommand
         "0.005"
     );
     private readonly Option<string> _daily = DpkInputs.Ether("--daily", "The most that the rules let the key manager spend in a day", "1");
-
-    public DpkInitCommand()
-        : base(
-            "init",
-            "Plan a key registry: write its network file and the rules of its owner's key",
-            "vaultgrid dpk init registry --chain-id 31337 --node http://127.0.0.1:8545 --full --manager 127.0.0.1:7460 --permit client.pem"
-        )
-    {
-        Arguments.Add(_directory);
-        foreach (var option in (Option[])[_chain, _nodes, _full, _confirmations, _manager, _permit, _grant, _daily])
-            Options.Add(option);
-    }
 
     protected override Task<Report> RunAsync(Invocation run)
     {

@@ -12,6 +12,7 @@ namespace VaultGrid.Cli.Dpk;
 internal sealed class DpkManageCommand : LeafCommand
 {
     private readonly Argument<string> _directory = Inputs.Argument("DIR", "A directory with the registry's network.json");
+    private readonly OwnerOptions _owner = new();
     private readonly Option<string?> _listen = Inputs.Optional<string?>(
         "--listen IP:PORT",
         "Where devices are answered; [::] is every IPv4 and IPv6 address",
@@ -49,7 +50,6 @@ internal sealed class DpkManageCommand : LeafCommand
         "--direct",
         "Send to the network file's blockchain nodes, although the grid's wallet has a chain with this id"
     );
-    private readonly OwnerOptions _owner;
     private readonly MonitorFlags _monitor;
 
     public DpkManageCommand()
@@ -57,14 +57,7 @@ internal sealed class DpkManageCommand : LeafCommand
             "manage",
             "Run the key manager: issue tokens, fund new devices and approve their keys",
             "vaultgrid dpk manage registry --cluster 1 --key dpk --fee 0.01"
-        )
-    {
-        Arguments.Add(_directory);
-        _owner = new OwnerOptions(this);
-        foreach (var option in (Option[])[_listen, _socket, _fee, _grant, _resolver, _port, _private, _reinstate, _direct])
-            Options.Add(option);
-        _monitor = new MonitorFlags(this);
-    }
+        ) => _monitor = new MonitorFlags(this);
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

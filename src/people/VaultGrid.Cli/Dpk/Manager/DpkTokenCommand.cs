@@ -6,7 +6,12 @@ using VaultGrid.Model.Json;
 
 namespace VaultGrid.Cli.Dpk;
 
-internal sealed class DpkTokenCommand : LeafCommand
+internal sealed class DpkTokenCommand()
+    : LeafCommand(
+        "token",
+        "Get a device's registration token, or learn which proof or fee is missing",
+        "vaultgrid dpk token pump.example.com --wallet 0x70997970C51812dc3A010C7d01b50e0d17dc79C8 --out pump.token"
+    )
 {
     private readonly Argument<string> _identity = DpkInputs.Identity();
     private readonly Option<string> _wallet = Inputs.Required(
@@ -14,18 +19,6 @@ internal sealed class DpkTokenCommand : LeafCommand
         "The wallet of the device, or of its gateway, from 'dpk show'"
     );
     private readonly Option<string?> _out = Inputs.Optional("--out FILE", "Also write the token to this file");
-
-    public DpkTokenCommand()
-        : base(
-            "token",
-            "Get a device's registration token, or learn which proof or fee is missing",
-            "vaultgrid dpk token pump.example.com --wallet 0x70997970C51812dc3A010C7d01b50e0d17dc79C8 --out pump.token"
-        )
-    {
-        Arguments.Add(_identity);
-        Options.Add(_wallet);
-        Options.Add(_out);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -11,33 +11,24 @@ namespace VaultGrid.Cli.Dpk;
 /// A call that the rules keep from the key manager. The wallet orders it where a key is named; otherwise it is written out for
 /// <c>request new sign-ethereum</c>.
 /// </summary>
-internal abstract class OwnerCommand : LeafCommand
+internal abstract class OwnerCommand(string name, string description, string example, Argument<string> subject)
+    : LeafCommand(name, description, example)
 {
     protected const string Files = "--network registry/network.json --cluster 1 --key dpk --out request.json",
         Address = "0x70997970C51812dc3A010C7d01b50e0d17dc79C8";
 
     private readonly Option<string> _network = DpkInputs.Network();
-    private readonly Option<string?> _out = Inputs.Optional(
-        "--out FILE",
-        "With --cluster, the request to approve; otherwise the transaction, to be approved and signed"
-    );
+    private readonly OwnerOptions _owner = new(required: false);
     private readonly Option<string?> _purpose = Inputs.Optional(
         "--purpose TEXT",
         "With --cluster: why; approvers and the wallet's statement show it"
     );
-    private readonly OwnerOptions _owner;
+    private readonly Option<string?> _out = Inputs.Optional(
+        "--out FILE",
+        "With --cluster, the request to approve; otherwise the transaction, to be approved and signed"
+    );
 
-    protected OwnerCommand(string name, string description, string example, Argument<string> subject)
-        : base(name, description, example)
-    {
-        Arguments.Add(Subject = subject);
-        Options.Add(_network);
-        _owner = new OwnerOptions(this, required: false);
-        Options.Add(_purpose);
-        Options.Add(_out);
-    }
-
-    protected Argument<string> Subject { get; }
+    protected Argument<string> Subject { get; } = subject;
 
     protected static Argument<string> SuccessorArgument() => Inputs.Argument("SUCCESSOR", "The address of the new owner");
 

@@ -3,18 +3,11 @@ using VaultGrid.Dpk;
 namespace VaultGrid.Cli.Dpk;
 
 /// <summary>Which account of the vault owns a registry.</summary>
-internal sealed class OwnerOptions
+internal sealed class OwnerOptions(bool required = true) : OptionGroup
 {
-    private readonly Option<ClusterId> _cluster = Inputs.Cluster();
+    private readonly Option<ClusterId> _cluster = Inputs.Cluster().With(required);
     private readonly Option<KeyId> _key = Inputs.KeyOption("--key", "The key that owns the registry", "dpk");
     private readonly Option<DerivationPath?> _path = Inputs.Path("Its account; the first Ethereum account unless given");
-
-    public OwnerOptions(Command command, bool required = true)
-    {
-        _cluster.Required = required;
-        foreach (var option in (Option[])[_cluster, _key, _path])
-            command.Options.Add(option);
-    }
 
     /// <summary>True where a key is named. One that is named without its cluster ends the command.</summary>
     public bool AreGiven(Invocation run) =>

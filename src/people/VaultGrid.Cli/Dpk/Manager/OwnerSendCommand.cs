@@ -6,23 +6,17 @@ using VaultGrid.Dpk;
 
 namespace VaultGrid.Cli.Dpk;
 
-internal sealed class OwnerSendCommand : LeafCommand
+internal sealed class OwnerSendCommand()
+    : LeafCommand(
+        "send",
+        "Send a signed transaction and wait for its block",
+        "vaultgrid dpk owner send signed.hex --network registry/network.json"
+    )
 {
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(5);
 
     private readonly Argument<string> _signed = Inputs.Argument("FILE", "What 'sign' printed, or the raw transaction alone in hex");
     private readonly Option<string> _network = DpkInputs.Network();
-
-    public OwnerSendCommand()
-        : base(
-            "send",
-            "Send a signed transaction and wait for its block",
-            "vaultgrid dpk owner send signed.hex --network registry/network.json"
-        )
-    {
-        Arguments.Add(_signed);
-        Options.Add(_network);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -7,15 +7,13 @@ using VaultGrid.Dealing;
 namespace VaultGrid.Cli.Keys;
 
 /// <summary>The options that name a key in a file, or an account of a mnemonic, as the source of a move.</summary>
-internal sealed class KeyFromOutside
+internal sealed class KeyFromOutside : OptionGroup
 {
     private readonly KeyToImport _key = new();
     private readonly WrapKeyInputs _wrapKeys = new();
 
     public KeyFromOutside() =>
         _wrapKeys.Files.Description = "Wrap key of the holder that deals a key from outside, from 'threshold wrap-key'";
-
-    public IEnumerable<Option> All => [.. _key.All, _wrapKeys.Files, _wrapKeys.Challenge];
 
     public OldKey Read(Invocation run, KeyId name, HolderSet holders, Option<string?> authorities)
     {

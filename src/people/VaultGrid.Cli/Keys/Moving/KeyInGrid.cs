@@ -3,7 +3,7 @@ using VaultGrid.Client;
 namespace VaultGrid.Cli.Keys;
 
 /// <summary>The options that name an account of a copied key, or a dealt key, as the source of a move.</summary>
-internal sealed class KeyInGrid
+internal sealed class KeyInGrid : OptionGroup
 {
     private readonly Option<string?> _from = Inputs.Optional("--from KEY", "The copied or dealt key to move, as CLUSTER/NAME");
     private readonly Option<DerivationPath?> _account = Inputs.Path(
@@ -15,8 +15,6 @@ internal sealed class KeyInGrid
         "The nodes that take the key out: one that has a copied key, or one of each of t clusters of a dealt key. "
             + "The last deals, and sees the whole key [default: nodes that have it, new holders first]"
     );
-
-    public IEnumerable<Option> All => [_from, _account, _exporters];
 
     public async Task<OldKey> ReadAsync(Invocation run, HolderSet holders)
     {

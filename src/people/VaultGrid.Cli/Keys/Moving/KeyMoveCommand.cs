@@ -25,25 +25,7 @@ internal sealed class KeyMoveCommand : LeafCommand
             vaultgrid key move colder --from 1/cold --holders 1/1,2/1,3/1 --quorum 2 --admin admin-1.pem --admin admin-2.pem --purpose 'into shares' --out move.json
             vaultgrid key move legacy --import-key legacy.pem --wrap-key wrap.json --authorities authorities.pem --holders 1/1,1/2,1/3 --quorum 2 --admin admin-1.pem --admin admin-2.pem --purpose 'into shares' --out move.json
             """
-        )
-    {
-        _name.Description = "Name of the new key";
-        Arguments.Add(_name);
-        foreach (
-            var option in (Option[])
-                [
-                    .. _inGrid.All,
-                    .. _outside.All,
-                    .. _holders.All,
-                    .. _policy.Common,
-                    _policy.Rules,
-                    _policy.Refresh,
-                    _admins,
-                    .. _request.All,
-                ]
-        )
-            Options.Add(option);
-    }
+        ) => _name.Description = "Name of the new key";
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

@@ -4,7 +4,7 @@ using VaultGrid.Dealing;
 namespace VaultGrid.Cli.Keys.Recovering;
 
 /// <summary>The backups of one key, out of whatever a folder's pattern has matched.</summary>
-internal sealed class BackupInputs
+internal sealed class BackupInputs : OptionGroup
 {
     private readonly Argument<string[]> _files = Inputs.Argument<string[]>(
         "FILE",
@@ -18,12 +18,6 @@ internal sealed class BackupInputs
     /// <summary>Adds which key it is.</summary>
     public static Report Describe(Report report, BackupSet set) =>
         report.Field("key", $"{set.Birth?.KeyId.ToString() ?? "unnamed in these files"} ({KindOf(set)})").Field("hash", set.Key);
-
-    public void AddTo(Command command)
-    {
-        command.Arguments.Add(_files);
-        command.Options.Add(_key);
-    }
 
     public BackupSet Read(Invocation run)
     {

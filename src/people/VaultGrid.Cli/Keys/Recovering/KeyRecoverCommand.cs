@@ -22,13 +22,7 @@ internal sealed class KeyRecoverCommand : LeafCommand
             "recover",
             "Put a key together from its backups, without a grid, and write it as wallets import it",
             "vaultgrid key recover recovery/funds-* --admin-key admin-1.key --admin-key admin-3.key --out funds.xprv"
-        )
-    {
-        _backups.AddTo(this);
-        foreach (var option in _pieces.All.Concat([_path, _yes, _out]))
-            Options.Add(option);
-        Subcommands.Add(new RecoveryPieceCommand());
-    }
+        ) => Subcommands.Add(new RecoveryPieceCommand());
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

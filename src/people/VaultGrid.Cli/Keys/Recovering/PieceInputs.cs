@@ -4,7 +4,7 @@ using VaultGrid.Dealing;
 namespace VaultGrid.Cli.Keys.Recovering;
 
 /// <summary>The administrators of a recovery: those in the room with their keys, the others by the pieces that they sent.</summary>
-internal sealed class PieceInputs
+internal sealed class PieceInputs : OptionGroup
 {
     private const int MaxPieceFile = 8 << 20;
 
@@ -28,8 +28,6 @@ internal sealed class PieceInputs
         "--recipient-passphrase-file FILE",
         "File with that key's passphrase (else asked for)"
     );
-
-    public IEnumerable<Option> All => [_keys, _passphrases, _pieces, _recipient, _recipientPassphrase];
 
     /// <summary>Ends the command for wrong usage, before anybody types a passphrase.</summary>
     public void Check(Invocation run)

@@ -6,7 +6,12 @@ using VaultGrid.Dealing;
 namespace VaultGrid.Cli.Keys.Recovering;
 
 /// <summary>An absent administrator's part of a recovery. Their key stays with them; only the recipient opens what travels.</summary>
-internal sealed class RecoveryPieceCommand : LeafCommand
+internal sealed class RecoveryPieceCommand()
+    : LeafCommand(
+        "piece",
+        "Seal your pieces of a key's backups to the person who recovers it",
+        "vaultgrid key recover piece recovery/funds-* --admin-key admin-2.key --recipient rescue.pub --out 2.piece"
+    )
 {
     private readonly BackupInputs _backups = new();
     private readonly Option<string> _key = Inputs.Required("--admin-key FILE", "Your private key or recovery key: a file or a PKCS#11 URI");
@@ -23,18 +28,6 @@ internal sealed class RecoveryPieceCommand : LeafCommand
         "That key's SHA-256, as its owner told you; nothing is asked then"
     );
     private readonly Option<string> _out = Inputs.Required("--out FILE", "Where your pieces go, sealed to the recipient");
-
-    public RecoveryPieceCommand()
-        : base(
-            "piece",
-            "Seal your pieces of a key's backups to the person who recovers it",
-            "vaultgrid key recover piece recovery/funds-* --admin-key admin-2.key --recipient rescue.pub --out 2.piece"
-        )
-    {
-        _backups.AddTo(this);
-        foreach (var option in new Option[] { _key, _passphrase, _recipient, _fingerprint, _out })
-            Options.Add(option);
-    }
 
     protected override Task<Report> RunAsync(Invocation run)
     {

@@ -3,12 +3,10 @@ using System.Runtime.Versioning;
 namespace VaultGrid.Cli.UserDevices;
 
 /// <summary>A command on the installed program. It never opens the device's directory.</summary>
-internal abstract class InstallingCommand : LeafCommand
+internal abstract class InstallingCommand(string name, string description)
+    : LeafCommand(name, description, $"vaultgrid device {name} --prefix /usr/local")
 {
     private readonly Option<string?> _prefix = Inputs.Optional("--prefix DIR", "The directory above bin/ and lib/ (~/.local)");
-
-    protected InstallingCommand(string name, string description)
-        : base(name, description, $"vaultgrid device {name} --prefix /usr/local") => Options.Add(_prefix);
 
     [SupportedOSPlatform("linux")]
     protected abstract Report Work(Invocation run, Installation installation);

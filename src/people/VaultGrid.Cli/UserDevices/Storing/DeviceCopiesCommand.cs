@@ -2,13 +2,10 @@ using VaultGrid.Client.Device;
 
 namespace VaultGrid.Cli.UserDevices;
 
-internal sealed class DeviceCopiesCommand : UnlockedCommand
+internal sealed class DeviceCopiesCommand()
+    : NodesCommand("copies", "Show where your key is stored, and each node's part of its totals", "vaultgrid device copies savings")
 {
     private readonly Argument<string> _key = DeviceCommands.Key();
-
-    public DeviceCopiesCommand()
-        : base("copies", "Show where your key is stored, and each node's part of its totals", "vaultgrid device copies savings") =>
-        Takes(_key, Node);
 
     protected override async Task<Report> WorkAsync(Invocation run, UserDevice device)
     {

@@ -2,17 +2,15 @@ using VaultGrid.Client.Device;
 
 namespace VaultGrid.Cli.UserDevices;
 
-internal sealed class DeviceCopyCommand : InstructingCommand
+internal sealed class DeviceCopyCommand()
+    : InstructingCommand(
+        "copy",
+        "Copy your key to another node, with its approvers, its rules and half of its totals",
+        "vaultgrid device copy savings --to andes"
+    )
 {
     private readonly Argument<string> _key = DeviceCommands.Key();
     private readonly Option<string> _to = Inputs.Required("--to NODE", "The pinned node that gets the copy");
-
-    public DeviceCopyCommand()
-        : base(
-            "copy",
-            "Copy your key to another node, with its approvers, its rules and half of its totals",
-            "vaultgrid device copy savings --to andes"
-        ) => Takes(_key, _to);
 
     protected override async Task<Report> WorkAsync(Invocation run, UserDevice device)
     {

@@ -3,16 +3,14 @@ using VaultGrid.Tunnels;
 
 namespace VaultGrid.Cli.UserDevices;
 
-internal sealed class DeviceDivideCommand : InstructingCommand
+internal sealed class DeviceDivideCommand()
+    : InstructingCommand(
+        "divide",
+        "Divide your key's totals evenly among its copies, after one was lost or imported",
+        "vaultgrid device divide savings"
+    )
 {
     private readonly Argument<string> _key = DeviceCommands.Key();
-
-    public DeviceDivideCommand()
-        : base(
-            "divide",
-            "Divide your key's totals evenly among its copies, after one was lost or imported",
-            "vaultgrid device divide savings"
-        ) => Takes(_key);
 
     protected override async Task<Report> WorkAsync(Invocation run, UserDevice device)
     {

@@ -15,7 +15,7 @@ internal sealed class DeviceExportCommand : InstructingCommand
             "export",
             "Have your key sealed to a recovery key of yours, as a file",
             "vaultgrid device export savings --to recovery.card --out savings.export"
-        ) => Takes(_key, _to, _output.Out);
+        ) => Omit(_output.All.Except([_output.Out]));
 
     protected override async Task<Report> WorkAsync(Invocation run, UserDevice device)
     {

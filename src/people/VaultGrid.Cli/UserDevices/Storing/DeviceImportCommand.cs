@@ -6,7 +6,12 @@ using VaultGrid.Tunnels;
 
 namespace VaultGrid.Cli.UserDevices;
 
-internal sealed class DeviceImportCommand : InstructingCommand
+internal sealed class DeviceImportCommand()
+    : InstructingCommand(
+        "import",
+        "Bring an exported key to a node",
+        "vaultgrid device import savings.export --recovery-key /media/stick/recovery --node andes"
+    )
 {
     private readonly Argument<string> _file = Inputs.Argument("EXPORT", "What 'device export' wrote");
     private readonly Option<string> _recovery = Inputs.Required("--recovery-key DIR", "The recovery key's directory");
@@ -15,13 +20,6 @@ internal sealed class DeviceImportCommand : InstructingCommand
     private readonly Option<string?> _rules = Inputs.Optional("--rules FILE", "The key's rules [default: those that it had]");
     private readonly Option<bool> _lift = Inputs.Flag("--lift", "Give it no rules");
     private readonly Option<bool> _check = Inputs.Flag("--check", "Only check that the export opens; needs no network");
-
-    public DeviceImportCommand()
-        : base(
-            "import",
-            "Bring an exported key to a node",
-            "vaultgrid device import savings.export --recovery-key /media/stick/recovery --node andes"
-        ) => Takes(_file, _recovery, _passphrase, _name, _rules, _lift, _check);
 
     protected override async Task<Report> WorkAsync(Invocation run, UserDevice device)
     {

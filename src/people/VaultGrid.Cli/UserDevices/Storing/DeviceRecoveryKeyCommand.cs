@@ -1,6 +1,11 @@
 namespace VaultGrid.Cli.UserDevices;
 
-internal sealed class DeviceRecoveryKeyCommand : LeafCommand
+internal sealed class DeviceRecoveryKeyCommand()
+    : LeafCommand(
+        "recovery-key",
+        "Make a key to export your keys to; needs no device and no network",
+        "vaultgrid device recovery-key /media/stick/recovery"
+    )
 {
     private readonly Argument<string> _directory = Inputs.Argument(
         "DIR",
@@ -12,19 +17,6 @@ internal sealed class DeviceRecoveryKeyCommand : LeafCommand
         "--unsafe-fast-passphrase",
         "For trying things out: guessing the passphrase costs next to nothing"
     );
-
-    public DeviceRecoveryKeyCommand()
-        : base(
-            "recovery-key",
-            "Make a key to export your keys to; needs no device and no network",
-            "vaultgrid device recovery-key /media/stick/recovery"
-        )
-    {
-        Arguments.Add(_directory);
-        Options.Add(_name);
-        Options.Add(_passphrase);
-        Options.Add(_fast);
-    }
 
     protected override Task<Report> RunAsync(Invocation run)
     {

@@ -2,7 +2,8 @@ using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Wallets;
 
-internal sealed class BatchCancelCommand : LeafCommand
+internal sealed class BatchCancelCommand()
+    : LeafCommand("cancel", "Cancel each payout of a batch that is in no block", "vaultgrid wallet batch cancel treasury payroll-03")
 {
     private readonly Argument<string> _account = WalletCommands.Account();
     private readonly Argument<string> _id = BatchCommands.Batch();
@@ -15,15 +16,6 @@ internal sealed class BatchCancelCommand : LeafCommand
         "Only drop payouts that are not signed, and let their ids be ordered again"
     );
     private readonly Option<bool> _giveUp = Inputs.Flag("--give-up", "Stop following payouts whose state is 'unknown', paid or not");
-
-    public BatchCancelCommand()
-        : base("cancel", "Cancel each payout of a batch that is in no block", "vaultgrid wallet batch cancel treasury payroll-03")
-    {
-        Arguments.Add(_account);
-        Arguments.Add(_id);
-        foreach (var option in new Option[] { _ceiling, _freeId, _giveUp })
-            Options.Add(option);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

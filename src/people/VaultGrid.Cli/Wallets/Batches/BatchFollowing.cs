@@ -4,7 +4,7 @@ using VaultGrid.Client;
 namespace VaultGrid.Cli.Wallets;
 
 /// <summary>What commands do with a batch that is under way: write its request out for those who approve, and wait.</summary>
-internal sealed class BatchFollowing(string wait)
+internal sealed class BatchFollowing(string wait) : OptionGroup
 {
     private readonly Option<string> _wait = Inputs
         .Optional("--wait STATE", "Until when to wait, for every payout: none, sent, included or final", wait)
@@ -15,8 +15,6 @@ internal sealed class BatchFollowing(string wait)
         "Stop waiting after this long; the batch goes on [default: no limit]"
     );
     private readonly Option<string?> _out = Inputs.Optional("--out FILE", "Where the request to approve goes");
-
-    public IEnumerable<Option> All => [_wait, _waitFor, _out];
 
     /// <summary>To be called before a batch is ordered. The file may exist where the order is a repetition.</summary>
     public async Task CheckAsync(Invocation run, string account, string batch)

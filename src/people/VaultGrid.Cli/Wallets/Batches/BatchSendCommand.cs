@@ -3,7 +3,12 @@ using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Wallets;
 
-internal sealed class BatchSendCommand : LeafCommand
+internal sealed class BatchSendCommand()
+    : LeafCommand(
+        "send",
+        "Pay the rows of a CSV file: files one request for all, waits for approvals and until they are final",
+        "vaultgrid wallet batch send treasury payouts.csv --id payroll-03"
+    )
 {
     private const string Point = "point",
         Comma = "comma";
@@ -35,23 +40,9 @@ internal sealed class BatchSendCommand : LeafCommand
         "--raise-fees",
         "Speed up transactions that offer too little, up to their fee ceilings"
     );
-    private readonly Option<bool> _dryRun = Inputs.Flag("--dry-run", "Build and check it, and order nothing");
     private readonly GapOption _gaps = new();
+    private readonly Option<bool> _dryRun = Inputs.Flag("--dry-run", "Build and check it, and order nothing");
     private readonly BatchFollowing _following = new(PaymentStates.Final);
-
-    public BatchSendCommand()
-        : base(
-            "send",
-            "Pay the rows of a CSV file: files one request for all, waits for approvals and until they are final",
-            "vaultgrid wallet batch send treasury payouts.csv --id payroll-03"
-        )
-    {
-        Arguments.Add(_account);
-        Arguments.Add(_file);
-        Option[] own = [_id, _asset, _decimal, _purpose, _ceiling, _expires, _unlisted, _raiseFees, _gaps.Option, _dryRun];
-        foreach (var option in own.Concat(_following.All))
-            Options.Add(option);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

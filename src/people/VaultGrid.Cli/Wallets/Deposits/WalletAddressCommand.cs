@@ -3,7 +3,12 @@ using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Wallets;
 
-internal sealed class WalletAddressCommand : LeafCommand
+internal sealed class WalletAddressCommand()
+    : LeafCommand(
+        "address",
+        "Give a customer a deposit address: the same one each time, verified and watched",
+        "vaultgrid wallet address treasury --for customer-17"
+    )
 {
     // A million references of the longest kind.
     private const int LongestFile = 66 << 20;
@@ -11,18 +16,6 @@ internal sealed class WalletAddressCommand : LeafCommand
     private readonly Argument<string> _account = WalletCommands.Account();
     private readonly Option<string?> _for = Inputs.Optional("--for REFERENCE", "Your name for the customer");
     private readonly Option<string?> _file = Inputs.Optional("--for-each FILE", "A file with one reference to a line");
-
-    public WalletAddressCommand()
-        : base(
-            "address",
-            "Give a customer a deposit address: the same one each time, verified and watched",
-            "vaultgrid wallet address treasury --for customer-17"
-        )
-    {
-        Arguments.Add(_account);
-        Options.Add(_for);
-        Options.Add(_file);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

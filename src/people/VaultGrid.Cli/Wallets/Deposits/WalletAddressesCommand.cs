@@ -2,20 +2,13 @@ using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Wallets;
 
-internal sealed class WalletAddressesCommand : LeafCommand
+internal sealed class WalletAddressesCommand()
+    : LeafCommand("addresses", "List or look up the deposit addresses that an account has given out", "vaultgrid wallet addresses treasury")
 {
     private readonly Argument<string> _account = WalletCommands.Account();
     private readonly Option<string?> _for = Inputs.Optional("--for REFERENCE", "Only that of this customer");
     private readonly Option<string?> _address = Inputs.Optional("--address ADDRESS", "Only this address");
     private readonly PageOptions _page = new();
-
-    public WalletAddressesCommand()
-        : base("addresses", "List or look up the deposit addresses that an account has given out", "vaultgrid wallet addresses treasury")
-    {
-        Arguments.Add(_account);
-        foreach (var option in _page.All.Prepend(_address).Prepend(_for))
-            Options.Add(option);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

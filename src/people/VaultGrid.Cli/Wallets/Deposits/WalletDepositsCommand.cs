@@ -4,20 +4,13 @@ using VaultGrid.Model.Json;
 
 namespace VaultGrid.Cli.Wallets;
 
-internal sealed class WalletDepositsCommand : LeafCommand
+internal sealed class WalletDepositsCommand()
+    : LeafCommand("deposits", "List an account's deposits by page, newest first", "vaultgrid wallet deposits treasury --state final")
 {
     private readonly Argument<string> _account = WalletCommands.Account();
     private readonly Option<string?> _state = Inputs.Optional("--state STATE", "Only those that are seen, final or lost");
     private readonly Option<string?> _for = Inputs.Optional("--for REFERENCE", "Only those of this customer");
     private readonly PageOptions _page = new();
-
-    public WalletDepositsCommand()
-        : base("deposits", "List an account's deposits by page, newest first", "vaultgrid wallet deposits treasury --state final")
-    {
-        Arguments.Add(_account);
-        foreach (var option in _page.All.Prepend(_for).Prepend(_state))
-            Options.Add(option);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

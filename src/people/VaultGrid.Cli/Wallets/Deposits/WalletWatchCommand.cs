@@ -2,7 +2,12 @@ using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Wallets;
 
-internal sealed class WalletWatchCommand : LeafCommand
+internal sealed class WalletWatchCommand()
+    : LeafCommand(
+        "watch",
+        "Record an account's deposits from now on, and show how far its chain's watcher has come",
+        "vaultgrid wallet watch treasury"
+    )
 {
     private readonly Argument<string> _account = WalletCommands.Account();
     private readonly Option<long?> _rescanFrom = Inputs.Optional<long?>(
@@ -13,18 +18,6 @@ internal sealed class WalletWatchCommand : LeafCommand
         "--resume",
         "After a final block was lost: accept the chain that the blockchain nodes have now, for all its accounts"
     );
-
-    public WalletWatchCommand()
-        : base(
-            "watch",
-            "Record an account's deposits from now on, and show how far its chain's watcher has come",
-            "vaultgrid wallet watch treasury"
-        )
-    {
-        Arguments.Add(_account);
-        Options.Add(_rescanFrom);
-        Options.Add(_resume);
-    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
