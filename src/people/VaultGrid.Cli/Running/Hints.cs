@@ -96,7 +96,8 @@ internal static class Hints
                 "'vaultgrid grid status' lists the clusters; 'vaultgrid ca add-cluster' makes the CA of a new one",
             RefusalCode.JoinReplayed => "run 'vaultgrid cluster sync' again",
             RefusalCode.JoinMismatch => "don't use the answer; if it happens again, treat the silo as compromised (docs/backup.md)",
-            RefusalCode.EnclaveFault => "read the enclave's log, and check its keys with 'vaultgrid cluster audit'",
+            RefusalCode.EnclaveFault =>
+                "suspect the relay or a silo if an answer was false; else read the enclave's log, and check its keys with 'vaultgrid cluster audit'",
             RefusalCode.AuditTooLong => "give a --message of at most 8 bytes",
             RefusalCode.AuditRate => "try again in a second",
             RefusalCode.ResourceUnknown => "check the name or path that the error shows",
