@@ -34,6 +34,11 @@ public sealed class GridFileTests : IDisposable
         );
 
     [Theory]
+    [InlineData("Acme, Inc."), InlineData("Müller & Söhne GmbH"), InlineData("21 Vaults (Europe) S.à r.l.")]
+    public void Organisation_has_its_name_as_in_the_register(string name) =>
+        Assert.Equal(name, Read(Sound.Replace("Acme", name, StringComparison.Ordinal), Encoding.UTF8).Name);
+
+    [Theory]
     [InlineData("\"quorum\": 2", "\"quorum\": 1", "'quorum' is at least 2")]
     [InlineData("\"quorum\": 2", "\"quorum\": 3", "less than the administrators")]
     [InlineData("\"quorum\": 2", "\"qourum\": 2", "$.qourum in line 3")]
@@ -48,6 +53,13 @@ public sealed class GridFileTests : IDisposable
     [InlineData("\"1/2\"] }", "\"1/2\"] }, \"b\": { \"nodes\": [\"1/3\"] }", "several hosts need a 'database'")]
     [InlineData("\"1/2\"] }", "\"1/2\"], \"relay\": false }", "at least one relay")]
     [InlineData("\"systemd\",", "\"systemd\", \"database\": \"Host=db;PASSWORD=hunter2\",", "has a password")]
+    [InlineData("\"systemd\",", "\"systemd\", \"database\": \"postgresql://me:hunter2@db/grid?sslmode=require\",", "has a password")]
+    [InlineData("\"systemd\",", "\"systemd\", \"database\": \"host=db user=me password = hunter2\",", "has a password")]
+    [InlineData("\"systemd\",", "\"systemd\", \"database\": \"Host=postgres://me:hunter2@db\",", "has a password")]
+    [InlineData("\"systemd\",", "\"systemd\", \"database\": \"postgresql://me@db/grid?sslmode=require\",", "is a connection string")]
+    [InlineData("\"systemd\",", "\"systemd\", \"database\": \"host=db dbname=grid\",", "is a connection string")]
+    [InlineData("Acme", "Acme\\u202e", "'name' has at most 64")]
+    [InlineData("Acme", "Acme\\n", "'name' has at most 64")]
     [InlineData("\"books\"", "\"ops\"", "which is the operator")]
     [InlineData("auditor on cluster 1", "auditor", "'clients.books' says what")]
     [InlineData("auditor on", "king on", "'clients.books'")]

@@ -2,6 +2,7 @@ using System.Data.Common;
 using System.Net;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using System.Text.RegularExpressions;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Policies;
 using VaultGrid.Model.Certificates;
@@ -10,7 +11,7 @@ using VaultGrid.Model.Rights;
 namespace VaultGrid.Cli.Guides;
 
 /// <summary>Reads <c>grid.json</c>. Its values end up in certificates, configurations and scripts, so each has a narrow form.</summary>
-internal static class GridFile
+internal static partial class GridFile
 {
     private const int Limit = 64 * 1024;
 
@@ -38,13 +39,13 @@ internal static class GridFile
         };
         var description = new GridDescription
         {
-            Name = PersonName("name", written.Name),
+            Name = OrganisationOf(written.Name),
             Address = AddressOf(written.Address),
             Deployment = deployment,
             Hosts = [.. (written.Hosts ?? []).Select(host => HostOf(host.Key, host.Value))],
             Database = DatabaseOf("database", written.Database),
             RelayDatabase = DatabaseOf("relayDatabase", written.RelayDatabase) ?? written.Database,
-            Administrators = [.. (written.Administrators ?? []).Select(name => PersonName("administrators", name))],
+            Administrators = [.. (written.Administrators ?? []).Select(AdministratorName)],
             Quorum = written.Quorum,
             Operator = ClientName("operator", written.Operator ?? "ops"),
             Clients = (written.Clients ?? []).ToDictionary(
@@ -149,20 +150,34 @@ internal static class GridFile
             ? address
             : throw Wrong("address", "is where callers reach the grid, such as https://vault.example:8443");
 
-    private static string? DatabaseOf(string member, string? connection)
+    private static string? DatabaseOf(string member, string? connection) =>
+        connection is null ? null
+        : Password().IsMatch(connection)
+            ? throw Wrong(member, "has a password, and this file is passed around: name a file on the hosts with Passfile=")
+        : NamesAHost(connection) ? connection
+        : throw Wrong(member, "is a connection string, such as Host=db.internal;Database=vaultgrid;Username=vaultgrid");
+
+    // A URL, or words with spaces as psql takes them, would pass as one long keyword or value. No silo can use either.
+    private static bool NamesAHost(string connection)
     {
         try
         {
-            var keys = new DbConnectionStringBuilder { ConnectionString = connection ?? "" }.Keys.Cast<string>();
-            return keys.Any(key => key.Contains("password", StringComparison.Ordinal) || key is "pwd" or "psw")
-                ? throw Wrong(member, "has a password, and this file is passed around: name a file on the hosts with Passfile=")
-                : connection;
+            var parts = new DbConnectionStringBuilder { ConnectionString = connection };
+            return (parts.TryGetValue("Host", out var host) || parts.TryGetValue("Server", out host))
+                && host is string name
+                && !name.Contains('=', StringComparison.Ordinal)
+                && !name.Contains("://", StringComparison.Ordinal);
         }
         catch (ArgumentException)
         {
-            throw Wrong(member, "is a connection string, such as Host=db.internal;Database=vaultgrid;Username=vaultgrid");
+            return false;
         }
     }
+
+    private static string OrganisationOf(string? name) =>
+        string.IsNullOrWhiteSpace(name) ? throw Wrong("name", "is missing or empty")
+        : Organisation().IsMatch(name) ? name
+        : throw Wrong("name", "has at most 64 letters, digits, spaces and signs, on one line");
 
     private static RightsLine Grant(string client, string? rights) =>
         rights?.Split(" on ", 2) is [var roles, var scope]
@@ -175,12 +190,20 @@ internal static class GridFile
             ? name
             : throw Wrong(member, "takes names of a-z, 0-9 and '-', other than 'authorities'");
 
-    private static string PersonName(string member, string? name) =>
-        string.IsNullOrEmpty(name) ? throw Wrong(member, "is missing or empty")
-        : PersonNames.Fault(name) is { } fault ? throw Wrong($"'{member}': {fault}")
+    private static string AdministratorName(string? name) =>
+        string.IsNullOrEmpty(name) ? throw Wrong("administrators", "is missing or empty")
+        : PersonNames.Fault(name) is { } fault ? throw Wrong($"'administrators': {fault}")
         : name;
 
     private static CommandEndedException Wrong(string member, string what) => Wrong($"'{member}' {what}");
+
+    // As a keyword, or behind the user's name in a URL.
+    [GeneratedRegex(@"(password|\bpwd|\bpsw)\s*=|://[^/@:]*:.*@", RegexOptions.IgnoreCase)]
+    private static partial Regex Password();
+
+    // X.509 has 64 characters for it. People compare it on their screens, so nothing in it is invisible.
+    [GeneratedRegex(@"^[\p{L}\p{M}\p{N}\p{P}\p{S} ]{1,64}\z")]
+    private static partial Regex Organisation();
 
     internal sealed record Written(
         string? Name,
