@@ -43,14 +43,22 @@ public sealed class PayoutSheetTests
         var file = Encoding.Latin1.GetBytes(
             "Payment ID;to;amount;asset;purpose;Name\nWD-1;a;1;;\"für \"\"März\"\";\r\nBüro\";Ann\nWD-2;b;2;ETH;;"
         );
-        var sheet = PayoutSheet.Of(file, "b", "USDC", null).Value;
+        var sheet = PayoutSheet.Of(file, "b", "USDC", null, "name").Value;
 
         Assert.Equal(
             [(2, "WD-1", "USDC", "für \"März\"; Büro"), (4L, "WD-2", "ETH", null)],
             sheet.Payouts.Select(one => (one.Row.Line, one.Payout.Id, one.Payout.Asset, one.Payout.Purpose))
         );
-        Assert.Equal(["Name"], sheet.Columns.Ignored);
         Assert.Equal("line 4: payout 'WD-2': no", sheet.Located(new Refusal(RefusalCode.WalletPayee, "payout 'WD-2': no")).Detail);
+    }
+
+    [Theory]
+    [InlineData("to,amount,payment_id\na,1,250"), InlineData("to,amount,paymentId,memo\na,1,250,")]
+    [InlineData("Withdrawal-ID,to,amount,purpose\n250,a,1,20271"), InlineData("id,to,amount,currency\n250,a,1,USD", "Currency")]
+    public void Ids_are_found_in_any_spelling_and_only_empty_or_named_columns_are_passed_over(string text, params string[] ignored)
+    {
+        var payout = Assert.Single(PayoutSheet.Of(Encoding.UTF8.GetBytes(text), "b", "USDC", null, ignored).Value.Payouts).Payout;
+        Assert.Equal(("250", "1", "USDC"), (payout.Id, payout.Amount, payout.Asset));
     }
 
     [Theory]
@@ -65,6 +73,10 @@ public sealed class PayoutSheetTests
     [InlineData("to,amount\na,", "line 2: the amount is missing")]
     [InlineData("to,amount\na,1,5", "line 2: '5' stands in a column without a name")]
     [InlineData("to,amount,purpose\na,1,5\nb,2", "line 2: '1,5' may be one amount or two cells")]
+    [InlineData("to,amount,purpose\na,1,250\nb,2,500", "line 2: '1,250' may be one amount or two cells")]
+    [InlineData("to,amount,purpose\na,7,rent\nb,12,50", "line 3: '12,50' may be one amount or two cells")]
+    [InlineData("to,amount,asset,network\na,1,USDC,Polygon", "line 1: the column 'network' is unknown")]
+    [InlineData("to,amount,currency,asset\na,5,USD,ETH", "line 1: the column 'currency' is unknown")]
     [InlineData("to,amount\na,1\n,1", "line 3: the payee is missing")]
     [InlineData("to,amount\na,1\nto,amount", "line 3: this is a second header")]
     [InlineData("to,amount\na,\"1\nb,2", "line 2: its quotes don't match")]

@@ -23,6 +23,10 @@ internal sealed class BatchSendCommand()
     private readonly Option<string> _decimal = Inputs
         .Optional<string>("--decimal MARK", "The file's decimal mark, point or comma [default: what its amounts show]")
         .Among(Point, Comma);
+    private readonly Option<string[]> _ignored = Inputs.Repeated(
+        "--ignore-column NAME",
+        "A column of the file that says nothing about what is paid; once for each"
+    );
     private readonly Option<string?> _purpose = Inputs.Optional("--purpose TEXT", "What it is for; approvers see it");
     private readonly Option<string?> _ceiling = Inputs.Optional(
         "--fee-ceiling AMOUNT",
@@ -48,9 +52,7 @@ internal sealed class BatchSendCommand()
     {
         var (account, file, id) = (run.Get(_account), run.Get(_file), run.Get(_id));
         char? mark = run.IsGiven(_decimal) ? (run.Get(_decimal) == Point ? '.' : ',') : null;
-        var sheet = PayoutSheet.Of(InputFile.Bytes(file), id, run.Get(_asset), mark).OrEnd(file);
-        if (sheet.Columns.Ignored.Any())
-            run.Screen.Progress($"note: these columns are ignored: {string.Join(", ", sheet.Columns.Ignored)}");
+        var sheet = PayoutSheet.Of(InputFile.Bytes(file), id, run.Get(_asset), mark, run.Get(_ignored)).OrEnd(file);
         var order = new BatchOrder
         {
             Id = id,

@@ -10,26 +10,36 @@ internal sealed record PayoutColumns(SheetRow Header, int To, int Amount, int? A
         IdNames = ["id", "payment id", "payout id", "withdrawal id"],
         PurposeNames = ["purpose", "description"];
 
-    /// <summary>The names of the columns that mean nothing here.</summary>
-    public IEnumerable<string> Ignored =>
-        Header.Cells.Where((name, at) => name.Length > 0 && at != To && at != Amount && at != Asset && at != Id && at != Purpose);
+    /// <summary>The columns that have a name, but none that means something here, and that the user didn't name to be ignored.</summary>
+    public required IReadOnlyList<int> Unknown { get; init; }
 
-    public static bool IsHeader(SheetRow row) => Find(row, ToNames).Count > 0 && Find(row, AmountNames).Count > 0;
+    public static bool IsHeader(SheetRow row) =>
+        row.Cells.Any(name => IsAmong(name, ToNames)) && row.Cells.Any(name => IsAmong(name, AmountNames));
 
-    public static Outcome<PayoutColumns> Of(SheetRow header)
+    public static Outcome<PayoutColumns> Of(SheetRow header, IReadOnlyList<string> ignored)
     {
-        var found = new[] { ToNames, AmountNames, AssetNames, IdNames, PurposeNames }.Select(names => Find(header, names)).ToList();
+        var read = Enumerable.Range(0, header.Cells.Length).Where(at => header[at].Length > 0 && !IsAmong(header[at], ignored)).ToList();
+        var found = new[] { ToNames, AmountNames, AssetNames, IdNames, PurposeNames }.Select(Find).ToList();
         if (found.Find(columns => columns.Count > 1) is { } rivals)
             return header.Fault($"the columns '{header[rivals[0]]}' and '{header[rivals[1]]}' mean the same: rename one");
-        var at = found.ConvertAll(columns => columns is [var only] ? only : default(int?));
-        return new PayoutColumns(header, at[0]!.Value, at[1]!.Value, at[2], at[3], at[4]);
+        if (
+            found.ConvertAll(columns => columns is [var only] ? only : default(int?))
+            is not [{ } to, { } amount, var asset, var id, var purpose]
+        )
+            return header.Fault("the columns of payees and amounts can't be ignored");
+        return new PayoutColumns(header, to, amount, asset, id, purpose)
+        {
+            Unknown = [.. read.Except(found.SelectMany(columns => columns))],
+        };
+
+        List<int> Find(string[] names) => Named(names[..1]) is { Count: > 0 } exact ? exact : Named(names);
+
+        List<int> Named(string[] names) => read.FindAll(at => IsAmong(header[at], names));
     }
 
-    private static List<int> Find(SheetRow row, string[] names)
-    {
-        return Named(names[..1]) is { Count: > 0 } exact ? exact : Named(names);
+    // 'Payment ID', payment_id and paymentId are one name.
+    private static bool IsAmong(string name, IEnumerable<string> names) =>
+        names.Select(Joined).Contains(Joined(name), StringComparer.OrdinalIgnoreCase);
 
-        List<int> Named(string[] any) =>
-            [.. Enumerable.Range(0, row.Cells.Length).Where(at => any.Contains(row[at], StringComparer.OrdinalIgnoreCase))];
-    }
+    private static string Joined(string name) => string.Concat(name.Where(sign => sign is not (' ' or '_' or '-')));
 }

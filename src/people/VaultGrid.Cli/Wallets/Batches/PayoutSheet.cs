@@ -7,8 +7,7 @@ namespace VaultGrid.Cli.Wallets;
 /// The payouts in a CSV file (docs/batches.md, "The file"). No row is skipped and nothing is guessed: what is unclear is refused.
 /// </summary>
 /// <param name="Payouts">Each payout with its row.</param>
-/// <param name="Columns">The columns.</param>
-internal sealed partial record PayoutSheet(IReadOnlyList<(SheetRow Row, Payout Payout)> Payouts, PayoutColumns Columns)
+internal sealed partial record PayoutSheet(IReadOnlyList<(SheetRow Row, Payout Payout)> Payouts)
 {
     private const string Separators = ",;\t|";
 
@@ -17,7 +16,8 @@ internal sealed partial record PayoutSheet(IReadOnlyList<(SheetRow Row, Payout P
     /// <param name="batch">The batch's id. Without a column of ids, payouts are numbered after it.</param>
     /// <param name="asset">The asset of rows that name none.</param>
     /// <param name="decimalMark">The decimal mark, where the user names it.</param>
-    public static Outcome<PayoutSheet> Of(byte[] file, string batch, string? asset, char? decimalMark)
+    /// <param name="ignored">The columns that the user names as saying nothing about what is paid.</param>
+    public static Outcome<PayoutSheet> Of(byte[] file, string batch, string? asset, char? decimalMark, params IReadOnlyList<string> ignored)
     {
         if (!SheetRow.TextOf(file).Is(out var text, out var refusal))
             return refusal;
@@ -30,7 +30,9 @@ internal sealed partial record PayoutSheet(IReadOnlyList<(SheetRow Row, Payout P
                 continue;
             if (rows[..header].Find(title => title.Cells.Any(Address().IsMatch)) is { } early)
                 return early.Fault("an address stands above the header: move the row below it, or remove it");
-            return PayoutColumns.Of(rows[header]).Then(columns => Of(rows[(header + 1)..], columns, separator, batch, asset, decimalMark));
+            return PayoutColumns
+                .Of(rows[header], ignored)
+                .Then(columns => Of(rows[(header + 1)..], columns, separator, batch, asset, decimalMark));
         }
 
         return new Refusal(RefusalCode.InputMalformed, "no row names the columns: expected a header such as 'id,to,amount,asset,purpose'");
@@ -57,15 +59,20 @@ internal sealed partial record PayoutSheet(IReadOnlyList<(SheetRow Row, Payout P
         if (rows.Count is 0 or > BatchDocument.Limit)
             return columns.Header.Fault($"{rows.Count} rows follow the header; a batch has 1 to {BatchDocument.Limit}");
 
-        // A column of assets under another name would turn every token into the coin.
-        if (columns.Asset is null && asset is null && columns.Ignored.FirstOrDefault() is { } unknown)
-            return columns.Header.Fault($"the column '{unknown}' is unknown, and none is named 'asset': rename it, or give --asset");
+        // It may name another asset, another chain, or the ids that keep a file from being paid twice.
+        if (
+            columns.Unknown.Where(at => rows.Exists(row => row[at].Length > 0)).Select(at => columns.Header[at]).FirstOrDefault() is
+            { } unknown
+        )
+            return columns.Header.Fault(
+                $"the column '{unknown}' is unknown: rename it, or give --ignore-column '{unknown}' if it says nothing about what is paid"
+            );
 
-        var isRagged = separator == ',' && rows.Exists(row => row.Cells.Length != columns.Header.Cells.Length);
+        var isRagged = rows.Exists(row => row.Cells.Length != columns.Header.Cells.Length);
         var lines = new Dictionary<string, long>(StringComparer.OrdinalIgnoreCase);
         foreach (var row in rows)
         {
-            if (FaultOf(row, columns, asset, isRagged) is { } cause)
+            if ((FaultOf(row, columns, asset) ?? (separator == ',' ? SplitAmount(row, columns, isRagged) : null)) is { } cause)
                 return row.Fault(cause);
             if (columns.Id is not null && !lines.TryAdd(row[columns.Id], row.Line))
                 return row.Fault($"the id '{row[columns.Id]}' is also that of line {lines[row[columns.Id]]}");
@@ -73,7 +80,7 @@ internal sealed partial record PayoutSheet(IReadOnlyList<(SheetRow Row, Payout P
 
         if (!SheetAmounts.Normalise(rows, columns.Amount, decimalMark).Is(out var amounts, out var refusal))
             return refusal;
-        return new PayoutSheet([.. rows.Select((row, index) => (row, PayoutOf(row, index)))], columns);
+        return new PayoutSheet([.. rows.Select((row, index) => (row, PayoutOf(row, index)))]);
 
         Payout PayoutOf(SheetRow row, int index) =>
             new()
@@ -86,7 +93,7 @@ internal sealed partial record PayoutSheet(IReadOnlyList<(SheetRow Row, Payout P
             };
     }
 
-    private static string? FaultOf(SheetRow row, PayoutColumns columns, string? asset, bool isRagged)
+    private static string? FaultOf(SheetRow row, PayoutColumns columns, string? asset)
     {
         if (row.Cells.Length == 0)
             return "its quotes don't match";
@@ -94,8 +101,6 @@ internal sealed partial record PayoutSheet(IReadOnlyList<(SheetRow Row, Payout P
             return "this is a second header: remove it";
         if (row.Cells.Index().FirstOrDefault(cell => cell.Item.Length > 0 && columns.Header[cell.Index].Length == 0).Item is { } stray)
             return $"'{stray}' stands in a column without a name: name the column, and quote cells that hold the separator";
-        if (isRagged && IsDigits(row[columns.Amount]) && IsDigits(row[columns.Amount + 1].Split('.')[0]))
-            return $"'{row[columns.Amount]},{row[columns.Amount + 1]}' may be one amount or two cells: write it with a decimal point";
         if (row[columns.To].Length == 0)
             return "the payee is missing; remove rows of sums and notes";
         if (columns.Id is not null && row[columns.Id].Length == 0)
@@ -106,6 +111,16 @@ internal sealed partial record PayoutSheet(IReadOnlyList<(SheetRow Row, Payout P
             return "its purpose goes on over lines with addresses: a closing quote is missing";
         return columns.Asset is not null && row[columns.Asset].Length == 0 && asset is null
             ? "the asset is missing: fill it in, or give --asset"
+            : null;
+    }
+
+    // Written by hand, 1,250 fills the next column. Ids may well be small numbers, and longer numbers are invoices rather than decimals.
+    private static string? SplitAmount(SheetRow row, PayoutColumns columns, bool isRagged)
+    {
+        var (amount, next) = (row[columns.Amount], row[columns.Amount + 1]);
+        var whole = next.Split('.')[0];
+        return IsDigits(amount) && IsDigits(whole) && (isRagged || (whole.Length <= 3 && columns.Id != columns.Amount + 1))
+            ? $"'{amount},{next}' may be one amount or two cells: write the amount with a decimal point"
             : null;
     }
 
