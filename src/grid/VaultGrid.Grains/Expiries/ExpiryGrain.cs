@@ -32,7 +32,8 @@ internal sealed class ExpiryGrain(
     {
         if (await TrustedAsync(cancellationToken) is not { } trusted)
             return new ExpiryReport([]);
-        var nodes = await NodesAsync(cancellationToken);
+        var nodes = await AttachedNodes.ReportsAsync(GrainFactory, cancellationToken);
+        nodes.RemoveAll(node => node.Phase == NodeReport.Retired);
         var now = time.GetUtcNow();
         await AskCollateralAsync(nodes.FindAll(MayHaveEvidence), now, cancellationToken);
         await KeepAsync(_register.Pruned(trusted, now), cancellationToken);
@@ -76,14 +77,6 @@ internal sealed class ExpiryGrain(
 
     private Task<TrustedAuthorities?> TrustedAsync(CancellationToken cancellationToken) =>
         authorities.GetAsync(GrainFactory, fresh: true, cancellationToken).AsTask();
-
-    private async Task<List<NodeReport>> NodesAsync(CancellationToken cancellationToken)
-    {
-        var attached = await GrainFactory.GetGrain<IGridGrain>(IGridGrain.Key).GetNodesAsync(cancellationToken);
-        var clusters = attached.Nodes.Select(node => node.Cluster.ToString()).Distinct();
-        var reports = await Task.WhenAll(clusters.Select(id => GrainFactory.GetGrain<IClusterGrain>(id).GetNodesAsync(cancellationToken)));
-        return [.. reports.SelectMany(cluster => cluster.Nodes).Where(node => node.Phase != NodeReport.Retired)];
-    }
 
     private IEnumerable<RoleCertificate> CertificateOf(NodeReport node) =>
         Parsed(node.Certificate).Where(certificate => certificate.Identity.Node == node.Node);

@@ -16,7 +16,7 @@ internal sealed class KeyDiscovery(SharedKeyDesk desk, IGrainFactory grains)
         if (name is not null && !listed.Keys.IsEmpty)
             return;
 
-        var members = (await NodesAsync(cancellationToken)).Where(IsMember);
+        var members = (await AttachedNodes.ReportsAsync(grains, cancellationToken)).Where(IsMember);
         var statuses = Task.WhenAll(members.Select(node => desk.AskAsync(grains, node.Node, new StatusCall(), cancellationToken)));
         var elsewhere = (await desk.Directory.KeysAsync(cancellationToken))
             .GroupBy(held => (held.Key.KeyId, held.Key.Key), held => held.Node)
@@ -37,7 +37,7 @@ internal sealed class KeyDiscovery(SharedKeyDesk desk, IGrainFactory grains)
     /// <summary>A key's version and evidence; null where this site holds no such key, or too few holders answer.</summary>
     public async Task<LearnSharedKey?> FindAsync(Hash256 key, CancellationToken cancellationToken)
     {
-        var nodes = await NodesAsync(cancellationToken);
+        var nodes = await AttachedNodes.ReportsAsync(grains, cancellationToken);
         if (nodes.Any(node => node.Keys.Any(held => held.Key == key && held.Kind is not null && !IsShared(held))))
             return null;
         if (await desk.Authorities.GetAsync(grains, fresh: true, cancellationToken) is not { } trusted)
@@ -75,15 +75,6 @@ internal sealed class KeyDiscovery(SharedKeyDesk desk, IGrainFactory grains)
 
     private bool AreOfSeveralSites(IEnumerable<NodeId> nodes) =>
         nodes.Select(node => desk.Sites.Of(node.Cluster)).Distinct().Count() >= SitesNeeded;
-
-    // As of the clusters' last checks.
-    private async Task<List<NodeReport>> NodesAsync(CancellationToken cancellationToken)
-    {
-        var attached = await grains.GetGrain<IGridGrain>(IGridGrain.Key).GetNodesAsync(cancellationToken);
-        var clusters = attached.Nodes.Select(node => node.Cluster.ToString()).Distinct();
-        var told = await Task.WhenAll(clusters.Select(cluster => grains.GetGrain<IClusterGrain>(cluster).GetNodesAsync(cancellationToken)));
-        return [.. told.SelectMany(reports => reports.Nodes)];
-    }
 
     // An enclave has verified the version that it states, and that its administrators approved the holders.
     private async Task<CertifiedVersion?> AskOwnAsync(
