@@ -10,6 +10,7 @@ namespace VaultGrid.Grains.Expiries;
 internal sealed class ExpiryOutlook(TrustedAuthorities trusted, bool hasOtherSites, DateTimeOffset now)
 {
     private const string Routine = "run 'vaultgrid ca routine' on the CA machine, then 'vaultgrid grid routine'";
+    private const string LateRoutine = "run 'vaultgrid ca routine --renew-expired' on the CA machine, then 'vaultgrid grid routine'";
 
     /// <summary>Everything, the soonest first.</summary>
     public ImmutableArray<Expiry> Of(
@@ -61,7 +62,7 @@ internal sealed class ExpiryOutlook(TrustedAuthorities trusted, bool hasOtherSit
         Of(
             certificate,
             now > certificate.NotAfter
-                ? $"renew it with 'vaultgrid ca renew', or revoke it if it is no longer needed; {Routine}"
+                ? $"{LateRoutine}; revoke it first if it is no longer needed"
                 : $"{Routine}; or revoke it if it is no longer needed"
         );
 
