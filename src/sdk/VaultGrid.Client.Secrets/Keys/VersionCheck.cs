@@ -20,7 +20,7 @@ internal static class VersionCheck
             return Proves("it names no holders that could share a key");
 
         var devices = Stated(version, statements, authorities, now);
-        var quorum = n >= (3 * f) + 1 ? n - f : n;
+        var quorum = HolderSet.QuorumOf(n, f);
         var voters = Voters(certified, devices, authorities, now);
         if (voters < quorum)
             return Proves($"{voters} holders voted for it, and {quorum} must have");
