@@ -115,18 +115,7 @@ internal sealed class WebhookBridgeGrain(BridgeAdmission admission, IWebhookStor
             ? await ReportAsync(webhook, cancellationToken)
             : new Refusal(RefusalCode.ResourceUnknown, $"the webhook '{webhook.Name}' has no delivery of {eventId}");
 
-    private NewEvent[] EndOfAlarm(Webhook webhook) =>
-        webhook.Disabled is null
-            ? []
-            :
-            [
-                NewEvent.AlarmCleared(
-                    null,
-                    webhook.Version + 1,
-                    time.GetUtcNow(),
-                    new("webhook", $"the webhook '{webhook.Name}' is enabled")
-                ),
-            ];
+    private NewEvent[] EndOfAlarm(Webhook webhook) => webhook.Disabled is null ? [] : [WebhookAlarms.Cleared(webhook, time.GetUtcNow())];
 
     private async Task<Outcome<WebhookReport>> SaveAsync(Webhook changed, CancellationToken cancellationToken, params NewEvent[] events) =>
         await store.SaveAsync(changed with { Version = changed.Version + 1 }, events)

@@ -1,7 +1,7 @@
 using VaultGrid.Client;
 using VaultGrid.Client.Grains;
 using VaultGrid.Grains;
-using VaultGrid.Grains.Events;
+using VaultGrid.Grains.Webhooks;
 
 namespace VaultGrid.Silo.Webhooks;
 
@@ -96,8 +96,7 @@ internal sealed partial class WebhookDesk(
     private Task<bool> DisableAsync(Webhook webhook, string why)
     {
         var disabled = webhook with { Disabled = why, Version = webhook.Version + 1 };
-        var alarm = new AlarmNotice("webhook", $"the webhook '{webhook.Name}' is disabled: {why}");
-        return store.SaveAsync(disabled, NewEvent.AlarmRaised(null, disabled.Version, time.GetUtcNow(), alarm));
+        return store.SaveAsync(disabled, WebhookAlarms.Raised(webhook, why, time.GetUtcNow()));
     }
 
     [LoggerMessage(EventId = 7311, Level = LogLevel.Warning, Message = "Event {Event} was given up for webhook {Webhook}: {Problem}")]

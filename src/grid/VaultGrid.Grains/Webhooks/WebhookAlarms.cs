@@ -1,0 +1,19 @@
+using VaultGrid.Grains.Events;
+
+namespace VaultGrid.Grains.Webhooks;
+
+/// <summary>The alarm that lasts while a webhook is disabled. Each method takes the webhook as it was before the change.</summary>
+public static class WebhookAlarms
+{
+    private const string Kind = "webhook";
+
+    /// <summary>The event for a webhook that is being disabled.</summary>
+    public static NewEvent Raised(Webhook webhook, string why, DateTimeOffset now)
+    {
+        ArgumentNullException.ThrowIfNull(webhook);
+        return NewEvent.AlarmRaised(null, webhook.Version + 1, now, new(Kind, $"the webhook '{webhook.Name}' is disabled: {why}"));
+    }
+
+    internal static NewEvent Cleared(Webhook webhook, DateTimeOffset now) =>
+        NewEvent.AlarmCleared(null, webhook.Version + 1, now, new(Kind, $"the webhook '{webhook.Name}' is enabled"));
+}
