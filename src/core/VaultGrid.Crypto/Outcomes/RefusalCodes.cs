@@ -217,6 +217,19 @@ public static class RefusalCodes
     /// <summary>True where the node can't serve the call, whatever the call says: another node may.</summary>
     public static bool IsNodeLocal(this RefusalCode code) => code.Cause() is RefusalCause.NodeUnavailable or RefusalCause.NodeUnfit;
 
+    /// <summary>
+    /// True for what a signer says while it is silent, has just started, lags a version behind or waits for its share. That passes.
+    /// </summary>
+    public static bool IsOfUnreadySigner(this RefusalCode code) =>
+        code is RefusalCode.EnclaveDetached or RefusalCode.SessionUnknown or RefusalCode.SessionMismatch or RefusalCode.StateConflict;
+
+    /// <summary>True where a certificate is refused. It takes the stable name, so that the codes of a newer peer count too.</summary>
+    public static bool IsAboutCertificate(string name)
+    {
+        ArgumentNullException.ThrowIfNull(name);
+        return name.StartsWith("certificate.", StringComparison.Ordinal);
+    }
+
     /// <summary>True where the same call may go through later, or on another node, without any change to it.</summary>
     public static bool IsRetriable(this RefusalCode code) =>
         code

@@ -44,7 +44,7 @@ internal static class RefusalChoice
             return Aborted(abort, failures);
         if (otherwise.Code != RefusalCode.GridUnavailable)
             return otherwise;
-        if (lastWords.Find(failure => !Passes(failure.KnownCode())) is { } lasting)
+        if (lastWords.Find(failure => failure.KnownCode()?.IsOfUnreadySigner() is not true) is { } lasting)
             return lasting.ToRefusal();
         return lastWords.Find(failure => failure.KnownCode() != RefusalCode.EnclaveDetached) is { } passing
             ? new Refusal(otherwise.Code, $"{otherwise.Detail} ({passing.ToRefusal().Detail})")
@@ -57,10 +57,6 @@ internal static class RefusalChoice
             .Where(failure => failure.KnownCode()?.IsFinal() is true)
             .GroupBy(failure => failure.Code, (_, same) => same.DistinctBy(failure => failure.Node).ToList())
             .MaxBy(same => same.Count);
-
-    // A node says these while it is silent, has just started, lags a version behind or waits for its share. The caller should come again.
-    private static bool Passes(RefusalCode? code) =>
-        code is RefusalCode.EnclaveDetached or RefusalCode.SessionUnknown or RefusalCode.SessionMismatch or RefusalCode.StateConflict;
 
     private static Refusal Aborted(SessionMishap abort, IEnumerable<SessionMishap> failures)
     {

@@ -11,7 +11,7 @@ internal static class SessionMishaps
         failure.KnownCode() is { } code && (code.IsFinal() || code.Cause() == RefusalCause.Limit);
 
     /// <summary>The node doesn't say whose certificate it refuses: the caller's, an approver's or another signer's.</summary>
-    public static bool IsAboutCertificate(this SessionMishap failure) => failure.Code.StartsWith("certificate.", StringComparison.Ordinal);
+    public static bool IsAboutCertificate(this SessionMishap failure) => RefusalCodes.IsAboutCertificate(failure.Code);
 
     /// <summary>The failure as the caller gets it.</summary>
     public static Refusal ToRefusal(this SessionMishap failure) =>
