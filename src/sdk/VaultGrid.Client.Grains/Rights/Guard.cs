@@ -62,9 +62,10 @@ internal sealed class Guard(
             needs = withRule.First;
         }
 
-        if (operation.FoundsGrid && await FoundIfClosedAsync(cancellationToken).ConfigureAwait(false) is { } unfounded)
-            return unfounded;
         if (!(await AccessAsync(cancellationToken).ConfigureAwait(false)).Is(out var access, out var refusal))
+            return refusal;
+        var mustFound = operation.FoundsGrid && access.InForce.IsClosed;
+        if (mustFound && !(await FoundAsync(cancellationToken).ConfigureAwait(false)).Is(out access, out refusal))
             return refusal;
 
         var call = new GuardedCall(this, caller, access, _grid, devices, cancellationToken);
@@ -84,18 +85,14 @@ internal sealed class Guard(
             : outcome;
     }
 
-    private async Task<Refusal?> FoundIfClosedAsync(CancellationToken cancellationToken)
+    // Answers the caller's rights afterwards: another caller may have founded the grid first.
+    private async Task<Outcome<Access>> FoundAsync(CancellationToken cancellationToken)
     {
-        if (!(await AccessAsync(cancellationToken).ConfigureAwait(false)).Is(out var access, out var refusal))
-            return refusal;
-        if (!access.InForce.IsClosed)
-            return null;
-
         var rights = grains.GetGrain<IRightsGrain>(IGridGrain.Key);
         var founded = await GrainDoor
             .AskAsync<Nothing, Nothing>(() => rights.FoundAsync(caller.Uri, cancellationToken), done => done)
             .ConfigureAwait(false);
-        return founded.Refusal;
+        return founded.Refusal ?? await AccessAsync(cancellationToken).ConfigureAwait(false);
     }
 
     /// <summary>The caller's rights at this moment.</summary>
