@@ -36,7 +36,7 @@ public sealed class ListenerTests
             .Any(unicast => unicast.Address.Equals(IPAddress.IPv6Loopback));
         foreach (var address in hasIPv6 ? (IPAddress[])[IPAddress.Loopback, IPAddress.IPv6Loopback] : [IPAddress.Loopback])
         {
-            await using var stream = await Endpoints.ConnectAsync(Endpoints.At($"{address}", listener.Endpoint.Port), InTime);
+            await using var stream = await Endpoints.ConnectAsync(HostAndPort.At($"{address}", listener.Endpoint.Port), InTime);
             Assert.Equal(1, await stream.ReadAsync(new byte[1], InTime));
         }
     }

@@ -22,6 +22,7 @@ internal static class WrittenBack
         ["AuditMark.Parse"] = "a subject that can't be shown is marked, by the tables of the runtime of the day",
         ["AbiFunction.Parse"] = "people write it, with any names and spaces",
         ["Pkcs11Uri.Parse"] = "people write it, in any order and with any characters encoded",
+        ["HostAndPort.Parse"] = "people write it, in any case and with any spelling of an IP address",
         ["ContractDescriptor.Parse"] = "JSON that others write",
         ["TransactionJson.Parse"] = "likewise",
         ["TypedData.Parse"] = "likewise",

@@ -119,7 +119,7 @@ public sealed class DeviceModule : IDisposable
 
         Task<Outcome<PreSharedKey>> CallAsync() =>
             Endpoints.TalkAsync(
-                address ?? Endpoints.At(peer.ToString(), Endpoints.DevicePort),
+                address ?? HostAndPort.At(peer.ToString(), Endpoints.DevicePort),
                 HandshakePatience,
                 (stream, limit) => InitiateAsync(stream, peer, limit),
                 cancellationToken

@@ -11,14 +11,7 @@ public static class Endpoints
     public const int DevicePort = 7461;
 
     /// <summary>Reads <c>host:port</c>; an IPv6 address stands in brackets.</summary>
-    public static Outcome<EndPoint> Parse(string text) =>
-        Uri.TryCreate($"tcp://{text}", UriKind.Absolute, out var uri)
-        && uri is { Port: > 0, Host.Length: > 0, PathAndQuery: "/", UserInfo: "", Fragment: "" }
-            ? At(uri.DnsSafeHost, uri.Port)
-            : new Refusal(RefusalCode.InputMalformed, "an address is HOST:PORT, such as pump.example.com:7461 or [2001:db8::1]:7461");
-
-    internal static EndPoint At(string host, int port) =>
-        IPAddress.TryParse(host, out var address) ? new IPEndPoint(address, port) : new DnsEndPoint(host, port);
+    public static Outcome<EndPoint> Parse(string text) => HostAndPort.Parse(text);
 
     internal static bool IsOfConnection(Exception fault) =>
         fault is IOException or SocketException or AuthenticationException or OperationCanceledException;

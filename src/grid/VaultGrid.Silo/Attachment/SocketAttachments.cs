@@ -1,5 +1,4 @@
 using System.Collections.Frozen;
-using System.Net;
 using VaultGrid.Enclave.Contracts;
 using VaultGrid.Grains.Enclaves;
 using VaultGrid.Silo.Hosting;
@@ -17,20 +16,6 @@ internal sealed class SocketAttachments : IEnclaveAttachments, IAsyncDisposable
     public SocketAttachments(SiloOptions options) =>
         _connections = options.Enclaves.ToFrozenDictionary(enclave => NodeId.Parse(enclave.Node), Connect);
 
-    /// <summary>The meaning of <c>host:port</c>; null for any other text.</summary>
-    public static EndPoint? EndPointOf(string address)
-    {
-        if (IPEndPoint.TryParse(address, out var numeric))
-            return numeric.Port == 0 ? null : numeric;
-        return
-            address.Split(':') is [var host, var digits]
-            && Uri.CheckHostName(host) == UriHostNameType.Dns
-            && ushort.TryParse(digits, out var port)
-            && port != 0
-            ? new DnsEndPoint(host, port)
-            : null;
-    }
-
     public IEnclavePort? Find(NodeId node) => _connections.GetValueOrDefault(node);
 
     public async ValueTask DisposeAsync()
@@ -45,6 +30,6 @@ internal sealed class SocketAttachments : IEnclaveAttachments, IAsyncDisposable
         if (enclave.Address is null)
             return new EnclaveConnection(enclave.Socket);
         _keys.Add(LinkKey.Load(enclave.LinkKeyFile!).Value);
-        return new EnclaveConnection(EnclaveConnectionOptions.OverTcp(EndPointOf(enclave.Address)!, _keys[^1]));
+        return new EnclaveConnection(EnclaveConnectionOptions.OverTcp(HostAndPort.Parse(enclave.Address).Value, _keys[^1]));
     }
 }

@@ -1,7 +1,6 @@
 using System.Net;
 using VaultGrid.Enclave.Contracts;
 using VaultGrid.Relay;
-using VaultGrid.Silo.Attachment;
 
 namespace VaultGrid.Silo.Hosting;
 
@@ -74,7 +73,7 @@ internal static class SiloOptionsCheck
     {
         if (enclave.Socket.Length > 0)
             return "Address takes the place of Socket: give one of them";
-        if (SocketAttachments.EndPointOf(enclave.Address!) is null)
+        if (HostAndPort.Parse(enclave.Address!).Refusal is not null)
             return $"Address is {SettingsText.Quoted(enclave.Address!) ?? "wrong"}: host:port is expected, such as 10.0.0.5:7443";
         if (enclave.LinkKeyFile is null)
             return "LinkKeyFile must name the key that the enclave at this address has too";
