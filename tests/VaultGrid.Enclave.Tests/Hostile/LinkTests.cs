@@ -18,7 +18,7 @@ public sealed class LinkTests : IAsyncLifetime
     public ValueTask InitializeAsync()
     {
         var file = NewKeyFile("link");
-        var entrance = TcpEntrance.Open(AnyPort, file).Value;
+        var entrance = Open(AnyPort, file).Value;
         _server = EnclaveServer.Start(entrance, _store.TryStart().Value, new ServerLimits { Connections = 1 }).Value;
         (_address, _key) = (entrance.Address, LinkKey.Load(file).Value);
         return ValueTask.CompletedTask;
@@ -81,7 +81,7 @@ public sealed class LinkTests : IAsyncLifetime
         Assert.True(recording.Length > secret.Length);
         Assert.Equal(-1, recording.ToArray().AsSpan().IndexOf(secret.AsSpan(0, 16)));
 
-        using var entrance = TcpEntrance.Open(AnyPort, Path.Combine(_store.Root, "link")).Value;
+        using var entrance = Open(AnyPort, Path.Combine(_store.Root, "link")).Value;
         var listener = entrance.Listen().Value;
         using var replayer = new TcpClient();
         await replayer.ConnectAsync(entrance.Address);
@@ -94,13 +94,25 @@ public sealed class LinkTests : IAsyncLifetime
     public void A_port_that_is_taken_and_a_key_that_is_none_are_named()
     {
         var file = NewKeyFile("second");
-        Refused.With(RefusalCode.EnclaveBusy, TcpEntrance.Open(_address, file), $"can't listen at {_address}");
-        Refused.With(RefusalCode.InputMalformed, TcpEntrance.Open(AnyPort, file + ".missing"), "can't be read");
+        Refused.With(RefusalCode.EnclaveBusy, Open(_address, file), $"can't listen at {_address}");
+        Refused.With(RefusalCode.InputMalformed, Open(AnyPort, file + ".missing"), "can't be read");
         File.AppendAllText(file, "\n");
-        Refused.With(RefusalCode.InputMalformed, TcpEntrance.Open(AnyPort, file), "32 random bytes");
+        Refused.With(RefusalCode.InputMalformed, Open(AnyPort, file), "32 random bytes");
         File.SetUnixFileMode(file, UnixFileMode.UserRead | UnixFileMode.OtherRead);
-        Refused.With(RefusalCode.InputMalformed, TcpEntrance.Open(AnyPort, file), "open to all users");
+        Refused.With(RefusalCode.InputMalformed, Open(AnyPort, file), "open to all users");
     }
+
+    [Fact]
+    public void A_copy_of_the_sealing_key_is_no_link_key()
+    {
+        var sealing = NewKeyFile("sealing");
+        File.Copy(sealing, sealing + ".copy");
+        Refused.With(RefusalCode.InputMalformed, LinkKeyCheck.Load(sealing + ".copy", sealing), "is the sealing key");
+        Assert.Null(LinkKeyCheck.Fault(NewKeyFile("another"), sealing));
+    }
+
+    private static Outcome<TcpEntrance> Open(IPEndPoint address, string keyFile) =>
+        LinkKeyCheck.Load(keyFile, sealingKeyFile: null).Then(key => TcpEntrance.Open(address, key));
 
     private static EnclaveConnection Connect(EndPoint address, LinkKey key) =>
         new(EnclaveConnectionOptions.OverTcp(address, key) with { Patience = TimeSpan.FromMinutes(3) });

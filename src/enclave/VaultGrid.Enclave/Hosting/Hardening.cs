@@ -35,9 +35,8 @@ internal static class Hardening
             return refusal;
         if (listens && options.Listen is { } address)
         {
-            if (LinkKeyCheck.Fault(options) is { } fault)
-                return fault;
-            if (!TcpEntrance.Open(address, options.LinkKeyFile!).Is(out port, out refusal))
+            var key = LinkKeyCheck.Load(options.LinkKeyFile!, options.SealingKeyFile);
+            if (!key.Then(link => TcpEntrance.Open(address, link)).Is(out port, out refusal))
                 return refusal;
         }
 

@@ -44,7 +44,7 @@ internal static class Preflight
         yield return PreflightCheck.Ok("libraries", "all native libraries load and compute");
         if (options.LinkKeyFile is { } linkKey)
         {
-            yield return LinkKeyCheck.Fault(options) is { } fault
+            yield return LinkKeyCheck.Fault(linkKey, options.SealingKeyFile) is { } fault
                 ? PreflightCheck.Failed("link-key", fault.Detail)
                 : PreflightCheck.Ok("link-key", $"{linkKey} is private and well formed");
         }

@@ -26,11 +26,9 @@ internal sealed class TcpEntrance : IEntrance
 
     public bool IsGone => false;
 
-    /// <summary>Takes the port. This comes before the sandbox closes, in which no such socket can be made.</summary>
-    public static Outcome<TcpEntrance> Open(IPEndPoint address, string keyFile)
+    /// <summary>Takes the port and owns the key. This comes before the sandbox closes, in which no such socket can be made.</summary>
+    public static Outcome<TcpEntrance> Open(IPEndPoint address, LinkKey key)
     {
-        if (!LinkKey.Load(keyFile).Is(out var key, out var refusal))
-            return refusal;
         Socket? socket = null;
         try
         {
