@@ -28,10 +28,17 @@ internal static class Hardening
     /// <param name="options">What it was told.</param>
     /// <param name="listens">True if it will serve.</param>
     /// <param name="port">Its TCP port, if it has one. That is taken here, since the sandbox allows no such socket.</param>
-    public static Refusal? Enter(EnclaveOptions options, bool listens, out TcpEntrance? port)
+    public static Refusal? Enter(EnclaveOptions options, bool listens, out TcpEntrance? port) =>
+        Enter(options, Gramine.Hosts(options), listens, out port);
+
+    /// <summary>The same for a program that no manifest of Gramine confines, and that doesn't serve.</summary>
+    public static Outcome<Done> EnterOnLinux(EnclaveOptions options) =>
+        Enter(options, isInGramine: false, listens: false, out _) is { } refusal ? refusal : default(Done);
+
+    private static Refusal? Enter(EnclaveOptions options, bool isInGramine, bool listens, out TcpEntrance? port)
     {
         port = null;
-        if (!Begin(options).Is(out _, out var refusal))
+        if (!(isInGramine ? BeginInGramine() : WithoutDiagnostics(options).Then(_ => Apply())).Is(out _, out var refusal))
             return refusal;
         if (listens && options.Listen is { } address)
         {
@@ -40,13 +47,12 @@ internal static class Hardening
                 return refusal;
         }
 
-        return CloseDoors(options, listens).Refusal;
+        StopSignals.Listen(listens);
+        return isInGramine ? null : CloseDoors(options).Refusal;
     }
 
-    private static Outcome<Done> Begin(EnclaveOptions options)
+    private static Outcome<Done> BeginInGramine()
     {
-        if (!Gramine.Hosts(options))
-            return WithoutDiagnostics(options).Then(_ => Apply());
         _ = Posix.SetFileMask(OwnerOnly);
         Notices.Say("Gramine has no sandbox of Linux: only its manifest confines this enclave");
         return default(Done);
@@ -58,7 +64,7 @@ internal static class Hardening
     /// or failed.
     /// </summary>
     /// <remarks>In between the file system becomes read-only but for the enclave's own places, where the kernel can do that.</remarks>
-    public static Outcome<Done> WithoutDiagnostics(EnclaveOptions options) =>
+    private static Outcome<Done> WithoutDiagnostics(EnclaveOptions options) =>
         WithoutDiagnostics(
             options.UnsafeNoSandbox ? null : () => Landlock.Restrict(SandboxPlaces.Directories(options), SandboxPlaces.Devices(options))
         );
@@ -102,11 +108,8 @@ internal static class Hardening
     }
 
     /// <summary>From here on the kernel answers only what an enclave needs (<see cref="AllowedCalls"/>).</summary>
-    public static Outcome<Done> CloseDoors(EnclaveOptions options, bool isService = false)
+    private static Outcome<Done> CloseDoors(EnclaveOptions options)
     {
-        StopSignals.Listen(isService);
-        if (Gramine.Hosts(options))
-            return default(Done);
         if (options.UnsafeNoSandbox)
         {
             Notices.Say("warning: there is no sandbox: never with real keys");

@@ -122,7 +122,7 @@ public static class NodeCommand
                     Path.GetDirectoryName(File.ResolveLinkTarget(file, returnFinalTarget: true)?.FullName ?? file)!
                 );
                 var options = inner.Enclave with { Writable = inner.Enclave.Writable.AddRange(places) };
-                return Hardening.WithoutDiagnostics(options).Then(_ => Hardening.Apply()).Then(_ => Hardening.CloseDoors(options));
+                return Hardening.EnterOnLinux(options);
             });
 
     private static Outcome<Done> RunSwitch(NodeSettings settings, Arguments given)
