@@ -60,6 +60,25 @@ public sealed class RelayFaultTests(AgentGrid grid)
     }
 
     [Fact]
+    public async Task Send_whose_request_the_grid_has_lost_files_the_same_one_again()
+    {
+        var account = await TestAccount.RuledAsync(grid);
+        await using var agent = await RpcAgent.StartAsync(account, through: _relay.Grid);
+        var payment = account.Payment(2 * TestAccount.Ether);
+        var request = await agent.RequestOfAsync(Send, payment);
+        _relay.Lies[nameof(IVaultGrid.GetRequestAsync)] = (_, _) =>
+            Task.FromResult<Outcome<RequestStatus>>(new Refusal(RefusalCode.RequestUnknown, "the database was restored"));
+        _relay.Lies[nameof(IVaultGrid.SubmitAsync)] = (_, ask) =>
+        {
+            _relay.Lies.Clear();
+            return ask();
+        };
+
+        Assert.Equal(request, await agent.RequestOfAsync(Send, payment));
+        Assert.Contains(agent.Log, line => line.Contains("again: the grid didn't have it", StringComparison.Ordinal));
+    }
+
+    [Fact]
     public async Task Failed_send_pays_once_a_payment_of_the_wallet_has_used_its_nonce()
     {
         var account = await TestAccount.RuledAsync(grid, inWallet: true);

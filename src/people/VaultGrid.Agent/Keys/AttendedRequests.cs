@@ -61,6 +61,26 @@ public sealed class AttendedRequests
     /// <summary>Lets the same call file a new request. The old one stays at the grid until it expires.</summary>
     public void Forget(AgentKey key, ReadOnlySpan<byte> call) => _store.Remove(HashOf(key, call));
 
+    /// <summary>Resumes a request that is to sign some data. A grid that has lost it gets the same request again.</summary>
+    internal async Task<Outcome<SignResult>> ResumeOrFileAgainAsync(
+        AgentKey key,
+        ReadOnlyMemory<byte> request,
+        ReadOnlyMemory<byte> data,
+        CancellationToken cancellationToken
+    )
+    {
+        var resumed = await key.Handle.ResumeAsync(request, cancellationToken);
+        if (resumed.Refusal?.Code != RefusalCode.RequestUnknown)
+            return resumed;
+
+        var parsed = FiledRequest.RequestIn(request);
+        var document = parsed?.Subject is SigningSubject.Document ? data : default(ReadOnlyMemory<byte>?);
+        if ((await _grid.SubmitAsync(new RequestSubmission(request, document), cancellationToken)).Refusal is { } refusal)
+            return refusal;
+        _log($"filed request {parsed?.Id} for {key.Name} again: the grid didn't have it");
+        return await key.Handle.ResumeAsync(request, cancellationToken);
+    }
+
     /// <returns>Null if a new request is needed.</returns>
     /// <remarks>
     /// No refusal of the grid ends a request. Otherwise a hostile relay could keep a signed payment, and have it filed again under the
@@ -70,10 +90,7 @@ public sealed class AttendedRequests
     {
         if (_store.Find(call) is not { } filed)
             return null;
-        var outcome = await key.Handle.ResumeAsync(filed.Request, cancellationToken);
-        if (outcome.Refusal?.Code == RefusalCode.RequestUnknown)
-            outcome = await FileAgainAsync(key, filed, cancellationToken);
-
+        var outcome = await ResumeOrFileAgainAsync(key, filed.Request, filed.Input.Data, cancellationToken);
         if (outcome.Is(out var result, out var refusal) && result is SignResult.Signed)
         {
             if (_store.MarkSigned(call))
@@ -86,14 +103,6 @@ public sealed class AttendedRequests
         _store.Remove(call);
         _log($"dropped request {filed.Parsed?.Id} for {key.Name}: the key has a new policy");
         return null;
-    }
-
-    private async Task<Outcome<SignResult>> FileAgainAsync(AgentKey key, FiledRequest filed, CancellationToken cancellationToken)
-    {
-        if ((await _grid.SubmitAsync(filed.Submission, cancellationToken)).Refusal is { } refusal)
-            return refusal;
-        _log($"filed request {filed.Parsed?.Id} for {key.Name} again: the grid didn't have it");
-        return await key.Handle.ResumeAsync(filed.Request, cancellationToken);
     }
 
     private async Task<Outcome<SignResult>> FileAsync(

@@ -17,11 +17,10 @@ internal sealed record FiledRequest(Guid Key, ulong Policy, DateTimeOffset Expir
     private const int TextLimit = 256;
 
     /// <summary>The request; null if it was damaged on the disk.</summary>
-    public SignRequest? Parsed => RequestDocument.Parse(Request.Span).Is(out var document, out _) ? document.Request as SignRequest : null;
+    public SignRequest? Parsed => RequestIn(Request);
 
-    /// <summary>Files the same request again, at a grid that has lost it.</summary>
-    public RequestSubmission Submission =>
-        new(Request, Parsed?.Subject is SigningSubject.Document ? Input.Data : default(ReadOnlyMemory<byte>?));
+    public static SignRequest? RequestIn(ReadOnlyMemory<byte> bytes) =>
+        RequestDocument.Parse(bytes.Span).Is(out var document, out _) ? document.Request as SignRequest : null;
 
     public static WireWriter Write(WireWriter writer, SignInput input) =>
         writer.Text(input.Algorithm.Name).Text(input.Path.ToString()).Text(input.Tweak?.ToString() ?? "").Bytes(input.Data.Span);

@@ -238,20 +238,8 @@ internal sealed class SendAttempt(AgentCore core, SendJournal journal, INonceLed
     }
 
     // No refusal of the grid ends a request: a hostile relay could keep the signed payment, and have it filed again.
-    private async Task<Outcome<SignResult>> ResumeAsync(SendRecord record)
-    {
-        var resumed = await Key.Handle.ResumeAsync(record.Request, CancellationToken.None);
-        if (resumed.Refusal?.Code != RefusalCode.RequestUnknown)
-            return resumed;
-
-        var hasDocument = RequestOf(record) is SignRequest { Subject: SigningSubject.Document };
-        var submission = new RequestSubmission(
-            record.Request,
-            hasDocument ? record.Transaction.EncodeUnsigned() : default(ReadOnlyMemory<byte>?)
-        );
-        return (await core.Grid.SubmitAsync(submission, CancellationToken.None)).Refusal
-            ?? await Key.Handle.ResumeAsync(record.Request, CancellationToken.None);
-    }
+    private Task<Outcome<SignResult>> ResumeAsync(SendRecord record) =>
+        core.Requests.ResumeOrFileAgainAsync(Key, record.Request, record.Transaction.EncodeUnsigned(), CancellationToken.None);
 
     private void NameInPurpose(SendRecord? replaced)
     {
