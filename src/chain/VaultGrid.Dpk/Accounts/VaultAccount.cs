@@ -65,8 +65,8 @@ public sealed class VaultAccount : ISigningAccount
     private static DerivationPath FirstAccount(KeyDerivation derivation) =>
         derivation switch
         {
-            KeyDerivation.Hardened => DerivationPath.Parse("m/44'/60'/0'/0/0").Value,
-            KeyDerivation.NonHardened => DerivationPath.Parse("m/44/60/0/0/0").Value,
+            KeyDerivation.Hardened => EvmPaths.FirstHardened,
+            KeyDerivation.NonHardened => EvmPaths.FirstNonHardened,
             _ => DerivationPath.Master,
         };
 

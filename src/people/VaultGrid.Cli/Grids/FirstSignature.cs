@@ -31,7 +31,7 @@ internal static class FirstSignature
                     .All(name => !File.Exists(Path.Combine(ceremony.Directory, name)))
             );
 
-        var path = custody == KeyCustody.Copied ? "\"m/44'/60'/0'/0/0\"" : "m/44/60/0/0/0";
+        var path = custody == KeyCustody.Copied ? $"\"{EvmPaths.FirstHardened}\"" : $"{EvmPaths.FirstNonHardened}";
         yield return $"cd {ceremony.Directory}";
         yield return $"vaultgrid key accounts {key} --cluster 1";
         yield return $"vaultgrid request new sign-ethereum --cluster 1 --key {key} --path {path} --transaction {Transfer} --purpose 'a first payment' --out first{run}.json";

@@ -11,8 +11,6 @@ namespace VaultGrid.Cli.Policies;
 /// </summary>
 internal static class SubjectFile
 {
-    private static readonly DerivationPath FirstEthereumAccount = DerivationPath.Parse("m/44'/60'/0'/0/0").Value;
-
     /// <summary>Reads a file for the account that <c>--path</c> and <c>--xpub</c> name; the key's origin stands in for the path.</summary>
     public static (SigningAlgorithm Algorithm, SigningReading Reading) Read(
         string file,
@@ -24,7 +22,7 @@ internal static class SubjectFile
         var account = xpub is null ? null : AccountKeyInput.Read(xpub, path);
         if (account is { Path: null })
             throw CommandEndedException.Usage("--xpub has no origin: give its account's --path, such as m/84'/0'/0'");
-        return Read(file, account?.Path ?? path ?? FirstEthereumAccount, account?.Key, tokens);
+        return Read(file, account?.Path ?? path ?? EvmPaths.FirstHardened, account?.Key, tokens);
     }
 
     private static (SigningAlgorithm Algorithm, SigningReading Reading) Read(

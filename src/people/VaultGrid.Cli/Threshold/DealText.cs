@@ -9,7 +9,6 @@ namespace VaultGrid.Cli.Threshold;
 /// <summary>What a manifest says, as JSON and for people.</summary>
 internal static class DealText
 {
-    private static readonly DerivationPath First = DerivationPath.Parse("m/44/60/0/0/0").Value;
     private static readonly DerivationPath FirstOfAccount = new(0, 0);
 
     public static JsonObject Json(ManifestCheck check, KeyPolicy policy) =>
@@ -51,7 +50,7 @@ internal static class DealText
     // The key's own, which an imported key has had before, or its first one; none where the policy lets it spend from neither.
     private static (DerivationPath Path, string Address)? Account(ManifestCheck check, KeyPolicy policy)
     {
-        foreach (var path in (DerivationPath[])[DerivationPath.Master, First, FirstOfAccount])
+        foreach (var path in (DerivationPath[])[DerivationPath.Master, EvmPaths.FirstNonHardened, FirstOfAccount])
         {
             if (
                 AddressUse.CheckEthereum(KeyKind.ThresholdEcdsa, policy, path).Refusal is not null

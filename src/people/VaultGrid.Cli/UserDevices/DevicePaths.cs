@@ -22,7 +22,7 @@ internal static class DevicePaths
                     {
                         SigningAlgorithm.Ed25519 => "m",
                         SigningAlgorithm.Taproot => isPsbt ? "m/86/0/0" : "m/86/0/0/0/0",
-                        _ => isPsbt ? "m/84'/0'/0'" : "m/44'/60'/0'/0/0",
+                        _ => isPsbt ? "m/84'/0'/0'" : $"{EvmPaths.FirstHardened}",
                     }
                 )
                 .Value;

@@ -5,8 +5,6 @@ namespace VaultGrid.Client.Testing;
 /// <summary>The accounts, their chain and their feed. All calls take turns.</summary>
 internal sealed class MemoryWallet(TimeProvider time)
 {
-    private const string FirstPath = "m/44'/60'/0'/0/0";
-
     private readonly Lock _gate = new();
     private readonly Dictionary<string, MemoryAccount> _accounts = [];
 
@@ -47,7 +45,7 @@ internal sealed class MemoryWallet(TimeProvider time)
             return new Refusal(RefusalCode.ChainUnknown, $"the in-memory grid has only the chain '{MemoryChain.Name}'");
         if (opening is not { OwnKey: null, KeyId: { } key, Cluster: { } cluster })
             return Refusals.Unsupported("accounts without a cluster and a key of the grid");
-        if (!DerivationPath.Parse(opening.Path ?? FirstPath).Is(out var path, out var refusal))
+        if (!DerivationPath.Parse(opening.Path ?? EvmPaths.FirstHardened.ToString()).Is(out var path, out var refusal))
             return refusal;
 
         var opened = new MemoryAccount(this, opening.Name, cluster, key, path, RulesOf([.. rules]));

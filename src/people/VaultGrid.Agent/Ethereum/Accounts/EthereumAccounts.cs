@@ -47,9 +47,6 @@ internal sealed class EthereumAccounts(KeyCatalogue keys, IReadOnlyList<OfferedA
         SigningAlgorithm.EthereumTypedData,
     ];
 
-    private static readonly DerivationPath FirstHardened = DerivationPath.Parse("m/44'/60'/0'/0/0").Value;
-    private static readonly DerivationPath FirstPlain = DerivationPath.Parse("m/44/60/0/0/0").Value;
-
     private readonly ConcurrentDictionary<OfferedAccount, Opened> _known = new();
 
     /// <summary>Each account in the order given, or why its key doesn't open.</summary>
@@ -110,7 +107,7 @@ internal sealed class EthereumAccounts(KeyCatalogue keys, IReadOnlyList<OfferedA
     // The wallet's default, so that both show the same address.
     private static DerivationPath FirstPathOf(AgentKey key, SigningAlgorithm algorithm)
     {
-        var usual = key.Description.Derivation == KeyDerivation.Hardened ? FirstHardened : FirstPlain;
+        var usual = key.Description.Derivation == KeyDerivation.Hardened ? EvmPaths.FirstHardened : EvmPaths.FirstNonHardened;
         var isAllowed =
             key.Description is { Derivation: not KeyDerivation.None, Policy: { } policy }
             && policy.CheckUse(algorithm, usual).Refusal is null;

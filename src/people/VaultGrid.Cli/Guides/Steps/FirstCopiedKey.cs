@@ -11,8 +11,6 @@ namespace VaultGrid.Cli.Guides.Steps;
 internal sealed class FirstCopiedKey(Turn turn, GridDescription grid, Founding founding, FoundingMotions motions)
     : FirstKey(turn, grid, founding, motions)
 {
-    private const string Account = "m/44'/60'/0'/0/0";
-
     // Nothing, to nobody, on the Sepolia test network: the signature is of no use to whoever finds it.
     private static readonly byte[] Unsigned = TransactionFile
         .Read(
@@ -51,7 +49,18 @@ internal sealed class FirstCopiedKey(Turn turn, GridDescription grid, Founding f
         new(
             "signature",
             "a first signature, which pays nothing",
-            () => ["request", "new", "sign-ethereum", "--key", .. Named, "--path", Account, "--raw", Hex.Encode(Unsigned)],
+            () =>
+                [
+                    "request",
+                    "new",
+                    "sign-ethereum",
+                    "--key",
+                    .. Named,
+                    "--path",
+                    $"{EvmPaths.FirstHardened}",
+                    "--raw",
+                    Hex.Encode(Unsigned),
+                ],
             file =>
                 file.Request.Request is SignRequest { Subject: SigningSubject.EthereumTransaction subject, FeeCeiling: null } sign
                 && sign.Policy == Policy

@@ -31,7 +31,8 @@ internal sealed class EvmLink : ChainLink, IBalanceHistory
 
     public override Outcome<string> Spell(string address) => Family.ReadAddress(address);
 
-    public override string FirstPath(KeyKind kind) => kind.Custody() == KeyCustody.Copied ? "m/44'/60'/0'/0/0" : "m/44/60/0/0/0";
+    public override string FirstPath(KeyKind kind) =>
+        (kind.Custody() == KeyCustody.Copied ? EvmPaths.FirstHardened : EvmPaths.FirstNonHardened).ToString();
 
     public override Outcome<AccountAddress> AddressOf(WalletKey key, DerivationPath path, ExtendedPublicKey extended) =>
         AddressUse
