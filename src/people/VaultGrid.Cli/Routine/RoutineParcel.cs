@@ -60,9 +60,7 @@ internal sealed record RoutineParcel(AuthorityBundle Bundle, IReadOnlyList<RoleC
         }
     }
 
-    /// <summary>
-    /// Adds a bundle to what is known. Its lists may be outdated: a site's directory has old copies of the others' lists.
-    /// </summary>
+    /// <summary>Adds a parcel's bundle to what is known.</summary>
     /// <param name="bundle">The parcel's.</param>
     /// <param name="known">What is known.</param>
     /// <param name="now">Now.</param>
@@ -72,33 +70,7 @@ internal sealed record RoutineParcel(AuthorityBundle Bundle, IReadOnlyList<RoleC
         TrustedAuthorities known,
         DateTimeOffset now,
         List<Refusal> clashes
-    )
-    {
-        var current = bundle.Lists;
-        foreach (var der in bundle.Lists)
-        {
-            if (!RevocationList.Parse(der.Span).Is(out var list, out var refusal))
-                return refusal;
-            if (known.Authorities.FirstOrDefault(list.IsIssuedBy) is not { } issuer || known.ListOf(issuer) is not { } held)
-                continue;
-            if (list.Supersedes(held, issuer.Role.LongestIssued()) || PublicBytes.Equal(der.Span, held.Der.Span))
-                continue;
-
-            current = current.Remove(der);
-            var isOutdated = list.Number < held.Number && list.ThisUpdate <= held.ThisUpdate;
-            if (isOutdated || known.EndedSince(issuer) is not null)
-                continue;
-            var clash = new Refusal(
-                RefusalCode.RevocationsStale,
-                $"list {list.Number} of {issuer.Identity} doesn't follow its list {held.Number}: another copy of that CA has signed"
-            );
-            if (issuer.Role != CertificateRole.ClusterCa)
-                return clash;
-            clashes.Add(clash);
-        }
-
-        return known.TryAdd(bundle with { Lists = current }, now);
-    }
+    ) => BundleMerge.Of(bundle, known, now, issuer => issuer.Role == CertificateRole.ClusterCa, clashes.Add);
 
     /// <summary>The certificate of the same holder and key that lasts longer; null where there is none.</summary>
     public RoleCertificate? RenewalOf(RoleCertificate held) =>

@@ -172,7 +172,7 @@ internal sealed class Joining(Turn turn, GridDescription grid, Founding founding
             return vouched;
         var own = CertificateFile.ReadTrusted(turn.Home.Bundle, turn.Run.Now);
         return vouched.Roots.Contains(own.Root)
-            ? NewNodes.Newest(vouched, own.ToBundle(), turn.Run.Now, turn.Home.Bundle)
+            ? NewNodes.Newest(vouched, own.ToBundle(), turn.Run.Now, turn.Home.Bundle, turn.Run.Screen.Progress)
             : throw OfAnotherGrid(turn.Home.Bundle);
     }
 

@@ -17,11 +17,22 @@ internal sealed class NewNodes(Turn turn, IReadOnlyList<NodeId> nodes)
 
     private IEnumerable<NodeId> Missing => nodes.Where(node => Read(node) is null);
 
-    /// <summary>Some CAs with the newer of their own lists and a bundle's.</summary>
-    public static TrustedAuthorities Newest(TrustedAuthorities known, AuthorityBundle bundle, DateTimeOffset now, string path)
+    /// <summary>
+    /// Some CAs with the newer of their own lists and a bundle's. A fork is only warned of: a site may have to be rebuilt with a CA
+    /// directory from a backup.
+    /// </summary>
+    public static TrustedAuthorities Newest(
+        TrustedAuthorities known,
+        AuthorityBundle bundle,
+        DateTimeOffset now,
+        string path,
+        Action<string> say
+    )
     {
-        var merged = known.TryAdd(bundle, now);
-        return merged.Refusal?.Code == RefusalCode.RevocationsStale ? known : merged.OrEnd(path);
+        return BundleMerge.Of(bundle, known, now, mayFork: _ => true, Warn).OrEnd(path);
+
+        void Warn(Refusal fork) =>
+            say($"warning: {path}: {fork.Detail}; revocations may be lost until the officer runs 'vaultgrid ca catch-up'");
     }
 
     /// <summary>The operator's part, once the grid is connected and the folder has the bundle and the policies.</summary>
@@ -100,7 +111,8 @@ internal sealed class NewNodes(Turn turn, IReadOnlyList<NodeId> nodes)
     public Task PublishAsync()
     {
         var (known, path) = (turn.Run.GridAuthorities, turn.Folder.Bundle);
-        _ = known.Take(Newest(known.Current, CertificateFile.ReadBundle(path), turn.Run.Now, path).ToBundle(), turn.Run.Now);
+        var newest = Newest(known.Current, CertificateFile.ReadBundle(path), turn.Run.Now, path, turn.Run.Screen.Progress);
+        _ = known.Take(newest.ToBundle(), turn.Run.Now);
         foreach (var node in nodes.Where(IsSigned))
             CheckHasListOf(node);
         return turn.PatientlyAsync(async () =>
