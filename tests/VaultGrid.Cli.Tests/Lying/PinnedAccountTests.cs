@@ -42,6 +42,17 @@ public sealed class PinnedAccountTests(LyingGrid grid) : LyingGridTest(grid)
         await User.FailAsync("vaultgrid wallet show savings --json", "doesn't lead to its address");
     }
 
+    [Fact]
+    public async Task Account_of_an_unknown_family_is_not_pinned_and_gets_no_payee()
+    {
+        const string Unknown = "unknown chain 'cosmos:cosmoshub-4'";
+        var account = Serve("cosmos:cosmoshub-4", Ours, "m/44'/60'/0'/0/0");
+        await User.FailAsync($"vaultgrid wallet open savings --chain cosmos --own-key {Ours}", Unknown);
+
+        (account["keyId"], account["clusters"]) = ("treasury", new JsonArray("1"));
+        await User.FailAsync($"unset VAULTGRID_PINS; vaultgrid wallet book add savings {Theirs} --purpose payee --out book.json", Unknown);
+    }
+
     private JsonObject Serve(string chain, string address, string path)
     {
         var account = new JsonObject

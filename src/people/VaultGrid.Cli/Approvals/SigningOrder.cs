@@ -59,10 +59,13 @@ internal sealed record SigningOrder(RequestSubmission Submission, RequestDocumen
                 "the request lets nothing replace its transaction",
                 "write such a request with --fee-ceiling; it has to be approved anew"
             );
-        var document =
-            request.Algorithm == SigningAlgorithm.BitcoinTransaction
-                ? PsbtFile.Read(replacement).ToBytes()
-                : Raised(run, request, file, TransactionFile.Read(replacement).Transaction).EncodeUnsigned();
+        var document = request.Algorithm switch
+        {
+            SigningAlgorithm.BitcoinTransaction => PsbtFile.Read(replacement).ToBytes(),
+            SigningAlgorithm.EthereumTransaction => Raised(run, request, file, TransactionFile.Read(replacement).Transaction)
+                .EncodeUnsigned(),
+            var other => throw CommandEndedException.Usage($"--replace reads no transaction of '{other.Name()}'"),
+        };
         return Of(
             new RequestSubmission(
                 new ReplacementDocument(

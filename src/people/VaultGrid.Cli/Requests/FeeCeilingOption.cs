@@ -5,9 +5,6 @@ namespace VaultGrid.Cli.Requests;
 /// <summary>How much a transaction may cost in the end, where it gets stuck.</summary>
 internal static class FeeCeilingOption
 {
-    private const int EtherDecimals = 18,
-        BitcoinDecimals = 8;
-
     public static Option<string?> Option() =>
         Inputs.Optional(
             "--fee-ceiling AMOUNT",
@@ -15,17 +12,12 @@ internal static class FeeCeilingOption
         );
 
     /// <summary>The amount in the coin's smallest unit.</summary>
-    public static UInt256? Read(string? text, SigningAlgorithm algorithm)
+    public static UInt256? Read(string? text, ChainFamily family, string coin)
     {
         if (text is null)
             return null;
-        return WrittenAmount.Read(text, DecimalsOf(algorithm), CoinOf(algorithm)).Is(out var ceiling, out var refusal)
+        return WrittenAmount.Read(text, family.CoinDecimals, coin).Is(out var ceiling, out var refusal)
             ? ceiling
-            : throw CommandEndedException.Usage($"--fee-ceiling is no amount in {CoinOf(algorithm)}: {refusal.Detail}");
+            : throw CommandEndedException.Usage($"--fee-ceiling is no amount in {coin}: {refusal.Detail}");
     }
-
-    private static int DecimalsOf(SigningAlgorithm algorithm) =>
-        algorithm == SigningAlgorithm.BitcoinTransaction ? BitcoinDecimals : EtherDecimals;
-
-    private static string CoinOf(SigningAlgorithm algorithm) => algorithm == SigningAlgorithm.BitcoinTransaction ? "BTC" : "ETH";
 }

@@ -40,7 +40,7 @@ internal sealed class SignEthereumCommand()
             input with
             {
                 From = from,
-                FeeCeiling = FeeCeilingOption.Read(run.Get(_ceiling), SigningAlgorithm.EthereumTransaction),
+                FeeCeiling = FeeCeilingOption.Read(run.Get(_ceiling), EvmFamily.Instance, "ETH"),
             }
         );
     }

@@ -21,7 +21,7 @@ internal sealed class SignPsbtCommand : SignRequestCommand
     protected override async Task<SubjectInput> ReadAsync(Invocation run, ClusterId cluster, KeyId key, DerivationPath path)
     {
         var psbt = PsbtFile.Read(run.Get(_psbt));
-        var ceiling = FeeCeilingOption.Read(run.Get(_ceiling), SigningAlgorithm.BitcoinTransaction);
+        var ceiling = FeeCeilingOption.Read(run.Get(_ceiling), BitcoinFamily.Instance, "BTC");
         var bytes = psbt.ToBytes();
         if (ceiling is not null && bytes.Length > ReplacementDocument.ApprovedLimit)
             throw CommandEndedException.Usage(

@@ -2,7 +2,6 @@ using VaultGrid.Cli.Keys;
 using VaultGrid.Cli.Policies;
 using VaultGrid.Cli.Requests;
 using VaultGrid.Client;
-using VaultGrid.Crypto.Bitcoin;
 using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Cli.Wallets;
@@ -120,16 +119,6 @@ internal sealed class BookChangeCommand : LeafCommand
         bool IsKept(string list) => list != Book && ListedPayee.IsNamedByRule(rules, list);
     }
 
-    // As enclaves read it: to them every test network of Bitcoin is testnet.
-    private static string? Spelled(string address, WalletAccountStatus account)
-    {
-        if (account.ExtendedPublicKey is null)
-            return WrittenAddress.ReadEthereum(address).Is(out var ethereum, out _) ? ethereum.ToString() : null;
-        var network = account.Chain == "bitcoin:mainnet" ? BitcoinNetwork.Mainnet : BitcoinNetwork.Testnet;
-        return
-            WrittenAddress.ReadBitcoin(address).Is(out var bitcoin, out _)
-            && bitcoin.Network == BitcoinNetwork.Mainnet == (network == BitcoinNetwork.Mainnet)
-            ? BitcoinAddress.Of(bitcoin.Script, network)?.ToString()
-            : null;
-    }
+    private static string? Spelled(string address, WalletAccountStatus account) =>
+        ChainFamilies.Of(account.Chain).OrEnd().PayeeOn(account.Chain, address);
 }

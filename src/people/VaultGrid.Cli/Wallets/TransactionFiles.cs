@@ -11,9 +11,13 @@ internal static class TransactionFiles
     /// <summary>An Ethereum transaction as JSON, or a PSBT.</summary>
     public static void Write(string path, PaymentStatus payment)
     {
-        var bytes = payment.Unsigned!.Value.Span;
-        if (payment.Nonce is not null)
-            bytes = TransactionJson.Write(EthereumTransaction.DecodeUnsigned(bytes).OrEnd());
+        var unsigned = payment.Unsigned!.Value.Span;
+        var bytes = ChainFamilies.Of(payment.Chain).OrEnd().TransactionAlgorithm switch
+        {
+            SigningAlgorithm.EthereumTransaction => TransactionJson.Write(EthereumTransaction.DecodeUnsigned(unsigned).OrEnd()),
+            SigningAlgorithm.BitcoinTransaction => unsigned,
+            var other => throw CommandEndedException.Usage($"--out writes no file of '{other.Name()}'"),
+        };
         new OutputFiles().AddUnlessWritten(path, bytes).Write();
     }
 

@@ -136,6 +136,9 @@ public sealed record RequestStatus
                 : null;
         }
     }
+
+    /// <summary>The signed transaction as nodes take it, from whichever member has it; null where none has.</summary>
+    internal ReadOnlyMemory<byte>? SignedTransaction => SignedBitcoin?.Transaction ?? Signature?.RawTransaction;
 }
 
 /// <summary>One signature of a document: of one input of a PSBT, or of a message.</summary>

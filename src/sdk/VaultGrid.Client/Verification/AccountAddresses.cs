@@ -1,7 +1,3 @@
-using VaultGrid.Crypto.Bitcoin;
-using VaultGrid.Crypto.Ethereum;
-using VaultGrid.Model.Effects;
-
 namespace VaultGrid.Client;
 
 /// <summary>Computes a wallet account's address, to compare it with the grid's.</summary>
@@ -12,20 +8,20 @@ public static class AccountAddresses
     {
         ArgumentNullException.ThrowIfNull(account);
         ArgumentNullException.ThrowIfNull(key);
-        if (account.Chain.StartsWith("eip155:", StringComparison.Ordinal))
-            return account.ExtendedPublicKey is null && account.Address == EthereumAddress.Of(key.PublicKey).ToString();
-
-        // An imported account is at m, and can spend from the addresses of either type.
-        BitcoinAccountType[] types =
-            BitcoinAccount.TypeOf(path) is { } known ? [known]
-            : path.Depth == 0 && account.Key is not null ? [BitcoinAccountType.P2wpkh, BitcoinAccountType.P2shP2wpkh]
-            : [];
-        return account.ExtendedPublicKey == key.ToString()
-            && key.Derive(0, 0).Is(out var first, out _)
-            && Enum.GetValues<BitcoinNetwork>()
-                .Any(network =>
-                    account.Chain == $"bitcoin:{network.Name()}"
-                    && types.Any(type => account.Address == type.AddressOf(first.PublicKey, network).ToString())
-                );
+        return account.Family().Is(out var family, out _)
+            && (!family.HasExtendedAccounts || account.ExtendedPublicKey == key.ToString())
+            && family.FirstAddressesOf(account.Chain, path, key, mayBeImported: account.Key is not null).Contains(account.Address);
     }
+
+    /// <summary>
+    /// The family of the account's chain. The chain is the grid's word, so the account must have the shape of that family's accounts.
+    /// </summary>
+    internal static Outcome<ChainFamily> Family(this WalletAccountStatus account) =>
+        ChainFamilies
+            .Of(account.Chain)
+            .Then<ChainFamily>(family =>
+                family.HasExtendedAccounts == (account.ExtendedPublicKey is not null)
+                    ? family
+                    : new Refusal(RefusalCode.WalletSignature, $"the wallet's account doesn't fit its chain's family, {family.Name}")
+            );
 }

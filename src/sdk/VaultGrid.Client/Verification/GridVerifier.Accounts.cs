@@ -38,7 +38,9 @@ public sealed partial class GridVerifier
     {
         ArgumentNullException.ThrowIfNull(opening);
         ArgumentNullException.ThrowIfNull(account);
-        if (!IsAsOpened(opening, account))
+        if (!account.Family().Is(out var family, out var unknown))
+            return Unverified.Because(unknown.Detail);
+        if (!IsAsOpened(opening, account, family))
             return Unverified.Because($"the grid shows '{opening.Name}' with another key or path than it was opened with");
 
         // The grid lists clusters by number. The key's name must hold in the one that was asked for, so that goes first.
@@ -49,15 +51,15 @@ public sealed partial class GridVerifier
 
     private static bool IsOwn(WalletAccountStatus account) => account is { Key: null, KeyId: null };
 
-    private static bool IsAsOpened(AccountOpening opening, WalletAccountStatus account)
+    private static bool IsAsOpened(AccountOpening opening, WalletAccountStatus account, ChainFamily family)
     {
         if (account.KeyId != opening.KeyId || (opening.Path is not null && account.Path != opening.Path))
             return false;
         if (opening.OwnKey is not { } own)
             return !IsOwn(account) && account.Clusters.Any(cluster => cluster == opening.Cluster);
-        return account.ExtendedPublicKey is null
-            ? string.Equals(account.Address, own, StringComparison.OrdinalIgnoreCase)
-            : HasAddressOf(account, own);
+        return family.HasExtendedAccounts
+            ? HasAddressOf(account, own)
+            : family.ReadAddress(own).Refusal is null && family.IsSameAddress(account.Address, own);
     }
 
     private static bool HasAddressOf(WalletAccountStatus account, string extendedKey) =>
@@ -82,6 +84,8 @@ public sealed partial class GridVerifier
             return Unverified.Because($"the grid answered for another account than '{name}'");
         if (Pins.Current.Accounts.FirstOrDefault(pin => pin.Name == name) is { } pinned && pinned != seen)
             return Unverified.Because($"the grid shows another address for '{name}' than the pinned {pinned.Address} on {pinned.Chain}");
+        if (account.Family().Refusal is { } unknown)
+            return Unverified.Because(unknown.Detail);
         if ((IsOwn(account) ? CheckOwn(account) : await CheckAddressAsync(account, cancellationToken).ConfigureAwait(false)) is { } refusal)
             return refusal;
         Pins.Update(pins => pins.With(seen));

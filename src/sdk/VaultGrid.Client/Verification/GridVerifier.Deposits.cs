@@ -1,6 +1,3 @@
-using VaultGrid.Crypto.Bitcoin;
-using VaultGrid.Crypto.Ethereum;
-
 namespace VaultGrid.Client;
 
 // Deposit addresses. No enclave knows customers, but a customer's path follows from the reference.
@@ -30,11 +27,11 @@ public sealed partial class GridVerifier
         if (account.Key is not { } key)
             return Unverified.Because($"'{name}' is of a user's own key, which has no deposit addresses");
 
-        var branch = ChainFamilies.Of(account.Chain).Value.DepositBranchOf(DerivationPath.Parse(account.Path).Value);
+        var family = account.Family().Value;
+        var branch = family.DepositBranchOf(DerivationPath.Parse(account.Path).Value);
         var stated = await GetExtendedKeyAsync(key, account.Clusters, branch, cancellationToken).ConfigureAwait(false);
         if (!stated.Is(out var parent, out var refusal))
             return refusal;
-        var spell = SpellingOf(account);
         if (addresses.FirstOrDefault(address => !IsDerived(address)) is { } wrong)
             return Unverified.Because($"the address that the grid shows for '{wrong.Reference}' is not that customer's in '{name}'");
 
@@ -51,18 +48,8 @@ public sealed partial class GridVerifier
                 .Any(index =>
                     address.Path == branch.Child(index).ToString()
                     && parent.Derive(index).Is(out var child, out _)
-                    && address.Address == spell(child.PublicKey)
+                    && family.AddressLike(account.Address, account.Chain, child.PublicKey) is { } derived
+                    && address.Address == derived
                 );
-    }
-
-    // A Bitcoin account's verified first address tells its type and its network.
-    private static Func<PublicKey, string> SpellingOf(WalletAccountStatus account)
-    {
-        if (account.ExtendedPublicKey is null)
-            return key => EthereumAddress.Of(key).ToString();
-        var first = ExtendedPublicKey.Parse(account.ExtendedPublicKey).Value.Derive(0, 0).Value.PublicKey;
-        var network = Enum.GetValues<BitcoinNetwork>().First(one => account.Chain == $"bitcoin:{one.Name()}");
-        var type = BitcoinAccountTypes.OfOneKey.First(one => one.AddressOf(first, network).ToString() == account.Address);
-        return key => type.AddressOf(key, network).ToString();
     }
 }

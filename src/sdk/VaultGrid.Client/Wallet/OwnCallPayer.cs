@@ -24,7 +24,10 @@ public sealed class OwnCallPayer
 
     internal WalletAccountStatus Account => _account;
 
-    private TokenBook Tokens => _policy.Rules?.Book ?? TokenBook.BuiltIn;
+    /// <summary>The family of the account's chain: an account of an unknown one doesn't open.</summary>
+    internal ChainFamily Family => ChainFamilies.Of(_account.Chain).Value;
+
+    internal TokenBook Tokens => _policy.Rules?.Book ?? TokenBook.BuiltIn;
 
     /// <summary>Looks an account and its key up.</summary>
     public static async Task<Outcome<OwnCallPayer>> OpenAsync(
@@ -37,6 +40,8 @@ public sealed class OwnCallPayer
         ArgumentNullException.ThrowIfNull(grid);
         if (!(await grid.Wallet.GetAccountAsync(account, cancellationToken).ConfigureAwait(false)).Is(out var found, out var refusal))
             return refusal;
+        if (ChainFamilies.Of(found.Chain).Refusal is { } unknown)
+            return unknown;
         if (found is not { KeyId: { } name, Key: { } hash })
             return new Refusal(RefusalCode.KeyUnknown, $"the key of '{account}' is its user's own: no call to the grid signs with it");
         foreach (var cluster in found.Clusters)
@@ -177,7 +182,7 @@ public sealed class OwnCallPayer
             return payment;
         if (!PaymentCheck.Check(from, payment, order, Tokens).Is(out var asked, out var refusal))
             return refusal;
-        var gaps = order is { FillGaps: true } && payeePath is null ? PaymentCheck.GapsOf(payment, order) : null;
+        var gaps = order is { FillGaps: true } && payeePath is null ? PaymentCheck.GapsOf(Family, payment, order) : null;
         asked = asked with { Subject = asked.Subject with { PayeePath = payeePath }, Gaps = gaps };
         RequestSubmission? call = null;
         var executed = await CallAgain
@@ -193,7 +198,7 @@ public sealed class OwnCallPayer
             .ConfigureAwait(false);
         if (!executed.Is(out var status, out refusal))
             return refusal;
-        var signed = new SignedPayment(status.SignedBitcoin?.Transaction ?? status.Signature?.RawTransaction ?? default);
+        var signed = new SignedPayment(status.SignedTransaction ?? default);
         if (gaps is not null)
             signed = signed with { Call = call!.Request };
         return await _grid.Wallet.SubmitSignedAsync(from.Name, payment.Id, signed, cancellationToken).ConfigureAwait(false);

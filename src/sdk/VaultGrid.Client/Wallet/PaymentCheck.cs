@@ -1,4 +1,3 @@
-using VaultGrid.Crypto.Bitcoin;
 using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Model.Effects;
 
@@ -10,10 +9,6 @@ namespace VaultGrid.Client;
 /// </summary>
 internal static class PaymentCheck
 {
-    private const int EtherDecimals = 18,
-        BitcoinDecimals = 8;
-    private const string Self = "self";
-
     /// <summary>
     /// What an own call asks for to sign <see cref="PaymentStatus.Unsigned"/>. The payment's own words count where the order has a name for
     /// an address, <c>all</c> for an amount, or is not at hand.
@@ -26,72 +21,79 @@ internal static class PaymentCheck
     )
     {
         var bytes = payment.Unsigned!.Value.Span;
-        ExtendedPublicKey? extended = null;
-        if (
-            !DerivationPath.Parse(account.Path).Is(out var path, out var refusal)
-            || (account.ExtendedPublicKey is { } text && !ExtendedPublicKey.Parse(text).Is(out extended, out refusal))
-        )
-            return refusal;
-        var subject = new SigningSubject.Document(
-            extended is null ? SigningAlgorithm.EthereumTransaction : SigningAlgorithm.BitcoinTransaction,
-            Hash256.Sha256(bytes),
-            extended
-        );
-        if (!ChainFamilies.Of(account.Chain).Is(out var family, out refusal))
-            return refusal;
-        if (subject.Algorithm.Family() != family)
-            return new Refusal(RefusalCode.WalletSignature, $"the wallet's account doesn't fit its chain's family, {family.Name}");
-        if (!SigningReader.Read(subject, path, bytes, tokens).Is(out var reading, out refusal))
+        if (!account.Family().Is(out var family, out var refusal) || !Read(account, bytes, tokens).Is(out var read, out refusal))
             return refusal;
 
+        var (asked, reading) = read;
         var decimals = family.CoinDecimals;
         if (!(reading.Fee <= UnitsOf(order?.FeeCeiling ?? payment.FeeCeiling, decimals)))
         {
-            var fee = EtherAmount.Scale(reading.Fee, decimals);
+            var fee = WrittenAmount.Format(reading.Fee, decimals);
             return new Refusal(
                 RefusalCode.WalletSignature,
                 $"the wallet built another transaction than was ordered: its fee of {fee} is above the ceiling"
             );
         }
 
-        // The wallet builds none, and a rollup would charge for its bytes beside the fee that rules count.
-        if (
-            order is { Transaction: null }
-            && extended is null
-            && EthereumTransaction.DecodeUnsigned(bytes).Value is Eip1559Transaction { AccessList.Count: > 0 }
-        )
-            return new Refusal(RefusalCode.WalletSignature, "the wallet built another transaction than was ordered: it has an access list");
+        if (order is { Transaction: null } && family.SurplusOf(bytes) is { } surplus)
+            return new Refusal(RefusalCode.WalletSignature, $"the wallet built another transaction than was ordered: it has {surplus}");
 
-        var wanted =
-            order is null && payment.Transactions is [.., { Cancels: true }]
-                ? new Wanted(account.Address, "0", null, ReadOnlyMemory<byte>.Empty)
-                : new Wanted(
-                    order is not null && PlaceOf(order.To) is not null ? order.To : payment.To,
-                    order is not null && PastedText.Trim(order.Amount) != PaymentOrder.All ? order.Amount : payment.Amount,
-                    (order is null ? payment.Asset : order.Asset) is { } asset && !IsCoin(asset, payment, tokens)
-                        ? PastedText.Trim(asset)
-                        : null,
-                    order is null ? default(ReadOnlyMemory<byte>?) : order.Data ?? ReadOnlyMemory<byte>.Empty
-                );
-        var fits = extended is null
-            ? reading.Chain == account.Chain && Fits(EthereumTransaction.DecodeUnsigned(bytes).Value, reading, wanted, tokens)
-            : FitsBitcoin(reading, wanted);
-        return fits
-            ? new SubjectParameters(subject, path)
+        return family.Pays(Expected(account, payment, order, tokens), bytes, reading)
+            ? asked
             : new Refusal(
                 RefusalCode.WalletSignature,
                 $"the wallet built another transaction than was ordered, or of a token that the key's rules don't name: {string.Join("; ", reading.Effects.Select(effect => effect.Text))}"
             );
     }
 
+    /// <summary>Reads an unsigned transaction of an account as enclaves will.</summary>
+    public static Outcome<(SubjectParameters Asked, SigningReading Reading)> Read(
+        WalletAccountStatus account,
+        ReadOnlySpan<byte> transaction,
+        TokenBook tokens
+    )
+    {
+        ExtendedPublicKey? extended = null;
+        if (
+            !account.Family().Is(out var family, out var refusal)
+            || !DerivationPath.Parse(account.Path).Is(out var path, out refusal)
+            || (account.ExtendedPublicKey is { } text && !ExtendedPublicKey.Parse(text).Is(out extended, out refusal))
+        )
+            return refusal;
+        var subject = new SigningSubject.Document(family.TransactionAlgorithm, Hash256.Sha256(transaction), extended);
+        if (!SigningReader.Read(subject, path, transaction, tokens).Is(out var reading, out refusal))
+            return refusal;
+        return (new SubjectParameters(subject, path), reading);
+    }
+
     /// <summary>The gaps that the silo offers, with no more for each than the payment's fee ceiling; null where they are none.</summary>
-    public static NonceGaps? GapsOf(PaymentStatus payment, PaymentOrder order)
+    public static NonceGaps? GapsOf(ChainFamily family, PaymentStatus payment, PaymentOrder order)
     {
         if (payment.Gaps is not { Nonces.Count: > 0 and <= NonceGaps.Limit } gaps || gaps.Until < DateTimeOffset.UnixEpoch)
             return null;
-        return UnitsOf(gaps.Fee, EtherDecimals) is { } fee && UnitsOf(order.FeeCeiling ?? payment.FeeCeiling, EtherDecimals) is { } ceiling
+        return
+            UnitsOf(gaps.Fee, family.CoinDecimals) is { } fee
+            && UnitsOf(order.FeeCeiling ?? payment.FeeCeiling, family.CoinDecimals) is { } ceiling
             ? new NonceGaps(gaps.Nonces.Select(nonce => (ulong)nonce), fee < ceiling ? fee : ceiling, gaps.Until)
             : null;
+    }
+
+    private static ExpectedPayment Expected(WalletAccountStatus account, PaymentStatus payment, PaymentOrder? order, TokenBook tokens)
+    {
+        if (order is null && payment.Transactions is [.., { Cancels: true }])
+            return new ExpectedPayment(account.Chain, account.Address, "0") { Data = ReadOnlyMemory<byte>.Empty };
+        return new ExpectedPayment(
+            account.Chain,
+            order is not null && PlaceOf(order.To) is not null ? order.To : payment.To,
+            order is not null && PastedText.Trim(order.Amount) != PaymentOrder.All ? order.Amount : payment.Amount
+        )
+        {
+            Tokens =
+                (order is null ? payment.Asset : order.Asset) is { } asset && !IsCoin(asset, payment, tokens)
+                    ? [.. tokens.All.Where(token => IsCalled(token, PastedText.Trim(asset)))]
+                    : null,
+            Data = order is null ? default(ReadOnlyMemory<byte>?) : order.Data ?? ReadOnlyMemory<byte>.Empty,
+        };
     }
 
     // The silo says what the coin is called: it must not get ether for an order of dollars.
@@ -102,46 +104,10 @@ internal static class PaymentCheck
 
     private static bool IsCalled(Token token, string name) => Token.AreAlike(token.Symbol, name) || token.Contract == PlaceOf(name);
 
-    private static bool Fits(EthereumTransaction transaction, SigningReading reading, Wanted wanted, TokenBook tokens)
-    {
-        if (transaction is not (Eip1559Transaction or Eip155Transaction))
-            return false;
-        if (wanted.Token is null)
-            return wanted.Is(transaction.To?.ToString(), transaction.Value, EtherDecimals)
-                && (wanted.Data is not { } data || PublicBytes.Equal(data.Span, transaction.Data.Span));
-
-        // Where a symbol means two tokens, the silo must not be the one to choose.
-        return tokens.All.Where(known => known.ChainName == reading.Chain && IsCalled(known, wanted.Token)).ToList() is [var token]
-            && token.Address == transaction.To
-            && transaction.Value.IsZero
-            && reading.Effects is [{ Kind: EffectKind.Transfer, Source: null, Amount: { } amount } effect]
-            && wanted.Is(effect.Beneficiary, amount, token.Decimals);
-    }
-
-    private static bool FitsBitcoin(SigningReading reading, Wanted wanted) =>
-        reading.Effects.Where(effect => effect is not { Kind: EffectKind.Transfer, Beneficiary: Self }).ToList() switch
-        {
-            [] => true,
-            [{ Kind: EffectKind.Transfer, Amount: { } amount } effect] => wanted.Is(effect.Beneficiary, amount, BitcoinDecimals),
-            _ => false,
-        };
-
-    // What all spellings of an address have in common; null for anything else.
-    private static string? PlaceOf(string? address)
-    {
-        if (WrittenAddress.ReadEthereum(address).Is(out var account, out _))
-            return account.ToString();
-        return WrittenAddress.ReadBitcoin(address).Is(out var bitcoin, out _)
-            ? BitcoinAddress.Of(bitcoin.Script, BitcoinNetwork.Mainnet)?.ToString()
-            : null;
-    }
+    // Of any family: an order for another family's address must not pass for one that names its payee, which the silo looks up.
+    private static string? PlaceOf(string? address) =>
+        ChainFamilies.All.Select(family => family.PlaceOf(address)).FirstOrDefault(place => place is not null);
 
     private static UInt256? UnitsOf(string amount, int decimals) =>
         WrittenAmount.Read(amount, decimals, "the asset").Is(out var units, out _) ? units : default(UInt256?);
-
-    private sealed record Wanted(string To, string Amount, string? Token, ReadOnlyMemory<byte>? Data)
-    {
-        public bool Is(string? to, UInt256 amount, int decimals) =>
-            PlaceOf(to) is { } place && place == PlaceOf(To) && amount == UnitsOf(Amount, decimals);
-    }
 }

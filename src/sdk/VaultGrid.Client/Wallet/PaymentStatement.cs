@@ -64,6 +64,11 @@ public static class PaymentStatement
         {
             if (!listed.Is(out var page, out var refusal))
                 return refusal;
+
+            // Only its family knows whether a sweep takes anything out of the account.
+            var sweeps = page.Items.Where(payment => payment.Sweep is not null);
+            if (sweeps.Select(sweep => ChainFamilies.Of(sweep.Chain).Refusal).OfType<Refusal>().FirstOrDefault() is { } unknown)
+                return unknown;
             if (place == 0)
                 await LineAsync(Columns.Select(column => column.Name));
             foreach (var rows in page.Items.Select(payment => StatementRow.Of(payment).ToList()))

@@ -20,8 +20,7 @@ internal sealed record StatementRow(PaymentStatus Payment, DateTimeOffset? Booke
 
     public string Fee => Move is null && Booked is not null ? Payment.Fee ?? "0" : "0";
 
-    // A sweep in Bitcoin only gathers the account's own coins.
-    private bool StaysInAccount => Payment.Sweep is not null && Payment.Chain.StartsWith("bitcoin:", StringComparison.Ordinal);
+    private bool StaysInAccount => Payment.Sweep is not null && ChainFamilies.Of(Payment.Chain).Value.SweepsWithinAccount;
 
     /// <summary>
     /// A payment's lines, newest first. One whose id is free has none: nothing was signed, and the next order replaces it.

@@ -1,6 +1,3 @@
-using VaultGrid.Crypto.Bitcoin;
-using VaultGrid.Model.Effects;
-
 namespace VaultGrid.Client;
 
 /// <summary>
@@ -19,6 +16,8 @@ public sealed class Sweeper
     private Sweeper(IVaultGrid grid, OwnCallPayer payer, GridVerifier? verifier) => (_grid, _payer, _verifier) = (grid, payer, verifier);
 
     private WalletAccountStatus Account => _payer.Account;
+
+    private ChainFamily Family => _payer.Family;
 
     /// <summary>Looks an account and its key up.</summary>
     public static async Task<Outcome<Sweeper>> OpenAsync(
@@ -113,17 +112,19 @@ public sealed class Sweeper
             return sweep;
 
         const string NoDeposit = "its transfer is from no deposit address of the account";
-        if (Account.ExtendedPublicKey is { } extended && !SpendsOnlyDeposits(transfer.Unsigned!.Value.Span, extended))
-            return Unsigned(sweep, NoDeposit);
-
-        var (from, payeePath) = (Account, default(DerivationPath));
-        var to = Account.ExtendedPublicKey is null ? order.To ?? Account.Address : Account.Address;
-        if (Account.ExtendedPublicKey is null)
+        var (from, to, payeePath) = (Account, Account.Address, default(DerivationPath));
+        if (Family.SweepsWithinAccount)
+        {
+            if (!SpendsOnlyDeposits(transfer.Unsigned!.Value.Span))
+                return Unsigned(sweep, NoDeposit);
+        }
+        else
         {
             if (DepositPathOf(sweep) is not { } path || sweep.From is null)
                 return Unsigned(sweep, NoDeposit);
             from = Account with { Name = transfer.Account, Address = sweep.From, Path = path.ToString() };
-            if (to.Equals(Account.Address, StringComparison.OrdinalIgnoreCase))
+            to = order.To ?? Account.Address;
+            if (Family.IsSameAddress(to, Account.Address))
                 payeePath = DerivationPath.Parse(Account.Path).Value;
         }
 
@@ -144,7 +145,7 @@ public sealed class Sweeper
             return _payer.SignAsync(from, payment, order: null, payeePath: null, cancellationToken);
 
         // An order whose payee is no address would leave the payee to the wallet.
-        if (Account.ExtendedPublicKey is null && WrittenAddress.ReadEthereum(to).Refusal is { } refusal)
+        if (Family.ReadAddress(to).Refusal is { } refusal)
             return Task.FromResult<Outcome<PaymentStatus>>(refusal);
         var order = new PaymentOrder
         {
@@ -160,19 +161,15 @@ public sealed class Sweeper
         DerivationPath.Parse(sweep.Path).Is(out var path, out _) && IsDeposit(path) ? path : null;
 
     // A permit for transfers to 'self' also lets the account's own coins go to change addresses that no node watches.
-    private bool SpendsOnlyDeposits(ReadOnlySpan<byte> transaction, string extendedKey) =>
-        Psbt.Parse(transaction).Is(out var psbt, out _)
-        && ExtendedPublicKey.Parse(extendedKey).Is(out var key, out _)
-        && PsbtReading.Of(psbt, DerivationPath.Parse(Account.Path).Value, key).Is(out var reading, out _)
-        && reading.Parts.All(part => IsDeposit(part.Path));
+    private bool SpendsOnlyDeposits(ReadOnlySpan<byte> transaction) =>
+        PaymentCheck.Read(Account, transaction, _payer.Tokens).Is(out var read, out _)
+        && read.Reading.Parts.All(part => IsDeposit(part.Path));
 
     // The lower indices of the branch are other accounts, which a permit's * covers too.
     private bool IsDeposit(DerivationPath path)
     {
         var own = DerivationPath.Parse(Account.Path).Value;
-        if (!ChainFamilies.Of(Account.Chain).Is(out var family, out _))
-            return false;
-        var branch = family.DepositBranchOf(own);
+        var branch = Family.DepositBranchOf(own);
         return path.Depth == branch.Depth + 1
             && path.StartsWith(branch)
             && path.Steps[^1] is >= DepositPaths.FirstIndex and < DerivationPath.Hardened

@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Model.Certificates;
 using VaultGrid.Model.Effects;
 using VaultGrid.Model.Json;
@@ -112,8 +111,9 @@ internal static class SigningRequests
             return null;
         if (!SigningReader.Read(expected.Subject, input.Path, input.Data.Span, rules.Book).Is(out var reading, out var refusal))
             return refusal;
-        var isEthereum = expected.Subject is SigningSubject.Document { Account: null };
-        var self = isEthereum ? EthereumAddress.Of(PublicKey.Parse(expected.Key.Bytes.Span).Value).ToString() : null;
+        var self = expected.Subject is SigningSubject.Document { Account: null } document
+            ? document.Algorithm.Family()?.AddressOf(input.Path, PublicKey.Parse(expected.Key.Bytes.Span).Value)
+            : null;
 
         // A permit that names callers is for their own calls alone.
         return
