@@ -3,7 +3,8 @@ using System.Text.RegularExpressions;
 namespace VaultGrid.Architecture.Tests;
 
 /// <summary>
-/// Model, Chain and the wallet name a chain family only in the families' folders, so that no general code takes one family for another.
+/// Model, Chain and the wallet name a chain family only in the families' folders, and the code that builds on them names none, so that no
+/// general code takes one family for another.
 /// Identifiers and strings count. Comments don't, nor do the names of namespaces: released general types such as UInt256 are in a family's.
 /// </summary>
 public sealed partial class ChainFamilyTests
@@ -23,7 +24,37 @@ public sealed partial class ChainFamilyTests
     // What names a family beside its folder's name.
     private static readonly string[] OtherNames = ["Ether", "Eip155", "Psbt", "Utxo", "Btc"];
 
-    private static readonly string[] Files = TrackedFiles.Matching($"{Model}/*.cs", $"{Chain}/*.cs", $"{Wallet}/*.cs");
+    // Code that only asks the tables. This list may not shrink.
+    private static readonly string[] General =
+    [
+        "src/core/VaultGrid.Protocols/*.cs",
+        "src/enclave/VaultGrid.Boot/*.cs",
+        "src/enclave/VaultGrid.Node/*.cs",
+        "src/grid/VaultGrid.Grains.Contracts/*.cs",
+        "src/grid/VaultGrid.Silo/*.cs",
+        "src/grid/VaultGrid.Telemetry/*.cs",
+        "src/people/VaultGrid.Ceremony/*.cs",
+        "src/people/VaultGrid.Channels/*.cs",
+        "src/people/VaultGrid.Cli/Wallets/Batches/*.cs",
+        "src/people/VaultGrid.Cli/Wallets/Book*.cs",
+        "src/people/VaultGrid.Cli/Wallets/Deposits/*.cs",
+        "src/people/VaultGrid.Dealer/*.cs",
+        "src/people/VaultGrid.Device/*.cs",
+        "src/sdk/VaultGrid.Client/Wallet/*.cs",
+        // Without Signatures/, which fills the released members that are one family's.
+        ":(glob)src/sdk/VaultGrid.Client/Verification/*.cs",
+        "src/sdk/VaultGrid.Client.Generator/*.cs",
+        "src/sdk/VaultGrid.Client.Hosting/*.cs",
+        "src/sdk/VaultGrid.Client.Secrets/*.cs",
+        "src/sdk/VaultGrid.Pkcs11*/*.cs",
+    ];
+
+    // One pattern at a time, so that a folder that has moved fails the test.
+    private static readonly string[] Files =
+    [
+        .. TrackedFiles.Matching($"{Model}/*.cs", $"{Chain}/*.cs", $"{Wallet}/*.cs"),
+        .. General.SelectMany(pattern => TrackedFiles.Matching(pattern)),
+    ];
 
     // As a word of an identifier, in capitals, or in lower case: not the end of "whether".
     private static readonly Regex Name = new(
