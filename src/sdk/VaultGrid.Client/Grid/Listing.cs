@@ -3,7 +3,7 @@ namespace VaultGrid.Client;
 /// <summary>Follows the cursors of a listing, in the largest pages.</summary>
 public static class Listing
 {
-    /// <summary>The pages one by one, each read when it is wanted. A refusal is the last element.</summary>
+    /// <summary>The pages one by one, each read when it is wanted. A refusal is the last element, also of a cursor that repeats.</summary>
     /// <param name="read">Reads one page, such as <c>page => grid.ListRequestsAsync(page, cancellationToken)</c>.</param>
     /// <param name="query">The filter, and where to start. Its <see cref="PageQuery.Limit"/> is ignored.</param>
     public static async IAsyncEnumerable<Outcome<Page<T>>> PagesAsync<TQuery, T>(Func<TQuery, Task<Outcome<Page<T>>>> read, TQuery query)
@@ -11,10 +11,12 @@ public static class Listing
     {
         ArgumentNullException.ThrowIfNull(read);
         ArgumentNullException.ThrowIfNull(query);
-        var after = query.After;
+        var (after, asked) = (query.After, new HashSet<string?>());
         do
         {
-            var listed = await read(query with { After = after, Limit = PageQuery.LimitMax }).ConfigureAwait(false);
+            var listed = asked.Add(after)
+                ? await read(query with { After = after, Limit = PageQuery.LimitMax }).ConfigureAwait(false)
+                : Unverified.Because("the grid repeats a cursor, so its listing would never end");
             yield return listed;
             after = listed.Is(out var page, out _) ? page.Next : null;
         } while (after is not null);
