@@ -58,7 +58,7 @@ internal sealed class ApproveCommand()
         var status = await FiledRequests.SendAsync(run, request.File, () =>
             run.Grid.ApproveAsync(request.Id, ApprovalFile.ForGrid(approval), run.Cancellation).OrEnd()
         );
-        json["status"] = await ListedRequests.JsonAsync(run, status);
+        json["status"] = await ListedRequests.JsonAsync(run, status, request.File);
         return report.Field("the request has", status.Approvals == 1 ? "1 approval" : $"{status.Approvals} approvals");
     }
 

@@ -43,7 +43,9 @@ internal sealed class RejectCommand()
             return report.Line("it takes effect once the grid has it: vaultgrid request submit FILE --rejection FILE");
 
         var status = await FiledRequests.SendAsync(run, request.File, () => RejectionFile.SubmitAsync(run, request.File, rejection));
-        json["status"] = await ListedRequests.JsonAsync(run, status);
+
+        // A request that was fetched and not read is only the grid's copy.
+        json["status"] = await ListedRequests.JsonAsync(run, status, request.Status is not null && run.Get(Yes) ? null : request.File);
         return report.Field("the request is", StateOf(status)).AddAll(StatusText.Behind(status));
     }
 

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using VaultGrid.Cli.Files;
 using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Requests;
@@ -14,16 +15,17 @@ internal static class ListedRequests
     {
         var items = new JsonArray();
         foreach (var status in page)
-            items.Add(await JsonAsync(run, status));
+            items.Add(await JsonAsync(run, status, null));
         return items;
     }
 
-    public static async Task<JsonNode> JsonAsync(Invocation run, RequestStatus status)
+    /// <summary>One status. Its signature is compared with the user's own copy of the request, or without one with the grid's.</summary>
+    public static async Task<JsonNode> JsonAsync(Invocation run, RequestStatus status, RequestFile? own)
     {
         if (!run.Screen.Json || !SignatureVerifier.HasSignature(status))
             return StatusText.Json(status, null);
 
-        var verified = await VerifyAsync(run, status);
+        var verified = await (own is null ? VerifyAsync(run, status) : RequestResult.VerifyAsync(run, own, status));
         var json = StatusText.Json(status, verified.Is(out var signed, out var refusal) ? signed : null);
         if (refusal is not null)
             run.Screen.Progress($"warning: the signature of request {status.RequestId} is left out: {refusal.Detail}");
@@ -39,6 +41,6 @@ internal static class ListedRequests
         if (!filed.Is(out var whole, out var refusal))
             return refusal;
         var listed = status with { Request = whole.Request, Document = whole.Document };
-        return await run.Signatures.VerifyFiledAsync(status.RequestId, listed, run.Cancellation);
+        return await run.Signatures.VerifyFiledAsync(status.RequestId, null, listed, run.Cancellation);
     }
 }

@@ -8,10 +8,13 @@ namespace VaultGrid.Cli.Requests;
 /// <param name="IsAtAnySite">True if any site may be asked about the request.</param>
 internal sealed record RequestAnswer(RequestStatus Status, VerifiedSignature? Signed, bool IsAtAnySite = false)
 {
-    /// <summary>True if the request's execution must bring a signature. A batch whose items are signed one by one has none.</summary>
-    public static bool AlwaysSigns(Request? request) => request is SignRequest { Subject: not SigningSubject.Batch };
-
-    /// <summary>True if an execution has brought a signature, or should have.</summary>
-    public static bool NeedsVerifying(Request? request, RequestStatus executed) =>
-        AlwaysSigns(request) || SignatureVerifier.HasSignature(executed);
+    /// <summary>
+    /// True if the request's execution must bring a signature. A batch has none if its items are signed one by one: those of any but a
+    /// cluster key, and transactions. The request doesn't say whether its key is shared, but no relay can forge the evidence of that.
+    /// </summary>
+    public static async Task<bool> MustSignAsync(Invocation run, Request request) =>
+        request is SignRequest { Subject: SigningSubject.Batch } batch
+            ? batch is { Algorithm: SigningAlgorithm.EcdsaSecp256k1, Clusters: null }
+                && (await run.SharedKeys.VerifyAsync(batch.Key, run.Cancellation)).Refusal is not null
+            : request is SignRequest;
 }

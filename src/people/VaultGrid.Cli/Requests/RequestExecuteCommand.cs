@@ -12,6 +12,10 @@ internal sealed class RequestExecuteCommand : LeafCommand
         "--piece FILE",
         "For the restore of a shared key, an administrator's opened piece; as many as the quorum"
     );
+    private readonly Option<Hash256?> _hash = Inputs.Hash(
+        "--hash",
+        "The hash that was approved; an id alone lets the grid choose the request"
+    );
 
     public RequestExecuteCommand()
         : base(
@@ -29,13 +33,19 @@ internal sealed class RequestExecuteCommand : LeafCommand
             if (run.Get(_input.Approvals).Length > 0)
                 throw CommandEndedException.Usage("approvals are added to a filed request by 'vaultgrid approve --submit'");
             var filed = await run.Grid.GetRequestAsync(id, run.Cancellation).OrEnd();
+            var hash = run.Get(_hash);
+            _ = Client.SignatureVerifier.ReadFiled(id, hash, filed).OrEnd();
             var executed = await CeremonyPatience
                 .WaitAsync(run, filed.Hash, filed.Action, () => run.Grid.ExecuteAsync(id, run.Cancellation))
                 .OrEnd();
-            return await RequestResult.ReportAsync(run, id, Done(executed), isExecuted: true);
+            return await RequestResult.ExecutedAsync(run, id, hash, Done(executed));
         }
 
         var (file, approvals) = (WithPieces(run, _input.Read(run)), _input.ReadApprovals(run));
+        if (run.Get(_hash) is { } approved && approved != file.Request.Hash)
+            throw CommandEndedException.Refused(
+                new Refusal(RefusalCode.RequestConflict, $"the request has the hash {file.Request.Hash}, which is not that of --hash")
+            );
         RestorePins.Check(run, file);
         var given = approvals.Select(ApprovalFile.ForGrid).ToList();
         var request = file.Request.Request;

@@ -18,25 +18,49 @@ internal static class RequestResult
     /// <summary>For the user's own copy of a request that was filed, and that the grid may have had before.</summary>
     public static async Task<Report> SubmittedAsync(Invocation run, RequestFile file, RequestStatus status)
     {
-        var own = status with { Request = file.Request.Utf8, Document = file.ForGrid.Document };
-        var signed = SignatureVerifier.HasSignature(status)
-            ? await run.Signatures.VerifyFiledAsync(file.Request.Request.Id, own, run.Cancellation).OrEnd()
-            : null;
+        _ = SignatureVerifier.CheckAbout(file.Request, status).OrEnd();
+        var signed = SignatureVerifier.HasSignature(status) ? await VerifyAsync(run, file, status).OrEnd() : null;
         return await ConfirmAsync(run, file.Request, new(status, signed), file.ForGrid.Document, isExecuted: false);
     }
 
-    /// <summary>For a filed request. Its bytes come from the grid, so only its hash shows that it is the one that was approved.</summary>
-    public static async Task<Report> ReportAsync(Invocation run, RequestId id, RequestStatus status, bool isExecuted)
+    /// <summary>Verifies the signatures in a filed request's status against the user's own copy.</summary>
+    public static Task<Outcome<VerifiedSignature>> VerifyAsync(Invocation run, RequestFile file, RequestStatus status) =>
+        run.Signatures.VerifyFiledAsync(
+            file.Request.Request.Id,
+            file.Request.Hash,
+            status with
+            {
+                Request = file.Request.Utf8,
+                Document = file.ForGrid.Document,
+            },
+            run.Cancellation
+        );
+
+    /// <summary>For a request that the user named by its id, and perhaps by its hash. Its bytes come from the grid.</summary>
+    public static async Task<Report> FiledAsync(Invocation run, RequestId id, Hash256? hash, RequestStatus status)
     {
-        _ = RequestDocument.ParseAsked((status.Request ?? default).Span).Is(out var filed, out _);
-        var signed = RequestAnswer.NeedsVerifying(isExecuted ? filed?.Request : null, status)
-            ? await run.Signatures.VerifyFiledAsync(id, status, run.Cancellation).OrEnd()
+        var signed = SignatureVerifier.HasSignature(status)
+            ? await run.Signatures.VerifyFiledAsync(id, hash, status, run.Cancellation).OrEnd()
             : null;
-        if (filed is not null && (filed.Hash, filed.Request.Id, filed.Request.Action) == (status.Hash, id, status.Action))
-            return await ConfirmAsync(run, filed, new(status, signed), status.Document, isExecuted);
-        return run.Verifier is null
+        var filed = SignatureVerifier.ReadFiled(id, hash, status);
+        return filed.Refusal is not null && run.Verifier is null && hash is null
             ? StatusText.Report(run, status, signed)
-            : throw CommandEndedException.Unverified($"the grid answered for another request than {id}");
+            : await ConfirmAsync(run, filed.OrEnd(), new(status, signed), status.Document, isExecuted: false);
+    }
+
+    /// <summary>The same after an execution, which must bring all signatures, whatever state the grid names.</summary>
+    public static async Task<Report> ExecutedAsync(Invocation run, RequestId id, Hash256? hash, RequestStatus status)
+    {
+        var filed = SignatureVerifier.ReadFiled(id, hash, status).OrEnd();
+        var signed =
+            SignatureVerifier.HasSignature(status) || await RequestAnswer.MustSignAsync(run, filed.Request)
+                ? await run.Signatures.VerifyFiledAsync(id, hash, status with { State = "done" }, run.Cancellation).OrEnd()
+                : null;
+
+        // The grid can excuse any signer: it only has to name a deleted key, or a path that the policy never had.
+        if (signed is { IsSignerVerified: false } && run.Verifier is not null)
+            throw CommandEndedException.Unverified($"{signed.Unverified}; 'vaultgrid request status' shows the signature as it is");
+        return await ConfirmAsync(run, filed, new(status, signed), status.Document, isExecuted: true);
     }
 
     // After an execution the exit code says 'done', whatever state the grid names.

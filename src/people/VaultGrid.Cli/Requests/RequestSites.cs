@@ -25,9 +25,9 @@ internal static class RequestSites
         var request = asked.Request;
         if (!await IsAtAnySiteAsync(run, request))
         {
-            if (RequestAnswer.AlwaysSigns(request))
+            if (await RequestAnswer.MustSignAsync(run, request))
                 return await SignAtHomeAsync(run, asked, document, execute);
-            var status = await execute();
+            var status = await ExecuteAskedAsync();
             return SignatureVerifier.HasSignature(status)
                 ? new(status, await run.Signatures.VerifyAsync(asked, document, status, run.Cancellation).OrEnd())
                 : new(status, null);
@@ -44,8 +44,19 @@ internal static class RequestSites
         }
 
         // 'Done' is one site's word. The others repeat it once it is true, and do the work if it isn't.
-        _ = await run.Sites.AnyAsync(execute, CeremonyTimeout);
-        return new(await run.Sites.AgreedAsync(execute, status => (status.Hash, status.State, status.Key)), null, IsAtAnySite: true);
+        _ = await run.Sites.AnyAsync(ExecuteAskedAsync, CeremonyTimeout);
+        return new(
+            await run.Sites.AgreedAsync(ExecuteAskedAsync, status => (status.Hash, status.State, status.Key)),
+            null,
+            IsAtAnySite: true
+        );
+
+        async Task<RequestStatus> ExecuteAskedAsync()
+        {
+            var status = await execute();
+            _ = SignatureVerifier.CheckAbout(asked, status).OrEnd();
+            return status;
+        }
     }
 
     /// <summary>Files a request about a shared key at the first of several sites that takes it.</summary>
@@ -66,7 +77,7 @@ internal static class RequestSites
         return site;
     }
 
-    // Across an air gap each call waits for a trip, and its answer can be taken once. So both calls always go on the same trip.
+    // Nothing is signed that could not be shown.
     private static async Task<RequestAnswer> SignAtHomeAsync(
         Invocation run,
         RequestDocument asked,
@@ -74,11 +85,15 @@ internal static class RequestSites
         Func<Task<RequestStatus>> execute
     )
     {
-        var verify = await run.Signatures.PrepareAsync(asked, document, run.Cancellation);
+        var prepared = await run.Signatures.PrepareAsync(asked, document, run.Cancellation);
+
+        // Across an air gap each call waits for a trip, and both must go on the same one. An answer can be taken once, so if the execution
+        // has one already, it is sent again.
+        if (prepared.Refusal?.Code == RefusalCode.ChannelWaiting)
+            _ = (await execute(), await execute());
+        var verify = prepared.OrEnd();
         var status = await execute();
-        if (verify.Refusal?.Code == RefusalCode.ChannelWaiting)
-            _ = await execute();
-        return new(status, verify.OrEnd()(status).OrEnd());
+        return new(status, verify(status).OrEnd());
     }
 
     // The request doesn't say whether its key is shared, and other sites are not to read those of the home site's own keys.

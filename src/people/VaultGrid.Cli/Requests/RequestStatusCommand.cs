@@ -4,6 +4,10 @@ internal sealed class RequestStatusCommand()
     : LeafCommand("status", "Show where a filed request stands", "vaultgrid request status 0b0e7c1e-6a0f-4f36-9d0c-6f1f1d1c2f10")
 {
     private readonly Argument<string> _id = Inputs.Argument("ID", "Id of the filed request");
+    private readonly Option<Hash256?> _hash = Inputs.Hash(
+        "--hash",
+        "The hash that was approved; an id alone lets the grid choose the request"
+    );
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
@@ -13,9 +17,9 @@ internal sealed class RequestStatusCommand()
         return await FiledRequests.AtAsync(run, filed.Site, () => ReportAsync(run, id, filed.Status));
     }
 
-    private static async Task<Report> ReportAsync(Invocation run, RequestId id, Client.RequestStatus status)
+    private async Task<Report> ReportAsync(Invocation run, RequestId id, Client.RequestStatus status)
     {
-        var report = await RequestResult.ReportAsync(run, id, status, isExecuted: false);
+        var report = await RequestResult.FiledAsync(run, id, run.Get(_hash), status);
         if (run.Screen.Json || await new OpenRequestText(run).OfAsync(status) is not { } open)
             return report;
         report.Field("summary", open.Headline);

@@ -17,7 +17,13 @@ internal static class StatusText
 
     public static JsonNode Json(RequestStatus status, VerifiedSignature? signed)
     {
-        var shown = status with { Signature = signed?.Ecdsa, Message = signed?.Message, Signatures = signed?.Parts };
+        var shown = status with
+        {
+            Signature = signed?.Ecdsa,
+            Message = signed?.Message,
+            Signatures = signed?.Parts,
+            Key = signed?.Key ?? status.Key,
+        };
         var json = JsonSerializer.SerializeToNode(shown, VaultGridJson.Answers.RequestStatus)!.AsObject();
 
         // The status put this together from the grid's copy of the request.
@@ -57,7 +63,7 @@ internal static class StatusText
             );
         if (status.Session is { } session && signed?.Ecdsa is null)
             report.Field("session", session);
-        if (status.Key is { } key)
+        if ((signed?.Key ?? status.Key) is { } key)
             report.Field("key", key);
         if (status.Ceremony is { } ceremony)
             report.Field("ceremony", ceremony);

@@ -27,7 +27,9 @@ public sealed partial class GridVerifier
         if (refusal.Code == RefusalCode.ChannelWaiting)
             return Unverified.Because("only a fresh statement can name the signer, and none crosses an air gap: see docs/air-gap.md");
         if (!KeyOf(await StateAsync(key, null, clusters, _ => null, cancellationToken).ConfigureAwait(false)).Is(out var stated, out _))
-            return refusal;
+            return refusal.Code == RefusalCode.GridUnverified
+                ? await UnknownKeyAsync(key, clusters, cancellationToken).ConfigureAwait(false) ?? refusal
+                : refusal;
 
         var name = stated.Birth.KeyId;
         if (stated.Standing == KeyStanding.Deleted)
@@ -56,6 +58,18 @@ public sealed partial class GridVerifier
         return root.Refusal?.Code == RefusalCode.RevocationsOverdue
             ? ExpectedSigner.Unknown("the grid says that a revocation list is overdue")
             : root.Then<ExpectedSigner>(found => ExpectedSigner.Below(found, DerivationPath.Master));
+    }
+
+    // Nothing is executed without the signer, so the enclave's own refusal of an unknown key is never heard.
+    private async Task<Refusal?> UnknownKeyAsync(Hash256 key, IReadOnlyList<ClusterId> clusters, CancellationToken cancellationToken)
+    {
+        if (clusters is not [var home, ..])
+            return null;
+        var unknown = new Refusal(RefusalCode.KeyUnknown, $"no member of cluster {home} that answers has the key {key}");
+        var held = await _members.AnyAsync(home, new Question(Pins.Current, key), Check, cancellationToken).ConfigureAwait(false);
+        return held.Refusal == unknown ? unknown : null;
+
+        Refusal? Check(MemberStatement member) => member.State.Key is null ? unknown : null;
     }
 
     // A key's public side never changes, so an old statement of it is as good as a fresh one.

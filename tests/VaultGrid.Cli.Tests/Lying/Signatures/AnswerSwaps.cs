@@ -29,13 +29,18 @@ internal static class AnswerSwaps
     }
 
     /// <summary>A stranger's status whose request is rewritten, with a hash that fits, to name the asked id and key.</summary>
-    public static JsonObject Rewritten(SignedRequest asked, SignedRequest strangers)
+    public static JsonObject Rewritten(SignedRequest asked, SignedRequest strangers) =>
+        Forged(strangers, asked.Request with { Subject = strangers.Request.Subject });
+
+    /// <summary>A status that has another request, with the id and the hash of that one.</summary>
+    public static JsonObject Forged(SignedRequest signed, SignRequest request) => Forged(signed, RequestDocument.Of(request));
+
+    /// <inheritdoc cref="Forged(SignedRequest, SignRequest)"/>
+    public static JsonObject Forged(SignedRequest signed, RequestDocument request)
     {
-        var (status, forged) = (
-            Relabelled(asked, strangers),
-            RequestDocument.Of(asked.Request with { Subject = strangers.Request.Subject })
-        );
-        (status["request"], status["hash"]) = (Hex.Encode(forged.Utf8.Span), forged.Hash.ToString());
+        var status = signed.Status;
+        status["requestId"] = request.Request.Id.ToString();
+        (status["request"], status["hash"]) = (Hex.Encode(request.Utf8.Span), request.Hash.ToString());
         return status;
     }
 

@@ -33,12 +33,20 @@ internal sealed record SignedRequest(string File, string Key, SignRequest Reques
     /// <summary>A new copy each time.</summary>
     public JsonObject Status => JsonNode.Parse(Text)!.AsObject();
 
+    public Hash256 Hash => RequestDocument.Of(Request).Hash;
+
     public string Approved => $"{File} --approval {File}.1 --approval {File}.2";
 }
 
 /// <summary>Has every kind of document signed, by keys that are created when first needed.</summary>
 internal sealed class SigningDesk(GridUser user, LocalVaultGrid grid)
 {
+    public const string Payee = "0x70997970c51812dc3a010c7d01b50e0d17dc79c8";
+
+    /// <summary>The options with which an administrator decides on a filed request.</summary>
+    public const string Admin =
+        "--admin-cert \"$C/admin-1.pem\" --admin-key \"$C/admin-1.key\" --admin-passphrase-file \"$C/passphrase\" --yes --submit";
+
     private const string Holders = "--custody shared --holders 1/1,1/2,1/3 --faulty 1";
     private const string Algorithms =
         "--algorithm ethereum-transaction --algorithm ethereum-typed-data --algorithm ethereum-message --algorithm ecdsa-secp256k1"
@@ -85,20 +93,27 @@ internal sealed class SigningDesk(GridUser user, LocalVaultGrid grid)
     }
 
     /// <summary>Has a document signed past the lying relay. Documents with the same number are the same.</summary>
-    public async Task<SignedRequest> SignAsync(string key, Signed what, string account, int number)
-    {
-        var file = $"signed-{++_files}.json";
-        await user.RunAsync($"vaultgrid request new {await OrderAsync(key, what, account, number)} --purpose test --out {file}");
-        if (what == Signed.Batch)
-            MakeBatch(user.PathOf(file), number);
+    public async Task<SignedRequest> SignAsync(string key, Signed what, string account, int number) =>
+        await ExecuteAsync(key, await WriteAsync(key, what, account, number));
 
-        var (request, document) = RequestFile.Read(user.PathOf(file));
-        var approvals = grid.Requests.Approve(request, 2);
-        foreach (var (index, approval) in approvals.Index())
-            await File.WriteAllTextAsync(user.PathOf($"{file}.{index + 1}"), ApprovalFile.ToJson(approval).ToJsonString());
-        var status = await grid.Requests.DoAsync(request, document, approvals, TestContext.Current.CancellationToken);
-        return new(file, key, (SignRequest)request.Request, JsonSerializer.Serialize(status, VaultGridJson.Answers.RequestStatus));
+    /// <summary>The same for a payment of <c>treasury</c>.</summary>
+    public async Task<SignedRequest> PayAsync(string account, string payee, int nonce, int value, int gasPrice)
+    {
+        var order =
+            $"sign-ethereum --cluster 1 --key treasury --path \"{account}/0/0\" --transaction {PaymentOf(payee, nonce, value, gasPrice)}";
+        return await ExecuteAsync("treasury", await WriteAsync(order, batch: null));
     }
+
+    /// <summary>A key's payment, and the same payment by a stranger's key.</summary>
+    public async Task<(SignedRequest Asked, SignedRequest Strangers)> WithStrangersAsync(string key, string account) =>
+        (
+            await SignAsync(key, Signed.Transaction, account, 1),
+            await SignAsync(await KeyAsync(KeyCustody.Copied, Signed.Transaction, isStranger: true), Signed.Transaction, account, 1)
+        );
+
+    /// <summary>Writes a request and its two approvals, and returns the request's file.</summary>
+    public async Task<string> WriteAsync(string key, Signed what, string account, int number) =>
+        await WriteAsync(await OrderAsync(key, what, account, number), what == Signed.Batch ? number : null);
 
     public async Task<string> XpubAsync(string key, string account) =>
         (string)(await user.JsonAsync($"vaultgrid key xpub 1/{key} --path \"{account}\""))["xpub"]!;
@@ -115,18 +130,30 @@ internal sealed class SigningDesk(GridUser user, LocalVaultGrid grid)
         File.WriteAllBytes(RequestFile.DocumentPath(path), items.ToBytes());
     }
 
+    private async Task<string> WriteAsync(string order, int? batch)
+    {
+        var file = $"signed-{++_files}.json";
+        await user.RunAsync($"vaultgrid request new {order} --purpose test --out {file}");
+        if (batch is { } number)
+            MakeBatch(user.PathOf(file), number);
+        foreach (var (index, approval) in grid.Requests.Approve(RequestFile.Read(user.PathOf(file)).Request, 2).Index())
+            await File.WriteAllTextAsync(user.PathOf($"{file}.{index + 1}"), ApprovalFile.ToJson(approval).ToJsonString());
+        return file;
+    }
+
+    private async Task<SignedRequest> ExecuteAsync(string key, string file)
+    {
+        var (request, document) = RequestFile.Read(user.PathOf(file));
+        var status = await grid.Requests.DoAsync(request, document, 2, TestContext.Current.CancellationToken);
+        return new(file, key, (SignRequest)request.Request, JsonSerializer.Serialize(status, VaultGridJson.Answers.RequestStatus));
+    }
+
     private async Task<string> OrderAsync(string key, Signed what, string account, int number)
     {
         var at = $"--cluster 1 --key {key} --path \"{account}{(what == Signed.Psbt ? "" : "/0/0")}\"";
         return what switch
         {
-            Signed.Transaction => $"sign-ethereum {at} --transaction "
-                + Place(
-                    $$"""
-                    { "chainId": "1", "nonce": "0", "to": "0x70997970c51812dc3a010c7d01b50e0d17dc79c8", "value": "{{number}}",
-                      "maxFeePerGas": "1000", "maxPriorityFeePerGas": "1000", "gas": "21000" }
-                    """
-                ),
+            Signed.Transaction => $"sign-ethereum {at} --transaction {PaymentOf(Payee, 0, number, 1000)}",
             Signed.TypedData => $"sign-typed-data {at} --data "
                 + Place(
                     $$"""
@@ -143,6 +170,14 @@ internal sealed class SigningDesk(GridUser user, LocalVaultGrid grid)
             _ => throw new ArgumentOutOfRangeException(nameof(what)),
         };
     }
+
+    private string PaymentOf(string payee, int nonce, int value, int gasPrice) =>
+        Place(
+            $$"""
+            { "chainId": "1", "nonce": "{{nonce}}", "to": "{{payee}}", "value": "{{value}}",
+              "maxFeePerGas": "{{gasPrice}}", "maxPriorityFeePerGas": "1000", "gas": "21000" }
+            """
+        );
 
     private static string PsbtOf(string xpub, string account, int number)
     {

@@ -8,9 +8,6 @@ namespace VaultGrid.Cli.Tests.Lying.Signatures;
 /// <summary>Every command that can show a request's signature, against every swapped answer, for each custody and document.</summary>
 public sealed class SwappedAnswerTests(LyingGrid grid) : LyingGridTest(grid)
 {
-    private const string Admin =
-        "--admin-cert \"$C/admin-1.pem\" --admin-key \"$C/admin-1.key\" --admin-passphrase-file \"$C/passphrase\" --yes --submit";
-
     private readonly List<string> _faults = [];
     private JsonObject _served = [];
 
@@ -124,8 +121,8 @@ public sealed class SwappedAnswerTests(LyingGrid grid) : LyingGridTest(grid)
             ($"request submit {asked.File} --json", Duty.Refuses),
             ("request list --json", Duty.LeavesOut),
             ("threshold sessions --json", Duty.LeavesOut),
-            ($"approve {asked.File} {Admin} --json", Duty.LeavesOut),
-            ($"reject {asked.File} --reason late {Admin} --json", Duty.LeavesOut),
+            ($"approve {asked.File} {SigningDesk.Admin} --json", Duty.LeavesOut),
+            ($"reject {asked.File} --reason late {SigningDesk.Admin} --json", Duty.LeavesOut),
             ("events --json", Duty.ShowsNone),
         ];
         if (what != Signed.Batch)
@@ -155,7 +152,10 @@ public sealed class SwappedAnswerTests(LyingGrid grid) : LyingGridTest(grid)
             Duty.ShowsNone => !isShown,
             _ => run.Output.Length > 0,
         };
-        if (run.ExitCode != 0 || !isAsExpected || run.Error.Contains("not verified", StringComparison.Ordinal))
+
+        // An id alone leaves unverified what was asked, but not the signer.
+        var unwanted = command.Contains(asked.Request.Id.ToString(), StringComparison.Ordinal) ? "which key signed" : "not verified";
+        if (run.ExitCode != 0 || !isAsExpected || run.Error.Contains(unwanted, StringComparison.Ordinal))
             _faults.Add(Describe("the true answer", command, run));
     }
 

@@ -53,6 +53,15 @@ public sealed class SwappedCallTests(LyingGrid grid) : LyingGridTest(grid)
     }
 
     [Fact]
+    public async Task Session_that_signed_an_input_of_a_psbt_is_shown()
+    {
+        var (desk, account) = (new SigningDesk(User, Real), SigningDesk.AccountOf(KeyCustody.Dealt, Signed.Psbt, 0));
+        var asked = await desk.SignAsync(await desk.KeyAsync(KeyCustody.Dealt, Signed.Psbt), Signed.Psbt, account, 1);
+
+        await User.RunAsync($"vaultgrid threshold show {asked.Status["session"]}");
+    }
+
+    [Fact]
     public async Task Domains_signature_of_another_file_is_refused()
     {
         var (desk, domain) = (new DomainDesk(User), LocalTrusts.NewDomain());

@@ -13,8 +13,20 @@ internal sealed record ExpectedAnswer(SigningSubject Subject, SignInput Input, E
 {
     private static Refusal Wrong => ExpectedSignature.Wrong;
 
-    public static Outcome<ExpectedAnswer> Of(SignRequest request, ReadOnlyMemory<byte> document, ExpectedSigner signer) =>
-        SigningRequests.InputOf(request, document).Then<ExpectedAnswer>(input => new ExpectedAnswer(request.Subject, input, signer));
+    private ReplacementDocument? Replacing { get; init; }
+
+    /// <summary>For a request to sign, or what was sent in its place.</summary>
+    public static Outcome<ExpectedAnswer> Of(RequestDocument asked, ReadOnlyMemory<byte> document, ExpectedSigner signer)
+    {
+        var request = (SignRequest)asked.Request;
+        var replacing = ReplacementDocument.Is(asked.Utf8.Span) ? ReplacementDocument.Parse(asked.Utf8.Span).Value : null;
+        return SigningRequests
+            .InputOf(request, document)
+            .Then<ExpectedAnswer>(input => new ExpectedAnswer(request.Subject, input, signer with { Key = request.Key })
+            {
+                Replacing = replacing,
+            });
+    }
 
     /// <summary>For an answer without a request: the transaction or the digest that the answer itself names.</summary>
     public static Outcome<ExpectedAnswer> NamedBy(SignatureStatus answer, ExpectedSigner signer)
@@ -36,16 +48,24 @@ internal sealed record ExpectedAnswer(SigningSubject Subject, SignInput Input, E
     /// <param name="status">The status.</param>
     /// <param name="mayBePartial">True to accept the first inputs of a PSBT without the others.</param>
     public Outcome<VerifiedSignature> Verify(RequestStatus status, bool mayBePartial) =>
-        (status.Signature, status.Message, status.Signatures, Subject) switch
+        (status.Signature, status.Message, status.Signatures) switch
         {
-            ({ } ecdsa, null, null, _) => Verify(ecdsa),
-            (null, { } message, null, _) => Verify(message),
-            (null, null, { } parts, SigningSubject.Batch batch) => VerifyBatch(batch, parts),
-            (null, null, { } parts, SigningSubject.Document { Account: { } account }) => VerifyParts(account, parts, mayBePartial),
-            (null, null, null, _) => new Refusal(
+            ({ } ecdsa, null, null) => Verify(ecdsa),
+            (null, { } message, null) => Verify(message),
+            (null, null, { } parts) => Verify(parts, mayBePartial),
+            (null, null, null) => new Refusal(
                 RefusalCode.EnclaveFault,
                 $"request {status.RequestId} is {status.State}, and has no signature"
             ),
+            _ => Wrong,
+        };
+
+    public Outcome<VerifiedSignature> Verify(IReadOnlyList<PartSignatureStatus> parts, bool mayBePartial) =>
+        Subject switch
+        {
+            _ when parts.Contains(null) => Wrong,
+            SigningSubject.Batch batch => VerifyBatch(batch, parts),
+            SigningSubject.Document { Account: { } account } => VerifyParts(account, parts, mayBePartial),
             _ => Wrong,
         };
 
@@ -66,7 +86,7 @@ internal sealed record ExpectedAnswer(SigningSubject Subject, SignInput Input, E
             && answer.Address == EthereumAddress.Of(named).ToString()
             && PublicBytes.Equal(answer.Signature.Span, EcdsaSignature.FromCompact(part.Signature.Span).Value.ToDer())
             && PublicBytes.Equal(answer.RawTransaction.GetValueOrDefault().Span, signed.Transaction.GetValueOrDefault().Span)
-            ? new VerifiedSignature(Input.Algorithm, signed, Signer.Unverified) { Ecdsa = answer }
+            ? new VerifiedSignature(Input.Algorithm, signed, Signer) { Ecdsa = answer }
             : Wrong;
     }
 
@@ -80,7 +100,7 @@ internal sealed record ExpectedAnswer(SigningSubject Subject, SignInput Input, E
         if (!Expect(subject, answer.PublicKey).Then(expected => expected.VerifyAll([answer.Signature])).Is(out var signed, out var refusal))
             return refusal;
         return IsSame(signed.Parts[0], answer.KeyPath, answer.PublicKey) && answer.Algorithm == message.Algorithm.Name()
-            ? new VerifiedSignature(Input.Algorithm, signed, Signer.Unverified) { Message = answer }
+            ? new VerifiedSignature(Input.Algorithm, signed, Signer) { Message = answer }
             : Wrong;
     }
 
@@ -88,7 +108,12 @@ internal sealed record ExpectedAnswer(SigningSubject Subject, SignInput Input, E
         path == part.Path.ToString() && PublicBytes.Equal(key.Span, part.PublicKey.Span);
 
     private Outcome<ExpectedSignature> Expect(SigningSubject subject, ReadOnlyMemory<byte> keyInAnswer) =>
-        KeyAt(Input.Path, keyInAnswer).Then(key => ExpectedSignature.Of(Input, key, subject));
+        KeyAt(Input.Path, keyInAnswer).Then(key => Expect(subject, key));
+
+    private Outcome<ExpectedSignature> Expect(SigningSubject subject, PublicKeyInfo key) =>
+        ExpectedSignature
+            .Of(Input, key, subject)
+            .Then(expected => Replacing is null ? expected : expected.Replacing(Replacing.Read().Value));
 
     private Outcome<PublicKeyInfo> KeyAt(DerivationPath path, ReadOnlyMemory<byte> keyInAnswer) =>
         Signer.KeyAt?.Invoke(path) ?? new PublicKeyInfo(KeyType.Secp256k1, keyInAnswer);
@@ -96,7 +121,7 @@ internal sealed record ExpectedAnswer(SigningSubject Subject, SignInput Input, E
     // A request that was read from the grid could name a stranger's account beside the key's hash.
     private Outcome<VerifiedSignature> VerifyParts(ExtendedPublicKey account, IReadOnlyList<PartSignatureStatus> parts, bool mayBePartial)
     {
-        if (!ExpectedSignature.Of(Input, PublicKeyInfo.Of(account).Value, Subject).Is(out var expected, out var refusal))
+        if (!Expect(Subject, PublicKeyInfo.Of(account).Value).Is(out var expected, out var refusal))
             return refusal;
         if (Signer.KeyAt is { } keyAt)
         {
@@ -108,7 +133,7 @@ internal sealed record ExpectedAnswer(SigningSubject Subject, SignInput Input, E
 
         if (!expected.VerifyAll([.. parts.Select(part => part.Signature)], mayBePartial).Is(out var signed, out refusal))
             return refusal;
-        return parts.Index().All(Fits) ? new VerifiedSignature(Input.Algorithm, signed, Signer.Unverified) { Parts = parts } : Wrong;
+        return parts.Index().All(Fits) ? new VerifiedSignature(Input.Algorithm, signed, Signer) { Parts = parts } : Wrong;
 
         bool Fits((int Index, PartSignatureStatus Item) part) =>
             IsSame(signed.Parts[part.Index], part.Item.KeyPath, part.Item.PublicKey)
@@ -124,7 +149,7 @@ internal sealed record ExpectedAnswer(SigningSubject Subject, SignInput Input, E
             return refusal;
         var signed = new SignResult.Signed([.. parts.Select(part => new SignaturePart(Input.Path, key.Bytes, part.Signature))]);
         return signed.Parts.Zip(parts).All(pair => IsSame(pair.First, pair.Second.KeyPath, pair.Second.PublicKey))
-            ? new VerifiedSignature(Input.Algorithm, signed, Signer.Unverified) { Parts = parts }
+            ? new VerifiedSignature(Input.Algorithm, signed, Signer) { Parts = parts }
             : Wrong;
     }
 }

@@ -59,6 +59,24 @@ internal sealed class ExpectedSignature
             .Read(subject, input.Path, input.Data.Span, TokenBook.BuiltIn)
             .Then<ExpectedSignature>(reading => new ExpectedSignature(input, key, subject, reading));
 
+    /// <summary>
+    /// Refuses this input unless an enclave would sign it under another transaction's approvals. A replacement has the approved request's
+    /// hash whatever it pays, so the hash alone proves nothing.
+    /// </summary>
+    public Outcome<ExpectedSignature> Replacing(ApprovedTransaction approved)
+    {
+        if (approved.Subject.Hash != Hash256.Sha256(approved.Bytes.Span) || !PublicKey.Parse(Key.Bytes.Span).Is(out var signer, out _))
+            return Wrong;
+        var judged = SigningReader
+            .Read(approved.Subject, Input.Path, approved.Bytes.Span, TokenBook.BuiltIn)
+            .Then(first =>
+                approved.FillsGap
+                    ? GapFilling.Check(approved, first, Input.Data.Span, Reading, signer)
+                    : Replacement.Check(approved, first, Input.Data.Span, Reading, signer)
+            );
+        return judged.Refusal is { } why ? Wrong with { Detail = $"the answer wasn't approved, so don't use it: {why.Detail}" } : this;
+    }
+
     /// <summary>Verifies signatures, one for each part; ECDSA on secp256k1 is r ‖ s ‖ recovery id, which Bitcoin can do without.</summary>
     public Outcome<SignResult> Verify(params IReadOnlyList<ReadOnlyMemory<byte>> signatures) =>
         VerifyAll(signatures).Then<SignResult>(signed => signed);
@@ -124,17 +142,19 @@ internal sealed class ExpectedSignature
                 : null;
         }
 
-        int? recoveryId = account is null && signature.Span is { Length: Compact + 1 } and [.., 0 or 1] ? signature.Span[Compact] : null;
+        int? recoveryId = signature.Span is { Length: Compact + 1 } and [.., 0 or 1] ? signature.Span[Compact] : null;
         var isValid =
             signature.Length >= Compact
             && EcdsaSignature.FromCompact(signature.Span[..Compact], recoveryId).Is(out var ecdsa, out _)
             && ecdsa.IsLowS
             && (
-                account is null
-                    ? recoveryId is not null && ecdsa.Recover(digest).Is(out var signer, out _) && signer.Equals(key)
-                    : key.Verify(digest, ecdsa)
+                recoveryId is null
+                    ? account is not null && signature.Length == Compact && key.Verify(digest, ecdsa)
+                    : ecdsa.Recover(digest).Is(out var signer, out _) && signer.Equals(key)
             );
-        return isValid ? new SignaturePart(part.Path, key.Compressed.ToArray(), signature[..Compact], recoveryId) : null;
+        return isValid
+            ? new SignaturePart(part.Path, key.Compressed.ToArray(), signature[..Compact], account is null ? recoveryId : null)
+            : null;
     }
 
     private bool VerifiesRsa(byte[] digest, ReadOnlySpan<byte> signature)

@@ -5,6 +5,9 @@ namespace VaultGrid.Client;
 /// <param name="Unverified">The text of <see cref="VerifiedSignature.Unverified"/>.</param>
 internal sealed record ExpectedSigner(Func<DerivationPath, Outcome<PublicKeyInfo>>? KeyAt, string? Unverified = null)
 {
+    /// <summary>The hash of its creation record, where a request names it.</summary>
+    public Hash256? Key { get; init; }
+
     public static ExpectedSigner Unknown(string why) => new(null, $"which key signed: {why}");
 
     public static ExpectedSigner Below(ExtendedPublicKey account, DerivationPath origin) =>

@@ -42,9 +42,22 @@ public sealed partial class SignatureVerifier
     {
         ArgumentNullException.ThrowIfNull(answer);
         ArgumentNullException.ThrowIfNull(request);
-        return IsAbout(request, answer)
-            ? Expect(request, document, account).Then(asked => asked.Verify(answer, mayBePartial: false))
-            : OtherRequest(request.Request.Id);
+        return CheckAbout(request, answer)
+            .Then(_ => Expect(request, document, account))
+            .Then(asked => asked.Verify(answer, mayBePartial: false));
+    }
+
+    /// <summary>The same for the signatures of a Bitcoin document or a batch of digests.</summary>
+    public static Outcome<VerifiedSignature> Verify(
+        IReadOnlyList<PartSignatureStatus> answer,
+        RequestDocument request,
+        ReadOnlyMemory<byte> document,
+        ExportedKey? account
+    )
+    {
+        ArgumentNullException.ThrowIfNull(answer);
+        ArgumentNullException.ThrowIfNull(request);
+        return Expect(request, document, account).Then(asked => asked.Verify(answer, mayBePartial: false));
     }
 
     /// <summary>Verifies a signature of a key-pair Domain: Ed25519 over the message, the others over its SHA-256, RSA with PSS.</summary>
@@ -69,5 +82,5 @@ public sealed partial class SignatureVerifier
             : ExpectedSigner.Below(account.Key, account.Path ?? DerivationPath.Master);
 
     private static Outcome<ExpectedAnswer> Expect(RequestDocument request, ReadOnlyMemory<byte> document, ExportedKey? account) =>
-        request.Request is SignRequest sign ? ExpectedAnswer.Of(sign, document, SignerBelow(account)) : NoSigning(request);
+        request.Request is SignRequest ? ExpectedAnswer.Of(request, document, SignerBelow(account)) : NoSigning(request);
 }

@@ -8,12 +8,13 @@ namespace VaultGrid.Client;
 /// </summary>
 /// <remarks>
 /// A wrong answer is <c>enclave.fault</c>. With pins, a key that no member vouches for is refused as <see cref="GridVerifier"/> refuses
-/// it. Only a cause that the grid can't invent, such as a signed deletion, sets <see cref="VerifiedSignature.Unverified"/> instead.
-/// For an audit signature, so does an overdue revocation list.
+/// it. For your own request, only a cause that the grid can't invent, such as a signed deletion, sets
+/// <see cref="VerifiedSignature.Unverified"/> instead. For an audit signature, so does an overdue revocation list.
 /// </remarks>
 public sealed partial class SignatureVerifier
 {
     private const int MaxCachedSigners = 1024;
+    private const string ByIdAlone = "the grid supplied the request; give the approved hash, as in 'request status ID --hash HASH'";
 
     private static readonly ExpectedSigner Unpinned = ExpectedSigner.Unknown("without pins, that is only the grid's word");
 
@@ -26,6 +27,27 @@ public sealed partial class SignatureVerifier
     /// <summary>True if a status carries a signature of any kind.</summary>
     public static bool HasSignature(RequestStatus status) =>
         status is not { Signature: null, Message: null, Signatures: null } and not null;
+
+    /// <summary>Checks that a status has the id, the hash and the action of a request, of any kind.</summary>
+    public static Outcome<Done> CheckAbout(RequestDocument request, RequestStatus status)
+    {
+        ArgumentNullException.ThrowIfNull(request);
+        ArgumentNullException.ThrowIfNull(status);
+        return (request.Hash, request.Request.Id, request.Request.Action) == (status.Hash, status.RequestId, status.Action)
+            ? default(Done)
+            : OtherRequest(request.Request.Id);
+    }
+
+    /// <summary>Reads the request in a status, which must have this id and, unless that is null, this hash.</summary>
+    public static Outcome<RequestDocument> ReadFiled(RequestId id, Hash256? hash, RequestStatus status)
+    {
+        ArgumentNullException.ThrowIfNull(status);
+        if (status.RequestId != id || !RequestDocument.ParseAsked((status.Request ?? default).Span).Is(out var filed, out _))
+            return OtherRequest(id);
+        return hash is null || hash == filed.Hash
+            ? CheckAbout(filed, status).Then<RequestDocument>(_ => filed)
+            : Unverified.Because($"the grid has another request under the id {id}: its hash is {filed.Hash}, not {hash}");
+    }
 
     /// <summary>Verifies the answer to your own copy of a request.</summary>
     /// <param name="request">The request, or what was sent in its place (<see cref="RequestDocument.ParseAsked"/>).</param>
@@ -58,24 +80,34 @@ public sealed partial class SignatureVerifier
         )
             return refusal;
         return new Func<RequestStatus, Outcome<VerifiedSignature>>(answer =>
-            IsAbout(request, answer) ? expected.Verify(answer, mayBePartial: false) : OtherRequest(request.Request.Id)
+            CheckAbout(request, answer).Then(_ => expected.Verify(answer, mayBePartial: false))
         );
     }
 
-    /// <summary>
-    /// Verifies the signatures of a filed request, whose bytes come from the grid: compare <see cref="RequestStatus.Hash"/> with the hash
-    /// that was approved. While the request is open, a PSBT may be signed in part.
-    /// </summary>
+    /// <summary>Verifies the signatures of a filed request. While it is open, a PSBT may be signed in part.</summary>
     /// <param name="id">The id that was asked for.</param>
+    /// <param name="hash">
+    /// The hash that was approved. An id binds no bytes, so with null the grid chooses the request, and
+    /// <see cref="VerifiedSignature.Unverified"/> says so.
+    /// </param>
     /// <param name="status">The answer of <see cref="IVaultGrid.GetRequestAsync"/> or <see cref="IVaultGrid.ExecuteAsync"/>.</param>
     /// <param name="cancellationToken">Gives up waiting.</param>
-    public async Task<Outcome<VerifiedSignature>> VerifyFiledAsync(RequestId id, RequestStatus status, CancellationToken cancellationToken)
+    public async Task<Outcome<VerifiedSignature>> VerifyFiledAsync(
+        RequestId id,
+        Hash256? hash,
+        RequestStatus status,
+        CancellationToken cancellationToken
+    )
     {
-        ArgumentNullException.ThrowIfNull(status);
-        if (FiledIn(status) is not { } request || status.RequestId != id)
-            return OtherRequest(id);
+        if (!ReadFiled(id, hash, status).Is(out var request, out var refusal))
+            return refusal;
         var expected = await ExpectAsync(request, status.Document ?? default, isFiled: true, cancellationToken).ConfigureAwait(false);
-        return expected.Then(answer => answer.Verify(status, mayBePartial: status.State != "done"));
+        return expected.Then(answer =>
+            (hash is null ? answer with { Signer = answer.Signer.WithoutRequest(ByIdAlone) } : answer).Verify(
+                status,
+                mayBePartial: status.State != "done"
+            )
+        );
     }
 
     /// <summary>Verifies an audit signature, which a key's root makes.</summary>
@@ -112,12 +144,6 @@ public sealed partial class SignatureVerifier
             .Then(expected => expected.Verify(answer));
     }
 
-    private static RequestDocument? FiledIn(RequestStatus status) =>
-        RequestDocument.ParseAsked((status.Request ?? default).Span).Is(out var filed, out _) && IsAbout(filed, status) ? filed : null;
-
-    private static bool IsAbout(RequestDocument request, RequestStatus status) =>
-        (request.Hash, request.Request.Id, request.Request.Action) == (status.Hash, status.RequestId, status.Action);
-
     private static Refusal OtherRequest(RequestId id) => Unverified.Because($"the grid answered for another request than {id}");
 
     private static Refusal NoSigning(RequestDocument request) =>
@@ -137,8 +163,8 @@ public sealed partial class SignatureVerifier
         if (request.Request is not SignRequest sign)
             return NoSigning(request);
 
-        // A shared key that has just signed a message has evidence. A filed request may have outlived its key.
-        var needsEvidence = !isFiled && sign.Subject is SigningSubject.Message;
+        // Only shared keys sign raw messages, but for Taproot's, and they have evidence. A filed request may have outlived its key.
+        var needsEvidence = !isFiled && sign.Subject is SigningSubject.Message { Algorithm: not SigningAlgorithm.Taproot };
         var signer = await FindSignerAsync(
                 sign.Key,
                 sign.Clusters?.All ?? [sign.Cluster],
@@ -147,7 +173,7 @@ public sealed partial class SignatureVerifier
                 cancellationToken
             )
             .ConfigureAwait(false);
-        return signer.Then(found => ExpectedAnswer.Of(sign, document, found));
+        return signer.Then(found => ExpectedAnswer.Of(request, document, found));
     }
 
     private async Task<Outcome<ExpectedSigner>> FindSignerAsync(

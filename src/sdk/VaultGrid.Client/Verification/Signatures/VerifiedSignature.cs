@@ -6,8 +6,14 @@ namespace VaultGrid.Client;
 /// </summary>
 public sealed class VerifiedSignature
 {
-    internal VerifiedSignature(KeyAlgorithm algorithm, SignResult.Signed signed, string? unverified) =>
-        (Algorithm, Signed, Unverified) = (algorithm, signed, unverified);
+    internal VerifiedSignature(KeyAlgorithm algorithm, SignResult.Signed signed, ExpectedSigner? signer) =>
+        (Algorithm, Signed, Unverified, Key, IsSignerVerified) = (
+            algorithm,
+            signed,
+            signer?.Unverified,
+            signer?.Key,
+            signer is not { KeyAt: null }
+        );
 
     /// <summary>The algorithm that was asked for.</summary>
     public KeyAlgorithm Algorithm { get; }
@@ -20,6 +26,12 @@ public sealed class VerifiedSignature
     /// asked has signed what was asked.
     /// </summary>
     public string? Unverified { get; }
+
+    /// <summary>False if the signature was verified only under the public key that came with it.</summary>
+    public bool IsSignerVerified { get; }
+
+    /// <summary>The key that the request names, by the hash of its creation record; null without a request.</summary>
+    public Hash256? Key { get; }
 
     /// <summary>The answer for a digest or an Ethereum document; otherwise null.</summary>
     public SignatureStatus? Ecdsa { get; internal init; }
