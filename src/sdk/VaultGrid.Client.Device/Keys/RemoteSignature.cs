@@ -32,8 +32,13 @@ public sealed record RemoteSignature(
             return refusal;
         if (!expected.VerifyAll([.. parts.Select(part => new ReadOnlyMemory<byte>(part.Signature))]).Is(out var signed, out refusal))
             return refusal;
-        return signed.Parts.Zip(parts).All(pair => PublicBytes.Equal(pair.First.PublicKey.Span, pair.Second.PublicKey))
+        return signed.Parts.Zip(parts, IsWhole).All(holds => holds)
             ? new RemoteSignature(parts, expected.Reading.Chain, signed.Transaction?.ToArray(), signed.Bitcoin)
             : ExpectedSignature.Wrong;
     }
+
+    // The verifier lets Bitcoin do without the recovery id, but these parts promise one wherever the key is a compressed one: for ECDSA.
+    private static bool IsWhole(SignaturePart verified, PartSignature part) =>
+        PublicBytes.Equal(verified.PublicKey.Span, part.PublicKey)
+        && part is { PublicKey.Length: 33, Signature.Length: 65 } or { PublicKey.Length: 32, Signature.Length: 64 };
 }
