@@ -1,6 +1,8 @@
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Files;
 using VaultGrid.Client;
+using VaultGrid.Client.Json;
 using VaultGrid.Model.Effects;
 
 namespace VaultGrid.Cli.Approvals;
@@ -8,17 +10,28 @@ namespace VaultGrid.Cli.Approvals;
 /// <summary>A signed PSBT or Bitcoin message, as the verifier has put it together.</summary>
 internal static class SignedBitcoinText
 {
+    public const string PartsMember = "signatures";
+
     private const string PsbtMember = "psbt";
+
+    /// <summary>The JSON of <see cref="Report"/>. It has the single signatures too, so that it can be verified again.</summary>
+    public static JsonObject Json(VerifiedSignature verified) =>
+        new(Members(verified.Signed.Bitcoin!).Select(member => KeyValuePair.Create<string, JsonNode?>(member.Name, member.Value)))
+        {
+            [PartsMember] = JsonSerializer.SerializeToNode(verified.Parts!, VaultGridJson.Answers.IReadOnlyListPartSignatureStatus),
+        };
 
     public static Report Report(VerifiedSignature verified, string? file)
     {
         if (file is not null)
             _ = OutputFiles.Check(file);
-        var (signed, json) = (verified.Signed.Bitcoin!, new JsonObject());
-        var report = new Report(json).Field("signed by", string.Join(", ", verified.Signed.Parts.Select(part => part.Path).Distinct()));
+        var signed = verified.Signed.Bitcoin!;
+        var report = new Report(Json(verified)).Field(
+            "signed by",
+            string.Join(", ", verified.Signed.Parts.Select(part => part.Path).Distinct())
+        );
         foreach (var (name, label, value) in Members(signed))
         {
-            json[name] = value;
             if (name != PsbtMember)
                 report.Field(label, value);
             else if (file is not null)

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization.Metadata;
+using VaultGrid.Cli.Approvals;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Requests;
 using VaultGrid.Client;
@@ -12,6 +13,9 @@ namespace VaultGrid.Cli.Verifying;
 /// <summary>A file with the JSON of a signature, or of a request's status that has one.</summary>
 internal sealed class SavedAnswer(string path, JsonObject json)
 {
+    // Not null for what 'sign' writes of a Bitcoin document.
+    private JsonNode? BitcoinParts => json.ContainsKey("requestId") ? null : json[SignedBitcoinText.PartsMember];
+
     public static SavedAnswer Read(string path)
     {
         try
@@ -31,6 +35,13 @@ internal sealed class SavedAnswer(string path, JsonObject json)
         var verified =
             json.ContainsKey("requestId")
                 ? SignatureVerifier.Verify(As(VaultGridJson.Answers.RequestStatus), Needed(file), file!.Document, account)
+            : BitcoinParts is { } parts
+                ? SignatureVerifier.Verify(
+                    As(VaultGridJson.Answers.IReadOnlyListPartSignatureStatus, parts),
+                    Needed(file),
+                    file!.Document,
+                    account
+                )
             : json.ContainsKey("algorithm")
                 ? SignatureVerifier.Verify(As(VaultGridJson.Answers.MessageSignatureStatus), Needed(file), account)
             : SignatureVerifier.Verify(As(VaultGridJson.Answers.SignatureStatus), file?.Request, file?.Document, account);
@@ -47,16 +58,20 @@ internal sealed class SavedAnswer(string path, JsonObject json)
     private static RequestDocument Needed(RequestFile? file) =>
         file?.Request ?? throw CommandEndedException.Usage("--request is missing: only the request says what this answer signs");
 
-    // Scripts use these two members, which commands compute and the verifier doesn't read.
+    // Scripts use these members, which commands compute and the verifier doesn't read.
     private bool IsPrintedFrom(VerifiedSignature signed) =>
         (json[StatusText.BitcoinMember] is not { } bitcoin || JsonNode.DeepEquals(bitcoin, StatusText.BitcoinJson(signed)))
-        && (json[SignatureText.EthereumMember] is not { } whole || whole.ToString() == SignatureText.EthereumSignature(signed));
+        && (json[SignatureText.EthereumMember] is not { } whole || whole.ToString() == SignatureText.EthereumSignature(signed))
+        && (BitcoinParts is null || (signed.Signed.Bitcoin is not null && HasOnly(SignedBitcoinText.Json(signed))));
 
-    private T As<T>(JsonTypeInfo<T> type)
+    private bool HasOnly(JsonObject printed) =>
+        json.All(saved => saved.Key == SignatureText.UnverifiedMember || JsonNode.DeepEquals(saved.Value, printed[saved.Key]));
+
+    private T As<T>(JsonTypeInfo<T> type, JsonNode? member = null)
     {
         try
         {
-            return json.Deserialize(type) ?? throw Malformed(path);
+            return (member ?? json).Deserialize(type) ?? throw Malformed(path);
         }
         catch (JsonException)
         {
