@@ -13,23 +13,42 @@ internal static class ListedRequests
     /// <summary>The items of a page. Without <c>--json</c> no signature is shown, so none is verified.</summary>
     public static async Task<JsonArray> JsonAsync(Invocation run, IEnumerable<RequestStatus> page)
     {
-        var items = new JsonArray();
+        // A cluster that doesn't answer is waited for once, not for each of its requests.
+        var (items, silent) = (new JsonArray(), new Dictionary<ClusterId, Refusal>());
         foreach (var status in page)
-            items.Add(await JsonAsync(run, status, null));
+        {
+            items.Add(await JsonAsync(run, status, async () =>
+                {
+                    var verified = silent.TryGetValue(status.Cluster, out var earlier) ? earlier : await VerifyAsync(run, status);
+                    if (verified.Refusal is { } refusal && refusal.Code.IsRetriable())
+                        silent[status.Cluster] = refusal;
+                    return verified;
+                }));
+        }
+
         return items;
     }
 
     /// <summary>One status. Its signature is compared with the user's own copy of the request, or without one with the grid's.</summary>
-    public static async Task<JsonNode> JsonAsync(Invocation run, RequestStatus status, RequestFile? own)
+    public static Task<JsonNode> JsonAsync(Invocation run, RequestStatus status, RequestFile? own) =>
+        JsonAsync(run, status, () => own is null ? VerifyAsync(run, status) : RequestResult.VerifyAsync(run, own, status));
+
+    /// <summary>Warns that a signature is left out, and says so in the JSON of its status.</summary>
+    public static void LeaveOut(Invocation run, RequestStatus status, JsonNode json, Refusal why)
+    {
+        run.Screen.Progress($"warning: the signature of request {status.RequestId} is left out: {why.Detail}");
+        json[SignatureText.UnverifiedMember] = $"the signature is left out: {why.Detail}";
+    }
+
+    private static async Task<JsonNode> JsonAsync(Invocation run, RequestStatus status, Func<Task<Outcome<VerifiedSignature>>> verify)
     {
         if (!run.Screen.Json || !SignatureVerifier.HasSignature(status))
             return StatusText.Json(status, null);
 
-        var verified = await (own is null ? VerifyAsync(run, status) : RequestResult.VerifyAsync(run, own, status));
-        var json = StatusText.Json(status, verified.Is(out var signed, out var refusal) ? signed : null);
+        var json = StatusText.Json(status, (await verify()).Is(out var signed, out var refusal) ? signed : null);
         if (refusal is not null)
-            run.Screen.Progress($"warning: the signature of request {status.RequestId} is left out: {refusal.Detail}");
-        if ((refusal is null ? signed!.Unverified : $"the signature is left out: {refusal.Detail}") is { } what)
+            LeaveOut(run, status, json, refusal);
+        else if (signed!.Unverified is { } what)
             json[SignatureText.UnverifiedMember] = what;
         return json;
     }

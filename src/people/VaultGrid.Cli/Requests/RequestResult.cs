@@ -39,9 +39,22 @@ internal static class RequestResult
     /// <summary>For a request that the user named by its id, and perhaps by its hash. Its bytes come from the grid.</summary>
     public static async Task<Report> FiledAsync(Invocation run, RequestId id, Hash256? hash, RequestStatus status)
     {
-        var signed = SignatureVerifier.HasSignature(status)
-            ? await run.Signatures.VerifyFiledAsync(id, hash, status, run.Cancellation).OrEnd()
-            : null;
+        VerifiedSignature? signed = null;
+        if (SignatureVerifier.HasSignature(status))
+        {
+            var verified = await run.Signatures.VerifyFiledAsync(id, hash, status, run.Cancellation);
+
+            // Administrators may read their requests, but no public keys.
+            if (verified.Refusal is { Code: RefusalCode.CallerRefused } refusal)
+            {
+                var report = StatusText.Report(run, status, null);
+                ListedRequests.LeaveOut(run, status, report.Json, refusal);
+                return report;
+            }
+
+            signed = verified.OrEnd();
+        }
+
         var filed = SignatureVerifier.ReadFiled(id, hash, status);
         return filed.Refusal is not null && run.Verifier is null && hash is null
             ? StatusText.Report(run, status, signed)

@@ -30,6 +30,7 @@ public sealed class FiledRequestTests(LyingGrid grid) : LyingGridTest(grid)
     {
         var (asked, strangers) = await Desk.WithStrangersAsync("treasury", Account);
         var execute = $"vaultgrid request execute {asked.Request.Id} --hash";
+        Relay.Forget();
 
         await User.FailAsync($"{execute} {strangers.Hash}", "another request");
         await User.FailAsync($"vaultgrid request execute {asked.Approved} --hash {strangers.Hash}", "--hash");
@@ -49,6 +50,32 @@ public sealed class FiledRequestTests(LyingGrid grid) : LyingGridTest(grid)
         Relay.Answer("* /requests/*", RelayAnswer.Of(status));
 
         Assert.Empty((await User.FailAsync($"vaultgrid request execute {asked.Request.Id}", "which key signed")).Output);
+    }
+
+    [Fact]
+    public async Task Administrator_reads_a_signed_request_without_its_signature()
+    {
+        var asked = await Desk.SignAsync("treasury", Signed.Transaction, Account, 1);
+        const string Admin = "--client-cert \"$C/admin-1.pem\" --client-key \"$C/admin-1.key\"";
+
+        var status = await User.JsonAsync($"vaultgrid request status {asked.Request.Id} {Admin} --grid {Real.Address}");
+
+        Assert.Equal(("done", null), ((string?)status["state"], status["signature"]));
+        Assert.Contains("left out", (string?)status["unverified"], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Listing_waits_only_once_for_a_cluster_that_does_not_answer()
+    {
+        _ = await Desk.SignAsync("treasury", Signed.Transaction, Account, 1);
+        _ = await Desk.SignAsync("treasury", Signed.Transaction, Account, 2);
+        Relay.Forget();
+        Relay.Withhold("GET /clusters/*/state", RefusalCode.GridUnavailable);
+
+        var listed = await User.RunAsync("vaultgrid request list --cluster 1 --limit 2 --json");
+
+        Assert.Equal(2, listed.Output.Split("the signature is left out").Length - 1);
+        Assert.Single(Relay.Seen, seen => seen.Call.Path.Contains("/requests/", StringComparison.Ordinal));
     }
 
     [Fact]
