@@ -116,6 +116,10 @@ public sealed class StoreContentGuardTests(OpenedStore store) : IClassFixture<Op
         Tampered(store.Content(unversioned: new WireWriter().U32(1).U8(section).Bytes([0]).ToArray()), saying);
 
     [Fact]
+    public void A_modules_section_in_it_is_read() =>
+        Tampered(store.Content(VersionedPart.Write(State with { Versioned = new([new CutLimits()]) })), "the store's limits");
+
+    [Fact]
     public async Task A_step_is_whole_follows_the_store_and_has_its_share()
     {
         await using var grid = await SharedGrid.StartAsync();
@@ -144,4 +148,15 @@ public sealed class StoreContentGuardTests(OpenedStore store) : IClassFixture<Op
         new WireWriter().U64(version).Time(State.TimeFloor).List(added, (to, key) => to.Fixed(SharesSection.Encoded(key))).ToArray();
 
     private void Tampered(byte[] content, string saying) => Refused.With(RefusalCode.StoreTampered, store.Open(content), saying);
+
+    private sealed class CutLimits : IVersionedSection
+    {
+        public StoreSections.Versioned Number => StoreSections.Versioned.Limits;
+
+        public bool IsEmpty => false;
+
+        public ReadOnlyMemory<byte> Encode() => new byte[1];
+
+        public Outcome<VaultState> Load(VaultState state, ReadOnlySpan<byte> bytes, StoredSecrets secrets) => state;
+    }
 }
