@@ -14,7 +14,12 @@ kill_in_turn() { kill_turn=$1 victim=$2 kill_when=$3; }
 
 runs() { [ -f "vault-1/$1.pid" ] && grep -qs vaultgrid- "/proc/$(<"vault-1/$1.pid")/cmdline"; }
 
-crash() { if runs "$1"; then kill -KILL "$(<"vault-1/$1.pid")"; fi; while runs "$1"; do sleep 0.05; done; }
+# A process loses its name before its last thread lets go of the store.
+crash() {
+  runs "$1" || return 0
+  kill -KILL "$(<"vault-1/$1.pid")"
+  while grep -qs '^State:.[^ZX]' "/proc/$(<"vault-1/$1.pid")"/task/*/status; do sleep 0.05; done
+}
 
 start() {
   if [ -n "$DATABASE" ]; then

@@ -23,7 +23,8 @@ start() {
 stop() {
   runs "$1" || return 0
   kill "$(<"$1.pid")"
-  while runs "$1"; do sleep 0.1; done
+  # A process loses its name before its last thread lets go of the store.
+  while grep -qs '^State:.[^ZX]' "/proc/$(<"$1.pid")"/task/*/status; do sleep 0.1; done
   echo "stopped $1"
 }
 
