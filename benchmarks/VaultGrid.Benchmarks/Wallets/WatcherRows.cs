@@ -92,8 +92,9 @@ internal static class WatcherRows
             var store = new DepositStore(tables, serializer);
 
             // The account has no key, so no grain is asked for its tokens.
-            var tokens = new AccountTokens(chain, new WalletStore(tables, serializer), grains: null!);
-            var watcher = new ChainWatcher(chain, store, tokens, TimeProvider.System);
+            var accounts = new WalletStore(tables, serializer);
+            var tokens = new AccountTokens(chain, accounts, grains: null!);
+            var watcher = new ChainWatcher(chain, store, accounts, tokens, TimeProvider.System);
             var account = new WalletAccount
             {
                 Name = Account,

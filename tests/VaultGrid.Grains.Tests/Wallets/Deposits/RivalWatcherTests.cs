@@ -18,23 +18,30 @@ public sealed class RivalWatcherTests(WalletSite site) : DepositTests(site)
         var tables = new PostgresTables(source, prepares: true);
         var store = new DepositStore(tables, new GridStateSerializer(GrainAssemblies.All));
         var chain = Site.Site.Service<WalletChains>().Find("local").Value;
-        var tokens = new AccountTokens(chain, Site.Site.Service<IWalletStore>(), Site.Site.Grains);
-        List<ChainWatcher> rivals = [.. Enumerable.Range(0, 3).Select(_ => new ChainWatcher(chain, store, tokens, TimeProvider.System))];
-        var opened = await Site.OpenAsync();
-        var account = (await Site.Site.Service<IWalletStore>().FindAccountAsync(opened.Name, Cancellation))!;
+        var accounts = Site.Site.Service<IWalletStore>();
+        var tokens = new AccountTokens(chain, accounts, Site.Site.Grains);
+        List<ChainWatcher> rivals =
+        [
+            .. Enumerable.Range(0, 3).Select(_ => new ChainWatcher(chain, store, accounts, tokens, TimeProvider.System)),
+        ];
+        var (opened, gas) = (await Site.OpenAsync(), await Site.OpenAsync());
+        var account = (await accounts.FindAccountAsync(opened.Name, Cancellation))!;
         Assert.Null(await rivals[0].WatchAsync(account, rescanFrom: null, Cancellation));
         var stale = new WatchChange((await store.FindWatchAsync(chain.Id, Cancellation))!, DateTimeOffset.UnixEpoch);
 
         var hashes = new List<string>();
-        for (var wei = 1ul; wei <= 4; wei++)
+        for (var wei = 1ul; wei <= 3; wei++)
             hashes.Add((await Site.Chain.TransactAsync(new EvmCall(opened.Address) { Value = wei }, Cancellation)).Transaction.ToString());
+        await Site.Chain.CallAsync("anvil_impersonateAccount", gas.Status.Address);
+        var topUp = await Site.Chain.TransactAsync(new EvmCall(opened.Address) { From = gas.Address, Value = 4 }, Cancellation);
         await Site.Chain.MineAsync(2, Cancellation);
-        var gas = new SqlStatement(
-            "INSERT INTO wallet_transaction (chain, hash, account, internal) VALUES (@chain, @hash, 'gas', true)",
+        var sent = new SqlStatement(
+            "INSERT INTO wallet_transaction (chain, hash, account, internal) VALUES (@chain, @hash, @account, true)",
             ("@chain", chain.Id),
-            ("@hash", hashes[3])
+            ("@hash", topUp.Transaction.ToString()),
+            ("@account", gas.Name)
         );
-        await tables.WriteAsync([gas], Cancellation);
+        await tables.WriteAsync([sent], Cancellation);
         await VaultSite.UntilAsync("all four are final", async () =>
         {
             await Task.WhenAll(rivals.Select(rival => rival.StepAsync(Cancellation)));

@@ -58,6 +58,26 @@ public sealed partial class SweepTests(SweepSite site) : IClassFixture<SweepSite
         Assert.Equal("0.000000000001", await account.BalanceAsync(dust));
     }
 
+    [Theory, InlineData(true), InlineData(false)]
+    public async Task Sweep_to_an_address_of_another_key_is_a_deposit_there(bool isCustomers)
+    {
+        var other = await OpenAsync(site, KeyCustody.Copied, Sweeps);
+        var customers = await other.AddressOfAsync("bob");
+        var payee = isCustomers ? customers : other.Status.Address;
+        var account = await OpenAsync(site, KeyCustody.Copied, $"permit transfer to {payee} from m/44'/60'/0'/0/* fee-total 1 ETH in 1d");
+        account.Order = account.Order with { To = payee };
+        await account.DepositAsync("alice", "1", isToken: false);
+        await account.UntilFinalAsync(1);
+
+        var transfer = Assert.Single(await account.SweepUntilAsync(Final)).Transfer!;
+
+        // A later deposit shows that the watcher has passed the sweep.
+        await account.DepositAsync("carol", "1", isToken: true);
+        await account.UntilFinalAsync(2);
+        var deposit = Assert.Single(await other.DepositsAsync());
+        Assert.Equal((transfer.Hash, transfer.Amount, DepositStates.Final), (deposit.Hash, deposit.Amount, deposit.State));
+    }
+
     [Fact]
     public async Task Killed_silo_and_rival_sweepers_top_up_and_sweep_nothing_twice()
     {

@@ -6,13 +6,19 @@ namespace VaultGrid.Grains.Wallets;
 /// Follows a chain block by block. It remembers nothing that the store doesn't have, and each step is one commit under the stored version,
 /// so a restart or a second activation can repeat work but records nothing twice. Its methods are called one at a time.
 /// </summary>
-internal sealed partial class ChainWatcher(ChainLink chain, IDepositStore store, AccountTokens tokens, TimeProvider time)
+internal sealed partial class ChainWatcher(
+    ChainLink chain,
+    IDepositStore store,
+    IWalletStore accounts,
+    AccountTokens tokens,
+    TimeProvider time
+)
 {
     private const string DeepReorganisation = "deep-reorganisation";
 
     private readonly BlockReader _reader = new(chain);
     private readonly UnexplainedCoin _unexplained = new(chain, store);
-    private readonly MovementFinder _finder = new(chain, store, tokens);
+    private readonly MovementFinder _finder = new(chain, store, accounts, tokens);
     private readonly MovementBook _book = new(chain.Id, store);
     private ChainWatchState _state = null!;
 

@@ -40,7 +40,7 @@ internal sealed partial class ChainWatcherGrain(
             return refusal;
         }
 
-        var watcher = _watcher ??= new ChainWatcher(chain, store, new AccountTokens(chain, accounts, GrainFactory), time);
+        var watcher = _watcher ??= new ChainWatcher(chain, store, accounts, new AccountTokens(chain, accounts, GrainFactory), time);
         if (command is not null && await _turns.TakeAsync(() => command(watcher)) is { } refused)
             return refused;
         var state = await store.FindWatchAsync(Chain, cancellationToken);

@@ -88,5 +88,5 @@ public interface IDepositStore
 /// <summary>A transaction of the wallet.</summary>
 /// <param name="Hash">Its hash.</param>
 /// <param name="Account">The account that sent it.</param>
-/// <param name="IsInternal">True for a sweep and for its gas, which are nobody's deposit.</param>
+/// <param name="IsInternal">True for a sweep and for its gas, which are no deposits of the sender's key.</param>
 public sealed record SentTransaction(string Hash, string Account, bool IsInternal);

@@ -8,7 +8,7 @@ namespace VaultGrid.Grains.Wallets;
 /// Finds what a block moves on watched addresses. The block's addresses are looked up in the store after the block was read, so the work
 /// doesn't grow with their number, and an address that a customer can know is never missed.
 /// </summary>
-internal sealed class MovementFinder(ChainLink chain, IDepositStore store, AccountTokens tokens)
+internal sealed class MovementFinder(ChainLink chain, IDepositStore store, IWalletStore accounts, AccountTokens tokens)
 {
     /// <summary>The id of the movement that takes the place of one which was lost after it was final.</summary>
     public static string IdAfter(string lost) => IdOf($"after {lost}");
@@ -135,9 +135,12 @@ internal sealed class MovementFinder(ChainLink chain, IDepositStore store, Accou
             .Where(movement => movement.Kind == MovementKind.Outgoing)
             .Select(movement => (movement.Account, movement.Transaction, Position: movement.Coin is null ? movement.Position : null))
             .ToHashSet();
-        return [.. found.Select(movement => IsInternal(movement) ? movement with { Kind = MovementKind.Internal } : movement)];
+        var classified = new List<Movement>();
+        foreach (var movement in found)
+            classified.Add(await IsInternalAsync(movement) ? movement with { Kind = MovementKind.Internal } : movement);
+        return classified;
 
-        bool IsInternal(Movement movement)
+        async ValueTask<bool> IsInternalAsync(Movement movement)
         {
             if (movement is not { Kind: MovementKind.Deposit, Transaction: { } hash })
                 return false;
@@ -145,7 +148,25 @@ internal sealed class MovementFinder(ChainLink chain, IDepositStore store, Accou
             var isFromItself = movement.Coin is null
                 ? left.Contains((movement.Account, hash, movement.Position))
                 : left.Contains((movement.Account, hash, null)) || own?.Account == movement.Account;
-            return own is { IsInternal: true } || (isFromItself && movement.Reference is null);
+            return (isFromItself && movement.Reference is null)
+                || (own is { IsInternal: true } && await StaysWithinKeyAsync(movement, own.Account, cancellationToken));
         }
+    }
+
+    // A sweep may pay any address, and a contract that it calls may pay further ones: for another key, those are deposits.
+    // Every watcher of the address is asked, because a key that was moved has its address under two hashes.
+    private async Task<bool> StaysWithinKeyAsync(Movement movement, string sender, CancellationToken cancellationToken)
+    {
+        if (await accounts.FindAccountAsync(sender, cancellationToken) is not { Key: { } key } payer)
+            return false;
+        if (movement.Coin is null && movement.Party != payer.Address)
+            return false;
+        foreach (var watcher in await store.FindAddressesAsync([movement.Address], cancellationToken))
+        {
+            if ((await accounts.FindAccountAsync(watcher.Account, cancellationToken))?.Key == key)
+                return true;
+        }
+
+        return false;
     }
 }
