@@ -24,6 +24,9 @@ internal sealed class ExchangeOptions
     [MinLength(1)]
     public Dictionary<string, AccountOptions> Accounts { get; } = [];
 
+    /// <summary>All accounts that the books follow, with those for gas.</summary>
+    public IEnumerable<string> BookedAccounts() => Accounts.Keys.Union(Accounts.Values.Select(one => one.GasAccount).OfType<string>());
+
     /// <summary>The account in whose books an event belongs: its own, or the one that it has the gas of. Null for other accounts.</summary>
     public string? BooksOf(string? account) =>
         Accounts.FirstOrDefault(one => account is not null && (one.Key == account || one.Value.GasAccount == account)).Key;

@@ -15,7 +15,15 @@ internal sealed class Bookkeeper(
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         var after = database.Query($"SELECT cursor FROM feed") is [[var cursor]] ? cursor : null;
-        await foreach (var page in grid.Events.FollowPagesAsync(new() { After = after, Types = ["deposit", "payment"] }, stoppingToken))
+
+        // With the accounts named, a missing right stops the program. Otherwise the cursor would move past their deposits.
+        var query = new EventQuery
+        {
+            After = after,
+            Types = ["deposit", "payment"],
+            Account = string.Join(',', options.Value.BookedAccounts()),
+        };
+        await foreach (var page in grid.Events.FollowPagesAsync(query, stoppingToken))
         {
             database.Commit(() =>
             {

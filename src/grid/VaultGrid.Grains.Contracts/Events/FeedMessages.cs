@@ -34,7 +34,7 @@ public sealed record FeedQuery([property: Id(0)] string? After, [property: Id(1)
     [Id(2)]
     public ImmutableArray<string> Types { get; init; } = [];
 
-    /// <summary>Only this account's events.</summary>
+    /// <summary>Only the events of these accounts, with commas between their names.</summary>
     [Id(3)]
     public string? Account { get; init; }
 

@@ -25,6 +25,10 @@ internal static class ParameterDescriptions
     private static (string? Description, OpenApiSchema Schema) MeaningOf(string name, IOperation operation) =>
         name switch
         {
+            "account" when operation == EventOperations.ListEvents => (
+                "Only these accounts of the wallet, with commas. A caller who may not see one of them is refused.",
+                Text("treasury")
+            ),
             "account" => ("An account of the wallet.", Text("treasury")),
             "address" => ("Only this address.", Text("0x8617E340B3D01FA5F11F306F4090FD50E238070D")),
             "after" when operation == EventOperations.ListEvents => (

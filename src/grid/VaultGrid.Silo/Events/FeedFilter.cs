@@ -6,10 +6,10 @@ namespace VaultGrid.Silo.Events;
 internal sealed class FeedFilter(FeedQuery query)
 {
     private readonly HashSet<string> _hidden = [.. query.Hidden];
-    private readonly string? _only = query.Account is { } account ? EventAudience.OfAccount(account) : null;
+    private readonly HashSet<string>? _only = query.Account?.Split(',').Select(EventAudience.OfAccount).ToHashSet();
 
     public bool Takes(string type, string audience) =>
-        (_only is null || audience == _only)
+        (_only is null || _only.Contains(audience))
         && (query.Types.IsEmpty || query.Types.Any(wanted => IsOf(type, wanted)))
         && !_hidden.Contains(audience);
 

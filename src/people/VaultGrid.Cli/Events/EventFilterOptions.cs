@@ -8,7 +8,8 @@ internal sealed class EventFilterOptions : OptionGroup
         "Only these types or resources, with commas: deposit.final,payment"
     );
 
-    public Option<string?> Account { get; } = Inputs.Optional("--account NAME", "Only this wallet account's events");
+    public Option<string?> Account { get; } =
+        Inputs.Optional("--account NAME", "Only this wallet account's events, or those of several with commas");
 
     public string[]? Types(Invocation run) => run.Get(_types) is { } list ? Inputs.Items(list) : null;
 }

@@ -20,10 +20,15 @@ internal static partial class Mapping
             return invalid;
         if (query.Wait < TimeSpan.Zero || query.Wait > EventQuery.WaitMax)
             return new Refusal(RefusalCode.PageInvalid, $"wait is 0 to {EventQuery.WaitMax.TotalSeconds} seconds");
-        if ((CheckTypes(query.Types ?? []) ?? WalletNames.Check(query.Account)) is { } wrong)
+        if ((CheckTypes(query.Types ?? []) ?? CheckAccounts(query.Account?.Split(',') ?? [])) is { } wrong)
             return wrong;
         return new FeedQuery(query.After, query.Limit) { Types = [.. query.Types ?? []], Account = query.Account };
     }
+
+    private static Refusal? CheckAccounts(string[] names) =>
+        names.Length > EventQuery.AccountsMax
+            ? new Refusal(RefusalCode.InputMalformed, $"a filter has at most {EventQuery.AccountsMax} accounts, not {names.Length}")
+            : names.Select(name => WalletNames.Check(name)).FirstOrDefault(fault => fault is not null);
 
     private static Refusal? CheckTypes(IReadOnlyList<string> types)
     {

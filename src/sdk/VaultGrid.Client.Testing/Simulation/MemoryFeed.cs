@@ -59,7 +59,7 @@ internal sealed class MemoryFeed(TimeProvider time)
         });
 
         bool IsWanted(GridEvent news) =>
-            (query.Account ?? news.Account) == news.Account && (query.Types?.Any(wanted => IsOf(news.Type, wanted)) ?? true);
+            (query.Account?.Split(',').Contains(news.Account) ?? true) && (query.Types?.Any(wanted => IsOf(news.Type, wanted)) ?? true);
     }
 
     private static bool IsOf(string type, string wanted) => type == wanted || type.Split('.')[0] == wanted;

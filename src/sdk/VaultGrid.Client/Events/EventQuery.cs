@@ -9,6 +9,9 @@ public sealed record EventQuery : PageQuery
     /// <summary>The most entries of <see cref="Types"/>.</summary>
     public const int TypesMax = 16;
 
+    /// <summary>The most names in <see cref="Account"/>.</summary>
+    public const int AccountsMax = 64;
+
     /// <summary>The longest <see cref="Wait"/>: 25 seconds, which is less than relays and clients allow a call.</summary>
     public static TimeSpan WaitMax { get; } = TimeSpan.FromSeconds(25);
 
@@ -19,7 +22,10 @@ public sealed record EventQuery : PageQuery
     /// <summary>Only these <see cref="EventTypes"/>. A resource such as <c>payment</c> stands for all its types.</summary>
     public IReadOnlyList<string>? Types { get; init; }
 
-    /// <summary>Only this wallet account's events.</summary>
+    /// <summary>
+    /// Only this wallet account's events, or those of several with commas: <c>treasury,gas</c>. A caller who may not see one of them is
+    /// refused. Without it, the cursor moves past the events of accounts that the caller may not see.
+    /// </summary>
     public string? Account { get; init; }
 }
 

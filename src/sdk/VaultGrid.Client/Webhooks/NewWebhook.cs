@@ -12,7 +12,7 @@ public sealed record NewWebhook
     /// <summary>Only these <see cref="EventTypes"/>. A resource such as <c>payment</c> stands for all its types.</summary>
     public IReadOnlyList<string>? Types { get; init; }
 
-    /// <summary>Only this wallet account's events.</summary>
+    /// <summary>Only this wallet account's events, or those of several with commas.</summary>
     public string? Account { get; init; }
 
     /// <summary>The cursor behind which it starts.</summary>

@@ -28,5 +28,13 @@ internal static class EventOperations
         Call = (grid, cursor, cancel) => grid.Events.GetAsync(cursor, cancel),
     };
 
-    public static Requirement RightsFor(EventQuery query) => query.Account is { } account ? new OnAccount(Right.See, account) : Reading;
+    // A list that is too long is refused as malformed, so its rest needs no look.
+    public static Requirement RightsFor(EventQuery query) =>
+        query.Account is null
+            ? Reading
+            : query
+                .Account.Split(',')
+                .Take(EventQuery.AccountsMax)
+                .Select(Requirement (account) => new OnAccount(Right.See, account))
+                .Aggregate((first, second) => new Both(first, second));
 }

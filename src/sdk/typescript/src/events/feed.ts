@@ -11,6 +11,7 @@ export interface EventQuery {
     after?: string | null;
     /** Whole types such as `deposit.final`, or resources such as `payment`. */
     types?: string[];
+    /** An account, or several with commas. A caller who may not see one of them is refused. */
     account?: string;
     limit?: number;
     signal?: AbortSignal;
