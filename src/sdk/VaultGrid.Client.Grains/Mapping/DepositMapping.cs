@@ -36,6 +36,8 @@ internal static class DepositMapping
             Asset = deposit.Asset.Symbol,
             Contract = deposit.Asset.Contract,
             Amount = EtherAmount.Scale(deposit.Amount, deposit.Asset.Decimals),
+            Units = deposit.Amount.ToString(),
+            Decimals = deposit.Asset.Decimals,
             Sender = deposit.Party,
             Hash = deposit.Transaction,
             Position = deposit.Position,

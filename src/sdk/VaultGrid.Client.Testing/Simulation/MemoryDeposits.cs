@@ -80,6 +80,8 @@ internal sealed class MemoryDeposits(MemoryAccount account)
                 Asset = asset.Symbol,
                 Contract = asset.Contract?.ToString(),
                 Amount = asset.Format(amount),
+                Units = amount.ToString(),
+                Decimals = asset.Decimals,
                 Sender = from,
                 Hash = hash,
                 Position = "0",

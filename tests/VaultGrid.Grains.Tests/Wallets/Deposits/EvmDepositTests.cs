@@ -32,6 +32,12 @@ public sealed class EvmDepositTests(WalletSite site) : DepositTests(site)
         );
         Assert.Equal((seen.Id, receipt.Transaction.ToString(), receipt.BlockHash.ToString()), (deposits[0].Id, seen.Hash, seen.BlockHash));
         Assert.Equal(["deposit.seen", "deposit.final"], await EventsAsync(account, seen));
+        Assert.Equal(
+            [("500000000000000000", 18), ("1500000", 6)],
+            from news in await account.EventsAsync()
+            where news.Type == EventTypes.DepositFinal
+            select (news.Data.Deposit!.Units, news.Data.Deposit.Decimals)
+        );
         Assert.Equal([deposits[0]], await ListAsync(new DepositQuery { State = Final, Reference = "alice" }));
         Assert.Empty(await ListAsync(new DepositQuery { State = Seen }));
 

@@ -30,6 +30,12 @@ public sealed record DepositStatus
     /// <summary>In whole units, such as <c>1.5</c>.</summary>
     public required string Amount { get; init; }
 
+    /// <summary>The amount in smallest units, as the chain has it, such as <c>1500000</c>. Relays of 0.3.0 leave it out.</summary>
+    public string? Units { get; init; }
+
+    /// <summary>A whole unit is 10 to the power of this many smallest ones. Relays of 0.3.0 leave it out.</summary>
+    public int? Decimals { get; init; }
+
     /// <summary>Who paid, where the chain names one. Never pay back to it: it may be a contract, an exchange or a look-alike.</summary>
     public string? Sender { get; init; }
 
