@@ -108,6 +108,10 @@ groups:
         expr: max by (chain) (vaultgrid_deposits_untraced) > 0
         labels: { severity: warning }
         annotations: { summary: "Coin that contracts paid on {{ $labels.chain }} may be missing" }
+      - alert: VaultGridDepositsHeld
+        expr: max by (chain) (vaultgrid_deposits_held) > 0
+        labels: { severity: warning }
+        annotations: { summary: "Deposits of a token on {{ $labels.chain }} wait for its decimals" }
       - alert: VaultGridBooksUnbalanced
         expr: max(vaultgrid_wallet_unexplained) > 0
         labels: { severity: critical }

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace VaultGrid.Grains;
 
 /// <summary>How far a chain's watcher has come, as it is stored.</summary>
@@ -35,7 +37,18 @@ public sealed record ChainWatchState
     /// <summary>The first and last block that were read without traces.</summary>
     [Id(7)]
     public BlockRange? Untraced { get; init; }
+
+    /// <summary>The tokens whose deposits are held; null where there are none.</summary>
+    [Id(8), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableList<TokenHold>? Holds { get; init; }
 }
+
+/// <summary>An account's deposits of a token wait, because its decimals differ from its contract's or can't be read.</summary>
+/// <param name="Account">The account.</param>
+/// <param name="Token">The token as it was declared.</param>
+/// <param name="Detail">The cause and the way out, in words.</param>
+[GenerateSerializer, Immutable, Alias("vg.deposits.hold.v1")]
+public sealed record TokenHold([property: Id(0)] string Account, [property: Id(1)] AssetUnit Token, [property: Id(2)] string Detail);
 
 /// <summary>Blocks that are read again, up to the watcher's tip.</summary>
 /// <param name="Account">The account that asked. Only its addresses count in blocks from before they were watched.</param>

@@ -1,10 +1,11 @@
+using System.Text.Json.Serialization;
 using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Grains;
 
 /// <summary>
-/// A change of a watched address's balance. Its account, transaction, position, address, asset and amount make up its id, so they never
-/// change.
+/// A change of a watched address's balance. Its account, transaction, position, address, contract and amount make up its id, so they
+/// never change.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("vg.deposits.movement.v1")]
 public sealed record Movement
@@ -107,6 +108,10 @@ public sealed record Movement
     /// <summary>When it became final. A lost movement that has this stays lost.</summary>
     [Id(23)]
     public DateTimeOffset? Finalised { get; init; }
+
+    /// <summary>True for a deposit that a <see cref="TokenHold"/> keeps from being listed, announced or due; else null.</summary>
+    [Id(24), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? IsHeld { get; init; }
 
     /// <summary>True where it adds to the balance.</summary>
     public bool IsIncoming() => Kind is MovementKind.Deposit or MovementKind.Internal;

@@ -106,7 +106,7 @@ internal sealed class DepositRows(IGrainStorageSerializer serializer)
             ("@account", movement.Account),
             ("@number", movement.Number),
             ("@sequence", movement.Sequence),
-            ("@kind", NameOf(movement.Kind)),
+            ("@kind", movement.IsHeld is true ? "held" : NameOf(movement.Kind)),
             ("@state", NameOf(movement.State)),
             ("@address", movement.Address),
             ("@reference", movement.Reference ?? ""),

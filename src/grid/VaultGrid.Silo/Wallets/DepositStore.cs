@@ -147,6 +147,20 @@ internal sealed class DepositStore(ISqlTables tables, IGrainStorageSerializer se
             cancellationToken
         );
 
+    public Task<IReadOnlyList<Movement>> ListHeldAsync(string account, string contract, int limit, CancellationToken cancellationToken) =>
+        AllAsync<Movement>(
+            new(
+                """
+                SELECT record FROM wallet_movement WHERE account = @account AND kind = 'held' AND asset = @asset AND state = 'seen'
+                ORDER BY block, number LIMIT @limit
+                """,
+                ("@account", account),
+                ("@asset", contract),
+                ("@limit", limit)
+            ),
+            cancellationToken
+        );
+
     public Task<IReadOnlyList<Movement>> ListDepositsAsync(
         string account,
         MovementState? state,

@@ -41,6 +41,11 @@ internal sealed class WatcherMetrics(IMeterFactory meters, TimeProvider time) : 
             () => Each(report => report is { WantsTraces: true, State.Untraced: var (from, through) } ? (long)(through - from + 1) : 0),
             description: "The blocks from the first to the last that the blockchain nodes did not trace."
         );
+        meter.CreateObservableGauge(
+            "vaultgrid.deposits.held",
+            () => Each(report => report.State?.Holds?.Count ?? 0),
+            description: "Tokens whose deposits are held because of their decimals, counted for each account."
+        );
         return Task.CompletedTask;
     }
 

@@ -63,7 +63,12 @@ internal static class DepositMapping
             RescanAt = (long?)report.State?.Rescan?.Next,
             UntracedFrom = (long?)report.State?.Untraced?.From,
             UntracedThrough = (long?)report.State?.Untraced?.Through,
-            Problem = report.Problem,
+            Problem = report.Problem ?? HoldsOf(account, report),
             Alarm = report.State?.Alarm,
         };
+
+    private static string? HoldsOf(string account, WatchReport report) =>
+        report.State?.Holds?.FindAll(hold => hold.Account == account) is [_, ..] holds
+            ? string.Join("; ", holds.Select(hold => hold.Detail))
+            : null;
 }

@@ -137,19 +137,9 @@ public sealed partial class EvmChain
             CallAsync(call, BlockTag.Latest, cancellationToken)
         );
 
-        // ERC-20 leaves it to a token whether it tells its decimals.
-        if (
-            (await DecimalsAsync(token.Contract!.Value, cancellationToken)).Is(out var decimals, out var refusal)
-            && decimals != token.Decimals
-        )
-            return new Refusal(
-                RefusalCode.ChainMismatch,
-                $"the contract of {token.Symbol} has {decimals} decimals, and the settings say {token.Decimals}"
-            );
-        if (refusal is { Code: not RefusalCode.ChainReverted })
-            return refusal;
-
-        if (!(await funds).Is(out var balance, out refusal))
+        if (await CheckDecimalsAsync(token, cancellationToken) is { } doubt)
+            return doubt;
+        if (!(await funds).Is(out var balance, out var refusal))
             return refusal;
         if (balance < amount)
             return Lacking(from, token, balance, amount, "for the transfer");

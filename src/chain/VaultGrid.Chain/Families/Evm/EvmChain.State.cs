@@ -82,6 +82,32 @@ public sealed partial class EvmChain
             cancellationToken
         );
 
+    /// <summary>
+    /// Compares a token's declared decimals with its contract's; <c>chain.mismatch</c> where they differ. Null where they agree, and where
+    /// the contract doesn't tell them, as ERC-20 allows.
+    /// </summary>
+    public async Task<Refusal?> CheckDecimalsAsync(Asset token, CancellationToken cancellationToken = default)
+    {
+        ArgumentNullException.ThrowIfNull(token);
+        var contract = token.Contract ?? throw new ArgumentException("The chain's coin has no contract.", nameof(token));
+        if ((await DecimalsAsync(contract, cancellationToken)).Is(out var decimals, out var refusal))
+        {
+            return decimals == token.Decimals
+                ? null
+                : new Refusal(
+                    RefusalCode.ChainMismatch,
+                    $"the contract of {token.Symbol} has {decimals} decimals, but it is declared with {token.Decimals}"
+                );
+        }
+
+        // A contract without the function reverts, or its fallback returns nothing. So does an address without code, which is no token.
+        if (refusal.Code != RefusalCode.ChainUnknown)
+            return refusal.Code == RefusalCode.ChainReverted ? null : refusal;
+        if (!(await CodeAsync(contract, BlockTag.Latest, cancellationToken)).Is(out var code, out var unread))
+            return unread;
+        return code.Length > 0 ? null : refusal;
+    }
+
     /// <summary>What a token says of itself. Its symbol proves nothing.</summary>
     public async Task<Outcome<Asset>> TokenAsync(EthereumAddress contract, CancellationToken cancellationToken = default)
     {

@@ -19,7 +19,7 @@ internal sealed partial class ChainWatcher(
     private readonly BlockReader _reader = new(chain);
     private readonly UnexplainedCoin _unexplained = new(chain, store);
     private readonly MovementFinder _finder = new(chain, store, accounts, tokens);
-    private readonly MovementBook _book = new(chain.Id, store);
+    private readonly DecimalsCheck _decimals = new(chain);
     private ChainWatchState _state = null!;
 
     /// <summary>The height of the nodes' newest block at the last step.</summary>
@@ -27,6 +27,8 @@ internal sealed partial class ChainWatcher(
 
     /// <summary>When a step last left nothing of the chain unread or unsettled.</summary>
     public DateTimeOffset CaughtUp { get; private set; } = time.GetUtcNow();
+
+    private MovementBook Book => field ??= new(chain.Id, store, _decimals);
 
     /// <summary>Reads a few blocks, settles what is final, and goes on with a rescan. True where there is more to do at once.</summary>
     public async Task<Outcome<bool>> StepAsync(CancellationToken cancellationToken)
@@ -37,9 +39,12 @@ internal sealed partial class ChainWatcher(
             return refusal;
         var version = _state.Version;
         Head = head.Block.Number;
+        _decimals.BeginStep();
         var unread = await FollowAsync(head.Block, cancellationToken);
         if (_state.Alarm is not null)
             return false;
+        if (await ReviewHoldsAsync(cancellationToken) is { } overtaken)
+            return overtaken;
 
         // The blocks before one that can't be read become final all the same.
         if (!(await SettleAsync(cancellationToken)).Is(out var isUnsettled, out refusal))
@@ -133,7 +138,7 @@ internal sealed partial class ChainWatcher(
     private async Task<WatchChange> UndoAsync(ChainBlock fork, ulong head, CancellationToken cancellationToken)
     {
         var change = Begin(_state with { Tip = fork, Final = Math.Min(_state.Final, fork.Number) });
-        await _book.UndoAsync(change, fork.Number, deadline: head, cancellationToken);
+        await Book.UndoAsync(change, fork.Number, deadline: head, cancellationToken);
         return change;
     }
 
@@ -152,7 +157,7 @@ internal sealed partial class ChainWatcher(
         }
 
         var change = Begin(_state with { Final = final });
-        var isUnsettled = await _book.SettleAsync(change, cancellationToken);
+        var isUnsettled = await Book.SettleAsync(change, cancellationToken);
         if (final == _state.Final && change.Movements.Count == 0)
             return false;
         return await CommitAsync(change) is { } overtaken ? overtaken : isUnsettled;
@@ -190,7 +195,7 @@ internal sealed partial class ChainWatcher(
     {
         if (!(await _finder.FindAsync(block, rescan, cancellationToken)).Is(out var found, out var refusal))
             return refusal;
-        await _book.EnterAsync(change, block, found, cancellationToken);
+        await Book.EnterAsync(change, block, found, cancellationToken);
         return await CommitAsync(change);
     }
 

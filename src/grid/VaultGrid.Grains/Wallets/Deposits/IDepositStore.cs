@@ -57,7 +57,10 @@ public interface IDepositStore
     /// <summary>A chain's movements that are <see cref="Movement.Due"/> at or below a height, the oldest first.</summary>
     Task<IReadOnlyList<Movement>> ListDueAsync(string chain, ulong height, int limit, CancellationToken cancellationToken);
 
-    /// <summary>An account's deposits below a number, newest first; of one state and of one reference, where given.</summary>
+    /// <summary>An account's held deposits of a token, except lost ones, the oldest first.</summary>
+    Task<IReadOnlyList<Movement>> ListHeldAsync(string account, string contract, int limit, CancellationToken cancellationToken);
+
+    /// <summary>An account's deposits below a number, except held ones, newest first; of one state and reference, where given.</summary>
     Task<IReadOnlyList<Movement>> ListDepositsAsync(
         string account,
         MovementState? state,

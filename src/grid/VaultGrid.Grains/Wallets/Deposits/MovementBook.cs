@@ -3,7 +3,7 @@ using VaultGrid.Chain;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>The life of a chain's movements: what a new block, a lost block and a final block do to those that are stored.</summary>
-internal sealed class MovementBook(string chain, IDepositStore store)
+internal sealed class MovementBook(string chain, IDepositStore store, DecimalsCheck decimals)
 {
     private const int SettledAtOnce = 500;
 
@@ -18,7 +18,8 @@ internal sealed class MovementBook(string chain, IDepositStore store)
             if (stored is null or { State: MovementState.Lost })
             {
                 var seen = movement with { Number = stored?.Number ?? 0, Seen = stored?.Seen ?? default };
-                entered.Add(change.Move(seen with { Due = Math.Max(seen.Due!.Value, deadline) }, MovementState.Seen));
+                seen = seen with { Due = Math.Max(seen.Due!.Value, deadline) };
+                entered.Add(await AdvanceAsync(change, seen, MovementState.Seen, cancellationToken));
             }
             else if (stored is { State: MovementState.Final, Due: not null })
             {
@@ -59,8 +60,39 @@ internal sealed class MovementBook(string chain, IDepositStore store)
     {
         var due = await store.ListDueAsync(chain, change.State.Final, SettledAtOnce, cancellationToken);
         foreach (var movement in due)
-            change.Move(movement, movement.State == MovementState.Seen ? MovementState.Final : MovementState.Lost);
+        {
+            if (movement.State == MovementState.Seen)
+                await AdvanceAsync(change, movement, MovementState.Final, cancellationToken);
+            else
+                change.Move(movement, MovementState.Lost);
+        }
+
         return due.Count == SettledAtOnce;
+    }
+
+    /// <summary>Makes an account's held deposits of a token seen, in its right unit. True where more may be waiting.</summary>
+    public async Task<bool> ReleaseAsync(WatchChange change, string account, AssetUnit token, CancellationToken cancellationToken)
+    {
+        var deadline = await store.FindDeadlineAsync(chain, cancellationToken);
+        var held = await store.ListHeldAsync(account, token.Contract!, SettledAtOnce, cancellationToken);
+        foreach (var deposit in held)
+            change.Move(deposit with { Asset = token, IsHeld = null, Due = Math.Max(deposit.Block.Number, deadline) }, MovementState.Seen);
+        return held.Count == SettledAtOnce;
+    }
+
+    // A deposit is checked when it is seen, and again before it is final: it may have been seen by a release that checked nothing.
+    private async Task<Movement> AdvanceAsync(
+        WatchChange change,
+        Movement movement,
+        MovementState state,
+        CancellationToken cancellationToken
+    )
+    {
+        if (movement.Kind != MovementKind.Deposit)
+            return change.Move(movement, state);
+        return await decimals.HoldsAsync(change, movement, cancellationToken)
+            ? change.Move(movement with { IsHeld = true, Due = null }, MovementState.Seen)
+            : change.Move(movement, state);
     }
 
     // A movement that was final and is lost has been credited and taken back, so its return is a new one.

@@ -10,6 +10,8 @@ public sealed class WatchChange(ChainWatchState before, DateTimeOffset now)
     // Untraced blocks that lie closer together are one gap.
     private const ulong GapsApart = 32;
 
+    private const string DecimalsAlarm = "decimals";
+
     private readonly List<Movement> _movements = [];
     private readonly List<NewEvent> _events = [];
     private readonly Dictionary<string, byte[]> _sources = [];
@@ -38,7 +40,7 @@ public sealed class WatchChange(ChainWatchState before, DateTimeOffset now)
         return _movements[^1];
     }
 
-    /// <summary>Records a movement in a new state, with its event if it is a deposit.</summary>
+    /// <summary>Records a movement in a new state, with its event if it is a deposit that is announced.</summary>
     internal Movement Move(Movement movement, MovementState state)
     {
         var moved = Amend(
@@ -50,7 +52,7 @@ public sealed class WatchChange(ChainWatchState before, DateTimeOffset now)
                 Finalised = state == MovementState.Final ? now : movement.Finalised,
             }
         );
-        if (moved.Kind != MovementKind.Deposit)
+        if (moved is not { Kind: MovementKind.Deposit, IsHeld: null })
             return moved;
 
         var type = state switch
@@ -72,6 +74,20 @@ public sealed class WatchChange(ChainWatchState before, DateTimeOffset now)
     internal void Clear(string kind, string detail) =>
         _events.Add(NewEvent.AlarmCleared(null, State.Version, now, new AlarmNotice(kind, detail) { Chain = State.Chain }));
 
+    /// <summary>Holds an account's deposits of a token, in the place of an earlier hold of them, and raises its alarm.</summary>
+    internal void Hold(TokenHold hold)
+    {
+        State = State with { Holds = [.. HoldsBeside(hold), hold] };
+        _events.Add(NewEvent.AlarmRaised(hold.Account, State.Version, now, new(DecimalsAlarm, hold.Detail) { Chain = State.Chain }));
+    }
+
+    internal void EndHold(TokenHold hold)
+    {
+        State = State with { Holds = HoldsBeside(hold) is [_, ..] others ? others : null };
+        var notice = new AlarmNotice(DecimalsAlarm, $"the held deposits of {hold.Token.Symbol} are released") { Chain = State.Chain };
+        _events.Add(NewEvent.AlarmCleared(hold.Account, State.Version, now, notice));
+    }
+
     /// <summary>
     /// Notes that a block was read without traces. Where they are wanted, an old gap that can't be closed hides no new one.
     /// </summary>
@@ -92,4 +108,7 @@ public sealed class WatchChange(ChainWatchState before, DateTimeOffset now)
         if (State.Untraced is null)
             Clear("untraced", $"all blocks through {block} are traced");
     }
+
+    private ImmutableList<TokenHold> HoldsBeside(TokenHold hold) =>
+        State.Holds?.RemoveAll(other => (other.Account, other.Token.Contract) == (hold.Account, hold.Token.Contract)) ?? [];
 }

@@ -66,6 +66,9 @@ internal abstract class ChainLink : IDisposable
                 .Concat(_assets)
         );
 
+    /// <summary>Null where a token's contract has the declared decimals or tells none; <c>chain.mismatch</c> where it has others.</summary>
+    public abstract Task<Refusal?> CheckDecimalsAsync(AssetUnit token, CancellationToken cancellationToken);
+
     /// <summary>The one spelling of an address of this chain.</summary>
     public abstract Outcome<string> Spell(string address);
 

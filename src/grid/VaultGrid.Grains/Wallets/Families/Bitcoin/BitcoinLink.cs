@@ -18,6 +18,9 @@ internal sealed class BitcoinLink(string name, ChainSettings settings, TimeProvi
 
     public override string FirstImportedPath => "m";
 
+    public override Task<Refusal?> CheckDecimalsAsync(AssetUnit token, CancellationToken cancellationToken) =>
+        Task.FromResult<Refusal?>(new(RefusalCode.InputUnsupported, $"{Id} has no tokens"));
+
     public override Outcome<string> Spell(string address) =>
         WrittenAddress
             .ReadBitcoin(address)

@@ -29,6 +29,9 @@ internal sealed class EvmLink : ChainLink, IBalanceHistory
 
     public override string FirstImportedPath => "m/0/0";
 
+    public override Task<Refusal?> CheckDecimalsAsync(AssetUnit token, CancellationToken cancellationToken) =>
+        _client.CheckDecimalsAsync(Asset.Of(token.Symbol, token.Decimals, token.Contract), cancellationToken);
+
     public override Outcome<string> Spell(string address) => Family.ReadAddress(address);
 
     public override string FirstPath(KeyKind kind) =>
