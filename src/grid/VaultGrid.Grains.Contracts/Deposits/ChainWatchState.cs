@@ -92,4 +92,8 @@ public sealed record WatchReport
     /// <summary>True where the chain's settings ask for traces.</summary>
     [Id(6)]
     public bool WantsTraces { get; init; }
+
+    /// <summary>True where the account in question only claims its address.</summary>
+    [Id(7)]
+    public bool IsOnlyClaimed { get; init; }
 }

@@ -113,6 +113,10 @@ public sealed record Movement
     [Id(24), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public bool? IsHeld { get; init; }
 
+    /// <summary>True for a deposit of an account that only claims the address. It is listed, and has no events. Else null.</summary>
+    [Id(25), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? IsOnlyClaimed { get; init; }
+
     /// <summary>True where it adds to the balance.</summary>
     public bool IsIncoming() => Kind is MovementKind.Deposit or MovementKind.Internal;
 }

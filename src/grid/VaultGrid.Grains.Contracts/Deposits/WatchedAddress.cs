@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace VaultGrid.Grains;
 
 /// <summary>An address whose movements are recorded for an account.</summary>
@@ -15,7 +17,15 @@ public sealed record WatchedAddress(
     [property: Id(3)] string? Reference,
     [property: Id(4)] string Path,
     [property: Id(5)] ulong FirstBlock
-);
+)
+{
+    /// <summary>
+    /// True where the account of a user's own key must show that key before it announces deposits. Null in the rows of 0.3.0, whose
+    /// readers rely on the events.
+    /// </summary>
+    [Id(6), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? NeedsProof { get; init; }
+}
 
 /// <summary>A page of an account's deposit addresses or deposits. The members are those of the SDK's queries; null fits all.</summary>
 [GenerateSerializer, Immutable, Alias("vg.deposits.filter.v1")]

@@ -101,7 +101,14 @@ internal sealed class DepositBridgeGrain(BridgeAdmission admission, IDepositStor
             {
                 var answer = await ask(GrainFactory.GetGrain<IChainWatcherGrain>(found.Chain), found);
                 var own = await store.FindAddressAsync(found.Chain, found.Address, account, cancellationToken);
-                return answer.ToOutcome().Then<WatchReport>(report => report with { FirstBlock = own?.FirstBlock });
+                var isClaim = await new AddressClaims(found.Chain, store, accounts).IsOnlyClaimedAsync(
+                    account,
+                    found.Address,
+                    cancellationToken
+                );
+                return answer
+                    .ToOutcome()
+                    .Then<WatchReport>(report => report with { FirstBlock = own?.FirstBlock, IsOnlyClaimed = isClaim });
             },
             cancellationToken
         );

@@ -10,13 +10,13 @@ internal sealed class SiblingAccounts(IWalletStore store, AccountLedger ledger)
 
     public bool Exist => _siblings.Count > 0;
 
-    // A claim alone shows nothing: the account has a key of the grid, or has brought a signature.
-    private bool HasKey =>
-        ledger.Account is { Key: not null } or { FinalBlock: not null } or { FinalNonces: > 0 }
-        || ledger.UnderWay.Any(payment => payment.LastSigned() is not null);
-
     private IEnumerable<Payment> Signed =>
         _siblings.SelectMany(sibling => sibling.UnderWay).Where(payment => payment.LastSigned() is not null);
+
+    /// <summary>A claim alone shows nothing: the account has a key of the grid, or has brought a signature.</summary>
+    public static bool HasShownKey(WalletAccount account, IEnumerable<Payment> underWay) =>
+        account is { Key: not null } or { FinalBlock: not null } or { FinalNonces: > 0 }
+        || underWay.Any(payment => payment.LastSigned() is not null);
 
     /// <summary>Reads them anew.</summary>
     public async Task RefreshAsync()
@@ -42,7 +42,7 @@ internal sealed class SiblingAccounts(IWalletStore store, AccountLedger ledger)
         if (!Exist)
             return [];
         var callers = ledger.UnderWay.Select(payment => payment.Caller).Append(caller).ToHashSet();
-        var hasKey = HasKey;
+        var hasKey = HasShownKey(ledger.Account, ledger.UnderWay);
         return _siblings.SelectMany(sibling =>
             sibling.UnderWay.Where(payment =>
                 callers.Contains(payment.Caller) || (hasKey && (sibling.Account.Key is not null || payment.LastSigned() is not null))

@@ -65,6 +65,7 @@ internal static class DepositMapping
             UntracedThrough = (long?)report.State?.Untraced?.Through,
             Problem = report.Problem ?? HoldsOf(account, report),
             Alarm = report.State?.Alarm,
+            IsOnlyClaimed = report.IsOnlyClaimed ? true : null,
         };
 
     private static string? HoldsOf(string account, WatchReport report) =>

@@ -15,6 +15,7 @@ internal sealed class AddressIssuer(
     private const int MostAtOnce = 500;
 
     private readonly DerivationPath _branch = chain.Family.DepositBranchOf(DerivationPath.Parse(account.Path).Value);
+    private readonly AddressClaims _claims = new(chain.Id, store, accounts);
 
     public async Task<Outcome<WalletPage<WatchedAddress>>> IssueAsync(
         ImmutableArray<string> references,
@@ -102,7 +103,7 @@ internal sealed class AddressIssuer(
         var free = candidates.ToList();
         foreach (var other in await store.FindAddressesAsync(candidates.Select(one => one.Address), cancellationToken))
         {
-            if (await HoldsAsync(other, cancellationToken))
+            if (await _claims.IsGridsAsync(other, cancellationToken))
                 free.RemoveAll(one => one.Address == other.Address && one.Reference != other.Reference);
         }
 
@@ -110,10 +111,4 @@ internal sealed class AddressIssuer(
         await store.AddAddressesAsync([.. free.Select(one => one with { FirstBlock = firstBlock })]);
         return null;
     }
-
-    // A customer's address counts on every chain, since customers do pay on the wrong one. An account's own counts unless it is only
-    // claimed, which anybody can do.
-    private async Task<bool> HoldsAsync(WatchedAddress other, CancellationToken cancellationToken) =>
-        other.Reference is not null
-        || (other.Chain == chain.Id && await accounts.FindAccountAsync(other.Account, cancellationToken) is { Key: not null });
 }

@@ -60,7 +60,10 @@ internal sealed partial class ChainWatcher
     {
         var addresses = chain
             .OwnAddresses(account)
-            .Select(own => new WatchedAddress(account.Name, chain.Id, own.Address, null, own.Path, firstBlock));
+            .Select(own => new WatchedAddress(account.Name, chain.Id, own.Address, null, own.Path, firstBlock)
+            {
+                NeedsProof = account.Key is null ? true : null,
+            });
         return CommitAsync(new WatchChange(_state, time.GetUtcNow()) { Addresses = [.. addresses] });
     }
 

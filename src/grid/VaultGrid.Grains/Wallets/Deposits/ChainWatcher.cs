@@ -28,7 +28,7 @@ internal sealed partial class ChainWatcher(
     /// <summary>When a step last left nothing of the chain unread or unsettled.</summary>
     public DateTimeOffset CaughtUp { get; private set; } = time.GetUtcNow();
 
-    private MovementBook Book => field ??= new(chain.Id, store, _decimals);
+    private MovementBook Book => field ??= new(chain.Id, store, _decimals, new AddressClaims(chain.Id, store, accounts));
 
     /// <summary>Reads a few blocks, settles what is final, and goes on with a rescan. True where there is more to do at once.</summary>
     public async Task<Outcome<bool>> StepAsync(CancellationToken cancellationToken)

@@ -3,7 +3,7 @@ using VaultGrid.Chain;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>The life of a chain's movements: what a new block, a lost block and a final block do to those that are stored.</summary>
-internal sealed class MovementBook(string chain, IDepositStore store, DecimalsCheck decimals)
+internal sealed class MovementBook(string chain, IDepositStore store, DecimalsCheck decimals, AddressClaims claims)
 {
     private const int SettledAtOnce = 500;
 
@@ -90,6 +90,8 @@ internal sealed class MovementBook(string chain, IDepositStore store, DecimalsCh
     {
         if (movement.Kind != MovementKind.Deposit)
             return change.Move(movement, state);
+        var isClaim = movement.Reference is null && await claims.IsOnlyClaimedAsync(movement.Account, movement.Address, cancellationToken);
+        movement = movement with { IsOnlyClaimed = isClaim ? true : null };
         return await decimals.HoldsAsync(change, movement, cancellationToken)
             ? change.Move(movement with { IsHeld = true, Due = null }, MovementState.Seen)
             : change.Move(movement, state);

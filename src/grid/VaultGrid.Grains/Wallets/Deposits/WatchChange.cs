@@ -52,7 +52,7 @@ public sealed class WatchChange(ChainWatchState before, DateTimeOffset now)
                 Finalised = state == MovementState.Final ? now : movement.Finalised,
             }
         );
-        if (moved is not { Kind: MovementKind.Deposit, IsHeld: null })
+        if (moved is not { Kind: MovementKind.Deposit, IsHeld: null, IsOnlyClaimed: null })
             return moved;
 
         var type = state switch

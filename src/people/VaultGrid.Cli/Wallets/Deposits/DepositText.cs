@@ -47,6 +47,14 @@ internal static class DepositText
             yield break;
         }
 
+        if (watch.IsOnlyClaimed is true)
+        {
+            yield return (
+                "note",
+                "its deposits have no events: that takes a payment that its key has signed, and an address that no key of the grid has"
+            );
+        }
+
         if (watch.Alarm is { } alarm)
             yield return ("alarm", $"{alarm}; nothing is credited until '{command} --resume'");
         if (watch.Problem is { } problem)

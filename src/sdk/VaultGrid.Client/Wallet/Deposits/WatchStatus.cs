@@ -38,6 +38,9 @@ public sealed record WatchStatus
 
     /// <summary>Set when the chain has lost a final block. Nothing is credited until <see cref="IWallet.ResumeWatchAsync"/>.</summary>
     public string? Alarm { get; init; }
+
+    /// <summary>True where the account only claims its address: its deposits are listed, and have no events. Left out otherwise.</summary>
+    public bool? IsOnlyClaimed { get; init; }
 }
 
 /// <summary>Has an account watched.</summary>
