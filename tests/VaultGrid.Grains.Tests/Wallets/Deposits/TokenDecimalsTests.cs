@@ -10,6 +10,18 @@ public sealed class TokenDecimalsTests(WalletSite site) : DepositTests(site)
     private const string DecimalsCall = "0x313ce567";
 
     [Fact]
+    public async Task An_account_is_not_watched_until_its_tokens_have_their_contracts_decimals()
+    {
+        var (account, _, correctAsync) = await OpenUnwatchedAsync("refused", declared: 2);
+        Assert.Equal(RefusalCode.ChainMismatch, (await Site.Wallet.GetAddressAsync(account.Name, "alice", null, Cancellation)).Code());
+        Assert.Equal(RefusalCode.ChainMismatch, (await Site.Wallet.WatchAsync(account.Name, new WatchOrder(), Cancellation)).Code());
+
+        await correctAsync();
+
+        Assert.Null((await Site.Wallet.GetAddressAsync(account.Name, "alice", null, Cancellation)).Refusal);
+    }
+
+    [Fact]
     public async Task Deposits_with_wrong_decimals_are_held_and_count_once_when_the_rules_are_corrected()
     {
         var (account, token, correctAsync) = await OpenAsync("misdeclared", declared: 2);
@@ -104,8 +116,18 @@ public sealed class TokenDecimalsTests(WalletSite site) : DepositTests(site)
             call.Parameters[0]!.ToJsonString().Contains(DecimalsCall, StringComparison.Ordinal) ? answer(call) : call.PassAsync()
         );
 
-    // The contract has 6 decimals.
+    // Watched from a moment at which the decimals can't be read.
     private async Task<(TestAccount Account, Asset Token, Func<Task> CorrectAsync)> OpenAsync(string name, int declared)
+    {
+        var opened = await OpenUnwatchedAsync(name, declared);
+        OnDecimals(call => call.FailAsync(-32603, "internal error"));
+        Assert.Null((await Site.Wallet.WatchAsync(opened.Account.Name, new WatchOrder(), Cancellation)).Refusal);
+        Site.Node.Reset();
+        return opened;
+    }
+
+    // The contract has 6 decimals.
+    private async Task<(TestAccount Account, Asset Token, Func<Task> CorrectAsync)> OpenUnwatchedAsync(string name, int declared)
     {
         var token = await Site.Chain.DeployTokenAsync("EURX", 6, Cancellation);
         var policy = Site.Policy(name, rules: RulesWith(declared));

@@ -1,3 +1,5 @@
+using VaultGrid.Model.Effects;
+
 namespace VaultGrid.Grains.Wallets;
 
 // What callers ask of a watcher.
@@ -17,6 +19,8 @@ internal sealed partial class ChainWatcher
             return new Refusal(RefusalCode.WalletConflict, $"{account.Address} is a deposit address of another account, which watches it");
 
         var firstBlock = own?.FirstBlock ?? _state.Tip.Number + 1;
+        if (own is null && await MisdeclaredAsync(account, cancellationToken) is { } misdeclared)
+            return misdeclared;
         if (own is null && await AddAsync(account, firstBlock) is { } unadded)
             return unadded;
         return rescanFrom is { } from ? await BeginRescanAsync(new Rescan(account.Name, firstBlock, from)) : null;
@@ -54,6 +58,24 @@ internal sealed partial class ChainWatcher
             Final = final,
         };
         return null;
+    }
+
+    // Told at once, before any customer has an address. What can't be read now is left to the check of each deposit.
+    private async Task<Refusal?> MisdeclaredAsync(WalletAccount account, CancellationToken cancellationToken)
+    {
+        if (!(await tokens.OfAsync(account.Name, cancellationToken)).Is(out var known, out _))
+            return null;
+        var doubts = await Task.WhenAll(
+            from asset in known.All
+            where asset.ContractAddress is { } contract && TokenBook.BuiltIn.Find(chain.Id, contract) is null
+            select chain.CheckDecimalsAsync(asset.Unit(), cancellationToken)
+        );
+        return doubts.FirstOrDefault(doubt => doubt?.Code == RefusalCode.ChainMismatch) is { } mismatch
+            ? mismatch with
+            {
+                Detail = $"{mismatch.Detail}; {DecimalsCheck.Remedy}",
+            }
+            : null;
     }
 
     private Task<Refusal?> AddAsync(WalletAccount account, ulong firstBlock)

@@ -6,15 +6,14 @@ namespace VaultGrid.Grains.Wallets;
 /// </summary>
 internal sealed class DecimalsCheck(ChainLink chain)
 {
+    public const string Remedy = "correct the key's 'token' line, or the chain's Tokens";
+
     private readonly Dictionary<AssetUnit, Refusal?> _answers = [];
     private readonly HashSet<AssetUnit> _agreed = [];
 
     public static TokenHold HoldOf(string account, AssetUnit token, Refusal doubt)
     {
-        var why =
-            doubt.Code == RefusalCode.ChainMismatch
-                ? $"{doubt.Detail}; correct the key's 'token' line, or the chain's Tokens"
-                : $"its decimals can't be read ({doubt.Detail})";
+        var why = doubt.Code == RefusalCode.ChainMismatch ? $"{doubt.Detail}; {Remedy}" : $"its decimals can't be read ({doubt.Detail})";
         return new TokenHold(account, token, $"deposits of {token.Symbol} ({token.Contract}) are held: {why}");
     }
 
