@@ -23,7 +23,7 @@ internal sealed class GridConnection : IDisposable
         Keys = pins is null
             ? new KeyDirectory(Unverified, Identity, Authorities, time)
             : new KeyDirectory(Unverified, Identity, Authorities, time, pins);
-        Grid = Keys.Verifier is { } verifier ? new VaultGridClient(new VerifyingTransport(transport, verifier, logger)) : Unverified;
+        Grid = new VaultGridClient(new VerifyingTransport(transport, Unverified, Keys.Verifier, logger));
     }
 
     public KnownAuthorities Authorities { get; }
@@ -32,7 +32,7 @@ internal sealed class GridConnection : IDisposable
 
     public KeyDirectory Keys { get; }
 
-    /// <summary>The grid, with its addresses verified where there are pins.</summary>
+    /// <summary>The grid, with its orders verified, and its addresses too where there are pins.</summary>
     public IVaultGrid Grid { get; }
 
     /// <summary>The grid's word, for those who verify it themselves.</summary>

@@ -1,11 +1,17 @@
-using System.Runtime.CompilerServices;
 using VaultGrid.Client.Operations;
 
 namespace VaultGrid.Client.Hosting;
 
-/// <summary>Verifies each address at which the wallet says it is paid, so that no program can forget to.</summary>
-internal sealed class VerifyingTransport(IOperationTransport next, GridVerifier verifier, ILogger logger) : IOperationTransport
+/// <summary>Verifies each order, and each address at which the wallet says it is paid, so that no program can forget to.</summary>
+/// <param name="next">The way to the grid.</param>
+/// <param name="grid">The same, as a client.</param>
+/// <param name="verifier">Null without pins: answers are then only compared with what was asked.</param>
+/// <param name="logger">Told of what is not verified.</param>
+internal sealed class VerifyingTransport(IOperationTransport next, IVaultGrid grid, GridVerifier? verifier, ILogger logger)
+    : IOperationTransport
 {
+    private readonly OrderVerifier _orders = new(grid, verifier);
+
     public GridSites Sites => next.Sites;
 
     public async Task<Outcome<TAnswer>> SendAsync<TArguments, TAnswer>(
@@ -16,6 +22,14 @@ internal sealed class VerifyingTransport(IOperationTransport next, GridVerifier 
         where TArguments : notnull
         where TAnswer : notnull
     {
+        if (Order(operation, arguments, cancellationToken) is Task<Outcome<TAnswer>> ordering)
+        {
+            var ordered = await ordering.ConfigureAwait(false);
+            if (ordered.Refusal is { Code: RefusalCode.GridUnverified } difference)
+                Log.NotVerified(logger, operation.Id, difference);
+            return ordered;
+        }
+
         var outcome = await next.SendAsync(operation, arguments, cancellationToken).ConfigureAwait(false);
         if (
             !outcome.Is(out var answer, out _)
@@ -26,15 +40,43 @@ internal sealed class VerifyingTransport(IOperationTransport next, GridVerifier 
         return refusal;
     }
 
+    private static async Task<Outcome<T>> StatusAsync<T>(Task<Outcome<VerifiedOrder<T>>> ordering)
+        where T : notnull => (await ordering.ConfigureAwait(false)).Then<T>(verified => verified.Status);
+
+    // Null for an operation that orders nothing.
+    private object? Order(object operation, object arguments, CancellationToken cancellationToken) =>
+        arguments switch
+        {
+            (string account, PaymentOrder order) when ReferenceEquals(operation, WalletOperations.SendPayment) => StatusAsync(
+                _orders.SendAsync(account, order, cancellationToken)
+            ),
+            (string account, BatchOrder order) when ReferenceEquals(operation, BatchOperations.SendBatch) => StatusAsync(
+                _orders.SendBatchAsync(account, order, cancellationToken)
+            ),
+            (string account, string id, ReplacementOrder order) when ReferenceEquals(operation, WalletOperations.SpeedUpPayment) =>
+                StatusAsync(_orders.SpeedUpAsync(account, id, order, cancellationToken)),
+            (string account, string id, ReplacementOrder order) when ReferenceEquals(operation, WalletOperations.CancelPayment) =>
+                StatusAsync(_orders.CancelAsync(account, id, order, cancellationToken)),
+            (string account, string id, ReplacementOrder order) when ReferenceEquals(operation, BatchOperations.CancelBatch) =>
+                _orders.CancelBatchAsync(account, id, order, cancellationToken),
+            _ => null,
+        };
+
     private async Task<Refusal?> VerifyAsync(object arguments, object answer, CancellationToken cancellationToken)
     {
         switch (arguments, answer)
         {
-            case (AccountOpening opening, WalletAccountStatus account):
+            case ((string name, AddressOrder order), Page<DepositAddress> page):
+                return DepositAddresses.Check(order, page)
+                    ?? await VerifyAddressesAsync(name, page, cancellationToken).ConfigureAwait(false);
+            case ((string name, AddressQuery query), Page<DepositAddress> page):
+                return DepositAddresses.Check(query, page)
+                    ?? await VerifyAddressesAsync(name, page, cancellationToken).ConfigureAwait(false);
+            case (AccountOpening opening, WalletAccountStatus account) when verifier is not null:
                 return (await verifier.VerifyOpenedAsync(opening, account, cancellationToken).ConfigureAwait(false)).Refusal;
-            case (_, WalletAccountStatus account):
-                var name = arguments as string ?? account.Name;
-                return (await verifier.VerifyAccountAsync(name, account, cancellationToken).ConfigureAwait(false)).Refusal;
+            case (_, WalletAccountStatus account) when verifier is not null:
+                var asked = arguments as string ?? account.Name;
+                return (await verifier.VerifyAccountAsync(asked, account, cancellationToken).ConfigureAwait(false)).Refusal;
             case (_, Page<WalletAccountStatus> page):
                 foreach (var account in page.Items)
                 {
@@ -43,22 +85,11 @@ internal sealed class VerifyingTransport(IOperationTransport next, GridVerifier 
                 }
 
                 return null;
-            case (ITuple call, Page<DepositAddress> page):
-                return await VerifyAddressesAsync((string)call[0]!, page.Items, cancellationToken).ConfigureAwait(false);
             default:
                 return null;
         }
     }
 
-    private async Task<Refusal?> VerifyAddressesAsync(
-        string name,
-        IReadOnlyList<DepositAddress> addresses,
-        CancellationToken cancellationToken
-    ) =>
-        (await next.SendAsync(WalletOperations.GetWalletAccount, name, cancellationToken).ConfigureAwait(false)).Is(
-            out var account,
-            out var refusal
-        )
-            ? (await verifier.VerifyAddressesAsync(name, account, addresses, cancellationToken).ConfigureAwait(false)).Refusal
-            : refusal;
+    private Task<Refusal?> VerifyAddressesAsync(string name, Page<DepositAddress> page, CancellationToken cancellationToken) =>
+        DepositAddresses.VerifyAsync(grid.Wallet, name, page.Items, verifier, cancellationToken);
 }

@@ -71,7 +71,7 @@ public sealed class WalletGrid : IAsyncLifetime
         return await Local.OpenFundedAccountAsync(Cluster, name, Cancel);
     }
 
-    /// <summary>An account with three coins of 1 BTC, of a new key that permits the client's own calls.</summary>
+    /// <summary>An account with three coins of 1 BTC, of a new key that permits what is approved, and the client's own calls.</summary>
     public async Task<WalletAccountStatus> OpenBitcoinAsync(KeyKind kind)
     {
         Bitcoin.Node.Need();
@@ -80,7 +80,7 @@ public sealed class WalletGrid : IAsyncLifetime
             name,
             SigningAlgorithm.BitcoinTransaction,
             kind.IsShared() ? "m/86/1/0/*/*" : "m/84'/1'/0'/*/*",
-            [$"permit transfer each 5 BTC fee 0.1 BTC by {ClientName}"],
+            ["permit transfer", $"permit transfer each 5 BTC fee 0.1 BTC by {ClientName}"],
             ["bitcoin:regtest/coin BTC 8"]
         );
         if (kind.IsShared())

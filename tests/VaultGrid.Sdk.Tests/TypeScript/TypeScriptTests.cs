@@ -43,6 +43,13 @@ public sealed class TypeScriptTests(WalletGrid grid, InstalledPackage package) :
         await NodeAsync("lies.test.js", $"ACCOUNT={(await grid.OpenAsync()).Name}");
 
     [Fact]
+    public async Task TypeScript_refuses_a_request_that_differs_from_its_order()
+    {
+        var (ether, bitcoin) = (await grid.OpenAsync(), await grid.OpenBitcoinAsync(KeyKind.Bip32));
+        await NodeAsync("orders.test.js", $"ACCOUNT={ether.Name}", $"BITCOIN={bitcoin.Name}", $"CHAIN={grid.Local.Chain!.Url}");
+    }
+
+    [Fact]
     public async Task It_checks_webhooks_and_certificates_and_has_the_tables_of_the_grid()
     {
         var (revoked, key) = grid.Local.Ceremony.Certify(CertificateIdentity.Client("lost").Value);

@@ -73,6 +73,20 @@ public sealed class OwnerWallet
             ? await Wallet.SendAsync(Account, order with { FillGaps = true }, cancellationToken)
             : refusal;
 
+    /// <summary>The same, and its request is compared with the call.</summary>
+    public async Task<Outcome<VerifiedOrder<PaymentStatus>>> OrderAsync(
+        EvmCall call,
+        string purpose,
+        OrderVerifier orders,
+        CancellationToken cancellationToken
+    )
+    {
+        ArgumentNullException.ThrowIfNull(orders);
+        return (await OrderOfAsync(call, purpose, cancellationToken)).Is(out var order, out var refusal)
+            ? await orders.SendAsync(Account, order with { FillGaps = true }, cancellationToken)
+            : refusal;
+    }
+
     /// <summary>
     /// The id follows from the call, so a repetition after a timeout or a crash finds its payment and pays no gas twice. It skips payments
     /// that are over: the same call may be due again, as when an identity is revoked a second time.

@@ -50,6 +50,10 @@ public abstract partial class ChainFamily
     /// <param name="reading">What <see cref="SigningReader"/> read of it.</param>
     public abstract bool Pays(ExpectedPayment expected, ReadOnlySpan<byte> transaction, SigningReading reading);
 
+    /// <summary>As <see cref="Pays"/>, for each of several payments. Most families have one in a transaction.</summary>
+    public virtual bool PaysAll(IReadOnlyList<ExpectedPayment> expected, ReadOnlySpan<byte> transaction, SigningReading reading) =>
+        expected is [var only] && Pays(only, transaction, reading);
+
     private protected bool IsAsExpected(ExpectedPayment expected, string? to, UInt256 amount, int decimals) =>
         PlaceOf(to) is { } place
         && place == PlaceOf(expected.To)

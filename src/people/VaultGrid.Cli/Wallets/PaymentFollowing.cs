@@ -38,23 +38,34 @@ internal sealed class PaymentFollowing(string wait) : OptionGroup
             _ = OutputFiles.Check(path);
     }
 
-    /// <summary>
-    /// Follows a payment that was ordered earlier. An own call signs what it waits for, on the grid's word for what the order was.
-    /// </summary>
-    public async Task<Report> FollowAsync(Invocation run, PaymentStatus payment, params string[] hoped)
+    /// <summary>Follows a payment that was ordered earlier. What is written out must do what the grid shows of the payment.</summary>
+    public async Task<Report> FollowAsync(Invocation run, PaymentStatus payment, params string[] hoped) =>
+        await FollowAsync(
+            run,
+            run.Get(_out) is null ? new(payment) : await run.Orders.VerifyAsync(payment, run.Cancellation).OrEnd(),
+            hoped
+        );
+
+    /// <summary>An own call signs what the payment waits for, on the grid's word for what the order was.</summary>
+    public async Task<Report> FollowAsync(Invocation run, VerifiedOrder<PaymentStatus> ordered, params string[] hoped)
     {
-        if (IsOwnCall(run) && payment.Unsigned is not null)
-            payment = await (await OwnCallPayer.OpenAsync(run.Grid, run.Identity, payment.Account, run.Cancellation).OrEnd())
-                .SignAsync(payment, run.Cancellation)
-                .OrEnd();
-        return await WatchAsync(run, payment, hoped);
+        if (IsOwnCall(run) && ordered.Status is { Unsigned: not null } payment)
+        {
+            var payer = await OwnCallPayer.OpenAsync(run.Grid, run.Identity, payment.Account, run.Cancellation).OrEnd();
+            var signed = await payer.SignAsync(payment, run.Cancellation).OrEnd();
+            ordered = await run.Orders.VerifyAsync(signed, run.Cancellation).OrEnd();
+        }
+
+        return await WatchAsync(run, ordered, hoped);
     }
 
     /// <summary>Follows a payment and signs nothing. The command fails where it ends in none of the hoped-for states.</summary>
-    public async Task<Report> WatchAsync(Invocation run, PaymentStatus payment, params string[] hoped)
+    public async Task<Report> WatchAsync(Invocation run, VerifiedOrder<PaymentStatus> ordered, params string[] hoped)
     {
+        var payment = ordered.Status;
+        await RequestHandout.GiveAsync(run, ordered, run.Get(_out));
         if (payment.Unsigned is not null)
-            await HandOutAsync(run, payment);
+            HandOut(run, payment);
 
         // Whoever has to sign it themselves would wait for themselves.
         var waits = run.Get(_wait) != NoWait && (run.IsGiven(_wait) || payment is not { Unsigned: not null, RequestId: null });
@@ -67,20 +78,7 @@ internal sealed class PaymentFollowing(string wait) : OptionGroup
         );
     }
 
-    /// <summary>Writes a filed request and its document out for those who approve.</summary>
-    public static async Task WriteRequestAsync(Invocation run, RequestId id, string path)
-    {
-        var status = await run.Grid.GetRequestAsync(id, run.Cancellation).OrEnd();
-        var request = RequestDocument.Parse((status.Request ?? default).Span).OrEnd();
-        var files = new OutputFiles().AddUnlessWritten(path, request.Utf8.Span);
-        if (status.Document is { IsEmpty: false } document)
-            files.AddUnlessWritten(RequestFile.DocumentPath(path, request.Request), document.Span);
-        files.Write();
-        InForceFile.Write(run, path, (await ReadingContext.AskAsync(run.Grid, request.Request, run.Cancellation)).InForce);
-        run.Screen.Progress($"each administrator runs: vaultgrid approve {path} --admin-cert FILE --admin-key FILE --submit");
-    }
-
-    private async Task HandOutAsync(Invocation run, PaymentStatus payment)
+    private void HandOut(Invocation run, PaymentStatus payment)
     {
         if (run.Get(_out) is not { } path)
         {
@@ -91,11 +89,7 @@ internal sealed class PaymentFollowing(string wait) : OptionGroup
                     : $"for the transaction to sign: {again}"
             );
         }
-        else if (payment.RequestId is { } id)
-        {
-            await WriteRequestAsync(run, id, path);
-        }
-        else
+        else if (payment.RequestId is null)
         {
             TransactionFiles.Write(path, payment);
             run.Screen.Progress($"sign {path}, then run: vaultgrid wallet submit {payment.Account} {payment.Id} FILE");

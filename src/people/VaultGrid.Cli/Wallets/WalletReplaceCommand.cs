@@ -26,8 +26,8 @@ internal sealed class WalletReplaceCommand : LeafCommand
     protected override async Task<Report> RunAsync(Invocation run)
     {
         _following.Check(run);
-        var (wallet, account, id) = (run.Grid.Wallet, run.Get(_account), run.Get(_id));
-        var before = await wallet.GetPaymentAsync(account, id, run.Cancellation).OrEnd();
+        var (orders, account, id) = (run.Orders, run.Get(_account), run.Get(_id));
+        var before = await run.Grid.Wallet.GetPaymentAsync(account, id, run.Cancellation).OrEnd();
         var order = new ReplacementOrder
         {
             FeeCeiling = run.Get(_ceiling),
@@ -35,13 +35,13 @@ internal sealed class WalletReplaceCommand : LeafCommand
             FreeId = run.Get(_freeId),
             GiveUp = run.Get(_giveUp),
         };
-        var payment = await (
-            _cancels ? wallet.CancelAsync(account, id, order, run.Cancellation) : wallet.SpeedUpAsync(account, id, order, run.Cancellation)
+        var replaced = await (
+            _cancels ? orders.CancelAsync(account, id, order, run.Cancellation) : orders.SpeedUpAsync(account, id, order, run.Cancellation)
         ).OrEnd();
         return await _following.FollowAsync(
             run,
-            payment,
-            _cancels || payment.Transactions[^1].Cancels ? [PaymentStates.Cancelled, PaymentStates.Dropped] : [PaymentStates.Final]
+            replaced,
+            _cancels || replaced.Status.Transactions[^1].Cancels ? [PaymentStates.Cancelled, PaymentStates.Dropped] : [PaymentStates.Final]
         );
     }
 }

@@ -61,8 +61,16 @@ internal sealed class WalletSendCommand : LeafCommand
         if (run.Get(_id) is null)
             run.Screen.Progress($"to repeat this command without paying twice, add --id {order.Id}");
         var ordered = _following.IsOwnCall(run)
-            ? run.Grid.PayByOwnCallAsync(run.Identity, account, order, run.Cancellation)
-            : run.Grid.Wallet.SendAsync(account, order, run.Cancellation);
+            ? run.Orders.VerifyAsync(
+                account,
+                order with
+                {
+                    CallerSigns = true,
+                },
+                await run.Grid.PayByOwnCallAsync(run.Identity, account, order, run.Cancellation).OrEnd(),
+                run.Cancellation
+            )
+            : run.Orders.SendAsync(account, order, run.Cancellation);
         return await _following.WatchAsync(run, await ordered.OrEnd(), PaymentStates.Final);
     }
 

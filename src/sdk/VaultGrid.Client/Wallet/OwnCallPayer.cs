@@ -42,26 +42,8 @@ public sealed class OwnCallPayer
             return refusal;
         if (ChainFamilies.Of(found.Chain).Refusal is { } unknown)
             return unknown;
-        if (found is not { KeyId: { } name, Key: { } hash })
-            return new Refusal(RefusalCode.KeyUnknown, $"the key of '{account}' is its user's own: no call to the grid signs with it");
-        foreach (var cluster in found.Clusters)
-        {
-            if (
-                (await grid.GetKeyAsync(cluster, name, cancellationToken).ConfigureAwait(false)).Is(out var key, out refusal)
-                && key.Key == hash
-                && !(KeyKinds.TryParse(key.Kind, out var kind) && kind.IsShared())
-            )
-                return KeyPolicy
-                    .Parse(key.PolicyDocument.Span)
-                    .Then<OwnCallPayer>(policy => new OwnCallPayer(grid, identity, found, policy));
-        }
-
-        if (refusal is { Code: not RefusalCode.KeyUnknown })
-            return refusal;
-        return (await grid.SharedKeys.GetAsync(hash, cancellationToken).ConfigureAwait(false)).Then(shared =>
-            KeyPolicy
-                .Parse(shared.PolicyDocument.Span)
-                .Then<OwnCallPayer>(policy => new OwnCallPayer(grid, identity, found with { Clusters = shared.Clusters }, policy))
+        return (await AccountPolicy.FindAsync(grid, found, cancellationToken).ConfigureAwait(false)).Then<OwnCallPayer>(
+            payer => new OwnCallPayer(grid, identity, payer.Account, payer.Policy)
         );
     }
 

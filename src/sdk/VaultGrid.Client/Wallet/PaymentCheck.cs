@@ -1,14 +1,17 @@
-using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Model.Effects;
+using static VaultGrid.Client.OrderedTransfer;
 
 namespace VaultGrid.Client;
 
 /// <summary>
-/// Compares the transaction that a silo built with what was ordered. Where no person reads it before it is signed, this is what keeps a
-/// silo from choosing among all that the rules permit.
+/// Compares the transaction that a silo built with what was ordered. Rules and approvers don't know the order, so this is what keeps a
+/// relay or a silo from choosing among all that they would permit.
 /// </summary>
 internal static class PaymentCheck
 {
+    private const int MaxEffectsTold = 3,
+        MaxDecimals = 77;
+
     /// <summary>
     /// What an own call asks for to sign <see cref="PaymentStatus.Unsigned"/>. The payment's own words count where the order has a name for
     /// an address, <c>all</c> for an amount, or is not at hand.
@@ -20,30 +23,59 @@ internal static class PaymentCheck
         TokenBook tokens
     )
     {
-        var bytes = payment.Unsigned!.Value.Span;
+        var wanted = order is null ? Of(payment, account, tokens) : Of(order, payment, tokens);
+        return Check(
+            account,
+            payment.Unsigned!.Value.Span,
+            wanted is null ? [] : [wanted],
+            order?.FeeCeiling ?? payment.FeeCeiling,
+            tokens,
+            mayBeCallers: order is not { Transaction: null }
+        );
+    }
+
+    /// <summary>The subject that names a transaction which pays these and nothing else; else <c>wallet.signature</c>.</summary>
+    /// <param name="account">The account that pays.</param>
+    /// <param name="bytes">The unsigned transaction.</param>
+    /// <param name="wanted">None for a cancellation, and several for a batch in one transaction.</param>
+    /// <param name="feeCeiling">In whole coins; null compares no fee.</param>
+    /// <param name="tokens">The tokens that the key's policy names.</param>
+    /// <param name="mayBeCallers">True where the caller may have built it.</param>
+    public static Outcome<SubjectParameters> Check(
+        WalletAccountStatus account,
+        ReadOnlySpan<byte> bytes,
+        IReadOnlyList<OrderedTransfer> wanted,
+        string? feeCeiling,
+        TokenBook tokens,
+        bool mayBeCallers
+    )
+    {
         if (!account.Family().Is(out var family, out var refusal) || !Read(account, bytes, tokens).Is(out var read, out refusal))
             return refusal;
 
         var (asked, reading) = read;
-        var decimals = family.CoinDecimals;
-        if (!(reading.Fee <= UnitsOf(order?.FeeCeiling ?? payment.FeeCeiling, decimals)))
-        {
-            var fee = WrittenAmount.Format(reading.Fee, decimals);
-            return new Refusal(
-                RefusalCode.WalletSignature,
-                $"the wallet built another transaction than was ordered: its fee of {fee} is above the ceiling"
-            );
-        }
+        if (feeCeiling is not null && !(reading.Fee <= UnitsOf(feeCeiling, family.CoinDecimals)))
+            return Another($": its fee of {WrittenAmount.Format(reading.Fee, family.CoinDecimals)} is above the ceiling");
+        if (!mayBeCallers && family.SurplusOf(bytes) is { } surplus)
+            return Another($": it has {surplus}");
 
-        if (order is { Transaction: null } && family.SurplusOf(bytes) is { } surplus)
-            return new Refusal(RefusalCode.WalletSignature, $"the wallet built another transaction than was ordered: it has {surplus}");
+        var expected = wanted
+            .DefaultIfEmpty(new OrderedTransfer(account.Address, "0", null, ReadOnlyMemory<byte>.Empty))
+            .Select(one => new ExpectedPayment(account.Chain, one.To, one.Amount)
+            {
+                Tokens = one.Token is null ? null : TokensOf(one, reading, tokens),
+                Data = one.Data,
+                IsToItself = PlaceOf(one.To) == PlaceOf(account.Address),
+            })
+            .ToList();
+        if (family.PaysAll(expected, bytes, reading))
+            return asked;
 
-        return family.Pays(Expected(account, payment, order, tokens), bytes, reading)
-            ? asked
-            : new Refusal(
-                RefusalCode.WalletSignature,
-                $"the wallet built another transaction than was ordered, or of a token that the key's rules don't name: {string.Join("; ", reading.Effects.Select(effect => effect.Text))}"
-            );
+        // Of a large batch, tell first what nobody ordered.
+        var payees = wanted.Select(one => PlaceOf(one.To)).ToHashSet();
+        var told = reading.Effects.OrderBy(effect => payees.Contains(PlaceOf(effect.Beneficiary))).Take(MaxEffectsTold);
+        var orUnnamed = expected.Exists(one => one.Tokens is { Count: not 1 }) ? ", or of a token that the key's rules don't name" : "";
+        return Another($"{orUnnamed}: {string.Join("; ", told.Select(effect => effect.Text))}");
     }
 
     /// <summary>Reads an unsigned transaction of an account as enclaves will.</summary>
@@ -78,36 +110,21 @@ internal static class PaymentCheck
             : null;
     }
 
-    private static ExpectedPayment Expected(WalletAccountStatus account, PaymentStatus payment, PaymentOrder? order, TokenBook tokens)
+    // Of a token that nobody approved, only the digits of the amount can be compared. It must not be a known one in disguise.
+    private static List<Token> TokensOf(OrderedTransfer wanted, SigningReading reading, TokenBook tokens)
     {
-        if (order is null && payment.Transactions is [.., { Cancels: true }])
-            return new ExpectedPayment(account.Chain, account.Address, "0") { Data = ReadOnlyMemory<byte>.Empty };
-        return new ExpectedPayment(
-            account.Chain,
-            order is not null && PlaceOf(order.To) is not null ? order.To : payment.To,
-            order is not null && PastedText.Trim(order.Amount) != PaymentOrder.All ? order.Amount : payment.Amount
+        if (!wanted.IsUnnamedToken)
+            return wanted.Among(tokens, reading.Chain);
+        if (
+            reading.Effects is not [{ Asset: { } contract, Amount: { } units }]
+            || tokens.Find(reading.Chain, contract) is not null
+            || (PlaceOf(wanted.Token) ?? contract) != contract
         )
-        {
-            Tokens =
-                (order is null ? payment.Asset : order.Asset) is { } asset && !IsCoin(asset, payment, tokens)
-                    ? [.. tokens.All.Where(token => IsCalled(token, PastedText.Trim(asset)))]
-                    : null,
-            Data = order is null ? default(ReadOnlyMemory<byte>?) : order.Data ?? ReadOnlyMemory<byte>.Empty,
-        };
+            return [];
+        var decimals = Enumerable.Range(0, MaxDecimals + 1).FirstOrDefault(each => units == UnitsOf(wanted.Amount, each));
+        return Token.Parse($"{reading.Chain}/{contract} UNNAMED {decimals}").Is(out var token, out _) ? [token] : [];
     }
 
-    // The silo says what the coin is called: it must not get ether for an order of dollars.
-    private static bool IsCoin(string asset, PaymentStatus payment, TokenBook tokens) =>
-        PastedText.Trim(asset).Equals(payment.Coin, StringComparison.OrdinalIgnoreCase)
-        && PlaceOf(asset) is null
-        && !tokens.All.Any(token => IsCalled(token, PastedText.Trim(asset)));
-
-    private static bool IsCalled(Token token, string name) => Token.AreAlike(token.Symbol, name) || token.Contract == PlaceOf(name);
-
-    // Of any family: an order for another family's address must not pass for one that names its payee, which the silo looks up.
-    private static string? PlaceOf(string? address) =>
-        ChainFamilies.All.Select(family => family.PlaceOf(address)).FirstOrDefault(place => place is not null);
-
-    private static UInt256? UnitsOf(string amount, int decimals) =>
-        WrittenAmount.Read(amount, decimals, "the asset").Is(out var units, out _) ? units : default(UInt256?);
+    private static Refusal Another(string how) =>
+        new(RefusalCode.WalletSignature, $"the wallet built another transaction than was ordered{how}");
 }

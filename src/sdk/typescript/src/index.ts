@@ -5,3 +5,4 @@ export { verifyWebhook, type WebhookHeaders } from './events/webhooks.js';
 export { connect, type VaultGrid, type VaultGridOptions } from './grid.js';
 export type { Payer } from './wallet/payer.js';
 export type { Page, PageQuery, Wallet } from './wallet/wallet.js';
+export type { Compared } from './wallet/orders.js';

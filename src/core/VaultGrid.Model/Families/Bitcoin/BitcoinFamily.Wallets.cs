@@ -1,4 +1,5 @@
 using VaultGrid.Crypto.Bitcoin;
+using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Model.Effects;
 using VaultGrid.Model.Rules;
 
@@ -41,16 +42,37 @@ public sealed partial class BitcoinFamily
     public override string? SurplusOf(ReadOnlySpan<byte> transaction) => null;
 
     /// <inheritdoc/>
-    public override bool Pays(ExpectedPayment expected, ReadOnlySpan<byte> transaction, SigningReading reading)
+    public override bool Pays(ExpectedPayment expected, ReadOnlySpan<byte> transaction, SigningReading reading) =>
+        PaysAll([expected], transaction, reading);
+
+    /// <inheritdoc/>
+    public override bool PaysAll(IReadOnlyList<ExpectedPayment> expected, ReadOnlySpan<byte> transaction, SigningReading reading)
     {
         ArgumentNullException.ThrowIfNull(expected);
         ArgumentNullException.ThrowIfNull(reading);
-        return reading.Effects.Where(effect => effect is not { Kind: EffectKind.Transfer, Beneficiary: RuleNames.Self }).ToList() switch
-        {
-            [] => true,
-            [{ Kind: EffectKind.Transfer, Amount: { } amount } effect] => IsAsExpected(expected, effect.Beneficiary, amount, CoinDecimals),
-            _ => false,
-        };
+        if (expected.Any(one => one.Tokens is not null))
+            return false;
+        var ordered = expected.CountBy(OutputOf).ToDictionary();
+        var paysNobodyElse = reading
+            .Effects.Where(effect => effect is not { Kind: EffectKind.Transfer, Beneficiary: RuleNames.Self })
+            .All(effect => effect.Kind == EffectKind.Transfer && Take(ordered, (PlaceOf(effect.Beneficiary), effect.Amount)));
+
+        // Effects don't name the account's own addresses, and a payee may be one.
+        var outputs = Psbt.Parse(transaction)
+            .Value.Transaction.Outputs.CountBy(output =>
+                (BitcoinAddress.Of(LockingScript.Of(output.Script), BitcoinNetwork.Mainnet)?.ToString(), (UInt256?)output.Amount)
+            )
+            .ToDictionary();
+        return paysNobodyElse && expected.All(one => one.IsToItself || Take(outputs, OutputOf(one)));
+
+        (string?, UInt256?) OutputOf(ExpectedPayment one) =>
+            (
+                PlaceOf(one.To),
+                WrittenAmount.Read(one.Amount, CoinDecimals, "the asset").Is(out var units, out _) ? units : default(UInt256?)
+            );
+
+        static bool Take(Dictionary<(string?, UInt256?), int> counts, (string? Place, UInt256? Amount) output) =>
+            output is { Place: not null, Amount: not null } && counts.GetValueOrDefault(output) > 0 && counts[output]-- > 0;
     }
 
     private static BitcoinNetwork? NetworkOf(string chain) =>

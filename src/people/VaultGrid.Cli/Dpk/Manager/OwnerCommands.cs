@@ -54,9 +54,11 @@ internal abstract class OwnerCommand(string name, string description, string exa
                 "name that account with --key and --path"
             );
         var wallet = await _owner.OpenWalletAsync(run, network, account).OrEnd();
-        var payment = await wallet.OrderAsync(call, run.Get(_purpose) ?? $"{Name} in the key registry", run.Cancellation).OrEnd();
-        if (run.Get(_out) is { } path && payment.RequestId is { } request)
-            await PaymentFollowing.WriteRequestAsync(run, request, path);
+        var ordered = await wallet
+            .OrderAsync(call, run.Get(_purpose) ?? $"{Name} in the key registry", run.Orders, run.Cancellation)
+            .OrEnd();
+        var payment = ordered.Status;
+        await RequestHandout.GiveAsync(run, ordered, run.Get(_out));
         return WalletText
             .Report(payment)
             .Line($"next: administrators approve, and the wallet sends it: 'vaultgrid wallet status {payment.Account} {payment.Id}'");

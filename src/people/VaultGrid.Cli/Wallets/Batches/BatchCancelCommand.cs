@@ -25,6 +25,6 @@ internal sealed class BatchCancelCommand()
             FreeId = run.Get(_freeId),
             GiveUp = run.Get(_giveUp),
         };
-        return BatchText.Report(await run.Grid.Wallet.CancelBatchAsync(run.Get(_account), run.Get(_id), order, run.Cancellation).OrEnd());
+        return BatchText.Report(await run.Orders.CancelBatchAsync(run.Get(_account), run.Get(_id), order, run.Cancellation).OrEnd());
     }
 }

@@ -25,28 +25,26 @@ internal sealed class BatchFollowing(string wait) : OptionGroup
             _ = OutputFiles.Check(path);
     }
 
+    /// <summary>Follows a batch that was ordered earlier. A request that is written out must pay what the grid shows of the batch.</summary>
+    public async Task<Report> FollowAsync(Invocation run, BatchStatus batch) =>
+        await WatchAsync(run, run.Get(_out) is null ? new(batch) : await run.Orders.VerifyAsync(batch, run.Cancellation).OrEnd());
+
     /// <summary>Follows a batch. A command that waits fails where a payout ends unpaid or is unknown.</summary>
-    public async Task<Report> WatchAsync(Invocation run, BatchStatus batch)
+    public async Task<Report> WatchAsync(Invocation run, VerifiedOrder<BatchStatus> ordered)
     {
-        if (batch.State == BatchStates.Unsigned)
-            await HandOutAsync(run, batch);
+        var batch = ordered.Status;
+        await RequestHandout.GiveAsync(run, ordered, run.Get(_out));
+        if (batch.State == BatchStates.Unsigned && run.Get(_out) is null)
+            run.Screen.Progress(
+                $"administrators approve request {batch.RequestId} in the console, or as a file: "
+                    + $"vaultgrid wallet batch status {batch.Account} {batch.Id} --out FILE"
+            );
         if (run.Get(_wait) == PaymentFollowing.NoWait)
             return BatchText.Report(batch);
 
         batch = await WaitAsync(run, batch);
         var isPaid = batch.Payouts.All(payout => payout.State is PaymentStates.Sent or PaymentStates.Included or PaymentStates.Final);
         return BatchText.Report(batch, isPaid ? ExitCode.Done : ExitCode.Refused);
-    }
-
-    private async Task HandOutAsync(Invocation run, BatchStatus batch)
-    {
-        if (run.Get(_out) is { } path)
-            await PaymentFollowing.WriteRequestAsync(run, batch.RequestId, path);
-        else
-            run.Screen.Progress(
-                $"administrators approve request {batch.RequestId} in the console, or as a file: "
-                    + $"vaultgrid wallet batch status {batch.Account} {batch.Id} --out FILE"
-            );
     }
 
     private async Task<BatchStatus> WaitAsync(Invocation run, BatchStatus batch)

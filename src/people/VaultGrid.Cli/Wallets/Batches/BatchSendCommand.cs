@@ -68,9 +68,10 @@ internal sealed class BatchSendCommand()
             return BatchText.Report(Taken(await run.Grid.Wallet.PreviewBatchAsync(account, order, run.Cancellation)), isPreview: true);
 
         await _following.CheckAsync(run, account, id);
-        return await _following.WatchAsync(run, Taken(await run.Grid.Wallet.SendBatchAsync(account, order, run.Cancellation)));
+        return await _following.WatchAsync(run, Taken(await run.Orders.SendBatchAsync(account, order, run.Cancellation)));
 
-        BatchStatus Taken(Outcome<BatchStatus> answer) =>
+        T Taken<T>(Outcome<T> answer)
+            where T : notnull =>
             answer.Is(out var batch, out var refusal) ? batch : throw CommandEndedException.Refused(sheet.Located(refusal));
     }
 }

@@ -12,5 +12,5 @@ internal sealed class BatchStatusCommand()
     private readonly BatchFollowing _following = new(PaymentFollowing.NoWait);
 
     protected override async Task<Report> RunAsync(Invocation run) =>
-        await _following.WatchAsync(run, await run.Grid.Wallet.GetBatchAsync(run.Get(_account), run.Get(_id), run.Cancellation).OrEnd());
+        await _following.FollowAsync(run, await run.Grid.Wallet.GetBatchAsync(run.Get(_account), run.Get(_id), run.Cancellation).OrEnd());
 }

@@ -13,19 +13,7 @@ internal sealed class WalletAddressesCommand()
     protected override async Task<Report> RunAsync(Invocation run)
     {
         var query = _page.Read(run, new AddressQuery { Reference = run.Get(_for), Address = run.Get(_address) });
-        var page = await run.Grid.Wallet.ListAddressesAsync(run.Get(_account), query, run.Cancellation).OrEnd();
-        if (!page.Items.All(address => Fits(address, query)))
-            throw CommandEndedException.Unverified("the grid answered with another address than was asked for");
-        if (run.VerifierOrWarn() is { } verifier)
-        {
-            var account = await run.Grid.Wallet.GetAccountAsync(run.Get(_account), run.Cancellation).OrEnd();
-            _ = await verifier.VerifyAddressesAsync(run.Get(_account), account, page.Items, run.Cancellation).OrEnd();
-        }
-
+        var page = await run.Grid.Wallet.FindAddressesAsync(run.Get(_account), query, run.VerifierOrWarn(), run.Cancellation).OrEnd();
         return _page.More(DepositText.Report(page.Items, page.Next), page.Next);
     }
-
-    private static bool Fits(DepositAddress address, AddressQuery query) =>
-        (query.Reference is null || query.Reference == address.Reference)
-        && query.Address?.Contains(address.Address, StringComparison.OrdinalIgnoreCase) != false;
 }

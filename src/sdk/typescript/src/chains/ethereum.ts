@@ -7,10 +7,12 @@ const eip1559 = 2;
 
 export interface EvmTransaction {
     chain: string;
+    nonce: number;
     /** In lower case. */
     to: string;
     value: bigint;
     data: string;
+    hasAccessList: boolean;
     /** The most that its gas costs. */
     fee: bigint;
 }
@@ -38,12 +40,15 @@ export function readTransaction(unsigned: Buffer): EvmTransaction {
     const isTyped = unsigned[0] === eip1559;
     const [fields, ...more] = decodeRlp(isTyped ? unsigned.subarray(1) : unsigned);
     if (!Array.isArray(fields) || fields.length !== 9 || more.length > 0) throw new SyntaxError('expected a list of nine fields');
-    const [chain, price, gas, to, value, data] = (isTyped ? [0, 3, 4, 5, 6, 7] : [6, 1, 2, 3, 4, 5]).map((place) => bytesOf(fields[place]));
+    const places = isTyped ? [0, 1, 3, 4, 5, 6, 7] : [6, 0, 1, 2, 3, 4, 5];
+    const [chain, nonce, price, gas, to, value, data] = places.map((place) => bytesOf(fields[place]));
     return {
         chain: `eip155:${toBigInt(chain!)}`,
+        nonce: Number(toBigInt(nonce!)),
         to: toHex(to!),
         value: toBigInt(value!),
         data: toHex(data!),
+        hasAccessList: isTyped && fields[8]!.length > 0,
         fee: toBigInt(price!) * toBigInt(gas!),
     };
 }

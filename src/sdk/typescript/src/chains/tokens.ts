@@ -25,15 +25,19 @@ export interface Token {
     decimals: number;
 }
 
-/** The built-in tokens, and the others that a policy names. */
-export function tokensOf(policyTokens: string[] = []): Token[] {
+/** The built-in tokens, and the others that a policy's rules name. Of its `tokenNames`, those count whose symbol is still free. */
+export function tokensOf(policyTokens: string[] = [], names: string[] = []): Token[] {
     const tokens = new Map<string, Token>();
-    for (const line of [...builtInTokens, ...policyTokens]) {
-        const [, chain, contract, symbol, decimals] = /^(eip155:\d+)\/(0x\w{40}) (\S+) (\d+)$/.exec(line) ?? [];
-        const token = contract && { chain: chain!, contract: contract.toLowerCase(), symbol: symbol!, decimals: Number(decimals) };
-        if (token && !tokens.has(`${chain}/${token.contract}`)) tokens.set(`${chain}/${token.contract}`, token);
-    }
+    const add = (token: Token) => tokens.has(`${token.chain}/${token.contract}`) || tokens.set(`${token.chain}/${token.contract}`, token);
+    [...builtInTokens, ...policyTokens].flatMap(tokenIn).forEach(add);
+    const isTaken = (named: Token) => [...tokens.values()].some((token) => token.chain === named.chain && isCalled(token, named.symbol));
+    for (const named of names.flatMap(tokenIn)) if (!isTaken(named)) add(named);
     return [...tokens.values()];
+}
+
+function tokenIn(line: string): Token[] {
+    const [, chain, contract, symbol, decimals] = /^(eip155:\d+)\/(0x\w{40}) (\S+) (\d+)$/.exec(line) ?? [];
+    return contract ? [{ chain: chain!, contract: contract.toLowerCase(), symbol: symbol!, decimals: Number(decimals) }] : [];
 }
 
 // Tether writes USDT with a tugrik sign on some chains.

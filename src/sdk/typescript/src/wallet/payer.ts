@@ -1,13 +1,14 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { KeyStatus, PaymentOrder, PaymentStatus, RequestStatus } from '../api.js';
+import type { PaymentOrder, PaymentStatus, RequestStatus } from '../api.js';
 import { type Token, tokensOf } from '../chains/tokens.js';
-import { fromHex, hashOf, toHex } from '../encoding/bytes.js';
-import { failClosed, hasCode, unverified } from '../errors.js';
+import { fromHex, toHex } from '../encoding/bytes.js';
+import { hasCode } from '../errors.js';
 import { type Rest, route } from '../rest.js';
 import type { Identity } from '../tls/identity.js';
 import type { StatedAccount } from '../verification/accounts.js';
 import { ownCall } from './own-call.js';
 import { checkPayment } from './payment-check.js';
+import { policyOf } from './policy.js';
 
 // Later payments wait for one that is not signed: a caller that dies halfway holds them up this long.
 const life = 10 * 60_000;
@@ -23,18 +24,7 @@ export class Payer {
 
     /** @internal */
     static async open(rest: Rest, identity: Identity, account: StatedAccount): Promise<Payer> {
-        const { birth, hash, clusters, policy } = account.key;
-        const isShared = !['bip32', 'threshold-ecdsa'].includes(birth.kind);
-        const report = await rest.get<KeyStatus>(
-            isShared ? route`/shared-keys/${hash}` : route`/clusters/${clusters[0]!}/keys/${birth.keyId}`,
-        );
-        const tokens = failClosed(`the policy of '${birth.keyId}'`, () => {
-            const document = fromHex(report.policyDocument);
-            if (hashOf('policy', document) !== policy.hash)
-                throw unverified(`the grid and the enclaves disagree about the policy of '${birth.keyId}'`);
-            return tokensOf((JSON.parse(document.toString()) as { tokens?: string[] }).tokens);
-        });
-        return new Payer(rest, identity, account, tokens);
+        return new Payer(rest, identity, account, tokensOf((await policyOf(rest, account)).tokens));
     }
 
     /**

@@ -1,5 +1,5 @@
-// Compares the transaction that a silo built with what was ordered. Where no person reads it before it is signed, this is what keeps a
-// silo from choosing among all that the rules permit.
+// Compares the transaction that a silo built with what was ordered. Rules and approvers don't know the order, so this is what keeps a
+// relay or a silo from choosing among all that they would permit.
 import type { PaymentOrder, PaymentStatus } from '../api.js';
 import { readPsbt, scriptIn } from '../chains/bitcoin.js';
 import { evmAddressIn, readTransaction, transferData } from '../chains/ethereum.js';
@@ -10,52 +10,83 @@ import type { StatedAccount } from '../verification/accounts.js';
 
 const etherDecimals = 18;
 const bitcoinDecimals = 8;
+const maxDecimals = 77;
 
-interface Wanted {
+/** One thing that a transaction has to pay. */
+export interface Wanted {
     to: string;
     amount: string;
     /** Left out for the chain's coin. */
     token?: string;
-    /** Left out where the rules alone judge it. */
+    /** Left out where it isn't known, and is not compared. */
     data?: string;
-    cancels: boolean;
+    /** True takes a token that only the silos' settings name: any contract that the tokens at hand lack, with any decimals. */
+    mayBeUnnamed?: boolean;
 }
 
-/**
- * Throws `wallet.signature` unless the payment's unsigned transaction does what was ordered. The payment's own words count where the order
- * has a name for an address, `all` for an amount, or is not at hand.
- */
+/** Throws `wallet.signature` unless the payment's unsigned transaction does what was ordered. */
 export function checkPayment(account: StatedAccount, payment: PaymentStatus, order: PaymentOrder | undefined, tokens: Token[]): void {
-    const check = () => {
-        const unsigned = fromHex(payment.unsigned!);
-        const wanted = wantedOf(account, payment, order, tokens);
-        const fee = account.scriptType ? checkBitcoin(unsigned, account, wanted) : checkEvm(unsigned, account.status.chain, wanted, tokens);
-        const ceiling = order?.feeCeiling ?? payment.feeCeiling;
-        if (fee > unitsOf(ceiling, account.scriptType ? bitcoinDecimals : etherDecimals))
-            throw another(`its fee is above the ceiling of ${ceiling}`);
-    };
+    const check = () =>
+        checkTransaction(
+            account,
+            fromHex(payment.unsigned!),
+            wantedOf(payment, order, tokens),
+            order?.feeCeiling ?? payment.feeCeiling,
+            tokens,
+        );
     failClosed('the transaction that the wallet built', check, 'wallet.signature');
 }
 
-function wantedOf(account: StatedAccount, payment: PaymentStatus, order: PaymentOrder | undefined, tokens: Token[]): Wanted {
-    if (!order && payment.transactions.at(-1)?.cancels) return { to: account.status.address, amount: '0', data: '0x', cancels: true };
-    const asset = (order ? order.asset : payment.asset)?.trim();
-
-    // The silo says what the coin is called: it must not get ether for an order of dollars.
-    const isCoin =
-        asset === undefined ||
-        (asset.toUpperCase() === payment.coin.toUpperCase() && !evmAddressIn(asset) && !tokens.some((token) => isCalled(token, asset)));
-    return {
-        to: order && !isName(order.to) ? order.to.trim() : payment.to,
-        amount: order && order.amount.trim() !== 'all' ? order.amount : payment.amount,
-        token: isCoin ? undefined : asset,
-        data: order ? (order.data ?? '0x').toLowerCase() : undefined,
-        cancels: false,
-    };
+/** The same for any transaction: it pays these and nobody else. None is a cancellation, and several are a batch in Bitcoin. */
+export function checkTransaction(
+    account: StatedAccount,
+    unsigned: Buffer,
+    wanted: Wanted[],
+    ceiling: string | undefined,
+    tokens: Token[],
+): void {
+    const nothing = { to: account.status.address, amount: '0', data: '0x' };
+    const fee = account.scriptType
+        ? checkBitcoin(unsigned, account, wanted)
+        : checkEvm(unsigned, account.status.chain, wanted[0] ?? nothing, tokens);
+    checkFee(account, fee, ceiling);
 }
 
-// Only what can't be an address is left to the silo: a name of the address book has at most 24 characters.
-const isName = (to: string): boolean => /^[a-z][a-z0-9-]{0,23}$/i.test(to.trim()) && !scriptIn(to.trim());
+export function checkFee(account: StatedAccount, fee: bigint, ceiling: string | undefined): void {
+    if (ceiling !== undefined && fee > unitsOf(ceiling, account.scriptType ? bitcoinDecimals : etherDecimals))
+        throw another(`its fee can be above the ceiling of ${ceiling}`);
+}
+
+/** The payment's own words count where the order has a name for an address, `all` for an amount, or is not at hand. */
+export function wantedOf(payment: PaymentStatus, order: PaymentOrder | undefined, tokens: Token[]): Wanted[] {
+    if (!order && payment.transactions.at(-1)?.cancels) return [];
+    return [
+        {
+            to: order && !isName(order.to) ? trimmed(order.to) : payment.to,
+            amount: order && trimmed(order.amount) !== 'all' ? order.amount : payment.amount,
+            token: tokenOf(order ? order.asset : payment.asset, payment.coin, tokens),
+            data: order ? (order.data ?? '0x').toLowerCase() : undefined,
+        },
+    ];
+}
+
+/** Undefined for the coin. The silo says what the coin is called: it must not get ether for an order of dollars. */
+export function tokenOf(written: string | undefined, coin: string, tokens: Token[]): string | undefined {
+    const asset = written === undefined ? undefined : trimmed(written);
+    const isCoin = asset?.toUpperCase() === coin.toUpperCase() && !evmAddressIn(asset) && !tokens.some((token) => isCalled(token, asset));
+    return isCoin ? undefined : asset;
+}
+
+/** Without the blanks and invisible marks that come with pasting, as the wallet reads it. */
+export const trimmed = (text: string): string => text.replace(/^[\s\p{Cf}]+|[\s\p{Cf}]+$/gu, '');
+
+/** What all spellings of an address have in common. */
+export const placeOf = (address: string): string | undefined => evmAddressIn(trimmed(address)) ?? scriptIn(trimmed(address));
+
+/** Only what can't be an address is a name: one of the address book has at most 24 characters. */
+export const isName = (to: string): boolean => /^[a-z][a-z0-9-]{0,23}$/i.test(trimmed(to)) && !scriptIn(trimmed(to));
+
+export const isSameAmount = (one: string, other: string): boolean => unitsOf(one, maxDecimals) === unitsOf(other, maxDecimals);
 
 function checkEvm(unsigned: Buffer, chain: string, wanted: Wanted, tokens: Token[]): bigint {
     const transaction = readTransaction(unsigned);
@@ -70,27 +101,42 @@ function checkEvm(unsigned: Buffer, chain: string, wanted: Wanted, tokens: Token
     }
 
     // Where a symbol means two tokens, the silo must not be the one to choose.
-    const [token, ...namesakes] = tokens.filter((each) => each.chain === chain && isCalled(each, wanted.token!));
-    if (!token || namesakes.length > 0) throw another(`the key's rules name no single token '${wanted.token}'`);
-    if (transaction.to !== token.contract || transaction.value !== 0n)
+    const known = tokens.filter((each) => each.chain === chain);
+    const [token, ...namesakes] = known.filter((each) => isCalled(each, wanted.token!));
+    const isUnnamed = wanted.mayBeUnnamed && !known.some((each) => each.contract === transaction.to);
+    if (token ? namesakes.length > 0 : !isUnnamed) throw another(`the key's rules name no single token '${wanted.token}'`);
+    if (transaction.to !== (token?.contract ?? evmAddressIn(wanted.token) ?? transaction.to) || transaction.value !== 0n)
         throw another(`it pays ${transaction.value} wei to ${transaction.to}`);
-    if (transaction.data !== transferData(payee, unitsOf(wanted.amount, token.decimals))) throw another('it has other call data');
+    if (!possibleUnits(wanted.amount, token?.decimals).some((units) => transaction.data === transferData(payee, units)))
+        throw another('it has other call data');
     return transaction.fee;
 }
 
-function checkBitcoin(unsigned: Buffer, account: StatedAccount, wanted: Wanted): bigint {
+// Without decimals, only the digits can be compared.
+function possibleUnits(amount: string, decimals: number | undefined): bigint[] {
+    if (decimals !== undefined) return [unitsOf(amount, decimals)];
+    const possible = [unitsOf(amount, maxDecimals)];
+    while (possible.length <= maxDecimals && possible.at(-1)! % 10n === 0n) possible.push(possible.at(-1)! / 10n);
+    return possible;
+}
+
+function checkBitcoin(unsigned: Buffer, account: StatedAccount, wanted: Wanted[]): bigint {
     const { outputs, fee } = readPsbt(unsigned, account.extended, account.scriptType!);
-    const [script, amount] = [scriptIn(wanted.to), unitsOf(wanted.amount, bitcoinDecimals)];
-    const paying = wanted.cancels ? undefined : outputs.find((output) => output.script === script && output.amount === amount);
-    if (!wanted.cancels && (!paying || wanted.token !== undefined)) throw another(`it doesn't pay ${wanted.amount} to ${wanted.to}`);
-    if (outputs.some((output) => output !== paying && !output.isOwn)) throw another('it pays somebody else too');
+    const left = new Set(outputs);
+    for (const each of wanted) {
+        const [script, amount] = [scriptIn(each.to), unitsOf(each.amount, bitcoinDecimals)];
+        const paying = outputs.find((output) => left.has(output) && output.script === script && output.amount === amount);
+        if (!paying || each.token !== undefined) throw another(`it doesn't pay ${each.amount} to ${each.to}`);
+        left.delete(paying);
+    }
+    if ([...left].some((output) => !output.isOwn)) throw another('it pays somebody else too');
     return fee;
 }
 
 /** Never rounds. */
 function unitsOf(amount: string, decimals: number): bigint {
-    const [, whole, fraction = ''] = /^(\d*)(?:\.(?=\d)(\d*?)0*)?$/.exec(amount.trim()) ?? [];
-    if (whole === undefined || amount.trim() === '' || fraction.length > decimals) throw another(`'${amount}' is no amount of its asset`);
+    const [, whole, fraction = ''] = /^(\d*)(?:\.(?=\d)(\d*?)0*)?$/.exec(trimmed(amount)) ?? [];
+    if (whole === undefined || trimmed(amount) === '' || fraction.length > decimals) throw another(`'${amount}' is no amount of its asset`);
     return BigInt(`0${whole}${fraction.padEnd(decimals, '0')}`);
 }
 

@@ -4,6 +4,7 @@ import { isRetriable, unverified } from '../errors.js';
 import { type Rest, route } from '../rest.js';
 import type { Identity } from '../tls/identity.js';
 import type { Accounts, StatedAccount } from '../verification/accounts.js';
+import { type Compared, Orders } from './orders.js';
 import { Payer } from './payer.js';
 
 const way = ['unsigned', 'signed', 'sent', 'included', 'final'];
@@ -23,15 +24,19 @@ export type PageQuery = {
 
 /**
  * Accounts on EVM chains and Bitcoin (docs/wallet.md). Every call may be repeated, and an account pays each id once. Accounts and deposit
- * addresses are verified against the pins; balances and states are the grid's word.
+ * addresses are verified against the pins, and requests against their orders; balances and states are the grid's word.
  */
 export class Wallet {
+    private readonly orders: Orders;
+
     /** @internal */
     constructor(
         private readonly rest: Rest,
         private readonly identity: Identity,
         private readonly accounts: Accounts,
-    ) {}
+    ) {
+        this.orders = new Orders(rest, accounts);
+    }
 
     /** Opens an account of a key of the grid. */
     async openAccount(opening: {
@@ -98,8 +103,8 @@ export class Wallet {
     }
 
     /** Orders a payment, which goes on by itself once administrators have approved its `requestId`. */
-    async send(account: string, order: api.PaymentOrder): Promise<api.PaymentStatus> {
-        return this.rest.post(route`/wallet/accounts/${account}/payments`, order);
+    async send(account: string, order: api.PaymentOrder): Promise<Compared<api.PaymentStatus>> {
+        return this.orders.send(account, order);
     }
 
     /** A payer without people, for an account whose key's rules have a permit for this client. Keep it until the policy changes. */
@@ -117,13 +122,13 @@ export class Wallet {
     }
 
     /** Replaces the transaction whose hash `replaces` names by the same with a higher fee. Naming it makes a repetition harmless. */
-    async speedUp(account: string, id: string, order: { replaces: string; feeCeiling?: string }): Promise<api.PaymentStatus> {
-        return this.rest.post(route`/wallet/accounts/${account}/payments/${id}/speed-up`, order);
+    async speedUp(account: string, id: string, order: { replaces: string; feeCeiling?: string }): Promise<Compared<api.PaymentStatus>> {
+        return this.orders.replace(account, id, 'speed-up', order);
     }
 
     /** Drops a payment that nobody has signed. A signed one is replaced by a transaction that pays nobody, and the chain decides. */
-    async cancel(account: string, id: string, order: api.ReplacementOrder = {}): Promise<api.PaymentStatus> {
-        return this.rest.post(route`/wallet/accounts/${account}/payments/${id}/cancel`, order);
+    async cancel(account: string, id: string, order: api.ReplacementOrder = {}): Promise<Compared<api.PaymentStatus>> {
+        return this.orders.replace(account, id, 'cancel', order);
     }
 
     /** Asks until a payment has come as far as a state, has ended, or is `unknown`: look at its `state`. A grid that is away is waited for. */
@@ -148,8 +153,8 @@ export class Wallet {
     }
 
     /** Orders up to 1,000 payouts under one approval, all or none. Each is a payment with its own id. */
-    async sendBatch(account: string, order: api.BatchOrder): Promise<api.BatchStatus> {
-        return this.rest.post(route`/wallet/accounts/${account}/batches`, order);
+    async sendBatch(account: string, order: api.BatchOrder): Promise<Compared<api.BatchStatus>> {
+        return this.orders.sendBatch(account, order);
     }
 
     async getBatch(account: string, id: string): Promise<api.BatchStatus> {
@@ -157,7 +162,7 @@ export class Wallet {
     }
 
     async cancelBatch(account: string, id: string, order: api.ReplacementOrder = {}): Promise<api.BatchStatus> {
-        return this.rest.post(route`/wallet/accounts/${account}/batches/${id}/cancel`, order);
+        return this.orders.cancelBatch(account, id, order);
     }
 
     private async state(account: string): Promise<StatedAccount> {

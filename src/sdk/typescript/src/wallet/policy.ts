@@ -1,0 +1,26 @@
+import type { KeyStatus } from '../api.js';
+import { fromHex, hashOf } from '../encoding/bytes.js';
+import { failClosed, unverified } from '../errors.js';
+import { type Rest, route } from '../rest.js';
+import type { StatedAccount } from '../verification/accounts.js';
+
+/** The members of a key's policy that say what an order means (docs/formats.md). */
+export interface Policy {
+    tokens?: string[];
+    tokenNames?: string[];
+    /** `LIST ADDRESS` */
+    addresses?: string[];
+}
+
+/** The policy that a member has stated for an account's key. */
+export async function policyOf(rest: Rest, account: StatedAccount): Promise<Policy> {
+    const { birth, hash, clusters, policy } = account.key;
+    const isShared = !['bip32', 'threshold-ecdsa'].includes(birth.kind);
+    const report = await rest.get<KeyStatus>(isShared ? route`/shared-keys/${hash}` : route`/clusters/${clusters[0]!}/keys/${birth.keyId}`);
+    return failClosed(`the policy of '${birth.keyId}'`, () => {
+        const document = fromHex(report.policyDocument);
+        if (hashOf('policy', document) !== policy.hash)
+            throw unverified(`the grid and the enclaves disagree about the policy of '${birth.keyId}'`);
+        return JSON.parse(document.toString()) as Policy;
+    });
+}
