@@ -57,18 +57,27 @@ public sealed partial class EvmChain
         }
     }
 
+    /// <summary>The transfers of a block without the coin that contracts paid. No node is asked to trace.</summary>
+    public async Task<Outcome<BlockActivity>> UntracedActivityAsync(ulong number, CancellationToken cancellationToken = default) =>
+        (
+            await _nodes.AgreeAsync(node => TransfersOfAsync(node, number, isHeavy: true), block => block, cancellationToken)
+        ).Then<BlockActivity>(read => read.Activity with { LacksTraces = read.Activity.LacksTraces || read.Calls.Count > 0 });
+
     private static async Task<(BlockActivity Activity, ValueList<TracedCall> Calls)> TransfersOfAsync(
         RpcNode node,
         ulong number,
         bool isHeavy
     )
     {
-        var answer = (await node.CallAsync("eth_getBlockByNumber", EvmJson.Quantity(number), true)).OrNull();
-        if (answer is not { } block || block.Count("number") != number)
-            throw new NodeException(RefusalCode.ChainUnavailable, $"it doesn't have block {number} yet");
-        var read = await ReceiptsOfAsync(node, block, isHeavy);
+        var read = await ReceiptsOfAsync(node, await WholeBlockAsync(node, number), isHeavy);
         return (read.Activity(), new(read.Calls()));
     }
+
+    private static async Task<JsonElement> WholeBlockAsync(RpcNode node, ulong number) =>
+        (await node.CallAsync("eth_getBlockByNumber", EvmJson.Quantity(number), true)).OrNull() is { } block
+        && block.Count("number") == number
+            ? block
+            : throw new NodeException(RefusalCode.ChainUnavailable, $"it doesn't have block {number} yet");
 
     private static async Task<BlockTransfers> ReceiptsOfAsync(RpcNode node, JsonElement block, bool isHeavy)
     {
