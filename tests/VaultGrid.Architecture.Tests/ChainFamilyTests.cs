@@ -43,6 +43,7 @@ public sealed partial class ChainFamilyTests
         "src/sdk/VaultGrid.Client/Wallet/*.cs",
         // Without Signatures/, which fills the released members that are one family's.
         ":(glob)src/sdk/VaultGrid.Client/Verification/*.cs",
+        ":(glob)src/sdk/VaultGrid.Client.Chains/*.cs",
         "src/sdk/VaultGrid.Client.Generator/*.cs",
         "src/sdk/VaultGrid.Client.Hosting/*.cs",
         "src/sdk/VaultGrid.Client.Secrets/*.cs",

@@ -27,6 +27,7 @@ public sealed class ReferenceTests
         // The user's half of shared keys: it checks what enclaves sign and prove, and combines evaluations that are sealed to the user. No
         // silo or relay reaches it.
         ["VaultGrid.Client.Secrets"] = ["VaultGrid.Client", "VaultGrid.Enclave.Contracts", "VaultGrid.Protocols"],
+        ["VaultGrid.Client.Chains"] = ["VaultGrid.Client", "VaultGrid.Chain"], // apart, so that the SDK itself needs no NBitcoin
         ["VaultGrid.Client.Hosting"] = ["VaultGrid.Client"],
         ["VaultGrid.Client.Testing"] = ["VaultGrid.Client", "VaultGrid.Client.Hosting"],
         ["VaultGrid.Client.Grains"] = ["VaultGrid.Client", "VaultGrid.Grains.Contracts", "VaultGrid.Enclave.Contracts"],

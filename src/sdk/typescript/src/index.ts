@@ -1,6 +1,9 @@
 export type * from './api.js';
 export { VaultGridError } from './errors.js';
 export type { EventQuery, Events } from './events/feed.js';
+export type { ExpectedDeposit, OrderedPayment } from './events/verifier/claims.js';
+export type { IsBooked, Verdict } from './events/verifier/verdict.js';
+export { EventVerifier, type EventVerifierOptions } from './events/verifier/verifier.js';
 export { verifyWebhook, type WebhookHeaders } from './events/webhooks.js';
 export { connect, type VaultGrid, type VaultGridOptions } from './grid.js';
 export type { Payer } from './wallet/payer.js';

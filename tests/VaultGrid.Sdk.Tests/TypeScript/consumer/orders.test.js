@@ -109,3 +109,20 @@ for (const [chain, { account, payee, thief }] of Object.entries({ ether, bitcoin
         assert.ok((await honest.sendBatch(account, order)).requestHash);
     });
 }
+
+test('the nonces and coins that a backend stores are those of the request', async (t) => {
+    const shifted = (payout) => ({ ...payout, nonce: payout.nonce + 1 });
+    const { wallet } = await walletBehind(t, [
+        [/batches$/, (_, ask) => ask().then((batch) => ({ ...batch, payouts: batch.payouts.map(shifted) }))],
+        [/payments$/, async (_, ask) => ({ ...(await ask()), coins: ['invented'] })],
+    ]);
+    const payouts = [{ id: 'N-1', to: ether.payee, amount: '0.1' }];
+    await assert.rejects(wallet.sendBatch(ether.account, { id: 'N', payouts }), { ...differs, detail: /another nonce/ });
+    assert.equal((await wallet.send(ether.account, { id: 'N-2', to: ether.payee, amount: '0.1' })).coins, undefined);
+
+    const { coins, unsigned } = await wallet.send(bitcoin.account, { id: 'WD-1', to: bitcoin.payee, amount: '0.1' });
+    assert.equal(coins.length, 1);
+    const [id, index] = coins[0].split(':');
+    const outpoint = Buffer.concat([Buffer.from(id, 'hex').reverse(), Buffer.of(Number(index), 0, 0, 0)]);
+    assert.ok(unsigned.includes(outpoint.toString('hex')));
+});

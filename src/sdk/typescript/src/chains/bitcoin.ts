@@ -49,6 +49,13 @@ export function scriptIn(text: string): string | undefined {
     return undefined;
 }
 
+/** The coins that a PSBT spends, as `ID:INDEX`. */
+export function coinsOf(psbt: Buffer): string[] {
+    const transaction = Transaction.fromPSBT(psbt, { allowUnknownOutputs: true });
+    const inputs = Array.from({ length: transaction.inputsLength }, (_, place) => transaction.getInput(place));
+    return inputs.map(({ txid, index }) => `${toHex(txid!).slice(2)}:${index}`);
+}
+
 /** Reads a PSBT of an account. It throws unless all coins are the account's, and their signatures cover the whole transaction. */
 export function readPsbt(psbt: Buffer, account: PublicNode, type: ScriptType): BitcoinTransaction {
     const transaction = Transaction.fromPSBT(psbt, { allowUnknownOutputs: true });

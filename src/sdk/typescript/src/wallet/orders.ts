@@ -1,4 +1,5 @@
 import type * as api from '../api.js';
+import { coinsOf } from '../chains/bitcoin.js';
 import { fromHex, sha256, toHex } from '../encoding/bytes.js';
 import { failClosed, hasCode, unverified, VaultGridError } from '../errors.js';
 import { type Rest, route } from '../rest.js';
@@ -8,10 +9,14 @@ import { policyOf } from './policy.js';
 import { RequestCheck, type SignRequest, type Terms } from './request-check.js';
 
 /** An answer whose request was compared with the order. */
-export type Compared<T> = T & {
+export type Compared<T> = T & Findings;
+
+interface Findings {
     /** The hash of the request that waits for approvals. Tell it to approvers: a relay may show them another under the same id. */
     requestHash?: string;
-};
+    /** Bitcoin: the coins that this request spends. Store them for `EventVerifier.verifyPayment`. */
+    coins?: string[];
+}
 
 interface Asked {
     account: string;
@@ -75,6 +80,7 @@ export class Orders {
             const terms = {
                 feeCeiling: waits ? (order.feeCeiling ?? batch.feeCeiling) : undefined,
                 mayFillGaps: !waits || order.fillGaps === true,
+                nonces: order.payouts.map((payout) => shown.get(payout.id)?.nonce),
             };
             return this.compare({ account, requestId: batch.requestId, waits }, (check, request, document) => {
                 const wanted = order.payouts.map((payout) => transferOf(check, payout, shown.get(payout.id)?.to, batch.coin));
@@ -176,8 +182,8 @@ export class Orders {
         });
     }
 
-    /** Fetches a request, and has it compared. Answers its hash if it waits for approvals. */
-    private async compare(asked: Asked, compare: Compare): Promise<string | undefined> {
+    /** Fetches a request, and has it compared. Answers findings if it waits for approvals. */
+    private async compare(asked: Asked, compare: Compare): Promise<Findings | undefined> {
         // What is signed stays so when its request is forgotten, its key deleted or its policy replaced.
         const lacking = (cause: unknown): undefined => {
             if (!(cause instanceof VaultGridError)) throw cause;
@@ -199,8 +205,10 @@ export class Orders {
         if (asked.isReplacement && request.batch) return undefined;
         const check = await this.checkOf(asked.account, request).catch(lacking);
         if (!check) return undefined;
-        failClosed('its request', () => compare(check, request, fromHex(filed.document ?? '0x')));
-        return asked.waits ? toHex(sha256(fromHex(filed.request!))) : undefined;
+        const document = failClosed('its request', () => fromHex(filed.document ?? '0x'));
+        failClosed('its request', () => compare(check, request, document));
+        if (!asked.waits) return undefined;
+        return { requestHash: toHex(sha256(fromHex(filed.request!))), ...(check.account.scriptType && { coins: coinsOf(document) }) };
     }
 
     private async checkOf(name: string, request: SignRequest): Promise<RequestCheck> {
@@ -223,13 +231,12 @@ export class Orders {
         what: string,
         answer: T,
         withdrawal: string | undefined,
-        compare: () => Promise<string | undefined>,
+        compare: () => Promise<Findings | undefined>,
     ): Promise<Compared<T>> {
         try {
-            // Only a hash that was worked out here is passed on, never one that came with the answer.
-            const { requestHash: _, ...status } = answer as Compared<T>;
-            const requestHash = await compare();
-            return { ...(status as unknown as T), ...(requestHash && { requestHash }) };
+            // Only findings that were worked out here are passed on, never any that came with the answer.
+            const { requestHash: _hash, coins: _coins, ...status } = answer as Compared<T>;
+            return { ...(status as unknown as T), ...(await compare()) };
         } catch (error) {
             if (!hasCode(error, 'grid.unverified', 'wallet.signature')) throw error;
             const isWithdrawn = withdrawal && (await this.rest.post(withdrawal, { freeId: true }).catch(() => false));

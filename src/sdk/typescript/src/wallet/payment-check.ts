@@ -133,11 +133,17 @@ function checkBitcoin(unsigned: Buffer, account: StatedAccount, wanted: Wanted[]
     return fee;
 }
 
-/** Never rounds. */
-function unitsOf(amount: string, decimals: number): bigint {
+/** An amount in smallest units, if the text is one. Never rounds. */
+export function unitsIn(amount: string, decimals: number): bigint | undefined {
     const [, whole, fraction = ''] = /^(\d*)(?:\.(?=\d)(\d*?)0*)?$/.exec(trimmed(amount)) ?? [];
-    if (whole === undefined || trimmed(amount) === '' || fraction.length > decimals) throw another(`'${amount}' is no amount of its asset`);
+    if (whole === undefined || trimmed(amount) === '' || fraction.length > decimals) return undefined;
     return BigInt(`0${whole}${fraction.padEnd(decimals, '0')}`);
+}
+
+function unitsOf(amount: string, decimals: number): bigint {
+    const units = unitsIn(amount, decimals);
+    if (units === undefined) throw another(`'${amount}' is no amount of its asset`);
+    return units;
 }
 
 const another = (how: string): Error =>

@@ -32,6 +32,8 @@ export interface Terms {
     feeCeiling?: string;
     mayFillGaps: boolean;
     nonce?: number;
+    /** Of a batch: the nonce that the grid shows for each payout. */
+    nonces?: (number | undefined)[];
 }
 
 /** Compares the requests of one account under one policy. Each method throws the difference. */
@@ -73,7 +75,8 @@ export class RequestCheck {
 
         const items = itemsOf(request, document);
         if (items.length !== wanted.length) throw unverified(`it has ${items.length} transactions for ${wanted.length} payouts`);
-        items.forEach((item, place) => this.compareTransaction(item.unsigned, item.ceiling.toString(), [wanted[place]!], terms));
+        for (const [place, { unsigned, ceiling }] of items.entries())
+            this.compareTransaction(unsigned, ceiling.toString(), [wanted[place]!], { ...terms, nonce: terms.nonces?.[place] });
     }
 
     /** One transaction with the fee ceiling that is approved with it, in smallest units. */

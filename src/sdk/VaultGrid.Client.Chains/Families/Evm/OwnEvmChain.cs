@@ -1,0 +1,83 @@
+using VaultGrid.Chain.Evm;
+
+namespace VaultGrid.Client;
+
+/// <summary>An EVM chain, and its deposits.</summary>
+internal sealed partial class OwnEvmChain(ChainSettings settings) : OwnChain(settings)
+{
+    private const string CallPosition = "call ",
+        BalancePosition = "balance in block ";
+
+    private readonly EvmChain _nodes = new(settings);
+
+    public override async Task<Verdict> FindAsync(DepositClaim claim, CancellationToken cancellationToken)
+    {
+        var position = claim.Deposit.Position;
+        var isBalance = position.StartsWith(BalancePosition, StringComparison.Ordinal);
+        var isByContract =
+            claim.Asset.ContractAddress is null && (isBalance || position.StartsWith(CallPosition, StringComparison.Ordinal));
+
+        // The setting decides, and not what the node can do today: the same coin has another key by a trace than by the balance.
+        var isTraced = isByContract && _nodes.Settings.Traces;
+        var block = isTraced
+            ? await _nodes.ActivityAsync(claim.Block, mayLackTraces: false, cancellationToken).Answer()
+            : await _nodes.UntracedActivityAsync(claim.Block, cancellationToken).Answer();
+        if (block.LacksReceipts && (isByContract || TransferOf(claim, block) is null))
+            return Unprovable($"a receipt of block {claim.Block} is too large to be read");
+        if (isTraced && block.LacksTraces)
+            return Pending("your blockchain node forbids tracing: allow debug_traceBlockByHash, or set Traces to false");
+        if (isByContract && !isTraced)
+            return await FindByBalanceAsync(claim, block, cancellationToken);
+        if (isByContract && isBalance)
+            return FindAmongCalls(claim, block);
+
+        if (TransferOf(claim, block) is not { } transfer)
+            return Missing(claim);
+        return transfer.Contract is null && IsSame(transfer.From, claim.Expected.GasAccount)
+            ? Unprovable("it comes from your gas account, and may be a top-up for a sweep")
+            : Confirmed($"block {claim.Block} pays it", DepositKey(block, transfer));
+    }
+
+    public override IReadOnlyList<string> CoinsOf(ReadOnlySpan<byte> transaction) => [];
+
+    public override void Dispose() => _nodes.Dispose();
+
+    protected override Task<ulong> FinalHeightAsync(CancellationToken cancellationToken) =>
+        _nodes.FinalHeightAsync(cancellationToken).Answer();
+
+    protected override async Task<string> BlockHashAsync(ulong number, CancellationToken cancellationToken) =>
+        (await _nodes.BlockHashAsync(number, cancellationToken).Answer()).ToString();
+
+    private static UInt256 Sum(IEnumerable<ValueTransfer> transfers) =>
+        transfers.Aggregate(UInt256.Zero, (sum, transfer) => sum.Plus(transfer.Amount));
+
+    private EthereumAddress AddressOf(string text) => EthereumAddress.Parse(Family.PlaceOf(text)).Value;
+
+    // A deposit by the balance accounts for all calls that pay the address, so that none of them is credited beside it.
+    private Verdict FindAmongCalls(DepositClaim claim, BlockActivity block)
+    {
+        var address = AddressOf(claim.Expected.Address).ToString();
+        var calls = block.Transfers.Where(transfer => transfer.Position.StartsWith(CallPosition, StringComparison.Ordinal)).ToList();
+        var came = calls.FindAll(call => call.To == address);
+        return came.Count > 0 && Sum(came) == Sum(calls.Where(call => call.From == address)).Plus(claim.Units)
+            ? Confirmed($"contracts pay it in block {claim.Block}", [.. came.Select(call => DepositKey(block, call))])
+            : Missing(claim);
+    }
+
+    // Without traces, all that contracts pay an address in one block is one transfer.
+    private async Task<Verdict> FindByBalanceAsync(DepositClaim claim, BlockActivity block, CancellationToken cancellationToken)
+    {
+        var address = AddressOf(claim.Expected.Address);
+        var before = (await _nodes.BalancesAsync([address], block.ParentHash, cancellationToken).Answer())[0];
+        var after = (await _nodes.BalancesAsync([address], block.Hash, cancellationToken).Answer())[0];
+        var (spelt, ofCoin) = (address.ToString(), block.Transfers.Where(transfer => transfer.Contract is null).ToList());
+        var explained = before.Plus(Sum(ofCoin.Where(transfer => transfer.To == spelt)));
+        var reached = after.Plus(Sum(ofCoin.Where(transfer => transfer.From == spelt)));
+        if (!reached.TrySubtract(explained, out var gain) || gain.IsZero || gain < claim.Units)
+            return Missing(claim);
+        var whole = new ValueTransfer(null, $"balance of {spelt.ToLowerInvariant()}", null, spelt, gain);
+        return gain == claim.Units
+            ? Confirmed($"the address gains it in block {claim.Block}", DepositKey(block, whole))
+            : Unprovable($"contracts pay the address {claim.Asset.Format(gain)} in block {claim.Block}, and only a trace shows the parts");
+    }
+}

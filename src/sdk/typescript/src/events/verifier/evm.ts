@@ -1,0 +1,83 @@
+import { evmAddressIn } from '../../chains/ethereum.js';
+import { type DepositClaim, keyOf, missing, type OwnChain, type PaymentClaim } from './claims.js';
+import { type Block, blockOf, lower, numberOf, quantity, sum, type Transfer, transfersOf } from './evm-blocks.js';
+import { verifyDropped, verifyMined } from './evm-payments.js';
+import { type Rpc, Unanswered } from './rpc.js';
+import { confirmed, unprovable, type Verdict } from './verdict.js';
+
+/** An EVM chain, and its deposits. */
+export class OwnEvmChain implements OwnChain {
+    readonly coinDecimals = 18;
+    readonly placeOf = evmAddressIn;
+
+    constructor(
+        private readonly name: string,
+        private readonly rpc: Rpc,
+        private readonly confirmations: number | undefined,
+        private readonly traces = true,
+    ) {}
+
+    async identify(): Promise<void> {
+        const name = `eip155:${numberOf(await this.rpc.call<string>('eth_chainId'))}`;
+        if (name !== this.name) throw new Unanswered(`it is on ${name}, not on ${this.name}`);
+    }
+
+    async finalHeight(): Promise<number> {
+        return this.confirmations === undefined
+            ? Number((await this.rpc.call<Block>('eth_getBlockByNumber', 'finalized', false)).number)
+            : Math.max(0, Number(await this.rpc.call<string>('eth_blockNumber')) - this.confirmations + 1);
+    }
+
+    async blockHash(number: number): Promise<string> {
+        return (await this.rpc.call<Block>('eth_getBlockByNumber', quantity(number), false)).hash;
+    }
+
+    async find(claim: DepositClaim): Promise<Verdict> {
+        const { deposit, expected, asset, units } = claim;
+        const isBalance = deposit.position.startsWith('balance in block ');
+        const isByContract = !asset.contract && (isBalance || deposit.position.startsWith('call '));
+        const [address, block] = [evmAddressIn(expected.address)!, await blockOf(this.rpc, deposit.block)];
+
+        // The setting decides, and not what the node can do today: the same coin has another key by a trace than by the balance.
+        const transfers = await transfersOf(this.rpc, block, isByContract && this.traces);
+        if (isByContract && !this.traces) return this.findByBalance(claim, address, block, transfers);
+        if (isByContract && isBalance) {
+            // A deposit by the balance accounts for all calls that pay the address, so that none of them is credited beside it.
+            const calls = transfers.filter(({ position }) => position.startsWith('call '));
+            const came = calls.filter(({ to }) => to === address);
+            return came.length > 0 && sum(came) - sum(calls.filter(({ from }) => from === address)) === units
+                ? confirmed(`contracts pay it in block ${deposit.block}`, ...came.map((call) => this.keyOf(block, call)))
+                : missing(claim);
+        }
+
+        const transfer = transfers.find(({ hash, position }) => hash === lower(deposit.hash) && position === deposit.position);
+        if (transfer?.to !== address || transfer.amount !== units || transfer.contract !== asset.contract) return missing(claim);
+        return !transfer.contract && transfer.from && transfer.from === evmAddressIn(expected.gasAccount ?? '')
+            ? unprovable('it comes from your gas account, and may be a top-up for a sweep')
+            : confirmed(`block ${deposit.block} pays it`, this.keyOf(block, transfer));
+    }
+
+    verifyMined(claim: PaymentClaim): Promise<Verdict> {
+        return verifyMined(this.rpc, claim, this.coinDecimals);
+    }
+
+    async verifyDropped(claim: PaymentClaim): Promise<Verdict> {
+        return verifyDropped(this.rpc, claim, await this.finalHeight());
+    }
+
+    // Without traces, all that contracts pay an address in one block is one transfer.
+    private async findByBalance(claim: DepositClaim, address: string, block: Block, transfers: Transfer[]): Promise<Verdict> {
+        const balanceAfter = async (blockHash: string) => numberOf(await this.rpc.call<string>('eth_getBalance', address, { blockHash }));
+        const ofCoin = transfers.filter(({ contract }) => !contract);
+        const explained = sum(ofCoin.filter(({ to }) => to === address)) - sum(ofCoin.filter(({ from }) => from === address));
+        const gain = (await balanceAfter(block.hash)) - (await balanceAfter(block.parentHash)) - explained;
+        if (gain <= 0n || gain < claim.units) return missing(claim);
+        return gain === claim.units
+            ? confirmed(`the address gains it in block ${claim.deposit.block}`, this.keyOf(block, { position: `balance of ${address}` }))
+            : unprovable(`contracts pay the address ${gain} wei in block ${claim.deposit.block}, and only a trace shows the parts`);
+    }
+
+    private keyOf(block: Block, { hash, position }: Pick<Transfer, 'hash' | 'position'>): string {
+        return keyOf('deposit', this.name, hash ?? lower(block.hash)!, position);
+    }
+}
