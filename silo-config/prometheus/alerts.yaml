@@ -92,6 +92,10 @@ groups:
         expr: max(vaultgrid_wallet_alarms) > 0
         labels: { severity: critical }
         annotations: { summary: "A reorganisation undid final payments of {{ $value }} accounts" }
+      - alert: VaultGridWalletHeld
+        expr: max(vaultgrid_wallet_held) > 0
+        labels: { severity: critical }
+        annotations: { summary: "The database went back, and the wallet stands still until it is repaired" }
       - alert: VaultGridWebhookDisabled
         expr: max(vaultgrid_webhooks_disabled) > 0
         labels: { severity: warning }

@@ -89,6 +89,9 @@ internal sealed partial class GrainWallet(IGrainFactory grains, string caller) :
     public Task<Outcome<WalletAccountStatus>> RepairAccountAsync(string account, CancellationToken cancellationToken) =>
         GrainDoor.AskAsync(() => Door.RepairAsync(account, cancellationToken), Mapping.ToStatus);
 
+    public Task<Outcome<WalletRepairStatus>> RepairAsync(WalletRepairOrder order, CancellationToken cancellationToken) =>
+        GrainDoor.AskAsync(() => Door.RepairAllAsync(order.AcceptLacks is true, cancellationToken), Mapping.ToStatus);
+
     public Task<Outcome<BatchStatus>> PreviewBatchAsync(string account, BatchOrder order, CancellationToken cancellationToken) =>
         GrainDoor.AskAsync(() => Door.PreviewBatchAsync(account, Mapping.ToCommand(order, caller), cancellationToken), Mapping.ToStatus);
 

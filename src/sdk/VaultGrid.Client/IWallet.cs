@@ -76,6 +76,15 @@ public partial interface IWallet
             new Refusal(RefusalCode.InputUnsupported, "this implementation of IWallet repairs no accounts")
         );
 
+    /// <summary>
+    /// After a restore of the database: takes back the payments and deposit addresses that enclaves have noted since the backup, and lets
+    /// the wallet go on. Without a hold it changes nothing.
+    /// </summary>
+    Task<Outcome<WalletRepairStatus>> RepairAsync(WalletRepairOrder order, CancellationToken cancellationToken) =>
+        Task.FromResult<Outcome<WalletRepairStatus>>(
+            new Refusal(RefusalCode.InputUnsupported, "this implementation of IWallet keeps no journal")
+        );
+
     /// <summary>Builds and checks a batch of payouts, and keeps nothing.</summary>
     Task<Outcome<BatchStatus>> PreviewBatchAsync(string account, BatchOrder order, CancellationToken cancellationToken) => NoBatches();
 

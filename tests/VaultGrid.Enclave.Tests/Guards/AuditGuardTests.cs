@@ -37,6 +37,13 @@ public sealed class AuditGuardTests : IAsyncLifetime
         await _node.RefusesAsync(RefusalCode.AuditUnknown, new AuditMergedCall(1, 0, []));
     }
 
+    [Theory]
+    [InlineData("sign", "treasury")]
+    [InlineData("wallet.Sent", "treasury")]
+    [InlineData("wallet.sent", "treasury\nsign done")]
+    public async Task A_line_of_the_wallet_cannot_pass_for_the_enclaves_own_word(string action, string subject) =>
+        await _node.RefusesAsync(RefusalCode.InputMalformed, new WalletNotesCall([new JournalLine(action, subject)]));
+
     [Fact]
     public async Task A_last_file_that_is_gone_is_no_empty_page()
     {

@@ -231,7 +231,7 @@ internal sealed partial class VaultSite : IAsyncDisposable
         if (!settings.Remove(OnPostgres.Key))
         {
             settings["VaultGrid:Storage:Kind"] = "sqlite";
-            settings["VaultGrid:Storage:Directory"] = Path.Combine(_directory.FullName, "silo");
+            settings["VaultGrid:Storage:Directory"] = SiloFolder;
             return;
         }
 

@@ -402,6 +402,9 @@ internal sealed class MemoryGrid(string authorities) : IVaultGridProvider
             CancellationToken cancellationToken
         ) => grid.ReplyAsync<BatchStatus>(caller, [account, batch, order], cancellationToken);
 
+        public Task<Outcome<WalletRepairStatus>> RepairAsync(WalletRepairOrder order, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<WalletRepairStatus>(caller, [order], cancellationToken);
+
         public Task<Outcome<WalletAccountStatus>> RepairAccountAsync(string account, CancellationToken cancellationToken) =>
             grid.ReplyAsync<WalletAccountStatus>(caller, [account], cancellationToken);
     }

@@ -96,6 +96,9 @@ public enum EnclaveCallKind : byte
     /// <summary><see cref="AuditMergedCall"/>.</summary>
     AuditMerged = 33,
 
+    /// <summary><see cref="WalletNotesCall"/>.</summary>
+    WalletNotes = 34,
+
     /// <summary><see cref="PeerEvidenceCall"/>.</summary>
     PeerEvidence = 36,
 

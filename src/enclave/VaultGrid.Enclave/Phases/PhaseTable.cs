@@ -57,7 +57,7 @@ internal static class PhaseTable
             (Provisioned or Certified or Member or Held, EnclaveCallKind.ClusterHistory) => true,
             (Member, State or PeerEvidence) => true,
             (Retired, AuditEntries) => true,
-            (Member, AuditCheckpoint or AuditMerged) => true,
+            (Member, AuditCheckpoint or AuditMerged or WalletNotes) => true,
             (Certified or Member or Held, Witness or Witnesses or EnclaveCallKind.SessionKey) => true,
             (Certified or Member or Held, Reject or Rejected) => true,
             _ => false,

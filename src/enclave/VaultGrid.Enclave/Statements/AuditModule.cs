@@ -3,6 +3,8 @@ namespace VaultGrid.Enclave;
 /// <summary>What is asked about the audit log.</summary>
 internal sealed class AuditModule(EnclaveServices services) : IEnclaveModule
 {
+    private readonly Lock _journal = new();
+
     /// <inheritdoc/>
     public void Register(CallTable calls)
     {
@@ -18,5 +20,17 @@ internal sealed class AuditModule(EnclaveServices services) : IEnclaveModule
             context.Change(state => AuditReading.Checkpoint(call, state), _ => AuditReading.Note(call))
         );
         calls.Add(EnclaveCallKind.AuditMerged, AuditMergedCall.Read, (call, _) => AuditReading.Merged(call, vault));
+        calls.Add(EnclaveCallKind.WalletNotes, WalletNotesCall.Read, Note);
+    }
+
+    private Outcome<Done> Note(WalletNotesCall call, CallContext context)
+    {
+        lock (_journal)
+        {
+            foreach (var line in call.Lines)
+                context.Note(new AuditNote(line.Action) { Subject = line.Subject, Request = line.Order });
+        }
+
+        return default(Done);
     }
 }

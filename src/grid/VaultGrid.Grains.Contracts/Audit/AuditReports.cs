@@ -73,3 +73,31 @@ public sealed record AuditProofReport(
 /// <param name="Nonce">16 to 64 bytes.</param>
 [GenerateSerializer, Immutable, Alias("vg.audit.nonce.v1")]
 public sealed record VerifierNonce([property: Id(0)] ReadOnlyMemory<byte> Nonce);
+
+/// <summary>How far the logs of a cluster's nodes are merged.</summary>
+[GenerateSerializer, Immutable, Alias("vg.audit.progress.v1")]
+public sealed record AuditProgress([property: Id(0)] ImmutableArray<LogProgress> Logs);
+
+/// <summary>How far one node's log is merged.</summary>
+[GenerateSerializer, Immutable, Alias("vg.audit.node-log.v1")]
+public sealed record LogProgress([property: Id(0)] NodeId Node, [property: Id(1)] LogStanding Standing);
+
+/// <summary>Where the merging of a node's log has stopped.</summary>
+[GenerateSerializer, Alias("vg.audit.standing.v1")]
+public enum LogStanding
+{
+    /// <summary>It has more than one call takes in.</summary>
+    Behind = 0,
+
+    /// <summary>Nothing is left to take in.</summary>
+    Merged = 1,
+
+    /// <summary>The node doesn't answer.</summary>
+    Silent = 2,
+
+    /// <summary>It doesn't continue what is merged.</summary>
+    Diverged = 3,
+
+    /// <summary>The node no longer has the entries that come next: a merged log once had them.</summary>
+    Pruned = 4,
+}

@@ -10,4 +10,8 @@ public interface IAuditLogGrain : IGrainWithStringKey
     /// <summary>Takes in what the enclaves have written since, and has them note a checkpoint where one is due.</summary>
     [Alias("pull")]
     Task<AuditLogReport> PullAsync(CancellationToken cancellationToken);
+
+    /// <summary>The same without checkpoints, and tells how far each node's log is taken in.</summary>
+    [Alias("catch-up")]
+    Task<AuditProgress> CatchUpAsync(CancellationToken cancellationToken);
 }

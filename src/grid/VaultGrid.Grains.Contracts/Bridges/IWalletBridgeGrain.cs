@@ -74,6 +74,10 @@ public interface IWalletBridgeGrain : IGrainWithStringKey
     [Alias("repair")]
     Task<Answer<WalletAccount>> RepairAsync(string account, CancellationToken cancellationToken);
 
+    /// <inheritdoc cref="IWalletJournalGrain.RepairAsync"/>
+    [Alias("repair-all")]
+    Task<Answer<WalletRepairReport>> RepairAllAsync(bool acceptsLacks, CancellationToken cancellationToken);
+
     /// <summary>A request has one more approval. Where this is lost, its account finds out at its next look.</summary>
     [Alias("approved"), OneWay]
     Task NoticeApprovalAsync(RequestId request, CancellationToken cancellationToken);

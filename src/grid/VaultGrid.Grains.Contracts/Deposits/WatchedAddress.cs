@@ -25,6 +25,10 @@ public sealed record WatchedAddress(
     /// </summary>
     [Id(6), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public bool? NeedsProof { get; init; }
+
+    /// <summary>True for a deposit address that the journal doesn't have yet, and that nobody is given until it has.</summary>
+    [Id(7), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? NeedsNote { get; init; }
 }
 
 /// <summary>A page of an account's deposit addresses or deposits. The members are those of the SDK's queries; null fits all.</summary>

@@ -30,6 +30,10 @@ public interface IWalletAccountGrain : IGrainWithStringKey
     [Alias("repair")]
     Task<Answer<WalletAccount>> RepairAsync(CancellationToken cancellationToken);
 
+    /// <summary>Takes back payments that its database has forgotten. Each id comes with all its notes, the oldest first.</summary>
+    [Alias("recover")]
+    Task<Answer<Nothing>> RecoverAsync(ImmutableArray<PaymentNote> notes, CancellationToken cancellationToken);
+
     /// <summary>Goes on with its payments; with the named one at once.</summary>
     [Alias("wake")]
     Task WakeAsync(string? payment, CancellationToken cancellationToken);

@@ -126,6 +126,10 @@ public sealed record Payment
     [Id(45)]
     public bool IsRejected { get; init; }
 
+    /// <summary>True where it was dropped although it may have been paid.</summary>
+    [Id(63)]
+    public bool IsAbandoned { get; init; }
+
     /// <summary>What held it up at the last look: its chain, its nodes or its key.</summary>
     [Id(22)]
     public string? Hindrance { get; init; }

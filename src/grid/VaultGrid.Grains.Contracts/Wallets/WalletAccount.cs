@@ -71,7 +71,19 @@ public sealed record WalletAccount
     /// <summary>Where its key's <c>m</c> was before the key was imported. It tells a Bitcoin account's type and network.</summary>
     [Id(15)]
     public string? ImportedPath { get; init; }
+
+    /// <summary>The dropped payments whose events wait until the journal has them.</summary>
+    [Id(16)]
+    public ImmutableArray<UntoldDrop> Untold { get; init; } = [];
+
+    /// <summary>The version of its newest events. It follows the clock, so it goes on growing after a restore of the database.</summary>
+    [Id(17)]
+    public long EventVersion { get; init; }
 }
+
+/// <summary>A payment, by its id and its number.</summary>
+[GenerateSerializer, Immutable, Alias("vg.wallet.untold.v1")]
+public sealed record UntoldDrop([property: Id(0)] string Id, [property: Id(1)] long Number);
 
 /// <summary>A block of a chain, by height and hash.</summary>
 [GenerateSerializer, Immutable, Alias("vg.wallet.block.v1")]

@@ -1,3 +1,5 @@
+using System.Globalization;
+
 namespace VaultGrid.Grains;
 
 /// <summary>Names of accounts, and the ids that callers give their orders. Both stand in paths and grains' keys as they are.</summary>
@@ -13,10 +15,16 @@ public static class WalletNames
 
     /// <summary>Null where both are well-formed or left out.</summary>
     public static Refusal? Check(string? account, string? payment = null) =>
-        CheckChosenName(ParentOf(account)) ?? CheckId(payment, "a payment's id");
+        CheckChosenName(AsDepositAddress(account)?.Account ?? account) ?? CheckId(payment, "a payment's id");
 
     /// <summary>The name of the hidden account of a deposit address. Nobody can open an account of such a name.</summary>
     public static string OfDepositAddress(string account, uint index) => FormattableString.Invariant($"{account}_{index}");
+
+    /// <summary>The account and the index that <see cref="OfDepositAddress"/> was given; null for any other name.</summary>
+    public static (string Account, uint Index)? AsDepositAddress(string? name) =>
+        name?.Split('_') is [var parent, var step] && uint.TryParse(step, NumberStyles.None, CultureInfo.InvariantCulture, out var index)
+            ? (parent, index)
+            : null;
 
     /// <summary>Null where an id is well-formed or left out.</summary>
     /// <param name="id">The caller's id, such as <c>WD-1001</c>.</param>
@@ -35,9 +43,6 @@ public static class WalletNames
         name is null || IsWord(name, c => char.IsAsciiLetterLower(c) || char.IsAsciiDigit(c) || c == '-')
             ? null
             : Malformed($"an account's name is 1 to {Longest} lower-case letters, digits and hyphens, starting with a letter or digit");
-
-    private static string? ParentOf(string? name) =>
-        name?.Split('_') is [var parent, { Length: > 0 and <= 10 } index] && index.All(char.IsAsciiDigit) ? parent : name;
 
     private static bool IsWord(string text, Func<char, bool> isAllowed) =>
         text.Length is > 0 and <= Longest && char.IsAsciiLetterOrDigit(text[0]) && text.All(isAllowed);

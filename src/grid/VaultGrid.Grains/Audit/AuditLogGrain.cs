@@ -1,6 +1,7 @@
 using VaultGrid.Crypto.Merkle;
 using VaultGrid.Enclave.Contracts;
 using VaultGrid.Grains.Enclaves;
+using VaultGrid.Grains.Wallets;
 
 namespace VaultGrid.Grains.Audit;
 
@@ -29,29 +30,8 @@ internal sealed partial class AuditLogGrain(IAuditStore store, TimeProvider time
 
     public async Task<AuditLogReport> PullAsync(CancellationToken cancellationToken)
     {
-        var nodes = (await GrainFactory.GetGrain<IGridGrain>(IGridGrain.Key).GetNodesAsync(cancellationToken)).Of(_cluster);
-        var behind = nodes.ToHashSet();
         var trees = new Dictionary<NodeId, (ulong Size, Hash256 Root)>();
-        for (var round = 0; round < RoundsAtOnce && behind.Count > 0; round++)
-        {
-            var merge = new AuditMerge(await store.LoadAsync(_cluster, cancellationToken));
-            var parts = await Task.WhenAll(behind.Select(async node => (Node: node, Part: await AskAsync(node, merge, cancellationToken))));
-            foreach (var (node, part) in parts)
-            {
-                if (part is null || !merge.Take(node, part))
-                    behind.Remove(node);
-                if (part is not null)
-                    trees[node] = (part.TreeSize, part.TreeRoot);
-            }
-
-            // Another activation may have been at it for a moment: then this round is begun anew from what it left.
-            if (merge.HasNews && !await store.AppendAsync(_cluster, merge.Append, cancellationToken))
-                behind = [.. nodes];
-            else
-                foreach (var (chain, end) in merge.Ends)
-                    _merged.TryAdd(chain, end);
-        }
-
+        await MergeAsync(trees, cancellationToken);
         var log = await store.LoadAsync(_cluster, cancellationToken);
         Tell(log);
         await CheckpointAsync(log, trees, cancellationToken);
@@ -62,23 +42,64 @@ internal sealed partial class AuditLogGrain(IAuditStore store, TimeProvider time
         );
     }
 
-    private async Task<AuditPart?> AskAsync(NodeId node, AuditMerge merge, CancellationToken cancellationToken)
+    public Task<AuditProgress> CatchUpAsync(CancellationToken cancellationToken) => MergeAsync([], cancellationToken);
+
+    private async Task<AuditProgress> MergeAsync(Dictionary<NodeId, (ulong Size, Hash256 Root)> trees, CancellationToken cancellationToken)
+    {
+        var nodes = (await GrainFactory.GetGrain<IGridGrain>(IGridGrain.Key).GetNodesAsync(cancellationToken)).Of(_cluster);
+        var ended = new Dictionary<NodeId, LogStanding>();
+        for (var round = 0; round < RoundsAtOnce && ended.Count < nodes.Length; round++)
+        {
+            var merge = new AuditMerge(await store.LoadAsync(_cluster, cancellationToken));
+            var behind = nodes.Except(ended.Keys);
+            var parts = await Task.WhenAll(behind.Select(async node => (Node: node, Part: await AskAsync(node, merge, cancellationToken))));
+            foreach (var (node, answer) in parts)
+            {
+                if (answer.Is(out var part, out _))
+                    trees[node] = (part.TreeSize, part.TreeRoot);
+                if (part is null || !merge.Take(node, part))
+                    ended[node] = StandingOf(answer, merge);
+            }
+
+            // First, since what is merged is not looked at again.
+            if (JournalLines.Read(merge.Entries).ToImmutableArray() is [_, ..] notes)
+                await GrainFactory.Journal().CompareAsync(_cluster, merge.Append.Before, notes, cancellationToken);
+
+            // Another activation may have been at it for a moment: then this round is begun anew from what it left.
+            if (merge.HasNews && !await store.AppendAsync(_cluster, merge.Append, cancellationToken))
+                ended.Clear();
+            else
+                foreach (var (chain, end) in merge.Ends)
+                    _merged.TryAdd(chain, end);
+        }
+
+        return new AuditProgress([.. nodes.Select(node => new LogProgress(node, ended.GetValueOrDefault(node, LogStanding.Behind)))]);
+    }
+
+    // An enclave that is not provisioned or not certified has nothing to take in.
+    private static LogStanding StandingOf(Outcome<AuditPart> answer, AuditMerge merge) =>
+        answer.Refusal?.Code switch
+        {
+            null when Chain(answer.Value) is { } chain && merge.HasFinding(chain) => LogStanding.Diverged,
+            null or RefusalCode.PhaseRefused => LogStanding.Merged,
+            RefusalCode.AuditUnknown => LogStanding.Pruned,
+            _ => LogStanding.Silent,
+        };
+
+    private async Task<Outcome<AuditPart>> AskAsync(NodeId node, AuditMerge merge, CancellationToken cancellationToken)
     {
         // Never from the beginning without need: an enclave's first files may have been moved away.
         Hash256? chain = _chainOf.TryGetValue(node, out var seen) ? seen : merge.Known(node);
         var from = chain is { } known ? merge.Wanted(known) : 1;
         var outcome = await GrainFactory.Enclave(node).AskAsync(new AuditEntriesCall(from), cancellationToken);
-        if (!outcome.Is(out var part, out _))
-            return null;
-        if (Chain(part) is not { } its)
-            return part;
+        if (!outcome.Is(out var part, out _) || Chain(part) is not { } its)
+            return outcome;
 
         // Another enclave in the old one's place is asked again, for what its own chain lacks.
         _chainOf[node] = its;
-        if (chain == its || merge.Wanted(its) == from)
-            return part;
-        outcome = await GrainFactory.Enclave(node).AskAsync(new AuditEntriesCall(merge.Wanted(its)), cancellationToken);
-        return outcome.Is(out part, out _) ? part : null;
+        return chain == its || merge.Wanted(its) == from
+            ? part
+            : await GrainFactory.Enclave(node).AskAsync(new AuditEntriesCall(merge.Wanted(its)), cancellationToken);
     }
 
     private static Hash256? Chain(AuditPart part) =>

@@ -108,6 +108,9 @@ internal sealed partial class WalletBridgeGrain(BridgeAdmission admission, IWall
     public Task<Answer<WalletAccount>> RepairAsync(string account, CancellationToken cancellationToken) =>
         EnterAsync(account, null, grain => grain.RepairAsync(cancellationToken));
 
+    public Task<Answer<WalletRepairReport>> RepairAllAsync(bool acceptsLacks, CancellationToken cancellationToken) =>
+        admission.RunAsync(Door, () => GrainFactory.Journal().RepairAsync(acceptsLacks, cancellationToken));
+
     public async Task NoticeApprovalAsync(RequestId request, CancellationToken cancellationToken)
     {
         try

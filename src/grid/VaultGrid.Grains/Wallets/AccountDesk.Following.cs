@@ -7,7 +7,7 @@ internal sealed partial class AccountDesk
 
     private long _polls;
 
-    public bool IsBusy => _ledger.UnderWay.Count > 0 || _ledger.Account.WatchedUntil is not null;
+    public bool IsBusy => _ledger.UnderWay.Count > 0 || _ledger.Account is not { WatchedUntil: null, Untold.IsEmpty: true };
 
     public string? Alarm => _ledger.Account.Alarm;
 
@@ -22,7 +22,10 @@ internal sealed partial class AccountDesk
             return;
         }
 
-        // The chain was not asked while it waited for people. Where its nonce is gone, it is dropped before it is signed.
+        if (await _grains.WalletHoldAsync(cancellationToken) is not null)
+            return;
+
+        // The chain was not asked while it waited for people. Where its nonce is gone, it is not signed any more.
         if (await _ledger.FindAsync(id) is { Nonce: not null } waiting && waiting.AwaitsApprovals())
             _ = await _looking.LookForAsync([waiting], cancellationToken);
         if (await _ledger.FindAsync(id) is { } payment)
@@ -34,6 +37,9 @@ internal sealed partial class AccountDesk
     public async Task<Refusal?> FollowAsync(CancellationToken cancellationToken)
     {
         var isRound = _polls++ % PollsPerRound == 0;
+        if (await _grains.Journal().CheckAsync(rereads: false, cancellationToken) is { } hold)
+            return hold.IsRecovered ? await _looking.PollAsync(isRound, cancellationToken) : null;
+
         if (_ledger.UnderWay.Any(payment => payment.State == PaymentState.AwaitsNode))
             await _ledger.Siblings.RefreshAsync();
         var trouble = await _looking.PollAsync(isRound, cancellationToken);
@@ -45,6 +51,7 @@ internal sealed partial class AccountDesk
         foreach (var some in unsigned.Chunk(WalletLimits.Questions))
             await Task.WhenAll(some.Select(payment => GoOnAsync(payment, isNews: false, cancellationToken)));
         await _batches.AdvanceAsync(cancellationToken);
+        await TellAsync();
 
         if (trouble is not null)
             return trouble;

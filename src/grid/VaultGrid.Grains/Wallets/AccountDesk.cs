@@ -10,6 +10,7 @@ namespace VaultGrid.Grains.Wallets;
 /// </summary>
 internal sealed partial class AccountDesk
 {
+    private readonly IGrainFactory _grains;
     private readonly ChainLink _chain;
     private readonly AccountLedger _ledger;
     private readonly IChainAccount _onChain;
@@ -25,9 +26,10 @@ internal sealed partial class AccountDesk
     public AccountDesk(ChainLink chain, AccountLedger ledger, RequestDesk requests, AuthoritiesView authorities)
     {
         (_chain, _ledger, _onChain, _time) = (chain, ledger, chain.Open(ledger), requests.Time);
+        _grains = requests.Grains;
         _writer = new PaymentWriter(requests.Grains, authorities, chain, _onChain, ledger, _time);
         _signing = new PaymentSigning(requests, _onChain, ledger);
-        _sending = new PaymentSending(_onChain, ledger, chain.PollInterval, _time);
+        _sending = new PaymentSending(_grains, _onChain, ledger, chain.PollInterval, _time);
         _batches = new BatchSigning(requests, ledger, _signing, _sending);
         _finality = new FinalityCheck(chain, ledger, _time);
         _looking = new PaymentLooking(chain, _onChain, ledger, _finality, _signing, _writer);
@@ -182,7 +184,7 @@ internal sealed partial class AccountDesk
     private static string? WhyNotReplaced(Payment payment) =>
         payment.State switch
         {
-            PaymentState.AwaitsNode or PaymentState.Sent => null,
+            PaymentState.AwaitsNode or PaymentState.Sent => payment.CanBeSent() ? null : "the wallet has only its hash",
             PaymentState.AwaitsSignature => "the payment is not signed yet; for another fee, cancel it and order it anew",
             PaymentState.Unknown => payment.Detail,
             PaymentState.Dropped => "the payment was dropped",
@@ -212,7 +214,14 @@ internal sealed partial class AccountDesk
         if (payment.State == PaymentState.Unknown)
             await _signing.WithdrawAsync(payment, why, cancellationToken);
         payment = await _ledger.ChangeAsync(payment.Id, current =>
-            current.State == PaymentState.Unknown ? current with { State = PaymentState.Dropped, Detail = why } : current
+            current.State == PaymentState.Unknown
+                ? current with
+                {
+                    State = PaymentState.Dropped,
+                    Detail = why,
+                    IsAbandoned = true,
+                }
+                : current
         );
         return payment.State == PaymentState.Dropped
             ? payment

@@ -166,7 +166,9 @@ internal sealed partial class AccountLedger(IWalletStore store, WalletAccount ac
     private async Task<bool> CommitAsync(WalletAccount next, Payment[] changed, PayoutBatch? batch = null)
     {
         changed = WithCarried(changed);
-        var events = WalletEvents.Of(Account, next, _underWay, changed, time.GetUtcNow());
+        var (now, told) = (time.GetUtcNow(), await FindUntoldAsync(Account.Untold.Except(next.Untold)));
+        next = WithUntold(next, changed) with { EventVersion = Math.Max(Account.EventVersion + 1, now.ToUnixTimeMilliseconds()) };
+        var events = WalletEvents.Of(Account, next, _underWay, [.. changed.Where(payment => !payment.IsDroppedOrder()), .. told], now);
         var isStored = false;
         try
         {

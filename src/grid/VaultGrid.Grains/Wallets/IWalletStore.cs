@@ -37,7 +37,7 @@ public interface IWalletStore
     /// </summary>
     Task<bool> ClaimAsync(WalletAccount account, string hash);
 
-    /// <summary>The accounts that have payments under way, a final block to watch, or an alarm.</summary>
+    /// <summary>The accounts that have payments under way, a final block to watch, a drop to tell, or an alarm.</summary>
     Task<IReadOnlyList<WalletAccount>> ListBusyAsync(CancellationToken cancellationToken);
 
     /// <summary>One payment.</summary>

@@ -63,12 +63,14 @@ internal static class PaymentDecisions
     {
         if (!payment.Awaits(version))
             return payment;
+        var mayBePaid = payment.State == PaymentState.Unknown || payment.Versions[0].MayBeSigned;
         return payment.Versions.Length == 1
             ? payment with
             {
                 State = PaymentState.Dropped,
                 Detail = why,
-                FreesId = freesId && !payment.Versions[0].MayBeSigned,
+                FreesId = freesId && !mayBePaid,
+                IsAbandoned = mayBePaid,
             }
             : payment with
             {
@@ -78,8 +80,8 @@ internal static class PaymentDecisions
     }
 
     /// <summary>The payment without a version whose request was rejected. It is dropped unless that was a replacement.</summary>
-    public static Payment Rejected(this Payment payment, PaymentVersion version, string why) =>
-        payment.Awaits(version) ? payment.Without(version, why) with { IsRejected = payment.Versions.Length == 1 } : payment;
+    public static Payment Rejected(this Payment payment, PaymentVersion version, string why, bool freesId) =>
+        payment.Awaits(version) ? payment.Without(version, why, freesId) with { IsRejected = payment.Versions.Length == 1 } : payment;
 
     /// <summary>Enclaves were asked to sign the transaction that waits, and their answer did not arrive.</summary>
     public static Payment PerhapsSigned(this Payment payment) =>
@@ -96,7 +98,7 @@ internal static class PaymentDecisions
     public static Payment Superseded(this Payment payment, PaymentVersion version) =>
         payment.Versions switch
         {
-            [{ MayBeSigned: false }] => payment.Without(
+            [{ MayBeSigned: false }] when payment.State != PaymentState.Unknown => payment.Without(
                 version,
                 "the key has a new policy; order it anew, under the same id",
                 freesId: true
@@ -163,6 +165,7 @@ internal static class PaymentDecisions
                         Detail = WaitsForCaller,
                     },
                     PaymentState.Unknown => payment.Unmined(null),
+                    PaymentState.Sent when !payment.CanBeSent() => payment.Unmined(null),
                     _ => payment,
                 }
             ) with
@@ -187,7 +190,7 @@ internal static class PaymentDecisions
             Hindrance = null,
         };
 
-    // Earlier versions of the wallet kept no bytes of a payment that had ended.
+    // The journal keeps no bytes, nor did earlier versions of the wallet once a payment had ended.
     private static Payment Unmined(this Payment payment, string? detail) =>
         payment.CanBeSent()
             ? payment with
@@ -198,7 +201,7 @@ internal static class PaymentDecisions
                 Detail = detail,
             }
             : payment.InDoubt(
-                "the chain has lost its final block, and the wallet has only its hash; have a blockchain node send it again, or give it up"
+                "it is in no block, and the wallet has only its hash; wait, have a blockchain node send it again, or give it up"
             );
 
     private static PaymentState StateOf(Sighting.InBlock found) =>

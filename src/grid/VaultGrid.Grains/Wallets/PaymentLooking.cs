@@ -12,6 +12,8 @@ internal sealed class PaymentLooking(
     PaymentWriter writer
 )
 {
+    private const string UsedUp = "another transaction has used its nonce or coins";
+
     private readonly LookSchedule _schedule = new();
     private Refusal? _trouble;
 
@@ -92,10 +94,17 @@ internal sealed class PaymentLooking(
                 continue;
             }
 
-            // Its request tells whether it was signed. Of a signature that a caller makes, nobody here knows.
+            // Its request tells of a signature only if the database has forgotten nothing, so a customer's payment is not dropped for it.
+            if (sighting is Sighting.Spent && payment.Order is not null && payment.AwaitsApprovals())
+            {
+                await ledger.ChangeAsync(payment.Id, current => current.AwaitsApprovals() ? current.After(sighting) : current);
+                await signing.CloseRequestAsync(payment, UsedUp, cancellationToken);
+                continue;
+            }
+
             if (sighting is Sighting.Spent or Sighting.InBlock && payment.Pending() is { RequestId: not null })
             {
-                await signing.WithdrawAsync(payment, "another transaction has used its nonce or coins", cancellationToken);
+                await signing.WithdrawAsync(payment, UsedUp, cancellationToken);
                 continue;
             }
 
@@ -114,7 +123,8 @@ internal sealed class PaymentLooking(
     // Where nodes offer a spent coin again, the same order makes the very same Bitcoin transaction. It counts for the earlier payment.
     private async Task<Payment?> TwinOfAsync(Payment payment, PaymentReceipt receipt)
     {
-        if (payment.Nonce is not null || payment.Receipt is not null)
+        // The payouts of a forgotten batch come back from the journal each with the hash that they share.
+        if (payment.Nonce is not null || payment.Receipt is not null || payment.Versions[0].Transaction.IsEmpty)
             return null;
         var mayHaveEnded = receipt.BlockNumber <= ledger.Account.FinalBlock?.Number;
         var others = mayHaveEnded ? await ledger.ListAsync(payment.Number, WalletLimits.UnderWay) : ledger.UnderWay;

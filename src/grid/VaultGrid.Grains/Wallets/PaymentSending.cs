@@ -3,10 +3,16 @@ using VaultGrid.Chain;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
-/// Hands an account's signed transactions to the nodes in the order of their nonces. It sends only what is stored, and the same bytes as
-/// often as it takes.
+/// Hands an account's signed transactions to the nodes in the order of their nonces. It sends only what is stored and what the journal
+/// has, and the same bytes as often as it takes.
 /// </summary>
-internal sealed class PaymentSending(IChainAccount onChain, AccountLedger ledger, TimeSpan pollInterval, TimeProvider time)
+internal sealed class PaymentSending(
+    IGrainFactory grains,
+    IChainAccount onChain,
+    AccountLedger ledger,
+    TimeSpan pollInterval,
+    TimeProvider time
+)
 {
     // Nodes forget what they accepted: when they restart, and when their pools are full.
     private const int PollsUntilResent = 10;
@@ -37,6 +43,15 @@ internal sealed class PaymentSending(IChainAccount onChain, AccountLedger ledger
             .Where(_tried.ContainsKey)
             .ToDictionary(hash => hash, hash => _tried[hash]);
 
+        var fresh = signed.FindAll(payment => payment.State == PaymentState.AwaitsNode && !_tried.ContainsKey(payment.LastSigned()!.Hash!));
+        if (await grains.NoteAsync(ledger.Account, fresh.SelectMany(NotesOf)) is { } unnoted)
+        {
+            await ledger.ChangeAsync([
+                .. fresh.Select(payment => (payment, payment with { Detail = $"it is not sent yet: {unnoted.Detail}" })),
+            ]);
+            signed.RemoveAll(fresh.Contains);
+        }
+
         var changes = new List<(Payment, Payment)>();
         SendAnswer? silence = null;
         foreach (var payment in signed.Where(IsDue))
@@ -51,6 +66,8 @@ internal sealed class PaymentSending(IChainAccount onChain, AccountLedger ledger
 
         await ledger.ChangeAsync(changes);
     }
+
+    private IEnumerable<WalletNote> NotesOf(Payment payment) => ledger.WithPayouts(payment).Select(PaymentNotes.ToNote);
 
     // What nodes keep refusing is offered less and less often.
     private bool IsDue(Payment payment)

@@ -36,7 +36,7 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
         if (
             version.RequestId is not { } id
             || payment.AwaitsBatch()
-            || (payment.State == PaymentState.Unknown && MayBeSentElsewhere(payment))
+            || (payment.State == PaymentState.Unknown && payment.AwaitsApprovals())
         )
             return payment;
 
@@ -131,6 +131,16 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
         return await ledger.ChangeAsync(payment.Id, current => current.Without(version, why, freesId));
     }
 
+    /// <summary>Closes the request that a payment waits for, and leaves the payment as it is, but for a signature that was made.</summary>
+    public async Task CloseRequestAsync(Payment payment, string why, CancellationToken cancellationToken)
+    {
+        if (payment.Pending() is not { RequestId: { } id } version || payment.IsCarried())
+            return;
+        var closed = await desk.GrainOf(id).WithdrawAsync(SubmissionOf(payment, version), why, cancellationToken);
+        if (closed.Value is { State: RequestState.Done } done)
+            await CloseAsync(payment, version, done);
+    }
+
     /// <summary>Takes a signature that the caller brings.</summary>
     public async Task<Outcome<Payment>> AcceptAsync(Payment payment, ReadOnlyMemory<byte> bytes)
     {
@@ -156,7 +166,7 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
             );
     }
 
-    // Its own end counts, not the withdrawal. A rejection hides whether an answer was lost before, so it must free no id.
+    // Its own end counts, not the withdrawal. A rejection hides whether an answer was lost before, so no caller frees its id.
     private static bool EndedByItself(RequestReport report) => report.State == RequestState.Done || report.IsRejected();
 
     private static SignRequest RequestOf(PaymentVersion version) => (SignRequest)RecentRequests.Read(version.Request.Span).Value.Request;
@@ -257,8 +267,14 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
             return ledger.ChangeAsync(payment.Id, current =>
                 (current.Awaits(version) && IsAcrossSites(version) ? current.PerhapsSigned() : current).Superseded(version)
             );
+
+        // One wrong row has a whole batch rejected, and the others must be paid under their ids. Other sites may have signed it.
         if (report.IsRejected())
-            return ledger.ChangeAsync(payment.Id, current => current.Rejected(version, report.Refusal!.Detail));
+        {
+            var freesId = payment.Batch is not null && (payment.AwaitsBatch() || !IsAcrossSites(version));
+            return ledger.ChangeAsync(payment.Id, current => current.Rejected(version, report.Refusal!.Detail, freesId));
+        }
+
         if (report.State != RequestState.Done)
             return ledger.ChangeAsync(payment.Id, current => current.Without(version, RequestDecisions.WhyClosed(report)!.Detail));
         return onChain.Verify(version, SignedOf(version, report).Span) is { } signed

@@ -31,25 +31,28 @@ internal sealed partial class WalletAccountGrain(
         AtDeskAsync(desk => desk.PreviewAsync(order, cancellationToken), cancellationToken);
 
     public Task<Answer<Payment>> OrderAsync(OrderPayment order, CancellationToken cancellationToken) =>
-        AtDeskAsync(desk => desk.OrderAsync(order, cancellationToken), cancellationToken);
+        ChangeAsync(desk => desk.OrderAsync(order, cancellationToken), cancellationToken);
 
     public Task<Answer<Payment>> SubmitAsync(SubmitSignature command, CancellationToken cancellationToken) =>
-        AtDeskAsync(desk => desk.SubmitAsync(command, cancellationToken), cancellationToken);
+        ChangeAsync(desk => desk.SubmitAsync(command, cancellationToken), cancellationToken);
 
     public Task<Answer<Payment>> ReplaceAsync(ReplacePayment command, CancellationToken cancellationToken) =>
-        AtDeskAsync(desk => desk.ReplaceAsync(command, cancellationToken), cancellationToken);
+        ChangeAsync(desk => desk.ReplaceAsync(command, cancellationToken), cancellationToken);
 
     public Task<Answer<WalletAccount>> RepairAsync(CancellationToken cancellationToken) =>
-        AtDeskAsync(desk => desk.RepairAsync(cancellationToken), cancellationToken);
+        ChangeAsync(desk => desk.RepairAsync(cancellationToken), cancellationToken);
 
     public Task<Answer<BatchReport>> PreviewBatchAsync(OrderBatch order, CancellationToken cancellationToken) =>
         AtDeskAsync(desk => desk.PreviewBatchAsync(order, cancellationToken), cancellationToken);
 
     public Task<Answer<BatchReport>> OrderBatchAsync(OrderBatch order, CancellationToken cancellationToken) =>
-        AtDeskAsync(desk => desk.OrderBatchAsync(order, cancellationToken), cancellationToken);
+        ChangeAsync(desk => desk.OrderBatchAsync(order, cancellationToken), cancellationToken);
 
     public Task<Answer<BatchReport>> CancelBatchAsync(ReplacePayment command, CancellationToken cancellationToken) =>
-        AtDeskAsync(desk => desk.CancelBatchAsync(command, cancellationToken), cancellationToken);
+        ChangeAsync(desk => desk.CancelBatchAsync(command, cancellationToken), cancellationToken);
+
+    public Task<Answer<Nothing>> RecoverAsync(ImmutableArray<PaymentNote> notes, CancellationToken cancellationToken) =>
+        AtDeskAsync(desk => desk.RecoverAsync(notes, cancellationToken), cancellationToken);
 
     public Task WakeAsync(string? payment, CancellationToken cancellationToken) =>
         AtDeskAsync<Nothing>(
@@ -57,6 +60,20 @@ internal sealed partial class WalletAccountGrain(
             {
                 await desk.WakeAsync(payment, cancellationToken);
                 return Nothing.Value;
+            },
+            cancellationToken
+        );
+
+    private Task<Answer<T>> ChangeAsync<T>(Func<AccountDesk, Task<Outcome<T>>> command, CancellationToken cancellationToken)
+        where T : class =>
+        AtDeskAsync<T>(
+            async desk =>
+            {
+                if (await GrainFactory.WalletHoldAsync(cancellationToken) is { } hold)
+                    return hold;
+                var outcome = await command(desk);
+                await desk.TellAsync();
+                return outcome;
             },
             cancellationToken
         );
@@ -107,6 +124,10 @@ internal sealed partial class WalletAccountGrain(
             if (trouble is not null && trouble.Code != _trouble)
                 LogBlind(logger, Name, trouble.Detail);
             _trouble = trouble?.Code;
+        }
+        catch (SiloUnavailableException)
+        {
+            // This silo is stopping, and the next goes on.
         }
         catch (Exception exception) when (exception.MayPass())
         {

@@ -10,7 +10,7 @@ internal static class WalletEvents
     /// <param name="before">The account as it is stored.</param>
     /// <param name="after">Its next version.</param>
     /// <param name="underWay">Its stored payments that have not ended.</param>
-    /// <param name="changed">The payments that the commit writes.</param>
+    /// <param name="changed">The payments that the commit tells of.</param>
     /// <param name="now">The time of the commit.</param>
     public static List<NewEvent> Of(
         WalletAccount before,
@@ -24,17 +24,29 @@ internal static class WalletEvents
         [
             .. from payment in changed
             from type in TypesOf(underWay.GetValueOrDefault(payment.Id), payment)
-            select new NewEvent(type, after.Parent ?? after.Name, after.Version, now, new EventBody { Payment = payment.WithoutBytes() }),
+            select new NewEvent(
+                type,
+                after.Parent ?? after.Name,
+                after.EventVersion,
+                now,
+                new EventBody { Payment = payment.WithoutBytes() }
+            ),
         ];
         if (after.Alarm is not null && after.Alarm != before.Alarm)
-            events.Add(NewEvent.AlarmRaised(after.Name, after.Version, now, AlarmOf(after)));
+            events.Add(NewEvent.AlarmRaised(after.Name, after.EventVersion, now, AlarmOf(after)));
         if (after.Alarm is null && before.Alarm is not null)
-            events.Add(NewEvent.AlarmCleared(after.Name, after.Version, now, AlarmOf(before)));
+            events.Add(NewEvent.AlarmCleared(after.Name, after.EventVersion, now, AlarmOf(before)));
         return events;
     }
 
     private static IEnumerable<string> TypesOf(Payment? before, Payment after)
     {
+        if (after.State == PaymentState.Dropped)
+        {
+            yield return $"payment.{after.FateOfDropped().Name()}";
+            yield break;
+        }
+
         // It was not under way, and it is not new: its end is taken back.
         if (before is null && !after.LostEnds.IsEmpty)
             yield return "payment.lost";

@@ -53,6 +53,15 @@ internal sealed class DepositRows(IGrainStorageSerializer serializer)
             Record(address)
         );
 
+    public SqlStatement ChangeOf(WatchedAddress address) =>
+        new(
+            "UPDATE wallet_address SET record = @record WHERE address = @address AND chain = @chain AND account = @account",
+            ("@address", address.Address),
+            ("@chain", address.Chain),
+            ("@account", address.Account),
+            Record(address)
+        );
+
     private static IEnumerable<SqlStatement> BlocksOf(ChainWatchState state)
     {
         (string, object?) chain = ("@chain", state.Chain),

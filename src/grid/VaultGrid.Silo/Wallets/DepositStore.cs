@@ -21,11 +21,16 @@ internal sealed class DepositStore(ISqlTables tables, IGrainStorageSerializer se
         tables.TryWriteAsync(_rows.Guard(change.State), [.. _rows.Of(change)], CancellationToken.None);
 
     // In one order, so that two silos which add the same addresses don't wait for each other's rows.
-    public Task AddAddressesAsync(IReadOnlyList<WatchedAddress> addresses) =>
+    public Task AddAddressesAsync(IReadOnlyList<WatchedAddress> addresses) => WriteAsync(addresses, _rows.Of);
+
+    public Task ChangeAddressesAsync(IReadOnlyList<WatchedAddress> addresses) => WriteAsync(addresses, _rows.ChangeOf);
+
+    // In one order, so that no two writers wait for each other.
+    private Task WriteAsync(IReadOnlyList<WatchedAddress> addresses, Func<WatchedAddress, SqlStatement> statementOf) =>
         addresses.Count == 0
             ? Task.CompletedTask
             : tables.WriteAsync(
-                [.. addresses.OrderBy(one => one.Address, StringComparer.Ordinal).Select(_rows.Of)],
+                [.. addresses.OrderBy(one => one.Address, StringComparer.Ordinal).Select(statementOf)],
                 CancellationToken.None
             );
 

@@ -2,22 +2,27 @@ using System.Diagnostics.Metrics;
 
 namespace VaultGrid.Silo.Wallets;
 
-/// <summary>Tells monitoring how many of the grid's accounts have an alarm. The metric is there on a silo without chains too.</summary>
+/// <summary>Tells monitoring of the wallet's alarms. The metrics are there on a silo without chains too.</summary>
 internal sealed class WalletAlarms(IMeterFactory meters) : IHostedService
 {
     private volatile int _count;
+    private volatile bool _isHeld;
 
-    public void Set(int count) => _count = count;
+    public void Set(int count, bool isHeld) => (_count, _isHeld) = (count, isHeld);
 
     public Task StartAsync(CancellationToken cancellationToken)
     {
-        meters
-            .Create("VaultGrid.Wallet")
-            .CreateObservableGauge(
-                "vaultgrid.wallet.alarms",
-                () => _count,
-                description: "Accounts whose chain has lost a final block with one of their payments."
-            );
+        var meter = meters.Create("VaultGrid.Wallet");
+        meter.CreateObservableGauge(
+            "vaultgrid.wallet.held",
+            () => _isHeld ? 1 : 0,
+            description: "1 while the wallet stands still because its database went back."
+        );
+        meter.CreateObservableGauge(
+            "vaultgrid.wallet.alarms",
+            () => _count,
+            description: "Accounts whose chain has lost a final block with one of their payments."
+        );
         return Task.CompletedTask;
     }
 

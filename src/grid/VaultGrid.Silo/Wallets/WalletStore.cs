@@ -40,7 +40,7 @@ internal sealed class WalletStore(ISqlTables tables, IGrainStorageSerializer ser
                 """,
                 ("@name", account.Name),
                 ("@version", account.Version),
-                ("@watched", account is not { WatchedUntil: null, Alarm: null }),
+                ("@watched", account is not { WatchedUntil: null, Alarm: null, Untold.IsEmpty: true }),
                 Record(account)
             ),
             [.. payments.SelectMany(Statements), .. Statements(batch), .. events.Select(news => EventRows.Insert(news, serializer))],
@@ -206,14 +206,17 @@ internal sealed class WalletStore(ISqlTables tables, IGrainStorageSerializer ser
             ("@final_block", payment.HasEnded() && payment.Receipt is { } receipt ? (long)receipt.BlockNumber : -1L),
             Record(payment)
         );
-        if (payment.State == PaymentState.AwaitsNode)
-            yield return Claim(payment.Chain, payment.LastSigned()!.Hash!, payment.Account);
-        if (payment is { State: PaymentState.AwaitsNode, Sweep: not null })
-            yield return new(
-                "UPDATE wallet_transaction SET internal = true WHERE chain = @chain AND hash = @hash",
-                ("@chain", payment.Chain),
-                ("@hash", payment.LastSigned()!.Hash!)
-            );
+        foreach (var hash in HashesToClaim(payment))
+        {
+            yield return Claim(payment.Chain, hash, payment.Account);
+            if (payment.Sweep is not null)
+                yield return new(
+                    "UPDATE wallet_transaction SET internal = true WHERE chain = @chain AND hash = @hash",
+                    ("@chain", payment.Chain),
+                    ("@hash", hash)
+                );
+        }
+
         if (payment.Pending()?.RequestId is not { } request)
             yield break;
 
@@ -227,6 +230,18 @@ internal sealed class WalletStore(ISqlTables tables, IGrainStorageSerializer ser
             ("@number", payment.Number)
         );
     }
+
+    // What is about to be sent, and what comes back from the journal as sent, by its hash alone.
+    private static IEnumerable<string> HashesToClaim(Payment payment) =>
+        payment.State switch
+        {
+            PaymentState.AwaitsNode => [payment.LastSigned()!.Hash!],
+            PaymentState.Sent when payment.Batch?.Carrier is null || payment.Batch.Carrier == payment.Id => payment
+                .Versions.Where(version => version.Raw.IsEmpty)
+                .Select(version => version.Hash)
+                .OfType<string>(),
+            _ => [],
+        };
 
     private (string, object?) Record<T>(T record) => ("@record", serializer.Serialize(record).ToArray());
 

@@ -1,22 +1,60 @@
+using System.Text.Json;
+using VaultGrid.Client;
+using VaultGrid.Client.Json;
+using static System.FormattableString;
+
 namespace VaultGrid.Cli.Wallets;
 
 internal sealed class WalletRepairCommand()
     : LeafCommand(
         "repair",
-        "Compare final payments with the chain, send lost ones again, and end the alarm",
+        "End an alarm: the wallet's after a restore of the database, or an account's after the loss of a final block",
         "vaultgrid wallet repair treasury"
     )
 {
-    private readonly Argument<string> _account = WalletCommands.Account();
+    private readonly Argument<string?> _account = Inputs.Argument<string?>(
+        "ACCOUNT",
+        "The account whose final payments are compared with the chain; without it, the database is compared with the enclaves' logs",
+        ArgumentArity.ZeroOrOne
+    );
+    private readonly Option<bool> _accept = Inputs.Flag(
+        "--accept-lacks",
+        "Go on without the nodes and accounts that are lacking; an id that only they know can be paid again"
+    );
 
-    protected override async Task<Report> RunAsync(Invocation run)
+    protected override Task<Report> RunAsync(Invocation run) =>
+        run.Get(_account) is { } name ? RepairAsync(run, name) : RepairAllAsync(run);
+
+    private static async Task<Report> RepairAsync(Invocation run, string name)
     {
-        var account = await run.Grid.Wallet.RepairAccountAsync(run.Get(_account), run.Cancellation).OrEnd();
-        _ = await VerifiedAccounts.VerifyAsync(run, run.Get(_account), account).OrEnd();
+        var account = await run.Grid.Wallet.RepairAccountAsync(name, run.Cancellation).OrEnd();
+        _ = await VerifiedAccounts.VerifyAsync(run, name, account).OrEnd();
         return account.Alarm is null
             ? WalletText.Report(account).Line("no final payment is missing from the chain")
             : WalletText
                 .Report(account, ExitCode.Refused)
                 .Line("lost payments are in no block yet: 'vaultgrid wallet status' says what each waits for; then repeat this command");
     }
+
+    private async Task<Report> RepairAllAsync(Invocation run)
+    {
+        var order = new WalletRepairOrder { AcceptLacks = run.Get(_accept) ? true : null };
+        var repair = await run.Grid.Wallet.RepairAsync(order, run.Cancellation).OrEnd();
+        var json = JsonSerializer.SerializeToNode(repair, VaultGridJson.Answers.WalletRepairStatus)!;
+        var report = new Report(json) { Exit = repair.IsHeld ? ExitCode.Refused : ExitCode.Done };
+        if (repair.Accounts.Count > 0)
+            report.Table(["account", "sent", "dropped", "addresses"], repair.Accounts.Select(RowOf));
+        foreach (var lack in repair.Lacks)
+            report.Field("lacking", lack);
+        foreach (var task in repair.Tasks)
+            report.Field("to do", task);
+        if (repair.IsHeld)
+            return report.Line("the wallet still stands still: mend what is lacking, and repeat this command");
+        return report
+            .Line(repair.Noticed is null ? "the database has all that the enclaves have noted" : "the wallet has these back, and goes on")
+            .Line("not noted, so compare after a restore: orders that were never sent, and accounts that were only opened or watched");
+    }
+
+    private static string[] RowOf(RecoveredAccount account) =>
+        [account.Name, Invariant($"{account.Sent}"), Invariant($"{account.Dropped}"), Invariant($"{account.Addresses}")];
 }

@@ -37,6 +37,7 @@ internal static partial class Mapping
             fillsGap: payment.Order is null ? true : null,
             idIsFree: payment.FreesId ? true : null,
             rejected: payment.IsRejected ? true : null,
+            abandoned: payment.IsAbandoned ? true : null,
             lostEnds: payment.LostEnds.IsEmpty ? null : [.. payment.LostEnds.Select(lost => LostEndOf(lost, payment.Coin))]
         );
 
@@ -65,6 +66,7 @@ internal static partial class Mapping
         bool? fillsGap,
         bool? idIsFree,
         bool? rejected,
+        bool? abandoned,
         IReadOnlyList<LostPaymentEnd>? lostEnds
     );
 

@@ -13,6 +13,8 @@ internal static partial class Mapping
 
     public static partial BookEntry ToStatus(PayeeReport payee);
 
+    public static partial WalletRepairStatus ToStatus(WalletRepairReport repair);
+
     // The stored account's other members are the wallet's own bookkeeping.
     [MapperRequiredMapping(RequiredMappingStrategy.Target)]
     [MapProperty(nameof(WalletAccount.Clusters), nameof(WalletAccountStatus.Clusters), Use = nameof(ClustersInOrder))]

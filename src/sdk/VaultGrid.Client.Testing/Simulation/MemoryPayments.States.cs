@@ -141,6 +141,7 @@ internal sealed partial class MemoryPayments
     {
         var unsigned = state == Unsigned ? payment.Status.Unsigned : null;
         payment.Status = payment.Status with { State = state, Detail = detail, Unsigned = unsigned, BlockedBy = null, Changed = Now };
-        account.Wallet.Feed.Add($"payment.{state}", account.Name, new EventData { Payment = payment.Status with { Unsigned = null } });
+        var type = payment.Status.IdIsFree is true ? EventTypes.PaymentFreed : $"payment.{state}";
+        account.Wallet.Feed.Add(type, account.Name, new EventData { Payment = payment.Status with { Unsigned = null } });
     }
 }

@@ -76,7 +76,7 @@ internal sealed partial class MemoryPayments(MemoryAccount account)
         foreach (var payment in waiting)
         {
             payment.Status = payment.Status with { Rejected = true };
-            Drop(payment, $"rejected by admin/1: {reason}", freesId: false);
+            Drop(payment, $"rejected by admin/1: {reason}", freesId: payment.Status.Batch is not null);
         }
 
         return waiting is [] ? Refusals.Conflict($"request {request} waits for no approvals") : default(Done);

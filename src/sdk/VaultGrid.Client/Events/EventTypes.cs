@@ -36,8 +36,14 @@ public static class EventTypes
     /// <summary>A payment's cancellation is final.</summary>
     public const string PaymentCancelled = "payment.cancelled";
 
-    /// <summary>A payment was given up.</summary>
+    /// <summary>A payment has ended unsigned, and its id is never paid.</summary>
     public const string PaymentDropped = "payment.dropped";
+
+    /// <summary>A payment has ended unsigned, and its id may be ordered again. Its state is <c>dropped</c>.</summary>
+    public const string PaymentFreed = "payment.freed";
+
+    /// <summary>A payment was given up, and may have been paid. Its state is <c>dropped</c>.</summary>
+    public const string PaymentAbandoned = "payment.abandoned";
 
     /// <summary>The chain has lost the final block in which a payment had ended. It is under way again.</summary>
     public const string PaymentLost = "payment.lost";
@@ -114,6 +120,8 @@ public static class EventTypes
         PaymentReverted,
         PaymentCancelled,
         PaymentDropped,
+        PaymentFreed,
+        PaymentAbandoned,
         PaymentLost,
         RequestFiled,
         RequestApproved,

@@ -75,6 +75,8 @@ namespace VaultGrid.Client.Json;
 [JsonSerializable(typeof(Page<ReconciliationStatus>), TypeInfoPropertyName = "ReconciliationPage")]
 [JsonSerializable(typeof(AccountOpening))]
 [JsonSerializable(typeof(WalletAccountStatus))]
+[JsonSerializable(typeof(WalletRepairOrder))]
+[JsonSerializable(typeof(WalletRepairStatus))]
 [JsonSerializable(typeof(SweepOrder))]
 [JsonSerializable(typeof(SweepStatus))]
 [JsonSerializable(typeof(Page<SweepStatus>), TypeInfoPropertyName = "SweepPage")]

@@ -102,6 +102,9 @@ public sealed record PaymentStatus
     /// <summary>True where it is <c>dropped</c> because an administrator rejected it; <see cref="Detail"/> says who and why.</summary>
     public bool? Rejected { get; init; }
 
+    /// <summary>True where it is <c>dropped</c> although it may have been paid. Don't refund it before a person has looked.</summary>
+    public bool? Abandoned { get; init; }
+
     /// <summary>The tokens that its transaction moved beside <see cref="Amount"/>; where that was not paid, all that it moved.</summary>
     public IReadOnlyList<PaymentMove>? Moves { get; init; }
 

@@ -20,7 +20,7 @@ internal sealed class BatchSigning(RequestDesk desk, AccountLedger ledger, Payme
     public Task AdvanceAsync(CancellationToken cancellationToken) =>
         _turns.TakeAsync(async () =>
         {
-            foreach (var payout in ledger.UnderWay.Where(payment => payment.AwaitsBatch()).OrderBy(payment => payment.Number))
+            foreach (var payout in ledger.UnderWay.Where(IsWaiting).OrderBy(payment => payment.Number))
                 _open.TryAdd(payout.Batch!, null);
             foreach (var batch in _open.Keys.ToList())
             {
@@ -44,8 +44,10 @@ internal sealed class BatchSigning(RequestDesk desk, AccountLedger ledger, Payme
         return (await desk.SubmitAsync(batch.RequestId, command, cancellationToken)).Refusal?.ToRefusal();
     }
 
+    private static bool IsWaiting(Payment payout) => payout.AwaitsBatch() && payout.State != PaymentState.Unknown;
+
     private List<Payment> Waiting(BatchPlace batch) =>
-        [.. ledger.UnderWay.Where(payment => payment.Batch == batch && payment.AwaitsBatch()).OrderBy(payment => payment.Number)];
+        [.. ledger.UnderWay.Where(payment => payment.Batch == batch && IsWaiting(payment)).OrderBy(payment => payment.Number)];
 
     private async Task SignAsync(BatchPlace batch, CancellationToken cancellationToken)
     {

@@ -37,6 +37,7 @@ internal sealed partial class PaymentSigning
         var version = payout.Versions[0];
         var id = version.RequestId!.Value;
         using var turn = await _turns.TakeAsync(id, cancellationToken);
+        await MarkLostAnswerAsync(payout, version, cancellationToken);
         var item = (await desk.Records.FindAsync(id, cancellationToken)).Report;
         if (item is { State: RequestState.Open })
             item = (await desk.GrainOf(id).WithdrawAsync(SubmissionOf(payout, version), "its batch was rejected", cancellationToken)).Value;

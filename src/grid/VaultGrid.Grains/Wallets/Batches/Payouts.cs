@@ -23,6 +23,7 @@ internal static class Payouts
             Receipt = carrier.Receipt is { } receipt ? receipt with { Fee = 0 } : null,
             FreesId = carrier.FreesId,
             IsRejected = carrier.IsRejected,
+            IsAbandoned = carrier.IsAbandoned,
             Changed = carrier.Changed,
         };
 

@@ -17,6 +17,8 @@ internal sealed class AddressIssuer(
     private readonly DerivationPath _branch = chain.Family.DepositBranchOf(DerivationPath.Parse(account.Path).Value);
     private readonly AddressClaims _claims = new(chain.Id, store, accounts);
 
+    private delegate Outcome<List<WatchedAddress>> Deriver(IEnumerable<(string Reference, uint Index)> places);
+
     public async Task<Outcome<WalletPage<WatchedAddress>>> IssueAsync(
         ImmutableArray<string> references,
         CancellationToken cancellationToken
@@ -24,10 +26,9 @@ internal sealed class AddressIssuer(
     {
         if (Check(references) is { } malformed)
             return malformed;
-        if (!(await WalletKey.FindAsync(grains, account, null, cancellationToken)).Is(out var key, out var refusal))
-            return refusal;
-        var addressAt = chain.DepositAddresses(account, key);
-        if (!(await BranchKeyAsync(key, cancellationToken)).Is(out var branch, out refusal))
+        if (await grains.WalletHoldAsync(cancellationToken) is { } hold)
+            return hold;
+        if (!(await DeriverAsync(cancellationToken)).Is(out var derive, out var refusal))
             return refusal;
 
         var issued = new Dictionary<string, WatchedAddress>();
@@ -35,12 +36,18 @@ internal sealed class AddressIssuer(
         {
             if (attempt == DepositPaths.Attempts)
                 return new Refusal(RefusalCode.WalletConflict, $"all addresses of '{missing[0]}' are taken: give it another reference");
-            if (!Derive(missing, attempt).Is(out var candidates, out refusal))
+            var places = missing.Select(reference => (reference, DepositPaths.IndexOf(account.Address, reference, attempt)));
+            if (!derive(places).Is(out var candidates, out refusal))
                 return refusal;
-            if (await AddAsync(candidates, cancellationToken) is { } unwatched)
+            if (await AddAsync(candidates.Select(one => one with { NeedsNote = true }), cancellationToken) is { } unwatched)
                 return unwatched;
         }
 
+        // A customer may pay to an address as soon as it is told, and must be credited also if the database forgets it.
+        var fresh = issued.Values.Where(address => address.NeedsNote is true).ToList();
+        if (await grains.NoteAsync(account, fresh.Select(NoteOf)) is { } unnoted)
+            return unnoted;
+        await store.ChangeAddressesAsync([.. fresh.Select(address => address with { NeedsNote = null })]);
         return new WalletPage<WatchedAddress>([.. references.Select(reference => issued[reference])]);
 
         async Task<List<string>> MissingAsync()
@@ -49,13 +56,67 @@ internal sealed class AddressIssuer(
                 issued[address.Reference!] = address;
             return [.. references.Except(issued.Keys)];
         }
+    }
 
-        Outcome<List<WatchedAddress>> Derive(List<string> missing, int attempt)
+    /// <summary>Gives references the addresses that the journal has for them. Answers them as they are stored.</summary>
+    public async Task<Outcome<Dictionary<string, WatchedAddress>>> RecoverAsync(AddressNote[] notes, CancellationToken cancellationToken)
+    {
+        var stored = await StoredAsync();
+        var missing = notes.Where(note => !stored.ContainsKey(note.Reference)).Select(note => (note.Reference, note.Index)).ToList();
+        if (missing.Count == 0)
+            return stored;
+        if (!(await DeriverAsync(cancellationToken)).Then(derive => derive(missing)).Is(out var derived, out var refusal))
+            return refusal;
+        if (await AddAsync(derived, cancellationToken) is { } unwatched)
+            return unwatched;
+        stored = await StoredAsync();
+        return notes.FirstOrDefault(note => !stored.ContainsKey(note.Reference)) is { } taken
+            ? new Refusal(RefusalCode.WalletConflict, $"the address of '{taken.Reference}' is watched for somebody else by now")
+            : stored;
+
+        async Task<Dictionary<string, WatchedAddress>> StoredAsync() =>
+            (await store.FindIssuedAsync(account.Name, notes.Select(note => note.Reference), cancellationToken)).ToDictionary(address =>
+                address.Reference!
+            );
+    }
+
+    /// <summary>Opens the hidden account that has swept a deposit address, where the database has forgotten it.</summary>
+    public async Task<Refusal?> RecoverPayerAsync(uint index, CancellationToken cancellationToken)
+    {
+        if (await accounts.FindAccountAsync(WalletNames.OfDepositAddress(account.Name, index), cancellationToken) is not null)
+            return null;
+        if (!(await DeriverAsync(cancellationToken)).Then(derive => derive([("", index)])).Is(out var derived, out var refusal))
+            return refusal;
+        await accounts.AddPayerAsync(account, derived[0].Address, derived[0].Path);
+        return null;
+    }
+
+    private static AddressNote NoteOf(WatchedAddress address) =>
+        new()
+        {
+            Account = address.Account,
+            Reference = address.Reference!,
+            Index = DerivationPath.Parse(address.Path).Value.Steps[^1],
+            FirstBlock = address.FirstBlock,
+        };
+
+    private async Task<Outcome<Deriver>> DeriverAsync(CancellationToken cancellationToken)
+    {
+        if (account.Key is null)
+            return new Refusal(
+                RefusalCode.InputUnsupported,
+                $"deposit addresses need a key of the grid, and '{account.Name}' has your own"
+            );
+        if (!(await WalletKey.FindAsync(grains, account, null, cancellationToken)).Is(out var key, out var refusal))
+            return refusal;
+        var addressAt = chain.DepositAddresses(account, key);
+        if (!(await BranchKeyAsync(key, cancellationToken)).Is(out var branch, out refusal))
+            return refusal;
+        return new Deriver(places =>
         {
             var derived = new List<WatchedAddress>();
-            foreach (var reference in missing)
+            foreach (var (reference, index) in places)
             {
-                var index = DepositPaths.IndexOf(account.Address, reference, attempt);
                 var path = _branch.Child(index);
                 if (!branch.Derive(index).Then(child => addressAt(path, child)).Is(out var address, out var unspendable))
                     return unspendable with { Detail = $"{unspendable.Detail}: deposit addresses need the paths {_branch}/*" };
@@ -63,20 +124,13 @@ internal sealed class AddressIssuer(
             }
 
             return derived;
-        }
+        });
     }
 
-    private Refusal? Check(ImmutableArray<string> references)
-    {
-        if (account.Key is null)
-            return new Refusal(
-                RefusalCode.InputUnsupported,
-                $"deposit addresses need a key of the grid, and '{account.Name}' has your own"
-            );
-        return references.Length is 0 or > MostAtOnce
+    private static Refusal? Check(ImmutableArray<string> references) =>
+        references.Length is 0 or > MostAtOnce
             ? new Refusal(RefusalCode.InputMalformed, $"an order has 1 to {MostAtOnce} references, not {references.Length}")
             : references.Select(DepositPaths.CheckReference).FirstOrDefault(fault => fault is not null);
-    }
 
     private async Task<Outcome<ExtendedPublicKey>> BranchKeyAsync(WalletKey key, CancellationToken cancellationToken)
     {
@@ -91,7 +145,7 @@ internal sealed class AddressIssuer(
         return derived;
     }
 
-    private async Task<Refusal?> AddAsync(List<WatchedAddress> candidates, CancellationToken cancellationToken)
+    private async Task<Refusal?> AddAsync(IEnumerable<WatchedAddress> candidates, CancellationToken cancellationToken)
     {
         if (await store.FindAddressAsync(chain.Id, account.Address, account.Name, cancellationToken) is null)
         {
@@ -101,7 +155,7 @@ internal sealed class AddressIssuer(
         }
 
         var free = candidates.ToList();
-        foreach (var other in await store.FindAddressesAsync(candidates.Select(one => one.Address), cancellationToken))
+        foreach (var other in await store.FindAddressesAsync([.. free.Select(one => one.Address)], cancellationToken))
         {
             if (await _claims.IsGridsAsync(other, cancellationToken))
                 free.RemoveAll(one => one.Address == other.Address && one.Reference != other.Reference);

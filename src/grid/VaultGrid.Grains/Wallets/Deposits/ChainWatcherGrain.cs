@@ -70,11 +70,17 @@ internal sealed partial class ChainWatcherGrain(
         {
             for (var hasMore = true; hasMore && !cancellationToken.IsCancellationRequested; )
             {
-                var step = await _turns.TakeAsync(() => _watcher!.StepAsync(cancellationToken));
+                var step = await GrainFactory.WalletHoldAsync(cancellationToken) is { } hold
+                    ? hold
+                    : await _turns.TakeAsync(() => _watcher!.StepAsync(cancellationToken));
                 if (step.Refusal is { } trouble && trouble.Code != _trouble?.Code)
                     LogHeldUp(logger, Chain, trouble.Detail);
                 (_trouble, hasMore) = (step.Refusal, step is { Refusal: null, Value: true });
             }
+        }
+        catch (SiloUnavailableException)
+        {
+            // This silo is stopping, and the next goes on.
         }
         catch (Exception exception) when (exception.MayPass())
         {

@@ -18,6 +18,9 @@ public interface IDepositStore
     /// <summary>Adds deposit addresses, but none whose reference has one in its account, or which is given out on its chain.</summary>
     Task AddAddressesAsync(IReadOnlyList<WatchedAddress> addresses);
 
+    /// <summary>Stores new records of deposit addresses.</summary>
+    Task ChangeAddressesAsync(IReadOnlyList<WatchedAddress> addresses);
+
     /// <summary>An address of an account, if it is watched.</summary>
     Task<WatchedAddress?> FindAddressAsync(string chain, string address, string account, CancellationToken cancellationToken);
 

@@ -69,6 +69,14 @@ internal static class WalletOperations
         Call = (grid, account, cancel) => grid.Wallet.RepairAccountAsync(account, cancel),
     };
 
+    public static readonly Operation<WalletRepairOrder, WalletRepairStatus> RepairWallet = new(Group)
+    {
+        Summary = "Takes back what a restored database has forgotten, and lets the wallet go on.",
+        Route = IdempotentPost("/wallet/repair", Body<WalletRepairOrder>()),
+        Needs = _ => On(Right.Operate, RightsScope.Grid),
+        Call = (grid, body, cancel) => grid.Wallet.RepairAsync(body, cancel),
+    };
+
     public static readonly Operation<(string Account, PaymentOrder Body), PaymentStatus> PreviewPayment = new(Group)
     {
         Summary = "Builds and explains a payment, and keeps nothing.",

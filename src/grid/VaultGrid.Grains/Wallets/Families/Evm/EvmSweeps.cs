@@ -59,20 +59,7 @@ internal sealed class EvmSweeps(
                 return null;
         }
 
-        var account = terms.Account;
-        var payer = new WalletAccount
-        {
-            Name = WalletNames.OfDepositAddress(account.Name, DerivationPath.Parse(first.Path).Value.Steps[^1]),
-            Parent = account.Name,
-            Chain = account.Chain,
-            Address = first.Address,
-            Path = first.Path,
-            Clusters = account.Clusters,
-            KeyId = account.KeyId,
-            Key = account.Key,
-            ImportedPath = account.ImportedPath,
-        };
-        await wallet.AddAsync(payer, $"{payer.Chain} {payer.Address} deposits of {account.Name}");
+        var payer = await wallet.AddPayerAsync(terms.Account, first.Address, first.Path);
         return sweep with { Payer = payer.Name, From = payer.Address, Path = payer.Path };
     }
 

@@ -1,0 +1,67 @@
+namespace VaultGrid.Grains;
+
+/// <summary>
+/// The wallet's journal in the enclaves' audit logs (key: <see cref="IGridGrain.Key"/>). A note is written after its change is stored, and
+/// before anybody can act on that. So a note that the database lacks shows that the database went back, and says what it has forgotten.
+/// </summary>
+[Alias("vg.wallet.journal.v1")]
+public interface IWalletJournalGrain : IGrainWithStringKey
+{
+    /// <summary>Why the wallet must stand still; null where it may go on.</summary>
+    /// <param name="rereads">True also asks the database, which may have gone back under running silos.</param>
+    /// <param name="cancellationToken">Gives up waiting.</param>
+    [Alias("check")]
+    Task<WalletHold?> CheckAsync(bool rereads, CancellationToken cancellationToken);
+
+    /// <summary>Has enclaves write notes, those of the given clusters if any of them answers.</summary>
+    [Alias("note")]
+    Task<Answer<Nothing>> NoteAsync(
+        ImmutableArray<ClusterId> clusters,
+        ImmutableArray<WalletNote> notes,
+        CancellationToken cancellationToken
+    );
+
+    /// <summary>Compares notes with the database before a cluster's merged log takes them in, at this position or later.</summary>
+    [Alias("compare")]
+    Task CompareAsync(ClusterId cluster, ulong position, ImmutableArray<WalletNote> notes, CancellationToken cancellationToken);
+
+    /// <summary>Takes back all that the database has forgotten, and ends the hold unless something is lacking that isn't accepted.</summary>
+    [Alias("repair")]
+    Task<Answer<WalletRepairReport>> RepairAsync(bool acceptsLacks, CancellationToken cancellationToken);
+}
+
+/// <summary>The wallet stands still.</summary>
+/// <param name="Detail">The cause and the way out.</param>
+[GenerateSerializer, Immutable, Alias("vg.wallet.hold.v1")]
+public sealed record WalletHold([property: Id(0)] string Detail)
+{
+    /// <summary>True where the database went back; false while that is not known yet.</summary>
+    [Id(1)]
+    public bool IsAlarm { get; init; }
+
+    /// <summary>True once accounts have their forgotten payments back, and may look for them on the chain.</summary>
+    [Id(2)]
+    public bool IsRecovered { get; init; }
+
+    /// <summary>What a caller hears. It may repeat its call.</summary>
+    public Refusal ToRefusal() => new(RefusalCode.GridUnavailable, Detail);
+}
+
+/// <summary>What a repair has found. The members are those of the SDK's <c>WalletRepairStatus</c>.</summary>
+[GenerateSerializer, Immutable, Alias("vg.wallet.repair.v1")]
+public sealed record WalletRepairReport(
+    [property: Id(0)] bool IsHeld,
+    [property: Id(1)] DateTimeOffset? Noticed,
+    [property: Id(2)] ImmutableArray<RecoveredAccountReport> Accounts,
+    [property: Id(3)] ImmutableArray<string> Lacks,
+    [property: Id(4)] ImmutableArray<string> Tasks
+);
+
+/// <summary>What the journal has of one account since the backup. The members are those of the SDK's <c>RecoveredAccount</c>.</summary>
+[GenerateSerializer, Immutable, Alias("vg.wallet.repair-account.v1")]
+public sealed record RecoveredAccountReport(
+    [property: Id(0)] string Name,
+    [property: Id(1)] int Sent,
+    [property: Id(2)] int Dropped,
+    [property: Id(3)] int Addresses
+);

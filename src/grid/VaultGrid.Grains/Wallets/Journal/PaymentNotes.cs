@@ -1,0 +1,134 @@
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>How payments become notes of the journal, and notes payments again. Pure.</summary>
+internal static class PaymentNotes
+{
+    private const string Forgotten = "taken from the enclaves' logs after the database went back";
+
+    /// <summary>The word in the types of events and in the actions of the audit log.</summary>
+    public static string Name(this PaymentFate fate) =>
+        fate switch
+        {
+            PaymentFate.Freed => "freed",
+            PaymentFate.Dropped => "dropped",
+            PaymentFate.Abandoned => "abandoned",
+            _ => "sent",
+        };
+
+    /// <summary>What it means that a payment is in the state <see cref="PaymentState.Dropped"/>.</summary>
+    public static PaymentFate FateOfDropped(this Payment payment) =>
+        payment switch
+        {
+            { FreesId: true } => PaymentFate.Freed,
+            { IsAbandoned: true } => PaymentFate.Abandoned,
+            _ => PaymentFate.Dropped,
+        };
+
+    /// <summary>True where it is dropped and its orderer may act on that. A gap's filler has none.</summary>
+    public static bool IsDroppedOrder(this Payment payment) => payment is { State: PaymentState.Dropped, Order: not null };
+
+    /// <summary>The note of a dropped payment, or else of its newest signed transaction.</summary>
+    public static PaymentNote ToNote(this Payment payment)
+    {
+        var sent = payment.State == PaymentState.Dropped ? null : payment.LastSigned();
+        return new PaymentNote
+        {
+            Account = payment.Account,
+            Id = payment.Id,
+            Number = payment.Number,
+            Fate = sent is null ? payment.FateOfDropped() : PaymentFate.Sent,
+            Hash = sent?.Hash,
+            Terms = new NotedTerms(
+                payment.Order,
+                payment.To,
+                payment.Amount,
+                payment.Asset.Contract,
+                payment.Nonce,
+                sent?.MaxFee ?? 0,
+                sent?.Cancels ?? false,
+                payment.Sweep
+            ),
+        };
+    }
+
+    /// <summary>True where a stored payment has what a note says, or has moved on from there.</summary>
+    public static bool Knows(this Payment? stored, PaymentNote note) =>
+        stored is not null
+        && (
+            note.Fate == PaymentFate.Sent
+                ? stored.Versions.Any(version => version.Hash == note.Hash)
+                : stored.Number > note.Number
+                    || stored.State == PaymentState.Dropped && stored.Number == note.Number
+                    || stored.LastSigned() is not null
+        );
+
+    /// <summary>The note that decides what has become of an id.</summary>
+    public static PaymentNote Decisive(IEnumerable<PaymentNote> notes) => notes.MaxBy(note => (note.Fate, note.Number))!;
+
+    /// <summary>True where a payment is the order that a note is about, and no earlier one that has freed the id since.</summary>
+    public static bool IsOrderOf(this Payment payment, PaymentNote note) =>
+        (payment.Number, payment.Order, payment.Nonce) == (note.Number, note.Terms!.Order, note.Terms.Nonce);
+
+    /// <summary>An order of which the database has nothing. Its purpose, its caller and its batch are lost.</summary>
+    public static Payment ToPayment(this PaymentNote note, WalletAccount account, AssetUnit asset, AssetUnit coin) =>
+        new()
+        {
+            Account = account.Name,
+            Id = note.Id,
+            Number = account.Payments + 1,
+            Order = note.Terms!.Order,
+            Chain = account.Chain,
+            To = note.Terms.To,
+            Amount = note.Terms.Amount,
+            Asset = asset,
+            Coin = coin,
+            Purpose = Forgotten,
+            Nonce = note.Terms.Nonce,
+            Sweep = note.Terms.Sweep,
+            Versions = [VersionOf(note with { Hash = null })],
+            Caller = "unknown",
+            Ordered = note.Time,
+        };
+
+    /// <summary>The payment as its notes have left it. The signed bytes are lost, so only the chain can take it further.</summary>
+    public static Payment After(this Payment payment, IReadOnlyList<PaymentNote> notes)
+    {
+        var fate = Decisive(notes).Fate;
+        if (fate != PaymentFate.Sent)
+        {
+            return payment with
+            {
+                State = PaymentState.Dropped,
+                Detail = $"it had ended so; {Forgotten}",
+                FreesId = fate == PaymentFate.Freed,
+                IsAbandoned = fate == PaymentFate.Abandoned,
+            };
+        }
+
+        var lost = notes.Where(note => note.Fate == PaymentFate.Sent && !payment.Knows(note)).DistinctBy(note => note.Hash);
+        return payment with
+        {
+            State = PaymentState.Sent,
+            Versions = [.. payment.Versions.Where(version => version.Hash is not null), .. lost.Select(VersionOf)],
+            Receipt = null,
+            Moves = [],
+            Detail = null,
+            Hindrance = null,
+            BlockedBy = null,
+            FreesId = false,
+            IsAbandoned = false,
+            IsRejected = false,
+        };
+    }
+
+    private static PaymentVersion VersionOf(PaymentNote note) =>
+        new()
+        {
+            Transaction = default,
+            Cancels = note.Terms!.Cancels,
+            MaxFee = note.Terms.MaxFee,
+            FeeCeiling = note.Terms.MaxFee,
+            Expires = note.Time,
+            Hash = note.Hash,
+        };
+}

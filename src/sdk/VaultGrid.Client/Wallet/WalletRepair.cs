@@ -1,0 +1,31 @@
+namespace VaultGrid.Client;
+
+/// <summary>Asks for the repair of a wallet whose database went back.</summary>
+public sealed record WalletRepairOrder
+{
+    /// <summary>True ends the hold despite what it lacks. An id that only the missing part knows can then be paid again.</summary>
+    public bool? AcceptLacks { get; init; }
+}
+
+/// <summary>What the repair of the wallet has found.</summary>
+/// <param name="IsHeld">True where the wallet still stands still.</param>
+/// <param name="Accounts">The accounts of which enclaves have noted something since the backup.</param>
+/// <param name="Lacks">What could not be read or taken back, each with its way out.</param>
+/// <param name="Tasks">What is left for the operator now that the hold has ended.</param>
+public sealed record WalletRepairStatus(
+    bool IsHeld,
+    IReadOnlyList<RecoveredAccount> Accounts,
+    IReadOnlyList<string> Lacks,
+    IReadOnlyList<string> Tasks
+)
+{
+    /// <summary>When the database was found to have gone back; absent where it has not.</summary>
+    public DateTimeOffset? Noticed { get; init; }
+}
+
+/// <summary>What enclaves have noted of an account since a backup.</summary>
+/// <param name="Name">The account.</param>
+/// <param name="Sent">How many payments were sent, those of its sweeps among them.</param>
+/// <param name="Dropped">How many were dropped, freed or abandoned.</param>
+/// <param name="Addresses">How many deposit addresses were given out.</param>
+public sealed record RecoveredAccount(string Name, int Sent, int Dropped, int Addresses);

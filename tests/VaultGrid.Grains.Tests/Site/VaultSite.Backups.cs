@@ -1,0 +1,36 @@
+namespace VaultGrid.Grains.Tests;
+
+/// <content>Backups of the silo's SQLite files, made and restored as docs/backup.md says.</content>
+internal sealed partial class VaultSite
+{
+    private string SiloFolder => Path.Combine(_directory.FullName, "silo");
+
+    /// <summary>Answers the copy's folder.</summary>
+    public async Task<string> BackUpDatabaseAsync()
+    {
+        var copy = Path.Combine(_directory.FullName, $"backup-{Guid.NewGuid():N}");
+        await StopSiloAsync();
+        CopyFolder(SiloFolder, copy);
+        await StartSiloAsync();
+        return copy;
+    }
+
+    /// <summary>The database alone goes back; enclaves and chains go on.</summary>
+    public async Task RestoreDatabaseAsync(string backup)
+    {
+        await StopSiloAsync();
+        Directory.Delete(SiloFolder, recursive: true);
+        CopyFolder(backup, SiloFolder);
+        await StartSiloAsync();
+    }
+
+    private static void CopyFolder(string from, string to)
+    {
+        foreach (var file in Directory.EnumerateFiles(from, "*", SearchOption.AllDirectories))
+        {
+            var target = Path.Combine(to, Path.GetRelativePath(from, file));
+            Directory.CreateDirectory(Path.GetDirectoryName(target)!);
+            File.Copy(file, target);
+        }
+    }
+}
