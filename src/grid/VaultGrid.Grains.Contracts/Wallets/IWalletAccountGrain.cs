@@ -34,6 +34,10 @@ public interface IWalletAccountGrain : IGrainWithStringKey
     [Alias("recover")]
     Task<Answer<Nothing>> RecoverAsync(ImmutableArray<PaymentNote> notes, CancellationToken cancellationToken);
 
+    /// <summary>Refuses where the chain shows a use of its key that none of its payments explains, and says which.</summary>
+    [Alias("explain")]
+    Task<Answer<Nothing>> ExplainChainAsync(CancellationToken cancellationToken);
+
     /// <summary>Goes on with its payments; with the named one at once.</summary>
     [Alias("wake")]
     Task WakeAsync(string? payment, CancellationToken cancellationToken);

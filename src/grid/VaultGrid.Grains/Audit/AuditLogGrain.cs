@@ -48,9 +48,11 @@ internal sealed partial class AuditLogGrain(IAuditStore store, TimeProvider time
     {
         var nodes = (await GrainFactory.GetGrain<IGridGrain>(IGridGrain.Key).GetNodesAsync(cancellationToken)).Of(_cluster);
         var ended = new Dictionary<NodeId, LogStanding>();
+        var goesOn = false;
         for (var round = 0; round < RoundsAtOnce && ended.Count < nodes.Length; round++)
         {
-            var merge = new AuditMerge(await store.LoadAsync(_cluster, cancellationToken));
+            var log = await store.LoadAsync(_cluster, cancellationToken);
+            var merge = new AuditMerge(log);
             var behind = nodes.Except(ended.Keys);
             var parts = await Task.WhenAll(behind.Select(async node => (Node: node, Part: await AskAsync(node, merge, cancellationToken))));
             foreach (var (node, answer) in parts)
@@ -61,7 +63,11 @@ internal sealed partial class AuditLogGrain(IAuditStore store, TimeProvider time
                     ended[node] = StandingOf(answer, merge);
             }
 
-            // First, since what is merged is not looked at again.
+            // The wallet's journal hears first, since what is merged is not looked at again.
+            var chains = parts.Select(asked => asked.Part.Is(out var part, out _) ? Chain(part) : null).ToHashSet();
+            goesOn = goesOn || log.Chains.Count == 0 || log.Chains.Any(known => chains.Contains(known.Chain));
+            if (!goesOn && merge.HasNews)
+                await GrainFactory.Journal().NoticeLostLogsAsync(_cluster, cancellationToken);
             if (JournalLines.Read(merge.Entries).ToImmutableArray() is [_, ..] notes)
                 await GrainFactory.Journal().CompareAsync(_cluster, merge.Append.Before, notes, cancellationToken);
 

@@ -54,6 +54,9 @@ internal sealed partial class WalletAccountGrain(
     public Task<Answer<Nothing>> RecoverAsync(ImmutableArray<PaymentNote> notes, CancellationToken cancellationToken) =>
         AtDeskAsync(desk => desk.RecoverAsync(notes, cancellationToken), cancellationToken);
 
+    public Task<Answer<Nothing>> ExplainChainAsync(CancellationToken cancellationToken) =>
+        AtDeskAsync(desk => desk.ExplainChainAsync(cancellationToken), cancellationToken);
+
     public Task WakeAsync(string? payment, CancellationToken cancellationToken) =>
         AtDeskAsync<Nothing>(
             async desk =>

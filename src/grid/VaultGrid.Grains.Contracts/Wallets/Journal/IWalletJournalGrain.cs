@@ -25,6 +25,10 @@ public interface IWalletJournalGrain : IGrainWithStringKey
     [Alias("compare")]
     Task CompareAsync(ClusterId cluster, ulong position, ImmutableArray<WalletNote> notes, CancellationToken cancellationToken);
 
+    /// <summary>No log that the database knows of a cluster goes on. If it went back, nothing can tell what it has forgotten.</summary>
+    [Alias("lost")]
+    Task NoticeLostLogsAsync(ClusterId cluster, CancellationToken cancellationToken);
+
     /// <summary>Takes back all that the database has forgotten, and ends the hold unless something is lacking that isn't accepted.</summary>
     [Alias("repair")]
     Task<Answer<WalletRepairReport>> RepairAsync(bool acceptsLacks, CancellationToken cancellationToken);
@@ -35,7 +39,7 @@ public interface IWalletJournalGrain : IGrainWithStringKey
 [GenerateSerializer, Immutable, Alias("vg.wallet.hold.v1")]
 public sealed record WalletHold([property: Id(0)] string Detail)
 {
-    /// <summary>True where the database went back; false while that is not known yet.</summary>
+    /// <summary>True where it takes a repair; false while the logs are still being compared.</summary>
     [Id(1)]
     public bool IsAlarm { get; init; }
 

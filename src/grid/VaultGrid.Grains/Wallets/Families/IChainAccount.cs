@@ -43,6 +43,9 @@ internal interface IChainAccount
     /// </summary>
     ulong? FirstUnsignedNonce();
 
+    /// <summary>What the chain has taken from the account that no payment explains, as far as the ledger alone can tell.</summary>
+    Task<Refusal?> FindUnexplainedAsync(CancellationToken cancellationToken) => Task.FromResult<Refusal?>(null);
+
     /// <summary>Hands a signed transaction to the nodes.</summary>
     Task<SendAnswer> SendAsync(PaymentVersion version, CancellationToken cancellationToken);
 

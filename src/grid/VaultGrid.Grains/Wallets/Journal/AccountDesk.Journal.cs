@@ -31,6 +31,12 @@ internal sealed partial class AccountDesk
         return Nothing.Value;
     }
 
+    public async Task<Outcome<Nothing>> ExplainChainAsync(CancellationToken cancellationToken)
+    {
+        await _ledger.Siblings.RefreshAsync();
+        return await _onChain.FindUnexplainedAsync(cancellationToken) is { } unexplained ? unexplained : Nothing.Value;
+    }
+
     private async Task RecoverAsync(List<PaymentNote> notes, ChainAssets assets, CancellationToken cancellationToken)
     {
         var decisive = PaymentNotes.Decisive(notes);

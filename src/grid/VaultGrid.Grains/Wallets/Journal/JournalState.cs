@@ -16,6 +16,10 @@ internal sealed record JournalState
     [Id(2)]
     public ImmutableArray<NodeId> Pruned { get; init; } = [];
 
+    /// <summary>The clusters whose nodes are all new, so that their notes are lost.</summary>
+    [Id(3)]
+    public ImmutableArray<ClusterId> Lost { get; init; } = [];
+
     /// <summary>Merged logs only grow, so a cluster's first place stands.</summary>
     public JournalState With(LogPlace place) =>
         From.Any(known => known.Cluster == place.Cluster) ? this : this with { From = From.Add(place) };

@@ -7,7 +7,8 @@ internal sealed class Recovery(IGrainFactory grains, IWalletStore store, IDeposi
 {
     private const int EntriesAtOnce = 4096,
         IdsAtOnce = 100,
-        AddressesAtOnce = 500;
+        AddressesAtOnce = 500,
+        AccountsAtOnce = 500;
 
     // Accounts with an address whose first blocks the watcher has passed without it.
     private readonly List<(WalletAccount Account, ulong From)> _rescans = [];
@@ -19,17 +20,20 @@ internal sealed class Recovery(IGrainFactory grains, IWalletStore store, IDeposi
 
     private static CancellationToken Never => CancellationToken.None;
 
-    public async Task RunAsync(ImmutableArray<LogPlace> from, IEnumerable<LogProgress> unread)
+    public async Task RunAsync(JournalState state, IEnumerable<LogProgress> unread)
     {
         Lacks.AddRange(unread.Select(LackOf));
         var notes = new List<WalletNote>();
-        foreach (var place in from)
+        foreach (var place in state.From)
             notes.AddRange(await ReadAsync(place));
         foreach (var ofAccount in notes.GroupBy(note => OwnerOf(note.Account)).OrderBy(group => group.Key, StringComparer.Ordinal))
         {
             if (await RecoverAsync(ofAccount.Key, [.. ofAccount]) is { } lack)
                 Lacks.Add($"account '{ofAccount.Key}': {lack.Detail}");
         }
+
+        if (!state.Lost.IsEmpty)
+            await HeedChainsAsync(state.Lost);
     }
 
     /// <summary>Begins the rescans that are needed. A chain takes one at a time, so it answers the commands for the others.</summary>
@@ -53,6 +57,22 @@ internal sealed class Recovery(IGrainFactory grains, IWalletStore store, IDeposi
             LogStanding.Diverged => $"the log of node {log.Node} doesn't continue what the database has: see 'vaultgrid audit verify'",
             _ => $"node {log.Node} doesn't answer, and may have notes that no other has: start it",
         };
+
+    // Without notes, only the chains show that something was paid, and not under which id.
+    private async Task HeedChainsAsync(ImmutableArray<ClusterId> lost)
+    {
+        Lacks.AddRange(
+            lost.Select(cluster => $"the notes of cluster {cluster} are lost with its nodes: if the database is a backup, compare by hand")
+        );
+        for (var after = ""; await store.ListAccountsAsync(after, AccountsAtOnce, Never) is [.., var last] page; after = last.Name)
+        {
+            foreach (var account in page)
+            {
+                if ((await grains.GetGrain<IWalletAccountGrain>(account.Name).ExplainChainAsync(Never)).Refusal is { } unexplained)
+                    Lacks.Add($"account '{account.Name}': {unexplained.Detail}");
+            }
+        }
+    }
 
     private static string OwnerOf(string account) => WalletNames.AsDepositAddress(account)?.Account ?? account;
 

@@ -19,10 +19,6 @@ internal sealed partial class WalletJournalGrain(
 {
     private const string AlarmKind = "database";
 
-    private const string WentBack =
-        "the wallet stands still, since its database went back: enclaves have noted payments or addresses that it lacks; "
-        + "an operator runs 'vaultgrid wallet repair'";
-
     // A caller waits this long for the logs, and then hears that it may ask again.
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(15);
 
@@ -50,7 +46,7 @@ internal sealed partial class WalletJournalGrain(
 
     private JournalEnclaves Enclaves => field ??= new(GrainFactory, time, NoticePrunedAsync);
 
-    private WalletHold? Hold => kept.State.Noticed is null ? null : new(WentBack) { IsAlarm = true, IsRecovered = _isRecovered };
+    private WalletHold? Hold => kept.State.Noticed is null ? null : new(WhyHeld(kept.State)) { IsAlarm = true, IsRecovered = _isRecovered };
 
     public async Task<WalletHold?> CheckAsync(bool rereads, CancellationToken cancellationToken)
     {
@@ -88,7 +84,13 @@ internal sealed partial class WalletJournalGrain(
     public async Task CompareAsync(ClusterId cluster, ulong position, ImmutableArray<WalletNote> notes, CancellationToken cancellationToken)
     {
         if (!await IsStoredAsync(notes, cancellationToken))
-            await HoldAsync(cluster, state => state.With(new LogPlace(cluster, position)));
+            await HoldAsync(state => state.With(new LogPlace(cluster, position)));
+    }
+
+    public async Task NoticeLostLogsAsync(ClusterId cluster, CancellationToken cancellationToken)
+    {
+        if (!kept.State.Lost.Contains(cluster) && await accounts.ListAccountsAsync("", 1, cancellationToken) is [_])
+            await HoldAsync(state => state with { Lost = state.Lost.Add(cluster) });
     }
 
     public async Task<Answer<WalletRepairReport>> RepairAsync(bool acceptsLacks, CancellationToken cancellationToken)
@@ -111,18 +113,25 @@ internal sealed partial class WalletJournalGrain(
         return new WalletRepairReport(!isOver, noticed, [.. found.Accounts], [.. found.Lacks], [.. tasks]);
     }
 
-    private Task NoticePrunedAsync(NodeId node) =>
-        kept.State.Pruned.Contains(node)
-            ? Task.CompletedTask
-            : HoldAsync(node.Cluster, state => state with { Pruned = state.Pruned.Add(node) });
+    private static string WhyHeld(JournalState state)
+    {
+        var cause = state is { From: [], Lost: [var cluster, ..] }
+            ? $"all nodes of cluster {cluster} are new: their logs can't tell whether its database went back"
+            : "its database went back: enclaves have noted what it lacks";
+        return $"the wallet stands still, since {cause}; an operator runs 'vaultgrid wallet repair'";
+    }
 
-    private Task<bool> HoldAsync(ClusterId cluster, Func<JournalState, JournalState> change) =>
+    private Task NoticePrunedAsync(NodeId node) =>
+        kept.State.Pruned.Contains(node) ? Task.CompletedTask : HoldAsync(state => state with { Pruned = state.Pruned.Add(node) });
+
+    private Task<bool> HoldAsync(Func<JournalState, JournalState> change) =>
         _changes.TakeAsync(async () =>
         {
             (_isRecovered, _finds, _repairing) = (false, _finds + 1, null);
+            var why = WhyHeld(change(kept.State));
             if (kept.State.Noticed is null)
-                LogWentBack(logger, cluster);
-            var noticed = kept.State.Noticed ?? await AnnounceAsync(NewEvent.AlarmRaised);
+                LogHeld(logger, why);
+            var noticed = kept.State.Noticed ?? await AnnounceAsync(NewEvent.AlarmRaised, why);
             await kept.WriteAsync(state => change(state) with { Noticed = noticed }, CancellationToken.None);
             return true;
         });
@@ -131,15 +140,16 @@ internal sealed partial class WalletJournalGrain(
     {
         if (!_isRecovered)
             return false;
+        var why = WhyHeld(kept.State);
         await kept.WriteAsync(state => new JournalState { Pruned = state.Pruned }, CancellationToken.None);
-        await AnnounceAsync(NewEvent.AlarmCleared);
+        await AnnounceAsync(NewEvent.AlarmCleared, why);
         return true;
     }
 
-    private async Task<DateTimeOffset> AnnounceAsync(Func<string?, long, DateTimeOffset, AlarmNotice, NewEvent> eventOf)
+    private async Task<DateTimeOffset> AnnounceAsync(Func<string?, long, DateTimeOffset, AlarmNotice, NewEvent> eventOf, string why)
     {
         var now = time.GetUtcNow();
-        await events.AppendAsync(eventOf(null, now.ToUnixTimeMilliseconds(), now, new AlarmNotice(AlarmKind, WentBack)));
+        await events.AppendAsync(eventOf(null, now.ToUnixTimeMilliseconds(), now, new AlarmNotice(AlarmKind, why)));
         return now;
     }
 
@@ -173,7 +183,7 @@ internal sealed partial class WalletJournalGrain(
         {
             var unread = await Enclaves.ReadAllAsync();
             var (finds, recovery) = (_finds, new Recovery(GrainFactory, accounts, deposits, logs, chains));
-            await recovery.RunAsync(kept.State.From, unread);
+            await recovery.RunAsync(kept.State, unread);
             _isRecovered = finds == _finds;
             return recovery;
         }
@@ -214,12 +224,8 @@ internal sealed partial class WalletJournalGrain(
         return work.IsCompleted;
     }
 
-    [LoggerMessage(
-        EventId = 7105,
-        Level = LogLevel.Error,
-        Message = "The database lacks what the wallet had noted in cluster {Cluster}. The wallet stands still until 'vaultgrid wallet repair'"
-    )]
-    private static partial void LogWentBack(ILogger logger, ClusterId cluster);
+    [LoggerMessage(EventId = 7105, Level = LogLevel.Error, Message = "Nothing is paid or credited: {Why}")]
+    private static partial void LogHeld(ILogger logger, string why);
 
     [LoggerMessage(EventId = 7106, Level = LogLevel.Warning, Message = "What the database has forgotten could not be taken back yet")]
     private static partial void LogInterrupted(ILogger logger, Exception exception);
