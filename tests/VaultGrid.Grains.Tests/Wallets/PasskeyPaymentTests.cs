@@ -44,15 +44,7 @@ public sealed class PasskeyPaymentTests(WalletSite site) : WalletTests(site)
         await account.UntilAsync("touched", Sent);
         Assert.Equal(payment.RequestId, (await account.SpeedUpAsync("touched")).Value.RequestId);
 
-        var lost = DateTimeOffset.UtcNow.AddMinutes(-5);
-        Assert.Null(
-            (
-                await grid.PublishAuthoritiesAsync(
-                    VaultSite.Pem(people.Bundle(people.AdminCa.List(2, lost, (passkeys[1].Serial, lost)))),
-                    Cancellation
-                )
-            ).Refusal
-        );
+        await Site.Site.RevokeAsync(passkeys[1]);
         var cancellation = (await account.CancelAsync("touched")).Value;
         Assert.NotEqual(payment.RequestId, cancellation.RequestId);
         await account.ApproveAsync(cancellation);

@@ -1,3 +1,5 @@
+using Orleans.Concurrency;
+
 namespace VaultGrid.Grains;
 
 /// <summary>
@@ -6,8 +8,8 @@ namespace VaultGrid.Grains;
 [Alias("vg.authorities.v1")]
 public interface IAuthoritiesGrain : IGrainWithStringKey
 {
-    /// <summary>Everything known; <c>resource.unknown</c> before the first bundle.</summary>
-    [Alias("get")]
+    /// <summary>Everything known; <c>resource.unknown</c> before the first bundle. It waits for no publication.</summary>
+    [Alias("get"), AlwaysInterleave]
     Task<Answer<AuthoritiesBundle>> GetAsync(CancellationToken cancellationToken);
 
     /// <summary>Adds a bundle to what is known. The first one's root is the grid's.</summary>

@@ -11,8 +11,8 @@ internal sealed partial class ApprovalRequestGrain : IRemindable
 
     private IGrainTimer? _executing;
 
-    // The approvers at this activation's last look, unless only time has to pass. Each try is a line of the audit log.
-    private ImmutableArray<string> _tried = [];
+    // The approvers' certificates at this activation's last look, unless only time has to pass. Each try is a line of the audit log.
+    private ImmutableArray<Hash256> _tried = [];
 
     public async Task<Answer<RequestReport>> ExecuteWhenApprovedAsync(ExecutionWish wish, CancellationToken cancellationToken)
     {
@@ -23,21 +23,23 @@ internal sealed partial class ApprovalRequestGrain : IRemindable
 
     public async Task ReceiveReminder(string reminderName, TickStatus status)
     {
-        if (
-            (await desk.OpenAsync(Id, CancellationToken.None)).Get().Value is
-            { State: RequestState.Open, ExecutesWhenApproved: true } report
-        )
-            ExecuteSoon(report);
+        var handling = await desk.OpenAsync(Id, CancellationToken.None);
+        if (handling.Get().Value is { State: RequestState.Open, ExecutesWhenApproved: true })
+            ExecuteSoon(handling);
         else if (await this.GetReminder(Executing) is { } reminder)
             await this.UnregisterReminder(reminder);
     }
 
-    private void ExecuteSoon(RequestReport? report)
+    // Not the names: whoever approves again under a new certificate may complete a set that was refused.
+    private static ImmutableArray<Hash256> CertificatesOf(RequestHandling handling) =>
+        [.. handling.Approvals.Select(approval => Hash256.Sha256(approval.Certificate.Span))];
+
+    private void ExecuteSoon(RequestHandling handling)
     {
         if (
             _executing is null
-            && report is { State: RequestState.Open, ExecutesWhenApproved: true }
-            && !report.Approvers.SequenceEqual(_tried)
+            && handling.Report is { State: RequestState.Open, ExecutesWhenApproved: true }
+            && !CertificatesOf(handling).SequenceEqual(_tried)
         )
             _executing = this.RegisterGrainTimer(
                 ExecuteIfApprovedAsync,
@@ -49,11 +51,11 @@ internal sealed partial class ApprovalRequestGrain : IRemindable
     {
         try
         {
-            ImmutableArray<string> approvers = [];
+            ImmutableArray<Hash256> approvers = [];
             var answer = await HandleAsync(
                 handling =>
                 {
-                    approvers = handling.Report?.Approvers ?? [];
+                    approvers = CertificatesOf(handling);
                     return handling.ExecuteIfApprovedAsync(rights, cancellationToken);
                 },
                 cancellationToken

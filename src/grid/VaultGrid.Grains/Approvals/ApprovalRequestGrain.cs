@@ -90,7 +90,7 @@ internal sealed partial class ApprovalRequestGrain(RequestDesk desk, IExecutionR
             finally
             {
                 GoOnLater(handling.Report);
-                ExecuteSoon(handling.Report);
+                ExecuteSoon(handling);
             }
         }
     }

@@ -10,7 +10,7 @@ namespace VaultGrid.Grains.Approvals;
 internal sealed class ApprovalScreen(AuthoritiesView authorities, PolicyView policies, CertificateSightings sightings, TimeProvider time)
 {
     /// <summary>Adds an approval to those gathered.</summary>
-    /// <returns>The approvals, unchanged where this administrator has approved before; or why this one can't count.</returns>
+    /// <returns>The approvals, unchanged where this administrator's stands already; or why this one can't count.</returns>
     public async Task<Outcome<Gathered>> AddAsync(
         IGrainFactory grains,
         RequestDocument request,
@@ -23,6 +23,17 @@ internal sealed class ApprovalScreen(AuthoritiesView authorities, PolicyView pol
 
         // News that arrived a moment ago must not make a good approval look bad.
         return outcome.Refusal is null ? outcome : await AddAsync(grains, request, gathered, approval, fresh: true, cancellationToken);
+    }
+
+    /// <summary>Those whose certificates aren't revoked, expired or of a CA that has ended, by the grid's newest lists.</summary>
+    public async Task<Gathered> StandingAsync(
+        IGrainFactory grains,
+        ImmutableArray<GivenApproval> approvals,
+        CancellationToken cancellationToken
+    )
+    {
+        var trusted = await authorities.GetAsync(grains, fresh: true, cancellationToken);
+        return Recall(trusted is null ? approvals : approvals.RemoveAll(approval => HasLapsed(CertificateOf(approval), trusted)));
     }
 
     /// <summary>The enclaves' check of rejections, under the newest revocation lists that the grid has.</summary>
@@ -58,8 +69,13 @@ internal sealed class ApprovalScreen(AuthoritiesView authorities, PolicyView pol
             );
 
         var admin = PolicyAdmin.Of(certificate);
-        if (gathered.Admins.Contains(admin))
-            return gathered;
+        if (gathered.Admins.IndexOf(admin) is >= 0 and var own)
+        {
+            if (!Succeeds(certificate, CertificateOf(gathered.Approvals[own]), trusted))
+                return gathered;
+            gathered = gathered.Without(own);
+        }
+
         var policy = await policies.FindAsync(grains, request.Request, own => own.Lists(admin), cancellationToken);
         var passkeys = policy?.Passkeys;
 
@@ -69,7 +85,7 @@ internal sealed class ApprovalScreen(AuthoritiesView authorities, PolicyView pol
 
         // What a passkey approved gives way to its holder's next approval: the passkey may be revoked, or the request may lack an own key.
         if (before >= 0 && passkeys?.Find(gathered.Admins[before]) is not null)
-            gathered = new Gathered(gathered.Approvals.RemoveAt(before), gathered.Admins.RemoveAt(before));
+            gathered = gathered.Without(before);
         if (gathered.Admins.Where(IsPeer).Any(other => other.Identity == admin.Identity || other.Key == admin.Key))
             return new Refusal(
                 RefusalCode.ApprovalDuplicate,
@@ -99,6 +115,24 @@ internal sealed class ApprovalScreen(AuthoritiesView authorities, PolicyView pol
         return new Gathered(gathered.Approvals.Add(approval), gathered.Admins.Add(admin));
     }
 
+    // While two CAs count, an approval under the new one must outlast the old one. Repeating the earlier approval doesn't undo that.
+    private bool Succeeds(RoleCertificate next, RoleCertificate earlier, TrustedAuthorities? trusted) =>
+        trusted is not null
+        && !PublicBytes.Equal(next.Der.Span, earlier.Der.Span)
+        && Verify(next, trusted).Refusal is null
+        && (next.NotBefore >= earlier.NotBefore || HasLapsed(earlier, trusted));
+
+    // Only what nothing cures: a list that is missing or overdue comes, and a clock that is behind the approver's catches up.
+    private bool HasLapsed(RoleCertificate certificate, TrustedAuthorities trusted) =>
+        Verify(certificate, trusted, OverdueLists.Tolerated).Refusal?.Code switch
+        {
+            null or RefusalCode.RevocationsMissing => false,
+            RefusalCode.CertificateExpired => time.GetUtcNow() >= certificate.NotBefore,
+            _ => true,
+        };
+
+    private RoleCertificate CertificateOf(GivenApproval approval) => authorities.Certificates.Parse(approval.Certificate.Span).Value;
+
     private Outcome<RoleCertificate> Verify(
         RoleCertificate certificate,
         TrustedAuthorities trusted,
@@ -117,8 +151,13 @@ internal sealed class ApprovalScreen(AuthoritiesView authorities, PolicyView pol
 
     /// <summary>The administrators of approvals that were screened before.</summary>
     public Gathered Recall(ImmutableArray<GivenApproval> approvals) =>
-        new(approvals, [.. approvals.Select(approval => PolicyAdmin.Of(authorities.Certificates.Parse(approval.Certificate.Span).Value))]);
+        new(approvals, [.. approvals.Select(approval => PolicyAdmin.Of(CertificateOf(approval)))]);
 }
 
 /// <summary>Approvals with who gave them, in the order in which they came.</summary>
-internal sealed record Gathered(ImmutableArray<GivenApproval> Approvals, ImmutableArray<PolicyAdmin> Admins);
+internal sealed record Gathered(ImmutableArray<GivenApproval> Approvals, ImmutableArray<PolicyAdmin> Admins)
+{
+    public ImmutableArray<string> Identities => [.. Admins.Select(admin => admin.Identity)];
+
+    public Gathered Without(int place) => new(Approvals.RemoveAt(place), Admins.RemoveAt(place));
+}

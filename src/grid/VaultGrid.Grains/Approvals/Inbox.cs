@@ -23,7 +23,7 @@ internal sealed class Inbox(RequestDesk desk, string admin)
         var waiting = ImmutableArray.CreateBuilder<RequestReport>();
         foreach (var listed in page.Requests.Where(one => one.State == RequestState.Open && one.Expires >= now && !one.IsRejectedBy(admin)))
         {
-            var record = await desk.Records.FindAsync(listed.RequestId, cancellationToken);
+            var record = await desk.FindAsync(listed.RequestId, cancellationToken);
             if (record.Report is not { } report || await FindPolicyAsync(report, cancellationToken) is not { } policy)
                 continue;
 

@@ -57,7 +57,38 @@ internal sealed class RequestDesk(
 
     /// <summary>Reads a request's record, for one command.</summary>
     public async ValueTask<RequestHandling> OpenAsync(RequestId request, CancellationToken cancellationToken) =>
-        new(this, request, await records.FindAsync(request, cancellationToken));
+        new(this, request, await FindAsync(request, cancellationToken));
+
+    /// <summary>A request's record: while it is open, with the approvals that still count; afterwards as it ended.</summary>
+    public async ValueTask<RequestRecord> FindAsync(RequestId request, CancellationToken cancellationToken)
+    {
+        var record = await records.FindAsync(request, cancellationToken);
+        return record.Report is { State: RequestState.Open } ? await this.WithoutLapsedAsync(record, cancellationToken) : record;
+    }
+
+    /// <summary>The same for a page of the history, whose rows have no certificates.</summary>
+    public async Task<HistoryPage> RecountAsync(HistoryPage page, CancellationToken cancellationToken)
+    {
+        var rows = ImmutableArray.CreateBuilder<RequestReport>(page.Requests.Length);
+        foreach (var row in page.Requests)
+        {
+            rows.Add(
+                row is { State: RequestState.Open, Approvers.IsEmpty: false }
+                && await FindAsync(row.RequestId, cancellationToken) is { HasLapsed: true, Report: { } now }
+                    ? row with
+                    {
+                        Approvers = now.Approvers,
+                        Parts = now.Parts,
+                    }
+                    : row
+            );
+        }
+
+        return page with
+        {
+            Requests = rows.MoveToImmutable(),
+        };
+    }
 
     /// <summary>Files a request.</summary>
     public async Task<Answer<RequestReport>> SubmitAsync(RequestId request, SubmitRequest command, CancellationToken cancellationToken)

@@ -9,11 +9,16 @@ namespace VaultGrid.Grains.Approvals;
 internal sealed partial class RequestHandling
 {
     // Null where the request goes on.
-    private async ValueTask<Answer<RequestReport>?> ClosedAsync(RequestReport report, CancellationToken cancellationToken) =>
-        report is { State: RequestState.Done or RequestState.Expired, Clusters.IsDefaultOrEmpty: false }
-        && await TakesLateApprovalsAsync(cancellationToken)
-            ? null
-            : Closed(report);
+    private async ValueTask<Answer<RequestReport>?> ClosedAsync(RequestReport report, CancellationToken cancellationToken)
+    {
+        if (
+            report is not { State: RequestState.Done or RequestState.Expired, Clusters.IsDefaultOrEmpty: false }
+            || !await TakesLateApprovalsAsync(cancellationToken)
+        )
+            return Closed(report);
+        _record = await desk.WithoutLapsedAsync(_record, cancellationToken);
+        return null;
+    }
 
     private async ValueTask<Outcome<RequestReport>> FileEvenLateAsync(SubmitRequest command, CancellationToken cancellationToken)
     {

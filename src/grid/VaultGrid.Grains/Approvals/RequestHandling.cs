@@ -15,6 +15,9 @@ internal sealed partial class RequestHandling(RequestDesk desk, RequestId id, Re
     /// <summary>The request as it is stored; null where it is not.</summary>
     public RequestReport? Report => _record.Report;
 
+    /// <summary>Its approvals.</summary>
+    public ImmutableArray<GivenApproval> Approvals => _record.Approvals;
+
     private RequestDocument Document => _document ??= RecentRequests.Read(Report!.Request.Span).Value;
 
     private DateTimeOffset Now => desk.Time.GetUtcNow();
@@ -109,11 +112,7 @@ internal sealed partial class RequestHandling(RequestDesk desk, RequestId id, Re
         return RequestDecisions.WhyClosed(report) is { } why ? why : report;
     }
 
-    private static RequestReport With(RequestReport report, Gathered gathered) =>
-        report with
-        {
-            Approvers = [.. gathered.Admins.Select(admin => admin.Identity)],
-        };
+    private static RequestReport With(RequestReport report, Gathered gathered) => report with { Approvers = gathered.Identities };
 
     private static ImmutableArray<ClusterId> ClustersOf(RequestReport report) =>
         report.Clusters.IsEmpty ? [report.Cluster] : report.Clusters;
@@ -155,7 +154,7 @@ internal sealed partial class RequestHandling(RequestDesk desk, RequestId id, Re
             gathered = next;
         }
 
-        if (gathered.Admins.Select(admin => admin.Identity).FirstOrDefault(admin => Report?.IsRejectedBy(admin) is true) is { } rejecter)
+        if (gathered.Identities.FirstOrDefault(admin => Report?.IsRejectedBy(admin) is true) is { } rejecter)
             return new Refusal(RefusalCode.ApprovalDuplicate, $"{rejecter} has rejected the request, and can't approve it any more");
         desk.Instruments.OnApproved(gathered.Approvals.Length - _record.Approvals.Length);
         return gathered;

@@ -12,6 +12,9 @@ public sealed record RequestRecord
     /// <summary>The approvals gathered, each as far as could be told a good one.</summary>
     public ImmutableArray<GivenApproval> Approvals { get; init; } = [];
 
+    /// <summary>Whether the row that this was read from has further approvals, which count no more. Never stored.</summary>
+    public bool HasLapsed { get; init; }
+
     /// <summary>The node that was about to carry it out: asked first after a crash, because it may have done so.</summary>
     public NodeId? Tried { get; init; }
 

@@ -58,12 +58,12 @@ internal sealed class GridBridgeGrain(BridgeAdmission admission, RequestDesk req
     public Task<Answer<HistoryPage>> ListRequestsAsync(HistoryQuery query, CancellationToken cancellationToken) =>
         EnterAsync<HistoryPage>(async () =>
         {
-            if (query.Awaits is not { } admin)
-                return await history.ListAsync(query, cancellationToken);
-            var open = await history.ListAsync(query with { State = query.State ?? RequestState.Open }, cancellationToken);
-            if (!open.Is(out var page, out var refusal))
+            var wanted = query.Awaits is null ? query : query with { State = query.State ?? RequestState.Open };
+            if (!(await history.ListAsync(wanted, cancellationToken)).Is(out var page, out var refusal))
                 return refusal;
-            return await new Inbox(requests, admin).NarrowAsync(page, cancellationToken);
+            if (query.Awaits is { } admin)
+                page = await new Inbox(requests, admin).NarrowAsync(page, cancellationToken);
+            return await requests.RecountAsync(page, cancellationToken);
         });
 
     public Task<Answer<KeySafetyReport>> ListKeySafetyAsync(bool fresh, CancellationToken cancellationToken) =>

@@ -41,7 +41,7 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
             return payment;
 
         using var turn = await _turns.TakeAsync(id, cancellationToken);
-        var record = await desk.Records.FindAsync(id, cancellationToken);
+        var record = await desk.FindAsync(id, cancellationToken);
         if (record.Report is { State: not RequestState.Open } closed)
             return await CloseAsync(payment, version, closed);
         if (
@@ -57,7 +57,7 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
             return (await desk.SubmitAsync(id, SubmissionOf(payment, version), cancellationToken)).Refusal is { } unfiled
                 ? await NoteAsync(payment, version, unfiled.Detail)
                 : payment;
-        if (record.Approvals.IsEmpty)
+        if (record is { Approvals.IsEmpty: true, HasLapsed: false })
             return payment;
         if (await LackAsync(version, record.Approvals, cancellationToken) is { } lack)
             return await NoteAsync(payment, version, lack);
@@ -197,10 +197,8 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
         CancellationToken cancellationToken
     )
     {
-        var command = new ExecuteRequest(
-            SubmissionOf(payment, version),
-            (await desk.Records.FindAsync(approved, cancellationToken)).Approvals
-        );
+        var first = await desk.WithoutLapsedAsync(await desk.Records.FindAsync(approved, cancellationToken), cancellationToken);
+        var command = new ExecuteRequest(SubmissionOf(payment, version), first.Approvals);
         if (
             (await desk.GrainOf(version.RequestId!.Value).ExecuteApprovedAsync(command, cancellationToken))
                 .ToOutcome()

@@ -18,7 +18,9 @@ internal sealed partial class RequestHandling
             return refusal;
         var sites = request.Policies is null ? null : await SiteTally.OfAsync(desk, request, cancellationToken);
         var hasQuorum = sites?.AreEnough(desk.Screen.Recall(_record.Approvals).Admins) ?? (_record.Approvals.Length >= policy.Quorum);
-        if (RejectionDecisions.WhyTooLate(report, request, hasQuorum, wasSent: _record.Tried is not null) is { } late)
+
+        // Nodes may have begun while a lapsed approval still counted.
+        if (RejectionDecisions.WhyTooLate(report, request, hasQuorum || _record.HasLapsed, wasSent: _record.Tried is not null) is { } late)
             return late;
 
         // An earlier rejecter may have been revoked since, and enclaves take no set with one that doesn't count.
@@ -76,7 +78,7 @@ internal sealed partial class RequestHandling
             return new Refusal(RefusalCode.RequestUnknown, $"rejecting request {id} takes several administrators: file it first");
         var gathered = desk.Screen.Recall(_record.Approvals);
         if (gathered.Admins.ToList().FindIndex(approver => approver.Identity == admin.Identity) is >= 0 and var place)
-            gathered = new Gathered(gathered.Approvals.RemoveAt(place), gathered.Admins.RemoveAt(place));
+            gathered = gathered.Without(place);
         await PersistAsync(report = With(report, gathered), gathered.Approvals);
         return report;
     }

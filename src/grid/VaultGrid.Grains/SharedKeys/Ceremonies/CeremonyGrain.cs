@@ -89,7 +89,10 @@ internal sealed partial class CeremonyGrain([Kept("ceremony")] Kept<CeremonyStat
     // A site that approves late may have to stand in for one that is down. A new key's evidence has the approvals that it began with.
     private async Task TakeApprovalsAsync(CeremonyOrder order, CancellationToken cancellationToken)
     {
-        if (order.Key is null || order.Approvals.Length <= kept.State.Order!.Approvals.Length)
+        // As many as before are news too, where one stands in for an approval that has lapsed.
+        var known = kept.State.Order!.Approvals;
+        bool IsKnown(GivenApproval given) => known.Any(one => PublicBytes.Equal(one.Certificate.Span, given.Certificate.Span));
+        if (order.Key is null || order.Approvals.Length < known.Length || order.Approvals.All(IsKnown))
             return;
         await kept.WriteAsync(state => state with { Order = state.Order! with { Approvals = order.Approvals } }, cancellationToken);
         _courier?.Approve(OpeningOf(order).Approvals);

@@ -51,7 +51,7 @@ internal sealed class BatchSigning(RequestDesk desk, AccountLedger ledger, Payme
 
     private async Task SignAsync(BatchPlace batch, CancellationToken cancellationToken)
     {
-        var record = await desk.Records.FindAsync(batch.Request, cancellationToken);
+        var record = await desk.FindAsync(batch.Request, cancellationToken);
         if (record.Report is null)
         {
             if (await FileAsync(batch.Id, cancellationToken) is { } unfiled)
@@ -67,7 +67,10 @@ internal sealed class BatchSigning(RequestDesk desk, AccountLedger ledger, Payme
         }
 
         var now = desk.Time.GetUtcNow();
-        if (record.Approvals.IsEmpty || (_open[batch] is { } last && last.Version == record.Version && now.IsWithin(Pause, last.At)))
+        if (
+            record is { Approvals.IsEmpty: true, HasLapsed: false }
+            || (_open[batch] is { } last && last.Version == record.Version && now.IsWithin(Pause, last.At))
+        )
             return;
 
         var (approved, lacking) = (new List<Payment>(), new List<(Payment, Payment)>());
