@@ -38,6 +38,7 @@ Storage:
   Connection: {{ include "vaultgrid.connection" (list . .Values.database.siloRole (include "vaultgrid.siloPool" .)) | quote }}
   RelayRole: {{ .Values.database.relayRole }}
 Health: { Listen: 0.0.0.0, Port: 8080 }
+Webhooks: { KeyFile: /run/secrets/webhook/key }
 {{- with .Values.sites }}
 Relay:
   CallsOnly: true

@@ -7,6 +7,8 @@ public sealed class FeedTurns : ICollectionFixture<FeedSite>;
 /// <inheritdoc cref="FeedTurns"/>
 public sealed class FeedSite : IAsyncLifetime
 {
+    private readonly DirectoryInfo _keys = Directory.CreateTempSubdirectory("vg-feed-");
+
     internal VaultSite Site { get; private set; } = null!;
 
     internal Receiver Receiver { get; } = new();
@@ -23,6 +25,7 @@ public sealed class FeedSite : IAsyncLifetime
             VaultSite.OnPostgres,
             ("VaultGrid:Webhooks:PrivateNetworks:0", "127.0.0.1/32"),
             ("VaultGrid:Webhooks:Authorities", Receiver.CertificateFile),
+            ("VaultGrid:Webhooks:KeyFile", Path.Combine(_keys.FullName, "webhook.key")),
             ("VaultGrid:Webhooks:ConsoleUrl", "https://vault.example/console/"),
             ("VaultGrid:Webhooks:RetryDelays:0", "00:00:00.05"),
             ("VaultGrid:Webhooks:RetryDelays:1", "00:00:00.05")
@@ -49,5 +52,6 @@ public sealed class FeedSite : IAsyncLifetime
     {
         await Site.DisposeAsync();
         await Receiver.DisposeAsync();
+        _keys.Delete(recursive: true);
     }
 }

@@ -123,7 +123,7 @@ public sealed class ChartTests
         Assert.Equal(1, (int)withTpm["resources"]!["limits"]!["example.org/tpm"]!);
         Assert.Equal(106, (int)pods["node-2"]["securityContext"]!["supplementalGroups"]![0]!);
         Assert.Equal("b", (string?)pods["node-2"]["nodeSelector"]!["kubernetes.io/hostname"]);
-        Assert.Equal(["database"], Secrets(pods["node-2"]));
+        Assert.Equal(["database", "webhook-key"], Secrets(pods["node-2"]));
     }
 
     [Fact]

@@ -54,7 +54,7 @@ public sealed class ManifestTests
         {
             var (pod, number) = (Pods(node).Single(), (string?)node["metadata"]!["labels"]!["vaultgrid.io/node"]);
             Assert.Equal(1, (int)node["spec"]!["replicas"]!);
-            Assert.Equal([$"sealing-key-{number}", .. former, "database"], Secrets(pod));
+            Assert.Equal([$"sealing-key-{number}", .. former, "database", "webhook-key"], Secrets(pod));
             Assert.Equal($"store-node-{number}", (string?)pod["volumes"]![0]!["persistentVolumeClaim"]!["claimName"]);
         });
     }

@@ -114,6 +114,7 @@ spec:
           resources: {{ toJson $.Values.silo.resources }}
           volumeMounts:
             - { name: run, mountPath: /run/vaultgrid }
+            - { name: webhook-key, mountPath: /run/secrets/webhook, readOnly: true }
             {{- include "vaultgrid.serverMounts" (list $ "silo") | nindent 12 }}
       volumes:
         - name: store
@@ -140,6 +141,8 @@ spec:
               {{- end }}
         {{- end }}
         {{- include "vaultgrid.serverVolumes" (list $ "silo") | nindent 8 }}
+        - name: webhook-key
+          secret: { secretName: webhook-key, optional: true, defaultMode: 288 } # 0440
         {{- range $enclave.extraVolumes }}
         - {{ toJson . }}
         {{- end }}

@@ -28,7 +28,7 @@ spec:
         vaultgrid.io/cluster: "1"
         vaultgrid.io/node: "1"
       annotations:
-        checksum/settings: 8cb0edc178929632ccbb227d8bbd4751ffbe342561eb0f47058bda0290297562
+        checksum/settings: a71a0ecded4290cef5a0e26862d110879bbf050bd75dba4309dac46fca758877
     spec:
       serviceAccountName: vault-node
       automountServiceAccountToken: false
@@ -203,6 +203,7 @@ spec:
           resources: {"limits":{"memory":"1Gi"},"requests":{"cpu":"100m","memory":"256Mi"}}
           volumeMounts:
             - { name: run, mountPath: /run/vaultgrid }
+            - { name: webhook-key, mountPath: /run/secrets/webhook, readOnly: true }
             - { name: config, mountPath: /etc/vaultgrid, readOnly: true }
             - { name: database, mountPath: /run/secrets/database, readOnly: true }
             - { name: tmp, mountPath: /tmp }
@@ -231,6 +232,8 @@ spec:
           secret: { secretName: database, defaultMode: 288 } # 0440
         - name: tmp
           emptyDir: { sizeLimit: 64Mi }
+        - name: webhook-key
+          secret: { secretName: webhook-key, optional: true, defaultMode: 288 } # 0440
 ---
 # A StatefulSet for each node, because a host may read every Secret that its pods' template names.
 apiVersion: apps/v1
@@ -261,7 +264,7 @@ spec:
         vaultgrid.io/cluster: "1"
         vaultgrid.io/node: "2"
       annotations:
-        checksum/settings: 8cb0edc178929632ccbb227d8bbd4751ffbe342561eb0f47058bda0290297562
+        checksum/settings: a71a0ecded4290cef5a0e26862d110879bbf050bd75dba4309dac46fca758877
     spec:
       serviceAccountName: vault-node
       automountServiceAccountToken: false
@@ -436,6 +439,7 @@ spec:
           resources: {"limits":{"memory":"1Gi"},"requests":{"cpu":"100m","memory":"256Mi"}}
           volumeMounts:
             - { name: run, mountPath: /run/vaultgrid }
+            - { name: webhook-key, mountPath: /run/secrets/webhook, readOnly: true }
             - { name: config, mountPath: /etc/vaultgrid, readOnly: true }
             - { name: database, mountPath: /run/secrets/database, readOnly: true }
             - { name: tmp, mountPath: /tmp }
@@ -464,6 +468,8 @@ spec:
           secret: { secretName: database, defaultMode: 288 } # 0440
         - name: tmp
           emptyDir: { sizeLimit: 64Mi }
+        - name: webhook-key
+          secret: { secretName: webhook-key, optional: true, defaultMode: 288 } # 0440
 ---
 # A StatefulSet for each node, because a host may read every Secret that its pods' template names.
 apiVersion: apps/v1
@@ -494,7 +500,7 @@ spec:
         vaultgrid.io/cluster: "1"
         vaultgrid.io/node: "3"
       annotations:
-        checksum/settings: 8cb0edc178929632ccbb227d8bbd4751ffbe342561eb0f47058bda0290297562
+        checksum/settings: a71a0ecded4290cef5a0e26862d110879bbf050bd75dba4309dac46fca758877
     spec:
       serviceAccountName: vault-node
       automountServiceAccountToken: false
@@ -669,6 +675,7 @@ spec:
           resources: {"limits":{"memory":"1Gi"},"requests":{"cpu":"100m","memory":"256Mi"}}
           volumeMounts:
             - { name: run, mountPath: /run/vaultgrid }
+            - { name: webhook-key, mountPath: /run/secrets/webhook, readOnly: true }
             - { name: config, mountPath: /etc/vaultgrid, readOnly: true }
             - { name: database, mountPath: /run/secrets/database, readOnly: true }
             - { name: tmp, mountPath: /tmp }
@@ -697,3 +704,5 @@ spec:
           secret: { secretName: database, defaultMode: 288 } # 0440
         - name: tmp
           emptyDir: { sizeLimit: 64Mi }
+        - name: webhook-key
+          secret: { secretName: webhook-key, optional: true, defaultMode: 288 } # 0440

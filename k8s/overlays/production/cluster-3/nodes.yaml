@@ -28,7 +28,7 @@ spec:
         vaultgrid.io/cluster: "3"
         vaultgrid.io/node: "1"
       annotations:
-        checksum/settings: 8a0f5c948ebb36780831a4450cd647b06d0db4908e35c25189330b36350d861c
+        checksum/settings: e42a8afea71574ca0e20485af9de5887cc6a74479b6b24e74f890ba410db86c1
     spec:
       serviceAccountName: vault-node
       automountServiceAccountToken: false
@@ -212,6 +212,7 @@ spec:
           resources: {"limits":{"memory":"1Gi"},"requests":{"cpu":"250m","memory":"256Mi"}}
           volumeMounts:
             - { name: run, mountPath: /run/vaultgrid }
+            - { name: webhook-key, mountPath: /run/secrets/webhook, readOnly: true }
             - { name: config, mountPath: /etc/vaultgrid, readOnly: true }
             - { name: database, mountPath: /run/secrets/database, readOnly: true }
             - { name: tmp, mountPath: /tmp }
@@ -240,6 +241,8 @@ spec:
           secret: { secretName: database, defaultMode: 288 } # 0440
         - name: tmp
           emptyDir: { sizeLimit: 64Mi }
+        - name: webhook-key
+          secret: { secretName: webhook-key, optional: true, defaultMode: 288 } # 0440
 ---
 # A StatefulSet for each node, because a host may read every Secret that its pods' template names.
 apiVersion: apps/v1
@@ -270,7 +273,7 @@ spec:
         vaultgrid.io/cluster: "3"
         vaultgrid.io/node: "2"
       annotations:
-        checksum/settings: 8a0f5c948ebb36780831a4450cd647b06d0db4908e35c25189330b36350d861c
+        checksum/settings: e42a8afea71574ca0e20485af9de5887cc6a74479b6b24e74f890ba410db86c1
     spec:
       serviceAccountName: vault-node
       automountServiceAccountToken: false
@@ -454,6 +457,7 @@ spec:
           resources: {"limits":{"memory":"1Gi"},"requests":{"cpu":"250m","memory":"256Mi"}}
           volumeMounts:
             - { name: run, mountPath: /run/vaultgrid }
+            - { name: webhook-key, mountPath: /run/secrets/webhook, readOnly: true }
             - { name: config, mountPath: /etc/vaultgrid, readOnly: true }
             - { name: database, mountPath: /run/secrets/database, readOnly: true }
             - { name: tmp, mountPath: /tmp }
@@ -482,6 +486,8 @@ spec:
           secret: { secretName: database, defaultMode: 288 } # 0440
         - name: tmp
           emptyDir: { sizeLimit: 64Mi }
+        - name: webhook-key
+          secret: { secretName: webhook-key, optional: true, defaultMode: 288 } # 0440
 ---
 # A StatefulSet for each node, because a host may read every Secret that its pods' template names.
 apiVersion: apps/v1
@@ -512,7 +518,7 @@ spec:
         vaultgrid.io/cluster: "3"
         vaultgrid.io/node: "3"
       annotations:
-        checksum/settings: 8a0f5c948ebb36780831a4450cd647b06d0db4908e35c25189330b36350d861c
+        checksum/settings: e42a8afea71574ca0e20485af9de5887cc6a74479b6b24e74f890ba410db86c1
     spec:
       serviceAccountName: vault-node
       automountServiceAccountToken: false
@@ -696,6 +702,7 @@ spec:
           resources: {"limits":{"memory":"1Gi"},"requests":{"cpu":"250m","memory":"256Mi"}}
           volumeMounts:
             - { name: run, mountPath: /run/vaultgrid }
+            - { name: webhook-key, mountPath: /run/secrets/webhook, readOnly: true }
             - { name: config, mountPath: /etc/vaultgrid, readOnly: true }
             - { name: database, mountPath: /run/secrets/database, readOnly: true }
             - { name: tmp, mountPath: /tmp }
@@ -724,3 +731,5 @@ spec:
           secret: { secretName: database, defaultMode: 288 } # 0440
         - name: tmp
           emptyDir: { sizeLimit: 64Mi }
+        - name: webhook-key
+          secret: { secretName: webhook-key, optional: true, defaultMode: 288 } # 0440

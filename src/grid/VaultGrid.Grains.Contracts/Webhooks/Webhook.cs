@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace VaultGrid.Grains;
 
 /// <summary>An endpoint to which events are posted, as it is stored.</summary>
@@ -57,7 +59,23 @@ public sealed record Webhook
 public sealed record WebhookOwner([property: Id(0)] string Caller, [property: Id(1)] string? Relay, [property: Id(2)] int Hops);
 
 /// <summary>An HMAC key of a webhook. Silos hold it, so it proves nothing against a silo.</summary>
-/// <param name="Bytes">The key.</param>
+/// <param name="Bytes">The key; empty where it is sealed.</param>
 /// <param name="Until">When it stops signing; null for the newest.</param>
 [GenerateSerializer, Immutable, Alias("vg.webhook.key.v1")]
-public sealed record WebhookKey([property: Id(0)] ReadOnlyMemory<byte> Bytes, [property: Id(1)] DateTimeOffset? Until);
+public sealed record WebhookKey([property: Id(0)] ReadOnlyMemory<byte> Bytes, [property: Id(1)] DateTimeOffset? Until)
+{
+    /// <summary>The key as it is sealed for each silo; null until one seals it, so that earlier versions read the row.</summary>
+    [Id(2), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<WebhookKeyBox>? Boxes { get; init; }
+}
+
+/// <summary>A webhook's key, sealed for one silo.</summary>
+/// <param name="Silo">The silo's name.</param>
+/// <param name="Recipient">The silo's public key: a P-256 point of 65 bytes.</param>
+/// <param name="Box">The sealed key; empty while the silo waits for another to seal it.</param>
+[GenerateSerializer, Immutable, Alias("vg.webhook.box.v1")]
+public sealed record WebhookKeyBox(
+    [property: Id(0)] string Silo,
+    [property: Id(1)] ReadOnlyMemory<byte> Recipient,
+    [property: Id(2)] ReadOnlyMemory<byte> Box
+);

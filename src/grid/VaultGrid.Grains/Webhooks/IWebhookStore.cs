@@ -2,7 +2,7 @@ using VaultGrid.Grains.Events;
 
 namespace VaultGrid.Grains.Webhooks;
 
-/// <summary>Webhooks, with what their owners ask of their deliveries.</summary>
+/// <summary>Webhooks, with what their owners ask of their deliveries. Their keys are stored sealed, and are read that way.</summary>
 public interface IWebhookStore
 {
     /// <summary>Adds a webhook that starts behind a cursor. False where its name is taken.</summary>

@@ -14,6 +14,10 @@ public static class WebhookAlarms
         return NewEvent.AlarmRaised(null, webhook.Version + 1, now, new(Kind, $"the webhook '{webhook.Name}' is disabled: {why}"));
     }
 
-    internal static NewEvent Cleared(Webhook webhook, DateTimeOffset now) =>
-        NewEvent.AlarmCleared(null, webhook.Version + 1, now, new(Kind, $"the webhook '{webhook.Name}' is enabled"));
+    /// <summary>The event for a webhook that is being enabled.</summary>
+    public static NewEvent Cleared(Webhook webhook, DateTimeOffset now)
+    {
+        ArgumentNullException.ThrowIfNull(webhook);
+        return NewEvent.AlarmCleared(null, webhook.Version + 1, now, new(Kind, $"the webhook '{webhook.Name}' is enabled"));
+    }
 }

@@ -56,7 +56,7 @@ internal static class SiloHost
         builder.Services.AddRoutingCore();
         WebEndpoints.Add(builder.Services);
         var isTraced = builder.AddVaultGridTelemetry("vaultgrid-silo", options.Name);
-        AddServices(builder, options, isTraced);
+        AddServices(builder, options, config, isTraced);
         configure?.Invoke(builder.Services);
         var relay = RelayComposition.TryAdd(builder, options);
         if (!relay)
@@ -138,7 +138,7 @@ internal static class SiloHost
         ServerProgram.AddLogging(builder);
     }
 
-    private static void AddServices(WebApplicationBuilder builder, SiloOptions options, bool isTraced)
+    private static void AddServices(WebApplicationBuilder builder, SiloOptions options, string? config, bool isTraced)
     {
         var services = builder.Services;
         services.AddSingleton(options);
@@ -162,7 +162,7 @@ internal static class SiloHost
         services.AddSingleton<SafetyInstruments>().AddHostedService<SafetyWatch>();
         WalletComposition.Add(services, builder.Configuration);
         services.AddHostedService(provider => ActivatorUtilities.CreateInstance<JournalRetention>(provider, options.Storage.KeepJournals));
-        WebhookComposition.Add(services, builder.Configuration);
+        WebhookComposition.Add(services, builder.Configuration, options, config);
         services.AddHostedService(provider => ActivatorUtilities.CreateInstance<FeedUpkeep>(provider, options.Storage.KeepEvents));
         if (options.Storage.KeepRequests is { } keep)
             services.AddHostedService(provider => ActivatorUtilities.CreateInstance<HistoryRetention>(provider, keep));

@@ -13,9 +13,12 @@ internal static class WebhookComposition
 
     /// <summary>To be called after Orleans is added, which has to run before the feed is read.</summary>
     /// <exception cref="SiloStartException">A setting is wrong.</exception>
-    public static void Add(IServiceCollection services, IConfiguration configuration)
+    public static void Add(IServiceCollection services, IConfiguration configuration, SiloOptions silo, string? configurationFile)
     {
-        services.AddSingleton(OptionsOf(configuration));
+        var options = OptionsOf(configuration);
+        var keyFile = WebhookKeyFile.PathOf(options.KeyFile, configurationFile, silo.Storage.Directory);
+        services.AddSingleton(options);
+        services.AddSingleton(provider => new WebhookSeal(silo.Name, keyFile, provider.GetRequiredService<ILogger<WebhookSeal>>()));
         services.AddSingleton<IWebhookStore>(provider => provider.GetRequiredService<WebhookStore>());
         services.AddSingleton<IWebhookNetwork, SystemNetwork>();
         services.AddSingleton<WebhookSender>();
@@ -27,7 +30,10 @@ internal static class WebhookComposition
     public static WebhookOptions OptionsOf(IConfiguration configuration)
     {
         var options = SiloHost.Bind<WebhookOptions>(configuration.GetSection(Section));
-        return Fault(options) is { } fault ? throw new SiloStartException(fault) : options;
+        var database = configuration[$"{SiloOptions.Section}:Storage:Directory"] is { Length: > 0 } directory ? directory : null;
+        return (Fault(options) ?? WebhookKeyFile.Fault(options.KeyFile, database)) is { } fault
+            ? throw new SiloStartException(fault)
+            : options;
     }
 
     private static string? Fault(WebhookOptions options)

@@ -6,7 +6,7 @@ namespace VaultGrid.Silo.Webhooks;
 /// Works off one webhook's due deliveries on this silo. Several are under way at once, and each has its own retries, so one that fails or
 /// hangs holds back no other.
 /// </summary>
-internal sealed class WebhookCourier(WebhookStore store, DeliveryQueue queue, WebhookDesk desk, TimeProvider time)
+internal sealed class WebhookCourier(WebhookStore store, DeliveryQueue queue, WebhookDesk desk, WebhookSeal seal, TimeProvider time)
 {
     private const int AtOnce = 8;
 
@@ -50,11 +50,13 @@ internal sealed class WebhookCourier(WebhookStore store, DeliveryQueue queue, We
             return false;
 
         var due = await queue.ListDueAsync(webhook.Id, now, _slowUntil is null ? AtOnce - underWay.Count : 1, cancellationToken);
+        if (due.Count == 0 || seal.Open(webhook) is not { } opened)
+            return false;
         foreach (var taken in (await Task.WhenAll(due.Select(desk.TakeAsync))).OfType<Delivery>())
-            underWay.Add(desk.TryAsync(webhook, taken, cancellationToken));
-        if (due.Count > 0 && _slowUntil is not null)
+            underWay.Add(desk.TryAsync(webhook, opened.Keys, taken, cancellationToken));
+        if (_slowUntil is not null)
             _slowUntil = now + SlowPause;
-        return due.Count > 0;
+        return true;
     }
 
     private void Heed(PostResult? result)

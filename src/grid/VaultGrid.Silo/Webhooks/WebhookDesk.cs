@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using VaultGrid.Client;
 using VaultGrid.Client.Grains;
 using VaultGrid.Grains;
@@ -49,7 +50,12 @@ internal sealed partial class WebhookDesk(
     public Task<Delivery?> TakeAsync(Delivery due) => queue.TakeAsync(due, time.GetUtcNow() + options.Timeout + Margin);
 
     /// <summary>Makes one try, and records it. Null where none was made: the delivery then becomes due again by itself.</summary>
-    public async Task<PostResult?> TryAsync(Webhook webhook, Delivery taken, CancellationToken cancellationToken)
+    public async Task<PostResult?> TryAsync(
+        Webhook webhook,
+        ImmutableArray<WebhookKey> opened,
+        Delivery taken,
+        CancellationToken cancellationToken
+    )
     {
         var (started, number) = (time.GetUtcNow(), taken.Tries + 1);
         var found = await FeedOf(webhook).GetAsync(taken.Cursor, cancellationToken);
@@ -58,7 +64,7 @@ internal sealed partial class WebhookDesk(
         if (found.Refusal?.Code.IsRetriable() is true)
             return null;
         var result = found.Is(out var news, out var refusal)
-            ? await sender.PostAsync(webhook, news, cancellationToken)
+            ? await sender.PostAsync(webhook with { Keys = opened }, news, cancellationToken)
             : new PostResult(null, $"not sent: {refusal.Detail}");
 
         if (result.Status == StatusCodes.Status410Gone)

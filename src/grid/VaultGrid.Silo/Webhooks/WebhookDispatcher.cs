@@ -1,5 +1,6 @@
 using System.Diagnostics.Metrics;
 using VaultGrid.Silo.Events;
+using VaultGrid.Silo.Hosting;
 
 namespace VaultGrid.Silo.Webhooks;
 
@@ -12,6 +13,8 @@ internal sealed partial class WebhookDispatcher(
     WebhookStore store,
     DeliveryQueue queue,
     WebhookDesk desk,
+    WebhookSeal seal,
+    SiloOptions silo,
     TimeProvider time,
     IMeterFactory meters,
     ILogger<WebhookDispatcher> logger
@@ -21,6 +24,9 @@ internal sealed partial class WebhookDispatcher(
     private static readonly TimeSpan IdlePause = TimeSpan.FromSeconds(2);
 
     private readonly Dictionary<string, Worker> _workers = [];
+
+    // With SQLite there is no other silo to wait for.
+    private readonly WebhookSecrets _secrets = new(store, seal, time, TimeSpan.FromSeconds(silo.Storage.Kind == "sqlite" ? 0 : 30));
 
     // Set by a worker that has added deliveries, so that they don't wait for the next round.
     private volatile TaskCompletionSource _news = new();
@@ -52,6 +58,7 @@ internal sealed partial class WebhookDispatcher(
         try
         {
             var all = await store.ListWorkAsync(time.GetUtcNow(), stoppingToken);
+            var signable = await _secrets.TendAsync(all.Select(work => work.Webhook));
             var enabled = all.FindAll(work => work.Webhook.Disabled is null);
             _disabled = all.Count - enabled.Count;
             var head = enabled.Count > 0 ? await feed.Head.CatchUpAsync(stoppingToken) : 0;
@@ -61,7 +68,7 @@ internal sealed partial class WebhookDispatcher(
                     _workers.Remove(id);
             }
 
-            foreach (var work in enabled)
+            foreach (var work in enabled.Where(work => signable.Contains(work.Webhook.Id)))
                 Start(work, head, stoppingToken);
             _isFailing = false;
             return enabled.Count > 0;
@@ -78,7 +85,7 @@ internal sealed partial class WebhookDispatcher(
     private void Start(WebhookWork work, long head, CancellationToken stoppingToken)
     {
         if (!_workers.TryGetValue(work.Webhook.Id, out var worker))
-            _workers[work.Webhook.Id] = worker = new Worker(new WebhookCourier(store, queue, desk, time));
+            _workers[work.Webhook.Id] = worker = new Worker(new WebhookCourier(store, queue, desk, seal, time));
         if (worker.Collecting.IsCompleted && FeedCursor.From(work.Reached).Value.Position != head)
             worker.Collecting = RunAsync(work, CollectAsync, stoppingToken);
         if (worker.Delivering.IsCompleted && work.IsDue)

@@ -14,6 +14,13 @@ public sealed class WebhookOptions
     /// <value>The system's CAs.</value>
     public string? Authorities { get; set; }
 
+    /// <summary>
+    /// A file of 32 random bytes, with which this silo seals and opens the webhooks' secrets. It is made when it is first needed. Silos
+    /// may have different ones.
+    /// </summary>
+    /// <value><c>webhook.key</c> beside the configuration file.</value>
+    public string? KeyFile { get; set; }
+
     /// <summary>Where approvers reach the web console, such as <c>https://vault.example.com:8443/console/</c>.</summary>
     /// <value>None: notices have no link.</value>
     public Uri? ConsoleUrl { get; set; }

@@ -9,7 +9,7 @@ using VaultGrid.Silo.Storage;
 namespace VaultGrid.Silo.Webhooks;
 
 /// <summary>Webhooks as rows, and what their owners read and change of their deliveries.</summary>
-internal sealed class WebhookStore(ISqlTables tables, IGrainStorageSerializer serializer) : IWebhookStore
+internal sealed class WebhookStore(ISqlTables tables, IGrainStorageSerializer serializer, WebhookSeal seal) : IWebhookStore
 {
     public Task<bool> AddAsync(Webhook webhook, string after) =>
         tables.TryWriteAsync(
@@ -18,7 +18,7 @@ internal sealed class WebhookStore(ISqlTables tables, IGrainStorageSerializer se
                 ("@name", webhook.Name),
                 ("@id", webhook.Id),
                 ("@reached", after),
-                ("@record", serializer.Serialize(webhook).ToArray())
+                ("@record", serializer.Serialize(seal.Close(webhook)).ToArray())
             ),
             [],
             CancellationToken.None
@@ -30,7 +30,7 @@ internal sealed class WebhookStore(ISqlTables tables, IGrainStorageSerializer se
                 "UPDATE webhook SET version = @version, record = @record WHERE id = @id AND version = @version - 1",
                 ("@id", webhook.Id),
                 ("@version", webhook.Version),
-                ("@record", serializer.Serialize(webhook).ToArray())
+                ("@record", serializer.Serialize(seal.Close(webhook)).ToArray())
             ),
             [.. events.Select(news => EventRows.Insert(news, serializer))],
             CancellationToken.None

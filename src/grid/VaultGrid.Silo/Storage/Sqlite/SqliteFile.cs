@@ -112,8 +112,9 @@ internal sealed class SqliteFile : IAsyncDisposable
         using var pragmas = connection.CreateCommand();
 
         // Keys are random, so the writer touches pages everywhere: it keeps many (64 MiB). WriteAheadLog brings them home.
+        // With secure_delete a webhook's secret doesn't stay in its page once it is sealed; FAST costs no further write.
         pragmas.CommandText = isWriter
-            ? "PRAGMA journal_mode=WAL; PRAGMA synchronous=FULL; PRAGMA busy_timeout=5000; PRAGMA foreign_keys=ON; PRAGMA cache_size=-65536; PRAGMA wal_autocheckpoint=0;"
+            ? "PRAGMA journal_mode=WAL; PRAGMA synchronous=FULL; PRAGMA busy_timeout=5000; PRAGMA foreign_keys=ON; PRAGMA cache_size=-65536; PRAGMA wal_autocheckpoint=0; PRAGMA secure_delete=FAST;"
             : "PRAGMA query_only=ON; PRAGMA busy_timeout=5000;";
         pragmas.ExecuteNonQuery();
         return new SqliteSession(connection);

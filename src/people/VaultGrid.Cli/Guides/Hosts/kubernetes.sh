@@ -28,6 +28,7 @@ secret() {
 for node in "${nodes[@]}"; do
   space=vaultgrid-cluster-${node%-*}
   secret "$space" "sealing-key-${node#*-}" --from-file key=/dev/stdin < <(head -c 32 /dev/urandom)
+  secret "$space" webhook-key --from-file key=/dev/stdin < <(head -c 32 /dev/urandom)
   secret "$space" database --from-file "pgpass=$here/silo.pgpass" --from-file "ca.pem=$here/postgres.pem"
 done
 secret vaultgrid-relays database --from-file "pgpass=$here/relay.pgpass" --from-file "ca.pem=$here/postgres.pem"

@@ -48,6 +48,8 @@ fi
 
 if [ -f silo.json ]; then
   configure silo.json
+  # It seals the webhooks' secrets in the database. The silo can't make it here itself.
+  [ -e $etc/webhook.key ] || head -c 32 /dev/urandom | install -o vaultgrid-silo -m 400 /dev/stdin $etc/webhook.key
   systemctl enable --now vaultgrid-silo
 fi
 
