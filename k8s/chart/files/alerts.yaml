@@ -94,8 +94,9 @@ groups:
         annotations: { summary: "A reorganisation undid final payments of {{ $value }} accounts" }
       - alert: VaultGridWalletHeld
         expr: max(vaultgrid_wallet_held) > 0
+        for: 1m
         labels: { severity: critical }
-        annotations: { summary: "The database went back, and the wallet stands still until it is repaired" }
+        annotations: { summary: "The wallet stands still: its database went back, or may have" }
       - alert: VaultGridWebhookDisabled
         expr: max(vaultgrid_webhooks_disabled) > 0
         labels: { severity: warning }

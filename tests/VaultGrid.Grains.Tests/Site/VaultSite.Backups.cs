@@ -1,3 +1,5 @@
+using Microsoft.Data.Sqlite;
+
 namespace VaultGrid.Grains.Tests;
 
 /// <content>Backups of the silo's SQLite files, made and restored as docs/backup.md says.</content>
@@ -22,6 +24,21 @@ internal sealed partial class VaultSite
         Directory.Delete(SiloFolder, recursive: true);
         CopyFolder(backup, SiloFolder);
         await StartSiloAsync();
+    }
+
+    /// <summary>The same under the running silo, as in a failover to a replica that lags.</summary>
+    public void RewindDatabase(string backup)
+    {
+        foreach (var file in Directory.EnumerateFiles(backup, "*.db", SearchOption.AllDirectories))
+        {
+            using var from = new SqliteConnection($"Data Source={file};Pooling=False");
+            using var to = new SqliteConnection(
+                $"Data Source={Path.Combine(SiloFolder, Path.GetRelativePath(backup, file))};Pooling=False"
+            );
+            from.Open();
+            to.Open();
+            from.BackupDatabase(to);
+        }
     }
 
     private static void CopyFolder(string from, string to)

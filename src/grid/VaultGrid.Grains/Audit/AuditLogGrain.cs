@@ -66,7 +66,7 @@ internal sealed partial class AuditLogGrain(IAuditStore store, TimeProvider time
             // The wallet's journal hears first, since what is merged is not looked at again.
             var chains = parts.Select(asked => asked.Part.Is(out var part, out _) ? Chain(part) : null).ToHashSet();
             goesOn = goesOn || log.Chains.Count == 0 || log.Chains.Any(known => chains.Contains(known.Chain));
-            if (!goesOn && merge.HasNews)
+            if (!goesOn && merge.HasNews && ended.Values.Count(standing => standing == LogStanding.Silent) * 2 < nodes.Length)
                 await GrainFactory.Journal().NoticeLostLogsAsync(_cluster, cancellationToken);
             if (JournalLines.Read(merge.Entries).ToImmutableArray() is [_, ..] notes)
                 await GrainFactory.Journal().CompareAsync(_cluster, merge.Append.Before, notes, cancellationToken);

@@ -32,7 +32,7 @@ internal sealed partial class AccountDesk
         _sending = new PaymentSending(_grains, _onChain, ledger, chain.PollInterval, _time);
         _batches = new BatchSigning(requests, ledger, _signing, _sending);
         _finality = new FinalityCheck(chain, ledger, _time);
-        _looking = new PaymentLooking(chain, _onChain, ledger, _finality, _signing, _writer);
+        _looking = new PaymentLooking(chain, _onChain, ledger, _finality, _signing, _sending, _writer);
     }
 
     public static Refusal NoAccount(string account) => new(RefusalCode.ResourceUnknown, $"the wallet has no account '{account}'");

@@ -9,6 +9,7 @@ internal sealed class PaymentLooking(
     AccountLedger ledger,
     FinalityCheck finality,
     PaymentSigning signing,
+    PaymentSending sending,
     PaymentWriter writer
 )
 {
@@ -109,6 +110,8 @@ internal sealed class PaymentLooking(
             }
 
             if (payment.AwaitsApprovals())
+                continue;
+            if (sighting is Sighting.InBlock mined && await sending.NoteMinedAsync(payment, mined.Receipt.Hash) is not null)
                 continue;
             var after = await AfterAsync(payment, sighting, cancellationToken);
             changes.Add((payment, after));

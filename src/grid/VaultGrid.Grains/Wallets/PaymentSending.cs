@@ -31,6 +31,10 @@ internal sealed class PaymentSending(
             return true;
         });
 
+    /// <summary>Has a transaction noted that is in a block before the wallet has sent it: its signer may have.</summary>
+    public Task<Refusal?> NoteMinedAsync(Payment payment, string hash) =>
+        grains.NoteAsync(ledger.Account, payment.State == PaymentState.AwaitsNode ? NotesOf(payment, hash) : []);
+
     private async Task RoundAsync()
     {
         var barrier = onChain.FirstUnsignedNonce();
@@ -44,7 +48,7 @@ internal sealed class PaymentSending(
             .ToDictionary(hash => hash, hash => _tried[hash]);
 
         var fresh = signed.FindAll(payment => payment.State == PaymentState.AwaitsNode && !_tried.ContainsKey(payment.LastSigned()!.Hash!));
-        if (await grains.NoteAsync(ledger.Account, fresh.SelectMany(NotesOf)) is { } unnoted)
+        if (await grains.NoteAsync(ledger.Account, fresh.SelectMany(payment => NotesOf(payment, hash: null))) is { } unnoted)
         {
             await ledger.ChangeAsync([
                 .. fresh.Select(payment => (payment, payment with { Detail = $"it is not sent yet: {unnoted.Detail}" })),
@@ -67,7 +71,8 @@ internal sealed class PaymentSending(
         await ledger.ChangeAsync(changes);
     }
 
-    private IEnumerable<WalletNote> NotesOf(Payment payment) => ledger.WithPayouts(payment).Select(PaymentNotes.ToNote);
+    private IEnumerable<WalletNote> NotesOf(Payment payment, string? hash) =>
+        ledger.WithPayouts(payment).Select(payout => payout.ToNote(hash));
 
     // What nodes keep refusing is offered less and less often.
     private bool IsDue(Payment payment)

@@ -67,16 +67,23 @@ internal sealed partial class WalletAccountGrain(
             cancellationToken
         );
 
+    private static ImmutableArray<Payment> PaymentsOf(object answer) =>
+        answer switch
+        {
+            Payment payment => [payment],
+            BatchReport batch => batch.Payouts,
+            _ => [],
+        };
+
     private Task<Answer<T>> ChangeAsync<T>(Func<AccountDesk, Task<Outcome<T>>> command, CancellationToken cancellationToken)
         where T : class =>
         AtDeskAsync<T>(
             async desk =>
             {
-                if (await GrainFactory.WalletHoldAsync(cancellationToken) is { } hold)
+                if (await desk.HoldAsync(cancellationToken) is { } hold)
                     return hold;
                 var outcome = await command(desk);
-                await desk.TellAsync();
-                return outcome;
+                return await desk.UntoldAsync(outcome.Is(out var answer, out _) ? PaymentsOf(answer) : []) is { } untold ? untold : outcome;
             },
             cancellationToken
         );

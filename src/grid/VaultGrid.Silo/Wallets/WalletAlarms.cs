@@ -16,7 +16,7 @@ internal sealed class WalletAlarms(IMeterFactory meters) : IHostedService
         meter.CreateObservableGauge(
             "vaultgrid.wallet.held",
             () => _isHeld ? 1 : 0,
-            description: "1 while the wallet stands still because its database went back."
+            description: "1 while the wallet stands still because its database went back, or may have."
         );
         meter.CreateObservableGauge(
             "vaultgrid.wallet.alarms",

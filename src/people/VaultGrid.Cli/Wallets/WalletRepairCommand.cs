@@ -41,17 +41,16 @@ internal sealed class WalletRepairCommand()
         var order = new WalletRepairOrder { AcceptLacks = run.Get(_accept) ? true : null };
         var repair = await run.Grid.Wallet.RepairAsync(order, run.Cancellation).OrEnd();
         var json = JsonSerializer.SerializeToNode(repair, VaultGridJson.Answers.WalletRepairStatus)!;
-        var report = new Report(json) { Exit = repair.IsHeld ? ExitCode.Refused : ExitCode.Done };
+        var isDone = !repair.IsHeld && (repair.Lacks.Count == 0 || order.AcceptLacks is true);
+        var report = new Report(json) { Exit = isDone ? ExitCode.Done : ExitCode.Refused };
         if (repair.Accounts.Count > 0)
             report.Table(["account", "sent", "dropped", "addresses"], repair.Accounts.Select(RowOf));
         foreach (var lack in repair.Lacks)
             report.Field("lacking", lack);
-        foreach (var task in repair.Tasks)
-            report.Field("to do", task);
-        if (repair.IsHeld)
-            return report.Line("the wallet still stands still: mend what is lacking, and repeat this command");
+        if (!isDone)
+            return report.Line($"the wallet {(repair.IsHeld ? "stands still" : "goes on")}: mend what is lacking, and repeat this command");
         return report
-            .Line(repair.Noticed is null ? "the database has all that the enclaves have noted" : "the wallet has these back, and goes on")
+            .Line(repair.Noticed is null ? "the database has all that the logs show" : "the wallet has these back, and goes on")
             .Line("not noted, so compare after a restore: orders that were never sent, and accounts that were only opened or watched");
     }
 

@@ -11,13 +11,7 @@ public sealed record WalletRepairOrder
 /// <param name="IsHeld">True where the wallet still stands still.</param>
 /// <param name="Accounts">The accounts of which enclaves have noted something since the backup.</param>
 /// <param name="Lacks">What could not be read or taken back, each with its way out.</param>
-/// <param name="Tasks">What is left for the operator now that the hold has ended.</param>
-public sealed record WalletRepairStatus(
-    bool IsHeld,
-    IReadOnlyList<RecoveredAccount> Accounts,
-    IReadOnlyList<string> Lacks,
-    IReadOnlyList<string> Tasks
-)
+public sealed record WalletRepairStatus(bool IsHeld, IReadOnlyList<RecoveredAccount> Accounts, IReadOnlyList<string> Lacks)
 {
     /// <summary>When the database was found to have gone back; absent where it has not.</summary>
     public DateTimeOffset? Noticed { get; init; }

@@ -1,5 +1,4 @@
 using VaultGrid.Crypto.Ethereum;
-using VaultGrid.Enclave.Contracts;
 using VaultGrid.Grains.Wallets;
 
 namespace VaultGrid.Grains.Tests.Wallets;

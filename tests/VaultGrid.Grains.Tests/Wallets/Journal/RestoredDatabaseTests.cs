@@ -181,7 +181,7 @@ public sealed class RestoredDatabaseTests(WalletSite site) : IClassFixture<Walle
 
         await account.SubmitAsync("paid", transaction.EncodeSigned(key.Sign(transaction.SigningHash.ToArray())));
         await account.UntilItSaysAsync("paid", "no enclave takes the wallet's note");
-        Assert.Equal(Dropped, (await account.CancelAsync("refunded")).Value.State);
+        Assert.Equal(RefusalCode.GridUnavailable, (await account.CancelAsync("refunded")).Code());
         Assert.Equal("0", await account.ReceivedAsync());
         Assert.Empty(await EndsAsync(account));
 
@@ -201,6 +201,99 @@ public sealed class RestoredDatabaseTests(WalletSite site) : IClassFixture<Walle
 
         await account.PayAsync(account.Order("never-sent"), Final);
         Assert.Null((await RepairAsync()).Noticed);
+    }
+
+    [Fact]
+    public async Task A_drop_stands_when_a_newer_backup_is_restored_after_an_older_one()
+    {
+        var account = await site.OpenAsync();
+        var older = await site.Site.BackUpDatabaseAsync();
+        await account.SendAsync("first");
+        await account.SendAsync("WD-1");
+        var newer = await site.Site.BackUpDatabaseAsync();
+        await site.Site.RestoreDatabaseAsync(older);
+        await account.SendAsync("WD-1");
+        await account.CancelAsync("WD-1");
+
+        await site.Site.RestoreDatabaseAsync(newer);
+        await RepairAsync();
+        Assert.Equal(Dropped, (await account.SendAsync("WD-1")).State);
+    }
+
+    [Fact]
+    public async Task A_node_that_missed_a_note_cannot_vouch_alone_and_another_cluster_not_at_all()
+    {
+        var account = await site.OpenAsync();
+        var backup = await site.Site.BackUpDatabaseAsync();
+        await site.Site.Enclaves[1].KillAsync();
+        await account.PayAsync(account.Order("WD-1"), Final);
+        await site.Site.Enclaves[0].KillAsync();
+        await site.Site.RestoreDatabaseAsync(backup);
+        Assert.Contains("nodes 1/1, 1/2:", (await account.TryAsync(account.Order("WD-1"))).Refusal!.Detail, StringComparison.Ordinal);
+
+        await site.Site.Enclaves[1].StartAsync();
+        await VaultSite.UntilAsync("only the other is lacking", async () => (await RepairAsync()) is { IsHeld: true, Lacks: [_] });
+        Assert.Contains("nodes 1/1:", (await account.TryAsync(account.Order("WD-1"))).Refusal!.Detail, StringComparison.Ordinal);
+
+        await site.Site.Enclaves[0].StartAsync();
+        await VaultSite.UntilAsync("the note is found", async () => !(await RepairAsync()).IsHeld);
+        await account.UntilAsync("WD-1", Final);
+    }
+
+    [Fact]
+    public async Task A_node_that_an_operator_does_without_holds_no_later_start()
+    {
+        var account = await site.OpenAsync();
+        await site.Site.Enclaves[1].KillAsync();
+        await site.Site.RestartSiloAsync();
+        Assert.Equal(RefusalCode.GridUnavailable, (await account.TryAsync(account.Order("WD-1"))).Code());
+
+        Assert.False((await RepairAsync(acceptsLacks: true)).IsHeld);
+        await site.Site.RestartSiloAsync();
+        await account.PayAsync(account.Order("WD-1"), Final);
+        await site.Site.Enclaves[1].StartAsync();
+        await VaultSite.UntilAsync("it is back", async () => (await RepairAsync()).Lacks is []);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_failover_under_a_running_silo_is_noticed(bool hasRestarted)
+    {
+        var account = await site.OpenAsync();
+        var backup = await site.Site.BackUpDatabaseAsync();
+        await account.PayAsync(account.Order("WD-1"), Final);
+        if (hasRestarted)
+            await site.Site.RestartSiloAsync();
+        await account.SendAsync("WD-1");
+        site.Site.RewindDatabase(backup);
+
+        Assert.Equal(RefusalCode.GridUnavailable, (await account.TryAsync(account.Order("WD-1"))).Code());
+        await VaultSite.UntilAsync("it is repaired", async () =>
+            await site.Wallet.RepairAsync(new WalletRepairOrder(), Cancellation) is { Refusal: null, Value.IsHeld: false }
+        );
+        await account.UntilAsync("WD-1", Final);
+        await site.Site.RestartSiloAsync();
+    }
+
+    [Fact]
+    public async Task A_submitted_transaction_that_its_signer_sent_is_noted_too()
+    {
+        using var key = PrivateKey.Generate();
+        var account = await site.OpenAsync(opening => opening with { KeyId = null, OwnKey = EthereumAddress.Of(key.PublicKey).ToString() });
+        var backup = await site.Site.BackUpDatabaseAsync();
+        var transaction = EthereumTransaction.DecodeUnsigned((await account.SendAsync("WD-1")).Unsigned!.Value.Span).Value;
+        var signed = transaction.EncodeSigned(key.Sign(transaction.SigningHash.ToArray()));
+        await Task.WhenAll(site.Site.Enclaves.Select(enclave => enclave.KillAsync()));
+        await account.SubmitAsync("WD-1", signed);
+        await site.Chain.Client.SendAsync(EthereumTransaction.DecodeSigned(signed).Value, Cancellation);
+        await VaultSite.UntilAsync("it is mined", async () => await account.ReceivedAsync() == "1");
+        await Task.WhenAll(site.Site.Enclaves.Select(enclave => enclave.StartAsync()));
+        await account.UntilAsync("WD-1", Final);
+
+        await site.Site.RestoreDatabaseAsync(backup);
+        await RepairAsync();
+        await account.UntilAsync("WD-1", Final);
     }
 
     private static async Task<List<string>> EndsAsync(TestAccount account) =>

@@ -7,13 +7,18 @@ namespace VaultGrid.Grains;
 [Alias("vg.wallet.journal.v1")]
 public interface IWalletJournalGrain : IGrainWithStringKey
 {
-    /// <summary>Why the wallet must stand still; null where it may go on.</summary>
+    /// <summary>Why an account must stand still; null where it may go on.</summary>
+    /// <param name="clusters">The account's clusters.</param>
     /// <param name="rereads">True also asks the database, which may have gone back under running silos.</param>
     /// <param name="cancellationToken">Gives up waiting.</param>
     [Alias("check")]
-    Task<WalletHold?> CheckAsync(bool rereads, CancellationToken cancellationToken);
+    Task<WalletHold?> CheckAsync(ImmutableArray<ClusterId> clusters, bool rereads, CancellationToken cancellationToken);
 
-    /// <summary>Has enclaves write notes, those of the given clusters if any of them answers.</summary>
+    /// <summary>The same for what serves all accounts, such as a chain's watcher.</summary>
+    [Alias("check-all")]
+    Task<WalletHold?> CheckAllAsync(CancellationToken cancellationToken);
+
+    /// <summary>Has the enclaves of an account's clusters write notes.</summary>
     [Alias("note")]
     Task<Answer<Nothing>> NoteAsync(
         ImmutableArray<ClusterId> clusters,
@@ -39,7 +44,7 @@ public interface IWalletJournalGrain : IGrainWithStringKey
 [GenerateSerializer, Immutable, Alias("vg.wallet.hold.v1")]
 public sealed record WalletHold([property: Id(0)] string Detail)
 {
-    /// <summary>True where it takes a repair; false while the logs are still being compared.</summary>
+    /// <summary>True where it takes a repair; false while logs are still to be compared.</summary>
     [Id(1)]
     public bool IsAlarm { get; init; }
 
@@ -57,8 +62,7 @@ public sealed record WalletRepairReport(
     [property: Id(0)] bool IsHeld,
     [property: Id(1)] DateTimeOffset? Noticed,
     [property: Id(2)] ImmutableArray<RecoveredAccountReport> Accounts,
-    [property: Id(3)] ImmutableArray<string> Lacks,
-    [property: Id(4)] ImmutableArray<string> Tasks
+    [property: Id(3)] ImmutableArray<string> Lacks
 );
 
 /// <summary>What the journal has of one account since the backup. The members are those of the SDK's <c>RecoveredAccount</c>.</summary>

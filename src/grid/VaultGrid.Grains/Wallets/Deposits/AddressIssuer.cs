@@ -26,7 +26,7 @@ internal sealed class AddressIssuer(
     {
         if (Check(references) is { } malformed)
             return malformed;
-        if (await grains.WalletHoldAsync(cancellationToken) is { } hold)
+        if (await grains.HoldOfAsync(account, cancellationToken) is { } hold)
             return hold;
         if (!(await DeriverAsync(cancellationToken)).Is(out var derive, out var refusal))
             return refusal;

@@ -70,8 +70,8 @@ internal sealed partial class ChainWatcherGrain(
         {
             for (var hasMore = true; hasMore && !cancellationToken.IsCancellationRequested; )
             {
-                var step = await GrainFactory.WalletHoldAsync(cancellationToken) is { } hold
-                    ? hold
+                var step = await GrainFactory.Journal().CheckAllAsync(cancellationToken) is { } hold
+                    ? hold.ToRefusal()
                     : await _turns.TakeAsync(() => _watcher!.StepAsync(cancellationToken));
                 if (step.Refusal is { } trouble && trouble.Code != _trouble?.Code)
                     LogHeldUp(logger, Chain, trouble.Detail);

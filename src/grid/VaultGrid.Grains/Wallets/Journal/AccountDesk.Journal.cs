@@ -7,6 +7,9 @@ internal sealed partial class AccountDesk
 {
     private readonly Turns _tellings = new();
 
+    /// <summary>Why nothing may be decided now; null where the journal vouches for the account.</summary>
+    public Task<Refusal?> HoldAsync(CancellationToken cancellationToken) => _grains.HoldOfAsync(_ledger.Account, cancellationToken);
+
     /// <summary>Tells of the dropped payments once enclaves have noted them: no restore may bring back what a backend has refunded.</summary>
     public Task TellAsync() =>
         _ledger.Account.Untold.IsEmpty
@@ -14,10 +17,19 @@ internal sealed partial class AccountDesk
             : _tellings.TakeAsync(async () =>
             {
                 var dropped = await _ledger.FindUntoldAsync(_ledger.Account.Untold);
-                if (await _grains.NoteAsync(_ledger.Account, dropped.Select(PaymentNotes.ToNote)) is null)
+                if (await _grains.NoteAsync(_ledger.Account, dropped.Select(payment => payment.ToNote())) is null)
                     await _ledger.TellAsync(dropped);
                 return true;
             });
+
+    /// <summary>Refuses an answer that would show one of these payments as dropped before that can be relied on.</summary>
+    public async Task<Refusal?> UntoldAsync(IEnumerable<Payment> answered)
+    {
+        await TellAsync();
+        return _ledger.Account.Untold.IntersectBy(answered.Select(payment => payment.Id), drop => drop.Id).FirstOrDefault() is { } untold
+            ? new Refusal(RefusalCode.GridUnavailable, $"'{untold.Id}' has ended, and no enclave has noted that yet; repeat the call")
+            : null;
+    }
 
     public async Task<Outcome<Nothing>> RecoverAsync(ImmutableArray<PaymentNote> notes, CancellationToken cancellationToken)
     {

@@ -27,10 +27,13 @@ internal static class PaymentNotes
     /// <summary>True where it is dropped and its orderer may act on that. A gap's filler has none.</summary>
     public static bool IsDroppedOrder(this Payment payment) => payment is { State: PaymentState.Dropped, Order: not null };
 
-    /// <summary>The note of a dropped payment, or else of its newest signed transaction.</summary>
-    public static PaymentNote ToNote(this Payment payment)
+    /// <summary>The note of a dropped payment, or else of a signed transaction: the newest, unless a hash is given.</summary>
+    public static PaymentNote ToNote(this Payment payment, string? hash = null)
     {
-        var sent = payment.State == PaymentState.Dropped ? null : payment.LastSigned();
+        var sent =
+            payment.State == PaymentState.Dropped
+                ? null
+                : payment.Versions.Last(version => version.Hash is not null && (hash is null || version.Hash == hash));
         return new PaymentNote
         {
             Account = payment.Account,
@@ -53,14 +56,15 @@ internal static class PaymentNotes
 
     /// <summary>True where a stored payment has what a note says, or has moved on from there.</summary>
     public static bool Knows(this Payment? stored, PaymentNote note) =>
-        stored is not null
-        && (
-            note.Fate == PaymentFate.Sent
-                ? stored.Versions.Any(version => version.Hash == note.Hash)
-                : stored.Number > note.Number
-                    || stored.State == PaymentState.Dropped && stored.Number == note.Number
-                    || stored.LastSigned() is not null
-        );
+        (stored, note.Fate) switch
+        {
+            (null, _) => false,
+            (_, PaymentFate.Sent) => stored.Versions.Any(version => version.Hash == note.Hash),
+            _ when stored.LastSigned() is not null => true,
+            ({ State: PaymentState.Dropped, FreesId: false }, _) => true,
+            (_, PaymentFate.Freed) => stored.Number > note.Number || (stored.FreesId && stored.Number == note.Number),
+            _ => false,
+        };
 
     /// <summary>The note that decides what has become of an id.</summary>
     public static PaymentNote Decisive(IEnumerable<PaymentNote> notes) => notes.MaxBy(note => (note.Fate, note.Number))!;

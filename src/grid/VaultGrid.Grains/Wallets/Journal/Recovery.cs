@@ -7,22 +7,23 @@ internal sealed class Recovery(IGrainFactory grains, IWalletStore store, IDeposi
 {
     private const int EntriesAtOnce = 4096,
         IdsAtOnce = 100,
-        AddressesAtOnce = 500,
-        AccountsAtOnce = 500;
-
-    // Accounts with an address whose first blocks the watcher has passed without it.
-    private readonly List<(WalletAccount Account, ulong From)> _rescans = [];
+        AddressesAtOnce = 500;
 
     public List<RecoveredAccountReport> Accounts { get; } = [];
 
     /// <summary>What could not be read or taken back, each with its way out.</summary>
     public List<string> Lacks { get; } = [];
 
+    public List<LogProgress> Unread { get; } = [];
+
+    public List<DueRescan> Rescans { get; } = [];
+
     private static CancellationToken Never => CancellationToken.None;
 
     public async Task RunAsync(JournalState state, IEnumerable<LogProgress> unread)
     {
-        Lacks.AddRange(unread.Select(LackOf));
+        Unread.AddRange(unread);
+        Lacks.AddRange(Unread.Select(LackOf));
         var notes = new List<WalletNote>();
         foreach (var place in state.From)
             notes.AddRange(await ReadAsync(place));
@@ -34,19 +35,6 @@ internal sealed class Recovery(IGrainFactory grains, IWalletStore store, IDeposi
 
         if (!state.Lost.IsEmpty)
             await HeedChainsAsync(state.Lost);
-    }
-
-    /// <summary>Begins the rescans that are needed. A chain takes one at a time, so it answers the commands for the others.</summary>
-    public async Task<List<string>> RescanAsync()
-    {
-        var left = new List<string>();
-        foreach (var (account, from) in _rescans)
-        {
-            if ((await grains.GetGrain<IChainWatcherGrain>(account.Chain).WatchAsync(account, from, Never)).Refusal is { } refused)
-                left.Add($"run 'vaultgrid wallet watch {account.Name} --rescan-from {from}' ({refused.Detail})");
-        }
-
-        return left;
     }
 
     private static string LackOf(LogProgress log) =>
@@ -64,13 +52,10 @@ internal sealed class Recovery(IGrainFactory grains, IWalletStore store, IDeposi
         Lacks.AddRange(
             lost.Select(cluster => $"the notes of cluster {cluster} are lost with its nodes: if the database is a backup, compare by hand")
         );
-        for (var after = ""; await store.ListAccountsAsync(after, AccountsAtOnce, Never) is [.., var last] page; after = last.Name)
+        await foreach (var account in store.AllAccountsAsync())
         {
-            foreach (var account in page)
-            {
-                if ((await grains.GetGrain<IWalletAccountGrain>(account.Name).ExplainChainAsync(Never)).Refusal is { } unexplained)
-                    Lacks.Add($"account '{account.Name}': {unexplained.Detail}");
-            }
+            if ((await grains.GetGrain<IWalletAccountGrain>(account.Name).ExplainChainAsync(Never)).Refusal is { } unexplained)
+                Lacks.Add($"account '{account.Name}': {unexplained.Detail}");
         }
     }
 
@@ -140,7 +125,7 @@ internal sealed class Recovery(IGrainFactory grains, IWalletStore store, IDeposi
         }
 
         if (passed.Count > 0)
-            _rescans.Add((account, passed.Min()));
+            Rescans.Add(new DueRescan(account.Name, passed.Min()));
         return null;
     }
 }

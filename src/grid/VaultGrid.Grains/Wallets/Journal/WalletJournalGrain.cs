@@ -4,7 +4,10 @@ using VaultGrid.Grains.Events;
 
 namespace VaultGrid.Grains.Wallets;
 
-/// <summary>Holds the wallet from the moment that the database is found to lack a note until a person has repaired it.</summary>
+/// <summary>
+/// Lets an account go on once its enclaves' logs were compared with the database, and holds all from the moment that a note is lacking
+/// until a person has repaired the wallet.
+/// </summary>
 [Reentrant]
 internal sealed partial class WalletJournalGrain(
     [Kept("wallet-journal")] Kept<JournalState> kept,
@@ -22,49 +25,30 @@ internal sealed partial class WalletJournalGrain(
     // A caller waits this long for the logs, and then hears that it may ask again.
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(15);
 
-    // After a start, clusters get this long to come up. One that is gone for good must not stop the accounts of the others.
-    private static readonly TimeSpan Grace = TimeSpan.FromMinutes(1);
-
-    // Between two tries of what has failed.
-    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
-
-    private readonly DateTimeOffset _started = time.GetUtcNow();
     private readonly Turns _changes = new();
-    private Task<WalletHold?>? _comparing;
-    private Task<Recovery?>? _recovering;
-    private Task<Recovery?>? _repairing;
-    private long _tried;
-    private bool _isCompared;
-    private bool _isRecovered;
+    private Task? _starting;
+    private Guid _mark;
     private WalletNote? _newest;
+    private List<ImmutableArray<ClusterId>>? _clustersOfAccounts;
 
-    // Counts the notes found lacking: a recovery that began before the last one may have missed it.
-    private long _finds;
+    private static WalletHold Comparing => new("the wallet is comparing its database with the enclaves' logs; repeat the call");
 
-    private static WalletHold Uncompared =>
-        new("the wallet waits until it has compared its database with the enclaves' logs; if this lasts, bring the nodes up");
+    private ComparedLogs Compared => field ??= new(GrainFactory);
 
-    private JournalEnclaves Enclaves => field ??= new(GrainFactory, time, NoticePrunedAsync);
+    private WalletHold? Alarm =>
+        kept.State.Noticed is null ? null : new(kept.State.WhyHeld()) { IsAlarm = true, IsRecovered = _isRecovered };
 
-    private WalletHold? Hold => kept.State.Noticed is null ? null : new(WhyHeld(kept.State)) { IsAlarm = true, IsRecovered = _isRecovered };
+    public async Task<WalletHold?> CheckAsync(ImmutableArray<ClusterId> clusters, bool rereads, CancellationToken cancellationToken) =>
+        await UnreadyAsync(rereads, cancellationToken) ?? await UnvouchedAsync([clusters], cancellationToken);
 
-    public async Task<WalletHold?> CheckAsync(bool rereads, CancellationToken cancellationToken)
+    public async Task<WalletHold?> CheckAllAsync(CancellationToken cancellationToken)
     {
-        if (rereads && await HasGoneBackAsync(cancellationToken))
-            return Uncompared;
-        if (!_isCompared && Hold is null)
-        {
-            if (_comparing is not { IsCompleted: false })
-                _comparing = CompareAllAsync();
-            if (!await EndsInTimeAsync(_comparing, cancellationToken))
-                return Uncompared;
-            if (await _comparing is { } unread)
-                return unread;
-        }
-
-        if (Hold is { IsRecovered: false } && _recovering is not { IsCompleted: false } && time.GetElapsedTime(_tried) > Pause)
-            _recovering = RecoverAsync();
-        return Hold;
+        if (await UnreadyAsync(rereads: true, cancellationToken) is { } unready)
+            return unready;
+        if (await UnvouchedAsync(await ClustersOfAccountsAsync(), cancellationToken) is { } unvouched)
+            return unvouched;
+        KeepRescanning();
+        return null;
     }
 
     public async Task<Answer<Nothing>> NoteAsync(
@@ -73,9 +57,10 @@ internal sealed partial class WalletJournalGrain(
         CancellationToken cancellationToken
     )
     {
-        if (await CheckAsync(rereads: true, cancellationToken) is { } hold)
+        if (await CheckAsync(clusters, rereads: true, cancellationToken) is { } hold)
             return hold.ToRefusal();
-        if (await Enclaves.WriteAsync(clusters, notes, () => Hold) is { } refusal)
+        var keepers = ComparedLogs.KeepersOf(clusters, await NodesAsync(), kept.State.Absent);
+        if (await new NoteWriter(GrainFactory, time).WriteAsync(keepers, notes) is { } refusal)
             return refusal;
         _newest = notes[^1];
         return Nothing.Value;
@@ -93,109 +78,75 @@ internal sealed partial class WalletJournalGrain(
             await HoldAsync(state => state with { Lost = state.Lost.Add(cluster) });
     }
 
-    public async Task<Answer<WalletRepairReport>> RepairAsync(bool acceptsLacks, CancellationToken cancellationToken)
+    private Task<GridNodes> NodesAsync() => GrainFactory.GetGrain<IGridGrain>(IGridGrain.Key).GetNodesAsync(CancellationToken.None);
+
+    // Accounts that are opened later have nothing in the database that could be out of date.
+    private async Task<List<ImmutableArray<ClusterId>>> ClustersOfAccountsAsync() =>
+        _clustersOfAccounts ??= await accounts
+            .AllAccountsAsync()
+            .Select(account => account.Clusters)
+            .DistinctBy(clusters => string.Join(',', clusters))
+            .ToListAsync();
+
+    private async Task<WalletHold?> UnreadyAsync(bool rereads, CancellationToken cancellationToken)
     {
-        if (await HasGoneBackAsync(cancellationToken))
-            return Uncompared.ToRefusal();
-
-        // The result of one that a caller gave up waiting for is taken by its next call.
-        var running = _repairing ??= RecoverAfterAsync(_recovering);
-        if (!await EndsInTimeAsync(running, cancellationToken))
-            return new Refusal(RefusalCode.GridUnavailable, "the repair is still reading the enclaves' logs; repeat the command");
-        _repairing = null;
-        if (await running is not { } found)
-            return new Refusal(RefusalCode.GridUnavailable, "the repair was interrupted, as the silo's log says; repeat the command");
-        if (kept.State.Noticed is not { } noticed)
-            return new WalletRepairReport(IsHeld: false, Noticed: null, [], [.. found.Lacks], []);
-
-        var isOver = (found.Lacks.Count == 0 || acceptsLacks) && await _changes.TakeAsync(EndHoldAsync);
-        var tasks = isOver ? await found.RescanAsync() : [];
-        return new WalletRepairReport(!isOver, noticed, [.. found.Accounts], [.. found.Lacks], [.. tasks]);
+        if (_starting is null or { IsFaulted: true } or { IsCanceled: true })
+            _starting = StartAsync();
+        var starting = _starting;
+        if (!await starting.EndsWithinAsync(Patience, time, cancellationToken))
+            return Comparing;
+        await starting;
+        if (rereads && await HasGoneBackAsync(cancellationToken))
+            return Comparing;
+        KeepRecovering();
+        return Alarm;
     }
 
-    private static string WhyHeld(JournalState state)
+    // The mark comes first: a database that goes back after it was compared no longer has it.
+    private async Task StartAsync()
     {
-        var cause = state is { From: [], Lost: [var cluster, ..] }
-            ? $"all nodes of cluster {cluster} are new: their logs can't tell whether its database went back"
-            : "its database went back: enclaves have noted what it lacks";
-        return $"the wallet stands still, since {cause}; an operator runs 'vaultgrid wallet repair'";
+        await ChangeAsync(state => state);
+        await Compared.ReadAsync((await NodesAsync()).Nodes);
+        if (kept.State.Absent.Any(Compared.Has))
+            await ChangeAsync(state => state with { Absent = state.Absent.RemoveAll(Compared.Has) });
     }
 
-    private Task NoticePrunedAsync(NodeId node) =>
-        kept.State.Pruned.Contains(node) ? Task.CompletedTask : HoldAsync(state => state with { Pruned = state.Pruned.Add(node) });
-
-    private Task<bool> HoldAsync(Func<JournalState, JournalState> change) =>
-        _changes.TakeAsync(async () =>
+    private async Task<WalletHold?> UnvouchedAsync(List<ImmutableArray<ClusterId>> clustersOfAccounts, CancellationToken cancellationToken)
+    {
+        var grid = await NodesAsync();
+        if (Lacking(clustersOfAccounts, grid) is [_, ..] uncompared)
         {
-            (_isRecovered, _finds, _repairing) = (false, _finds + 1, null);
-            var why = WhyHeld(change(kept.State));
-            if (kept.State.Noticed is null)
-                LogHeld(logger, why);
-            var noticed = kept.State.Noticed ?? await AnnounceAsync(NewEvent.AlarmRaised, why);
-            await kept.WriteAsync(state => change(state) with { Noticed = noticed }, CancellationToken.None);
-            return true;
-        });
+            var reading = Compared.ReadAsync(uncompared);
+            if (!await reading.EndsWithinAsync(Patience, time, cancellationToken))
+                return Comparing;
+            await reading;
+        }
 
-    private async Task<bool> EndHoldAsync()
-    {
-        if (!_isRecovered)
-            return false;
-        var why = WhyHeld(kept.State);
-        await kept.WriteAsync(state => new JournalState { Pruned = state.Pruned }, CancellationToken.None);
-        await AnnounceAsync(NewEvent.AlarmCleared, why);
-        return true;
+        var lacking = Lacking(clustersOfAccounts, grid);
+        if (Alarm is not null || lacking.Count == 0)
+            return Alarm;
+        return new WalletHold(
+            $"the wallet can't tell whether its database went back without the logs of the nodes {string.Join(", ", lacking)}: "
+                + "start them, or have an operator run 'vaultgrid wallet repair'"
+        );
     }
 
-    private async Task<DateTimeOffset> AnnounceAsync(Func<string?, long, DateTimeOffset, AlarmNotice, NewEvent> eventOf, string why)
+    private List<NodeId> Lacking(List<ImmutableArray<ClusterId>> clustersOfAccounts, GridNodes grid)
     {
-        var now = time.GetUtcNow();
-        await events.AppendAsync(eventOf(null, now.ToUnixTimeMilliseconds(), now, new AlarmNotice(AlarmKind, why)));
-        return now;
+        var absent = kept.State.Absent;
+        var keepers = clustersOfAccounts.Select(clusters => ComparedLogs.KeepersOf(clusters, grid, absent).Except(absent));
+        return [.. keepers.SelectMany(Compared.LackingOf).Distinct()];
     }
 
     // Under running silos, as in a failover to a replica that lags. The next activation reads its record and the logs anew.
     private async Task<bool> HasGoneBackAsync(CancellationToken cancellationToken)
     {
-        if (_newest is not { } note || await IsStoredAsync([note], cancellationToken))
-            return false;
-        DeactivateOnIdle();
-        return true;
-    }
-
-    private async Task<WalletHold?> CompareAllAsync()
-    {
-        await Task.WhenAll((await Enclaves.UncomparedAsync()).Select(Enclaves.ReadAsync));
-        var isWhole = await Enclaves.UncomparedAsync() is [];
-        _isCompared = Enclaves.HasComparedAny && (isWhole || !time.GetUtcNow().IsWithin(Grace, _started));
-        return _isCompared || isWhole ? null : Uncompared;
-    }
-
-    private async Task<Recovery?> RecoverAfterAsync(Task<Recovery?>? earlier)
-    {
-        if (earlier is not null)
-            await earlier;
-        return await (_recovering = RecoverAsync());
-    }
-
-    private async Task<Recovery?> RecoverAsync()
-    {
-        try
-        {
-            var unread = await Enclaves.ReadAllAsync();
-            var (finds, recovery) = (_finds, new Recovery(GrainFactory, accounts, deposits, logs, chains));
-            await recovery.RunAsync(kept.State, unread);
-            _isRecovered = finds == _finds;
-            return recovery;
-        }
-        catch (Exception exception) when (exception.MayPass())
-        {
-            LogInterrupted(logger, exception);
-            return null;
-        }
-        finally
-        {
-            _tried = time.GetTimestamp();
-        }
+        var isKept = _newest is { } note
+            ? await IsStoredAsync([note], cancellationToken)
+            : await _changes.TakeAsync(async () => (await kept.ReadAsync(CancellationToken.None))?.Mark == _mark);
+        if (!isKept)
+            DeactivateOnIdle();
+        return !isKept;
     }
 
     private async Task<bool> IsStoredAsync(ImmutableArray<WalletNote> notes, CancellationToken cancellationToken)
@@ -217,16 +168,33 @@ internal sealed partial class WalletJournalGrain(
         return true;
     }
 
-    private async Task<bool> EndsInTimeAsync(Task work, CancellationToken cancellationToken)
+    private Task<bool> HoldAsync(Func<JournalState, JournalState> change) =>
+        _changes.TakeAsync(async () =>
+        {
+            (_isRecovered, _finds, _repairing) = (false, _finds + 1, null);
+            var why = change(kept.State).WhyHeld();
+            if (kept.State.Noticed is null)
+                LogHeld(logger, why);
+            var noticed = kept.State.Noticed ?? await AnnounceAsync(NewEvent.AlarmRaised, why);
+            return await WriteAsync(state => change(state) with { Noticed = noticed });
+        });
+
+    private Task<bool> ChangeAsync(Func<JournalState, JournalState> change) => _changes.TakeAsync(() => WriteAsync(change));
+
+    private async Task<bool> WriteAsync(Func<JournalState, JournalState> change)
     {
-        await work.WaitAsync(Patience, time, cancellationToken)
-            .ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
-        return work.IsCompleted;
+        await kept.WriteAsync(state => change(state) with { Mark = Guid.NewGuid() }, CancellationToken.None);
+        (_mark, _newest) = (kept.State.Mark, null);
+        return true;
+    }
+
+    private async Task<DateTimeOffset> AnnounceAsync(Func<string?, long, DateTimeOffset, AlarmNotice, NewEvent> eventOf, string why)
+    {
+        var now = time.GetUtcNow();
+        await events.AppendAsync(eventOf(null, now.ToUnixTimeMilliseconds(), now, new AlarmNotice(AlarmKind, why)));
+        return now;
     }
 
     [LoggerMessage(EventId = 7105, Level = LogLevel.Error, Message = "Nothing is paid or credited: {Why}")]
     private static partial void LogHeld(ILogger logger, string why);
-
-    [LoggerMessage(EventId = 7106, Level = LogLevel.Warning, Message = "What the database has forgotten could not be taken back yet")]
-    private static partial void LogInterrupted(ILogger logger, Exception exception);
 }
