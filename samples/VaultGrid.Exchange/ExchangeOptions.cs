@@ -24,18 +24,23 @@ internal sealed class ExchangeOptions
     [MinLength(1)]
     public Dictionary<string, AccountOptions> Accounts { get; } = [];
 
-    /// <summary>All accounts that the books follow, with those for gas.</summary>
-    public IEnumerable<string> BookedAccounts() => Accounts.Keys.Union(Accounts.Values.Select(one => one.GasAccount).OfType<string>());
+    /// <summary>All accounts that the books follow, with those for gas and for batches.</summary>
+    public IEnumerable<string> BookedAccounts() => Accounts.SelectMany(AccountsOf).Distinct();
 
-    /// <summary>The account in whose books an event belongs: its own, or the one that it has the gas of. Null for other accounts.</summary>
-    public string? BooksOf(string? account) =>
-        Accounts.FirstOrDefault(one => account is not null && (one.Key == account || one.Value.GasAccount == account)).Key;
+    /// <summary>The account in whose books an event belongs: its own, or the one that it serves. Null for other accounts.</summary>
+    public string? BooksOf(string? account) => Accounts.FirstOrDefault(one => AccountsOf(one).Contains(account)).Key;
+
+    private static IEnumerable<string> AccountsOf(KeyValuePair<string, AccountOptions> one) =>
+        new[] { one.Key, one.Value.GasAccount, one.Value.BatchAccount }.OfType<string>();
 }
 
 internal sealed class AccountOptions
 {
     /// <summary>The account that pays the gas of token sweeps.</summary>
     public string? GasAccount { get; set; }
+
+    /// <summary>The account that pays what people approve. Its nonces are its own, so small withdrawals don't wait behind them.</summary>
+    public string? BatchAccount { get; set; }
 
     /// <summary>The least amount that is swept, by asset. Tokens that aren't listed stay where they are.</summary>
     public Dictionary<string, string> Thresholds { get; } = [];

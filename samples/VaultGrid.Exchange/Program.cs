@@ -12,6 +12,7 @@ builder.Services.ConfigureHttpJsonOptions(json =>
     json.SerializerOptions.RespectNullableAnnotations = json.SerializerOptions.RespectRequiredConstructorParameters = true
 );
 builder.Services.AddSingleton<Database>().AddSingleton<Ledger>().AddSingleton<Withdrawals>().AddSingleton<ApiToken>();
+builder.Services.AddSingleton<LedgerUpgrade>().AddSingleton<Router>();
 builder.Services.AddHostedService<Bookkeeper>().AddHostedService<Payer>().AddHostedService<Collector>();
 
 var app = builder.Build();

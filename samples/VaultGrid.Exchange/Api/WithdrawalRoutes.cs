@@ -11,7 +11,7 @@ internal static class WithdrawalRoutes
         );
         api.MapPost("/batches/{account}", (string account, Withdrawals withdrawals) =>
         {
-            var batch = $"batch-{Guid.CreateVersion7():N}";
+            var batch = Withdrawals.NewBatchId();
             return withdrawals.Gather(account, batch) is > 0 and var count
                 ? Results.Ok(new { batch, withdrawals = count })
                 : Problems.Conflict($"no withdrawal from '{account}' is queued");
@@ -20,7 +20,7 @@ internal static class WithdrawalRoutes
 
     private static async Task<IResult> AddAsync(
         Form form,
-        IWallet wallet,
+        Router router,
         Withdrawals withdrawals,
         IOptions<ExchangeOptions> options,
         CancellationToken aborted
@@ -31,29 +31,20 @@ internal static class WithdrawalRoutes
         if (!WrittenAmount.Normalize(form.Amount).Is(out var amount, out var refusal) || amount == "0")
             return Problems.Of(refusal ?? new Refusal(RefusalCode.InputMalformed, "the amount must be above 0"));
 
-        var stored = withdrawals.Find(form.Id);
-        if (stored is null)
+        var asked = new Withdrawal(form.Id, form.Customer, form.Account, form.Asset, amount, form.To);
+        var (isCovered, stored) = (withdrawals.IsCovered(asked), withdrawals.Find(form.Id));
+        if (stored is null && isCovered)
         {
-            // The wallet checks id, payee, asset and decimals before anything is debited. One bad payout would hold up its whole batch.
-            var order = new PaymentOrder
-            {
-                Id = form.Id,
-                To = form.To,
-                Amount = amount,
-                Asset = form.Asset,
-            };
-            if (!(await wallet.PreviewAsync(form.Account, order, aborted)).Is(out _, out refusal))
+            if (!(await router.RouteAsync(asked, form.InBatch, aborted)).Is(out var routed, out refusal))
                 return Problems.Of(refusal);
-            stored = withdrawals.Add(Asked(form.InBatch ? Withdrawal.Queued : Withdrawal.Due));
+            stored = withdrawals.Add(routed);
         }
 
         if (stored is null)
             return Problems.Conflict($"'{form.Customer}' has less than {amount} {form.Asset}");
-        return stored with { Batch = null, Request = null, Detail = null } == Asked(stored.State)
+        return asked == new Withdrawal(stored.Id, stored.Customer, stored.Account, stored.Asset, stored.Amount, stored.To)
             ? Results.Ok(stored)
             : Problems.Conflict($"'{form.Id}' is another withdrawal");
-
-        Withdrawal Asked(string state) => new(form.Id, form.Customer, form.Account, form.Asset, amount, form.To, state);
     }
 
     private sealed record Form(string Id, string Customer, string Account, string Asset, string Amount, string To, bool InBatch = false);

@@ -16,9 +16,10 @@ internal sealed class Database : IDisposable
         CREATE TABLE IF NOT EXISTS notice (id TEXT PRIMARY KEY, type TEXT, account TEXT, customer TEXT);
         CREATE TABLE IF NOT EXISTS withdrawal (
             id TEXT PRIMARY KEY COLLATE NOCASE, customer TEXT, account TEXT, asset TEXT, amount TEXT, payee TEXT,
-            state TEXT, batch TEXT, request TEXT, detail TEXT
+            state TEXT, batch TEXT, request TEXT, detail TEXT, payer TEXT, nonce INTEGER, coins TEXT, in_feed INTEGER DEFAULT 0
         );
         CREATE INDEX IF NOT EXISTS withdrawal_state ON withdrawal (state);
+        CREATE TABLE IF NOT EXISTS ending (withdrawal TEXT, id TEXT, state TEXT, PRIMARY KEY (withdrawal, id));
         """;
 
     private readonly Lock _lock = new();
@@ -30,6 +31,7 @@ internal sealed class Database : IDisposable
         _connection.Open();
         using var command = new SqliteCommand(Schema, _connection);
         command.ExecuteNonQuery();
+        LedgerUpgrade.AddColumns(this);
     }
 
     /// <summary>Runs statements in one transaction, which is on the disk when this returns.</summary>

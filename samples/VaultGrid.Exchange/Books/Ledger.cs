@@ -15,6 +15,13 @@ internal sealed class Ledger(Database database)
         database.Execute($"INSERT OR REPLACE INTO balance VALUES ({holder}, {account}, {asset}, {balance.ToString()})");
     }
 
+    /// <summary>Takes an entry back by one under <paramref name="id"/>, if it is booked. To be called within a commit.</summary>
+    public void Reverse(string entry, string id)
+    {
+        foreach (var row in database.Query($"SELECT holder, account, asset, amount FROM entry WHERE id = {entry}"))
+            Book(id, row[0], row[1], row[2], -Amount.Of(row[3]));
+    }
+
     public Amount BalanceOf(string holder, string account, string asset) =>
         database.Query($"SELECT amount FROM balance WHERE holder = {holder} AND account = {account} AND asset = {asset}") is [[var amount]]
             ? Amount.Of(amount)

@@ -1,3 +1,5 @@
+using System.Globalization;
+
 namespace VaultGrid.Exchange;
 
 /// <summary>
@@ -6,9 +8,26 @@ namespace VaultGrid.Exchange;
 /// </summary>
 internal sealed class Withdrawals(Database database, Ledger ledger)
 {
+    private const string Lost = "lost";
+
+    // Of the ends that a payment was said to have, the first of these counts. So no refund follows a payment that stands.
+    private static readonly string[] Ends = [Withdrawal.Paid, Withdrawal.Review, Withdrawal.Refunded];
+
+    public static string NewBatchId() => $"batch-{Guid.CreateVersion7():N}";
+
     public Withdrawal? Find(string id) => Rows($"SELECT * FROM withdrawal WHERE id = {id}").SingleOrDefault();
 
+    /// <summary>The withdrawal that a payment pays, if any.</summary>
+    public Withdrawal? Of(PaymentStatus payment) =>
+        Find(payment.Id) is { } found && (found.Id, found.Payer) == (payment.Id, payment.Account) ? found : null;
+
     public List<Withdrawal> Due() => Rows($"SELECT * FROM withdrawal WHERE state = {Withdrawal.Due} ORDER BY rowid");
+
+    /// <summary>Those that were ordered, and that the feed doesn't show to be under way.</summary>
+    public List<Withdrawal> NotInFeed() => Rows($"SELECT * FROM withdrawal WHERE state = {Withdrawal.Ordered} AND NOT in_feed");
+
+    public bool IsCovered(Withdrawal asked) =>
+        !(ledger.BalanceOf(asked.Customer, asked.Account, asked.Asset) + -Amount.Of(asked.Amount)).IsNegative;
 
     /// <summary>Gives the withdrawal that has this id by now, or null where the customer's balance is too low.</summary>
     public Withdrawal? Add(Withdrawal asked) =>
@@ -16,12 +35,15 @@ internal sealed class Withdrawals(Database database, Ledger ledger)
         {
             if (Find(asked.Id) is { } known)
                 return known;
-            var (id, customer, account, asset, amount, to, state) = asked;
-            if ((ledger.BalanceOf(customer, account, asset) + -Amount.Of(amount)).IsNegative)
+            if (!IsCovered(asked))
                 return null;
+            var (id, customer, account, asset, amount, to) = asked;
             ledger.Book($"withdrawal {id}", customer, account, asset, -Amount.Of(amount));
             database.Execute(
-                $"INSERT INTO withdrawal VALUES ({id}, {customer}, {account}, {asset}, {amount}, {to}, {state}, NULL, NULL, NULL)"
+                $"""
+                INSERT INTO withdrawal (id, customer, account, asset, amount, payee, state, payer)
+                VALUES ({id}, {customer}, {account}, {asset}, {amount}, {to}, {asked.State}, {asked.Payer})
+                """
             );
             return asked;
         });
@@ -30,38 +52,59 @@ internal sealed class Withdrawals(Database database, Ledger ledger)
     public int Gather(string account, string batch) =>
         database.Execute(
             $"""
-            UPDATE withdrawal SET state = {Withdrawal.Due}, batch = {batch}
+            UPDATE withdrawal SET state = {Withdrawal.Due}, batch = {batch}, in_feed = 0
             WHERE id IN (SELECT id FROM withdrawal WHERE account = {account} AND state = {Withdrawal.Queued} ORDER BY rowid LIMIT 1000)
             """
         );
 
-    /// <summary>Records the grid's answer to an order, unless an event has told more meanwhile.</summary>
-    public void Answered(IEnumerable<Withdrawal> ordered, string state, string? request, string? detail) =>
+    /// <summary>Records what the grid has answered, unless an event has ended a withdrawal meanwhile.</summary>
+    public void Answered(IEnumerable<Withdrawal> changed) =>
         database.Commit(() =>
-            ordered.Sum(one =>
+            changed.Sum(one =>
                 database.Execute(
                     $"""
-                    UPDATE withdrawal SET state = {state}, request = {request}, detail = {detail}
-                    WHERE id = {one.Id} AND state = {Withdrawal.Due} AND batch IS {one.Batch}
+                    UPDATE withdrawal SET state = {one.State}, batch = {one.Batch}, request = {one.Request}, detail = {one.Detail},
+                        nonce = {one.Nonce}, coins = {(one.Coins is null ? null : string.Join(' ', one.Coins))}
+                    WHERE id = {one.Id} AND state IN ({Withdrawal.Due}, {Withdrawal.Ordered})
                     """
                 )
             )
         );
 
-    /// <summary>Records what an event says of its payment. To be called within a commit.</summary>
-    public void Settle(Withdrawal withdrawal, string state, string? detail, string eventId)
+    /// <summary>Notes whether an event shows a withdrawal under way: signed, or waiting in its batch, with no more to do for us.</summary>
+    public void Saw(PaymentStatus payment)
     {
-        // After a reorganisation below 'final', a payment that was refunded can be paid after all.
-        var (id, customer, account, asset, amount, _, before) = withdrawal;
-        if (state == Withdrawal.Refunded != (before == Withdrawal.Refunded))
-            ledger.Book(
-                $"refund {eventId}",
-                customer,
-                account,
-                asset,
-                state == Withdrawal.Refunded ? Amount.Of(amount) : -Amount.Of(amount)
-            );
-        database.Execute($"UPDATE withdrawal SET state = {state}, detail = {detail} WHERE id = {id}");
+        if (Of(payment) is not { } withdrawal)
+            return;
+        var isUnderWay =
+            payment.State == PaymentStates.Unsigned
+                ? payment.Batch is not null && payment.Batch == withdrawal.Batch
+                : payment.IdIsFree is not true;
+        database.Execute($"UPDATE withdrawal SET in_feed = {isUnderWay} WHERE id = {withdrawal.Id}");
+    }
+
+    /// <summary>The grid may have forgotten any order that has not ended.</summary>
+    public int ForgetFeed() => database.Execute($"UPDATE withdrawal SET in_feed = 0 WHERE in_feed");
+
+    /// <summary>Records an end of its payment or the loss of one, once and in any order. To be called within a commit.</summary>
+    public void Settle(Withdrawal withdrawal, PaymentEnd end)
+    {
+        var (id, customer, account, asset, amount, _) = withdrawal;
+        var changes = database.Execute(
+            $"""
+            INSERT INTO ending VALUES ({id}, {end.Id}, {(end.IsLost ? Lost : end.Means())})
+            ON CONFLICT DO UPDATE SET state = {Lost} WHERE {end.IsLost} AND state != {Lost}
+            """
+        );
+        var standing = database.Query($"SELECT state FROM ending WHERE withdrawal = {id}").ConvertAll(row => row[0]);
+        var state = Ends.FirstOrDefault(standing.Contains, Withdrawal.Ordered);
+        if (changes == 0 || state == withdrawal.State)
+            return;
+        if (state == Withdrawal.Refunded)
+            ledger.Book($"refund {end.Id} {end.IsLost}", customer, account, asset, Amount.Of(amount));
+        if (withdrawal.State == Withdrawal.Refunded)
+            ledger.Book($"refund undone {end.Id} {end.IsLost}", customer, account, asset, -Amount.Of(amount));
+        database.Execute($"UPDATE withdrawal SET state = {state}, detail = {end.Payment.Detail ?? end.Payment.Hash} WHERE id = {id}");
     }
 
     private static string? OrNull(string text) => text.Length == 0 ? null : text;
@@ -69,36 +112,14 @@ internal sealed class Withdrawals(Database database, Ledger ledger)
     private List<Withdrawal> Rows(FormattableString query) =>
         database
             .Query(query)
-            .ConvertAll(row => new Withdrawal(row[0], row[1], row[2], row[3], row[4], row[5], row[6])
+            .ConvertAll(row => new Withdrawal(row[0], row[1], row[2], row[3], row[4], row[5])
             {
+                State = row[6],
                 Batch = OrNull(row[7]),
                 Request = OrNull(row[8]),
                 Detail = OrNull(row[9]),
+                Payer = row[10],
+                Nonce = OrNull(row[11]) is { } nonce ? long.Parse(nonce, CultureInfo.InvariantCulture) : null,
+                Coins = OrNull(row[12])?.Split(' '),
             });
-}
-
-internal sealed record Withdrawal(string Id, string Customer, string Account, string Asset, string Amount, string To, string State)
-{
-    /// <summary>It waits for the next batch.</summary>
-    public const string Queued = "queued";
-
-    /// <summary>It is to be ordered, alone or in its batch.</summary>
-    public const string Due = "due";
-
-    /// <summary>The grid has it.</summary>
-    public const string Ordered = "ordered";
-
-    public const string Paid = "paid";
-
-    public const string Refunded = "refunded";
-
-    /// <summary>Some or all of it may have been paid. It stays debited until a person has looked.</summary>
-    public const string Review = "review";
-
-    public string? Batch { get; init; }
-
-    /// <summary>The request that administrators approve for its batch.</summary>
-    public string? Request { get; init; }
-
-    public string? Detail { get; init; }
 }

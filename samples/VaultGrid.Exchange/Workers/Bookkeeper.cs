@@ -1,29 +1,49 @@
 namespace VaultGrid.Exchange;
 
 /// <summary>
-/// Feeds the ledger from the grid's events. A page's entries and its cursor are one commit, so a kill loses none and books none twice.
-/// A cursor that the grid doesn't know, as after a restore of its database, stops the program: somebody has to compare the books.
+/// Feeds the ledger from the grid's events. A page's entries and its cursor are one commit, so a kill loses none. No entry has an event's
+/// id, so nothing is booked twice when a restore of the grid's database has the feed read again, or things told again.
 /// </summary>
-internal sealed class Bookkeeper(
+internal sealed partial class Bookkeeper(
     IVaultGrid grid,
     Database database,
     Ledger ledger,
+    LedgerUpgrade upgrade,
     Withdrawals withdrawals,
-    IOptions<ExchangeOptions> options
+    IOptions<ExchangeOptions> options,
+    ILogger<Bookkeeper> logger
 ) : BackgroundService
 {
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        var after = database.Query($"SELECT cursor FROM feed") is [[var cursor]] ? cursor : null;
+        while (!stoppingToken.IsCancellationRequested)
+        {
+            try
+            {
+                await FollowAsync(stoppingToken);
+            }
+            catch (EventFeedException refused) when (refused.Refusal.Code == RefusalCode.CursorUnknown)
+            {
+                LogRestored(logger);
+                database.Commit(() => withdrawals.ForgetFeed() + database.Execute($"DELETE FROM feed"));
+            }
+        }
+    }
 
+    [LoggerMessage(Level = LogLevel.Warning, Message = "The grid's database went back, so its feed is read again")]
+    private static partial void LogRestored(ILogger logger);
+
+    private async Task FollowAsync(CancellationToken cancellationToken)
+    {
         // With the accounts named, a missing right stops the program. Otherwise the cursor would move past their deposits.
         var query = new EventQuery
         {
-            After = after,
+            After = database.Query($"SELECT cursor FROM feed") is [[var cursor]] ? cursor : null,
             Types = ["deposit", "payment"],
             Account = string.Join(',', options.Value.BookedAccounts()),
         };
-        await foreach (var page in grid.Events.FollowPagesAsync(query, stoppingToken))
+        await upgrade.RenameEntriesAsync(query, cancellationToken);
+        await foreach (var page in grid.Events.FollowPagesAsync(query, cancellationToken))
         {
             database.Commit(() =>
             {
@@ -41,56 +61,38 @@ internal sealed class Bookkeeper(
         if (news.Data.Deposit is { } deposit)
             BookDeposit(news.Type, account, deposit);
         if (news.Data.Payment is { } payment)
-            BookPayment(news, account, payment);
+            withdrawals.Saw(payment);
+        if (PaymentEnd.Of(news) is { } end)
+            BookEnd(account, end);
     }
 
     // What is only seen is never credited: its block can still be replaced.
     private void BookDeposit(string type, string account, DepositStatus deposit)
     {
-        var (holder, amount) = (deposit.Reference ?? Ledger.House, Amount.Of(deposit.Amount));
         if (type == EventTypes.DepositFinal)
-            ledger.Book($"deposit {deposit.Id}", holder, account, deposit.Asset, amount);
+            ledger.Book($"deposit {deposit.Id}", deposit.Reference ?? Ledger.House, account, deposit.Asset, Amount.Of(deposit.Amount));
         if (type == EventTypes.DepositLost && deposit.WasFinal is true)
-            ledger.Book($"lost {deposit.Id}", holder, account, deposit.Asset, -amount);
+            ledger.Reverse($"deposit {deposit.Id}", $"lost {deposit.Id}");
     }
 
-    private void BookPayment(GridEvent news, string account, PaymentStatus payment)
+    // The house pays all fees, and what operators send elsewhere. A sweep only moves money between the exchange's addresses.
+    private void BookEnd(string account, PaymentEnd end)
     {
-        var withdrawal =
-            withdrawals.Find(payment.Id) is { } found && (found.Id, found.Account) == (payment.Id, payment.Account) ? found : null;
-        if (news.Type == EventTypes.PaymentLost && payment.LostEnds is [.., var lost])
+        var payment = end.Payment;
+        if (end.FeeId is { } fee)
+            DebitHouse(fee, payment.Coin, end.Fee!);
+        if (withdrawals.Of(payment) is { } withdrawal)
+            withdrawals.Settle(withdrawal, end);
+        else if (end.Type == EventTypes.PaymentFinal && payment.Sweep is null)
+            DebitHouse($"payment {end.Id}", payment.Asset, payment.Amount);
+
+        void DebitHouse(string id, string asset, string amount)
         {
-            BookHouse(lost.State, lost.Fee, isReversal: true);
-            return;
-        }
-
-        if (!PaymentStates.IsEnd(payment.State))
-            return;
-        BookHouse(payment.State, payment.Fee, isReversal: false);
-
-        // A try that was dropped says nothing about the batch that the withdrawal has joined since.
-        if (withdrawal is not null && (payment.IdIsFree is not true || payment.Batch == withdrawal.Batch))
-            withdrawals.Settle(withdrawal, EndOf(payment), payment.Detail ?? payment.Hash, news.Id);
-
-        // The house pays all fees, and what operators send elsewhere. A sweep only moves money between the exchange's addresses.
-        void BookHouse(string state, string? fee, bool isReversal)
-        {
-            if (fee is not null)
-                ledger.Book($"fee {news.Id}", Ledger.House, account, payment.Coin, isReversal ? Amount.Of(fee) : -Amount.Of(fee));
-            var amount = Amount.Of(payment.Amount);
-            if (state == PaymentStates.Final && withdrawal is null && payment.Sweep is null)
-                ledger.Book($"payment {news.Id}", Ledger.House, account, payment.Asset, isReversal ? amount : -amount);
+            upgrade.Recognise(id, account, asset, -Amount.Of(amount));
+            if (end.IsLost)
+                ledger.Reverse(id, $"lost {id}");
+            else
+                ledger.Book(id, Ledger.House, account, asset, -Amount.Of(amount));
         }
     }
-
-    // Money goes back only where the payment can't have paid, and never will under this id.
-    private static string EndOf(PaymentStatus payment) =>
-        payment switch
-        {
-            { State: PaymentStates.Final } => Withdrawal.Paid,
-            { IdIsFree: true } => Withdrawal.Queued,
-            { State: PaymentStates.Cancelled } or { State: PaymentStates.Reverted, Moves: null } => Withdrawal.Refunded,
-            { State: PaymentStates.Dropped, Hash: null } => Withdrawal.Refunded,
-            _ => Withdrawal.Review,
-        };
 }

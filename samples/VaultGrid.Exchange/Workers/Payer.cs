@@ -3,64 +3,123 @@ using VaultGrid.Client.Hosting;
 namespace VaultGrid.Exchange;
 
 /// <summary>
-/// Orders the withdrawals that are due, until the grid has them. A refusal never refunds one, since an earlier try may have got through.
-/// Only the <see cref="Bookkeeper"/> ends a withdrawal.
+/// Orders the withdrawals that are due until the grid has them, and again if it has forgotten them. A refusal never refunds one, since an
+/// earlier try may have got through. Only the <see cref="Bookkeeper"/> ends a withdrawal.
 /// </summary>
 internal sealed class Payer(IWallet wallet, IOwnCallWallet ownCalls, Withdrawals withdrawals) : BackgroundService
 {
     private const int AtOnce = 8;
+    private const int RoundsPerComparison = 4;
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         using var timer = new PeriodicTimer(TimeSpan.FromMilliseconds(500));
         var parallel = new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = stoppingToken };
-        while (await timer.WaitForNextTickAsync(stoppingToken))
+        for (var round = 0L; await timer.WaitForNextTickAsync(stoppingToken); round++)
         {
-            var due = withdrawals.Due().ToLookup(withdrawal => withdrawal.Batch);
-            await Parallel.ForEachAsync(due[null], parallel, PayAsync);
-            foreach (var batch in due.Where(batch => batch.Key is not null))
-                await OrderAsync(batch.Key!, [.. batch], stoppingToken);
+            if (round % RoundsPerComparison == 0)
+                await CompareAsync(withdrawals.NotInFeed(), stoppingToken);
+            var due = withdrawals.Due();
+            await Parallel.ForEachAsync(due.Where(one => one.Batch is null), parallel, PayAsync);
+            foreach (var batch in due.Where(one => one.Batch is not null).GroupBy(one => (one.Payer, one.Batch)))
+                await OrderAsync([.. batch], stoppingToken);
         }
     }
 
     // Without people, as far as the key's rules allow. What they refuse waits for a batch, which administrators approve.
     private async ValueTask PayAsync(Withdrawal withdrawal, CancellationToken cancellationToken)
     {
-        var order = new PaymentOrder
-        {
-            Id = withdrawal.Id,
-            To = withdrawal.To,
-            Amount = withdrawal.Amount,
-            Asset = withdrawal.Asset,
-        };
-        var refusal = (await ownCalls.PayAsync(withdrawal.Account, order, cancellationToken)).Refusal;
-        var state = refusal?.Code switch
-        {
-            null => Withdrawal.Ordered,
-            RefusalCode.PolicyRules => Withdrawal.Queued,
-            _ => Withdrawal.Due,
-        };
-        withdrawals.Answered([withdrawal], state, request: null, refusal?.ToString());
+        if ((await ownCalls.PayAsync(withdrawal.Payer, withdrawal.ToOrder(), cancellationToken)).Is(out var payment, out var refusal))
+            withdrawals.Answered([withdrawal with { State = Withdrawal.Ordered, Nonce = payment.Nonce, Detail = null }]);
+        else if (refusal.Code == RefusalCode.PolicyRules)
+            withdrawals.Answered([withdrawal with { State = Withdrawal.Queued, Detail = refusal.ToString() }]);
+        else
+            await RefusedAsync([withdrawal], refusal, cancellationToken);
     }
 
-    private async Task OrderAsync(string id, List<Withdrawal> batch, CancellationToken cancellationToken)
+    private async Task OrderAsync(List<Withdrawal> batch, CancellationToken cancellationToken)
     {
-        var payouts = batch.ConvertAll(one => new Payout
-        {
-            Id = one.Id,
-            To = one.To,
-            Amount = one.Amount,
-            Asset = one.Asset,
-        });
         var order = new BatchOrder
         {
-            Id = id,
-            Payouts = payouts,
+            Id = batch[0].Batch!,
+            Payouts = batch.ConvertAll(one => one.ToPayout()),
             Purpose = "withdrawals of customers",
+            FillGaps = true,
         };
-        if ((await wallet.SendBatchAsync(batch[0].Account, order, cancellationToken)).Is(out var ordered, out var refusal))
-            withdrawals.Answered(batch, Withdrawal.Ordered, ordered.RequestId.ToString(), detail: null);
-        else
-            withdrawals.Answered(batch, Withdrawal.Due, request: null, refusal.ToString());
+        if (!(await wallet.SendBatchAsync(batch[0].Payer, order, cancellationToken)).Is(out var ordered, out var refusal))
+        {
+            await RefusedAsync(batch, refusal, cancellationToken);
+            return;
+        }
+
+        var nonces = ordered.Payouts.ToDictionary(payout => payout.Id, payout => payout.Nonce);
+        withdrawals.Answered(
+            batch.Select(one =>
+                one with
+                {
+                    State = Withdrawal.Ordered,
+                    Request = ordered.RequestId.ToString(),
+                    Nonce = nonces.GetValueOrDefault(one.Id),
+                    Detail = null,
+                }
+            )
+        );
+    }
+
+    // One id that is taken refuses a whole batch, which the comparison splits up.
+    private async Task RefusedAsync(List<Withdrawal> refused, Refusal refusal, CancellationToken cancellationToken)
+    {
+        refused = refused.ConvertAll(one => one with { Request = null, Detail = refusal.ToString() });
+        withdrawals.Answered(refused);
+        if (refusal.Code == RefusalCode.WalletConflict)
+            await CompareAsync(refused, cancellationToken);
+    }
+
+    // The wallet says where an id stands now. An event can't: it may be of an earlier try, or be read again after a restore.
+    private async Task CompareAsync(List<Withdrawal> doubted, CancellationToken cancellationToken)
+    {
+        var (rest, changed) = (Withdrawals.NewBatchId(), new List<Withdrawal>());
+        foreach (var one in doubted)
+        {
+            if (!(await wallet.GetPaymentAsync(one.Payer, one.Id, cancellationToken)).Is(out var payment, out var refusal))
+            {
+                if (refusal.Code.IsRetriable())
+                    break;
+                if (refusal.Code != RefusalCode.ResourceUnknown)
+                    continue;
+            }
+
+            changed.Add(
+                payment switch
+                {
+                    // Its batch was rejected, or the key has a new policy. The id may be paid later, so this is no ground for a refund.
+                    { IdIsFree: true, Batch: { } batch } when batch == one.Batch => one with
+                    {
+                        State = Withdrawal.Queued,
+                        Request = null,
+                        Detail = payment.Detail,
+                    },
+                    null or { IdIsFree: true } => one with
+                    {
+                        State = Withdrawal.Due,
+                        Batch = one.Batch is null ? null : rest,
+                        Request = null,
+                    },
+                    { State: PaymentStates.Unsigned, RequestId: null } => one with { State = Withdrawal.Due, Batch = null, Request = null },
+
+                    // A restore has brought back an earlier try. We have not compared its request, so we don't name it to approvers.
+                    { State: PaymentStates.Unsigned } when payment.Batch != one.Batch => one with
+                    {
+                        State = Withdrawal.Ordered,
+                        Batch = payment.Batch,
+                        Request = null,
+                        Nonce = payment.Nonce,
+                    },
+                    _ => one with { State = Withdrawal.Ordered, Nonce = one.Nonce ?? payment.Nonce },
+                }
+            );
+        }
+
+        withdrawals.Answered(changed.Except(doubted));
     }
 }
