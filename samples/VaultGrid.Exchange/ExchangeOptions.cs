@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using VaultGrid.Chain;
 
 namespace VaultGrid.Exchange;
 
@@ -41,6 +42,9 @@ internal sealed class AccountOptions
 
     /// <summary>The account that pays what people approve. Its nonces are its own, so small withdrawals don't wait behind them.</summary>
     public string? BatchAccount { get; set; }
+
+    /// <summary>Blockchain nodes that the silos' operators don't run, and the tokens. Without them, the silos' word counts.</summary>
+    public ChainSettings? Chain { get; set; }
 
     /// <summary>The least amount that is swept, by asset. Tokens that aren't listed stay where they are.</summary>
     public Dictionary<string, string> Thresholds { get; } = [];

@@ -12,14 +12,15 @@ builder.Services.ConfigureHttpJsonOptions(json =>
     json.SerializerOptions.RespectNullableAnnotations = json.SerializerOptions.RespectRequiredConstructorParameters = true
 );
 builder.Services.AddSingleton<Database>().AddSingleton<Ledger>().AddSingleton<Withdrawals>().AddSingleton<ApiToken>();
-builder.Services.AddSingleton<LedgerUpgrade>().AddSingleton<Router>();
-builder.Services.AddHostedService<Bookkeeper>().AddHostedService<Payer>().AddHostedService<Collector>();
+builder.Services.AddSingleton<Inbox>().AddSingleton<LedgerUpgrade>().AddSingleton<OwnNodes>().AddSingleton<Router>();
+builder.Services.AddHostedService<FeedReader>().AddHostedService<Bookkeeper>().AddHostedService<Payer>().AddHostedService<Collector>();
 
 var app = builder.Build();
 var api = app.MapGroup("").AddEndpointFilter(app.Services.GetRequiredService<ApiToken>());
 CustomerRoutes.Map(api);
 WithdrawalRoutes.Map(api);
 api.MapGet("/notices", WebhookReceiver.List);
+api.MapGet("/doubts", (Inbox inbox) => inbox.Doubts());
 
 // The grid has no token. It signs what it posts.
 app.MapPost("/webhook", WebhookReceiver.ReceiveAsync);

@@ -22,6 +22,8 @@ internal sealed class Ledger(Database database)
             Book(id, row[0], row[1], row[2], -Amount.Of(row[3]));
     }
 
+    public bool Has(string id) => database.Query($"SELECT id FROM entry WHERE id = {id}") is not [];
+
     public Amount BalanceOf(string holder, string account, string asset) =>
         database.Query($"SELECT amount FROM balance WHERE holder = {holder} AND account = {account} AND asset = {asset}") is [[var amount]]
             ? Amount.Of(amount)

@@ -65,7 +65,8 @@ internal sealed class LedgerUpgrade(Database database, IVaultGrid grid)
         database.Execute(
             $"""
             UPDATE OR IGNORE entry SET id = {id} WHERE id = (
-                SELECT id FROM entry WHERE id GLOB 'forgotten *' AND account = {account} AND asset = {asset} AND amount = {amount.ToString()}
+                SELECT id FROM entry WHERE id GLOB 'forgotten *'
+                    AND account = {account} AND asset = {asset} AND amount = {amount.ToString()}
             )
             """
         );

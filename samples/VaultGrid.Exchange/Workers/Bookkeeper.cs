@@ -1,84 +1,90 @@
 namespace VaultGrid.Exchange;
 
 /// <summary>
-/// Feeds the ledger from the grid's events. A page's entries and its cursor are one commit, so a kill loses none. No entry has an event's
-/// id, so nothing is booked twice when a restore of the grid's database has the feed read again, or things told again.
+/// Books the events of the <see cref="Inbox"/>, and those that change what a customer has only once the <see cref="OwnNodes"/> agree. No
+/// entry has an event's id, so nothing is booked twice when a restore of the grid's database has things told again.
 /// </summary>
-internal sealed partial class Bookkeeper(
-    IVaultGrid grid,
+internal sealed class Bookkeeper(
     Database database,
+    Inbox inbox,
     Ledger ledger,
     LedgerUpgrade upgrade,
+    OwnNodes nodes,
     Withdrawals withdrawals,
-    IOptions<ExchangeOptions> options,
-    ILogger<Bookkeeper> logger
+    IOptions<ExchangeOptions> options
 ) : BackgroundService
 {
+    // In rounds of a quarter second. A node that was on a fork, or settings that lacked a token, can be mended.
+    private static readonly (VerdictKind? Verdict, int Rounds)[] Turns =
+    [
+        (VerdictKind.Contradicted, 1200),
+        (VerdictKind.Unprovable, 1200),
+        (VerdictKind.Pending, 8),
+        (null, 1),
+    ];
+
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        while (!stoppingToken.IsCancellationRequested)
+        using var timer = new PeriodicTimer(TimeSpan.FromMilliseconds(250));
+        for (var round = 0L; await timer.WaitForNextTickAsync(stoppingToken); round++)
         {
-            try
-            {
-                await FollowAsync(stoppingToken);
-            }
-            catch (EventFeedException refused) when (refused.Refusal.Code == RefusalCode.CursorUnknown)
-            {
-                LogRestored(logger);
-                database.Commit(() => withdrawals.ForgetFeed() + database.Execute($"DELETE FROM feed"));
-            }
+            foreach (var news in Turns.Where(turn => round % turn.Rounds == 0).SelectMany(turn => inbox.With(turn.Verdict)))
+                await BookAsync(news, stoppingToken);
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "The grid's database went back, so its feed is read again")]
-    private static partial void LogRestored(ILogger logger);
-
-    private async Task FollowAsync(CancellationToken cancellationToken)
+    private async Task BookAsync(GridEvent news, CancellationToken cancellationToken)
     {
-        // With the accounts named, a missing right stops the program. Otherwise the cursor would move past their deposits.
-        var query = new EventQuery
+        var account = options.Value.BooksOf(news.Account);
+        var verdict = account is null ? null : await CheckAsync(account, news, cancellationToken);
+        if (verdict is { Kind: not VerdictKind.Confirmed })
         {
-            After = database.Query($"SELECT cursor FROM feed") is [[var cursor]] ? cursor : null,
-            Types = ["deposit", "payment"],
-            Account = string.Join(',', options.Value.BookedAccounts()),
-        };
-        await upgrade.RenameEntriesAsync(query, cancellationToken);
-        await foreach (var page in grid.Events.FollowPagesAsync(query, cancellationToken))
-        {
-            database.Commit(() =>
-            {
-                foreach (var news in page.Items)
-                    Book(news);
-                return database.Execute($"INSERT OR REPLACE INTO feed VALUES (1, {page.Next})");
-            });
-        }
-    }
-
-    private void Book(GridEvent news)
-    {
-        if (options.Value.BooksOf(news.Account) is not { } account)
+            inbox.Keep(news, verdict);
             return;
-        if (news.Data.Deposit is { } deposit)
-            BookDeposit(news.Type, account, deposit);
-        if (news.Data.Payment is { } payment)
-            withdrawals.Saw(payment);
-        if (PaymentEnd.Of(news) is { } end)
-            BookEnd(account, end);
+        }
+
+        database.Commit(() =>
+        {
+            if (account is not null && news.Data.Deposit is { } deposit)
+                BookDeposit(news.Type, account, deposit, verdict);
+            else if (account is not null && PaymentEnd.Of(news) is { } end)
+                BookEnd(account, end, verdict);
+            return inbox.Remove(news);
+        });
+    }
+
+    // A loss needs no check: it gives a customer nothing. Nor does what is booked already.
+    private async Task<Verdict?> CheckAsync(string account, GridEvent news, CancellationToken cancellationToken)
+    {
+        if (news is { Type: EventTypes.DepositFinal, Data.Deposit: { Reference: not null } deposit })
+            return ledger.Has($"deposit {deposit.Id}") ? null : await nodes.CheckAsync(account, deposit, cancellationToken);
+        if (PaymentEnd.Of(news) is not { IsLost: false } end || withdrawals.Of(end.Payment) is not { } withdrawal)
+            return null;
+        return end.Means() == Withdrawal.Review || end.Means() == withdrawal.State
+            ? null
+            : await nodes.CheckAsync(withdrawal, end, cancellationToken);
     }
 
     // What is only seen is never credited: its block can still be replaced.
-    private void BookDeposit(string type, string account, DepositStatus deposit)
+    private void BookDeposit(string type, string account, DepositStatus deposit, Verdict? verdict)
     {
+        nodes.Count(deposit.Id, verdict);
         if (type == EventTypes.DepositFinal)
             ledger.Book($"deposit {deposit.Id}", deposit.Reference ?? Ledger.House, account, deposit.Asset, Amount.Of(deposit.Amount));
         if (type == EventTypes.DepositLost && deposit.WasFinal is true)
+        {
             ledger.Reverse($"deposit {deposit.Id}", $"lost {deposit.Id}");
+            nodes.Uncount(deposit.Id);
+        }
     }
 
     // The house pays all fees, and what operators send elsewhere. A sweep only moves money between the exchange's addresses.
-    private void BookEnd(string account, PaymentEnd end)
+    private void BookEnd(string account, PaymentEnd end, Verdict? verdict)
     {
         var payment = end.Payment;
+        nodes.Count(end.Id, verdict);
+        if (end.IsLost)
+            nodes.Uncount(end.Id);
         if (end.FeeId is { } fee)
             DebitHouse(fee, payment.Coin, end.Fee!);
         if (withdrawals.Of(payment) is { } withdrawal)

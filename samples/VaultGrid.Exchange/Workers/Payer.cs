@@ -6,10 +6,14 @@ namespace VaultGrid.Exchange;
 /// Orders the withdrawals that are due until the grid has them, and again if it has forgotten them. A refusal never refunds one, since an
 /// earlier try may have got through. Only the <see cref="Bookkeeper"/> ends a withdrawal.
 /// </summary>
-internal sealed class Payer(IWallet wallet, IOwnCallWallet ownCalls, Withdrawals withdrawals) : BackgroundService
+internal sealed class Payer(IVaultGrid grid, GridVerifier verifier, IOwnCallWallet ownCalls, OwnNodes nodes, Withdrawals withdrawals)
+    : BackgroundService
 {
     private const int AtOnce = 8;
     private const int RoundsPerComparison = 4;
+
+    // The host's IWallet compares too, but doesn't give the transaction that it has compared.
+    private readonly OrderVerifier _orders = new(grid, verifier);
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
@@ -46,20 +50,22 @@ internal sealed class Payer(IWallet wallet, IOwnCallWallet ownCalls, Withdrawals
             Purpose = "withdrawals of customers",
             FillGaps = true,
         };
-        if (!(await wallet.SendBatchAsync(batch[0].Payer, order, cancellationToken)).Is(out var ordered, out var refusal))
+        if (!(await _orders.SendBatchAsync(batch[0].Payer, order, cancellationToken)).Is(out var ordered, out var refusal))
         {
             await RefusedAsync(batch, refusal, cancellationToken);
             return;
         }
 
-        var nonces = ordered.Payouts.ToDictionary(payout => payout.Id, payout => payout.Nonce);
+        var nonces = ordered.Status.Payouts.ToDictionary(payout => payout.Id, payout => payout.Nonce);
+        var coins = nodes.CoinsOf(batch[0].Account, ordered.Document);
         withdrawals.Answered(
             batch.Select(one =>
                 one with
                 {
                     State = Withdrawal.Ordered,
-                    Request = ordered.RequestId.ToString(),
+                    Request = ordered.Status.RequestId.ToString(),
                     Nonce = nonces.GetValueOrDefault(one.Id),
+                    Coins = coins ?? one.Coins,
                     Detail = null,
                 }
             )
@@ -81,7 +87,7 @@ internal sealed class Payer(IWallet wallet, IOwnCallWallet ownCalls, Withdrawals
         var (rest, changed) = (Withdrawals.NewBatchId(), new List<Withdrawal>());
         foreach (var one in doubted)
         {
-            if (!(await wallet.GetPaymentAsync(one.Payer, one.Id, cancellationToken)).Is(out var payment, out var refusal))
+            if (!(await grid.Wallet.GetPaymentAsync(one.Payer, one.Id, cancellationToken)).Is(out var payment, out var refusal))
             {
                 if (refusal.Code.IsRetriable())
                     break;
