@@ -32,6 +32,11 @@ public sealed class RoundTripTests(RelayFixture fixture) : IClassFixture<RelayFi
             (await grid.ApproveAsync(Request, Approvals[0], default).Value(), [Request, Approvals[0]]),
         [nameof(IVaultGrid.RejectAsync)] = async grid =>
             (await grid.RejectAsync(Request, Filled.Of<RequestRejection>(), default).Value(), [Request, Filled.Of<RequestRejection>()]),
+        [nameof(IVaultGrid.AddComparisonAsync)] = async grid =>
+            (
+                await grid.AddComparisonAsync(Request, Filled.Of<SignedComparison>(), default).Value(),
+                [Request, Filled.Of<SignedComparison>()]
+            ),
         [nameof(IVaultGrid.ExecuteAsync)] = async grid => (await grid.ExecuteAsync(Request, default).Value(), [Request]),
         [nameof(IVaultGrid.ExecuteApprovedAsync)] = async grid =>
         {

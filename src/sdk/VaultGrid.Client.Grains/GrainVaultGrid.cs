@@ -147,6 +147,18 @@ public sealed partial class GrainVaultGrid : IVaultGrid
         );
     }
 
+    /// <inheritdoc/>
+    public Task<Outcome<RequestStatus>> AddComparisonAsync(
+        RequestId request,
+        SignedComparison comparison,
+        CancellationToken cancellationToken
+    )
+    {
+        ArgumentNullException.ThrowIfNull(comparison);
+        var grain = _grains.GetGrain<IApprovalRequestGrain>(request.ToString());
+        return GrainDoor.AskAsync(() => grain.AddComparisonAsync(Mapping.ToCommand(comparison), cancellationToken), Mapping.ToStatus);
+    }
+
     /// <summary>A request, if the administrator decides on it.</summary>
     internal Task<Outcome<RequestStatus>> GetRequestForAdminAsync(RequestId request, string admin, CancellationToken cancellationToken) =>
         GrainDoor.AskAsync(() => Grid.GetRequestForAdminAsync(request, admin, cancellationToken), Mapping.ToStatus);

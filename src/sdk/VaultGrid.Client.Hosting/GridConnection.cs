@@ -23,7 +23,7 @@ internal sealed class GridConnection : IDisposable
         Keys = pins is null
             ? new KeyDirectory(Unverified, Identity, Authorities, time)
             : new KeyDirectory(Unverified, Identity, Authorities, time, pins);
-        Grid = new VaultGridClient(new VerifyingTransport(transport, Unverified, Keys.Verifier, logger));
+        Grid = new VaultGridClient(new VerifyingTransport(transport, Unverified, Keys.Verifier, Identity, logger));
     }
 
     public KnownAuthorities Authorities { get; }

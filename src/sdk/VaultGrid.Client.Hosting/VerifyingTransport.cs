@@ -6,11 +6,17 @@ namespace VaultGrid.Client.Hosting;
 /// <param name="next">The way to the grid.</param>
 /// <param name="grid">The same, as a client.</param>
 /// <param name="verifier">Null without pins: answers are then only compared with what was asked.</param>
+/// <param name="identity">Signs that a request was compared.</param>
 /// <param name="logger">Told of what is not verified.</param>
-internal sealed class VerifyingTransport(IOperationTransport next, IVaultGrid grid, GridVerifier? verifier, ILogger logger)
-    : IOperationTransport
+internal sealed class VerifyingTransport(
+    IOperationTransport next,
+    IVaultGrid grid,
+    GridVerifier? verifier,
+    TlsIdentity identity,
+    ILogger logger
+) : IOperationTransport
 {
-    private readonly OrderVerifier _orders = new(grid, verifier);
+    private readonly OrderVerifier _orders = new(grid, verifier) { Requester = identity };
 
     public GridSites Sites => next.Sites;
 

@@ -61,6 +61,12 @@ public interface IVaultGrid
             new Refusal(RefusalCode.InputUnsupported, "this implementation of IVaultGrid takes no rejections")
         );
 
+    /// <summary>Stores with an open request that a client has compared it with its order. <see cref="OrderVerifier"/> calls this.</summary>
+    Task<Outcome<RequestStatus>> AddComparisonAsync(RequestId request, SignedComparison comparison, CancellationToken cancellationToken) =>
+        Task.FromResult<Outcome<RequestStatus>>(
+            new Refusal(RefusalCode.InputUnsupported, "this implementation of IVaultGrid takes no comparisons")
+        );
+
     /// <summary>Has an approved request carried out by an enclave. Idempotent: once done, it answers what came of it.</summary>
     Task<Outcome<RequestStatus>> ExecuteAsync(RequestId request, CancellationToken cancellationToken);
 

@@ -1,4 +1,6 @@
+using System.Text.Json.Nodes;
 using VaultGrid.Client;
+using VaultGrid.Crypto;
 using VaultGrid.LocalGrid;
 using VaultGrid.Model;
 
@@ -105,6 +107,66 @@ public sealed class OrderLieTests(OrderLieTests.FundedGrid funded) : IClassFixtu
         var written = RequestDocument.Parse(await File.ReadAllBytesAsync(_user.PathOf("request.json"), Cancel)).Value;
         Assert.Contains(Payee, shown, StringComparison.Ordinal);
         Assert.Contains($"approvers must see the hash {written.Hash}", run.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Relay_cannot_forge_a_comparison()
+    {
+        const string Compared = "with its order by client/local (verified here)",
+            Nobody = "no client has compared this request",
+            Admin = "--admin-cert \"$C/admin-1.pem\" --admin-key \"$C/admin-1.key\" --admin-passphrase-file \"$C/passphrase\"";
+        await _user.RunAsync($"vaultgrid wallet send treasury --to {Payee} --amount 1 --id WD-20 --wait none");
+        var id = (await Real.Wallet.GetPaymentAsync("treasury", "WD-20", Cancel)).Value.RequestId!.Value;
+        var filed = (await Real.GetRequestAsync(id, Cancel)).Value;
+        var asked = await _user.FailAsync($"vaultgrid approve {id} {Admin}", "confirmed on a terminal");
+        Assert.Contains(Compared, asked.Error, StringComparison.Ordinal);
+        Assert.DoesNotContain(Nobody, asked.Error, StringComparison.Ordinal);
+        Assert.Contains(
+            Compared,
+            (await _user.RunAsync($"vaultgrid request fetch {id} --out fetched.json")).Output,
+            StringComparison.Ordinal
+        );
+        Assert.Equal("client/local", (string?)(await _user.JsonAsync($"vaultgrid request show {id}"))["comparedBy"]![0]);
+
+        var (statement, client) = (ComparisonStatement.For(filed.Hash), funded.Grid.Real.Identity);
+        var (ceremony, files) = (funded.Grid.Real.Ceremony, Path.Combine(funded.Grid.Real.Ceremony.Directory, "relay"));
+        using var relay = TlsIdentity.FromFiles($"{files}.pem", $"{files}.key", ceremony.PassphraseFile, TimeProvider.System).Value;
+        SignedComparison?[] forged =
+        [
+            null,
+            new(relay.Certificate.Der, relay.SignStatement(statement)),
+            new(client.Certificate.Der, relay.SignStatement(statement)),
+            new(client.Certificate.Der, client.SignStatement(ComparisonStatement.For(Hash256.Sha256([1])))),
+            new(client.Certificate.Der, client.SignStatement(ApprovalStatement.For(filed.Hash))),
+            new(new byte[] { 1 }, new byte[] { 1 }),
+        ];
+        SignedComparison? shown = null;
+        Relay.Change("GET /requests/*", status =>
+        {
+            if (shown is null)
+            {
+                status.AsObject().Remove("comparisons");
+                return;
+            }
+
+            status["comparisons"]![0]!["certificate"] = Hex.Encode(shown.Certificate.Span);
+            status["comparisons"]![0]!["signature"] = Hex.Encode(shown.Signature.Span);
+        });
+        foreach (var forgery in forged)
+        {
+            shown = forgery;
+            var text = (await _user.RunAsync($"vaultgrid request show {id}")).Output;
+            Assert.Contains(Nobody, text, StringComparison.Ordinal);
+            Assert.DoesNotContain("verified here", text, StringComparison.Ordinal);
+            if (forgery is not null)
+                Assert.NotNull((await Real.AddComparisonAsync(id, forgery, Cancel)).Refusal);
+        }
+
+        // The true statement and the true hash, beside other bytes.
+        funded.Grid.BeHonest();
+        var twin = RequestDocument.Of(RequestDocument.Parse(filed.Request!.Value.Span).Value.Request with { Purpose = "the relay's own" });
+        Relay.Change("GET /requests/*", status => status["request"] = JsonValue.Create(Hex.Encode(twin.Utf8.Span)));
+        await _user.FailAsync($"vaultgrid approve {id} {Admin}", Nobody);
     }
 
     private void Swap(string route) => Relay.On(route, async call =>

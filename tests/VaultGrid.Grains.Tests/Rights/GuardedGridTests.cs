@@ -28,7 +28,7 @@ public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : ICl
         "client/see",
         "GetCluster GetNode GetRequest ListRequests ListKeys GetKey GetAccount AttestNode GetClusterRecords GetNodeState GetBackups ListKeySafety ListExpiries List Get GetEvidence GetCeremony GetSessionKey"
     )]
-    [InlineData("client/file", "GetWrapKey Submit Approve Reject")]
+    [InlineData("client/file", "GetWrapKey Submit Approve Reject AddComparison")]
     [InlineData("client/execute", "Execute BackupKey Sign Evaluate")]
     [InlineData("relay/far", "Execute BackupKey ReportCertificates Sign Evaluate Call Perform")]
     [InlineData("client/audit", "StartKeyAudit GetKeyAudit AuditSign GetAuditLog ListAudit ProveAudit GetAuditHead")]

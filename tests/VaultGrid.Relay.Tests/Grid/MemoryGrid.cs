@@ -133,6 +133,12 @@ internal sealed class MemoryGrid(string authorities) : IVaultGridProvider
             CancellationToken cancellationToken
         ) => grid.ReplyAsync<RequestStatus>(caller, [request, rejection], cancellationToken);
 
+        public Task<Outcome<RequestStatus>> AddComparisonAsync(
+            RequestId request,
+            SignedComparison comparison,
+            CancellationToken cancellationToken
+        ) => grid.ReplyAsync<RequestStatus>(caller, [request, comparison], cancellationToken);
+
         public Task<Outcome<RequestStatus>> ApproveAsync(
             RequestId request,
             RequestApproval approval,

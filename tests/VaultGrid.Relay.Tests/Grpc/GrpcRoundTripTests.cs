@@ -59,6 +59,12 @@ public sealed class GrpcRoundTripTests(RelayFixture fixture) : IClassFixture<Rel
             $"requests/{Id}/rejections",
             "{'certificate':'0x0102','signature':'0x03','reason':'no'}"
         ),
+        (
+            "AddComparison",
+            $"{{'request':'{Id}','comparison':{{'certificate':'AQI=','signature':'Aw=='}}}}",
+            $"requests/{Id}/comparisons",
+            "{'certificate':'0x0102','signature':'0x03'}"
+        ),
         ("ExecuteRequest", $"{{'request':'{Id}'}}", $"requests/{Id}/execute", ""),
         ("ExecuteApproved", "{'request':'AQI='}", "requests/execute-approved", "{'request':'0x0102','approvals':[]}"),
         (

@@ -31,6 +31,93 @@ public sealed class OrderComparisonTests(WalletGrid grid) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Only_a_request_that_matches_the_order_itself_gets_the_statement()
+    {
+        var account = (await grid.OpenAsync()).Name;
+        var orders = new OrderVerifier(Real, verifier: null) { Requester = grid.Local.Identity };
+        var order = Order("WD-1");
+        var payment = await Real.Wallet.SendAsync(account, order, Cancel).Must();
+        var batchOrder = new BatchOrder
+        {
+            Id = "B-1",
+            Payouts =
+            [
+                new()
+                {
+                    Id = "P-1",
+                    To = Payee,
+                    Amount = "1",
+                },
+            ],
+        };
+        var batch = await Real.Wallet.SendBatchAsync(account, batchOrder, Cancel).Must();
+
+        // These compare the request only with the grid's answer.
+        Assert.NotNull((await orders.VerifyAsync(payment, Cancel).Must()).Request);
+        Assert.NotNull((await orders.VerifyAsync(batch, Cancel).Must()).Request);
+        RequestId[] requests = [payment.RequestId!.Value, batch.RequestId];
+        foreach (var request in requests)
+            Assert.Null((await Real.GetRequestAsync(request, Cancel).Must()).Comparisons);
+
+        // A repetition adds no second one.
+        await Wallet.SendAsync(account, order, Cancel).Must();
+        await Wallet.SendAsync(account, order, Cancel).Must();
+        await Wallet.SendBatchAsync(account, batchOrder, Cancel).Must();
+        foreach (var request in requests)
+        {
+            var filed = await Real.GetRequestAsync(request, Cancel).Must();
+            var (by, certificate, signature) = Assert.Single(filed.Comparisons!);
+            byte[] statement = [.. "VaultGrid/v1/compared\0"u8, .. filed.Hash.ToArray()];
+            Assert.Equal(grid.Local.Identity.Certificate.Identity.Uri, by);
+            Assert.Equal(grid.Local.Identity.Certificate.Der.ToArray(), certificate.ToArray());
+            Assert.True(grid.Local.Identity.Certificate.Key.VerifiesStatement(statement, signature.Span));
+        }
+
+        Assert.All((await Real.ListRequestsAsync(new(), Cancel).Must()).Items, listed => Assert.Null(listed.Comparisons));
+    }
+
+    [Fact]
+    public async Task Speed_up_gets_the_statement_when_its_order_is_repeated_and_a_cancellation_at_once()
+    {
+        var (account, order) = ((await grid.OpenAsync()).Name, Order("WD-1"));
+        await grid.Local.Chain!.AutomineAsync(false, Cancel);
+        try
+        {
+            await grid.ApproveAsync((await Wallet.SendAsync(account, order, Cancel).Must()).RequestId!.Value);
+            await Wait.UntilAsync("it is sent", async () =>
+                (await Wallet.GetPaymentAsync(account, order.Id, Cancel).Must()).State == PaymentStates.Sent
+            );
+            var faster = await Wallet.SpeedUpAsync(account, order.Id, new() { FeeCeiling = "0.5" }, Cancel).Must();
+            Assert.Null(await ComparisonsAsync(faster));
+            await Wallet.SendAsync(account, order, Cancel).Must();
+            Assert.NotNull(await ComparisonsAsync(faster));
+            Assert.NotNull(
+                await ComparisonsAsync(await Wallet.CancelAsync(account, order.Id, new() { FeeCeiling = "0.6" }, Cancel).Must())
+            );
+        }
+        finally
+        {
+            await grid.Local.Chain.AutomineAsync(true, Cancel);
+        }
+
+        async Task<IReadOnlyList<ComparisonStatus>?> ComparisonsAsync(PaymentStatus payment) =>
+            (await Real.GetRequestAsync(payment.RequestId!.Value, Cancel).Must()).Comparisons;
+    }
+
+    [Fact]
+    public async Task Order_stands_where_the_grid_takes_no_statement()
+    {
+        var account = (await grid.OpenAsync()).Name;
+        _relay.Withhold("POST */comparisons", RefusalCode.ResourceUnknown);
+
+        var payment = await Wallet.SendAsync(account, Order("WD-1"), Cancel).Must();
+
+        var filed = await Real.GetRequestAsync(payment.RequestId!.Value, Cancel).Must();
+        Assert.Equal(("open", null), (filed.State, filed.Comparisons));
+        Assert.Empty(_relay.EndLies());
+    }
+
+    [Fact]
     public async Task Request_that_differs_from_its_order_is_refused_and_withdrawn()
     {
         var (account, other) = ((await grid.OpenAsync()).Name, WalletGrid.Treasury);

@@ -133,6 +133,7 @@ step('amount, payee, Approve and Reject are on the first screen', async () => {
   await sees(MARKUP);
   await sees('never paid before');
   await sees('A hostile relay could lie on this page');
+  await sees('Nobody has compared it with an order.');
   await assertOnFirstScreen('request', [
     main.getByRole('heading', { name: 'Pay 1.5 ETH' }),
     main.getByText(PAYEE).first(),

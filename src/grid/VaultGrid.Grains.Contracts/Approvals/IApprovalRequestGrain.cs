@@ -43,6 +43,10 @@ public interface IApprovalRequestGrain : IGrainWithStringKey
     [Alias("execute-when-approved")]
     Task<Answer<RequestReport>> ExecuteWhenApprovedAsync(ExecutionWish wish, CancellationToken cancellationToken);
 
+    /// <summary>Stores a client's comparison while the request is open; one that approvers would not count is refused.</summary>
+    [Alias("add-comparison")]
+    Task<Answer<RequestReport>> AddComparisonAsync(AddComparison command, CancellationToken cancellationToken);
+
     /// <summary>Notices that it expired, or has to go on.</summary>
     [Alias("settle")]
     Task SettleAsync(CancellationToken cancellationToken);

@@ -119,6 +119,10 @@ public sealed record RequestReport
     /// <summary>Its rejections, oldest first; null for none, so that silos of earlier versions can read the row.</summary>
     [Id(30), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<RejectionReport>? Rejections { get; init; }
+
+    /// <summary>The clients that have compared it with their orders, each once; null for none.</summary>
+    [Id(31), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<ComparisonReport>? Comparisons { get; init; }
 }
 
 /// <summary>One signature of a document.</summary>

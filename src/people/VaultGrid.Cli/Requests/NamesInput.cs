@@ -35,7 +35,8 @@ internal sealed class NamesInput : OptionGroup
     public async Task<RequestView> AskAsync(Invocation run, RequestDocument request, RequestStatus status, string? path = null)
     {
         var told = await RequestView.AskAsync(run, request.Request, status);
-        return With(run, request.Request, path is null ? told : told with { InForce = [.. told.InForce, .. InForceFile.Read(path)] });
+        return With(run, request.Request, path is null ? told : told with { InForce = [.. told.InForce, .. InForceFile.Read(path)] })
+            .WithComparisons(run, request);
     }
 
     private RequestView With(Invocation run, Request request, ReadingContext context)

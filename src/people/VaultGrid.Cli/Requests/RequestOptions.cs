@@ -72,7 +72,7 @@ internal sealed class RequestOptions : OptionGroup
         files.Write();
         InForceFile.Write(run, path, context.InForce);
 
-        var view = new RequestView(context);
+        var view = new RequestView(context).WithComparisons(run, file.Request);
         var json = RequestText.Json(file, run.Now, view);
         json["file"] = path;
         if (document is not null)

@@ -35,6 +35,8 @@ internal static class RequestText
         };
         if (brief.Changes.Count > 0)
             json["changes"] = new JsonArray([.. brief.Changes.Select(Json)]);
+        if (view?.ComparedBy is [_, ..] clients)
+            json["comparedBy"] = new JsonArray([.. clients.Select(client => (JsonNode)client)]);
         if (brief.Approvals is { } approvals)
             json["progress"] = Json(approvals);
         if (request is SignRequest { Subject: not SigningSubject.Batch } sign)
@@ -57,6 +59,8 @@ internal static class RequestText
         foreach (var fact in brief.Facts)
             report.Field(fact.Label, fact.Value);
         report.Field("requester's words", $"\"{request.Purpose}\" (nobody checked them)");
+        if (view.ComparedBy.Count > 0)
+            report.Field("compared", $"with its order by {string.Join(", ", view.ComparedBy)} (verified here)");
         if (brief.Approvals is { } approvals)
             report.Field("progress", $"{approvals.Text}, says the grid");
         report

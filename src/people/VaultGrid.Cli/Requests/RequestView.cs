@@ -10,8 +10,11 @@ internal sealed record RequestView(ReadingContext Context)
     /// <summary>Technical lines fold on a terminal alone: scripts read them from a pipe.</summary>
     public bool ShowsDetails { get; init; } = Console.IsOutputRedirected || Console.IsErrorRedirected;
 
-    /// <summary>What the reader's pins have against the request.</summary>
+    /// <summary>What the reader's pins and CAs have against the request.</summary>
     public IReadOnlyList<SummaryLine> Warnings { get; init; } = [];
+
+    /// <summary>The clients whose comparisons with their orders were verified here.</summary>
+    public IReadOnlyList<string> ComparedBy { get; init; } = [];
 
     /// <summary>All that the grid tells this caller about a filed request.</summary>
     public static async Task<ReadingContext> AskAsync(Invocation run, Request request, RequestStatus status)

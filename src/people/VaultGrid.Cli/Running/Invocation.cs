@@ -85,7 +85,7 @@ internal sealed class Invocation : IDisposable
     public GridVerifier? Verifier => Pins is { } pins ? _verifier ??= new GridVerifier(Grid, pins, _door.Value.Authorities, Time) : null;
 
     /// <summary>Orders payments, and compares their requests with the orders.</summary>
-    public OrderVerifier Orders => field ??= new OrderVerifier(Grid, Verifier);
+    public OrderVerifier Orders => field ??= new OrderVerifier(Grid, Verifier) { Requester = Identity };
 
     /// <summary>Verifies every signature before it is shown; with pins, under the key that enclaves state.</summary>
     public SignatureVerifier Signatures => _signatures ??= Keys.Signatures;

@@ -4,6 +4,8 @@ internal static partial class Mapping
 {
     public static partial GivenApproval ToCommand(RequestApproval approval);
 
+    public static partial AddComparison ToCommand(SignedComparison comparison);
+
     public static RejectRequest ToCommand(RequestRejection rejection, string caller) =>
         new(
             rejection.Certificate,
@@ -25,6 +27,7 @@ internal static partial class Mapping
     [MapProperty(nameof(RequestReport.Blamed), nameof(RequestStatus.Blamed), Use = nameof(BlamesOrNull))]
     [MapProperty(nameof(RequestReport.ExecutesWhenApproved), nameof(RequestStatus.ExecutesWhenApproved), Use = nameof(TrueOrNull))]
     [MapProperty(nameof(RequestReport.Rejections), nameof(RequestStatus.Rejections), Use = nameof(RejectionsOrNull))]
+    [MapPropertyFromSource(nameof(RequestStatus.Comparisons), Use = nameof(ComparisonsOf))]
     [MapperIgnoreTarget(nameof(RequestStatus.InForce))]
     [MapperIgnoreTarget(nameof(RequestStatus.Payer))]
     [MapperIgnoreSource(nameof(RequestReport.Customers)), MapperIgnoreSource(nameof(RequestReport.Executor))]
@@ -71,6 +74,13 @@ internal static partial class Mapping
 
     private static IReadOnlyList<PartSignatureStatus>? SignaturesOrNull(ImmutableArray<PartSignatureReport> signatures) =>
         signatures.IsDefaultOrEmpty ? null : [.. signatures.Select(ToStatus)];
+
+    // Listings and events lack the bytes that these are verified against.
+    [UserMapping(Default = false)]
+    private static IReadOnlyList<ComparisonStatus>? ComparisonsOf(RequestReport report) =>
+        report is { Request.IsEmpty: false, Comparisons: { } all }
+            ? [.. all.Select(one => new ComparisonStatus(one.By, one.Certificate, one.Signature))]
+            : null;
 
     private static IReadOnlyList<RejectionStatus>? RejectionsOrNull(ImmutableArray<RejectionReport>? rejections) =>
         rejections is { } all ? [.. all.Select(rejection => new RejectionStatus(rejection.By, rejection.Reason, rejection.Time))] : null;

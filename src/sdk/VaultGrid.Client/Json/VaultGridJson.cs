@@ -47,6 +47,7 @@ namespace VaultGrid.Client.Json;
 [JsonSerializable(typeof(RequestSubmission))]
 [JsonSerializable(typeof(RequestApproval))]
 [JsonSerializable(typeof(RequestRejection))]
+[JsonSerializable(typeof(SignedComparison))]
 [JsonSerializable(typeof(ApprovedSubmission))]
 [JsonSerializable(typeof(RequestStatus))]
 [JsonSerializable(typeof(Page<RequestStatus>), TypeInfoPropertyName = "RequestPage")]

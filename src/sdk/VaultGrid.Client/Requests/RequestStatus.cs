@@ -87,6 +87,9 @@ public sealed record RequestStatus
     /// <summary>Its rejections; null for none. With enough of them it is <c>refused</c>, with the code <c>request.rejected</c>.</summary>
     public IReadOnlyList<RejectionStatus>? Rejections { get; init; }
 
+    /// <summary>The clients that have compared it with their orders. Left out for none, and in listings and events.</summary>
+    public IReadOnlyList<ComparisonStatus>? Comparisons { get; init; }
+
     /// <summary>
     /// The documents in force that it names, such as its policy, where an administrator asks with their own certificate. Each counts only
     /// if the request has its hash.

@@ -56,7 +56,14 @@ test('a replacement is compared, and so is an order that is repeated once it is 
     await assert.rejects(wallet.speedUp(account, 'ours', dearer), differs);
     await assert.rejects(wallet.cancel(account, 'ours', dearer), differs);
     await assert.rejects(wallet.send(account, { id: 'theirs', to: payee, amount: '1' }), differs);
-    assert.ok((await honest.cancel(account, 'ours', dearer)).requestHash);
+    const cancellation = await honest.cancel(account, 'ours', dearer);
+    assert.ok(cancellation.requestHash);
+
+    // Whom a speed-up has to pay is the grid's word, until its order is repeated.
+    assert.equal((await requestOf(cancellation)).comparisons.length, 1);
+    assert.equal((await requestOf({ requestId })).comparisons, undefined);
+    await honest.send(account, { id: 'theirs', to: thief, amount: '1' });
+    assert.equal((await requestOf({ requestId })).comparisons.length, 1);
 });
 
 for (const [chain, { account, payee, thief }] of Object.entries({ ether, bitcoin })) {
@@ -109,6 +116,16 @@ for (const [chain, { account, payee, thief }] of Object.entries({ ether, bitcoin
         assert.ok((await honest.sendBatch(account, order)).requestHash);
     });
 }
+
+test('approvers are told of a comparison, and the order stands where the grid takes none', async (t) => {
+    const { account, payee } = ether;
+    const order = { id: 'C-1', to: payee, amount: '0.1' };
+    const { wallet } = await walletBehind(t, [[/comparisons$/, (_, ask) => ask({ body: {} })]]);
+    assert.equal((await requestOf(await wallet.send(account, order))).comparisons, undefined);
+    const batch = { id: 'C', payouts: [{ ...order, id: 'C-2' }] };
+    for (const answer of [await honest.send(account, order), await honest.sendBatch(account, batch)])
+        assert.equal((await requestOf(answer)).comparisons[0].by, 'vaultgrid://client/local');
+});
 
 test('the nonces and coins that a backend stores are those of the request', async (t) => {
     const shifted = (payout) => ({ ...payout, nonce: payout.nonce + 1 });

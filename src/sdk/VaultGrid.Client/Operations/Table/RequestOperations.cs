@@ -63,6 +63,14 @@ internal static class RequestOperations
         IsOpenToAdmins = true,
     };
 
+    public static readonly Operation<(RequestId Request, SignedComparison Body), RequestStatus> AddComparison = new(Group)
+    {
+        Summary = "Stores with an open request that a client has compared it with its order, for approvers to verify.",
+        Route = IdempotentPost("/requests/{request}/comparisons", Ids.Request.And(Body<SignedComparison>())),
+        Needs = call => new OnFiledRequest(Right.File, call.Request),
+        Call = (grid, call, cancel) => grid.AddComparisonAsync(call.Request, call.Body, cancel),
+    };
+
     public static readonly Operation<RequestId, RequestStatus> ExecuteRequest = new(Group)
     {
         Summary = "Has an approved request carried out by an enclave. Once done, it answers what came of it.",

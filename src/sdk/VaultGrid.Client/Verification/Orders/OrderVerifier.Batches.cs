@@ -15,7 +15,7 @@ public sealed partial class OrderVerifier
             return refusal;
         var verified = await CompareAsync(account, order, batch, cancellationToken).ConfigureAwait(false);
         if (verified.Refusal is not { Code: RefusalCode.GridUnverified } difference)
-            return verified;
+            return await TellApproversAsync(verified, cancellationToken).ConfigureAwait(false);
         var withdrawn = await Wallet.CancelBatchAsync(account, order.Id, Withdrawal, cancellationToken).ConfigureAwait(false);
         return WithAdvice(difference, batch.RequestId, withdrawn.Refusal is null);
     }

@@ -36,7 +36,12 @@ public sealed partial class OrderVerifier
             ? Differs($"payment '{order.Id}'", other)
             : await CompareAsync(account, order.Id, payment, order, terms, cancellationToken).ConfigureAwait(false);
         if (verified.Refusal is not { Code: RefusalCode.GridUnverified } refusal)
-            return verified;
+        {
+            // A payout's request, and a cancellation, are compared with what the grid shows.
+            return payment.Batch is null && !Cancels(payment)
+                ? await TellApproversAsync(verified, cancellationToken).ConfigureAwait(false)
+                : verified;
+        }
 
         // Whatever state the answer claims: this drops nothing that is signed.
         var withdrawn = await Wallet.CancelAsync(account, order.Id, Withdrawal, cancellationToken).ConfigureAwait(false);
@@ -137,7 +142,9 @@ public sealed partial class OrderVerifier
             cancels == Cancels(payment)
                 ? await CompareAsync(account, id, payment, order: null, terms, cancellationToken).ConfigureAwait(false)
                 : Differs($"payment '{id}'", cancels ? "what waits is no cancellation" : "what waits is a cancellation");
-        return Advised(verified, payment);
+
+        // That a cancellation pays nobody needs no order. Whom a speed-up has to pay is the grid's word.
+        return Advised(cancels ? await TellApproversAsync(verified, cancellationToken).ConfigureAwait(false) : verified, payment);
     }
 
     private async Task<Outcome<VerifiedOrder<PaymentStatus>>> CompareAsync(

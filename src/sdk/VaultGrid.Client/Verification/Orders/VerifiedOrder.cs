@@ -14,6 +14,6 @@ public sealed record VerifiedOrder<T>(T Status)
     /// <summary>The document that the request names, such as a PSBT; empty where it names none.</summary>
     public ReadOnlyMemory<byte> Document { get; init; }
 
-    /// <summary>What could not be compared, for people.</summary>
+    /// <summary>What could not be compared, or told to approvers; for people.</summary>
     public IReadOnlyList<string> Warnings { get; init; } = [];
 }

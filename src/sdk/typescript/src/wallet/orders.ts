@@ -1,8 +1,10 @@
 import type * as api from '../api.js';
 import { coinsOf } from '../chains/bitcoin.js';
-import { fromHex, sha256, toHex } from '../encoding/bytes.js';
+import { fromHex, sha256, tagged, toHex } from '../encoding/bytes.js';
 import { failClosed, hasCode, unverified, VaultGridError } from '../errors.js';
 import { type Rest, route } from '../rest.js';
+import { signStatement } from '../tls/certificates.js';
+import type { Identity } from '../tls/identity.js';
 import type { Accounts } from '../verification/accounts.js';
 import { isName, isSameAmount, placeOf, tokenOf, trimmed, type Wanted, wantedOf } from './payment-check.js';
 import { policyOf } from './policy.js';
@@ -46,6 +48,7 @@ export class Orders {
 
     constructor(
         private readonly rest: Rest,
+        private readonly identity: Identity,
         private readonly accounts: Accounts,
     ) {}
 
@@ -62,15 +65,19 @@ export class Orders {
         const feeCeiling = waits(payment) ? ((isFirst ? order.feeCeiling : undefined) ?? payment.feeCeiling) : undefined;
         const terms = { feeCeiling, mayFillGaps: !isFirst || order.fillGaps === true, nonce: payment.nonce };
         const withdrawal = route`/wallet/accounts/${account}/payments/${order.id}/cancel`;
-        return this.verified(`payment '${order.id}'`, payment, withdrawal, () => {
+        const compared = await this.verified(`payment '${order.id}'`, payment, withdrawal, () => {
             checkAnswer(order, payment);
             return this.comparePayment(account, order.id, payment, order, terms);
         });
+
+        // A payout's request, and a cancellation, are compared with what the grid shows.
+        return payment.batch !== undefined || cancels(payment) ? compared : this.tellApprovers(compared);
     }
 
     async sendBatch(account: string, order: api.BatchOrder): Promise<Compared<api.BatchStatus>> {
         const batch = await this.rest.post<api.BatchStatus>(route`/wallet/accounts/${account}/batches`, order);
-        return this.verified(`batch '${order.id}'`, batch, route`/wallet/accounts/${account}/batches/${order.id}/cancel`, () => {
+        const withdrawal = route`/wallet/accounts/${account}/batches/${order.id}/cancel`;
+        const compared = await this.verified(`batch '${order.id}'`, batch, withdrawal, () => {
             const ordered = new Map(order.payouts.map((payout) => [payout.id, payout]));
             const shown = new Map(batch.payouts.map((payout) => [payout.id, payout]));
             if (batch.account !== account || batch.id !== order.id) throw unverified('the grid answered for another batch');
@@ -87,6 +94,7 @@ export class Orders {
                 check.compare(request, document, wanted, terms, true);
             });
         });
+        return this.tellApprovers(compared);
     }
 
     /** A new request must pay what the payment paid before, or nobody if it cancels. */
@@ -122,7 +130,7 @@ export class Orders {
         order: api.ReplacementOrder,
         isCancellation: boolean,
     ): Promise<Compared<api.PaymentStatus>> {
-        return this.verified(`payment '${id}'`, payment, undefined, async () => {
+        const compared = await this.verified(`payment '${id}'`, payment, undefined, async () => {
             if (!waits(payment)) return undefined;
             if ((['to', 'amount', 'asset', 'nonce'] as const).some((member) => payment[member] !== before[member]))
                 throw unverified(`it now pays ${payment.amount} ${payment.asset} to ${payment.to}, at nonce ${payment.nonce}`);
@@ -130,6 +138,20 @@ export class Orders {
             const terms = { feeCeiling: order.feeCeiling ?? before.feeCeiling, mayFillGaps: false, nonce: payment.nonce };
             return this.comparePayment(account, id, payment, undefined, terms);
         });
+
+        // That a cancellation pays nobody needs no order. Whom a speed-up has to pay is the grid's word.
+        return isCancellation ? this.tellApprovers(compared) : compared;
+    }
+
+    // Only for a request that was compared with the caller's own words. One that merely matches the grid's answer may be a relay's.
+    private async tellApprovers<T extends { requestId?: string }>(compared: Compared<T>): Promise<Compared<T>> {
+        if (!compared.requestHash) return compared;
+        const signature = signStatement(this.identity.key, tagged('compared', fromHex(compared.requestHash)));
+        const comparison = { certificate: toHex(this.identity.certificate.raw), signature: toHex(signature) };
+
+        // The order stands without it, and earlier grids take none.
+        await this.rest.post(route`/requests/${compared.requestId!}/comparisons`, comparison).catch(() => undefined);
+        return compared;
     }
 
     private async comparePayment(

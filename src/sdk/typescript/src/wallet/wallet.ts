@@ -35,7 +35,7 @@ export class Wallet {
         private readonly identity: Identity,
         private readonly accounts: Accounts,
     ) {
-        this.orders = new Orders(rest, accounts);
+        this.orders = new Orders(rest, identity, accounts);
     }
 
     /** Opens an account of a key of the grid. */

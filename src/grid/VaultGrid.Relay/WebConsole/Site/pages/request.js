@@ -57,7 +57,8 @@ function draw(request) {
   const { status, reading, payment } = request;
   const technical = [{ label: 'request', value: status.requestId }, ...reading.details];
   const asked = h('section', { class: 'card brief' }, ending(request), brief(reading), decision(request));
-  const standing = stack(approvers(status, reading), payment && paymentCard(payment), requestCard(status, reading));
+  const people = approvers(status, reading, Boolean(payment));
+  const standing = stack(people, payment && paymentCard(payment), requestCard(status, reading));
   return [columns(asked, standing), fold('Technical details', fingerprint(reading.hash), lines(technical))];
 }
 

@@ -32,7 +32,14 @@ function missing(progress) {
   );
 }
 
-export function approvers(status, reading) {
+// The relay serves this page, so it can't verify the clients' signatures for the reader. The command line does.
+function compared({ comparisons }) {
+  if (!comparisons) return aside('Nobody has compared it with an order.');
+  const clients = comparisons.map(({ by }) => who(by)).join(', ');
+  return aside('Compared with its order by ', said(clients), ', says the grid. The command line verifies that.');
+}
+
+export function approvers(status, reading, isPayment) {
   const isOpen = status.state === 'open';
   const rejections = status.rejections ?? [];
   const hasRejected = admin => rejections.some(({ by }) => by === admin.identity);
@@ -47,6 +54,7 @@ export function approvers(status, reading) {
     isOpen && missing(reading.approvals),
     people.length > 0 ? h('ul', { class: 'people' }, people) : aside('Nobody has approved it.'),
     isOpen && rejections.length > 0 && aside('It stays open until so many have rejected it that no quorum remains.'),
+    isOpen && isPayment && compared(status),
     aside('That is how it stands, says the grid. Enclaves count for themselves.'),
   );
 }
