@@ -91,7 +91,14 @@ internal sealed partial class ReconciliationGrain(
     // False where the chain's nodes have failed.
     private async Task<bool> StepAsync(Reconciler reconciler, Reconciliation current, CancellationToken cancellationToken)
     {
-        if (!(await reconciler.AdvanceAsync(current, cancellationToken)).Is(out var next, out var refusal))
+        // A restored database lacks deposit addresses until they are taken back, and their coins would seem to be missing.
+        Outcome<Reconciliation> step = await GrainFactory.Journal().CheckAllAsync(cancellationToken) is { } hold
+            ? current with
+            {
+                Detail = hold.Detail,
+            }
+            : await reconciler.AdvanceAsync(current, cancellationToken);
+        if (!step.Is(out var next, out var refusal))
             next = current with { Detail = $"waits for the blockchain nodes ({refusal.Detail})" };
         if (next.Finished is not null)
             await FinishAsync(next, cancellationToken);
