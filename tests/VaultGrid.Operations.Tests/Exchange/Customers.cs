@@ -4,16 +4,18 @@ using System.Text.Json.Nodes;
 
 namespace VaultGrid.Operations.Tests.Exchange;
 
-/// <summary>The exchange's customers, its front end and its administrators: all who act on the day, and what they remember of it.</summary>
+/// <summary>The exchange's customers and its front end, and what they remember of the day.</summary>
 internal sealed class Customers(ExchangeSite site, Random random)
 {
     private readonly Dictionary<string, JsonNode> _addresses = [];
-    private readonly HashSet<string> _approved = [];
-    private readonly HashSet<string> _paid = [];
+    private readonly HashSet<string> _ended = [];
     private int _orders;
 
     /// <summary>Those who have deposited, or seemed to.</summary>
     public List<string> Active { get; } = [];
+
+    /// <summary>Those who withdraw all day, one for each asset.</summary>
+    public List<Regular> Regulars { get; } = [];
 
     /// <summary>The withdrawals that the exchange has accepted, each to a payee of its own.</summary>
     public List<Withdrawal> Withdrawals { get; } = [];
@@ -26,7 +28,8 @@ internal sealed class Customers(ExchangeSite site, Random random)
 
     public async Task SignUpAsync(int count)
     {
-        foreach (var names in Enumerable.Range(0, count).Select(number => $"customer-{number}").Chunk(500))
+        count += _addresses.Count;
+        foreach (var names in Enumerable.Range(0, count).Skip(_addresses.Count).Select(number => $"customer-{number}").Chunk(500).ToList())
         {
             var (status, added) = await site.Sample.PostAsync("customers", names);
             Assert.True(status == HttpStatusCode.OK, added?.ToString());
@@ -48,70 +51,88 @@ internal sealed class Customers(ExchangeSite site, Random random)
         return customer;
     }
 
+    /// <summary>A new customer, of whose addresses no backup knows yet, deposits on each chain.</summary>
+    public async Task WelcomeAsync()
+    {
+        var customer = $"customer-{_addresses.Count}";
+        await SignUpAsync(1);
+        Active.Add(customer);
+        foreach (var chain in site.Chains)
+            await chain.DepositAsync(customer, AddressOf(customer, chain), kind: 0);
+    }
+
     public async Task<decimal> BalanceAsync(string customer, string asset) =>
         (await site.Sample.GetAsync($"customers/{customer}"))["balances"]!
             .AsArray()
             .Where(balance => (string?)balance!["asset"] == asset)
             .Sum(balance => Number(balance!["amount"]));
 
-    /// <summary>Asks twice at once, as after a double click. False where the exchange refuses.</summary>
-    public async Task<bool> WithdrawAsync(string customer, IDayChain chain, string asset, decimal amount, bool inBatch)
+    /// <summary>False where the exchange refuses.</summary>
+    public async Task<bool> WithdrawAsync(Regular regular, decimal amount, bool inBatch)
     {
-        var (id, to) = ($"WD-{++_orders}", chain.NewPayee());
-        var form = new
-        {
-            id,
-            customer,
-            account = chain.Name,
-            asset,
-            amount = amount.ToString(CultureInfo.InvariantCulture),
-            to,
-            inBatch,
-        };
-        var answers = await Task.WhenAll(site.Sample.PostAsync("withdrawals", form), site.Sample.PostAsync("withdrawals", form));
-        if (answers.All(answer => answer.Status != HttpStatusCode.OK))
+        var (customer, chain, asset) = regular;
+        var withdrawal = new Withdrawal($"WD-{++_orders}", customer, chain, asset, amount, chain.NewPayee(), inBatch);
+        if (!await AskAsync(withdrawal))
             return false;
-        Withdrawals.Add(new(id, customer, chain, asset, amount, to));
+        Withdrawals.Add(withdrawal);
         return true;
     }
 
-    /// <summary>Closes the batches, and approves those that are ordered. Gives a withdrawal that isn't paid yet.</summary>
+    /// <summary>A small part of the balance.</summary>
+    public async Task<Withdrawal> WithdrawSomeAsync(Regular regular, bool inBatch)
+    {
+        var amount = decimal.Round(await BalanceAsync(regular.Customer, regular.Asset) * random.Next(10, 30) / 1000, 6);
+        Assert.True(await WithdrawAsync(regular, amount, inBatch), $"{regular.Customer} can't withdraw {amount} {regular.Asset}");
+        return Withdrawals[^1];
+    }
+
+    /// <summary>Asks twice at once, as after a double click. False where the exchange refuses.</summary>
+    public async Task<bool> AskAsync(Withdrawal withdrawal)
+    {
+        var form = new
+        {
+            withdrawal.Id,
+            withdrawal.Customer,
+            Account = withdrawal.Chain.Name,
+            withdrawal.Asset,
+            Amount = withdrawal.Amount.ToString(CultureInfo.InvariantCulture),
+            withdrawal.To,
+            withdrawal.InBatch,
+        };
+        var answers = await Task.WhenAll(site.Sample.PostAsync("withdrawals", form), site.Sample.PostAsync("withdrawals", form));
+        return answers.Any(answer => answer.Status == HttpStatusCode.OK);
+    }
+
+    public async Task<string> StateOfAsync(string id) => (string)(await site.Sample.GetAsync($"withdrawals/{id}"))["state"]!;
+
+    /// <summary>True if it was seen to be paid or refunded.</summary>
+    public bool HasEnded(Withdrawal withdrawal) => _ended.Contains(withdrawal.Id);
+
+    /// <summary>Closes the batches, and has those approved that are ordered. Gives a withdrawal that hasn't ended.</summary>
     public async Task<string?> ApproveAsync()
     {
         foreach (var chain in site.Chains)
             await site.Sample.PostAsync($"batches/{chain.Name}");
-        string? unpaid = null;
-        foreach (var id in Withdrawals.Select(withdrawal => withdrawal.Id).Except(_paid).ToList())
+        await site.Staff.ApproveInboxAsync();
+        string? open = null;
+        foreach (var (id, _, chain, _, _, _, _) in Withdrawals.Where(withdrawal => !HasEnded(withdrawal)))
         {
             var withdrawal = await site.Sample.GetAsync($"withdrawals/{id}");
-            if ((string?)withdrawal["state"] == "paid")
-                _paid.Add(id);
+            if ((string?)withdrawal["state"] is "paid" or "refunded")
+                _ended.Add(id);
             else
-                unpaid ??= $"{withdrawal.ToJsonString()}: {await StateOfAsync((string)withdrawal["account"]!, id)}";
-            if ((string?)withdrawal["request"] is { } request && _approved.Add(request))
-                await ApproveAsync(RequestId.Parse(request));
+                open ??= $"{withdrawal.ToJsonString()}: {await PaymentAsync(chain.Name, id)}";
         }
 
-        return unpaid;
+        return open;
     }
 
-    private async Task<string> StateOfAsync(string account, string id) =>
+    private async Task<string> PaymentAsync(string account, string id) =>
         (await site.Wallet.GetPaymentAsync(account, id, Token)).Is(out var payment, out var refusal)
             ? $"{payment.State}, {payment.Detail}"
             : refusal.ToString();
-
-    private async Task ApproveAsync(RequestId id)
-    {
-        var filed = await ExchangeSite.AskAsync(() => site.Grid.Client.GetRequestAsync(id, Token));
-        foreach (var approval in site.Grid.Requests.Approve(RequestDocument.Parse(filed.Request!.Value.Span).Value, 2))
-        {
-            await ExchangeSite.AskAsync(async () =>
-            {
-                var answer = await site.Grid.Client.ApproveAsync(id, new RequestApproval(approval.Certificate, approval.Signature), Token);
-                return answer.Refusal?.Code == RefusalCode.ApprovalDuplicate ? filed : answer;
-            });
-        }
-    }
 }
 
-internal sealed record Withdrawal(string Id, string Customer, IDayChain Chain, string Asset, decimal Amount, string To);
+internal sealed record Regular(string Customer, IDayChain Chain, string Asset);
+
+internal sealed record Withdrawal(string Id, string Customer, IDayChain Chain, string Asset, decimal Amount, string To, bool InBatch);

@@ -17,18 +17,23 @@ internal sealed class EveningAudit(ExchangeSite site, Customers customers)
                 return $"sweep {underWay.Id} is {underWay.State}: {underWay.Detail}; {underWay.TopUp?.Detail}; {underWay.Transfer?.Detail}";
             var swept = sweeps.Where(sweep => sweep.State == "final").SelectMany(sweep => sweep.Deposits).ToHashSet();
             var deposits = (await DepositsAsync(chain)).Where(deposit => deposit is { State: not DepositStates.Lost, Reference: not null });
-            if (deposits.FirstOrDefault(deposit => chain.Withdrawn.Contains(deposit.Asset) && !swept.Contains(deposit.Id)) is { } waiting)
-                return $"not swept: {waiting}";
+            foreach (var waiting in deposits.Where(deposit => chain.Withdrawn.Contains(deposit.Asset) && !swept.Contains(deposit.Id)))
+            {
+                // A sweep that a restore has forgotten is not listed again, so only the chain shows it.
+                var amount = decimal.Parse(waiting.Amount, CultureInfo.InvariantCulture);
+                if (waiting.Block > site.RestoredAt[chain] || await chain.HeldAsync([waiting.Address], waiting.Asset) >= amount)
+                    return $"not swept: {waiting}";
+            }
         }
 
         return null;
     }
 
-    public async Task EachCustomerHasWhatWasDepositedAndNotWithdrawnAsync()
+    public async Task EachCustomerHasWhatWasDepositedAndNotWithdrawnAsync(List<Withdrawal> paid)
     {
         var expected = (await Task.WhenAll(site.Chains.Select(chain => chain.CreditsAsync())))
             .SelectMany(credits => credits)
-            .Concat(customers.Withdrawals.Select(withdrawal => new Credit(withdrawal.Customer, withdrawal.Asset, -withdrawal.Amount)))
+            .Concat(paid.Select(withdrawal => new Credit(withdrawal.Customer, withdrawal.Asset, -withdrawal.Amount)))
             .ToLookup(credit => (credit.Customer, credit.Asset), credit => credit.Amount);
         foreach (var customer in customers.Active)
         {
@@ -40,13 +45,38 @@ internal sealed class EveningAudit(ExchangeSite site, Customers customers)
         }
     }
 
-    public async Task EachPayeeWasPaidOnceAsync()
+    /// <summary>Holds at any time of the day.</summary>
+    public async Task NothingIsPaidTwiceOrPaidAndRefundedAsync()
     {
         foreach (var withdrawal in customers.Withdrawals)
+        {
+            var (state, held) = await LookAsync(withdrawal);
+            var isRight = state switch
+            {
+                "paid" => held == withdrawal.Amount,
+                "refunded" => held == 0,
+                _ => held == 0 || held == withdrawal.Amount,
+            };
+            Assert.True(isRight, $"{withdrawal.Id} of {withdrawal.Amount} {withdrawal.Asset} is {state}, and its payee has {held}");
+        }
+    }
+
+    /// <summary>Gives those that were paid.</summary>
+    public async Task<List<Withdrawal>> EachPayeeWasPaidOnceOrRefundedAsync()
+    {
+        var paid = new List<Withdrawal>();
+        foreach (var withdrawal in customers.Withdrawals)
+        {
+            var (state, held) = await LookAsync(withdrawal);
             Assert.Equal(
-                (withdrawal.Id, withdrawal.Amount),
-                (withdrawal.Id, await withdrawal.Chain.HeldAsync([withdrawal.To], withdrawal.Asset))
+                state == "refunded" ? (withdrawal.Id, state, 0) : (withdrawal.Id, "paid", withdrawal.Amount),
+                (withdrawal.Id, state, held)
             );
+            if (held > 0)
+                paid.Add(withdrawal);
+        }
+
+        return paid;
     }
 
     /// <summary>Gives an asset whose sum in the ledger isn't the chain's. The ledger may be a few events behind.</summary>
@@ -137,6 +167,9 @@ internal sealed class EveningAudit(ExchangeSite site, Customers customers)
         } while (after is not null);
         return all;
     }
+
+    private async Task<(string State, decimal Held)> LookAsync(Withdrawal withdrawal) =>
+        (await customers.StateOfAsync(withdrawal.Id), await withdrawal.Chain.HeldAsync([withdrawal.To], withdrawal.Asset));
 
     // Those that the customers remember, and those of the load test, which only the grid knows.
     private async Task<HashSet<string>> AddressesAsync(IDayChain chain) =>

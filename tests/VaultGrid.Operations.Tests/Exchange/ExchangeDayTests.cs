@@ -4,7 +4,8 @@ namespace VaultGrid.Operations.Tests.Exchange;
 
 /// <summary>
 /// A day of an exchange: the sample backend on three silos, anvil and litecoind, with everything that goes wrong on such a day. With
-/// <c>SOAK=1</c> it has 10,000 addresses and 24 hours; otherwise 200 and 4. VAULTGRID_SEED repeats what the customers do.
+/// <c>SOAK=1</c> it has 10,000 addresses and 24 hours; otherwise 200 and 4. VAULTGRID_SEED repeats what the customers do, and the
+/// <see cref="Mishaps"/>.
 /// </summary>
 [Slow]
 public sealed class ExchangeDayTests(ITestOutputHelper output) : IAsyncLifetime
@@ -13,9 +14,9 @@ public sealed class ExchangeDayTests(ITestOutputHelper output) : IAsyncLifetime
 
     private readonly ExchangeSite _site = new();
     private readonly long _started = Stopwatch.GetTimestamp();
-    private readonly List<(string Customer, IDayChain Chain, string Asset)> _regulars = [];
     private Random _random = null!;
     private Customers _customers = null!;
+    private Mishaps _mishaps = null!;
     private LocalProcess? _killed;
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
@@ -29,16 +30,22 @@ public sealed class ExchangeDayTests(ITestOutputHelper output) : IAsyncLifetime
     {
         _random = Seeded.New(out var seed);
         Tell(seed);
-        await _site.StartAsync(_random);
+
+        // Each round of mishaps costs an administrator.
+        await _site.StartAsync(_random, admins: 2 + (Size.Hours / Mishaps.HoursPerRound));
         _customers = new Customers(_site, _random);
+        _mishaps = new Mishaps(_site, _customers, _random, Tell);
+        var audit = new EveningAudit(_site, _customers);
         await OpenAsync();
         for (var hour = 0; hour < Size.Hours; hour++)
+        {
             await TradeAsync(hour);
+            await audit.NothingIsPaidTwiceOrPaidAndRefundedAsync();
+        }
 
-        var audit = new EveningAudit(_site, _customers);
         await CloseAsync(audit);
-        await audit.EachCustomerHasWhatWasDepositedAndNotWithdrawnAsync();
-        await audit.EachPayeeWasPaidOnceAsync();
+        var paid = await audit.EachPayeeWasPaidOnceOrRefundedAsync();
+        await audit.EachCustomerHasWhatWasDepositedAndNotWithdrawnAsync(paid);
         var reconciliations = await audit.TheGridsBooksBalanceAsync();
         await _site.UntilAsync(audit.UnnoticedAsync);
         foreach (var chain in _site.Chains)
@@ -48,12 +55,14 @@ public sealed class ExchangeDayTests(ITestOutputHelper output) : IAsyncLifetime
             Tell($"{chain.Name}: {string.Join(", ", deposits.CountBy(deposit => deposit.State))}");
         }
 
-        Tell($"{_customers.Withdrawals.Count} withdrawals were paid once, and {reconciliations} reconciliations balanced");
+        var refunded = _customers.Withdrawals.Count - paid.Count;
+        Tell($"{paid.Count} withdrawals were paid once, {refunded} refunded, and {reconciliations} reconciliations balanced");
     }
 
     private async Task OpenAsync()
     {
-        Tell("the grid runs");
+        Tell("the grid runs, and backup 0 is made");
+        await _site.Database.BackUpAsync();
         await _customers.SignUpAsync(Size.Customers);
         foreach (var chain in _site.Chains)
         {
@@ -61,45 +70,43 @@ public sealed class ExchangeDayTests(ITestOutputHelper output) : IAsyncLifetime
             {
                 var customer = await _customers.DepositAsync(chain, kind);
                 if (kind < chain.Withdrawn.Count)
-                    _regulars.Add((customer, chain, chain.Withdrawn[kind]));
+                    _customers.Regulars.Add(new(customer, chain, chain.Withdrawn[kind]));
             }
         }
 
-        foreach (var (customer, _, asset) in _regulars)
+        foreach (var (customer, _, asset) in _customers.Regulars)
             await _site.UntilAsync(async () => await _customers.BalanceAsync(customer, asset) > 0 ? null : $"{customer} has no {asset}");
 
         // More than the balance is refused. More than the rules allow without people joins a batch.
-        var (first, ethereum, ether) = _regulars[0];
-        Assert.False(await _customers.WithdrawAsync(first, ethereum, ether, 50, inBatch: false));
-        Assert.True(await _customers.WithdrawAsync(first, ethereum, ether, 1.5m, inBatch: false));
+        Assert.False(await _customers.WithdrawAsync(_customers.Regulars[0], 50, inBatch: false));
+        Assert.True(await _customers.WithdrawAsync(_customers.Regulars[0], 1.5m, inBatch: false));
         Tell($"{Size.Customers} customers have their addresses, and the first are credited");
     }
 
     private async Task TradeAsync(int hour)
     {
-        foreach (var (customer, chain, asset) in _regulars)
+        foreach (var regular in _customers.Regulars)
         {
             foreach (var inBatch in new[] { false, true, true })
-            {
-                var amount = decimal.Round(await _customers.BalanceAsync(customer, asset) * _random.Next(10, 30) / 1000, 6);
-                Assert.True(
-                    await _customers.WithdrawAsync(customer, chain, asset, amount, inBatch),
-                    $"{customer} can't withdraw {amount} {asset}"
-                );
-            }
+                await _customers.WithdrawSomeAsync(regular, inBatch);
         }
 
         await _customers.ApproveAsync();
+        await _mishaps.MaybeBackUpAsync("while withdrawals are ordered");
+        await _customers.WelcomeAsync();
         await DepositAsync(Size.Deposits);
         await BreakAsync(hour);
         await _customers.ApproveAsync();
         await _site.MineAsync();
+        await _mishaps.StrikeAsync(hour);
+        await _customers.ApproveAsync();
 
         // The watchers have seen these deposits when their blocks go, and so have payments and sweeps that were in them.
         foreach (var chain in _site.Chains)
             await _customers.DepositAsync(chain, kind: 0);
         await _site.MineAsync();
         await _site.MineAsync();
+        await _mishaps.MaybeBackUpAsync("of blocks that the chains lose");
         foreach (var chain in _site.Chains)
             await chain.ReorganiseAsync();
         await _site.MineAsync();
@@ -142,7 +149,9 @@ public sealed class ExchangeDayTests(ITestOutputHelper output) : IAsyncLifetime
     private async Task CloseAsync(EveningAudit audit)
     {
         await _site.UntilAsync(_customers.ApproveAsync);
-        Tell("all withdrawals are paid");
+        await audit.NothingIsPaidTwiceOrPaidAndRefundedAsync();
+        _site.Relay.LosesAnswers = false;
+        Tell("all withdrawals have ended");
 
         string[] arguments =
         [

@@ -2,7 +2,7 @@ using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Operations.Tests.Exchange;
 
-/// <summary>Three silos on PostgreSQL, anvil, litecoind and the sample backend, set up as docs/exchange.md does it.</summary>
+/// <summary>Three silos on PostgreSQL, a shared key, anvil, litecoind and the sample backend, set up as in docs/exchange.md.</summary>
 internal sealed class ExchangeSite : IAsyncDisposable
 {
     public const string Gas = "gas";
@@ -10,8 +10,8 @@ internal sealed class ExchangeSite : IAsyncDisposable
     public const int Confirmations = 4;
 
     public static readonly TimeSpan Patience = TimeSpan.FromMinutes(5);
+    public static readonly ClusterId Cluster = new(1);
 
-    private static readonly ClusterId Cluster = new(1);
     private static readonly KeyId Key = KeyId.Parse("exchange");
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("vg-exchange-");
@@ -23,11 +23,23 @@ internal sealed class ExchangeSite : IAsyncDisposable
 
     public LocalVaultGrid Grid { get; private set; } = null!;
 
+    public DayDatabase Database { get; private set; } = null!;
+
+    public DayRelay Relay { get; private set; } = null!;
+
+    public Staff Staff { get; private set; } = null!;
+
+    /// <summary>The key's policy in force.</summary>
+    public KeyPolicy Policy { get; set; } = null!;
+
     public SampleExchange Sample { get; private set; } = null!;
 
     public IWallet Wallet => Grid.Client.Wallet;
 
     public Dictionary<string, WalletAccountStatus> Accounts { get; } = [];
+
+    /// <summary>Each chain's height at the last restore.</summary>
+    public Dictionary<IDayChain, long> RestoredAt { get; } = [];
 
     public string WebhookSecret { get; private set; } = "";
 
@@ -35,8 +47,12 @@ internal sealed class ExchangeSite : IAsyncDisposable
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    /// <summary>Repeats a call while a silo is away.</summary>
+    /// <summary>Repeats a call while a silo is away. It must succeed then.</summary>
     public static async Task<T> AskAsync<T>(Func<Task<Outcome<T>>> call)
+        where T : notnull => (await TryAsync(call)).Value;
+
+    /// <summary>Repeats a call while a silo is away.</summary>
+    public static async Task<Outcome<T>> TryAsync<T>(Func<Task<Outcome<T>>> call)
         where T : notnull
     {
         Outcome<T> answer = default;
@@ -46,22 +62,26 @@ internal sealed class ExchangeSite : IAsyncDisposable
             Patience,
             TimeSpan.FromMilliseconds(200)
         );
-        return answer.Value;
+        return answer;
     }
 
-    public async Task StartAsync(Random random)
+    public async Task StartAsync(Random random, int admins)
     {
         var regtest = Own(await DayOnRegtest.StartAsync(random));
         Anvil = Own(await DayOnAnvil.StartAsync(Folder, random));
         Chains = [Anvil, regtest];
         Sample = new SampleExchange(Folder);
-        Grid = Own(await LocalVaultGrid.BringUpAsync(Options(), null, TimeProvider.System, Token));
+        Database = Own(await DayDatabase.StartAsync(Folder));
+        Grid = Own(await LocalVaultGrid.BringUpAsync(Options() with { Admins = admins }, null, TimeProvider.System, Token));
+        (Relay, Staff, Policy) = (Own(new DayRelay(Grid, random.Next())), new Staff(this), FirstPolicy());
+        await Relay.StartAsync();
         Own(Sample);
 
-        await Grid.CreateKeyAsync(Cluster, Policy(), Token);
-        await OpenAsync(Anvil.Name, Anvil, "m/44'/60'/0'/0/0");
-        await OpenAsync(Gas, Anvil, "m/44'/60'/1'/0/0");
-        await OpenAsync(regtest.Name, regtest, "m/84'/1'/0'");
+        await Grid.SharedKeys.GenerateAsync(Policy, KeyKind.Ecdsa, Grid.SharedKeys.Holders(nodes: 3, faulty: 1), Token);
+        await Grid.SynchroniseAsync(Cluster, Token);
+        await OpenAsync(Anvil.Name, Anvil, "m/44/60/0/0/0");
+        await OpenAsync(Gas, Anvil, "m/44/60/1/0/0");
+        await OpenAsync(regtest.Name, regtest, "m/84/1/0");
         var webhook = new NewWebhook
         {
             Name = Webhook,
@@ -72,10 +92,16 @@ internal sealed class ExchangeSite : IAsyncDisposable
 
         Sample.Configure(
             Grid,
+            Relay.Address,
             new
             {
-                ethereum = new { GasAccount = Gas, Thresholds = new { USDC = "10" } },
-                bitcoin = new { Thresholds = new { BTC = "0.001" } },
+                ethereum = new
+                {
+                    GasAccount = Gas,
+                    Thresholds = new { USDC = "10" },
+                    Chain = Anvil.Settings,
+                },
+                bitcoin = new { Thresholds = new { BTC = "0.001" }, Chain = regtest.Settings },
             }
         );
         await Sample.RestartAsync();
@@ -104,15 +130,31 @@ internal sealed class ExchangeSite : IAsyncDisposable
     /// <summary>Lets blocks come until <paramref name="lacking"/> answers null. It says what is waited for.</summary>
     public Task UntilAsync(Func<Task<string?>> lacking)
     {
-        string? what = null;
+        var (what, looks) = (default(string), 0);
         return Wait.UntilAsync(() => $"{what}\n{Sample.Log}", LookAsync, Patience, TimeSpan.FromMilliseconds(500));
 
         async Task<bool> LookAsync()
         {
             if ((what = await lacking()) is not null)
                 await MineAsync();
+            if (++looks % 25 == 0)
+                TestContext.Current.TestOutputHelper!.WriteLine($"        waits: {what}");
             return what is null;
         }
+    }
+
+    /// <summary>All that the feed has of some types.</summary>
+    public async Task<List<GridEvent>> EventsAsync(params string[] types)
+    {
+        var events = new List<GridEvent>();
+        await foreach (var page in Grid.Client.Events.FollowPagesAsync(new EventQuery { Types = types }, Token))
+        {
+            events.AddRange(page.Items);
+            if (!page.More)
+                break;
+        }
+
+        return events;
     }
 
     public async ValueTask DisposeAsync()
@@ -141,6 +183,7 @@ internal sealed class ExchangeSite : IAsyncDisposable
         var options = new LocalGridOptions
         {
             Silos = 3,
+            Database = Database.Connection,
             OneCallerForMany = true,
             StepTimeout = Patience,
             Settings = settings,
@@ -157,7 +200,7 @@ internal sealed class ExchangeSite : IAsyncDisposable
         return options;
     }
 
-    private KeyPolicy Policy()
+    private KeyPolicy FirstPolicy()
     {
         string[] tokens =
         [
@@ -166,17 +209,17 @@ internal sealed class ExchangeSite : IAsyncDisposable
             "bitcoin:regtest/coin BTC 8",
         ];
         const string Permits = """
-            permit transfer to m/44'/60'/0'/0/0 from m/44'/60'/0'/0/* fee-total 30 ETH in 1d by local
-            permit transfer of ETH to m/44'/60'/0'/0/* from m/44'/60'/1'/0/0 each 0.01 ETH total 30 ETH in 1d fee 0.01 ETH by local
+            permit transfer to m/44/60/0/0/0 from m/44/60/0/0/* fee-total 30 ETH in 1d by local
+            permit transfer of ETH to m/44/60/0/0/* from m/44/60/1/0/0 each 0.01 ETH total 30 ETH in 1d fee 0.01 ETH by local
             permit transfer to self on bitcoin:regtest fee-total 3 BTC in 1d by local
-            permit transfer from m/44'/60'/0'/0/0 each 1 ETH, 500 USDC total 3000 ETH in 1d, 3000000 USDC in 1d fee 0.01 ETH by local
+            permit transfer from m/44/60/0/0/0 each 1 ETH, 500 USDC total 3000 ETH in 1d, 3000000 USDC in 1d fee 0.01 ETH by local
             permit transfer on bitcoin:regtest each 0.1 BTC total 300 BTC in 1d fee 0.01 BTC by local
             permit transfer
             """;
         static PolicyToken Named(string text) => PolicyToken.TryParse(text, out var token) ? token : throw new FormatException(text);
         static PathPattern Pattern(string text) => PathPattern.TryParse(text, out var pattern) ? pattern : throw new FormatException(text);
         SigningAlgorithm[] algorithms = [SigningAlgorithm.EthereumTransaction, SigningAlgorithm.BitcoinTransaction];
-        return Grid.Ceremony.Policy(Key, 2, algorithms, [Pattern("m/44'/60'/*'/0/*"), Pattern("m/84'/1'/0'/*/*")]) with
+        return Grid.Ceremony.Policy(Key, 2, algorithms, [Pattern("m/44/60/*/0/*"), Pattern("m/84/1/0/*/*")]) with
         {
             Permissions = [KeyGrant.For(Grid.Identity.Certificate, KeyOperations.Sign)],
             Rules = PolicyRules

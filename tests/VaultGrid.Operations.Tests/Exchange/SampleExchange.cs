@@ -5,6 +5,7 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using System.Text.Json.Serialization;
 using CertificateRequest = System.Security.Cryptography.X509Certificates.CertificateRequest;
 
 namespace VaultGrid.Operations.Tests.Exchange;
@@ -14,6 +15,8 @@ namespace VaultGrid.Operations.Tests.Exchange;
 /// </summary>
 internal sealed class SampleExchange : IAsyncDisposable
 {
+    private static readonly JsonSerializerOptions Settable = new() { DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull };
+
     private readonly string _folder;
     private readonly HttpClient _api = new(new SocketsHttpHandler { UseProxy = false });
     private Process? _process;
@@ -23,6 +26,7 @@ internal sealed class SampleExchange : IAsyncDisposable
         _folder = folder;
         var token = RandomNumberGenerator.GetHexString(32);
         File.WriteAllText(TokenFile, token);
+        EarlierLedger.Create(LedgerFile);
         (_api.BaseAddress, _api.DefaultRequestHeaders.Authorization) = (Address, new("Bearer", token));
 
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
@@ -42,6 +46,8 @@ internal sealed class SampleExchange : IAsyncDisposable
 
     public string TokenFile => In("token");
 
+    public string LedgerFile => In("ledger.db");
+
     public string CertificateFile => In("tls.pem");
 
     /// <summary>Until this file exists, the receiver fails.</summary>
@@ -56,11 +62,11 @@ internal sealed class SampleExchange : IAsyncDisposable
         return Path.Combine(home.Parent!.Parent!.FullName, project, home.Name, program);
     }
 
-    public void Configure(LocalVaultGrid grid, object accounts)
+    public void Configure(LocalVaultGrid grid, Uri relay, object accounts)
     {
         var client = new
         {
-            grid.Address,
+            Address = relay,
             grid.Ceremony.AuthoritiesFile,
             grid.Ceremony.PinsFile,
             CertificateFile = grid.Ceremony.ClientCertificateFile,
@@ -74,14 +80,14 @@ internal sealed class SampleExchange : IAsyncDisposable
             VaultGrid = new { Client = client },
             Exchange = new
             {
-                Ledger = In("ledger.db"),
+                Ledger = LedgerFile,
                 TokenFile,
                 WebhookSecretFile,
                 SweepEvery = "00:00:01",
                 Accounts = accounts,
             },
         };
-        File.WriteAllText(In("exchange.json"), JsonSerializer.Serialize(settings));
+        File.WriteAllText(In("exchange.json"), JsonSerializer.Serialize(settings, Settable));
     }
 
     /// <summary>Starts it. One that runs is killed first.</summary>
@@ -95,6 +101,16 @@ internal sealed class SampleExchange : IAsyncDisposable
             Built("VaultGrid.Exchange", "sample-exchange"),
         ];
         _process = Process.Start(new ProcessStartInfo("sh", arguments) { WorkingDirectory = _folder });
+    }
+
+    public async Task KillAsync()
+    {
+        if (_process is null)
+            return;
+        _process.Kill();
+        await _process.WaitForExitAsync();
+        _process.Dispose();
+        _process = null;
     }
 
     public async Task<JsonNode> GetAsync(string path) => (await CallAsync(HttpMethod.Get, path, null)).Body!;
@@ -134,15 +150,5 @@ internal sealed class SampleExchange : IAsyncDisposable
                 return false;
             }
         }
-    }
-
-    private async Task KillAsync()
-    {
-        if (_process is null)
-            return;
-        _process.Kill();
-        await _process.WaitForExitAsync();
-        _process.Dispose();
-        _process = null;
     }
 }
