@@ -30,4 +30,7 @@ internal abstract class NodeFamily
 
     /// <summary>True for an error by which only this family's nodes say that they will answer later.</summary>
     public virtual bool IsBusy(RpcError error) => false;
+
+    /// <summary>True for words that mean too many calls only as the answer to some methods.</summary>
+    public virtual bool LimitsCalls(string method, RpcError error) => false;
 }

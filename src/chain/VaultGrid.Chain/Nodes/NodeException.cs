@@ -11,6 +11,9 @@ internal sealed class NodeException(RefusalCode code, string message, RpcError? 
     /// <summary>True where the same call may go through in a moment.</summary>
     public bool IsTransient { get; init; }
 
+    /// <summary>True where the node has the answer, and gives it once it gets fewer calls.</summary>
+    public bool IsLimited { get; init; }
+
     /// <summary>True where the node is in order, but it or its gateway doesn't offer the method.</summary>
     public bool IsForbidden { get; init; }
 

@@ -6,8 +6,6 @@ namespace VaultGrid.Chain;
 /// </summary>
 internal sealed class NodeSet : IDisposable
 {
-    private const int LongestAnswer = 32 * 1024 * 1024;
-
     private readonly RpcNode[] _nodes;
     private readonly HttpClient _http;
     private readonly NodeStandings _standings;
@@ -27,13 +25,14 @@ internal sealed class NodeSet : IDisposable
         {
             AllowAutoRedirect = false,
             UseCookies = false,
+            AutomaticDecompression = System.Net.DecompressionMethods.All,
             PooledConnectionLifetime = TimeSpan.FromMinutes(5),
 
             // Without a propagator there are no HTTP traces, which would record the address with its API key.
             ActivityHeadersPropagator = null,
             MaxConnectionsPerServer = settings.NodeFamily.MaxConnections,
         };
-        _http = new HttpClient(handler) { Timeout = Timeout.InfiniteTimeSpan, MaxResponseContentBufferSize = LongestAnswer };
+        _http = new HttpClient(handler) { Timeout = Timeout.InfiniteTimeSpan };
         _nodes = [.. settings.Nodes.Select((node, index) => new RpcNode(node.Name ?? $"node {index + 1}", node, settings, _http, time))];
         _maxLag = (ulong)settings.MaxLag;
         Quorum = settings.Quorum ?? (_nodes.Length / 2) + 1;
@@ -126,7 +125,12 @@ internal sealed class NodeSet : IDisposable
         return poll;
     }
 
-    public void Dispose() => _http.Dispose();
+    public void Dispose()
+    {
+        _http.Dispose();
+        foreach (var node in _nodes)
+            node.Dispose();
+    }
 
     // The quickest answer, unless a node that is ahead of its giver is still to answer.
     private async Task<Task<T>> NextAnswerAsync<T>(Dictionary<Task<T>, RpcNode> open)

@@ -28,9 +28,22 @@ internal sealed class RpcError
     public string? Data { get; }
 
     /// <summary>EIP-1474 has one code for too many calls and for too many logs, so the words decide.</summary>
-    public bool IsBusy =>
+    public bool LimitsCalls =>
         Code is TooManyRequests
-        || (!Says("revert") && Says("rate limit", "rate exceeded", "request limit", "request count exceeded", "too many requests"));
+        || (
+            !Says("revert")
+            && Says(
+                "rate limit",
+                "rate exceeded",
+                "request limit",
+                "request count exceeded",
+                "too many requests",
+                "per second",
+                "capacity limit",
+                "quota",
+                "throttl"
+            )
+        );
 
     /// <summary>True where the node or its gateway doesn't offer the method.</summary>
     public bool ForbidsMethod =>
@@ -91,6 +104,9 @@ internal sealed class RpcError
     /// </summary>
     public bool Says(params IEnumerable<string> phrases) =>
         phrases.Any(phrase => _letters.Contains(Letters(phrase), StringComparison.OrdinalIgnoreCase));
+
+    /// <summary>True where the message is this phrase and no more.</summary>
+    public bool SaysOnly(string phrase) => _letters.Equals(Letters(phrase), StringComparison.OrdinalIgnoreCase);
 
     private static string Letters(string text) => string.Concat(text.Where(char.IsAsciiLetter));
 }

@@ -5,16 +5,14 @@ namespace VaultGrid.Chain;
 /// <summary>
 /// JSON-RPC with one node. Every call that the client makes may be repeated, sending too: the same bytes are the same transaction.
 /// </summary>
-internal sealed class RpcNode(string name, NodeSettings node, ChainSettings chain, HttpClient http, TimeProvider time)
+internal sealed class RpcNode(string name, NodeSettings node, ChainSettings chain, HttpClient http, TimeProvider time) : IDisposable
 {
-    // A trace has two levels for each of up to 1,024 nested calls, and anybody can send such a transaction.
-    private const int DeepestAnswer = (2 * 1024) + 64;
-
     private static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan LongestSearch = TimeSpan.FromHours(24);
 
     private readonly NodeEndpoint _endpoint = new(node.Url!, node.CredentialsFile);
     private readonly Pace _pace = new(node.RequestsPerSecond, chain.Timeout, time);
+    private readonly AnswerReader _answers = new();
     private readonly NodeFamily _family = chain.NodeFamily;
 
     public string Name => name;
@@ -52,6 +50,8 @@ internal sealed class RpcNode(string name, NodeSettings node, ChainSettings chai
     public Task<JsonElement> CallLongAsync(string? path, string method, params JsonNode?[] parameters) =>
         SendAsync(path, method, parameters, LongestSearch, retries: 0);
 
+    public void Dispose() => _answers.Dispose();
+
     private async Task<JsonElement> SendAsync(string? path, string method, JsonNode?[] parameters, TimeSpan timeout, int retries)
     {
         var body = Body(method, parameters);
@@ -62,6 +62,7 @@ internal sealed class RpcNode(string name, NodeSettings node, ChainSettings chai
             {
                 var result = await PostAsync(path, method, body, timeout);
                 IsSilent = false;
+                _pace.SpeedUp();
                 return result;
             }
             catch (NodeException failure) when (failure.Code != RefusalCode.ChainUnavailable)
@@ -77,7 +78,7 @@ internal sealed class RpcNode(string name, NodeSettings node, ChainSettings chai
             }
             catch (NodeException failure)
             {
-                (IsSilent, IsIdentified) = (true, false);
+                (IsSilent, IsIdentified) = (true, IsIdentified && failure.IsLimited);
                 if (failure.IsDenial)
                     throw Silence($"{failure.Message}: check its Url and its API key or credentials", isTransient: false);
                 if (!failure.IsTransient || attempt == retries)
@@ -105,27 +106,24 @@ internal sealed class RpcNode(string name, NodeSettings node, ChainSettings chai
         using var patience = new CancellationTokenSource(timeout, time);
         try
         {
-            using var response = await http.SendAsync(request, patience.Token);
+            using var response = await http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, patience.Token);
             if (response.Headers.RetryAfter is { } after && (after.Delta ?? (after.Date - time.GetUtcNow())) is { } pause)
                 _pace.Pause(pause);
-            return ResultOf(method, response.StatusCode, ObjectOf(await response.Content.ReadAsByteArrayAsync(patience.Token)));
+            return ResultOf(method, response, await _answers.ReadAsync(response.Content, patience.Token));
         }
         catch (OperationCanceledException)
         {
             throw Silence($"no answer within {timeout.TotalSeconds} seconds", isTransient: false);
+        }
+        catch (Exception failure) when (failure is IOException or InvalidDataException)
+        {
+            throw Silence("the connection broke", isTransient: true);
         }
         catch (HttpRequestException failure)
         {
             // The exception's own message has the address in it.
             throw failure.HttpRequestError switch
             {
-                HttpRequestError.ConfigurationLimitExceeded => new NodeException(
-                    RefusalCode.ChainRefused,
-                    $"its answer has more than {http.MaxResponseContentBufferSize} bytes"
-                )
-                {
-                    IsTooLarge = true,
-                },
                 HttpRequestError.NameResolutionError => Silence("its host name isn't known", isTransient: true),
                 HttpRequestError.SecureConnectionError => Silence("TLS failed: check its certificate", isTransient: false),
                 HttpRequestError.ConnectionError => Silence("it takes no connection", isTransient: true),
@@ -134,12 +132,15 @@ internal sealed class RpcNode(string name, NodeSettings node, ChainSettings chai
         }
     }
 
-    private JsonElement ResultOf(string method, HttpStatusCode status, JsonElement? answer)
+    private JsonElement ResultOf(string method, HttpResponseMessage response, JsonElement? answer)
     {
-        var error = RpcError.Of(answer, _endpoint);
+        var (status, error) = (response.StatusCode, RpcError.Of(answer, _endpoint));
+        var hasNamedPause = response.Headers.RetryAfter is not null;
         if (status is HttpStatusCode.TooManyRequests)
-            throw Silence("HTTP 429, too many calls: set its RequestsPerSecond", isTransient: true);
-        if (error is not null && (error.IsBusy || _family.IsBusy(error)))
+            throw Limited("HTTP 429, too many calls: set its RequestsPerSecond", hasNamedPause);
+        if (error is not null && (error.LimitsCalls || _family.LimitsCalls(method, error)))
+            throw Limited(error.Message, hasNamedPause);
+        if (error is not null && _family.IsBusy(error))
             throw Silence(error.Message, isTransient: true);
         if (error is { ForbidsMethod: true } && status <= HttpStatusCode.NotImplemented)
             throw Forbidden(method, error.Message, error);
@@ -173,19 +174,12 @@ internal sealed class RpcNode(string name, NodeSettings node, ChainSettings chai
     private static NodeException Forbidden(string method, string words, RpcError? error) =>
         new(RefusalCode.ChainRefused, $"it doesn't allow {method} ({words})", error) { IsForbidden = true };
 
-    private static JsonElement? ObjectOf(byte[] body)
+    // The node is in order, and gets fewer calls from now on.
+    private NodeException Limited(string why, bool hasNamedPause)
     {
-        try
-        {
-            return
-                JsonElement.Parse(body, new JsonDocumentOptions { MaxDepth = DeepestAnswer }) is { ValueKind: JsonValueKind.Object } answer
-                ? answer
-                : null;
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
+        if (!hasNamedPause)
+            _pace.SlowDown();
+        return new(RefusalCode.ChainUnavailable, why) { IsTransient = true, IsLimited = true };
     }
 
     private static NodeException Silence(string why, bool isTransient) =>

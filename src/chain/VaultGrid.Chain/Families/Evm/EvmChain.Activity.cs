@@ -8,6 +8,9 @@ public sealed partial class EvmChain
 {
     private const int ReceiptsAtOnce = 8;
 
+    // On Gnosis and its test network Chiado, validators stake a token, and a withdrawal moves no coin.
+    private bool WithdrawsCoin => Settings.ChainId is not (100 or 10200);
+
     /// <summary>
     /// The transfers of a block, as a quorum tells them. Coin that contracts paid needs <c>debug_traceBlockByHash</c>: where the nodes
     /// forbid it, the answer has <see cref="BlockActivity.LacksTraces"/>.
@@ -29,10 +32,12 @@ public sealed partial class EvmChain
         if (!Settings.Traces)
             return activity with { LacksTraces = true };
 
-        var isForbidden = false;
+        var (isForbidden, isAsked, isLimited) = (false, false, false);
         if ((await _nodes.AgreeAsync(TraceAsync, inner => inner, cancellationToken)).Is(out var traced, out refusal))
             return activity with { Transfers = [.. activity.Transfers, .. traced] };
-        return (isForbidden && refusal.Code == RefusalCode.ChainRefused) || mayLackTraces
+
+        // A node that is only busy, or was not reached, may still have the traces.
+        return (isForbidden && refusal.Code == RefusalCode.ChainRefused) || (mayLackTraces && isAsked && !isLimited)
             ? activity with
             {
                 LacksTraces = true,
@@ -44,10 +49,16 @@ public sealed partial class EvmChain
 
         async Task<ValueList<ValueTransfer>> TraceAsync(RpcNode node)
         {
+            isAsked = true;
             try
             {
                 var traces = await node.CallAsync("debug_traceBlockByHash", activity.Hash, new JsonObject { ["tracer"] = "callTracer" });
                 return new(CallTraces.InnerTransfers(traces, calls));
+            }
+            catch (NodeException failure) when (failure.IsLimited)
+            {
+                isLimited = true;
+                throw;
             }
             catch (NodeException failure) when (failure.IsForbidden)
             {
@@ -63,14 +74,10 @@ public sealed partial class EvmChain
             await _nodes.AgreeAsync(node => TransfersOfAsync(node, number, isHeavy: true), block => block, cancellationToken)
         ).Then<BlockActivity>(read => read.Activity with { LacksTraces = read.Activity.LacksTraces || read.Calls.Count > 0 });
 
-    private static async Task<(BlockActivity Activity, ValueList<TracedCall> Calls)> TransfersOfAsync(
-        RpcNode node,
-        ulong number,
-        bool isHeavy
-    )
+    private async Task<(BlockActivity Activity, ValueList<TracedCall> Calls)> TransfersOfAsync(RpcNode node, ulong number, bool isHeavy)
     {
         var read = await ReceiptsOfAsync(node, await WholeBlockAsync(node, number), isHeavy);
-        return (read.Activity(), new(read.Calls()));
+        return (read.Activity(WithdrawsCoin), new(read.Calls()));
     }
 
     private static async Task<JsonElement> WholeBlockAsync(RpcNode node, ulong number) =>
@@ -83,13 +90,18 @@ public sealed partial class EvmChain
     {
         var transactions = block.GetProperty("transactions");
         if (transactions.GetArrayLength() == 0)
-            return new(block, [], []);
+        {
+            return block.Member("gasUsed")?.Number() is { IsZero: false }
+                ? throw new NodeException(RefusalCode.ChainUnavailable, $"it gives block {block.Count("number")} without its transactions")
+                : new(block, [], []);
+        }
+
         try
         {
             if ((await node.CallAsync("eth_getBlockReceipts", block.Text("hash"))).OrNull() is { } all)
                 return new(block, all.EnumerateArray(), []);
         }
-        catch (NodeException failure) when (failure.Code == RefusalCode.ChainRefused || isHeavy)
+        catch (NodeException failure) when (failure.Code == RefusalCode.ChainRefused || (isHeavy && !failure.IsLimited))
         {
             // Older nodes lack the method, and gateways limit the size of its answer and its time.
         }

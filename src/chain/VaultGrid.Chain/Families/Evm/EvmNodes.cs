@@ -13,6 +13,9 @@ internal sealed class EvmNodes : NodeFamily
 
     public override string BasicMethod => "eth_chainId";
 
+    // The words of EIP-1474. BNB Smart Chain's nodes also say them of a range of logs that is too wide.
+    public override bool LimitsCalls(string method, RpcError error) => method != "eth_getLogs" && error.SaysOnly("limit exceeded");
+
     public override bool IsNamedBy(ChainSettings settings) => settings.ChainId is not null;
 
     public override string ChainOf(ChainSettings settings) => $"{Family.Namespace}:{settings.ChainId}";

@@ -35,13 +35,13 @@ internal sealed class BlockTransfers
         _unlisted = [.. left.Values.Select(receipt => Receipt.Of(receipt, UInt256.Zero))];
     }
 
-    public BlockActivity Activity()
+    public BlockActivity Activity(bool withdrawsCoin)
     {
         // The amount is part of a deposit's id, so a part of the tips would be counted again with the whole.
         var transfers = _mined
             .SelectMany(TransfersOf)
             .Concat(_unlisted.SelectMany(TokenTransfersOf))
-            .Concat(Withdrawals())
+            .Concat(withdrawsCoin ? Withdrawals() : [])
             .Concat(_isWhole ? [Tips()] : [])
             .Where(transfer => !transfer.Amount.IsZero && transfer.From != transfer.To);
         return new BlockActivity(
@@ -63,7 +63,7 @@ internal sealed class BlockTransfers
     public IEnumerable<TracedCall> Calls() =>
         _mined
             .Where(mined => mined.Receipt.Succeeded && !mined.Transaction.Address("from").IsZero)
-            .Select(mined => new TracedCall(mined.Index, mined.Receipt.Transaction));
+            .Select(mined => new TracedCall(mined.Index, mined.Receipt.Transaction, mined.Transaction.Address("from"), ValueOf(mined)));
 
     private static IEnumerable<ValueTransfer> TransfersOf(Mined mined)
     {
@@ -76,10 +76,18 @@ internal sealed class BlockTransfers
             yield return new(hash, "mint", null, from, minted.Number());
         if (!receipt.Succeeded)
             yield break;
-        if ((transaction.Member("to")?.Address() ?? receipt.Contract) is { } to && transaction.Member("value") is { } value)
-            yield return new(hash, "value", from, to.ToString(), value.Number());
+        if (ValueOf(mined) is { } value)
+            yield return value;
         foreach (var transfer in TokenTransfersOf(receipt))
             yield return transfer;
+    }
+
+    private static ValueTransfer? ValueOf(Mined mined)
+    {
+        var (_, transaction, receipt, _) = mined;
+        return (transaction.Member("to")?.Address() ?? receipt.Contract) is { } to && transaction.Member("value") is { } value
+            ? new(receipt.Transaction.ToString(), "value", transaction.Address("from").ToString(), to.ToString(), value.Number())
+            : null;
     }
 
     // By the place in the receipt: a log's own index counts through the block, so it changes in a reorganisation.
