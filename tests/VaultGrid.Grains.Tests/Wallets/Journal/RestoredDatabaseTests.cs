@@ -5,7 +5,7 @@ using static VaultGrid.Client.PaymentStates;
 
 namespace VaultGrid.Grains.Tests.Wallets;
 
-/// <summary>The database goes back while enclaves and chains go on. A hold stops all accounts, so these tests have a site of their own.</summary>
+/// <summary>The database goes back while enclaves and chains go on. A hold stops all accounts, so this site is not shared.</summary>
 public sealed class RestoredDatabaseTests(WalletSite site) : IClassFixture<WalletSite>, IAsyncLifetime
 {
     private static CancellationToken Cancellation => VaultSite.Cancellation;

@@ -34,7 +34,7 @@ public interface IWalletJournalGrain : IGrainWithStringKey
     [Alias("lost")]
     Task NoticeLostLogsAsync(ClusterId cluster, CancellationToken cancellationToken);
 
-    /// <summary>Takes back all that the database has forgotten, and ends the hold unless something is lacking that isn't accepted.</summary>
+    /// <summary>Takes back what the database has forgotten, and ends the hold if nothing is lacking, or that is accepted.</summary>
     [Alias("repair")]
     Task<Answer<WalletRepairReport>> RepairAsync(bool acceptsLacks, CancellationToken cancellationToken);
 }

@@ -10,7 +10,7 @@ internal sealed partial class AccountDesk
     /// <summary>Why nothing may be decided now; null where the journal vouches for the account.</summary>
     public Task<Refusal?> HoldAsync(CancellationToken cancellationToken) => _grains.HoldOfAsync(_ledger.Account, cancellationToken);
 
-    /// <summary>Tells of the dropped payments once enclaves have noted them: no restore may bring back what a backend has refunded.</summary>
+    /// <summary>Tells of drops once enclaves have noted them: no restore may bring back what a backend has refunded.</summary>
     public Task TellAsync() =>
         _ledger.Account.Untold.IsEmpty
             ? Task.CompletedTask

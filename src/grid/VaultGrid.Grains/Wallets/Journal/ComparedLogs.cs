@@ -29,7 +29,7 @@ internal sealed class ComparedLogs(IGrainFactory grains)
     /// <summary>Counts a log that can't be read as compared, on an operator's word.</summary>
     public void Accept(NodeId node) => _compared.Add(node);
 
-    /// <summary>Has the logs of these nodes' clusters merged to their ends, which compares their notes. Answers those that can't be.</summary>
+    /// <summary>Has the logs of these nodes' clusters merged, which compares their notes. Answers those that can't be.</summary>
     public async Task<List<LogProgress>> ReadAsync(IEnumerable<NodeId> nodes)
     {
         var progress = await Task.WhenAll(nodes.Select(node => node.Cluster).Distinct().Select(ReadAsync));

@@ -25,7 +25,7 @@ internal sealed class BatchFollowing(string wait) : OptionGroup
             _ = OutputFiles.Check(path);
     }
 
-    /// <summary>Follows a batch that was ordered earlier. A request that is written out must pay what the grid shows of the batch.</summary>
+    /// <summary>Follows an earlier batch. A request that is written out must pay what the grid shows of that batch.</summary>
     public async Task<Report> FollowAsync(Invocation run, BatchStatus batch) =>
         await WatchAsync(run, run.Get(_out) is null ? new(batch) : await run.Orders.VerifyAsync(batch, run.Cancellation).OrEnd());
 
