@@ -37,7 +37,7 @@ public enum SendVerdict
     /// <summary>The account can't pay for it now.</summary>
     InsufficientFunds,
 
-    /// <summary>Its nonce is too far ahead. Send the earlier ones first.</summary>
+    /// <summary>Its nonce is too far ahead, or the nodes lack its parent. Send the earlier ones first.</summary>
     NonceGap,
 
     /// <summary>The nodes have no room for it now.</summary>

@@ -26,7 +26,7 @@ internal sealed partial class AccountDesk
         foreach (var payment in waiting.Where(payment => height >= _waitsSince[HashOf(payment)] + BlocksUntilRaised))
         {
             _waitsSince[HashOf(payment)] = height;
-            if (await _onChain.IsUnderpricedAsync(payment.LastSigned()!, cancellationToken))
+            if (_onChain.WhyKept(payment) is null && await _onChain.IsUnderpricedAsync(payment.LastSigned()!, cancellationToken))
                 await RaiseAsync(payment, cancellationToken);
         }
 

@@ -181,10 +181,12 @@ internal sealed partial class AccountDesk
             : payment.Versions[..^1].Any(version => version.Hash == command.Replaces)
                 || (payment.Pending() is not null && payment.Versions.Length > 1);
 
-    private static string? WhyNotReplaced(Payment payment) =>
+    private string? WhyNotReplaced(Payment payment) =>
         payment.State switch
         {
-            PaymentState.AwaitsNode or PaymentState.Sent => payment.CanBeSent() ? null : "the wallet has only its hash",
+            PaymentState.AwaitsNode or PaymentState.Sent => payment.CanBeSent()
+                ? _onChain.WhyKept(payment)
+                : "the wallet has only its hash",
             PaymentState.AwaitsSignature => "the payment is not signed yet; for another fee, cancel it and order it anew",
             PaymentState.Unknown => payment.Detail,
             PaymentState.Dropped => "the payment was dropped",

@@ -3,8 +3,8 @@ using VaultGrid.Chain;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
-/// Hands an account's signed transactions to the nodes in the order of their nonces. It sends only what is stored and what the journal
-/// has, and the same bytes as often as it takes.
+/// Hands an account's signed transactions to the nodes in the order of their nonces, or else of their orders. It sends only what is
+/// stored and what the journal has, and the same bytes as often as it takes.
 /// </summary>
 internal sealed class PaymentSending(
     IGrainFactory grains,
@@ -41,6 +41,7 @@ internal sealed class PaymentSending(
         var signed = ledger
             .UnderWay.Where(payment => payment.Receipt is null && payment.CanBeSent() && !(payment.Nonce > barrier))
             .OrderBy(payment => payment.Nonce)
+            .ThenBy(payment => payment.Number)
             .ToList();
         _tried = signed
             .Select(payment => payment.LastSigned()!.Hash!)
@@ -58,12 +59,17 @@ internal sealed class PaymentSending(
 
         var changes = new List<(Payment, Payment)>();
         SendAnswer? silence = null;
-        foreach (var payment in signed.Where(IsDue))
+
+        // Nodes that had lost a transaction have also lost those that depend on it.
+        var accepted = new HashSet<string>();
+        foreach (var payment in signed.Where(payment => IsDue(payment) || onChain.ParentHashes(payment).Any(accepted.Contains)))
         {
             var version = payment.LastSigned()!;
             var answer = silence ?? await onChain.SendAsync(version, CancellationToken.None);
             if (answer.Verdict == SendVerdict.Unknown)
                 silence = answer;
+            if (answer.IsAccepted)
+                accepted.Add(version.Hash!);
             _tried[version.Hash!] = (time.GetTimestamp(), answer.IsAccepted ? 1 : _tried.GetValueOrDefault(version.Hash!).Times + 1);
             changes.Add((payment, payment.AfterSending(version, answer) with { BlockedBy = null }));
         }

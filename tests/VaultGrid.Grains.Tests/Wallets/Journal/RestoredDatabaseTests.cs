@@ -147,6 +147,26 @@ public sealed class RestoredDatabaseTests(WalletSite site) : IClassFixture<Walle
     }
 
     [Fact]
+    public async Task A_Bitcoin_payment_is_not_replaced_under_a_forgotten_one_that_spends_its_change()
+    {
+        site.Bitcoin.Need();
+        var account = await site.OpenAsync(opening => opening with { Chain = "bitcoin:regtest", Path = "m/84'/1'/8'" });
+        await site.Faucet.FundAsync(BitcoinAddress.Parse(account.Status.Address).Value.Script, [BitcoinAmount.SatoshiPerBitcoin]);
+        await account.PayAsync(account.Order("parent", "0.1"), Sent);
+        var backup = await site.Site.BackUpDatabaseAsync();
+        var child = await account.PayAsync(account.Order("child", "0.2"), Sent);
+        await site.Site.RestoreDatabaseAsync(backup);
+        Assert.False((await RepairAsync()).IsHeld);
+
+        Assert.Contains("child may spend its change", (await account.CancelAsync("parent")).Refusal?.Detail, StringComparison.Ordinal);
+        Assert.Equal(RefusalCode.ChainFunds, (await account.TryAsync(account.Order("next", "0.1"))).Code());
+        Assert.Equal(child.Hash, (await account.SendAsync("child", "0.2")).Hash);
+        await account.UntilAsync("parent", Final);
+        Assert.Equal(child.Hash, (await account.UntilAsync("child", Final)).Hash);
+        await account.PayAsync(account.Order("next", "0.1"), Final);
+    }
+
+    [Fact]
     public async Task The_hold_lasts_until_a_forgotten_account_is_open_again_and_every_node_was_read()
     {
         var backup = await site.Site.BackUpDatabaseAsync();

@@ -6,6 +6,9 @@ namespace VaultGrid.Chain.Bitcoin;
 // An account's coins, and PSBTs that spend them.
 public sealed partial class BitcoinChain
 {
+    // No transaction has fewer virtual bytes: one taproot input and one short output.
+    private const int SmallestSize = 99;
+
     /// <summary>The account's coins that a quorum knows, unconfirmed ones too, without those that a waiting transaction spends.</summary>
     public async Task<Outcome<IReadOnlyList<Coin>>> UnspentAsync(BitcoinAccount account, CancellationToken cancellationToken = default)
     {
@@ -45,15 +48,22 @@ public sealed partial class BitcoinChain
     ) => PrepareAsync(account, payees, new SpendingTerms(rate) { Reserved = reserved }, cancellationToken);
 
     /// <summary>
-    /// A PSBT that pays from confirmed coins, with change; <c>chain.funds</c> where they don't suffice, and <c>input.too-large</c> where
-    /// those that fit into one PSBT don't.
+    /// A PSBT that pays from confirmed coins, or else also from the change of <see cref="SpendingTerms.Parents"/>; <c>chain.funds</c> where
+    /// they don't suffice, and <c>input.too-large</c> where those that fit into one PSBT don't.
     /// </summary>
     public Task<Outcome<PreparedPsbt>> PrepareAsync(
         BitcoinAccount account,
         IReadOnlyList<Payee> payees,
         SpendingTerms terms,
         CancellationToken cancellationToken = default
-    ) => SpendAsync(account, terms, coins => coins.PayAsync([.. payees.Select(payee => Plan(account, payee))]), cancellationToken);
+    ) =>
+        SpendAsync(
+            account,
+            terms,
+            takesAll: false,
+            coins => coins.PayAsync([.. payees.Select(payee => Plan(account, payee))]),
+            cancellationToken
+        );
 
     /// <summary>A PSBT that pays all confirmed coins that are worth their fee to one address, as many as fit.</summary>
     public Task<Outcome<PreparedPsbt>> PrepareSweepAsync(
@@ -65,15 +75,15 @@ public sealed partial class BitcoinChain
     ) => PrepareSweepAsync(account, to, new SpendingTerms(rate) { Reserved = reserved }, cancellationToken);
 
     /// <summary>
-    /// A PSBT that pays all confirmed coins that are worth their fee to one address. Those that don't fit are
-    /// <see cref="PreparedPsbt.Left"/>.
+    /// A PSBT that pays all confirmed coins that are worth their fee, and the change of <see cref="SpendingTerms.Parents"/>, to one
+    /// address. Those that don't fit are <see cref="PreparedPsbt.Left"/>.
     /// </summary>
     public Task<Outcome<PreparedPsbt>> PrepareSweepAsync(
         BitcoinAccount account,
         LockingScript to,
         SpendingTerms terms,
         CancellationToken cancellationToken = default
-    ) => SpendAsync(account, terms, coins => coins.SweepAsync(Plan(account, new Payee(to, 0))), cancellationToken);
+    ) => SpendAsync(account, terms, takesAll: true, coins => coins.SweepAsync(Plan(account, new Payee(to, 0))), cancellationToken);
 
     private async Task<ValueList<Coin>> CoinsOfAsync(RpcNode node, WatchedAccount watched)
     {
@@ -103,6 +113,7 @@ public sealed partial class BitcoinChain
     private async Task<Outcome<PreparedPsbt>> SpendAsync(
         BitcoinAccount account,
         SpendingTerms terms,
+        bool takesAll,
         Func<CoinSelection, Task<Outcome<PreparedPsbt>>> spend,
         CancellationToken cancellationToken
     )
@@ -112,21 +123,36 @@ public sealed partial class BitcoinChain
         if (!(await UnspentAsync(account, cancellationToken)).Is(out var coins, out var refusal))
             return refusal;
 
-        // Unconfirmed coins vanish when their transaction is replaced, and would take an approved payment with them.
-        var isFree = coins.ToLookup(coin => coin.Confirmations > 0 && terms.Reserved?.Contains(coin.Outpoint) != true);
+        // Other unconfirmed coins vanish when their sender replaces them, and would take an approved payment with them.
+        var free = coins.Where(coin => terms.Reserved?.Contains(coin.Outpoint) != true).ToList();
+        var change = WaitingParent.SpendableChange(terms.Parents, free).Where(one => IsWorthSpending(one.Coin, one.Parent)).ToList();
         var watched = Watched(account).Value;
         var previous = new PreviousTransactions(_nodes, watched, cancellationToken);
 
-        // On the thread pool, because deriving an account's addresses would hold up the caller's scheduler.
-        var prepared = await Task.Run(
-            () => spend(new CoinSelection(watched.Scripts, previous, terms, isFree[true], NextChange(coins))),
-            cancellationToken
-        );
-        if (prepared.Refusal is not { Code: RefusalCode.ChainFunds } lacking || !isFree[false].Any())
-            return prepared;
+        // As few parents as suffice, since each ties the payment to another.
+        for (var parents = takesAll ? change.Count : 0; ; parents++)
+        {
+            var taken = change[..parents];
+            List<Coin> offered = [.. free.Where(coin => coin.Confirmations > 0), .. taken.Select(one => one.Coin)];
+            var priced = terms with { Shortfall = taken.Aggregate(0UL, (sum, one) => sum + one.Parent.Shortfall) };
 
-        var held = BitcoinAmount.ToBitcoin(CoinSelection.Total(isFree[false]));
-        return lacking with { Detail = $"{lacking.Detail}; {held} BTC more wait for a block or belong to other payments" };
+            // On the thread pool, because deriving an account's addresses would hold up the caller's scheduler.
+            var prepared = await Task.Run(
+                () => spend(new CoinSelection(watched.Scripts, previous, priced, offered, NextChange(coins))),
+                cancellationToken
+            );
+            if (prepared.Refusal is not { Code: RefusalCode.ChainFunds } lacking || offered.Count == coins.Count)
+                return prepared;
+            if (parents < change.Count)
+                continue;
+
+            var held = BitcoinAmount.ToBitcoin(CoinSelection.Total(coins) - CoinSelection.Total(offered));
+            return lacking with { Detail = $"{lacking.Detail}; {held} BTC more wait for a block or belong to other payments" };
+        }
+
+        // MaxFeeRate also bounds what a transaction pays for its parents.
+        bool IsWorthSpending(Coin coin, WaitingParent parent) =>
+            coin.Amount > parent.Shortfall && terms.Rate.For(SmallestSize) + parent.Shortfall <= MaxFeeRate.For(SmallestSize);
     }
 
     // The address after that of the youngest change, always among those that are watched.

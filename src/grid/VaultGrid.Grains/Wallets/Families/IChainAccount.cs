@@ -26,6 +26,12 @@ internal interface IChainAccount
     /// <summary>What takes a transaction's place for a higher fee.</summary>
     Task<Outcome<Draft>> ReplaceAsync(PaymentVersion last, bool cancels, UInt256 feeCeiling, CancellationToken cancellationToken);
 
+    /// <summary>Why a payment must not be replaced for the sake of others that depend on its transaction; null where none does.</summary>
+    string? WhyKept(Payment payment) => null;
+
+    /// <summary>The hashes of the transactions without which nodes don't take a payment's.</summary>
+    IEnumerable<string> ParentHashes(Payment payment) => [];
+
     /// <summary>True where a signed transaction offers less than the nodes ask for the next blocks.</summary>
     Task<bool> IsUnderpricedAsync(PaymentVersion version, CancellationToken cancellationToken);
 

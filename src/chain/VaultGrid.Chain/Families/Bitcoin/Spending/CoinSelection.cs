@@ -109,7 +109,7 @@ internal sealed class CoinSelection
 
     private SignedSize SizeOf(IEnumerable<PlannedOutput> outputs) => new(_account, outputs.Select(output => output.Script));
 
-    private ulong FeeOf(SignedSize size, int inputs) => _terms.Rate.For(size.Longest(inputs));
+    private ulong FeeOf(SignedSize size, int inputs) => _terms.Rate.For(size.Longest(inputs)) + _terms.Shortfall;
 
     private ulong NeededFor(ulong outputs, SignedSize size, int inputs) =>
         Math.Max(outputs + FeeOf(size, inputs), NeededToCancel(FeeOf(size, inputs), size, inputs));

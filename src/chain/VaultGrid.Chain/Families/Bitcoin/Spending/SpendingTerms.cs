@@ -7,6 +7,12 @@ public sealed record SpendingTerms(FeeRate Rate)
     /// <summary>The inputs of all PSBTs that may still be sent.</summary>
     public IReadOnlySet<Outpoint>? Reserved { get; init; }
 
+    /// <summary>The account's own waiting transactions. Their change is spent where confirmed coins don't suffice.</summary>
+    public IReadOnlyList<WaitingParent> Parents { get; init; } = [];
+
+    /// <summary>The satoshi that the fee has on top of the rate, for the parents whose change is spent.</summary>
+    internal ulong Shortfall { get; init; }
+
     /// <summary>The most bytes of the PSBT, with its previous transactions. The default is what enclaves sign.</summary>
     public int MaxPsbtLength { get; init; } = Model.SigningSubject.Document.Limit;
 

@@ -9,6 +9,7 @@ namespace VaultGrid.Grains.Wallets;
 internal sealed class BitcoinLink(string name, ChainSettings settings, TimeProvider time) : ChainLink(name, settings, time), IPrunedHistory
 {
     private readonly BitcoinChain _client = new(settings, time);
+    private readonly TimeProvider _time = time;
     private readonly BitcoinNetwork _network = settings.Network!.Value;
 
     // An account keeps no list of its spent coins.
@@ -113,7 +114,8 @@ internal sealed class BitcoinLink(string name, ChainSettings settings, TimeProvi
         ));
     }
 
-    public override IChainAccount Open(AccountLedger ledger) => new UtxoAccount(_client, AccountOf(ledger.Account), ledger, Confirmations);
+    public override IChainAccount Open(AccountLedger ledger) =>
+        new UtxoAccount(_client, AccountOf(ledger.Account), ledger, Confirmations, _time);
 
     public override string? SweepFault(OrderSweeps order) =>
         order is { To: null, GasAccount: null }

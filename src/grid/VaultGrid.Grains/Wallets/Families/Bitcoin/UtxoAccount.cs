@@ -7,7 +7,13 @@ using VaultGrid.Model.Effects;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>An account of Bitcoin. A payment has its coins to itself until it ends, and every replacement spends them all.</summary>
-internal sealed class UtxoAccount(BitcoinChain chain, BitcoinAccount account, AccountLedger ledger, ulong confirmations) : IChainAccount
+internal sealed partial class UtxoAccount(
+    BitcoinChain chain,
+    BitcoinAccount account,
+    AccountLedger ledger,
+    ulong confirmations,
+    TimeProvider time
+) : IChainAccount
 {
     private BitcoinAccount _account = account;
 
@@ -27,7 +33,9 @@ internal sealed class UtxoAccount(BitcoinChain chain, BitcoinAccount account, Ac
         if (!(await chain.UnspentAsync(Account, cancellationToken)).Is(out var coins, out var refusal))
             return refusal;
         var reserved = Reserved(caller: null);
-        var free = coins.Where(coin => coin.Confirmations > 0 && !reserved.Contains(coin.Outpoint));
+        var unreserved = coins.Where(coin => !reserved.Contains(coin.Outpoint)).ToList();
+        var change = WaitingParent.SpendableChange(Chains.Parents(rate: default), unreserved).Select(one => one.Coin);
+        var free = unreserved.Where(coin => coin.Confirmations > 0).Concat(change);
         return ImmutableArray.Create(
             new BalanceReport(
                 assets[0].Unit(),
@@ -38,6 +46,14 @@ internal sealed class UtxoAccount(BitcoinChain chain, BitcoinAccount account, Ac
     }
 
     public async Task<Outcome<Func<Outcome<Draft>>>> DraftAsync(Transfer transfer, CancellationToken cancellationToken)
+    {
+        var drafted = await DraftNowAsync(transfer, cancellationToken);
+        return drafted.Refusal?.Code == RefusalCode.ChainFunds && transfer.Coins.IsEmpty && await AwaitChangeAsync(cancellationToken)
+            ? await DraftNowAsync(transfer, cancellationToken)
+            : drafted;
+    }
+
+    private async Task<Outcome<Func<Outcome<Draft>>>> DraftNowAsync(Transfer transfer, CancellationToken cancellationToken)
     {
         if (!transfer.Data.IsEmpty)
             return new Refusal(RefusalCode.InputMalformed, "call data is for contracts on EVM chains");
@@ -54,6 +70,7 @@ internal sealed class UtxoAccount(BitcoinChain chain, BitcoinAccount account, Ac
         var terms = new SpendingTerms(fees.Rate)
         {
             Reserved = Reserved(transfer.Caller),
+            Parents = Chains.Parents(fees.Rate),
             Increment = fees.Increment,
             MaxPsbtLength = ReplacementDocument.ApprovedLimit,
         };
@@ -82,8 +99,9 @@ internal sealed class UtxoAccount(BitcoinChain chain, BitcoinAccount account, Ac
                 : BitcoinAddress.Of(LockingScript.Of(transaction.Outputs[0].Script), Account.Network)!.ToString(),
             Warnings = prepared.Left.Count > 0 ? [LeftBehind(prepared.Left)] : [],
         };
+        var inputs = transaction.Inputs.Select(input => input.Spends).ToList();
         return new Func<Outcome<Draft>>(() =>
-            Reserved(transfer.Caller).Overlaps(transaction.Inputs.Select(input => input.Spends))
+            Reserved(transfer.Caller).Overlaps(inputs) || HasLostParent(inputs, terms.Parents)
                 ? new Refusal(RefusalCode.GridUnavailable, "another payment has just taken the same coins; the order may be repeated")
                 : draft
         );
@@ -98,14 +116,14 @@ internal sealed class UtxoAccount(BitcoinChain chain, BitcoinAccount account, Ac
     {
         if (!(await chain.QuoteReplacementAsync(IdOf(last), cancellationToken)).Is(out var fees, out var refusal))
             return refusal;
+        fees = fees with { Rate = RateFor(last, fees.Rate) };
         var (psbt, ceiling) = (PsbtOf(last), Satoshi(feeCeiling));
         var replacement = cancels ? FeeBump.Cancel(Account, psbt, fees, ceiling) : FeeBump.SpeedUp(Account, psbt, fees, ceiling);
         return replacement.Then<Draft>(next => new Draft(next.Psbt.ToBytes(), next.Fee));
     }
 
     public async Task<bool> IsUnderpricedAsync(PaymentVersion version, CancellationToken cancellationToken) =>
-        (await chain.FeeRateAsync(cancellationToken: cancellationToken)).Is(out var rate, out _)
-        && Satoshi(version.MaxFee) < rate.For(SignedOf(version).VirtualSize);
+        (await chain.FeeRateAsync(cancellationToken: cancellationToken)).Is(out var rate, out _) && PaysLess(version, rate);
 
     public SigningSubject SubjectOf(ReadOnlyMemory<byte> transaction) =>
         new SigningSubject.Document(SigningAlgorithm.BitcoinTransaction, Hash256.Sha256(transaction.Span), Account.Key);
@@ -130,9 +148,6 @@ internal sealed class UtxoAccount(BitcoinChain chain, BitcoinAccount account, Ac
     }
 
     public ulong? FirstUnsignedNonce() => null;
-
-    public Task<SendAnswer> SendAsync(PaymentVersion version, CancellationToken cancellationToken) =>
-        chain.SendAsync(SignedOf(version), cancellationToken);
 
     public Task<Outcome<Func<Payment, Task<Sighting?>>>> LookAsync(CancellationToken cancellationToken)
     {
@@ -174,7 +189,7 @@ internal sealed class UtxoAccount(BitcoinChain chain, BitcoinAccount account, Ac
         }
 
         if (waiting is not null)
-            return new Sighting.Nowhere(Hindrance(waiting, await rate.Value));
+            return new Sighting.Nowhere(Hindrance(payment, waiting, await rate.Value));
 
         // A transaction that lost its coins can come back until the winner is final.
         if (rivalDepth >= confirmations)
@@ -189,7 +204,8 @@ internal sealed class UtxoAccount(BitcoinChain chain, BitcoinAccount account, Ac
     private async Task<Sighting> AskForCoinsAsync(Payment payment, CancellationToken cancellationToken)
     {
         // Whether a caller has sent it, one coin tells as well as all.
-        foreach (var coin in payment.AwaitsCaller() ? InputsOf(payment).Take(1) : InputsOf(payment))
+        var inputs = ChangeChains.InputsOf(payment);
+        foreach (var coin in payment.AwaitsCaller() ? inputs.Take(1) : inputs)
         {
             var answer = await chain.IsUnspentAsync(coin, withPool: true, cancellationToken);
 
@@ -198,17 +214,21 @@ internal sealed class UtxoAccount(BitcoinChain chain, BitcoinAccount account, Ac
                 answer = await chain.IsUnspentAsync(coin, withPool: false, cancellationToken);
             if (!answer.Is(out var isUnspent, out var refusal))
                 return new Sighting.Unanswered(refusal);
-            if (!isUnspent)
+            if (isUnspent)
+                continue;
+            if (Chains.MakerOf(coin) is not { } parent)
                 return new Sighting.Spent();
+            if (await AskForParentAsync(payment, parent, coin, cancellationToken) is { } sighting)
+                return sighting;
         }
 
         return new Sighting.Nowhere(payment.CanBeSent() ? "no node has it in its pool; it is sent again" : null);
     }
 
-    private HashSet<Outpoint> Reserved(string? caller) => [.. ledger.Holding(caller).SelectMany(InputsOf)];
+    private HashSet<Outpoint> Reserved(string? caller) => [.. ledger.Holding(caller).SelectMany(ChangeChains.InputsOf)];
 
     // Without the current rate, which would change the stored payment with every block.
-    private static string? Hindrance(PaymentVersion waiting, Outcome<FeeRate> needed)
+    private string? Hindrance(Payment payment, PaymentVersion waiting, Outcome<FeeRate> needed)
     {
         if (waiting.Raw.IsEmpty)
             return null;
@@ -216,9 +236,20 @@ internal sealed class UtxoAccount(BitcoinChain chain, BitcoinAccount account, Ac
             return refusal.Code == RefusalCode.ChainFee ? "fees are above MaxFeeRate, or the nodes have no estimate" : null;
 
         var (signed, fee) = (SignedOf(waiting), Satoshi(waiting.MaxFee));
-        if (fee >= rate.For(signed.VirtualSize))
+        if (!PaysLess(waiting, rate))
             return null;
+
+        // The last of a chain pays for all of it.
+        if (Chains.LastAfter(payment) is { } last)
+        {
+            return last.LastSigned() is { Raw.IsEmpty: false } paying && !PaysLess(paying, rate)
+                ? null
+                : $"it pays less than the nodes estimate for the next blocks; wait, or speed up payment {last.Id}, which depends on it";
+        }
+
         var wayOut = waiting.Cancels || signed.Outputs.Length > 1 ? "wait, or speed it up" : "wait, or cancel it and pay again";
+        if (fee >= rate.For(signed.VirtualSize))
+            return $"with the payments whose change it spends, it pays less than the nodes estimate for the next blocks; {wayOut}";
         return $"it pays {new FeeRate(fee * 1000 / (ulong)signed.VirtualSize)}, less than the nodes estimate for the next blocks; {wayOut}";
     }
 
@@ -240,10 +271,6 @@ internal sealed class UtxoAccount(BitcoinChain chain, BitcoinAccount account, Ac
             ),
             _ => null,
         };
-
-    // A payment that had ended before a reorganisation may have only its hashes left.
-    private static IEnumerable<Outpoint> InputsOf(Payment payment) =>
-        payment.Versions[0].Transaction.IsEmpty ? [] : PsbtOf(payment.Versions[0]).Transaction.Inputs.Select(input => input.Spends);
 
     // An id is written backwards.
     private static TransactionId IdOf(PaymentVersion version) =>
