@@ -41,15 +41,15 @@ step('enclaves that sign together take the security key as well', async () => {
 });
 
 step(
-  'an enclave refuses a security key that was revoked after it approved, and the own key takes its place',
+  'a security key that was revoked after it approved counts no more, and the own key takes its place',
   async () => {
     const id = await openAnother();
     await approveByTouch();
     await approveAs(2, id);
     shell(`vaultgrid ca revoke ca --certificate ${day.passkey}.pem; vaultgrid ca bundle ca --out revoked.pem`);
     await rest('/v1/authorities', { pem: readFileSync('revoked.pem', 'utf8') });
-    await press('Carry it out');
-    await sees('certificate.revoked');
+    assert.equal((await rest(`/v1/requests/${id}`)).approvals, 1);
+    await open(`request/${id}`);
     await press('Approve');
 
     // Nobody is there to read and confirm, so the command is given the hash to expect.
