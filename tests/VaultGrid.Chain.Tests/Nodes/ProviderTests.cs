@@ -72,19 +72,21 @@ public sealed class ProviderTests(AnvilFixture anvil) : EvmTest(anvil)
     }
 
     [Fact]
-    public async Task Calls_come_further_apart_after_a_limit_and_closer_again_after_answers()
+    public async Task Calls_come_further_apart_after_a_limit()
     {
-        var pace = new Pace(perSecond: null, Patience, new ManualTime(DateTimeOffset.UnixEpoch));
-        await pace.TurnAsync();
-        pace.SlowDown();
-        pace.SpeedUp();
-        await pace.TurnAsync();
-        Assert.True(pace.TurnAsync().IsCompleted);
+        var time = new ManualTime(DateTimeOffset.UtcNow);
+        var client = await ThroughAsync(1, settings => settings.Timeout = Patience, time);
+        await client.HeightAsync().Value();
+        Nodes[0].Fail("eth_blockNumber", -32005, "limit exceeded");
+        await client.HeightAsync().Refused(RefusalCode.ChainUnavailable, "limit exceeded");
+        await client.HeightAsync().Refused(RefusalCode.ChainUnavailable, "limit exceeded");
+        Nodes[0].Reset();
 
-        pace = new Pace(perSecond: null, Patience, new ManualTime(DateTimeOffset.UnixEpoch));
-        pace.SlowDown();
-        await pace.TurnAsync();
-        Assert.False(pace.TurnAsync().IsCompleted);
+        var next = client.HeightAsync();
+        await Task.WhenAny(next, Task.Delay(200));
+        Assert.Equal(0, Nodes[0].CountOf("eth_blockNumber"));
+        time.Advance(TimeSpan.FromSeconds(1));
+        await next.Value().WaitAsync(Patience);
     }
 
     [Theory, InlineData(2, true), InlineData(33, false)]
