@@ -28,6 +28,11 @@ internal sealed class AccountOpener(IGrainFactory grains, IWalletStore store, Wa
         if (!described.Is(out var account, out refusal))
             return refusal;
 
+        if (
+            await store.FindAccountAsync(account.Name, cancellationToken) is null
+            && (await grains.Journal().AdmitAsync(account, cancellationToken)).Refusal is { } unadmitted
+        )
+            return unadmitted.ToRefusal();
         await store.AddAsync(account, PlaceOf(account));
         return await store.FindAccountAsync(account.Name, cancellationToken) switch
         {

@@ -50,7 +50,11 @@ internal sealed class WalletRepairCommand()
         if (!isDone)
             return report.Line($"the wallet {(repair.IsHeld ? "stands still" : "goes on")}: mend what is lacking, and repeat this command");
         return report
-            .Line(repair.Noticed is null ? "the database has all that the logs show" : "the wallet has these back, and goes on")
+            .Line(
+                repair.Noticed is null
+                    ? "the database has all that the logs show"
+                    : "the wallet has these back, and goes on; deposits follow as the watcher catches up"
+            )
             .Line("not noted, so compare after a restore: orders that were never sent, and accounts that were only opened or watched");
     }
 

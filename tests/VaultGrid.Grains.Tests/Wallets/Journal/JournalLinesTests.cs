@@ -45,8 +45,16 @@ public sealed class JournalLinesTests
             new("wallet.freed", "treasury WD-1 7 -"),
             new("wallet.terms", "bc1q 0 - - 0 cancels sweep-1"),
             new("wallet.address", "treasury alice 1048576 12"),
+            new("wallet.account", "treasury eip155:1 0xab 1/funds m/44/60/0/0/0"),
         ];
-        WalletNote[] notes = [Sent, Freed, Given];
+        var opened = new AccountNote
+        {
+            Account = "treasury",
+            Chain = "eip155:1",
+            Address = "0xab",
+            Origin = "1/funds m/44/60/0/0/0",
+        };
+        WalletNote[] notes = [Sent, Freed, Given, opened];
         Assert.Equal(lines, notes.SelectMany(JournalLines.Of));
         Assert.Equal(notes, JournalLines.Read(lines.Select(line => EntryOf(line, node: 1))));
     }

@@ -184,6 +184,20 @@ public sealed class RestoredDatabaseTests(WalletSite site) : IClassFixture<Walle
         );
 
         await site.Site.Enclaves[^1].StartAsync();
+        var wrong = new AccountOpening
+        {
+            Name = account.Name,
+            Chain = "local",
+            Cluster = VaultSite.Cluster,
+            KeyId = VaultSite.Treasury,
+            Path = "m/44'/60'/0'/0/901",
+        };
+        foreach (var opening in new[] { wrong, wrong with { Name = "renamed", Path = account.Status.Path } })
+        {
+            var refusal = (await site.Wallet.OpenAccountAsync(opening, Cancellation)).Refusal!;
+            Assert.Contains($"of the key 1/treasury {account.Status.Path}", refusal.Detail, StringComparison.Ordinal);
+        }
+
         await site.OpenAsync(opening => opening with { Name = account.Name, Path = account.Status.Path });
         Assert.Equal(RefusalCode.GridUnavailable, (await account.TryAsync(account.Order("WD-1"))).Code());
         await VaultSite.UntilAsync("the node is read", async () => !(await RepairAsync()).IsHeld);
@@ -224,6 +238,22 @@ public sealed class RestoredDatabaseTests(WalletSite site) : IClassFixture<Walle
     }
 
     [Fact]
+    public async Task A_batch_that_was_rejected_since_the_backup_asks_for_no_approval()
+    {
+        var account = await site.OpenAsync();
+        var batch = (await site.SendAsync(account, TestBatches.Order("march", account.Payout("a"), account.Payout("b")))).Value;
+        var backup = await site.Site.BackUpDatabaseAsync();
+        await site.Site.RejectAsync(batch.RequestId, 0);
+        await VaultSite.UntilAsync("both are told", async () => (await EndsAsync(account)).Count == 2);
+
+        await site.Site.RestoreDatabaseAsync(backup);
+        await RepairAsync();
+        await VaultSite.UntilAsync("its request is closed", async () =>
+            (await site.Site.Grid.GetRequestAsync(batch.RequestId, Cancellation)).Value.State != RequestState.Open.Name()
+        );
+    }
+
+    [Fact]
     public async Task A_drop_stands_when_a_newer_backup_is_restored_after_an_older_one()
     {
         var account = await site.OpenAsync();
@@ -245,6 +275,7 @@ public sealed class RestoredDatabaseTests(WalletSite site) : IClassFixture<Walle
     {
         var account = await site.OpenAsync();
         var backup = await site.Site.BackUpDatabaseAsync();
+        Assert.False((await RepairAsync()).IsHeld);
         await site.Site.Enclaves[1].KillAsync();
         await account.PayAsync(account.Order("WD-1"), Final);
         await site.Site.Enclaves[0].KillAsync();

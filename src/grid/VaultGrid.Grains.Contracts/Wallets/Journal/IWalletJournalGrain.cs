@@ -20,11 +20,11 @@ public interface IWalletJournalGrain : IGrainWithStringKey
 
     /// <summary>Has the enclaves of an account's clusters write notes.</summary>
     [Alias("note")]
-    Task<Answer<Nothing>> NoteAsync(
-        ImmutableArray<ClusterId> clusters,
-        ImmutableArray<WalletNote> notes,
-        CancellationToken cancellationToken
-    );
+    Task<Answer<Nothing>> NoteAsync(WalletAccount account, ImmutableArray<WalletNote> notes, CancellationToken cancellationToken);
+
+    /// <summary>Refuses to open an account in the place of a forgotten one, unless it is that one.</summary>
+    [Alias("admit")]
+    Task<Answer<Nothing>> AdmitAsync(WalletAccount account, CancellationToken cancellationToken);
 
     /// <summary>Compares notes with the database before a cluster's merged log takes them in, at this position or later.</summary>
     [Alias("compare")]

@@ -11,6 +11,42 @@ public abstract record WalletNote
     public required string Account { get; init; }
 }
 
+/// <summary>What an account is. It comes before the account's other notes, so that it is opened again as it was.</summary>
+[GenerateSerializer, Immutable, Alias("vg.wallet.note.account.v1")]
+public sealed record AccountNote : WalletNote
+{
+    /// <summary>Its chain.</summary>
+    [Id(0)]
+    public required string Chain { get; init; }
+
+    /// <summary>Its address.</summary>
+    [Id(1)]
+    public required string Address { get; init; }
+
+    /// <summary>Its key as <c>CLUSTER/NAME</c> and its path, for people; empty for a user's own key.</summary>
+    [Id(2)]
+    public required string Origin { get; init; }
+
+    /// <summary>The note of an account.</summary>
+    public static AccountNote Of(WalletAccount account)
+    {
+        ArgumentNullException.ThrowIfNull(account);
+        return new()
+        {
+            Account = account.Name,
+            Chain = account.Chain,
+            Address = account.Address,
+            Origin = account.KeyId is { } key ? $"{account.Clusters[0]}/{key} {account.Path}" : "",
+        };
+    }
+
+    /// <summary>True where both are of one address on one chain.</summary>
+    public bool IsAt(AccountNote? other) => (Chain, Address) == (other?.Chain, other?.Address);
+
+    /// <summary>The account in words.</summary>
+    public string Describe() => $"'{Account}' was {Address} on {Chain}" + (Origin.Length == 0 ? "" : $", of the key {Origin}");
+}
+
 /// <summary>A deposit address is given out.</summary>
 [GenerateSerializer, Immutable, Alias("vg.wallet.note.address.v1")]
 public sealed record AddressNote : WalletNote

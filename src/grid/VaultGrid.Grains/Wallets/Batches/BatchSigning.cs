@@ -35,6 +35,9 @@ internal sealed class BatchSigning(RequestDesk desk, AccountLedger ledger, Payme
             return true;
         });
 
+    /// <summary>Has a batch's request closed once none of its payouts waits, though they have ended without this.</summary>
+    public void Follow(BatchPlace batch) => _open.TryAdd(batch, null);
+
     /// <summary>Files a batch's request, unless it is filed. Answers why it could not be, if it could not.</summary>
     public async Task<Refusal?> FileAsync(string id, CancellationToken cancellationToken)
     {

@@ -12,7 +12,7 @@ internal static class JournalCalls
     /// <summary>Null where an enclave has the notes on its disk.</summary>
     public static async Task<Refusal?> NoteAsync(this IGrainFactory grains, WalletAccount account, IEnumerable<WalletNote> notes) =>
         notes.ToImmutableArray() is [_, ..] some
-            ? (await grains.Journal().NoteAsync(account.Clusters, some, CancellationToken.None)).Refusal?.ToRefusal()
+            ? (await grains.Journal().NoteAsync(account, some, CancellationToken.None)).Refusal?.ToRefusal()
             : null;
 
     /// <summary>Waits for work that goes on in any case. What it throws is left in it.</summary>

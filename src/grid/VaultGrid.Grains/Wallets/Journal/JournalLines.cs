@@ -8,7 +8,8 @@ namespace VaultGrid.Grains.Wallets;
 /// <summary>Notes as entries of an audit log (docs/formats.md, "The wallet's journal"). Pure.</summary>
 internal static class JournalLines
 {
-    private const string Address = "wallet.address",
+    private const string Account = "wallet.account",
+        Address = "wallet.address",
         Terms = "wallet.terms",
         None = "-",
         Pays = "pays",
@@ -20,6 +21,7 @@ internal static class JournalLines
     public static IEnumerable<JournalLine> Of(WalletNote note) =>
         note switch
         {
+            AccountNote opened => [new(Account, Cut($"{opened.Account} {opened.Chain} {opened.Address} {opened.Origin}"))],
             AddressNote given => [new(Address, Invariant($"{given.Account} {given.Reference} {given.Index} {given.FirstBlock}"))],
             PaymentNote { Terms: { } terms } payment =>
             [
@@ -43,6 +45,20 @@ internal static class JournalLines
         var (nonce, does) = (terms.Nonce?.ToString(CultureInfo.InvariantCulture), terms.Cancels ? Cancels : Pays);
         return $"{terms.To} {terms.Amount} {terms.Contract ?? None} {nonce ?? None} {terms.MaxFee} {does} {terms.Sweep ?? None}";
     }
+
+    // Only the origin, which is for people, can be too long.
+    private static string Cut(string subject) => subject[..Math.Min(subject.Length, AuditEntry.SubjectLimit)].TrimEnd();
+
+    private static AccountNote? AccountOf(AuditEntry entry) =>
+        entry.Subject.Split(' ') is [var name, var chain, var address, .. var origin] && WalletNames.CheckChosenName(name) is null
+            ? new AccountNote
+            {
+                Account = name,
+                Chain = chain,
+                Address = address,
+                Origin = string.Join(' ', origin),
+            }
+            : null;
 
     private static AddressNote? AddressOf(AuditEntry entry) =>
         entry.Subject.Split(' ') is [var account, var reference, var step, var block]
@@ -113,6 +129,8 @@ internal static class JournalLines
                 {
                     Terms = entry.Action == Terms ? TermsOf(entry) : null,
                 };
+            if (entry.Action == Account && AccountOf(entry) is { } opened)
+                yield return opened;
             if (entry.Action == Address && AddressOf(entry) is { } given)
                 yield return given;
             if (Fates.TryGetValue(entry.Action, out var fate) && PaymentOf(entry, fate) is { } payment)

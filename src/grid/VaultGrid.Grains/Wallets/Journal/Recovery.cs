@@ -16,6 +16,8 @@ internal sealed class Recovery(IGrainFactory grains, IWalletStore store, IDeposi
 
     public List<LogProgress> Unread { get; } = [];
 
+    public List<AccountNote> Unopened { get; } = [];
+
     public List<DueRescan> Rescans { get; } = [];
 
     private static CancellationToken Never => CancellationToken.None;
@@ -89,10 +91,19 @@ internal sealed class Recovery(IGrainFactory grains, IWalletStore store, IDeposi
         var sent = payments.Count(ofId => PaymentNotes.Decisive(ofId).Fate == PaymentFate.Sent);
         Accounts.Add(new RecoveredAccountReport(name, sent, payments.Count - sent, addresses.Count));
 
+        var noted = notes.OfType<AccountNote>().LastOrDefault();
         if (await store.FindAccountAsync(name, Never) is not { } account)
+        {
+            if (noted is not null)
+                Unopened.Add(noted);
+            var was = noted is null ? "" : $" ({noted.Describe()})";
+            return new Refusal(RefusalCode.ResourceUnknown, $"the database doesn't have it: 'vaultgrid wallet open' it as it was{was}");
+        }
+
+        if (noted?.IsAt(AccountNote.Of(account)) is false)
             return new Refusal(
-                RefusalCode.ResourceUnknown,
-                "the database doesn't have it: open it again as it was, with 'vaultgrid wallet open'"
+                RefusalCode.WalletConflict,
+                $"another account has its name, and {noted.Describe()}: restore the database again"
             );
         if (!chains.Find(account.Chain).Is(out var chain, out var refusal))
             return refusal;

@@ -13,6 +13,7 @@ internal sealed partial class WalletJournalGrain
     private Task? _rescanning;
     private long _tried;
     private bool _isRecovered;
+    private List<AccountNote> _unopened = [];
 
     // Counts the notes found lacking: a recovery that began before the last one may have missed it.
     private long _finds;
@@ -35,6 +36,24 @@ internal sealed partial class WalletJournalGrain
             await _changes.TakeAsync(() => GoOnAsync(found));
         var isHeld = Alarm is not null || Lacking(await ClustersOfAccountsAsync(), await NodesAsync()).Count > 0;
         return new WalletRepairReport(isHeld, noticed, [.. found.Accounts], [.. found.Lacks]);
+    }
+
+    public async Task<Answer<Nothing>> AdmitAsync(WalletAccount account, CancellationToken cancellationToken)
+    {
+        if (await UnreadyAsync(rereads: false, cancellationToken) is not { } hold)
+            return Nothing.Value;
+        if (_recovering is { } running)
+            await running.EndsWithinAsync(Patience, time, cancellationToken);
+        if (!hold.IsAlarm || !_isRecovered)
+            return Comparing.ToRefusal();
+
+        var opening = AccountNote.Of(account);
+        var namesakes = _unopened.FindAll(forgotten => forgotten.Account == account.Name);
+        return
+            (namesakes.Count > 0 ? namesakes : _unopened.FindAll(opening.IsAt)) is [var other, ..] meant
+            && !meant.Exists(forgotten => forgotten.Account == account.Name && forgotten.IsAt(opening))
+            ? new Refusal(RefusalCode.WalletConflict, $"before the database went back, {other.Describe()}: open it so")
+            : Nothing.Value;
     }
 
     // A node that answers and whose log can't be merged is no witness of any later restore, so each activation asks for it to be accepted.
@@ -80,7 +99,7 @@ internal sealed partial class WalletJournalGrain
             var unread = await Compared.ReadAsync((await NodesAsync()).Nodes);
             var finds = _finds;
             await recovery.RunAsync(kept.State, unread);
-            _isRecovered = finds == _finds;
+            (_isRecovered, _unopened) = (finds == _finds, recovery.Unopened);
         });
         return isDone ? recovery : null;
     }

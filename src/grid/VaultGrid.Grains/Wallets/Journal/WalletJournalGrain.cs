@@ -26,6 +26,7 @@ internal sealed partial class WalletJournalGrain(
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(15);
 
     private readonly Turns _changes = new();
+    private readonly HashSet<string> _introduced = [];
     private Task? _starting;
     private Guid _mark;
     private WalletNote? _newest;
@@ -52,17 +53,20 @@ internal sealed partial class WalletJournalGrain(
     }
 
     public async Task<Answer<Nothing>> NoteAsync(
-        ImmutableArray<ClusterId> clusters,
+        WalletAccount account,
         ImmutableArray<WalletNote> notes,
         CancellationToken cancellationToken
     )
     {
-        if (await CheckAsync(clusters, rereads: true, cancellationToken) is { } hold)
+        if (await CheckAsync(account.Clusters, rereads: true, cancellationToken) is { } hold)
             return hold.ToRefusal();
-        var keepers = ComparedLogs.KeepersOf(clusters, await NodesAsync(), kept.State.Absent);
+        var keepers = ComparedLogs.KeepersOf(account.Clusters, await NodesAsync(), kept.State.Absent);
+        if (account.Parent is null && !_introduced.Contains(account.Name))
+            notes = notes.Insert(0, AccountNote.Of(account));
         if (await new NoteWriter(GrainFactory, time).WriteAsync(keepers, notes) is { } refusal)
             return refusal;
         _newest = notes[^1];
+        _introduced.UnionWith(notes.OfType<AccountNote>().Select(note => note.Account));
         return Nothing.Value;
     }
 
@@ -151,6 +155,12 @@ internal sealed partial class WalletJournalGrain(
 
     private async Task<bool> IsStoredAsync(ImmutableArray<WalletNote> notes, CancellationToken cancellationToken)
     {
+        foreach (var note in notes.OfType<AccountNote>())
+        {
+            if (await accounts.FindAccountAsync(note.Account, cancellationToken) is null)
+                return false;
+        }
+
         foreach (var ofId in notes.OfType<PaymentNote>().GroupBy(note => (note.Account, note.Id)))
         {
             var stored = await accounts.FindPaymentAsync(ofId.Key.Account, ofId.Key.Id, cancellationToken);
