@@ -292,7 +292,7 @@ public sealed class RestoredDatabaseTests(WalletSite site) : IClassFixture<Walle
     }
 
     [Fact]
-    public async Task A_node_that_an_operator_does_without_holds_no_later_start()
+    public async Task A_node_that_an_operator_does_without_holds_no_later_start_until_it_is_back()
     {
         var account = await site.OpenAsync();
         await site.Site.Enclaves[1].KillAsync();
@@ -303,7 +303,19 @@ public sealed class RestoredDatabaseTests(WalletSite site) : IClassFixture<Walle
         await site.Site.RestartSiloAsync();
         await account.PayAsync(account.Order("WD-1"), Final);
         await site.Site.Enclaves[1].StartAsync();
-        await VaultSite.UntilAsync("it is back", async () => (await RepairAsync()).Lacks is []);
+        var nodes = site.Site.Enclaves;
+        await VaultSite.UntilAsync("a start waits for it again", async () =>
+        {
+            // The journal looks for it in the background, once a second.
+            await Task.Delay(TimeSpan.FromSeconds(2), Cancellation);
+            await site.Site.Grains.GetGrain<IWalletJournalGrain>(IGridGrain.Key).CheckAllAsync(Cancellation);
+            await Task.Delay(TimeSpan.FromSeconds(1), Cancellation);
+            await nodes[1].KillAsync();
+            await site.Site.RestartSiloAsync();
+            var refusal = (await account.TryAsync(account.Order("WD-1"))).Refusal;
+            await nodes[1].StartAsync();
+            return refusal is not null;
+        });
     }
 
     [Theory]

@@ -29,6 +29,9 @@ internal sealed class ComparedLogs(IGrainFactory grains)
     /// <summary>Counts a log that can't be read as compared, on an operator's word.</summary>
     public void Accept(NodeId node) => _compared.Add(node);
 
+    /// <summary>Takes nodes for uncompared until they answer again.</summary>
+    public void Forget(IEnumerable<NodeId> nodes) => _compared.ExceptWith(nodes);
+
     /// <summary>Has the logs of these nodes' clusters merged, which compares their notes. Answers those that can't be.</summary>
     public async Task<List<LogProgress>> ReadAsync(IEnumerable<NodeId> nodes)
     {

@@ -10,7 +10,7 @@ internal sealed partial class WalletJournalGrain
 
     private Task<Recovery?>? _recovering;
     private Task<Recovery?>? _repairing;
-    private Task? _rescanning;
+    private Task? _tidying;
     private long _tried;
     private bool _isRecovered;
     private List<AccountNote> _unopened = [];
@@ -64,6 +64,7 @@ internal sealed partial class WalletJournalGrain
         var isSilent = found.Unread.ToLookup(log => log.Standing == LogStanding.Silent, log => log.Node);
         foreach (var node in isSilent[false])
             Compared.Accept(node);
+        Compared.Forget(isSilent[true]);
 
         var before = kept.State;
         await WriteAsync(state => new JournalState { Absent = [.. isSilent[true]], Rescans = state.Rescans.AddRange(found.Rescans) });
@@ -78,10 +79,10 @@ internal sealed partial class WalletJournalGrain
             _recovering = RecoverAsync();
     }
 
-    private void KeepRescanning()
+    private void KeepTidying()
     {
-        if (!kept.State.Rescans.IsEmpty && _rescanning is not { IsCompleted: false } && time.GetElapsedTime(_tried) > Pause)
-            _rescanning = RescanAsync();
+        if (kept.State is not { Rescans: [], Absent: [] } && _tidying is not { IsCompleted: false } && time.GetElapsedTime(_tried) > Pause)
+            _tidying = TidyAsync();
     }
 
     private async Task<Recovery?> RecoverAfterAsync(Task<Recovery?>? earlier)
@@ -104,10 +105,11 @@ internal sealed partial class WalletJournalGrain
         return isDone ? recovery : null;
     }
 
-    // A chain takes one rescan at a time, and refuses the next until that has ended.
-    private Task<bool> RescanAsync() =>
+    // What a repair has left for later. A chain takes one rescan at a time, and refuses the next until that has ended.
+    private Task<bool> TidyAsync() =>
         TryAsync(async () =>
         {
+            await CompareAsync(kept.State.Absent);
             foreach (var due in kept.State.Rescans)
             {
                 var account = (await accounts.FindAccountAsync(due.Account, CancellationToken.None))!;

@@ -48,7 +48,7 @@ internal sealed partial class WalletJournalGrain(
             return unready;
         if (await UnvouchedAsync(await ClustersOfAccountsAsync(), cancellationToken) is { } unvouched)
             return unvouched;
-        KeepRescanning();
+        KeepTidying();
         return null;
     }
 
@@ -110,7 +110,13 @@ internal sealed partial class WalletJournalGrain(
     private async Task StartAsync()
     {
         await ChangeAsync(state => state);
-        await Compared.ReadAsync((await NodesAsync()).Nodes);
+        await CompareAsync((await NodesAsync()).Nodes);
+    }
+
+    // A node that is back takes notes again, and the next start must wait for it.
+    private async Task CompareAsync(IEnumerable<NodeId> nodes)
+    {
+        await Compared.ReadAsync(nodes);
         if (kept.State.Absent.Any(Compared.Has))
             await ChangeAsync(state => state with { Absent = state.Absent.RemoveAll(Compared.Has) });
     }
