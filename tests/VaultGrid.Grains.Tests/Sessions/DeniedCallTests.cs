@@ -63,7 +63,6 @@ public sealed class DeniedCallTests(DeniedCallTests.Clusters clusters) : IClassF
     {
         var (request, policy) = Site.GenerateShared(kind.Name(), kind);
         var key = (await Site.DoAsync(request with { Clusters = All }, policy.ToUtf8())).Key!.Value;
-        clusters.Calls.Clear();
         clusters.Blamed.Clear();
 
         var message = new SigningSubject.Message(policy.Algorithms[0], Text, null);
@@ -75,7 +74,7 @@ public sealed class DeniedCallTests(DeniedCallTests.Clusters clusters) : IClassF
         );
 
         Assert.Equal(RefusalCode.CallDenied, answer.Code());
-        Assert.Equal(2, clusters.Calls.Count(called => called == EnclaveCallKind.OpenSession));
+        Assert.Equal(2, clusters.Opened.Count(opened => opened == key));
         Assert.Empty(clusters.Blamed);
     }
 
@@ -122,12 +121,16 @@ public sealed class DeniedCallTests(DeniedCallTests.Clusters clusters) : IClassF
 
         internal ConcurrentQueue<EnclaveCallKind> Calls { get; } = [];
 
+        /// <summary>The key of each session that a node is asked to open. Dealt keys fill their pools meanwhile.</summary>
+        internal ConcurrentQueue<Hash256> Opened { get; } = [];
+
         internal ConcurrentQueue<string> Blamed { get; } = [];
 
         public async ValueTask InitializeAsync()
         {
             var way = new LostMessages
             {
+                SeesSession = plan => Opened.Enqueue(plan.Key),
                 Holds = (_, kind) =>
                 {
                     Calls.Enqueue(kind);
