@@ -131,7 +131,7 @@ public sealed class PaymentFaultTests(WalletSite site) : WalletTests(site)
             var refusal = (await account.CancelAsync("doubted", new() { FreeId = true })).Refusal;
             Assert.Contains("an enclave may have signed it", refusal?.Detail, StringComparison.Ordinal);
             Assert.Equal(Unsigned, (await account.GetAsync("doubted")).State);
-            Assert.Equal(Dropped, (await account.CancelAsync("doubted")).Value.State);
+            Assert.Equal(RefusalCode.GridUnavailable, (await account.CancelAsync("doubted")).Code());
         }
         finally
         {
@@ -139,7 +139,7 @@ public sealed class PaymentFaultTests(WalletSite site) : WalletTests(site)
             await VaultSite.UntilAsync("the key is back", async () => (await account.TryAsync(account.Order("next"))).Refusal is null);
         }
 
-        Assert.Equal(Dropped, (await account.SendAsync("doubted")).State);
+        Assert.True(await account.SendAsync("doubted") is { State: Dropped, Abandoned: true });
     }
 
     [Fact]
