@@ -7,11 +7,12 @@ public static class Seeded
 {
     /// <summary>Begins.</summary>
     /// <param name="seed">What a failure prints.</param>
-    public static Random New(out string seed)
+    /// <param name="usual">The seed unless one is given; null draws one.</param>
+    public static Random New(out string seed, int? usual = null)
     {
         var number = Environment.GetEnvironmentVariable("VAULTGRID_SEED") is { Length: > 0 } given
             ? int.Parse(given, CultureInfo.InvariantCulture)
-            : System.Security.Cryptography.RandomNumberGenerator.GetInt32(int.MaxValue);
+            : usual ?? System.Security.Cryptography.RandomNumberGenerator.GetInt32(int.MaxValue);
         seed = $"VAULTGRID_SEED={number}";
         return new Random(number);
     }

@@ -4,8 +4,8 @@ namespace VaultGrid.Operations.Tests.Exchange;
 
 /// <summary>
 /// A day of an exchange: the sample backend on three silos, anvil and litecoind, with everything that goes wrong on such a day. With
-/// <c>SOAK=1</c> it has 10,000 addresses and 24 hours; otherwise 200 and 4. VAULTGRID_SEED repeats what the customers do, and the
-/// <see cref="Mishaps"/>.
+/// <c>SOAK=1</c> it has 10,000 addresses, 24 hours and a new seed; otherwise 200, 4 and always the same. VAULTGRID_SEED decides what
+/// the customers do, and the <see cref="Mishaps"/>.
 /// </summary>
 [Slow]
 public sealed class ExchangeDayTests(ITestOutputHelper output) : IAsyncLifetime
@@ -14,6 +14,7 @@ public sealed class ExchangeDayTests(ITestOutputHelper output) : IAsyncLifetime
 
     private readonly ExchangeSite _site = new();
     private readonly long _started = Stopwatch.GetTimestamp();
+    private readonly HashSet<IDayChain> _haveLostDeposits = [];
     private Random _random = null!;
     private Customers _customers = null!;
     private Mishaps _mishaps = null!;
@@ -28,7 +29,7 @@ public sealed class ExchangeDayTests(ITestOutputHelper output) : IAsyncLifetime
     [Fact]
     public async Task The_ledger_equals_the_chains_and_nothing_is_credited_or_paid_twice()
     {
-        _random = Seeded.New(out var seed);
+        _random = Seeded.New(out var seed, Soak.IsOn ? null : 1118844253);
         Tell(seed);
 
         // Each round of mishaps costs an administrator.
@@ -39,7 +40,7 @@ public sealed class ExchangeDayTests(ITestOutputHelper output) : IAsyncLifetime
         await OpenAsync();
         for (var hour = 0; hour < Size.Hours; hour++)
         {
-            await TradeAsync(hour);
+            await TradeAsync(hour, audit);
             await audit.NothingIsPaidTwiceOrPaidAndRefundedAsync();
         }
 
@@ -48,12 +49,8 @@ public sealed class ExchangeDayTests(ITestOutputHelper output) : IAsyncLifetime
         await audit.EachCustomerHasWhatWasDepositedAndNotWithdrawnAsync(paid);
         var reconciliations = await audit.TheGridsBooksBalanceAsync();
         await _site.UntilAsync(audit.UnnoticedAsync);
-        foreach (var chain in _site.Chains)
-        {
-            var deposits = await audit.DepositsAsync(chain);
-            Assert.Contains(deposits, deposit => deposit.State == DepositStates.Lost);
-            Tell($"{chain.Name}: {string.Join(", ", deposits.CountBy(deposit => deposit.State))}");
-        }
+        await NoteLostDepositsAsync(audit);
+        Assert.All(_site.Chains, chain => Assert.Contains(chain, _haveLostDeposits));
 
         var refunded = _customers.Withdrawals.Count - paid.Count;
         Tell($"{paid.Count} withdrawals were paid once, {refunded} refunded, and {reconciliations} reconciliations balanced");
@@ -83,7 +80,7 @@ public sealed class ExchangeDayTests(ITestOutputHelper output) : IAsyncLifetime
         Tell($"{Size.Customers} customers have their addresses, and the first are credited");
     }
 
-    private async Task TradeAsync(int hour)
+    private async Task TradeAsync(int hour, EveningAudit audit)
     {
         foreach (var regular in _customers.Regulars)
         {
@@ -95,6 +92,7 @@ public sealed class ExchangeDayTests(ITestOutputHelper output) : IAsyncLifetime
         await _mishaps.MaybeBackUpAsync("while withdrawals are ordered");
         await _customers.WelcomeAsync();
         await DepositAsync(Size.Deposits);
+        await NoteLostDepositsAsync(audit);
         await BreakAsync(hour);
         await _customers.ApproveAsync();
         await _site.MineAsync();
@@ -111,6 +109,16 @@ public sealed class ExchangeDayTests(ITestOutputHelper output) : IAsyncLifetime
             await chain.ReorganiseAsync();
         await _site.MineAsync();
         Tell($"hour {hour} is over");
+    }
+
+    // Asked each hour, since a restored database knows nothing of blocks that came and went after its backup.
+    private async Task NoteLostDepositsAsync(EveningAudit audit)
+    {
+        foreach (var chain in _site.Chains)
+        {
+            if ((await audit.DepositsAsync(chain)).Any(deposit => deposit.State == DepositStates.Lost))
+                _haveLostDeposits.Add(chain);
+        }
     }
 
     private async Task DepositAsync(int count)

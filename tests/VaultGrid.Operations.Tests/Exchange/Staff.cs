@@ -70,7 +70,14 @@ internal sealed class Staff(ExchangeSite site)
         await site.Database.RestoreAsync(backup);
         await site.Grid.StartSiloAsync(Token);
         await PublishAsync();
-        await ExchangeSite.AskAsync(() => Grid.SynchroniseAsync(ExchangeSite.Cluster, Token));
+
+        // A silo is ready a moment before the others reach its node.
+        await Wait.WhileFaultyAsync(
+            "all nodes have the lists",
+            async () => (await Grid.SynchroniseAsync(ExchangeSite.Cluster, Token)).Refusal,
+            ExchangeSite.Patience,
+            TimeSpan.FromSeconds(1)
+        );
     }
 
     /// <summary>Runs <c>vaultgrid wallet repair</c> until the hold is over.</summary>
