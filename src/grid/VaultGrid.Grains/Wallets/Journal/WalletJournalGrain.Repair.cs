@@ -109,7 +109,7 @@ internal sealed partial class WalletJournalGrain
     private Task<bool> TidyAsync() =>
         TryAsync(async () =>
         {
-            await CompareAsync(kept.State.Absent);
+            await ReadLogsAsync(kept.State.Absent);
             foreach (var due in kept.State.Rescans)
             {
                 var account = (await accounts.FindAccountAsync(due.Account, CancellationToken.None))!;

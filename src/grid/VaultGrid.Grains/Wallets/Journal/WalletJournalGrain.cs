@@ -40,13 +40,13 @@ internal sealed partial class WalletJournalGrain(
         kept.State.Noticed is null ? null : new(kept.State.WhyHeld()) { IsAlarm = true, IsRecovered = _isRecovered };
 
     public async Task<WalletHold?> CheckAsync(ImmutableArray<ClusterId> clusters, bool rereads, CancellationToken cancellationToken) =>
-        await UnreadyAsync(rereads, cancellationToken) ?? await UnvouchedAsync([clusters], cancellationToken);
+        await UnreadyAsync(rereads, cancellationToken) ?? await UnvouchedAsync([clusters], await NodesAsync(), cancellationToken);
 
     public async Task<WalletHold?> CheckAllAsync(CancellationToken cancellationToken)
     {
         if (await UnreadyAsync(rereads: true, cancellationToken) is { } unready)
             return unready;
-        if (await UnvouchedAsync(await ClustersOfAccountsAsync(), cancellationToken) is { } unvouched)
+        if (await UnvouchedAsync(await ClustersOfAccountsAsync(), await NodesAsync(), cancellationToken) is { } unvouched)
             return unvouched;
         KeepTidying();
         return null;
@@ -58,9 +58,13 @@ internal sealed partial class WalletJournalGrain(
         CancellationToken cancellationToken
     )
     {
-        if (await CheckAsync(account.Clusters, rereads: true, cancellationToken) is { } hold)
-            return hold.ToRefusal();
-        var keepers = ComparedLogs.KeepersOf(account.Clusters, await NodesAsync(), kept.State.Absent);
+        if (await UnreadyAsync(rereads: true, cancellationToken) is { } unready)
+            return unready.ToRefusal();
+        var grid = await NodesAsync();
+        if (await UnvouchedAsync([account.Clusters], grid, cancellationToken) is { } unvouched)
+            return unvouched.ToRefusal();
+
+        var keepers = ComparedLogs.KeepersOf(account.Clusters, grid, kept.State.Absent);
         if (account.Parent is null && !_introduced.Contains(account.Name))
             notes = notes.Insert(0, AccountNote.Of(account));
         if (await new NoteWriter(GrainFactory, time).WriteAsync(keepers, notes) is { } refusal)
@@ -110,27 +114,29 @@ internal sealed partial class WalletJournalGrain(
     private async Task StartAsync()
     {
         await ChangeAsync(state => state);
-        await CompareAsync((await NodesAsync()).Nodes);
+        await ReadLogsAsync((await NodesAsync()).Nodes);
     }
 
     // A node that is back takes notes again, and the next start must wait for it.
-    private async Task CompareAsync(IEnumerable<NodeId> nodes)
+    private async Task ReadLogsAsync(IEnumerable<NodeId> nodes)
     {
         await Compared.ReadAsync(nodes);
         if (kept.State.Absent.Any(Compared.Has))
             await ChangeAsync(state => state with { Absent = state.Absent.RemoveAll(Compared.Has) });
     }
 
-    private async Task<WalletHold?> UnvouchedAsync(List<ImmutableArray<ClusterId>> clustersOfAccounts, CancellationToken cancellationToken)
+    private async Task<WalletHold?> UnvouchedAsync(
+        List<ImmutableArray<ClusterId>> clustersOfAccounts,
+        GridNodes grid,
+        CancellationToken cancellationToken
+    )
     {
-        var grid = await NodesAsync();
-        if (Lacking(clustersOfAccounts, grid) is [_, ..] uncompared)
-        {
-            var reading = Compared.ReadAsync(uncompared);
-            if (!await reading.EndsWithinAsync(Patience, time, cancellationToken))
-                return Comparing;
-            await reading;
-        }
+        if (Lacking(clustersOfAccounts, grid) is not [_, ..] uncompared)
+            return Alarm;
+        var reading = Compared.ReadAsync(uncompared);
+        if (!await reading.EndsWithinAsync(Patience, time, cancellationToken))
+            return Comparing;
+        await reading;
 
         var lacking = Lacking(clustersOfAccounts, grid);
         if (Alarm is not null || lacking.Count == 0)
