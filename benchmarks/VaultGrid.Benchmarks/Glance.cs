@@ -31,6 +31,8 @@ internal static class Glance
         ("domains", "rotation of 10,000 Domains over 3 HSMs, in the grid"),
         ("events", FeedRows.AfterMany),
         ("deposits", WatcherRows.Many),
+        ("deposits", BusyChainRows.Processor),
+        ("deposits", BusyChainRows.Behind),
     ];
 
     /// <summary>The rows' names, in the order of the table.</summary>

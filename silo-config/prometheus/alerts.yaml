@@ -112,7 +112,11 @@ groups:
       - alert: VaultGridDepositsUntraced
         expr: max by (chain) (vaultgrid_deposits_untraced) > 0
         labels: { severity: warning }
-        annotations: { summary: "Coin that contracts paid on {{ $labels.chain }} may be missing" }
+        annotations: { summary: "{{ $value }} blocks of {{ $labels.chain }} can't be read whole, so deposits may be missing" }
+      - alert: VaultGridDepositsDiffer
+        expr: max by (chain) (delta(vaultgrid_deposits_differences[1h])) > 0
+        labels: { severity: warning }
+        annotations: { summary: "Balances on {{ $labels.chain }} contradict what its blocks are said to pay" }
       - alert: VaultGridDepositsHeld
         expr: max by (chain) (vaultgrid_deposits_held) > 0
         labels: { severity: warning }

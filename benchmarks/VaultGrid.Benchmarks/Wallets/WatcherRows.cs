@@ -1,12 +1,8 @@
 using System.Diagnostics;
-using System.Security.Cryptography;
 using VaultGrid.Chain;
 using VaultGrid.Chain.Evm;
 using VaultGrid.Crypto.Ethereum;
-using VaultGrid.Grains;
 using VaultGrid.Grains.Wallets;
-using VaultGrid.Silo.Engine.State;
-using VaultGrid.Silo.Hosting;
 using VaultGrid.Silo.Wallets;
 
 namespace VaultGrid.Benchmarks;
@@ -29,6 +25,7 @@ internal static class WatcherRows
         try
         {
             await MeasureAsync(report, blocks: 3 * effort.Rounds, folder.FullName, cancellationToken);
+            await BusyChainRows.MeasureAsync(report, effort, folder.FullName, cancellationToken);
         }
         finally
         {
@@ -47,13 +44,13 @@ internal static class WatcherRows
         settings.PollInterval = TimeSpan.FromTicks(1);
         using var chains = new WalletChains(new Dictionary<string, ChainSettings> { ["local"] = settings }, TimeProvider.System);
 
-        var addresses = Enumerable.Range(0, 100_000).Select(_ => new EthereumAddress(RandomNumberGenerator.GetBytes(20))).ToList();
+        var addresses = Enumerable.Range(0, 100_000).Select(_ => BareWatcher.NewAddress()).ToList();
         await using var fewTables = new SqliteWalletTables(Path.Combine(folder, "few.db"));
         await using var manyTables = new SqliteWalletTables(Path.Combine(folder, "many.db"));
         Side[] sides =
         [
-            await Side.OpenAsync(fewTables, chains.All[0], addresses[..1000], cancellationToken),
-            await Side.OpenAsync(manyTables, chains.All[0], addresses, cancellationToken),
+            new(await BareWatcher.OpenAsync(fewTables, chains.All[0], addresses[..1000], cancellationToken)),
+            new(await BareWatcher.OpenAsync(manyTables, chains.All[0], addresses, cancellationToken)),
         ];
         for (var block = 0; block < WarmUps + blocks; block++)
         {
@@ -74,56 +71,21 @@ internal static class WatcherRows
         report.Add(Many, "ms", await sides[1].SampleAsync(cancellationToken), Few);
     }
 
-    private sealed class Side(DepositStore store, ChainWatcher watcher)
+    private sealed class Side(BareWatcher watcher)
     {
-        private const string Account = "exchange";
-
         private readonly List<double> _times = [];
-
-        public static async Task<Side> OpenAsync(
-            SqliteWalletTables tables,
-            ChainLink chain,
-            List<EthereumAddress> addresses,
-            CancellationToken cancellationToken
-        )
-        {
-            await tables.StartAsync(cancellationToken);
-            var serializer = new GridStateSerializer(GrainAssemblies.All);
-            var store = new DepositStore(tables, serializer);
-
-            // The account has no key, so no grain is asked for its tokens.
-            var accounts = new WalletStore(tables, serializer);
-            var tokens = new AccountTokens(chain, accounts, grains: null!);
-            var watcher = new ChainWatcher(chain, store, accounts, tokens, TimeProvider.System);
-            var account = new WalletAccount
-            {
-                Name = Account,
-                Chain = chain.Id,
-                Address = new EthereumAddress(RandomNumberGenerator.GetBytes(EthereumAddress.Size)).ToString(),
-                Path = "m",
-            };
-            if (await watcher.WatchAsync(account, rescanFrom: null, cancellationToken) is { } refusal)
-                throw new BenchmarkException(refusal.Detail);
-            await store.AddAddressesAsync([
-                .. addresses.Select((address, at) => new WatchedAddress(Account, chain.Id, address.ToString(), $"c{at}", "m", 0)),
-            ]);
-            return new Side(store, watcher);
-        }
 
         public async Task StepAsync(CancellationToken cancellationToken)
         {
             var started = Stopwatch.GetTimestamp();
-            if ((await watcher.StepAsync(cancellationToken)).Refusal is { } refusal)
-                throw new BenchmarkException(refusal.Detail);
+            await watcher.StepAsync(cancellationToken);
             _times.Add(Stopwatch.GetElapsedTime(started).TotalMilliseconds);
         }
 
         public async Task<Sample> SampleAsync(CancellationToken cancellationToken)
         {
-            var found = await store.ListMovementsAsync(Account, 0, ulong.MaxValue, cancellationToken);
-            return found.Count == _times.Count * DepositsInBlock
-                ? Sample.Of(_times.Skip(WarmUps))
-                : throw new BenchmarkException($"the watcher found {found.Count} of {_times.Count * DepositsInBlock} deposits");
+            await watcher.RequireAsync(_times.Count * DepositsInBlock, cancellationToken);
+            return Sample.Of(_times.Skip(WarmUps));
         }
     }
 }

@@ -20,7 +20,7 @@ public sealed partial class LocalVaultGrid : IAsyncDisposable
     private LocalVaultGrid(LocalGridOptions options, GridDirectory directory, TimeProvider time)
     {
         (_options, _time, _directory) = (options, time, directory);
-        SetForSilos(options.Settings);
+        SetForSilos(options.Settings.Concat(ChainConfiguration.AssumedProfiles()));
         if (directory.Left is { } left)
             Contradiction.Check(options, left);
         var port = ChoosePort();

@@ -47,4 +47,12 @@ internal sealed partial class GrainWallet
 
     public Task<Outcome<WatchStatus>> ResumeWatchAsync(string account, CancellationToken cancellationToken) =>
         GrainDoor.AskAsync(() => Deposits.ResumeAsync(account, cancellationToken), report => DepositMapping.ToStatus(account, report));
+
+    public Task<Outcome<WatchStatus>> GiveUpBlocksAsync(string account, GiveUpOrder order, CancellationToken cancellationToken) =>
+        order.Through < 0
+            ? Task.FromResult<Outcome<WatchStatus>>(new Refusal(RefusalCode.InputMalformed, "a block's height is at least 0"))
+            : GrainDoor.AskAsync(
+                () => Deposits.GiveUpAsync(account, (ulong)order.Through, cancellationToken),
+                report => DepositMapping.ToStatus(account, report)
+            );
 }

@@ -18,11 +18,21 @@ public sealed class ProviderTests(AnvilFixture anvil) : EvmTest(anvil)
         var (bootloader, contract) = ($"0x{0x8001:x40}", $"0x{0xc0de:x40}");
         var reverted = Frame($"{Payer}", contract, 0, Frame(contract, $"{Payee}", 7));
         reverted["revertReason"] = "Unknown revert reason";
-        var sender = Frame(bootloader, $"{Payer}", 0, Frame($"{Payer}", $"{Payee}", 1000), reverted, Frame(contract, $"{Payee}", 5));
+        var sender = Frame(
+            bootloader,
+            $"{Payer}",
+            0,
+            Frame($"{Payer}", bootloader, 99),
+            Frame($"{Payer}", $"{Payee}", 1000),
+            reverted,
+            Frame(contract, $"{Payee}", 5)
+        );
         var top = Frame($"0x{0:x40}", bootloader, 1000, sender);
         Nodes[0].Lie(Trace, _ => new JsonArray(new JsonObject { ["result"] = top.DeepClone() }));
 
-        Assert.Equal(["1000", "5"], PaidIn(await client.ActivityAsync(block, mayLackTraces: false).Value()));
+        var read = await client.ActivityAsync(block, mayLackTraces: false).Value();
+        Assert.Equal(["1000", "5"], PaidIn(read));
+        Assert.DoesNotContain(read.Transfers, transfer => transfer.To == bootloader);
 
         static JsonObject Frame(string from, string to, ulong wei, params JsonNode[] calls) =>
             new()
@@ -51,13 +61,15 @@ public sealed class ProviderTests(AnvilFixture anvil) : EvmTest(anvil)
     {
         var (client, block) = (await ThroughAsync(1), await PaidBlockAsync());
         Nodes[0].Lie(Block, With("transactions", new JsonArray()));
-        await client.ActivityAsync(block, mayLackTraces: true).Refused(RefusalCode.ChainUnavailable, "without its transactions");
+        await client.ActivityAsync(block, mayLackTraces: true).Refused(RefusalCode.ChainUnavailable, "fewer transactions than its header");
     }
 
     [Theory]
     [InlineData(Receipts, "limit exceeded")]
     [InlineData(Receipts, "Your app has exceeded its compute units per second capacity")]
     [InlineData(Trace, "Limit exceeded.")]
+    [InlineData(Receipts, "You've exceeded the RPS limit available on the current plan.")]
+    [InlineData(Receipts, "credits limited to 6000/sec")]
     [InlineData(Trace, "daily quota reached")]
     public async Task A_limit_on_calls_loses_no_trace_and_causes_no_further_call(string method, string words)
     {

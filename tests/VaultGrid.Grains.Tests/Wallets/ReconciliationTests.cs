@@ -75,7 +75,13 @@ public sealed class ReconciliationTests(WalletSite site) : DepositTests(site)
             [Balanced, Unbalanced, EventTypes.AlarmRaised, Balanced, EventTypes.AlarmCleared],
             events.Select(news => news.Data.Reconciliation?.State ?? news.Type)
         );
-        Assert.EndsWith("ETH more and 2 USDC less than the books", events[2].Data.Alarm!.Detail, StringComparison.Ordinal);
+        Assert.Equal([("alice", "1")], found.Assets[0].Addresses!.Select(named => (named.Reference, named.Unexplained)));
+        Assert.Equal([("alice", "-2")], found.Assets[1].Addresses!.Select(named => (named.Reference, named.Unexplained)));
+        Assert.EndsWith(
+            $"ETH more and 2 USDC less than the books, on {alice.Address}",
+            events[2].Data.Alarm!.Detail,
+            StringComparison.Ordinal
+        );
         var open = await Site.Site.Service<Grains.Wallets.IReconciliationStore>().ListOpenAsync(Cancellation);
         Assert.DoesNotContain(open, one => one.Account == account.Name);
     }
@@ -91,12 +97,13 @@ public sealed class ReconciliationTests(WalletSite site) : DepositTests(site)
                 : call.PassAsync()
         );
 
+        await UntilAsync(account, DepositStates.Seen);
         var begun = (await Site.Wallet.ReconcileAsync(account.Name, Cancellation)).Value;
         await UntilItSaysAsync(account, $"waits until block {deposit.BlockNumber} is final");
         Assert.Equal(begun.Number, (await Site.Wallet.ReconcileAsync(account.Name, Cancellation)).Value.Number);
         await Site.Chain.ReorganiseAsync(1);
 
-        var finished = await FinishAsync(account);
+        var finished = await FinishReconciliationAsync(account);
         Assert.Equal([10, 0, 0, 0, 0, 0, 10], Figures(finished, "ETH"));
     }
 
@@ -113,7 +120,7 @@ public sealed class ReconciliationTests(WalletSite site) : DepositTests(site)
         await UntilItSaysAsync(account, "waits until the wallet has recorded the end of payment slow");
         Site.Node.Reset();
 
-        var finished = await FinishAsync(account);
+        var finished = await FinishReconciliationAsync(account);
         Assert.Equal((Balanced, "1"), (finished.State, finished.Assets[0].Paid));
     }
 
@@ -201,29 +208,6 @@ public sealed class ReconciliationTests(WalletSite site) : DepositTests(site)
         return (account, alice);
     }
 
-    // Of all blocks so far.
-    private async Task<ReconciliationStatus> ReconcileAsync(TestAccount account)
-    {
-        await SettleAsync(account);
-        Assert.Null((await Site.Wallet.ReconcileAsync(account.Name, Cancellation)).Refusal);
-        return await FinishAsync(account);
-    }
-
-    private async Task<ReconciliationStatus> FinishAsync(TestAccount account)
-    {
-        await VaultSite.UntilAsync("the reconciliation has finished", async () =>
-        {
-            var last = await LastAsync(account);
-            if (last is { Finished: null, Block: not null })
-                await SettleAsync(account);
-            return last.Finished is not null;
-        });
-        return await LastAsync(account);
-    }
-
     private Task UntilItSaysAsync(TestAccount account, string detail) =>
-        VaultSite.UntilAsync(detail, async () => (await LastAsync(account)).Detail == detail);
-
-    private async Task<ReconciliationStatus> LastAsync(TestAccount account) =>
-        (await Site.Wallet.ListReconciliationsAsync(account.Name, new PageQuery { Limit = 1 }, Cancellation)).Value.Items[0];
+        VaultSite.UntilAsync(detail, async () => (await LastReconciliationAsync(account)).Detail == detail);
 }

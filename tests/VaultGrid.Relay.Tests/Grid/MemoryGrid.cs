@@ -329,6 +329,9 @@ internal sealed class MemoryGrid(string authorities) : IVaultGridProvider
         public Task<Outcome<WatchStatus>> WatchAsync(string account, WatchOrder order, CancellationToken cancellationToken) =>
             grid.ReplyAsync<WatchStatus>(caller, [account, order], cancellationToken);
 
+        public Task<Outcome<WatchStatus>> GiveUpBlocksAsync(string account, GiveUpOrder order, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<WatchStatus>(caller, [account, order], cancellationToken);
+
         public Task<Outcome<WatchStatus>> ResumeWatchAsync(string account, CancellationToken cancellationToken) =>
             grid.ReplyAsync<WatchStatus>(caller, [account], cancellationToken);
 

@@ -93,6 +93,8 @@ public sealed class ProxiedCall(HttpContext http, JsonNode request, HttpClient n
 {
     public HttpContext Http => http;
 
+    public string Method => (string)request["method"]!;
+
     /// <summary>Changes to them go to the node.</summary>
     public JsonArray Parameters => request["params"]!.AsArray();
 

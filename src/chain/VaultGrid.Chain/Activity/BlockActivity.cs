@@ -16,10 +16,10 @@ public sealed record BlockActivity(
     IReadOnlyList<ValueTransfer> Transfers
 )
 {
-    /// <summary>
-    /// EVM: true where the block wasn't traced, so that coin which contracts paid is missing, or where a transaction is missing because its
-    /// receipt is too large.
-    /// </summary>
+    /// <summary>What the nodes did not give of it; null where it is whole. Of several parts, the first that is read.</summary>
+    public UnreadPart? Unread { get; init; }
+
+    /// <summary>EVM: true where coin that contracts paid may be missing, for lack of a trace or of a whole transaction.</summary>
     public bool LacksTraces { get; init; }
 
     /// <summary>EVM: true where a transaction is missing, and with it perhaps transfers of tokens.</summary>

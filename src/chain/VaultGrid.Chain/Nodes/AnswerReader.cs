@@ -1,4 +1,9 @@
+using System.Buffers;
+
 namespace VaultGrid.Chain;
+
+/// <summary>Takes what it needs from a result, from the result's first token to its last.</summary>
+internal delegate T ResultReader<out T>(ref Utf8JsonReader json);
 
 /// <summary>
 /// Reads one node's answers, the large ones in turn. The others wait in the node's sockets, so memory doesn't grow with how many calls are
@@ -13,24 +18,69 @@ internal sealed class AnswerReader : IDisposable
     // A trace has two levels for each of up to 1,024 nested calls, and anybody can send such a transaction.
     private const int Deepest = (2 * 1024) + 64;
 
+    private static readonly JsonElement WithoutResult = JsonElement.Parse("""{"result":null}""");
+
     private readonly SemaphoreSlim _large = new(1);
 
-    /// <summary>Null where the answer is no JSON object.</summary>
+    // Weak, so that a node whose large answers have ended holds no memory.
+    private readonly WeakReference<byte[]> _largeRoom = new([]);
+
+    /// <summary>Null where the answer is no JSON object. A result that <paramref name="take"/> has read is left out of it.</summary>
     /// <exception cref="NodeException">It is too large, also once it is unpacked.</exception>
-    public async Task<JsonElement?> ReadAsync(HttpContent content, CancellationToken cancellationToken)
+    public async Task<JsonElement?> ReadAsync(HttpContent content, ResultReader<object>? take, CancellationToken cancellationToken)
     {
         if (content.Headers.ContentLength > Longest)
             throw TooLarge();
         await using var stream = await content.ReadAsStreamAsync(cancellationToken);
-        var (body, length) = await FillAsync(stream, new byte[FirstRoom], 0, Large, cancellationToken);
-        if (length < Large)
-            return ObjectOf(body.AsSpan(0, length));
+        var (body, length) = (ArrayPool<byte>.Shared.Rent(FirstRoom), 0);
+        try
+        {
+            while (!(content.Headers.ContentLength >= Large))
+            {
+                length += await FillAsync(stream, body.AsMemory(length), cancellationToken);
+                if (length < body.Length)
+                    return ObjectOf(body.AsSpan(0, length), take);
+                if (length >= Large)
+                    break;
+                var (full, larger) = (body, ArrayPool<byte>.Shared.Rent(4 * length));
+                full.CopyTo(body = larger, 0);
+                ArrayPool<byte>.Shared.Return(full);
+            }
 
+            return await ReadLargeAsync(stream, body.AsMemory(0, length), take, cancellationToken);
+        }
+        finally
+        {
+            ArrayPool<byte>.Shared.Return(body);
+        }
+    }
+
+    public void Dispose() => _large.Dispose();
+
+    private static ValueTask<int> FillAsync(Stream stream, Memory<byte> room, CancellationToken cancellationToken) =>
+        stream.ReadAtLeastAsync(room, room.Length, throwOnEndOfStream: false, cancellationToken);
+
+    private async Task<JsonElement?> ReadLargeAsync(
+        Stream stream,
+        ReadOnlyMemory<byte> start,
+        ResultReader<object>? take,
+        CancellationToken cancellationToken
+    )
+    {
         await _large.WaitAsync(cancellationToken);
         try
         {
-            (body, length) = await FillAsync(stream, body, length, Longest + 1, cancellationToken);
-            return length <= Longest ? ObjectOf(body.AsSpan(0, length)) : throw TooLarge();
+            var (body, length) = (_largeRoom.TryGetTarget(out var kept) && kept.Length > 0 ? kept : new byte[2 * Large], start.Length);
+            start.CopyTo(body);
+            while ((length += await FillAsync(stream, body.AsMemory(length), cancellationToken)) == body.Length)
+                Array.Resize(
+                    ref body,
+                    length > Longest ? throw TooLarge()
+                        : 2 * length >= Longest ? Longest + 1
+                        : 2 * length
+                );
+            _largeRoom.SetTarget(body);
+            return ObjectOf(body.AsSpan(0, length), take);
         }
         finally
         {
@@ -38,34 +88,12 @@ internal sealed class AnswerReader : IDisposable
         }
     }
 
-    public void Dispose() => _large.Dispose();
-
-    // Reads to the end, or until there are so many bytes.
-    private static async Task<(byte[] Body, int Length)> FillAsync(
-        Stream stream,
-        byte[] body,
-        int length,
-        int most,
-        CancellationToken cancellationToken
-    )
-    {
-        while (length < most)
-        {
-            if (length == body.Length)
-                Array.Resize(ref body, length * 2 >= Longest ? Longest + 1 : length * 2);
-            var read = await stream.ReadAsync(body.AsMemory(length), cancellationToken);
-            if (read == 0)
-                break;
-            length += read;
-        }
-
-        return (body, length);
-    }
-
-    private static JsonElement? ObjectOf(ReadOnlySpan<byte> body)
+    private static JsonElement? ObjectOf(ReadOnlySpan<byte> body, ResultReader<object>? take)
     {
         try
         {
+            if (take is not null && TakeResult(body, take))
+                return WithoutResult;
             return JsonElement.Parse(body, new JsonDocumentOptions { MaxDepth = Deepest }) is { ValueKind: JsonValueKind.Object } answer
                 ? answer
                 : null;
@@ -74,6 +102,22 @@ internal sealed class AnswerReader : IDisposable
         {
             return null;
         }
+    }
+
+    // False where the answer has an error, or neither a list nor an object as its result.
+    private static bool TakeResult(ReadOnlySpan<byte> body, ResultReader<object> take)
+    {
+        var isTaken = false;
+        var reader = new Utf8JsonReader(body, new JsonReaderOptions { MaxDepth = Deepest });
+        for (reader.Read(); reader.NextMember(out var name); reader.Skip())
+        {
+            if (name.SequenceEqual("error"u8))
+                return false;
+            if (name.SequenceEqual("result"u8) && reader.TokenType is JsonTokenType.StartArray or JsonTokenType.StartObject)
+                isTaken = take(ref reader) is not null;
+        }
+
+        return isTaken;
     }
 
     private static NodeException TooLarge() =>

@@ -164,10 +164,8 @@ internal sealed class NodeSet : IDisposable
         {
             return new Refusal(RefusalCode.ChainUnavailable, "the client was closed");
         }
-        catch (Exception failure)
-            when (failure is FormatException or InvalidOperationException or KeyNotFoundException or OverflowException or ArgumentException)
+        catch (Exception failure) when (NodeJson.IsMisshapen(failure))
         {
-            // How JsonElement and the constructors of hashes and addresses refuse a value of another shape.
             return new Refusal(RefusalCode.ChainUnavailable, "its answer is malformed");
         }
     }

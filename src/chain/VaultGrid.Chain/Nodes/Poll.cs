@@ -32,6 +32,14 @@ internal sealed class Poll<T>(int quorum)
             : default(Outcome<T>?);
     }
 
+    /// <summary>What a quorum says of one part of the answers. A node that has null there says nothing.</summary>
+    public TPart? AgreedOn<TPart>(Func<T, TPart?> part)
+        where TPart : class
+    {
+        var said = _values.ConvertAll(answer => part(answer.Value));
+        return said.Find(one => one is not null && said.Count(other => ReferenceEquals(one, other) || one.Equals(other)) >= quorum);
+    }
+
     /// <summary>The highest value that a quorum reaches: fewer nodes can't raise it.</summary>
     public TValue AtLeast<TValue>(Func<T, TValue> of) => Values.Select(of).OrderDescending().ElementAt(quorum - 1);
 

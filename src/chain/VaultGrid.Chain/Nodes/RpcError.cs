@@ -39,6 +39,8 @@ internal sealed class RpcError
                 "request count exceeded",
                 "too many requests",
                 "per second",
+                "rps limit",
+                "credits limited",
                 "capacity limit",
                 "quota",
                 "throttl"
@@ -77,6 +79,7 @@ internal sealed class RpcError
             "no state available",
             "world state unavailable",
             "pruned",
+            "state at block",
             "header not found",
             "unknown block",
             "block not found",

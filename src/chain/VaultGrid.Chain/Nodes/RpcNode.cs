@@ -25,6 +25,15 @@ internal sealed class RpcNode(string name, NodeSettings node, ChainSettings chai
 
     public Task<JsonElement> CallAsync(string method, params JsonNode?[] parameters) => CallBelowAsync(path: null, method, parameters);
 
+    /// <summary>Calls a method whose result is large, and keeps only what <paramref name="read"/> takes. Null for no result.</summary>
+    public async Task<T?> ReadAsync<T>(string method, ResultReader<T> read, params JsonNode?[] parameters)
+        where T : class
+    {
+        T? taken = null;
+        await SendAsync(path: null, method, parameters, chain.Timeout, chain.Retries, (ref json) => taken = read(ref json));
+        return taken;
+    }
+
     /// <summary>Calls a method that the caller can do without: null where that fails in any way.</summary>
     public async Task<JsonElement?> TryCallAsync(string method, params JsonNode?[] parameters)
     {
@@ -52,7 +61,14 @@ internal sealed class RpcNode(string name, NodeSettings node, ChainSettings chai
 
     public void Dispose() => _answers.Dispose();
 
-    private async Task<JsonElement> SendAsync(string? path, string method, JsonNode?[] parameters, TimeSpan timeout, int retries)
+    private async Task<JsonElement> SendAsync(
+        string? path,
+        string method,
+        JsonNode?[] parameters,
+        TimeSpan timeout,
+        int retries,
+        ResultReader<object>? take = null
+    )
     {
         var body = Body(method, parameters);
         for (var attempt = 0; ; attempt++)
@@ -60,7 +76,7 @@ internal sealed class RpcNode(string name, NodeSettings node, ChainSettings chai
             await _pace.TurnAsync();
             try
             {
-                var result = await PostAsync(path, method, body, timeout);
+                var result = await PostAsync(path, method, body, timeout, take);
                 IsSilent = false;
                 _pace.SpeedUp();
                 return result;
@@ -100,7 +116,7 @@ internal sealed class RpcNode(string name, NodeSettings node, ChainSettings chai
             }.ToJsonString()
         );
 
-    private async Task<JsonElement> PostAsync(string? path, string method, byte[] body, TimeSpan timeout)
+    private async Task<JsonElement> PostAsync(string? path, string method, byte[] body, TimeSpan timeout, ResultReader<object>? take)
     {
         using var request = _endpoint.Request(path, body);
         using var patience = new CancellationTokenSource(timeout, time);
@@ -109,7 +125,7 @@ internal sealed class RpcNode(string name, NodeSettings node, ChainSettings chai
             using var response = await http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, patience.Token);
             if (response.Headers.RetryAfter is { } after && (after.Delta ?? (after.Date - time.GetUtcNow())) is { } pause)
                 _pace.Pause(pause);
-            return ResultOf(method, response, await _answers.ReadAsync(response.Content, patience.Token));
+            return ResultOf(method, response, await _answers.ReadAsync(response.Content, take, patience.Token));
         }
         catch (OperationCanceledException)
         {

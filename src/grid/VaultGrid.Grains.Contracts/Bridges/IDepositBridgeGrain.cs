@@ -31,4 +31,8 @@ public interface IDepositBridgeGrain : IGrainWithStringKey
     /// <inheritdoc cref="IChainWatcherGrain.ResumeAsync"/>
     [Alias("resume")]
     Task<Answer<WatchReport>> ResumeAsync(string account, CancellationToken cancellationToken);
+
+    /// <inheritdoc cref="IChainWatcherGrain.GiveUpAsync"/>
+    [Alias("give-up")]
+    Task<Answer<WatchReport>> GiveUpAsync(string account, ulong through, CancellationToken cancellationToken);
 }

@@ -14,7 +14,7 @@ public sealed record ChainWatchState
     [Id(1)]
     public long Version { get; init; }
 
-    /// <summary>The newest block whose movements are recorded.</summary>
+    /// <summary>The newest block that it has come to. All through it is recorded, except <see cref="Unread"/>.</summary>
     [Id(2)]
     public required ChainBlock Tip { get; init; }
 
@@ -30,17 +30,58 @@ public sealed record ChainWatchState
     [Id(5)]
     public string? Alarm { get; init; }
 
-    /// <summary>The rescan that is under way.</summary>
+    /// <summary>Only as 0.3.0 stored it; <see cref="Upgraded"/> makes it one of the <see cref="Rescans"/>.</summary>
     [Id(6)]
     public Rescan? Rescan { get; init; }
 
-    /// <summary>The first and last block that were read without traces.</summary>
+    /// <summary>Only as 0.3.0 stored it; <see cref="Upgraded"/> puts these blocks on the list of <see cref="Unread"/> ones.</summary>
     [Id(7)]
     public BlockRange? Untraced { get; init; }
 
     /// <summary>The tokens whose deposits are held; null where there are none.</summary>
     [Id(8), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableList<TokenHold>? Holds { get; init; }
+
+    /// <summary>What is still to be read up to the tip, in order of blocks.</summary>
+    [Id(9)]
+    public ImmutableList<UnreadBlocks> Unread
+    {
+        get => field ?? [];
+        init;
+    }
+
+    /// <summary>The rescans that are under way, one for an account at most.</summary>
+    [Id(10)]
+    public ImmutableList<Rescan> Rescans
+    {
+        get => field ?? [];
+        init;
+    }
+
+    /// <summary>How often a balance has contradicted what a block was read to pay.</summary>
+    [Id(11)]
+    public long Differences { get; init; }
+
+    /// <summary>The newest block below all that are awaited. Through it, every deposit is at least seen.</summary>
+    public ulong ReadThrough() => Unread.Find(blocks => blocks.IsAwaited()) is { } first ? first.From - 1 : Tip.Number;
+
+    /// <summary>The newest of those that is final.</summary>
+    public ulong FinalThrough() => Math.Min(Final, ReadThrough());
+
+    /// <summary>An account's rescan, if one is under way.</summary>
+    public Rescan? RescanOf(string account) => Rescans.Find(rescan => rescan.Account == account);
+
+    /// <summary>The same in today's form.</summary>
+    public ChainWatchState Upgraded() =>
+        this with
+        {
+            Rescan = null,
+            Rescans = Rescan is null ? Rescans : [Rescan],
+            Untraced = null,
+            Unread = Untraced is var (from, through)
+                ? [new UnreadBlocks(from, through, UnreadCause.Traces, "they were read without traces") { IsOverdue = true }]
+                : Unread,
+        };
 }
 
 /// <summary>An account's deposits of a token wait, because its decimals differ from its contract's or can't be read.</summary>
@@ -50,12 +91,20 @@ public sealed record ChainWatchState
 [GenerateSerializer, Immutable, Alias("vg.deposits.hold.v1")]
 public sealed record TokenHold([property: Id(0)] string Account, [property: Id(1)] AssetUnit Token, [property: Id(2)] string Detail);
 
-/// <summary>Blocks that are read again, up to the watcher's tip.</summary>
+/// <summary>Blocks that are read again.</summary>
 /// <param name="Account">The account that asked. Only its addresses count in blocks from before they were watched.</param>
 /// <param name="FirstBlock">The block from which that account is watched.</param>
 /// <param name="Next">The next block to read.</param>
 [GenerateSerializer, Immutable, Alias("vg.deposits.rescan.v1")]
-public sealed record Rescan([property: Id(0)] string Account, [property: Id(1)] ulong FirstBlock, [property: Id(2)] ulong Next);
+public sealed record Rescan([property: Id(0)] string Account, [property: Id(1)] ulong FirstBlock, [property: Id(2)] ulong Next)
+{
+    /// <summary>The last block to read; null for the watcher's tip, however far that moves.</summary>
+    [Id(3)]
+    public ulong? Through { get; init; }
+
+    /// <summary>The last block to read, as far as the watcher has come.</summary>
+    public ulong EndAt(ChainBlock tip) => Math.Min(Through ?? tip.Number, tip.Number);
+}
 
 /// <summary>Heights of blocks, both included.</summary>
 [GenerateSerializer, Immutable, Alias("vg.deposits.range.v1")]
@@ -96,4 +145,8 @@ public sealed record WatchReport
     /// <summary>True where the account in question only claims its address.</summary>
     [Id(7)]
     public bool IsOnlyClaimed { get; init; }
+
+    /// <summary>What is wrong with the chain's settings, though the watcher goes on.</summary>
+    [Id(8)]
+    public string? Warning { get; init; }
 }

@@ -15,4 +15,8 @@ public interface IChainWatcherGrain : IGrainWithStringKey
     /// <summary>Accepts the chain that the nodes have now, and ends the alarm.</summary>
     [Alias("resume")]
     Task<Answer<WatchReport>> ResumeAsync(CancellationToken cancellationToken);
+
+    /// <summary>Takes the overdue blocks up to a final one off the list of unread ones.</summary>
+    [Alias("give-up")]
+    Task<Answer<WatchReport>> GiveUpAsync(ulong through, CancellationToken cancellationToken);
 }

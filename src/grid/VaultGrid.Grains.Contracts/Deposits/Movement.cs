@@ -117,8 +117,15 @@ public sealed record Movement
     [Id(25), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public bool? IsOnlyClaimed { get; init; }
 
+    /// <summary>For coin that only the balance over these blocks shows, and not that of its own block; else null.</summary>
+    [Id(26), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public BlockRange? Span { get; init; }
+
     /// <summary>True where it adds to the balance.</summary>
     public bool IsIncoming() => Kind is MovementKind.Deposit or MovementKind.Internal;
+
+    /// <summary>False where its block is lost. One that is final and due has lost its block, and waits to be found again.</summary>
+    public bool IsOnChain() => State == MovementState.Seen || (State == MovementState.Final && Due is null);
 }
 
 /// <summary>What a movement means for an account's books.</summary>

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Grains;
@@ -48,7 +49,36 @@ public sealed record Reconciliation
 
 /// <summary>What all addresses of an account held after a block.</summary>
 [GenerateSerializer, Immutable, Alias("vg.wallet.holdings.v1")]
-public sealed record ChainHoldings([property: Id(0)] ChainBlock Block, [property: Id(1)] ImmutableArray<AssetHolding> Assets);
+public sealed record ChainHoldings([property: Id(0)] ChainBlock Block, [property: Id(1)] ImmutableArray<AssetHolding> Assets)
+{
+    /// <summary>What the account's own address held of them, on a chain that tells.</summary>
+    [Id(2), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableList<AssetHolding>? Own { get; init; }
+
+    /// <summary>Addresses that held more or less than their books; null where none was found.</summary>
+    [Id(3), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableList<AddressDifference>? Differences { get; init; }
+}
+
+/// <summary>An address whose balance of an asset differs from its books, in smallest units.</summary>
+/// <param name="Address">The address.</param>
+/// <param name="Reference">Its customer; null for one of the account's own.</param>
+/// <param name="Contract">The token; null for the coin.</param>
+/// <param name="Surplus">What it has more.</param>
+/// <param name="Shortfall">What it has less.</param>
+[GenerateSerializer, Immutable, Alias("vg.wallet.address-difference.v1")]
+public sealed record AddressDifference(
+    [property: Id(0)] string Address,
+    [property: Id(1)] string? Reference,
+    [property: Id(2)] string? Contract,
+    [property: Id(3)] UInt256 Surplus,
+    [property: Id(4)] UInt256 Shortfall
+)
+{
+    /// <summary>Its balance; null where it was found by what it spent outside the wallet.</summary>
+    [Id(5)]
+    public UInt256? Balance { get; init; }
+}
 
 /// <summary>The sum of an asset over an account's addresses.</summary>
 /// <param name="Asset">The asset.</param>

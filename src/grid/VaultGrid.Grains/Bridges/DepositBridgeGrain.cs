@@ -77,6 +77,9 @@ internal sealed class DepositBridgeGrain(BridgeAdmission admission, IDepositStor
     public Task<Answer<WatchReport>> ResumeAsync(string account, CancellationToken cancellationToken) =>
         AskWatcherAsync(account, (watcher, _) => watcher.ResumeAsync(cancellationToken), cancellationToken);
 
+    public Task<Answer<WatchReport>> GiveUpAsync(string account, ulong through, CancellationToken cancellationToken) =>
+        AskWatcherAsync(account, (watcher, _) => watcher.GiveUpAsync(through, cancellationToken), cancellationToken);
+
     private async Task<Outcome<WalletPage<WatchedAddress>>> LookUpAsync(
         WalletAccount account,
         string written,

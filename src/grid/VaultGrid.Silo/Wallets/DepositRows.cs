@@ -33,6 +33,7 @@ internal sealed class DepositRows(IGrainStorageSerializer serializer)
 
     public IEnumerable<SqlStatement> Of(WatchChange change) =>
         [
+            .. change.Blocks.Select(block => KeptOf(change.State.Chain, block)),
             .. BlocksOf(change.State),
             .. change.Addresses.Select(Of),
             .. change.Movements.Select(Of),
@@ -80,6 +81,14 @@ internal sealed class DepositRows(IGrainStorageSerializer serializer)
         );
     }
 
+    private static SqlStatement KeptOf(string chain, ChainBlock block) =>
+        new(
+            "INSERT INTO wallet_block (chain, number, hash) VALUES (@chain, @number, @hash) ON CONFLICT DO NOTHING",
+            ("@chain", chain),
+            ("@number", (long)block.Number),
+            ("@hash", block.Hash)
+        );
+
     private static SqlStatement SourceOf(string chain, string hash, byte[] bytes) =>
         new(
             "INSERT INTO wallet_coin_source (chain, hash, bytes) VALUES (@chain, @hash, @bytes) ON CONFLICT DO NOTHING",
@@ -102,13 +111,13 @@ internal sealed class DepositRows(IGrainStorageSerializer serializer)
         new(
             """
             INSERT INTO wallet_movement
-                (id, chain, account, number, sequence, kind, state, address, reference, asset, block, due, coin, spent_in, record)
+                (id, chain, account, number, sequence, kind, state, address, reference, asset, block, due, coin, spent_in, span, record)
             VALUES
                 (@id, @chain, @account, @number, @sequence, @kind, @state, @address, NULLIF(@reference, ''), @asset, @block,
-                NULLIF(@due, -1), NULLIF(@coin, ''), NULLIF(@spent_in, -1), @record)
+                NULLIF(@due, -1), NULLIF(@coin, ''), NULLIF(@spent_in, -1), NULLIF(@span, -1), @record)
             ON CONFLICT (id) DO UPDATE SET
                 sequence = excluded.sequence, kind = excluded.kind, state = excluded.state, block = excluded.block, due = excluded.due,
-                spent_in = excluded.spent_in, record = excluded.record
+                spent_in = excluded.spent_in, span = excluded.span, record = excluded.record
             """,
             ("@id", movement.Id),
             ("@chain", movement.Chain),
@@ -124,6 +133,7 @@ internal sealed class DepositRows(IGrainStorageSerializer serializer)
             ("@due", (long?)movement.Due ?? -1),
             ("@coin", movement.Output is null ? "" : movement.Coin),
             ("@spent_in", (long?)movement.SpentIn ?? -1),
+            ("@span", (long?)movement.Span?.Through ?? -1),
             Record(movement)
         );
 

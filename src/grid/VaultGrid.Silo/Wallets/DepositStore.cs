@@ -35,15 +35,12 @@ internal sealed class DepositStore(ISqlTables tables, IGrainStorageSerializer se
             );
 
     public async Task<ChainWatchState?> FindWatchAsync(string chain, CancellationToken cancellationToken) =>
-        (
-            await AllAsync<ChainWatchState>(
-                new("SELECT record FROM wallet_watch WHERE chain = @chain", ("@chain", chain)),
-                cancellationToken
-            )
-        ).SingleOrDefault();
+        (await AllAsync<ChainWatchState>(new("SELECT record FROM wallet_watch WHERE chain = @chain", ("@chain", chain)), cancellationToken))
+            .SingleOrDefault()
+            ?.Upgraded();
 
-    public Task<IReadOnlyList<ChainWatchState>> ListWatchesAsync(CancellationToken cancellationToken) =>
-        AllAsync<ChainWatchState>(new("SELECT record FROM wallet_watch"), cancellationToken);
+    public async Task<IReadOnlyList<ChainWatchState>> ListWatchesAsync(CancellationToken cancellationToken) =>
+        [.. (await AllAsync<ChainWatchState>(new("SELECT record FROM wallet_watch"), cancellationToken)).Select(state => state.Upgraded())];
 
     public async Task<string?> FindBlockAsync(string chain, ulong number, CancellationToken cancellationToken)
     {
@@ -53,6 +50,18 @@ internal sealed class DepositStore(ISqlTables tables, IGrainStorageSerializer se
             ("@number", (long)number)
         );
         return (await tables.ListAsync(query, row => row.GetString(0), cancellationToken)).SingleOrDefault();
+    }
+
+    public async Task<ChainBlock?> FindBlockUpToAsync(string chain, ulong number, CancellationToken cancellationToken)
+    {
+        var query = new SqlStatement(
+            "SELECT number, hash FROM wallet_block WHERE chain = @chain AND number <= @number ORDER BY number DESC LIMIT 1",
+            ("@chain", chain),
+            ("@number", (long)number)
+        );
+        return (
+            await tables.ListAsync(query, row => new ChainBlock((ulong)row.GetInt64(0), row.GetString(1)), cancellationToken)
+        ).SingleOrDefault();
     }
 
     public async Task<WatchedAddress?> FindAddressAsync(string chain, string address, string account, CancellationToken cancellationToken)
@@ -221,6 +230,32 @@ internal sealed class DepositStore(ISqlTables tables, IGrainStorageSerializer se
                 ("@account", account),
                 ("@from", (long)Math.Min(fromBlock, long.MaxValue)),
                 ("@through", (long)Math.Min(throughBlock, long.MaxValue))
+            ),
+            cancellationToken
+        );
+
+    public Task<IReadOnlyList<Movement>> ListMovementsAtAsync(
+        IEnumerable<string> addresses,
+        BlockRange blocks,
+        CancellationToken cancellationToken
+    ) =>
+        ByKeysAsync(
+            new(
+                "SELECT record FROM wallet_movement WHERE block BETWEEN @from AND @through AND address IN",
+                ("@from", (long)blocks.From),
+                ("@through", (long)blocks.Through)
+            ),
+            addresses,
+            RecordOf<Movement>,
+            cancellationToken
+        );
+
+    public Task<IReadOnlyList<Movement>> ListSpansAsync(string address, ulong height, CancellationToken cancellationToken) =>
+        AllAsync<Movement>(
+            new(
+                "SELECT record FROM wallet_movement WHERE address = @address AND span >= @height",
+                ("@address", address),
+                ("@height", (long)height)
             ),
             cancellationToken
         );

@@ -136,5 +136,10 @@ internal sealed class SqliteWalletTables(string file) : SqliteTablesWithFeed(fil
             ) STRICT;
             CREATE INDEX wallet_reconciliation_open ON wallet_reconciliation (account) WHERE under_way OR alarm;
             """,
+        """
+            ALTER TABLE wallet_movement ADD COLUMN span INTEGER;
+            CREATE INDEX wallet_movement_of_address ON wallet_movement (address, block);
+            CREATE INDEX wallet_movement_by_span ON wallet_movement (address, span) WHERE span IS NOT NULL;
+            """,
     ];
 }

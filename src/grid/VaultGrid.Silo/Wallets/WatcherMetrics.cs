@@ -38,8 +38,18 @@ internal sealed class WatcherMetrics(IMeterFactory meters, TimeProvider time) : 
         );
         meter.CreateObservableGauge(
             "vaultgrid.deposits.untraced",
-            () => Each(report => report is { WantsTraces: true, State.Untraced: var (from, through) } ? (long)(through - from + 1) : 0),
-            description: "The blocks from the first to the last that the blockchain nodes did not trace."
+            () => Each(report => Blocks(report, entry => entry.IsOverdue && (report.WantsTraces || entry.Cause != UnreadCause.Traces))),
+            description: "The unread blocks that are overdue: the blockchain nodes keep failing to give them, or a part of them."
+        );
+        meter.CreateObservableGauge(
+            "vaultgrid.deposits.unread",
+            () => Each(report => Blocks(report, _ => true)),
+            description: "The blocks that a chain's watcher has still to read, whole or in part."
+        );
+        meter.CreateObservableGauge(
+            "vaultgrid.deposits.differences",
+            () => Each(report => report.State?.Differences ?? 0),
+            description: "How often an address has gained more or less coin than a block was read to pay it."
         );
         meter.CreateObservableGauge(
             "vaultgrid.deposits.held",
@@ -50,6 +60,9 @@ internal sealed class WatcherMetrics(IMeterFactory meters, TimeProvider time) : 
     }
 
     public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    private static long Blocks(WatchReport report, Func<UnreadBlocks, bool> counts) =>
+        report.State?.Unread.Where(counts).Sum(entry => (long)(entry.Through - entry.From + 1)) ?? 0;
 
     // The metrics are there on a silo without watchers too.
     private IEnumerable<Measurement<long>> Each(Func<WatchReport, long> measure) =>

@@ -26,6 +26,28 @@ internal static class ReconciliationText
             : reconciliation.State + (reconciliation.Detail is { } detail ? $": {detail}" : "");
     }
 
+    /// <summary>The addresses that differ, and how coin that they have more becomes a deposit.</summary>
+    public static IEnumerable<(string Label, string Text)> Addresses(ReconciliationStatus reconciliation)
+    {
+        foreach (var asset in reconciliation.Assets)
+        {
+            foreach (var named in asset.Addresses ?? [])
+                yield return (
+                    "differs",
+                    $"{named.Address} ({named.Reference ?? "the account's own"}) by {named.Unexplained} {asset.Asset}"
+                );
+        }
+
+        if (
+            reconciliation.Assets.Any(asset => asset.Contract is null && asset.Addresses?.Any(named => named.Unexplained[0] != '-') is true)
+        )
+        {
+            var rescan =
+                $"vaultgrid wallet watch {reconciliation.Account} --rescan-from {Math.Min(reconciliation.FromBlock ?? 0, reconciliation.Block ?? 0)}";
+            yield return ("next", $"'{rescan}' credits the coin that they have more");
+        }
+    }
+
     public static string BlocksOf(ReconciliationStatus reconciliation) =>
         reconciliation switch
         {

@@ -27,6 +27,8 @@ internal sealed class WalletReconcileCommand()
             .Table(ReconciliationText.Headings, reconciliation.Assets.Select(ReconciliationText.Figures));
         foreach (var unread in reconciliation.Assets.Where(asset => asset.Problem is not null))
             report.Field(unread.Asset, $"not compared: {unread.Problem}");
+        foreach (var (label, text) in ReconciliationText.Addresses(reconciliation))
+            report.Field(label, text);
         return report;
     }
 

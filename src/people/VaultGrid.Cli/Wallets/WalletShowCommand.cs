@@ -23,6 +23,15 @@ internal sealed class WalletShowCommand() : LeafCommand("show", "Show an account
         );
         foreach (var failed in balances.Where(balance => balance.Problem is not null))
             report.Field(failed.Asset, failed.Problem);
+
+        // A watcher that doesn't answer keeps nobody from the balances.
+        if ((await run.Grid.Wallet.GetWatchAsync(account.Name, run.Cancellation)).Is(out var watch, out _) && watch.IsWatched)
+        {
+            report.Json["watch"] = DepositText.Json(watch);
+            foreach (var (label, text) in DepositText.Caveats(watch))
+                report.Field(label, text);
+        }
+
         return report;
     }
 }

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using VaultGrid.Chain;
+using VaultGrid.Chain.Evm;
 
 namespace VaultGrid.LocalGrid;
 
@@ -18,6 +19,23 @@ public static class ChainConfiguration
     {
         ArgumentNullException.ThrowIfNull(options);
         return options with { Settings = options.Settings.Concat(Of(name, settings)).ToDictionary() };
+    }
+
+    /// <summary>A development grid is for trying chains: those of the environment that have no profile get Ethereum's.</summary>
+    internal static IEnumerable<KeyValuePair<string, string>> AssumedProfiles()
+    {
+        const string Start = "VaultGrid__Chains__",
+            End = "__ChainId";
+        foreach (var name in Environment.GetEnvironmentVariables().Keys.Cast<string>())
+        {
+            if (!name.StartsWith(Start, StringComparison.Ordinal) || !name.EndsWith(End, StringComparison.Ordinal))
+                continue;
+            var profile = $"{name[..^End.Length]}__Profile";
+            var isUnknown =
+                ulong.TryParse(Environment.GetEnvironmentVariable(name), out var id) && EvmProfile.Of(ChainSettings.Evm(id)) is null;
+            if (isUnknown && Environment.GetEnvironmentVariable(profile) is null)
+                yield return new(profile, EvmProfile.Ethereum.Name);
+        }
     }
 
     private static IEnumerable<KeyValuePair<string, string>> Flat(string key, JsonNode? value) =>

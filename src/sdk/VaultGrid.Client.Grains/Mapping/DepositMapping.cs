@@ -57,15 +57,30 @@ internal static class DepositMapping
             Chain = report.Chain,
             IsWatched = report.FirstBlock is not null,
             FirstBlock = (long?)report.FirstBlock,
-            Block = (long?)report.State?.Tip.Number,
-            FinalBlock = (long?)report.State?.Final,
+            Block = (long?)report.State?.ReadThrough(),
+            FinalBlock = (long?)report.State?.FinalThrough(),
             Head = (long?)report.Head,
-            RescanAt = (long?)report.State?.Rescan?.Next,
-            UntracedFrom = (long?)report.State?.Untraced?.From,
-            UntracedThrough = (long?)report.State?.Untraced?.Through,
+            RescanAt = (long?)report.State?.RescanOf(account)?.Next,
+            RescanThrough = (long?)report.State?.RescanOf(account)?.EndAt(report.State.Tip),
+            Unread = report.State?.Unread is [_, ..] unread ? [.. unread.Select(ToStatus)] : null,
+            UntracedFrom = report.State?.Unread.Where(entry => entry.IsOverdue).Min(entry => (long?)entry.From),
+            UntracedThrough = report.State?.Unread.Where(entry => entry.IsOverdue).Max(entry => (long?)entry.Through),
             Problem = report.Problem ?? HoldsOf(account, report),
             Alarm = report.State?.Alarm,
             IsOnlyClaimed = report.IsOnlyClaimed ? true : null,
+            Warning = report.Warning,
+        };
+
+    private static UnreadStatus ToStatus(UnreadBlocks entry) =>
+        new()
+        {
+            From = (long)entry.From,
+            Through = (long)entry.Through,
+            Lacks = entry.Cause.ToString().ToLowerInvariant(),
+            Transactions = [.. entry.Transactions.Select(transaction => transaction.Hash)],
+            Detail = entry.Detail,
+            Since = entry.Since,
+            IsOverdue = entry.IsOverdue,
         };
 
     private static string? HoldsOf(string account, WatchReport report) =>

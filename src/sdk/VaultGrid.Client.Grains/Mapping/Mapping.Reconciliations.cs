@@ -1,3 +1,6 @@
+using System.Collections.Immutable;
+using VaultGrid.Crypto.Ethereum;
+
 namespace VaultGrid.Client.Grains;
 
 internal static partial class Mapping
@@ -16,12 +19,12 @@ internal static partial class Mapping
             FromBlock = (long?)reconciliation.FromBlock,
             Block = (long?)reconciliation.Holdings?.Block.Number,
             BlockHash = reconciliation.Holdings?.Block.Hash,
-            Assets = [.. reconciliation.Assets.Select(FiguresOf)],
+            Assets = [.. reconciliation.Assets.Select(figures => FiguresOf(figures, reconciliation.Holdings?.Differences ?? []))],
             Started = reconciliation.Started,
             Finished = reconciliation.Finished,
         };
 
-    private static AssetReconciliation FiguresOf(AssetAccounting figures) =>
+    private static AssetReconciliation FiguresOf(AssetAccounting figures, ImmutableList<AddressDifference> differences) =>
         new()
         {
             Asset = figures.Asset.Symbol,
@@ -31,8 +34,22 @@ internal static partial class Mapping
             Internal = Whole(figures.Internal, figures.Asset),
             Paid = Whole(figures.Paid, figures.Asset),
             Fees = Whole(figures.Fees, figures.Asset),
-            Unexplained = figures.Shortfall.IsZero ? Whole(figures.Surplus, figures.Asset) : $"-{Whole(figures.Shortfall, figures.Asset)}",
+            Unexplained = Signed(figures.Surplus, figures.Shortfall, figures.Asset),
             Closing = Whole(figures.Closing, figures.Asset),
             Problem = figures.Problem,
+            Addresses = differences.FindAll(named => named.Contract == figures.Asset.Contract) is [_, ..] own
+                ? [.. own.Select(named => ToStatus(named, figures.Asset))]
+                : null,
         };
+
+    private static AddressReconciliation ToStatus(AddressDifference named, AssetUnit asset) =>
+        new()
+        {
+            Address = named.Address,
+            Reference = named.Reference,
+            Unexplained = Signed(named.Surplus, named.Shortfall, asset),
+        };
+
+    private static string Signed(UInt256 surplus, UInt256 shortfall, AssetUnit asset) =>
+        shortfall.IsZero ? Whole(surplus, asset) : $"-{Whole(shortfall, asset)}";
 }

@@ -70,6 +70,7 @@ namespace VaultGrid.Client.Json;
 [JsonSerializable(typeof(KeyAuditOrder))]
 [JsonSerializable(typeof(AddressOrder))]
 [JsonSerializable(typeof(WatchOrder))]
+[JsonSerializable(typeof(GiveUpOrder))]
 [JsonSerializable(typeof(WatchStatus))]
 [JsonSerializable(typeof(Page<DepositAddress>), TypeInfoPropertyName = "DepositAddressPage")]
 [JsonSerializable(typeof(Page<DepositStatus>), TypeInfoPropertyName = "DepositPage")]

@@ -48,8 +48,15 @@ public abstract class DepositTests(WalletSite site) : IAsyncLifetime
         return await DepositsAsync(account);
     }
 
-    private protected Task UntilWatchAsync(TestAccount account, string what, Func<WatchStatus, bool> isSo) =>
-        VaultSite.UntilAsync(what, async () => isSo(await WatchOfAsync(account)));
+    private protected Task UntilWatchAsync(TestAccount account, string what, Func<WatchStatus, bool> isSo)
+    {
+        WatchStatus? watch = null;
+        return Wait.UntilAsync(
+            () => $"{what}: {watch} {string.Join(", ", watch?.Unread ?? [])}",
+            async () => isSo(watch = await WatchOfAsync(account)),
+            VaultSite.Patience
+        );
+    }
 
     /// <summary>Makes all blocks so far final, and waits until the watcher has settled them.</summary>
     private protected async Task<List<DepositStatus>> SettleAsync(TestAccount account)
@@ -69,6 +76,29 @@ public abstract class DepositTests(WalletSite site) : IAsyncLifetime
         await UntilWatchAsync(account, "the rescan has ended", watch => watch.RescanAt is null);
         return await SettleAsync(account);
     }
+
+    /// <summary>Reconciles all blocks so far.</summary>
+    private protected async Task<ReconciliationStatus> ReconcileAsync(TestAccount account)
+    {
+        await SettleAsync(account);
+        Assert.Null((await site.Wallet.ReconcileAsync(account.Name, Cancellation)).Refusal);
+        return await FinishReconciliationAsync(account);
+    }
+
+    private protected async Task<ReconciliationStatus> FinishReconciliationAsync(TestAccount account)
+    {
+        await VaultSite.UntilAsync("the reconciliation has finished", async () =>
+        {
+            var last = await LastReconciliationAsync(account);
+            if (last is { Finished: null, Block: not null })
+                await SettleAsync(account);
+            return last.Finished is not null;
+        });
+        return await LastReconciliationAsync(account);
+    }
+
+    private protected async Task<ReconciliationStatus> LastReconciliationAsync(TestAccount account) =>
+        (await site.Wallet.ListReconciliationsAsync(account.Name, new PageQuery { Limit = 1 }, Cancellation)).Value.Items[0];
 
     /// <summary>What the account's movements of the coin add up to.</summary>
     private protected async Task<decimal> NetAsync(TestAccount account) =>

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using VaultGrid.Chain.Evm;
 using VaultGrid.Crypto.Ethereum;
@@ -8,13 +7,8 @@ using static VaultGrid.Client.DepositStates;
 namespace VaultGrid.Grains.Tests.Wallets;
 
 /// <summary>All the ways in which an address on anvil is paid, and those that only look like it.</summary>
-public sealed class EvmDepositTests(WalletSite site) : DepositTests(site)
+public sealed class EvmDepositTests(WalletSite site) : AnvilDepositTests(site)
 {
-    private const ulong Ether = EtherAmount.WeiPerEther;
-
-    // CALL the address in the call data with the call's value.
-    private const string Forward = "6000600060006000346000355af1";
-
     [Fact]
     public async Task Coin_and_token_are_seen_and_then_final_once()
     {
@@ -104,6 +98,7 @@ public sealed class EvmDepositTests(WalletSite site) : DepositTests(site)
         var account = await Site.OpenAsync();
         var (staker, miner) = (await AddressAsync(account, "staker"), await AddressAsync(account, "miner"));
         var next = $"0x{(await Site.Chain.Client.HeightAsync(Cancellation)).Value + 1:x}";
+        await Site.Chain.AutomineAsync(false);
         Site.Node.Lie("eth_getBlockByNumber", block =>
         {
             if ((string?)block?["number"] == next)
@@ -112,7 +107,8 @@ public sealed class EvmDepositTests(WalletSite site) : DepositTests(site)
         });
 
         await Site.Chain.CallAsync("anvil_setCoinbase", miner.Address);
-        await CallAsync(await ContractAsync("00"), Evm(miner), 0);
+        await BeginCallAsync(await ContractAsync("00"), Evm(miner), 0);
+        await MineWithGainAsync(Evm(staker), Ether);
         await Site.Chain.CallAsync("anvil_setCoinbase", default(EthereumAddress).ToString());
         var deposits = await SettleAsync(account);
 
@@ -188,156 +184,6 @@ public sealed class EvmDepositTests(WalletSite site) : DepositTests(site)
     }
 
     [Fact]
-    public async Task Nodes_without_traces_are_named_and_a_rescan_finds_what_they_hid()
-    {
-        var account = await Site.OpenAsync();
-        var alice = Evm(await AddressAsync(account, "alice"));
-        await SettleAsync(account);
-        Site.Node.Fail("debug_traceBlockByHash", -32601, "the method does not exist");
-        Site.Node.Fail("eth_call", -32000, "missing trie node");
-        Site.Node.Fail("eth_getBlockReceipts", -32601, "the method does not exist");
-
-        await CallAsync(await ContractAsync(Forward), alice, Ether);
-        await PayAsync(alice, 2 * Ether);
-        var direct = Assert.Single(await SettleAsync(account));
-        var watch = await WatchOfAsync(account);
-        Assert.Equal((direct.Block - 1, direct.Block), (watch.UntracedFrom, watch.UntracedThrough));
-
-        Site.Node.Reset();
-        var deposits = await RescanAsync(account, watch.UntracedFrom!.Value);
-        Assert.Equal([("2", Final), ("1", Final)], deposits.Select(deposit => (deposit.Amount, deposit.State)));
-        Assert.Equal(["deposit.seen", "deposit.final"], await EventsAsync(account, direct));
-        Assert.Null((await WatchOfAsync(account)).UntracedFrom);
-    }
-
-    [Fact]
-    public async Task A_block_that_no_node_can_trace_holds_deposits_up_only_for_a_while()
-    {
-        var account = await Site.OpenAsync();
-        var alice = Evm(await AddressAsync(account, "alice"));
-        await SettleAsync(account);
-        Site.Node.Fail("debug_traceBlockByHash", -32000, "execution timeout");
-        Site.Node.Fail("eth_call", -32000, "missing trie node");
-
-        var heavy = (long)(await PayAsync(alice, Ether)).BlockNumber;
-        await UntilWatchAsync(account, "it says what it waits for", watch => watch.Problem is not null);
-        Assert.Empty(await DepositsAsync(account));
-        await Site.Chain.MineAsync(33, Cancellation);
-
-        await UntilAsync(account, Final);
-        Assert.Equal(heavy, (await WatchOfAsync(account)).UntracedFrom);
-        Site.Node.Reset();
-        Assert.Single(await RescanAsync(account, heavy));
-    }
-
-    [Fact]
-    public async Task A_later_gap_in_the_traces_raises_the_alarm_again()
-    {
-        var account = await Site.OpenAsync();
-        var alice = Evm(await AddressAsync(account, "alice"));
-        await SettleAsync(account);
-        var start = (await Site.Site.Grid.Events.ListAsync(new EventQuery { After = EventQuery.Now }, Cancellation)).Value.Next;
-        Site.Node.Fail("debug_traceBlockByHash", -32601, "the method does not exist");
-        Site.Node.Fail("eth_call", -32000, "missing trie node");
-
-        var first = await PayAsync(alice, Ether);
-        await PayAsync(alice, Ether);
-        await Site.Chain.MineAsync(33, Cancellation);
-        await PayAsync(alice, Ether);
-        await SettleAsync(account);
-        Site.Node.Reset();
-        await RescanAsync(account, (long)first.BlockNumber);
-
-        var alarms = (await Site.Site.Grid.Events.ListAsync(new EventQuery { After = start, Types = ["alarm"] }, Cancellation)).Value.Items;
-        Assert.Equal(
-            ["alarm.raised", "alarm.raised", "alarm.cleared"],
-            alarms.Where(news => news.Data.Alarm!.Kind == "untraced").Select(news => news.Type)
-        );
-    }
-
-    [Fact]
-    public async Task A_block_that_cannot_be_read_keeps_no_earlier_deposit_from_becoming_final()
-    {
-        var account = await Site.OpenAsync();
-        var alice = Evm(await AddressAsync(account, "alice"));
-        await PayAsync(alice, Ether);
-        await UntilAsync(account, Seen);
-        Site.Node.Fail("debug_traceBlockByHash", -32000, "execution timeout");
-
-        await PayAsync(alice, Ether);
-        await Site.Chain.MineAsync(2, Cancellation);
-
-        await UntilAsync(account, Final);
-        Site.Node.Reset();
-        await UntilAsync(account, Final, Final);
-    }
-
-    [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public async Task A_transaction_whose_receipt_is_too_large_stops_no_other_deposit(bool isRefusedByNode)
-    {
-        var account = await Site.OpenAsync();
-        var alice = Evm(await AddressAsync(account, "alice"));
-        var forward = await ContractAsync(Forward);
-        await SettleAsync(account);
-        await Site.Chain.AutomineAsync(false);
-        var heavy = (await BeginCallAsync(forward, alice, Ether)).GetString();
-        await BeginCallAsync(forward, alice, 2 * Ether);
-        Site.Node.Fail("eth_getBlockReceipts", -32003, "response too large");
-        Site.Node.On("eth_getTransactionReceipt", call => (string?)call.Parameters[0] == heavy ? OverflowAsync(call) : call.PassAsync());
-
-        // As older nodes answer, so that a trace is found by its place in the block.
-        Site.Node.Lie("debug_traceBlockByHash", traces =>
-        {
-            foreach (var trace in traces!.AsArray())
-                trace!.AsObject().Remove("txHash");
-            return traces;
-        });
-        await Site.Chain.MineAsync(1, Cancellation);
-
-        var found = Assert.Single(await SettleAsync(account));
-        Assert.Equal(("2", found.Block), (found.Amount, (await WatchOfAsync(account)).UntracedFrom));
-        Site.Node.Reset();
-        Assert.Equal(["2", "1"], (await RescanAsync(account, found.Block)).Select(deposit => deposit.Amount));
-
-        Task OverflowAsync(ProxiedCall call) =>
-            isRefusedByNode ? call.FailAsync(-32008, "Response is too big") : call.AnswerAsync(new string('0', 32 << 20));
-    }
-
-    [Fact]
-    public async Task Receipts_that_keep_timing_out_together_are_read_one_by_one()
-    {
-        var account = await Site.OpenAsync();
-        var alice = Evm(await AddressAsync(account, "alice"));
-        await SettleAsync(account);
-        Site.Node.On("eth_getBlockReceipts", call => Task.FromResult(call.Http.Response.StatusCode = 504));
-
-        await PayAsync(alice, Ether);
-        await Site.Chain.MineAsync(33, Cancellation);
-
-        await UntilAsync(account, Final);
-        Assert.Null((await WatchOfAsync(account)).UntracedFrom);
-    }
-
-    [Theory]
-    [InlineData("eth_getBlockReceipts")]
-    [InlineData("debug_traceBlockByHash")]
-    public async Task A_lagging_nodes_empty_answer_holds_the_watcher_up(string method)
-    {
-        var account = await Site.OpenAsync();
-        var alice = Evm(await AddressAsync(account, "alice"));
-        await SettleAsync(account);
-        Site.Node.Lie(method, _ => new JsonArray());
-
-        await CallAsync(await ContractAsync(Forward), alice, Ether);
-        await UntilWatchAsync(account, "it says what it waits for", watch => watch.Problem is not null);
-        Site.Node.Reset();
-
-        Assert.Equal("1", Assert.Single(await SettleAsync(account)).Amount);
-    }
-
-    [Fact]
     public async Task A_rescan_reaches_back_only_for_the_account_that_asks()
     {
         var (asking, other) = (await Site.OpenAsync(), await Site.OpenAsync());
@@ -370,36 +216,4 @@ public sealed class EvmDepositTests(WalletSite site) : DepositTests(site)
     }
 
     private static string Digits(EthereumAddress address) => Convert.ToHexString(address.AsSpan());
-
-    private Task<Receipt> PayAsync(EthereumAddress to, ulong wei) =>
-        Site.Chain.TransactAsync(new EvmCall(to) { Value = wei }, Cancellation);
-
-    private async Task<EthereumAddress> ContractAsync(string code)
-    {
-        var address = new EthereumAddress(RandomNumberGenerator.GetBytes(EthereumAddress.Size));
-        await Site.Chain.CallAsync("anvil_setCode", address.ToString(), $"0x{code}");
-        return address;
-    }
-
-    private async Task CallAsync(EthereumAddress contract, EthereumAddress argument, ulong wei) =>
-        await MinedAsync(await BeginCallAsync(contract, argument, wei));
-
-    // With a gas limit of its own: an estimate would fail for a call that reverts, and starve inner calls.
-    private async Task<System.Text.Json.JsonElement> BeginCallAsync(EthereumAddress contract, EthereumAddress argument, ulong wei)
-    {
-        var sender = (await Site.Chain.CallAsync("eth_accounts"))[1].GetString();
-        var call = new EvmCall(contract, Abi.Encode(argument)) { Value = wei }.ToJson();
-        (call["from"], call["gas"], call["maxPriorityFeePerGas"]) = (sender, "0x40000", "0x3b9aca00");
-        return await Site.Chain.CallAsync("eth_sendTransaction", call);
-    }
-
-    private async Task<string> RawAsync(Receipt receipt) =>
-        (await Site.Chain.CallAsync("eth_getRawTransactionByHash", receipt.Transaction.ToString())).GetString()!;
-
-    private async Task SendAsync(string raw) => await MinedAsync(await Site.Chain.CallAsync("eth_sendRawTransaction", raw));
-
-    private Task MinedAsync(System.Text.Json.JsonElement hash) =>
-        VaultSite.UntilAsync("the transaction is in a block", async () =>
-            (await Site.Chain.CallAsync("eth_getTransactionReceipt", hash.GetString())).ValueKind != System.Text.Json.JsonValueKind.Null
-        );
 }

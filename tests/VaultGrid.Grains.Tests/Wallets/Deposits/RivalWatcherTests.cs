@@ -22,7 +22,16 @@ public sealed class RivalWatcherTests(WalletSite site) : DepositTests(site)
         var tokens = new AccountTokens(chain, accounts, Site.Site.Grains);
         List<ChainWatcher> rivals =
         [
-            .. Enumerable.Range(0, 3).Select(_ => new ChainWatcher(chain, store, accounts, tokens, TimeProvider.System)),
+            .. Enumerable
+                .Range(0, 3)
+                .Select(_ => new ChainWatcher(
+                    chain,
+                    store,
+                    accounts,
+                    Site.Site.Service<IReconciliationStore>(),
+                    tokens,
+                    TimeProvider.System
+                )),
         ];
         var (opened, gas) = (await Site.OpenAsync(), await Site.OpenAsync());
         var account = (await accounts.FindAccountAsync(opened.Name, Cancellation))!;
@@ -67,5 +76,30 @@ public sealed class RivalWatcherTests(WalletSite site) : DepositTests(site)
         Assert.Equal([first], await store.FindAddressesAsync(["0xa", "0xb"], Cancellation));
         Assert.Equal([first], await store.FindIssuedAsync("one", ["alice", "bob"], Cancellation));
         Assert.Equal([first], await store.ListAddressesAsync("one", "", 10, Cancellation));
+    }
+
+    [Fact]
+    public async Task A_chain_without_a_profile_is_not_begun_and_one_that_is_watched_goes_on()
+    {
+        await using var source = await SharedPostgres.OpenDatabaseAsync();
+        var store = new DepositStore(new PostgresTables(source, prepares: true), new GridStateSerializer(GrainAssemblies.All));
+        await using var node = await NodeProxy.StartAsync(Site.Chain.Url);
+        node.Lie("eth_chainId", _ => "0xa411");
+        var settings = Chain.ChainSettings.Evm(42001, node.Url);
+        using var chain = new EvmLink("odd", settings, TimeProvider.System);
+        var accounts = Site.Site.Service<IWalletStore>();
+        var account = (await accounts.FindAccountAsync((await Site.OpenAsync()).Name, Cancellation))! with { Chain = chain.Id };
+        var tokens = new AccountTokens(chain, accounts, Site.Site.Grains);
+        var watcher = new ChainWatcher(chain, store, accounts, Site.Site.Service<IReconciliationStore>(), tokens, TimeProvider.System);
+
+        var refusal = await watcher.WatchAsync(account, rescanFrom: null, Cancellation);
+        Assert.Contains("set VaultGrid:Chains:odd:Profile to one of ethereum", refusal?.Detail, StringComparison.Ordinal);
+        settings.Profile = "ethereum";
+        Assert.Null(await watcher.WatchAsync(account, rescanFrom: null, Cancellation));
+
+        settings.Profile = null;
+        Assert.Null(await watcher.WatchAsync(account, rescanFrom: 0, Cancellation));
+        Assert.Null((await watcher.StepAsync(Cancellation)).Refusal);
+        Assert.NotNull(chain.Unprofiled);
     }
 }

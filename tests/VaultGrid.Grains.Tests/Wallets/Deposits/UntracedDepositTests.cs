@@ -1,15 +1,10 @@
-using VaultGrid.Chain.Evm;
-using VaultGrid.Crypto.Ethereum;
-using VaultGrid.Grains.Wallets;
 using static VaultGrid.Client.DepositStates;
 
 namespace VaultGrid.Grains.Tests.Wallets;
 
 /// <summary>Coin that contracts pay where the nodes give no traces: it is found by the balance, and counted once.</summary>
-public sealed class UntracedDepositTests(WalletSite site) : DepositTests(site)
+public sealed class UntracedDepositTests(WalletSite site) : AnvilDepositTests(site)
 {
-    private const ulong Ether = EtherAmount.WeiPerEther;
-
     [Fact]
     public async Task What_a_block_does_not_explain_is_a_deposit_of_unknown_sender()
     {
@@ -82,11 +77,11 @@ public sealed class UntracedDepositTests(WalletSite site) : DepositTests(site)
     }
 
     [Fact]
-    public async Task Balances_that_cannot_be_read_leave_the_block_to_a_rescan()
+    public async Task Balances_that_cannot_be_read_leave_the_block_on_the_list_until_they_can()
     {
         var (account, alice) = await OpenAsync();
         ForbidTraces();
-        Site.Node.Fail("eth_call", -32000, "missing trie node");
+        Prune(_ => true);
 
         var block = (long)(await PayByContractAsync(alice, Ether)).BlockNumber;
         Assert.Empty(await SettleAsync(account));
@@ -94,7 +89,7 @@ public sealed class UntracedDepositTests(WalletSite site) : DepositTests(site)
 
         Site.Node.Reset();
         ForbidTraces();
-        Assert.Equal("1", Assert.Single(await RescanAsync(account, block)).Amount);
+        Assert.Equal("1", (await UntilAsync(account, Final))[0].Amount);
         Assert.Null((await WatchOfAsync(account)).UntracedFrom);
     }
 
@@ -102,7 +97,7 @@ public sealed class UntracedDepositTests(WalletSite site) : DepositTests(site)
     public async Task With_more_addresses_than_the_setting_allows_no_balance_is_read()
     {
         var (account, alice) = await OpenAsync();
-        var settings = ((EvmLink)Site.Site.Service<WalletChains>().Find("local").Value).Client.Settings;
+        var settings = Settings;
         var usual = settings.BalanceAddresses;
         ForbidTraces();
         try
@@ -117,31 +112,11 @@ public sealed class UntracedDepositTests(WalletSite site) : DepositTests(site)
             Assert.Equal(block, (await WatchOfAsync(account)).UntracedFrom);
 
             Site.Node.Reset();
-            Assert.Equal(["1", "2"], (await RescanAsync(account, block)).Select(deposit => deposit.Amount));
+            Assert.Equal(["1", "2"], (await UntilAsync(account, Final, Final)).Select(deposit => deposit.Amount));
         }
         finally
         {
             settings.BalanceAddresses = usual;
         }
     }
-
-    private void ForbidTraces() => Site.Node.Fail("debug_traceBlockByHash", -32601, "the method does not exist");
-
-    private async Task<(TestAccount Account, EthereumAddress Alice)> OpenAsync()
-    {
-        var account = await Site.OpenAsync();
-        var alice = Evm(await AddressAsync(account, "alice"));
-        await SettleAsync(account);
-        return (account, alice);
-    }
-
-    // A creation whose code is PUSH20 to, SELFDESTRUCT.
-    private Task<Receipt> PayByContractAsync(EthereumAddress to, ulong wei)
-    {
-        byte[] code = [0x73, .. to.AsSpan(), 0xff];
-        return Site.Chain.TransactAsync(new EvmCall(null, code) { Value = wei }, Cancellation);
-    }
-
-    private async Task<string> RawAsync(Receipt receipt) =>
-        (await Site.Chain.CallAsync("eth_getRawTransactionByHash", receipt.Transaction.ToString())).GetString()!;
 }

@@ -5,6 +5,10 @@ public sealed partial class ChainSettings
     /// <summary>The id of an EVM chain (EIP-155). A node that reports another one isn't used.</summary>
     public ulong? ChainId { get; set; }
 
+    /// <summary>EVM: the name of the profile by which blocks are read. The wallet watches no chain that has none.</summary>
+    /// <value>That of a well-known chain.</value>
+    public string? Profile { get; set; }
+
     /// <summary>EVM: the most blocks in a page of logs.</summary>
     public int LogRange { get; set; } = 2000;
 

@@ -1,128 +1,115 @@
-using System.Collections.Concurrent;
-
 namespace VaultGrid.Chain.Evm;
 
 // What a block moves. Receipts are read rather than logs: they have no range limits, and a node that lacks them can't pass for one that
 // found nothing.
 public sealed partial class EvmChain
 {
-    private const int ReceiptsAtOnce = 8;
-
-    // On Gnosis and its test network Chiado, validators stake a token, and a withdrawal moves no coin.
-    private bool WithdrawsCoin => Settings.ChainId is not (100 or 10200);
-
     /// <summary>
-    /// The transfers of a block, as a quorum tells them. Coin that contracts paid needs <c>debug_traceBlockByHash</c>: where the nodes
-    /// forbid it, the answer has <see cref="BlockActivity.LacksTraces"/>.
+    /// The transfers of a block that a quorum agrees on, transaction by transaction. What none agrees on is named in
+    /// <see cref="BlockActivity.Unread"/>. Coin that contracts paid needs <c>debug_traceBlockByHash</c>. Nodes that limit their calls
+    /// are no reason to do without a part: the call is refused then.
     /// </summary>
     /// <param name="number">The block's height.</param>
-    /// <param name="mayLackTraces">
-    /// Also does without traces where the nodes fail to give them, as they do for an old or heavy block. Receipts that they fail to give
-    /// together are then read one by one.
-    /// </param>
+    /// <param name="isThorough">Asks one by one for the receipts and traces that the nodes fail to give together.</param>
     /// <param name="cancellationToken">Gives up waiting.</param>
-    public async Task<Outcome<BlockActivity>> ActivityAsync(ulong number, bool mayLackTraces, CancellationToken cancellationToken = default)
+    public async Task<Outcome<BlockActivity>> ReadActivityAsync(
+        ulong number,
+        bool isThorough,
+        CancellationToken cancellationToken = default
+    )
     {
-        var agreed = await _nodes.AgreeAsync(node => TransfersOfAsync(node, number, mayLackTraces), block => block, cancellationToken);
-        if (!agreed.Is(out var read, out var refusal))
+        if (!(await AgreeOnBlockAsync(number, isThorough, cancellationToken)).Is(out var block, out var refusal))
             return refusal;
-        var (activity, calls) = read;
-        if (calls.Count == 0)
-            return activity;
-        if (!Settings.Traces)
-            return activity with { LacksTraces = true };
-
-        var (isForbidden, isAsked, isLimited) = (false, false, false);
-        if ((await _nodes.AgreeAsync(TraceAsync, inner => inner, cancellationToken)).Is(out var traced, out refusal))
-            return activity with { Transfers = [.. activity.Transfers, .. traced] };
-
-        // A node that is only busy, or was not reached, may still have the traces.
-        return (isForbidden && refusal.Code == RefusalCode.ChainRefused) || (mayLackTraces && isAsked && !isLimited)
-            ? activity with
-            {
-                LacksTraces = true,
-            }
-            : refusal with
-            {
-                Detail = $"block {number} can't be traced ({refusal.Detail})",
-            };
-
-        async Task<ValueList<ValueTransfer>> TraceAsync(RpcNode node)
-        {
-            isAsked = true;
-            try
-            {
-                var traces = await node.CallAsync("debug_traceBlockByHash", activity.Hash, new JsonObject { ["tracer"] = "callTracer" });
-                return new(CallTraces.InnerTransfers(traces, calls));
-            }
-            catch (NodeException failure) when (failure.IsLimited)
-            {
-                isLimited = true;
-                throw;
-            }
-            catch (NodeException failure) when (failure.IsForbidden)
-            {
-                isForbidden = true;
-                throw;
-            }
-        }
+        return block.Calls.Count > 0 && Settings.Traces ? await TraceAsync(block, isThorough, cancellationToken) : Untraced(block);
     }
 
-    /// <summary>The transfers of a block without the coin that contracts paid. No node is asked to trace.</summary>
+    /// <summary>The same for a caller that wants a whole block, or as much as these nodes will ever give of it.</summary>
+    /// <param name="number">The block's height.</param>
+    /// <param name="mayLackTraces">Also does without the traces that the nodes fail to give, as they do for an old or heavy block.</param>
+    /// <param name="cancellationToken">Gives up waiting.</param>
+    public async Task<Outcome<BlockActivity>> ActivityAsync(
+        ulong number,
+        bool mayLackTraces,
+        CancellationToken cancellationToken = default
+    ) =>
+        (await ReadActivityAsync(number, mayLackTraces, cancellationToken)).Then<BlockActivity>(block =>
+            block.Unread is { IsLasting: false } unread && (block.LacksReceipts || !mayLackTraces)
+                ? new Refusal(RefusalCode.ChainUnavailable, $"block {number} can't be read whole: {unread.Detail}")
+                : block
+        );
+
+    /// <summary>Like <see cref="ReadActivityAsync"/>, without the coin that contracts paid. No node is asked to trace.</summary>
     public async Task<Outcome<BlockActivity>> UntracedActivityAsync(ulong number, CancellationToken cancellationToken = default) =>
-        (
-            await _nodes.AgreeAsync(node => TransfersOfAsync(node, number, isHeavy: true), block => block, cancellationToken)
-        ).Then<BlockActivity>(read => read.Activity with { LacksTraces = read.Activity.LacksTraces || read.Calls.Count > 0 });
+        (await AgreeOnBlockAsync(number, isThorough: true, cancellationToken)).Then<BlockActivity>(block => Untraced(block));
 
-    private async Task<(BlockActivity Activity, ValueList<TracedCall> Calls)> TransfersOfAsync(RpcNode node, ulong number, bool isHeavy)
+    private static BlockActivity Untraced(AgreedBlock block) =>
+        block.Calls.Count == 0 ? block.Activity : block.With([], new(BlockPart.Traces, [], "tracing is switched off") { IsLasting = true });
+
+    // A node that has fallen silent is not waited for again, where a quorum has answered in part.
+    private static bool IsAllHeard<T>(Poll<T> heard, IEnumerable<RpcNode> open)
+        where T : notnull => heard.HasQuorum && open.All(node => node.IsSilent);
+
+    // A document, because its memory is pooled.
+    private static async Task<JsonDocument> WholeBlockAsync(RpcNode node, ulong number)
     {
-        var read = await ReceiptsOfAsync(node, await WholeBlockAsync(node, number), isHeavy);
-        return (read.Activity(WithdrawsCoin), new(read.Calls()));
+        var block = await node.ReadAsync("eth_getBlockByNumber", JsonDocument.ParseValue, EvmJson.Quantity(number), true);
+        if (block?.RootElement.Count("number") == number)
+            return block;
+        block?.Dispose();
+        throw new NodeException(RefusalCode.ChainUnavailable, $"it doesn't have block {number} yet");
     }
 
-    private static async Task<JsonElement> WholeBlockAsync(RpcNode node, ulong number) =>
-        (await node.CallAsync("eth_getBlockByNumber", EvmJson.Quantity(number), true)).OrNull() is { } block
-        && block.Count("number") == number
-            ? block
-            : throw new NodeException(RefusalCode.ChainUnavailable, $"it doesn't have block {number} yet");
-
-    private static async Task<BlockTransfers> ReceiptsOfAsync(RpcNode node, JsonElement block, bool isHeavy)
+    private async Task<Outcome<AgreedBlock>> AgreeOnBlockAsync(ulong number, bool isThorough, CancellationToken cancellationToken)
     {
-        var transactions = block.GetProperty("transactions");
-        if (transactions.GetArrayLength() == 0)
-        {
-            return block.Member("gasUsed")?.Number() is { IsZero: false }
-                ? throw new NodeException(RefusalCode.ChainUnavailable, $"it gives block {block.Count("number")} without its transactions")
-                : new(block, [], []);
-        }
+        var poll = await _nodes.PollAsync(
+            node => TransfersOfAsync(node, number, isThorough),
+            (heard, open) => AgreedBlock.Of(heard) is { } block && (block.Activity.Unread is null || IsAllHeard(heard, open)),
+            cancellationToken
+        );
+        return AgreedBlock.Of(poll) is { } agreed ? agreed : poll.Failure(answer => answer.Frame);
+    }
 
-        try
-        {
-            if ((await node.CallAsync("eth_getBlockReceipts", block.Text("hash"))).OrNull() is { } all)
-                return new(block, all.EnumerateArray(), []);
-        }
-        catch (NodeException failure) when (failure.Code == RefusalCode.ChainRefused || (isHeavy && !failure.IsLimited))
-        {
-            // Older nodes lack the method, and gateways limit the size of its answer and its time.
-        }
+    private async Task<BlockTransfers> TransfersOfAsync(RpcNode node, ulong number, bool isThorough)
+    {
+        using var whole = await WholeBlockAsync(node, number);
+        var block = new ListedBlock(whole.RootElement);
+        var receipts = new BlockReceipts(block);
+        await receipts.ReadAsync(node, isThorough);
+        return new(block, receipts, EvmProfile.Of(Settings) ?? EvmProfile.Ethereum);
+    }
 
-        var (receipts, tooLarge) = (new List<JsonElement?>(), new ConcurrentBag<Hash256>());
-        foreach (var some in transactions.EnumerateArray().Chunk(ReceiptsAtOnce))
-            receipts.AddRange(await Task.WhenAll(some.Select(ReceiptOfAsync)));
-        return new(block, receipts.OfType<JsonElement>(), [.. tooLarge]);
-
-        // Anybody can fill a receipt with logs, and that must not stop all deposits for good.
-        async Task<JsonElement?> ReceiptOfAsync(JsonElement transaction)
-        {
-            try
+    private async Task<Outcome<BlockActivity>> TraceAsync(AgreedBlock block, bool isThorough, CancellationToken cancellationToken)
+    {
+        var poll = await _nodes.PollAsync(
+            async node =>
             {
-                return (await node.CallAsync("eth_getTransactionReceipt", transaction.Text("hash"))).OrNull();
-            }
-            catch (NodeException failure) when (failure.IsTooLarge)
-            {
-                tooLarge.Add(transaction.Hash("hash"));
-                return null;
-            }
+                var traces = new BlockTraces(block);
+                await traces.ReadAsync(node, isThorough);
+                return traces;
+            },
+            (heard, open) => Agreed(heard).All(paid => paid is not null) || IsAllHeard(heard, open),
+            cancellationToken
+        );
+        if (!poll.HasQuorum)
+        {
+            var refusal = poll.Failure(_ => 0);
+            return refusal with { Detail = $"block {block.Activity.Number} can't be traced ({refusal.Detail})" };
         }
+
+        var traced = Agreed(poll).ToList();
+        var missing = block.Calls.Where((_, place) => traced[place] is null).Select(call => call.Transaction.ToString()).ToList();
+        var failures = poll.Values.Select(traces => traces.Failure).OfType<NodeException>().ToList();
+        var untraced = new UnreadPart(
+            BlockPart.Traces,
+            failures.Count > 0 && missing.Count == traced.Count ? [] : missing,
+            failures.FirstOrDefault()?.Message ?? "no quorum of the blockchain nodes gives the same trace"
+        )
+        {
+            IsLasting = Settings.Nodes.Count - failures.Count(failure => failure.IsForbidden) < _nodes.Quorum,
+        };
+        return block.With(traced.OfType<ValueList<ValueTransfer>>().SelectMany(paid => paid), missing.Count > 0 ? untraced : null);
+
+        IEnumerable<ValueList<ValueTransfer>?> Agreed(Poll<BlockTraces> heard) =>
+            block.Calls.Select(call => heard.AgreedOn(traces => traces.TransfersOf(call)));
     }
 }

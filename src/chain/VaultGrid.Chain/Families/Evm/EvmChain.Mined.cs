@@ -11,10 +11,13 @@ public sealed partial class EvmChain
     {
         return await _nodes.AgreeAsync(ListAsync, listed => listed, cancellationToken);
 
-        async Task<IReadOnlyList<MinedTransaction>> ListAsync(RpcNode node) =>
-            new ValueList<MinedTransaction>(
-                (await WholeBlockAsync(node, number)).GetProperty("transactions").EnumerateArray().Select(MinedTransaction.Of)
+        async Task<IReadOnlyList<MinedTransaction>> ListAsync(RpcNode node)
+        {
+            using var block = await WholeBlockAsync(node, number);
+            return new ValueList<MinedTransaction>(
+                block.RootElement.GetProperty("transactions").EnumerateArray().Select(MinedTransaction.Of)
             );
+        }
     }
 
     /// <summary>

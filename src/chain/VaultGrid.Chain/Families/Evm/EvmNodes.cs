@@ -24,6 +24,8 @@ internal sealed class EvmNodes : NodeFamily
     {
         if (settings.ChainId is 0 or > EthereumChain.MaxNumber)
             yield return $"ChainId is 1 to {EthereumChain.MaxNumber}";
+        if (settings.Profile is not null && EvmProfile.Of(settings) is null)
+            yield return $"Profile is one of {EvmProfile.Names}";
         if (settings.BalanceAddresses is < 0 or > 100_000)
             yield return "BalanceAddresses is 0 to 100000";
         if (settings.LogRange < 1)

@@ -37,16 +37,30 @@ internal sealed partial class ChainWatcher
         if (!(await FindForkAsync(top, cancellationToken)).Is(out var fork, out refusal))
             return refusal;
 
-        // Where the nodes are back on the blocks that were read, nothing is undone.
-        var change = fork.Number == top ? Begin(_state) : await UndoAsync(fork, head, cancellationToken);
-        change.State = change.State with { Alarm = null };
-        change.Clear(DeepReorganisation, alarm);
-        return await CommitAsync(change);
+        return await ChangeAsync(visit: null, async change =>
+        {
+            // Where the nodes are back on the blocks that were read, nothing is undone.
+            if (fork.Number != top)
+                await UndoAsync(change, fork, head, cancellationToken);
+            change.State = change.State with { Alarm = null };
+            change.Clear(DeepReorganisation, alarm);
+            return true;
+        });
     }
+
+    /// <summary>Stops trying the overdue blocks up to a height, as far as they are final.</summary>
+    public async Task<Refusal?> GiveUpAsync(ulong through, CancellationToken cancellationToken) =>
+        await LoadAsync(cancellationToken)
+            ? await ChangeAsync(change =>
+                change.List(_state.Unread.Without(new(0, Math.Min(through, _state.Final)), entry => entry.IsOverdue))
+            )
+            : null;
 
     // At a final block, so that no ordinary reorganisation reaches below the first that is kept. Stored with the first account.
     private async Task<Refusal?> StartAsync()
     {
+        if (chain.Unprofiled is { } unprofiled)
+            return new Refusal(RefusalCode.InputUnsupported, unprofiled);
         if (!(await chain.FinalHeightAsync()).Is(out var final, out var refusal))
             return refusal;
         if (!(await chain.BlockHashAsync(final)).Is(out var hash, out refusal))
@@ -86,12 +100,18 @@ internal sealed partial class ChainWatcher
             {
                 NeedsProof = account.Key is null ? true : null,
             });
-        return CommitAsync(new WatchChange(_state, time.GetUtcNow()) { Addresses = [.. addresses] });
+        return ChangeAsync(change => change.Addresses = [.. addresses]);
     }
 
-    // An account's new rescan takes the place of its last, so one that began too early can be cut short.
-    private async Task<Refusal?> BeginRescanAsync(Rescan rescan) =>
-        _state.Rescan is { } running && running.Account != rescan.Account
-            ? new Refusal(RefusalCode.WalletConflict, $"another account's rescan is at block {running.Next}; try again when it ends")
-            : await CommitAsync(Begin(_state with { Rescan = rescan }));
+    // An account's new rescan takes the place of its last, so one that began too early can be cut short. It ends at today's tip, except
+    // where a coin that it finds may be spent in any later block.
+    private Task<Refusal?> BeginRescanAsync(Rescan rescan) =>
+        ChangeAsync(change =>
+        {
+            var others = _state.Rescans.RemoveAll(other => other.Account == rescan.Account);
+            change.State = change.State with
+            {
+                Rescans = others.Add(rescan with { Through = chain.IsReadInOrder ? null : _state.Tip.Number }),
+            };
+        });
 }

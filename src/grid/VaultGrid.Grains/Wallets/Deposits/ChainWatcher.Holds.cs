@@ -37,9 +37,7 @@ internal sealed partial class ChainWatcher
         var renewed = DecimalsCheck.HoldOf(hold.Account, token, doubt);
         if (doubt.Code != RefusalCode.ChainMismatch || renewed == hold)
             return null;
-        var change = Begin(_state);
-        change.Hold(renewed);
-        return await CommitAsync(change);
+        return await ChangeAsync(change => change.Hold(renewed));
     }
 
     // The hold ends in the commit of its last deposits, so a restart leaves none behind.
@@ -47,11 +45,14 @@ internal sealed partial class ChainWatcher
     {
         for (var hasMore = true; hasMore; )
         {
-            var change = Begin(_state);
-            hasMore = await Book.ReleaseAsync(change, hold.Account, token, cancellationToken);
-            if (!hasMore)
-                change.EndHold(hold);
-            if (await CommitAsync(change) is { } overtaken)
+            var overtaken = await ChangeAsync(visit: null, async change =>
+            {
+                hasMore = await Book.ReleaseAsync(change, hold.Account, token, cancellationToken);
+                if (!hasMore)
+                    change.EndHold(hold);
+                return true;
+            });
+            if (overtaken is not null)
                 return overtaken;
         }
 

@@ -8,9 +8,9 @@ internal sealed partial class ChainWatcher
 
     // Only deposit addresses are searched: without its transaction, a coin on the account's own could be change.
     // A coin gets the id that its block gives it, so a later rescan with the block counts nothing twice.
-    private async Task<Refusal?> SkipPrunedAsync(Refusal unread, CancellationToken cancellationToken)
+    private async Task<Refusal?> SkipPrunedAsync(Rescan rescan, Refusal unread, CancellationToken cancellationToken)
     {
-        if (chain.PrunedHistory is not { } pruned || _state.Rescan is not { } rescan)
+        if (chain.PrunedHistory is not { } pruned)
             return unread;
         if (!(await pruned.OldestBlockAsync(cancellationToken)).Is(out var oldest, out _) || oldest <= rescan.Next)
             return unread;
@@ -23,15 +23,17 @@ internal sealed partial class ChainWatcher
                 return refusal;
             foreach (var block in blocks)
             {
-                if (await RecordAsync(Begin(_state), block, rescan, cancellationToken) is { } unrecorded)
+                if (await RecordAsync(block, Visit() with { Account = rescan.Account }, cancellationToken) is { } unrecorded)
                     return unrecorded;
             }
 
             after = last.Reference!;
         }
 
-        var change = Begin(_state with { Rescan = rescan with { Next = through + 1 } });
-        change.Raise("pruned", $"blocks {rescan.Next} to {through} are pruned: a rescan has found only deposits there that are unspent");
-        return await CommitAsync(change);
+        return await ChangeAsync(change =>
+        {
+            Advance(change, rescan, through + 1);
+            change.Raise("pruned", $"blocks {rescan.Next} to {through} are pruned: a rescan found only the unspent deposits there");
+        });
     }
 }

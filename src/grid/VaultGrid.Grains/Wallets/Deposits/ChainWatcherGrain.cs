@@ -10,15 +10,16 @@ namespace VaultGrid.Grains.Wallets;
 internal sealed partial class ChainWatcherGrain(
     IDepositStore store,
     IWalletStore accounts,
+    IReconciliationStore reconciliations,
     WalletChains chains,
     TimeProvider time,
     ILogger<ChainWatcherGrain> logger
 ) : Grain, IChainWatcherGrain
 {
     private readonly Turns _turns = new();
+    private readonly Loop _following = new();
+    private readonly Loop _catchingUp = new();
     private ChainWatcher? _watcher;
-    private IGrainTimer? _following;
-    private Refusal? _trouble;
     private string? _alarm;
 
     private string Chain => this.GetPrimaryKeyString();
@@ -31,6 +32,9 @@ internal sealed partial class ChainWatcherGrain(
     public Task<Answer<WatchReport>> ResumeAsync(CancellationToken cancellationToken) =>
         RunAsync(watcher => watcher.ResumeAsync(cancellationToken), cancellationToken);
 
+    public Task<Answer<WatchReport>> GiveUpAsync(ulong through, CancellationToken cancellationToken) =>
+        RunAsync(watcher => watcher.GiveUpAsync(through, cancellationToken), cancellationToken);
+
     private async Task<Answer<WatchReport>> RunAsync(Func<ChainWatcher, Task<Refusal?>>? command, CancellationToken cancellationToken)
     {
         cancellationToken.ThrowIfCancellationRequested();
@@ -40,15 +44,19 @@ internal sealed partial class ChainWatcherGrain(
             return refusal;
         }
 
-        var watcher = _watcher ??= new ChainWatcher(chain, store, accounts, new AccountTokens(chain, accounts, GrainFactory), time);
+        var watcher = _watcher ??= new ChainWatcher(
+            chain,
+            store,
+            accounts,
+            reconciliations,
+            new AccountTokens(chain, accounts, GrainFactory),
+            time
+        );
         if (command is not null && await _turns.TakeAsync(() => command(watcher)) is { } refused)
             return refused;
         var state = await store.FindWatchAsync(Chain, cancellationToken);
-        if (state is not null)
-            _following ??= this.RegisterGrainTimer(
-                FollowAsync,
-                new GrainTimerCreationOptions(TimeSpan.Zero, chain.PollInterval) { KeepAlive = true, Interleave = true }
-            );
+        if (state is not null && _following.Timer is null)
+            Start(chain);
         if (state?.Alarm is { } alarm && alarm != _alarm)
             LogAlarm(logger, Chain, alarm);
         _alarm = state?.Alarm;
@@ -58,24 +66,43 @@ internal sealed partial class ChainWatcherGrain(
             State = state,
             Head = watcher.Head,
             CaughtUp = watcher.CaughtUp,
-            Problem = _trouble?.Detail,
+            Problem = (_following.Trouble ?? _catchingUp.Trouble)?.Detail,
             WantsTraces = chain.WantsTraces,
+            Warning = state is null ? null : chain.Unprofiled,
         };
     }
 
-    // Each step takes a turn of its own, so that commands get in while the watcher catches up.
-    private async Task FollowAsync(CancellationToken cancellationToken)
+    private void Start(ChainLink chain)
+    {
+        var eachPoll = new GrainTimerCreationOptions(TimeSpan.Zero, chain.PollInterval) { KeepAlive = true, Interleave = true };
+        _following.Timer = this.RegisterGrainTimer(FollowAsync, eachPoll);
+        _catchingUp.Timer = this.RegisterGrainTimer(CatchUpAsync, eachPoll);
+        if (chain.Unprofiled is { } unprofiled)
+            LogUnprofiled(logger, unprofiled);
+    }
+
+    // Each step takes a turn of its own, so that commands get in between.
+    private Task FollowAsync(CancellationToken cancellationToken) =>
+        RepeatAsync(_following, () => _turns.TakeAsync(() => _watcher!.StepAsync(cancellationToken)), cancellationToken);
+
+    private async Task CatchUpAsync(CancellationToken cancellationToken)
+    {
+        if (_watcher!.HasBacklog)
+            await RepeatAsync(_catchingUp, () => _watcher.CatchUpAsync(cancellationToken), cancellationToken);
+        else
+            _catchingUp.Trouble = null;
+    }
+
+    private async Task RepeatAsync(Loop loop, Func<Task<Outcome<bool>>> take, CancellationToken cancellationToken)
     {
         try
         {
             for (var hasMore = true; hasMore && !cancellationToken.IsCancellationRequested; )
             {
-                var step = await GrainFactory.Journal().CheckAllAsync(cancellationToken) is { } hold
-                    ? hold.ToRefusal()
-                    : await _turns.TakeAsync(() => _watcher!.StepAsync(cancellationToken));
-                if (step.Refusal is { } trouble && trouble.Code != _trouble?.Code)
+                var step = await GrainFactory.Journal().CheckAllAsync(cancellationToken) is { } hold ? hold.ToRefusal() : await take();
+                if (step.Refusal is { } trouble && trouble.Code != loop.Trouble?.Code)
                     LogHeldUp(logger, Chain, trouble.Detail);
-                (_trouble, hasMore) = (step.Refusal, step is { Refusal: null, Value: true });
+                (loop.Trouble, hasMore) = (step.Refusal, step is { Refusal: null, Value: true });
             }
         }
         catch (SiloUnavailableException)
@@ -84,7 +111,7 @@ internal sealed partial class ChainWatcherGrain(
         }
         catch (Exception exception) when (exception.MayPass())
         {
-            _trouble = new Refusal(RefusalCode.GridUnavailable, "the silo's database or another silo doesn't answer");
+            loop.Trouble = new Refusal(RefusalCode.GridUnavailable, "the silo's database or another silo doesn't answer");
             LogInterrupted(logger, exception, Chain);
         }
     }
@@ -97,4 +124,15 @@ internal sealed partial class ChainWatcherGrain(
 
     [LoggerMessage(EventId = 7153, Level = LogLevel.Error, Message = "No deposit on {Chain} is credited until it is resumed: {Alarm}")]
     private static partial void LogAlarm(ILogger logger, string chain, string alarm);
+
+    [LoggerMessage(EventId = 7155, Level = LogLevel.Warning, Message = "A watched chain is read like Ethereum: {Why}")]
+    private static partial void LogUnprofiled(ILogger logger, string why);
+
+    private sealed class Loop
+    {
+        public IGrainTimer? Timer { get; set; }
+
+        /// <summary>What held its last step up.</summary>
+        public Refusal? Trouble { get; set; }
+    }
 }

@@ -15,6 +15,9 @@ public interface IDepositStore
     /// <summary>The hash of the block that was read at a height; null where none is kept.</summary>
     Task<string?> FindBlockAsync(string chain, ulong number, CancellationToken cancellationToken);
 
+    /// <summary>The newest block that is kept at or below a height.</summary>
+    Task<ChainBlock?> FindBlockUpToAsync(string chain, ulong number, CancellationToken cancellationToken);
+
     /// <summary>Adds deposit addresses, but none whose reference has one in its account, or which is given out on its chain.</summary>
     Task AddAddressesAsync(IReadOnlyList<WatchedAddress> addresses);
 
@@ -83,6 +86,16 @@ public interface IDepositStore
         ulong throughBlock,
         CancellationToken cancellationToken
     );
+
+    /// <summary>The movements of these addresses in some blocks, of any account and chain, lost ones too.</summary>
+    Task<IReadOnlyList<Movement>> ListMovementsAtAsync(
+        IEnumerable<string> addresses,
+        BlockRange blocks,
+        CancellationToken cancellationToken
+    );
+
+    /// <summary>The same of one address, for those whose <see cref="Movement.Span"/> ends at or above a height.</summary>
+    Task<IReadOnlyList<Movement>> ListSpansAsync(string address, ulong height, CancellationToken cancellationToken);
 
     /// <summary>Those of these transactions that the wallet has sent.</summary>
     Task<IReadOnlyList<SentTransaction>> FindSentAsync(string chain, IEnumerable<string> hashes, CancellationToken cancellationToken);

@@ -19,7 +19,11 @@ internal sealed class MovementBook(string chain, IDepositStore store, DecimalsCh
             {
                 var seen = movement with { Number = stored?.Number ?? 0, Seen = stored?.Seen ?? default };
                 seen = seen with { Due = Math.Max(seen.Due!.Value, deadline) };
-                entered.Add(await AdvanceAsync(change, seen, MovementState.Seen, cancellationToken));
+                seen = await AdvanceAsync(change, seen, MovementState.Seen, cancellationToken);
+
+                // In a gap that is filled, a block may be final already, and counts as settled once it is off the list.
+                var isFinal = deadline == 0 && seen.Due <= change.State.Final;
+                entered.Add(isFinal ? await AdvanceAsync(change, seen, MovementState.Final, cancellationToken) : seen);
             }
             else if (stored is { State: MovementState.Final, Due: not null })
             {

@@ -14,13 +14,10 @@ internal sealed class MovementFinder(ChainLink chain, IDepositStore store, IWall
     public static string IdAfter(string lost) => IdOf($"after {lost}");
 
     /// <summary>The movements in the block's order, spent coins last. None has a state yet.</summary>
-    public async Task<Outcome<List<Movement>>> FindAsync(BlockActivity block, Rescan? rescan, CancellationToken cancellationToken)
+    public async Task<Outcome<List<Movement>>> FindAsync(BlockActivity block, BlockVisit visit, CancellationToken cancellationToken)
     {
         var parties = block.Transfers.SelectMany(transfer => new[] { transfer.From, transfer.To }).OfType<string>();
-        var watchers = (await store.FindAddressesAsync(parties, cancellationToken))
-            .Where(address => address.Chain == chain.Id)
-            .Where(address => rescan is null || address.Account == rescan.Account || address.FirstBlock <= block.Number)
-            .ToLookup(address => (string?)address.Address);
+        var watchers = (await WatchersAsync(parties, block.Number, visit, cancellationToken)).ToLookup(address => (string?)address.Address);
 
         var (found, assets) = (new List<Movement>(), new Dictionary<string, ChainAssets>());
         foreach (var transfer in block.Transfers)
@@ -34,11 +31,20 @@ internal sealed class MovementFinder(ChainLink chain, IDepositStore store, IWall
             }
         }
 
-        if (rescan is not null)
-            await DropCountedAsync(block, found, cancellationToken);
         found.AddRange(await SpendsAsync(block, found, cancellationToken));
         return await ClassifyAsync(found, cancellationToken);
     }
+
+    /// <summary>Whoever watches one of these addresses in a block.</summary>
+    public async Task<IEnumerable<WatchedAddress>> WatchersAsync(
+        IEnumerable<string> addresses,
+        ulong block,
+        BlockVisit visit,
+        CancellationToken cancellationToken
+    ) =>
+        (await store.FindAddressesAsync(addresses, cancellationToken)).Where(address =>
+            address.Chain == chain.Id && visit.Counts(address, block)
+        );
 
     private static string IdOf(string identity) =>
         Convert.ToHexStringLower(Hash256.Sha256(Encoding.UTF8.GetBytes(identity)).AsSpan()[..16]);
@@ -46,7 +52,7 @@ internal sealed class MovementFinder(ChainLink chain, IDepositStore store, IWall
     private static string IdOf(string account, string? transaction, string position, string address, AssetUnit asset, UInt256 amount) =>
         IdOf($"{account}\n{transaction}\n{position}\n{address}\n{asset.Contract}\n{amount}");
 
-    private static Movement MovementOf(BlockActivity block, ValueTransfer transfer, WatchedAddress address, AssetUnit asset)
+    public static Movement MovementOf(BlockActivity block, ValueTransfer transfer, WatchedAddress address, AssetUnit asset)
     {
         var isIncoming = transfer.To == address.Address;
         var outgoing = transfer.To is null ? MovementKind.Fee : MovementKind.Outgoing;
@@ -105,17 +111,6 @@ internal sealed class MovementFinder(ChainLink chain, IDepositStore store, IWall
         if (read.TryGetValue(account, out var assets))
             return assets;
         return (await tokens.OfAsync(account, cancellationToken)).Then<ChainAssets>(known => read[account] = known);
-    }
-
-    // Coin that contracts paid has other ids by a trace than by the balance. The way in which it was first found stands.
-    private async Task DropCountedAsync(BlockActivity block, List<Movement> found, CancellationToken cancellationToken)
-    {
-        foreach (var account in found.Select(movement => movement.Account).Distinct().ToList())
-        {
-            var stored = await store.ListMovementsAsync(account, block.Number, block.Number, cancellationToken);
-            var counted = stored.Where(movement => movement.State != MovementState.Lost).ToLookup(movement => movement.Address);
-            found.RemoveAll(movement => counted[movement.Address].Any(other => UnexplainedCoin.Overlap(movement, other)));
-        }
     }
 
     // A coin may be made and spent in one block.

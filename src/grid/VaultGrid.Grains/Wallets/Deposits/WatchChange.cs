@@ -7,12 +7,15 @@ namespace VaultGrid.Grains.Wallets;
 /// <param name="now">Its time.</param>
 public sealed class WatchChange(ChainWatchState before, DateTimeOffset now)
 {
-    // Untraced blocks that lie closer together are one gap.
+    // Unread blocks that lie closer together are one gap.
     private const ulong GapsApart = 32;
 
-    private const string DecimalsAlarm = "decimals";
+    private const string DecimalsAlarm = "decimals",
+        UnreadAlarm = "untraced",
+        BalanceAlarm = "balance";
 
     private readonly List<Movement> _movements = [];
+    private readonly List<ChainBlock> _blocks = [];
     private readonly List<NewEvent> _events = [];
     private readonly Dictionary<string, byte[]> _sources = [];
 
@@ -20,10 +23,13 @@ public sealed class WatchChange(ChainWatchState before, DateTimeOffset now)
     public ChainWatchState State { get; internal set; } = before with { Version = before.Version + 1 };
 
     /// <summary>An account's own addresses, which are watched from now on.</summary>
-    public IReadOnlyList<WatchedAddress> Addresses { get; internal init; } = [];
+    public IReadOnlyList<WatchedAddress> Addresses { get; internal set; } = [];
 
     /// <summary>New and changed movements. Of two with one id, the later counts.</summary>
     public IReadOnlyList<Movement> Movements => _movements;
+
+    /// <summary>Blocks below the tip whose hashes are kept from now on.</summary>
+    public IReadOnlyList<ChainBlock> Blocks => _blocks;
 
     /// <summary>The Bitcoin transactions that made coins on deposit addresses, by id.</summary>
     public IReadOnlyDictionary<string, byte[]> Sources => _sources;
@@ -88,25 +94,39 @@ public sealed class WatchChange(ChainWatchState before, DateTimeOffset now)
         _events.Add(NewEvent.AlarmCleared(hold.Account, State.Version, now, notice));
     }
 
+    /// <summary>Keeps the hash of a block below the tip, unless its height has one.</summary>
+    internal void Keep(ChainBlock block) => _blocks.Add(block);
+
     /// <summary>
-    /// Notes that a block was read without traces. Where they are wanted, an old gap that can't be closed hides no new one.
+    /// Takes another list of unread blocks. Each gap that becomes overdue raises the alarm, so that an old one hides no new one; where
+    /// traces aren't wanted, only the first without them does.
     /// </summary>
-    internal void LackTraces(ulong block, bool areWanted)
+    internal void List(ImmutableList<UnreadBlocks> unread, bool wantsTraces = true)
     {
-        if (State.Untraced is null || (areWanted && block > State.Untraced.Through + GapsApart))
-            Raise("untraced", $"block {block} was read without traces: coin that contracts pay is not found until it is rescanned");
-        var (from, through) = State.Untraced ?? new BlockRange(block, block);
-        State = State with { Untraced = new(Math.Min(from, block), Math.Max(through, block)) };
+        var known = State.Unread.FindAll(entry => entry.IsOverdue);
+        State = State with { Unread = unread };
+        if (unread.Find(entry => entry.IsOverdue && !known.Exists(other => IsOneGap(entry, other))) is { } news)
+            Raise(UnreadAlarm, $"{news.Words()}: deposits there may be missing, and the watcher goes on trying");
+        else if (known.Count > 0 && !unread.Exists(entry => entry.IsOverdue))
+            Clear(UnreadAlarm, "no unread block is overdue any more");
+
+        bool IsOneGap(UnreadBlocks one, UnreadBlocks other) =>
+            one.Cause == other.Cause
+            && (
+                (one.From <= other.Through + GapsApart && other.From <= one.Through + GapsApart)
+                || (one.Cause == UnreadCause.Traces && !wantsTraces)
+            );
     }
 
-    /// <summary>Notes that a block was read again, with traces.</summary>
-    internal void GainTraces(ulong block)
+    /// <summary>Tells of addresses whose balances have contradicted a block, with one alarm for each account.</summary>
+    internal void Contradict(IReadOnlyList<BalanceDifference> differences)
     {
-        if (State.Untraced is not { } range || range.From != block)
-            return;
-        State = State with { Untraced = block < range.Through ? range with { From = block + 1 } : null };
-        if (State.Untraced is null)
-            Clear("untraced", $"all blocks through {block} are traced");
+        State = State with { Differences = State.Differences + differences.Count };
+        foreach (var (account, detail) in differences.DistinctBy(difference => difference.Account))
+        {
+            var notice = new AlarmNotice(BalanceAlarm, $"{detail}; the lesser is credited") { Chain = State.Chain };
+            _events.Add(NewEvent.AlarmRaised(account, State.Version, now, notice));
+        }
     }
 
     private ImmutableList<TokenHold> HoldsBeside(TokenHold hold) =>

@@ -41,7 +41,13 @@ internal abstract class ChainLink : IDisposable
     /// </summary>
     public abstract bool RemembersSpends { get; }
 
-    /// <summary>Null where blocks tell all that they move.</summary>
+    /// <summary>True where a block is understood only after all before it, because it spends coins that they made.</summary>
+    public abstract bool IsReadInOrder { get; }
+
+    /// <summary>Why it isn't known what this chain's blocks mean; null where it is.</summary>
+    public virtual string? Unprofiled => null;
+
+    /// <summary>Null where blocks prove all that they move.</summary>
     public virtual IBalanceHistory? BalanceHistory => null;
 
     /// <summary>Null where a rescan can't do without the blocks.</summary>
@@ -91,8 +97,8 @@ internal abstract class ChainLink : IDisposable
     /// <summary>The hash of the block at a height, spelled as in receipts; <c>chain.unknown</c> where the chain is shorter.</summary>
     public abstract Task<Outcome<string>> BlockHashAsync(ulong height);
 
-    /// <summary>All that a block moves. Where it may lack traces, a failure to get them is put up with.</summary>
-    public abstract Task<Outcome<BlockActivity>> ActivityAsync(ulong height, bool mayLackTraces, CancellationToken cancellationToken);
+    /// <summary>What can be read of all that a block moves. A thorough reading takes more calls for what the nodes fail to give.</summary>
+    public abstract Task<Outcome<BlockActivity>> ActivityAsync(ulong height, bool isThorough, CancellationToken cancellationToken);
 
     /// <summary>The addresses that make up an account's own balance.</summary>
     public abstract IEnumerable<(string Address, string Path)> OwnAddresses(WalletAccount account);
@@ -100,12 +106,12 @@ internal abstract class ChainLink : IDisposable
     /// <summary>Spells an account's deposit addresses, and refuses those from which its key could not spend.</summary>
     public abstract Func<DerivationPath, ExtendedPublicKey, Outcome<string>> DepositAddresses(WalletAccount account, WalletKey key);
 
-    /// <summary>What all addresses of an account hold: at the preferred block where the nodes can tell, else at their newest.</summary>
+    /// <summary>What all addresses of an account hold: at the first of these blocks that the nodes can tell, or at their newest.</summary>
     public abstract Task<Outcome<ChainHoldings>> HoldingsAsync(
         WalletAccount account,
         IAsyncEnumerable<string> depositAddresses,
         IReadOnlyList<AssetUnit> assets,
-        ulong? preferredBlock,
+        IReadOnlyList<ulong> blocks,
         CancellationToken cancellationToken
     );
 

@@ -105,7 +105,7 @@ internal sealed partial class WalletJournalGrain
         return isDone ? recovery : null;
     }
 
-    // What a repair has left for later. A chain takes one rescan at a time, and refuses the next until that has ended.
+    // What a repair has left for later.
     private Task<bool> TidyAsync() =>
         TryAsync(async () =>
         {

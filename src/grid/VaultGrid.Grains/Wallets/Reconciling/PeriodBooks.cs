@@ -12,6 +12,7 @@ internal sealed class PeriodBooks
     private readonly WalletAccount _account;
     private readonly List<Payment> _ended;
     private readonly List<Movement> _incoming;
+    private readonly List<Movement> _strayed;
 
     // Sweeps and change: the account's own transactions, and those of its addresses that they paid.
     private readonly HashSet<(string Transaction, string Address)> _kept;
@@ -25,7 +26,10 @@ internal sealed class PeriodBooks
         _account = account;
         _ended = [.. payments.Where(payment => payment.HasEnded() && payment.Receipt is not null)];
         var own = _ended.Select(payment => payment.Receipt!.Hash).ToHashSet();
-        var final = movements.Where(IsOnChain).ToList();
+
+        // A block's reward is still only seen in a final block.
+        var final = movements.Where(movement => movement.IsOnChain()).ToList();
+        _strayed = [.. final.Where(movement => !movement.IsIncoming() && !own.Contains(movement.Transaction ?? ""))];
         var incoming = final
             .Where(movement => movement.IsIncoming())
             .ToLookup(movement => movement.Kind == MovementKind.Internal && own.Contains(movement.Transaction ?? ""));
@@ -42,6 +46,13 @@ internal sealed class PeriodBooks
 
     /// <summary>A payment in the period's blocks whose end the wallet hasn't recorded yet.</summary>
     public Payment? Unsettled { get; }
+
+    /// <summary>The addresses from which an asset has left in transactions that aren't the wallet's, with how much.</summary>
+    public IEnumerable<AddressDifference> SpentOutside(AssetUnit asset) =>
+        _strayed
+            .Where(movement => movement.Asset.Contract == asset.Contract)
+            .GroupBy(movement => (movement.Address, movement.Reference))
+            .Select(left => new AddressDifference(left.Key.Address, left.Key.Reference, asset.Contract, 0, Tally.Of(left).Went));
 
     /// <summary>Compares the books with the chain's balance.</summary>
     /// <param name="held">The balance after the period's last block.</param>
@@ -70,10 +81,6 @@ internal sealed class PeriodBooks
             Problem = held.Problem,
         };
     }
-
-    // A block's reward is still only seen in a final block. One that is final and due has lost its block, and waits to be found again.
-    private static bool IsOnChain(Movement movement) =>
-        movement is { State: MovementState.Seen } or { State: MovementState.Final, Due: null };
 
     private UInt256 Received(MovementKind kind, string? contract) =>
         _incoming

@@ -33,18 +33,24 @@ internal sealed class Reconciler(
         if (!(await FirstBlockAsync(cancellationToken)).Is(out var first, out var refusal))
             return refusal;
         var watch = await deposits.FindWatchAsync(account.Chain, cancellationToken);
-        if (watch is not { Alarm: null, Rescan: null })
+        if (watch is not { Alarm: null })
             return current with { Detail = watch?.Alarm is null ? "waits for the chain's watcher" : "waits until the watcher is resumed" };
+        if (watch.Unread.Find(entry => entry.IsAwaited() && !(entry.From > current.Holdings?.Block.Number)) is { } awaited)
+            return current with { Detail = $"waits until the watcher has read {awaited.Blocks()}" };
         if (current.Holdings?.Block.Number > watch.Final)
             return current with { Detail = $"waits until block {current.Holdings.Block.Number} is final" };
 
         if (!(await PreviousAsync(current.Number, cancellationToken)).Is(out var previous, out refusal))
             return refusal;
         var from = previous is [var last] ? last.Holdings!.Block.Number + 1 : first;
+
+        // A rescan that is still in earlier periods may take days.
+        if (watch.RescanOf(account.Name)?.Next >= from)
+            return current with { Detail = "waits for the account's rescan" };
         var carried = previous.SelectMany(one => one.Assets).ToList();
         if (current.Holdings is not { } holdings)
         {
-            return (await CountAsync(from, watch.Final, carried, cancellationToken)).Then<Reconciliation>(counted =>
+            return (await CountAsync(from, watch, previous.SingleOrDefault(), cancellationToken)).Then<Reconciliation>(counted =>
                 current with
                 {
                     Holdings = counted,
@@ -67,12 +73,17 @@ internal sealed class Reconciler(
         );
         if (books.Unsettled is { } payment)
             return current with { Detail = $"waits until the wallet has recorded the end of payment {payment.Id}" };
+        ImmutableArray<AssetAccounting> assets = [.. holdings.Assets.Select(held => books.Close(held, OpeningOf(held.Asset, carried)))];
+        var robbed = assets
+            .Where(figures => !figures.Shortfall.IsZero)
+            .SelectMany(figures => books.SpentOutside(figures.Asset).Take(AddressSurvey.MostNamed));
         return current with
         {
             Finished = time.GetUtcNow(),
             Detail = null,
             FromBlock = from,
-            Assets = [.. holdings.Assets.Select(held => books.Close(held, OpeningOf(held.Asset, carried)))],
+            Holdings = holdings with { Differences = (holdings.Differences ?? []).AddRange(robbed) is [_, ..] named ? named : null },
+            Assets = assets,
         };
     }
 
@@ -99,8 +110,8 @@ internal sealed class Reconciler(
 
     private async Task<Outcome<ChainHoldings>> CountAsync(
         ulong from,
-        ulong final,
-        List<AssetAccounting> carried,
+        ChainWatchState watch,
+        Reconciliation? previous,
         CancellationToken cancellationToken
     )
     {
@@ -108,14 +119,15 @@ internal sealed class Reconciler(
             return refusal;
 
         // A token stays in the books when the key's rules drop it.
-        var assets = known.All.Select(known.UnitOf).Concat(carried.Select(before => before.Asset)).DistinctBy(asset => asset.Contract);
-        return await chain.HoldingsAsync(
-            account,
-            AddressesAsync(cancellationToken),
-            [.. assets],
-            final + 1 >= from ? final : null,
-            cancellationToken
-        );
+        var assets = known
+            .All.Select(known.UnitOf)
+            .Concat((previous?.Assets ?? []).Select(before => before.Asset))
+            .DistinctBy(asset => asset.Contract);
+        ulong[] blocks = watch.Final + 1 >= from ? [watch.Final, watch.Tip.Number] : [watch.Tip.Number];
+        var counted = await chain.HoldingsAsync(account, AddressesAsync(cancellationToken), [.. assets], blocks, cancellationToken);
+        return counted.Is(out var holdings, out _) && chain.BalanceHistory is { } history
+            ? await new AddressSurvey(account, history, deposits, holdings).RunAsync(previous?.Holdings, cancellationToken)
+            : counted;
     }
 
     private async IAsyncEnumerable<string> AddressesAsync([EnumeratorCancellation] CancellationToken cancellationToken)

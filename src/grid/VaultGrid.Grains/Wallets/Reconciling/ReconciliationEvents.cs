@@ -23,7 +23,13 @@ internal static class ReconciliationEvents
     public static string Differences(Reconciliation finished)
     {
         var each = finished.Assets.Where(asset => asset.HasDifference()).Select(Words);
-        return $"at block {finished.Holdings!.Block.Number} the chain has {string.Join(" and ", each)} than the books";
+        var where = finished.Holdings!.Differences?.Select(named => named.Address).Distinct().ToList() switch
+        {
+            [var only] => $", on {only}",
+            [var first, .. var others] => $", on {first} and {others.Count} more",
+            _ => "",
+        };
+        return $"at block {finished.Holdings.Block.Number} the chain has {string.Join(" and ", each)} than the books{where}";
     }
 
     private static string Words(AssetAccounting figures)

@@ -8,6 +8,10 @@ namespace VaultGrid.Cli.Wallets;
 /// <summary>Deposit addresses and watchers for people. Senders are left out, so that nobody copies a look-alike.</summary>
 internal static class DepositText
 {
+    private const int MostUnread = 5;
+
+    public static JsonNode Json(WatchStatus watch) => JsonSerializer.SerializeToNode(watch, VaultGridJson.Answers.WatchStatus)!;
+
     public static JsonNode Json(DepositStatus deposit) => JsonSerializer.SerializeToNode(deposit, VaultGridJson.Answers.DepositStatus)!;
 
     public static Report Report(DepositAddress address) =>
@@ -25,8 +29,7 @@ internal static class DepositText
 
     public static Report Report(WatchStatus watch)
     {
-        var json = JsonSerializer.SerializeToNode(watch, VaultGridJson.Answers.WatchStatus)!;
-        var report = new Report(json) { Exit = watch.Alarm is null ? ExitCode.Done : ExitCode.Refused }
+        var report = new Report(Json(watch)) { Exit = watch.Alarm is null ? ExitCode.Done : ExitCode.Refused }
             .Field("account", watch.Account)
             .Field("chain", watch.Chain)
             .Field("watched", $"from block {watch.FirstBlock}")
@@ -59,16 +62,34 @@ internal static class DepositText
             yield return ("alarm", $"{alarm}; nothing is credited until '{command} --resume'");
         if (watch.Problem is { } problem)
             yield return ("waits", problem);
+        if (watch.Warning is { } warning)
+            yield return ("warning", warning);
         if (watch.RescanAt is { } next)
-            yield return ("rescan", $"at block {next}");
-        if (watch.UntracedFrom is { } from)
-        {
             yield return (
-                "warning",
-                $"blocks {from} to {watch.UntracedThrough} were read without traces, so coin that contracts paid there is missing; "
-                    + $"with blockchain nodes that trace them, run '{command} --rescan-from {from}'"
+                "rescan",
+                next > watch.RescanThrough
+                    ? "tries its unread blocks"
+                    : $"at block {next}" + (watch.RescanThrough is { } end ? $" of {end}" : "")
             );
-        }
+
+        var unread = watch.Unread ?? [];
+        foreach (var entry in unread.Take(MostUnread))
+            yield return ("unread", Words(entry));
+        if (unread.Count > MostUnread)
+            yield return ("unread", $"{unread.Count - MostUnread} more, which '{command} --json' lists");
+        if (watch.UntracedFrom is { } from)
+            yield return ("warning", $"deposits in blocks {from} to {watch.UntracedThrough} may be missing; {WayOut(watch)}");
+    }
+
+    public static string WayOut(WatchStatus watch) =>
+        "add blockchain nodes that have them, and the watcher reads them by itself; "
+        + $"'vaultgrid wallet watch {watch.Account} --give-up-through {watch.UntracedThrough}' stops its tries";
+
+    public static string Words(UnreadStatus entry)
+    {
+        var blocks = entry.From == entry.Through ? $"block {entry.From}" : $"blocks {entry.From} to {entry.Through}";
+        var which = entry.Transactions.Count > 0 ? $" ({string.Join(", ", entry.Transactions)})" : "";
+        return $"{(entry.Lacks == "blocks" ? "" : $"{entry.Lacks} of ")}{blocks}{which}: {entry.Detail}";
     }
 
     private static JsonNode Json(DepositAddress address) => JsonSerializer.SerializeToNode(address, VaultGridJson.Answers.DepositAddress)!;

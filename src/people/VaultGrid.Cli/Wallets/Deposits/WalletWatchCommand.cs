@@ -14,6 +14,10 @@ internal sealed class WalletWatchCommand()
         "--rescan-from BLOCK",
         "Read the blocks from this height on again; no deposit is counted twice"
     );
+    private readonly Option<long?> _giveUpThrough = Inputs.Optional<long?>(
+        "--give-up-through BLOCK",
+        "Stop trying the overdue blocks up to this height, for all accounts of the chain; deposits there may stay missing"
+    );
     private readonly Option<bool> _resume = Inputs.Flag(
         "--resume",
         "After a final block was lost: accept the chain that the blockchain nodes have now, for all its accounts"
@@ -21,12 +25,15 @@ internal sealed class WalletWatchCommand()
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
-        var (wallet, account, order) = (run.Grid.Wallet, run.Get(_account), new WatchOrder { RescanFrom = run.Get(_rescanFrom) });
+        var (wallet, account) = (run.Grid.Wallet, run.Get(_account));
+        var order = new WatchOrder { RescanFrom = run.Get(_rescanFrom) };
 
         // Looking at an account that is watched takes no more than the right to see it.
         var status = await (
             run.Get(_resume) ? wallet.ResumeWatchAsync(account, run.Cancellation) : wallet.GetWatchAsync(account, run.Cancellation)
         ).OrEnd();
+        if (run.Get(_giveUpThrough) is { } through)
+            status = await wallet.GiveUpBlocksAsync(account, new GiveUpOrder { Through = through }, run.Cancellation).OrEnd();
         if (!status.IsWatched || order.RescanFrom is not null)
             status = await wallet.WatchAsync(account, order, run.Cancellation).OrEnd();
         return DepositText.Report(status);

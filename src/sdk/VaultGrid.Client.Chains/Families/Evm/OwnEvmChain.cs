@@ -6,13 +6,16 @@ namespace VaultGrid.Client;
 internal sealed partial class OwnEvmChain(ChainSettings settings) : OwnChain(settings)
 {
     private const string CallPosition = "call ",
-        BalancePosition = "balance in block ";
+        BalancePosition = "balance in block ",
+        SpanPosition = "unexplained balance ";
 
     private readonly EvmChain _nodes = new(settings);
 
     public override async Task<Verdict> FindAsync(DepositClaim claim, CancellationToken cancellationToken)
     {
         var position = claim.Deposit.Position;
+        if (position.StartsWith(SpanPosition, StringComparison.Ordinal))
+            return Unprovable("no block shows it: compare the address's balance with all that you have credited there");
         var isBalance = position.StartsWith(BalancePosition, StringComparison.Ordinal);
         var isByContract =
             claim.Asset.ContractAddress is null && (isBalance || position.StartsWith(CallPosition, StringComparison.Ordinal));
@@ -20,16 +23,16 @@ internal sealed partial class OwnEvmChain(ChainSettings settings) : OwnChain(set
         // The setting decides, and not what the node can do today: the same coin has another key by a trace than by the balance.
         var isTraced = isByContract && _nodes.Settings.Traces;
         var block = isTraced
-            ? await _nodes.ActivityAsync(claim.Block, mayLackTraces: false, cancellationToken).Answer()
+            ? await _nodes.ReadActivityAsync(claim.Block, isThorough: true, cancellationToken).Answer()
             : await _nodes.UntracedActivityAsync(claim.Block, cancellationToken).Answer();
-        if (block.LacksReceipts && (isByContract || TransferOf(claim, block) is null))
-            return Unprovable($"a receipt of block {claim.Block} is too large to be read");
-        if (isTraced && block.LacksTraces)
-            return Pending("your blockchain node forbids tracing: allow debug_traceBlockByHash, or set Traces to false");
+
+        // What the node lacks of other transactions doesn't matter.
+        if (block.Unread is { } unread && (block.LacksReceipts || isTraced) && TransferOf(claim, block) is null)
+            return Unread(claim, unread);
         if (isByContract && !isTraced)
             return await FindByBalanceAsync(claim, block, cancellationToken);
         if (isByContract && isBalance)
-            return FindAmongCalls(claim, block);
+            return await FindBesideCallsAsync(claim, block, cancellationToken);
 
         if (TransferOf(claim, block) is not { } transfer)
             return Missing(claim);
@@ -51,20 +54,31 @@ internal sealed partial class OwnEvmChain(ChainSettings settings) : OwnChain(set
     private static UInt256 Sum(IEnumerable<ValueTransfer> transfers) =>
         transfers.Aggregate(UInt256.Zero, (sum, transfer) => sum.Plus(transfer.Amount));
 
+    private static Verdict Unread(DepositClaim claim, UnreadPart unread) =>
+        unread switch
+        {
+            { IsLasting: false } => Pending($"your blockchain node doesn't give block {claim.Block} whole: {unread.Detail}"),
+            { Part: BlockPart.Traces } => Pending(
+                "your blockchain node forbids tracing: allow debug_traceBlockByHash, or set Traces to false"
+            ),
+            _ => Unprovable($"a receipt of block {claim.Block} is too large to be read"),
+        };
+
     private EthereumAddress AddressOf(string text) => EthereumAddress.Parse(Family.PlaceOf(text)).Value;
 
     // A deposit by the balance accounts for all calls that pay the address, so that none of them is credited beside it.
-    private Verdict FindAmongCalls(DepositClaim claim, BlockActivity block)
+    // Where they don't add up to it, it may have come beside all of them, as from a bridge.
+    private async Task<Verdict> FindBesideCallsAsync(DepositClaim claim, BlockActivity block, CancellationToken cancellationToken)
     {
         var address = AddressOf(claim.Expected.Address).ToString();
         var calls = block.Transfers.Where(transfer => transfer.Position.StartsWith(CallPosition, StringComparison.Ordinal)).ToList();
         var came = calls.FindAll(call => call.To == address);
         return came.Count > 0 && Sum(came) == Sum(calls.Where(call => call.From == address)).Plus(claim.Units)
             ? Confirmed($"contracts pay it in block {claim.Block}", [.. came.Select(call => DepositKey(block, call))])
-            : Missing(claim);
+            : await FindByBalanceAsync(claim, block, cancellationToken);
     }
 
-    // Without traces, all that contracts pay an address in one block is one transfer.
+    // All that an address gains in one block beyond the transfers that are known is one transfer.
     private async Task<Verdict> FindByBalanceAsync(DepositClaim claim, BlockActivity block, CancellationToken cancellationToken)
     {
         var address = AddressOf(claim.Expected.Address);

@@ -61,4 +61,13 @@ internal static class DepositOperations
         Needs = _ => On(Operate, RightsScope.Grid),
         Call = (grid, account, cancel) => grid.Wallet.ResumeWatchAsync(account, cancel),
     };
+
+    // So does this.
+    public static readonly Operation<(string Account, GiveUpOrder Body), WatchStatus> GiveUpBlocks = new(Group)
+    {
+        Summary = "Stops the watcher's tries of overdue blocks. Deposits there may stay missing.",
+        Route = IdempotentPost("/wallet/accounts/{account}/watch/give-up", Ids.Account.And(Body<GiveUpOrder>())),
+        Needs = _ => On(Operate, RightsScope.Grid),
+        Call = (grid, call, cancel) => grid.Wallet.GiveUpBlocksAsync(call.Account, call.Body, cancel),
+    };
 }

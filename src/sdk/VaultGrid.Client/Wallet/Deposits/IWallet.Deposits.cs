@@ -28,6 +28,10 @@ public partial interface IWallet
     /// <summary>Accepts the chain that the nodes have now and ends the <see cref="WatchStatus.Alarm"/>, for all accounts on it.</summary>
     Task<Outcome<WatchStatus>> ResumeWatchAsync(string account, CancellationToken cancellationToken) => NoDeposits<WatchStatus>();
 
+    /// <summary>Takes overdue final blocks off the list of <see cref="WatchStatus.Unread"/> ones, for all accounts on the chain.</summary>
+    Task<Outcome<WatchStatus>> GiveUpBlocksAsync(string account, GiveUpOrder order, CancellationToken cancellationToken) =>
+        NoDeposits<WatchStatus>();
+
     private static Task<Outcome<T>> NoDeposits<T>()
         where T : notnull =>
         Task.FromResult<Outcome<T>>(new Refusal(RefusalCode.InputUnsupported, "this implementation of IWallet knows no deposits"));

@@ -73,6 +73,22 @@ public sealed record AssetReconciliation
 
     /// <summary>Why the token doesn't tell its balances. It is compared again in the next period.</summary>
     public string? Problem { get; init; }
+
+    /// <summary>Addresses that differ from their books or spent outside the wallet, up to 100 of each; else left out.</summary>
+    public IReadOnlyList<AddressReconciliation>? Addresses { get; init; }
+}
+
+/// <summary>An address that holds more or less of an asset than its books say.</summary>
+public sealed record AddressReconciliation
+{
+    /// <summary>The address.</summary>
+    public required string Address { get; init; }
+
+    /// <summary>Its customer; left out for one of the account's own.</summary>
+    public string? Reference { get; init; }
+
+    /// <summary>What it has more, in whole units; with a leading <c>-</c> where it has less.</summary>
+    public required string Unexplained { get; init; }
 }
 
 /// <summary>The values of <see cref="ReconciliationStatus.State"/>.</summary>

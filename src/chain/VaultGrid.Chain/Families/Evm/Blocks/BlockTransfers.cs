@@ -1,133 +1,130 @@
 namespace VaultGrid.Chain.Evm;
 
-/// <summary>The transfers that a block and its receipts show without a trace.</summary>
+/// <summary>The transfers that one node's block and receipts show without a trace, in parts that nodes agree on one by one.</summary>
 internal sealed class BlockTransfers
 {
     private const ulong WeiPerGwei = 1_000_000_000;
 
-    private readonly JsonElement _block;
-    private readonly List<Mined> _mined = [];
+    // An address's checksum takes a hash, and a busy block names the same few again and again.
+    private readonly Dictionary<EthereumAddress, string> _spelt = [];
+    private readonly UInt256 _baseFee;
 
-    // Some chains have receipts of system transactions that their blocks don't list.
-    private readonly List<Receipt> _unlisted;
-
-    private readonly bool _isWhole;
-
-    /// <param name="block">The block with its transactions.</param>
-    /// <param name="receipts">Their receipts.</param>
-    /// <param name="leftOut">The transactions whose receipts are too large to be read.</param>
-    /// <exception cref="NodeException">Another receipt is missing, or is of another block.</exception>
-    public BlockTransfers(JsonElement block, IEnumerable<JsonElement> receipts, IReadOnlyCollection<Hash256> leftOut)
+    public BlockTransfers(ListedBlock block, BlockReceipts receipts, EvmProfile profile)
     {
-        (_block, _isWhole) = (block, leftOut.Count == 0);
-        var hash = block.Hash("hash");
-        var left = receipts.Where(receipt => receipt.Hash("blockHash") == hash).ToDictionary(receipt => receipt.Hash("transactionHash"));
-        foreach (var (index, transaction) in block.GetProperty("transactions").EnumerateArray().Index())
+        var header = block.Header;
+        _baseFee = header.Member("baseFeePerGas")?.Number() ?? UInt256.Zero;
+        Frame = new(
+            header.Count("number"),
+            block.Hash.ToString(),
+            header.Hash("parentHash").ToString(),
+            DateTimeOffset.FromUnixTimeSeconds((long)header.Count("timestamp")),
+            new(
+                profile.WithdrawsCoin && header.Member("withdrawals") is { } all ? Effective(all.EnumerateArray().Select(WithdrawalOf)) : []
+            ),
+            profile.TipsMiner ? header.Member("miner")?.Address().ToString() : null
+        );
+        (Listed, FitsHeader, Failure) = (block.Hashes, block.FitsHeader(receipts.ByTransaction), receipts.Failure);
+        foreach (var (hash, transaction) in block.Transactions)
         {
-            if (leftOut.Contains(transaction.Hash("hash")))
-                continue;
-            if (!left.Remove(transaction.Hash("hash"), out var receipt))
-                throw new NodeException(RefusalCode.ChainUnavailable, $"it lacks receipts of block {block.Count("number")}");
-            var price = (receipt.Member("effectiveGasPrice") ?? transaction.Member("gasPrice"))?.Number() ?? UInt256.Zero;
-            _mined.Add(new(index, transaction, Receipt.Of(receipt, price), price));
+            if (receipts.ByTransaction.TryGetValue(hash, out var receipt) && TryRead(transaction, receipt) is { } mined)
+                Transactions[hash] = mined;
         }
 
-        _unlisted = [.. left.Values.Select(receipt => Receipt.Of(receipt, UInt256.Zero))];
-    }
-
-    public BlockActivity Activity(bool withdrawsCoin)
-    {
-        // The amount is part of a deposit's id, so a part of the tips would be counted again with the whole.
-        var transfers = _mined
-            .SelectMany(TransfersOf)
-            .Concat(_unlisted.SelectMany(TokenTransfersOf))
-            .Concat(withdrawsCoin ? Withdrawals() : [])
-            .Concat(_isWhole ? [Tips()] : [])
-            .Where(transfer => !transfer.Amount.IsZero && transfer.From != transfer.To);
-        return new BlockActivity(
-            _block.Count("number"),
-            _block.Hash("hash").ToString(),
-            _block.Hash("parentHash").ToString(),
-            DateTimeOffset.FromUnixTimeSeconds((long)_block.Count("timestamp")),
-            new ValueList<ValueTransfer>(transfers)
-        )
+        // Some chains have receipts of system transactions that their blocks don't list.
+        foreach (var receipt in receipts.ByTransaction.Values.ExceptBy(Listed, receipt => receipt.Transaction))
         {
-            LacksTraces = !_isWhole,
-            LacksReceipts = !_isWhole,
-        };
+            if (receipt.Logs.Transfers.Count > 0)
+                Transactions[receipt.Transaction] = new(new(Effective(TokensOf(receipt, receipt.Transaction.ToString()))), 0, null);
+        }
     }
 
-    /// <summary>
-    /// The transactions in which contracts may have paid. Those from the zero address are the system's, and have no trace.
-    /// </summary>
-    public IEnumerable<TracedCall> Calls() =>
-        _mined
-            .Where(mined => mined.Receipt.Succeeded && !mined.Transaction.Address("from").IsZero)
-            .Select(mined => new TracedCall(mined.Index, mined.Receipt.Transaction, mined.Transaction.Address("from"), ValueOf(mined)));
+    public BlockFrame Frame { get; }
 
-    private static IEnumerable<ValueTransfer> TransfersOf(Mined mined)
+    public ValueList<Hash256> Listed { get; }
+
+    /// <summary>True where the header shows that <see cref="Listed"/> is whole.</summary>
+    public bool FitsHeader { get; }
+
+    /// <summary>Those that could be read.</summary>
+    public Dictionary<Hash256, TransactionTransfers> Transactions { get; } = [];
+
+    /// <summary>Why others could not, where the node has said so.</summary>
+    public NodeException? Failure { get; }
+
+    public static IEnumerable<ValueTransfer> Effective(IEnumerable<ValueTransfer> transfers) =>
+        transfers.Where(transfer => !transfer.Amount.IsZero && transfer.From != transfer.To);
+
+    private static ValueTransfer WithdrawalOf(JsonElement one) =>
+        new(null, $"withdrawal {one.Count("index")}", null, one.Address("address").ToString(), one.Number("amount").Times(WeiPerGwei));
+
+    private TransactionTransfers? TryRead(JsonElement transaction, ReceiptSummary receipt)
     {
-        var (_, transaction, receipt, _) = mined;
-        var (hash, from) = (receipt.Transaction.ToString(), transaction.Address("from").ToString());
-        yield return new(hash, "fee", from, null, receipt.Fee);
+        try
+        {
+            return Read(transaction, receipt);
+        }
+        catch (Exception failure) when (NodeJson.IsMisshapen(failure))
+        {
+            return null;
+        }
+    }
+
+    private TransactionTransfers Read(JsonElement transaction, ReceiptSummary receipt)
+    {
+        var (hash, sender) = (receipt.Transaction.ToString(), transaction.Address("from"));
+        var price = receipt.GasPrice ?? transaction.Member("gasPrice")?.Number() ?? UInt256.Zero;
+        var tip = price.TrySubtract(_baseFee, out var each) ? each.Times(receipt.Charges.Gas) : UInt256.Zero;
+        List<ValueTransfer> transfers = [new(hash, "fee", Spell(sender), null, receipt.Charges.FeeAt(price))];
 
         // The OP Stack's bridge credits the sender first, even if the transaction then reverts.
         if (transaction.Member("mint") is { } minted)
-            yield return new(hash, "mint", null, from, minted.Number());
+            transfers.Add(new(hash, "mint", null, Spell(sender), minted.Number()));
         if (!receipt.Succeeded)
-            yield break;
-        if (ValueOf(mined) is { } value)
-            yield return value;
-        foreach (var transfer in TokenTransfersOf(receipt))
-            yield return transfer;
+            return new(new(Effective(transfers)), tip, null);
+
+        var (payee, value) = (transaction.Member("to")?.Address() ?? receipt.Contract, transaction.Member("value")?.Number() ?? 0);
+        if (payee is { } to && !value.IsZero)
+            transfers.Add(new(hash, "value", Spell(sender), Spell(to), value));
+        transfers.AddRange(TokensOf(receipt, hash));
+
+        // Transactions from the zero address are the system's, and have no trace.
+        return new(new(Effective(transfers)), tip, sender.IsZero ? null : new(receipt.Transaction, new(sender, payee ?? default, value)));
     }
 
-    private static ValueTransfer? ValueOf(Mined mined)
-    {
-        var (_, transaction, receipt, _) = mined;
-        return (transaction.Member("to")?.Address() ?? receipt.Contract) is { } to && transaction.Member("value") is { } value
-            ? new(receipt.Transaction.ToString(), "value", transaction.Address("from").ToString(), to.ToString(), value.Number())
-            : null;
-    }
-
-    // By the place in the receipt: a log's own index counts through the block, so it changes in a reorganisation.
-    private static IEnumerable<ValueTransfer> TokenTransfersOf(Receipt receipt)
-    {
-        foreach (var (place, log) in receipt.Logs.Index())
+    private IEnumerable<ValueTransfer> TokensOf(ReceiptSummary receipt, string hash) =>
+        receipt.Logs.Transfers.Select(log => new ValueTransfer(
+            hash,
+            $"log {log.Place}",
+            Spell(log.Transfer.From),
+            Spell(log.Transfer.To),
+            log.Transfer.Amount
+        )
         {
-            if (Erc20.TransferOf(log) is not { } token)
-                continue;
-            yield return new(receipt.Transaction.ToString(), $"log {place}", token.From.ToString(), token.To.ToString(), token.Amount)
-            {
-                Contract = token.Token.ToString(),
-            };
-        }
-    }
+            Contract = Spell(log.Transfer.Token),
+        });
 
-    private IEnumerable<ValueTransfer> Withdrawals() =>
-        _block.Member("withdrawals") is { } withdrawals
-            ? withdrawals
-                .EnumerateArray()
-                .Select(one => new ValueTransfer(
-                    null,
-                    $"withdrawal {one.Count("index")}",
-                    null,
-                    one.Address("address").ToString(),
-                    one.Number("amount").Times(WeiPerGwei)
-                ))
-            : [];
-
-    private ValueTransfer Tips()
-    {
-        var (baseFee, tips) = (_block.Member("baseFeePerGas")?.Number() ?? UInt256.Zero, UInt256.Zero);
-        foreach (var mined in _mined)
-        {
-            if (mined.Price.TrySubtract(baseFee, out var tip))
-                tips = tips.Plus(tip.Times(mined.Receipt.GasUsed.Units));
-        }
-
-        return new(null, $"tips of block {_block.Count("number")}", null, _block.Member("miner")?.Address().ToString(), tips);
-    }
-
-    private sealed record Mined(int Index, JsonElement Transaction, Receipt Receipt, UInt256 Price);
+    private string Spell(EthereumAddress address) =>
+        _spelt.TryGetValue(address, out var text) ? text : _spelt[address] = address.ToString();
 }
+
+/// <summary>What a block says beside its transactions.</summary>
+/// <param name="Number">Its height.</param>
+/// <param name="Hash">Its hash.</param>
+/// <param name="ParentHash">The hash of the block before.</param>
+/// <param name="Time">When it was made.</param>
+/// <param name="Withdrawals">Those that move the coin.</param>
+/// <param name="Miner">Who gets the tips; null where no address of the header does.</param>
+internal sealed record BlockFrame(
+    ulong Number,
+    string Hash,
+    string ParentHash,
+    DateTimeOffset Time,
+    ValueList<ValueTransfer> Withdrawals,
+    string? Miner
+);
+
+/// <summary>What one transaction moves without a trace.</summary>
+/// <param name="Transfers">Its fee, its value and its tokens.</param>
+/// <param name="Tip">The part of its fee that is the miner's.</param>
+/// <param name="Call">Null where no contract can have paid in it.</param>
+internal sealed record TransactionTransfers(ValueList<ValueTransfer> Transfers, UInt256 Tip, TracedCall? Call);

@@ -19,13 +19,12 @@ public static class Erc20
 
     /// <summary>The transfer that a log tells of; null for other events, ERC-721's of the same name too.</summary>
     public static TokenTransfer? TransferOf(EventLog log) =>
-        log is { Topics: [var topic, var from, var to], Data.Length: UInt256.Size } && topic == TransferTopic
-            ? new(
-                log.Contract,
-                new(from.AsSpan()[^EthereumAddress.Size..]),
-                new(to.AsSpan()[^EthereumAddress.Size..]),
-                UInt256.FromBigEndian(log.Data.Span)
-            )
+        log is { Data.Length: UInt256.Size } ? TransferOf(log.Contract, [.. log.Topics], UInt256.FromBigEndian(log.Data.Span)) : null;
+
+    /// <summary>The same for a log whose data is one word.</summary>
+    internal static TokenTransfer? TransferOf(EthereumAddress contract, ReadOnlySpan<Hash256> topics, UInt256 word) =>
+        topics is [var topic, var from, var to] && topic == TransferTopic
+            ? new(contract, new(from.AsSpan()[^EthereumAddress.Size..]), new(to.AsSpan()[^EthereumAddress.Size..]), word)
             : null;
 
     /// <summary>

@@ -22,19 +22,21 @@ public sealed record Receipt(
 {
     internal static Receipt Of(JsonElement json, UInt256 gasPrice)
     {
-        var gas = json.Count("gasUsed");
-
-        // The OP Stack reports blob gas without a price, for something that isn't charged.
-        var blobs = json.Member("blobGasPrice")?.Number().Times(json.Member("blobGasUsed")?.Count() ?? 0) ?? 0;
-        var fee = gasPrice.Times(gas).Plus(blobs).Plus(json.Member("l1Fee")?.Number() ?? 0);
+        var charges = new Charges
+        {
+            Gas = json.Count("gasUsed"),
+            BlobGas = json.Member("blobGasUsed")?.Count() ?? 0,
+            BlobGasPrice = json.Member("blobGasPrice")?.Number() ?? 0,
+            DataFee = json.Member("l1Fee")?.Number() ?? 0,
+        };
         var logs = new ValueList<EventLog>(json.GetProperty("logs").EnumerateArray().Select(EventLog.Of));
         return new(
             json.Hash("transactionHash"),
             json.Count("blockNumber"),
             json.Hash("blockHash"),
             json.Count("status") == 1,
-            new(gas),
-            fee,
+            new(charges.Gas),
+            charges.FeeAt(gasPrice),
             json.Member("contractAddress")?.Address(),
             logs
         );

@@ -15,6 +15,8 @@ internal sealed class BitcoinLink(string name, ChainSettings settings, TimeProvi
     // An account keeps no list of its spent coins.
     public override bool RemembersSpends => false;
 
+    public override bool IsReadInOrder => true;
+
     public override IPrunedHistory PrunedHistory => this;
 
     public override string FirstImportedPath => "m";
@@ -75,7 +77,7 @@ internal sealed class BitcoinLink(string name, ChainSettings settings, TimeProvi
 
     public override Task<Outcome<string>> BlockHashAsync(ulong height) => _client.BlockHashAsync(height);
 
-    public override Task<Outcome<BlockActivity>> ActivityAsync(ulong height, bool mayLackTraces, CancellationToken cancellationToken) =>
+    public override Task<Outcome<BlockActivity>> ActivityAsync(ulong height, bool isThorough, CancellationToken cancellationToken) =>
         _client.ActivityAsync(height, cancellationToken);
 
     public override IEnumerable<(string Address, string Path)> OwnAddresses(WalletAccount account)
@@ -103,7 +105,7 @@ internal sealed class BitcoinLink(string name, ChainSettings settings, TimeProvi
         WalletAccount account,
         IAsyncEnumerable<string> depositAddresses,
         IReadOnlyList<AssetUnit> assets,
-        ulong? preferredBlock,
+        IReadOnlyList<ulong> blocks,
         CancellationToken cancellationToken
     )
     {

@@ -9,14 +9,16 @@ internal sealed class EvmHoldings(EvmChain chain, IAsyncEnumerable<string> addre
 {
     private const int Page = 1000;
 
-    /// <summary>At the preferred block. A full node keeps 128 states, and a rollup's final block is older: then at the newest.</summary>
-    public async Task<Outcome<ChainHoldings>> SumAsync(ulong? preferred, CancellationToken cancellationToken)
+    /// <summary>At the first block that the nodes can tell. A full node keeps 128 states, and a rollup's final block is older.</summary>
+    public async Task<Outcome<ChainHoldings>> SumAsync(IReadOnlyList<ulong> blocks, CancellationToken cancellationToken)
     {
-        if (preferred is { } block && await AtAsync(block, cancellationToken) is { Refusal: null } found)
-            return found;
-        return (await chain.HeightAsync(cancellationToken)).Is(out var head, out var refusal)
-            ? await AtAsync(head, cancellationToken)
-            : refusal;
+        foreach (var block in blocks.SkipLast(1))
+        {
+            if (await AtAsync(block, cancellationToken) is { Refusal: null } found)
+                return found;
+        }
+
+        return await AtAsync(blocks[^1], cancellationToken);
     }
 
     // The hash comes first. If the block is replaced meanwhile, it is then found missing when its height is final.

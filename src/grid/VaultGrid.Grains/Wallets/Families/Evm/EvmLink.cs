@@ -23,6 +23,13 @@ internal sealed class EvmLink : ChainLink, IBalanceHistory
     // An account stores how many of its nonces are final.
     public override bool RemembersSpends => true;
 
+    public override bool IsReadInOrder => false;
+
+    public override string? Unprofiled =>
+        EvmProfile.Of(_client.Settings) is null
+            ? $"{Id} has no profile that says what its blocks mean: set VaultGrid:Chains:{Name}:Profile to one of {EvmProfile.Names}"
+            : null;
+
     public override IBalanceHistory BalanceHistory => this;
 
     public int MaxAddresses => _client.Settings.BalanceAddresses;
@@ -58,8 +65,8 @@ internal sealed class EvmLink : ChainLink, IBalanceHistory
     /// <summary>The next block's base fee, asked once in a poll interval for all accounts.</summary>
     public Task<Outcome<GasPrice>> BaseFeeAsync() => _baseFee.GetAsync();
 
-    public override Task<Outcome<BlockActivity>> ActivityAsync(ulong height, bool mayLackTraces, CancellationToken cancellationToken) =>
-        _client.ActivityAsync(height, mayLackTraces, cancellationToken);
+    public override Task<Outcome<BlockActivity>> ActivityAsync(ulong height, bool isThorough, CancellationToken cancellationToken) =>
+        _client.ReadActivityAsync(height, isThorough, cancellationToken);
 
     public override IEnumerable<(string Address, string Path)> OwnAddresses(WalletAccount account) => [(account.Address, account.Path)];
 
@@ -70,9 +77,9 @@ internal sealed class EvmLink : ChainLink, IBalanceHistory
         WalletAccount account,
         IAsyncEnumerable<string> depositAddresses,
         IReadOnlyList<AssetUnit> assets,
-        ulong? preferredBlock,
+        IReadOnlyList<ulong> blocks,
         CancellationToken cancellationToken
-    ) => new EvmHoldings(_client, depositAddresses.Prepend(account.Address), assets).SumAsync(preferredBlock, cancellationToken);
+    ) => new EvmHoldings(_client, depositAddresses.Prepend(account.Address), assets).SumAsync(blocks, cancellationToken);
 
     public override IChainAccount Open(AccountLedger ledger) => new EvmAccount(_client, this, ledger);
 
@@ -87,6 +94,19 @@ internal sealed class EvmLink : ChainLink, IBalanceHistory
         string blockHash,
         CancellationToken cancellationToken
     ) => _client.BalancesAsync(addresses.Select(address => EthereumAddress.Parse(address).Value), blockHash, cancellationToken);
+
+    public Task<Outcome<UInt256>> SumAsync(
+        IEnumerable<string> addresses,
+        AssetUnit asset,
+        ulong block,
+        CancellationToken cancellationToken
+    ) =>
+        _client.HoldingsAsync(
+            [.. addresses.Select(address => EthereumAddress.Parse(address).Value)],
+            Asset.Of(asset.Symbol, asset.Decimals, asset.Contract),
+            BlockTag.At(block),
+            cancellationToken
+        );
 
     public override void Dispose() => _client.Dispose();
 }

@@ -53,7 +53,8 @@ interface Frame {
     from: string;
     to?: string;
     value?: string;
-    error?: string;
+    error?: string | null;
+    revertReason?: string | null;
     calls?: Frame[];
 }
 
@@ -86,13 +87,26 @@ export const tokenTransfersOf = ({ logs, transactionHash }: Receipt): Transfer[]
         return [{ hash: lower(transactionHash), position: `log ${place}`, from, to, amount: BigInt(data), contract: lower(address) }];
     });
 
-/** All that a block and its receipts show, and with `isTraced` the coin that contracts paid. */
-export async function transfersOf(rpc: Rpc, block: Block, isTraced: boolean): Promise<Transfer[]> {
-    const receipts = await receiptsOf(rpc, block);
+/** The chains with a profile (docs/chains.md) whose withdrawals move no coin, and those whose `miner` gets no tips. */
+const withoutTips = [56, 137, 324, 42161, 43114].map((id) => `eip155:${id}`);
+const withoutWithdrawals = [...withoutTips, ...[10, 100, 8453, 10200, 59144].map((id) => `eip155:${id}`)];
+
+interface Reading {
+    chain: string;
+    /** Also the coin that contracts paid. */
+    isTraced: boolean;
+    /** The one transaction that must be read whole; without it, all must. */
+    only?: string;
+}
+
+/** What a block and its receipts show. */
+export async function transfersOf(rpc: Rpc, block: Block, { chain, isTraced, only }: Reading): Promise<Transfer[]> {
+    const receipts = await receiptsOf(rpc, block, only);
     const traces = isTraced && receipts.length > 0 ? await tracesOf(rpc, block) : undefined;
     const transfers = receipts.flatMap(tokenTransfersOf);
     let tips = 0n;
     for (const [place, transaction] of block.transactions.entries()) {
+        if (only && lower(transaction.hash) !== only) continue;
         const receipt = receipts.find((each) => each.transactionHash === transaction.hash && each.blockHash === block.hash);
         if (!receipt) throw new Unanswered(`it lacks the receipt of ${transaction.hash}`);
         const [hash, from, to] = [transaction.hash, transaction.from, transaction.to ?? receipt.contractAddress].map(lower);
@@ -106,22 +120,24 @@ export async function transfersOf(rpc: Rpc, block: Block, isTraced: boolean): Pr
         transfers.push({ hash, position: 'value', from, to, amount: numberOf(transaction.value) });
 
         // Transactions from the zero address are the system's, and have no trace.
-        if (traces && numberOf(from) !== 0n) transfers.push(...callsOf(hash!, traces(hash!, place)));
+        if (traces && numberOf(from) !== 0n) transfers.push(...callsOf(transfers.at(-1)!, traces(hash!, place)));
     }
-    for (const { index, address, amount } of block.withdrawals ?? [])
+    for (const { index, address, amount } of withoutWithdrawals.includes(chain) ? [] : (block.withdrawals ?? []))
         transfers.push({ position: `withdrawal ${numberOf(index)}`, to: lower(address), amount: numberOf(amount) * weiPerGwei });
-    transfers.push({ position: `tips of block ${numberOf(block.number)}`, to: lower(block.miner), amount: tips });
+    if (!only && !withoutTips.includes(chain))
+        transfers.push({ position: `tips of block ${numberOf(block.number)}`, to: lower(block.miner), amount: tips });
     return transfers.filter(({ from, to, amount }) => amount > 0n && from !== to);
 }
 
-async function receiptsOf(rpc: Rpc, block: Block): Promise<Receipt[]> {
+async function receiptsOf(rpc: Rpc, block: Block, only: string | undefined): Promise<Receipt[]> {
     if (block.transactions.length === 0) return [];
     try {
         return await rpc.call('eth_getBlockReceipts', block.hash);
     } catch {
         // Older nodes lack the method, and gateways limit the size of its answer.
         const receipts = [];
-        for (const transaction of block.transactions) receipts.push(await receiptOf(rpc, block, transaction));
+        for (const transaction of block.transactions.filter(({ hash }) => !only || lower(hash) === only))
+            receipts.push(await receiptOf(rpc, block, transaction));
         return receipts;
     }
 }
@@ -130,20 +146,27 @@ async function tracesOf(rpc: Rpc, block: Block): Promise<(hash: string, place: n
     const traces = await rpc.call<{ txHash?: string; result?: Frame }[]>('debug_traceBlockByHash', block.hash, { tracer: 'callTracer' });
     return (hash, place) => {
         // Older nodes name no hashes, and keep the block's order.
-        const top = (traces.some((trace) => trace.txHash) ? traces.find((trace) => lower(trace.txHash) === hash) : traces[place])?.result;
+        const inOrder = traces.length === block.transactions.length ? traces[place] : undefined;
+        const top = (traces.some((trace) => trace.txHash) ? traces.find((trace) => lower(trace.txHash) === hash) : inOrder)?.result;
         if (!top?.type) throw new Unanswered(`it gives no trace of the transaction ${hash}`);
         return top;
     };
 }
 
-function callsOf(hash: string, top: Frame): Transfer[] {
-    // A frame that failed undoes all below it, though those show no error themselves.
-    const below = (frame: Frame): Frame[] => (frame.calls ?? []).flatMap((inner) => (inner.error ? [] : [inner, ...below(inner)]));
+function callsOf(own: Transfer, top: Frame): Transfer[] {
+    // A frame that failed undoes all below it, though those show no error themselves. ZKsync Era gives only a revert's reason.
+    const hasFailed = ({ error, revertReason }: Frame): boolean => typeof (error ?? revertReason) === 'string';
+    const below = (frame: Frame): Frame[] => (frame.calls ?? []).flatMap((inner) => (hasFailed(inner) ? [] : [inner, ...below(inner)]));
 
     // DELEGATECALL repeats its parent's value, and CALLCODE pays the caller itself.
-    return below(top)
+    const calls = below(top)
         .filter(({ type }) => ['CALL', 'CREATE', 'CREATE2', 'SELFDESTRUCT'].includes(type.toUpperCase()))
-        .map(({ from, to, value }) => ({ hash, from: lower(from), to: lower(to), amount: numberOf(value) }))
+        .map(({ from, to, value }) => ({ hash: own.hash, from: lower(from), to: lower(to), amount: numberOf(value) }))
         .filter(({ from, to, amount }) => amount > 0n && from !== to)
         .map((call, place) => ({ ...call, position: `call ${place + 1}` }));
+    if (!top.from || lower(top.from) === own.from) return calls;
+
+    // On ZKsync Era the top frame is the bootloader's. Below it are the sender's own payment, and the advance on its fee.
+    const repeated = calls.find(({ from, to, amount }) => from === own.from && to === own.to && amount === own.amount);
+    return calls.filter((call) => call !== repeated && call.from !== lower(top.to) && call.to !== lower(top.to));
 }

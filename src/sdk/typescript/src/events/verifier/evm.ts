@@ -34,20 +34,25 @@ export class OwnEvmChain implements OwnChain {
 
     async find(claim: DepositClaim): Promise<Verdict> {
         const { deposit, expected, asset, units } = claim;
+        if (deposit.position.startsWith('unexplained balance '))
+            return unprovable("no block shows it: compare the address's balance with all that you have credited there");
         const isBalance = deposit.position.startsWith('balance in block ');
         const isByContract = !asset.contract && (isBalance || deposit.position.startsWith('call '));
         const [address, block] = [evmAddressIn(expected.address)!, await blockOf(this.rpc, deposit.block)];
 
         // The setting decides, and not what the node can do today: the same coin has another key by a trace than by the balance.
-        const transfers = await transfersOf(this.rpc, block, isByContract && this.traces);
+        // A deposit of one transaction doesn't depend on what the node lacks of others.
+        const only = deposit.hash && (this.traces || !isByContract) ? lower(deposit.hash) : undefined;
+        const transfers = await transfersOf(this.rpc, block, { chain: this.name, isTraced: isByContract && this.traces, only });
         if (isByContract && !this.traces) return this.findByBalance(claim, address, block, transfers);
         if (isByContract && isBalance) {
             // A deposit by the balance accounts for all calls that pay the address, so that none of them is credited beside it.
+            // Where they don't add up to it, it may have come beside all of them, as from a bridge.
             const calls = transfers.filter(({ position }) => position.startsWith('call '));
             const came = calls.filter(({ to }) => to === address);
             return came.length > 0 && sum(came) - sum(calls.filter(({ from }) => from === address)) === units
                 ? confirmed(`contracts pay it in block ${deposit.block}`, ...came.map((call) => this.keyOf(block, call)))
-                : missing(claim);
+                : this.findByBalance(claim, address, block, transfers);
         }
 
         const transfer = transfers.find(({ hash, position }) => hash === lower(deposit.hash) && position === deposit.position);
@@ -65,7 +70,7 @@ export class OwnEvmChain implements OwnChain {
         return verifyDropped(this.rpc, claim, await this.finalHeight());
     }
 
-    // Without traces, all that contracts pay an address in one block is one transfer.
+    // All that an address gains in one block beyond the transfers that are known is one transfer.
     private async findByBalance(claim: DepositClaim, address: string, block: Block, transfers: Transfer[]): Promise<Verdict> {
         const balanceAfter = async (blockHash: string) => numberOf(await this.rpc.call<string>('eth_getBalance', address, { blockHash }));
         const ofCoin = transfers.filter(({ contract }) => !contract);

@@ -1,0 +1,141 @@
+using System.Diagnostics;
+using System.Text.Json;
+using VaultGrid.Chain;
+using VaultGrid.Crypto.Ethereum;
+using VaultGrid.Grains.Wallets;
+using VaultGrid.Silo.Wallets;
+
+namespace VaultGrid.Benchmarks;
+
+/// <summary>The watcher on made-up blocks of Base's size, so that no node's tracing is what is timed.</summary>
+internal static class BusyChainRows
+{
+    public const string Processor = "deposit watcher, processor time of a busy block";
+    public const string Behind = "deposit watcher, a new deposit while 10,000 blocks behind";
+    private const string Reading = "reading a busy block's bytes once with Utf8JsonReader";
+    private const string AtHead = "deposit watcher, a new deposit with no block behind";
+    private const string Account = "busy";
+
+    public static async Task MeasureAsync(Report report, Effort effort, string folder, CancellationToken cancellationToken)
+    {
+        using var node = new BusyNode();
+        Progress.Say($"deposits: made-up blocks of {AnswersOf(node.Block).Sum(answer => answer.Length) / 1e6:0.0} MB");
+        await MeasureProcessorAsync(report, effort, node, folder, cancellationToken);
+        await MeasureWaitAsync(report, effort, node, cancellationToken);
+    }
+
+    private static BusyBlock.Answer[] AnswersOf(BusyBlock block) => [block.Whole, block.Receipts, block.Traces];
+
+    // All that this process does for a block, less what the node does: calls, parsing, look-ups, balances, commits and collections.
+    private static async Task MeasureProcessorAsync(
+        Report report,
+        Effort effort,
+        BusyNode node,
+        string folder,
+        CancellationToken cancellationToken
+    )
+    {
+        var settings = ChainSettings.Evm(BusyNode.ChainId, node.Url);
+        var clock = new HurriedClock();
+        using var chains = new WalletChains(new Dictionary<string, ChainSettings> { [Account] = settings }, clock);
+        await using var tables = new SqliteWalletTables(Path.Combine(folder, "busy.db"));
+        var addresses = Enumerable
+            .Range(1, 9_999)
+            .Select(_ => BareWatcher.NewAddress())
+            .Append(EthereumAddress.Parse(BusyBlock.Payee).Value);
+        var watcher = await BareWatcher.OpenAsync(tables, chains.All[0], addresses, cancellationToken);
+        var bytes = AnswersOf(node.Block).Select(answer => answer.Write(node.Mine(0), new byte[answer.Length]).ToArray()).ToList();
+
+        // What runs once for each block is compiled for good only after hundreds of them, and the compiler's time would count.
+        var (rounds, blocks) = (new List<(double Watcher, double Reader)>(), effort.IsQuick ? 4 : 100);
+        for (var round = 0; round < effort.WarmUps + effort.Rounds; round++)
+        {
+            var started = Environment.CpuUsage.TotalTime - node.Used;
+            for (var block = 0; block < blocks; block++)
+            {
+                node.Mine(1);
+                clock.Skip(settings.PollInterval);
+                await watcher.StepAsync(cancellationToken);
+            }
+
+            var (watched, reading) = (Environment.CpuUsage.TotalTime - node.Used - started, ThreadClock.Now());
+            for (var block = 0; block < blocks; block++)
+                bytes.ForEach(ReadOnce);
+            rounds.Add((watched.TotalMilliseconds / blocks, (ThreadClock.Now() - reading).TotalMilliseconds / blocks));
+        }
+
+        // It began at the final block, two below the head.
+        await watcher.RequireAsync((rounds.Count * blocks) + 2, cancellationToken);
+        report.Add(Reading, "ms", Sample.Of(rounds.Skip(effort.WarmUps).Select(round => round.Reader)));
+        report.Add(Processor, "ms", Sample.Of(rounds.Skip(effort.WarmUps).Select(round => round.Watcher)), Reading);
+    }
+
+    private static void ReadOnce(byte[] answer)
+    {
+        var reader = new Utf8JsonReader(answer);
+        while (reader.Read()) { }
+    }
+
+    // Through a silo and its relay, with the default poll interval. Each round behind adds 10,000 blocks while the last are being read.
+    private static async Task MeasureWaitAsync(Report report, Effort effort, BusyNode node, CancellationToken cancellationToken)
+    {
+        var settings = ChainSettings.Evm(BusyNode.ChainId, node.Url);
+        settings.ReconcileEvery = TimeSpan.Zero;
+        var options = new LocalGridOptions { Nodes = 1, OneCallerForMany = true }.WithChain(Account, settings);
+        await using var grid = await LocalVaultGrid.BringUpAsync(options, null, TimeProvider.System, cancellationToken);
+        var wallet = grid.Client.Wallet;
+        var opening = new AccountOpening
+        {
+            Name = Account,
+            Chain = Account,
+            OwnKey = BusyBlock.Payee,
+        };
+        if (
+            (
+                (await wallet.OpenAccountAsync(opening, cancellationToken)).Refusal
+                ?? (await wallet.WatchAsync(Account, new(), cancellationToken)).Refusal
+            ) is
+            { } refusal
+        )
+            throw new BenchmarkException(refusal.Detail);
+
+        report.Add(AtHead, "ms", await SampleAsync(behind: 0));
+        report.Add(Behind, "ms", await SampleAsync(behind: 10_000), AtHead);
+
+        async Task<Sample> SampleAsync(int behind)
+        {
+            var times = new List<double>();
+            for (var round = 0; round <= effort.Rounds; round++)
+            {
+                // A deposit comes halfway between two looks, on average.
+                await Task.Delay(settings.PollInterval / 2, cancellationToken);
+                times.Add(await UntilSeenAsync(wallet, node.Mine(behind + 1), cancellationToken));
+            }
+
+            return Sample.Of(times.Skip(1));
+        }
+    }
+
+    private static async Task<double> UntilSeenAsync(IWallet wallet, long block, CancellationToken cancellationToken)
+    {
+        var (started, query) = (Stopwatch.GetTimestamp(), new DepositQuery { State = DepositStates.Seen });
+        while (!(await wallet.ListDepositsAsync(Account, query, cancellationToken)).Value.Items.Any(deposit => deposit.Block == block))
+        {
+            if (Stopwatch.GetElapsedTime(started) > TimeSpan.FromMinutes(1))
+                throw new BenchmarkException("a new deposit was not seen within a minute");
+            await Task.Delay(20, cancellationToken);
+        }
+
+        return Stopwatch.GetElapsedTime(started).TotalMilliseconds;
+    }
+
+    // Lets a poll interval pass without waiting for it, so that each block takes the calls that it takes in a silo.
+    private sealed class HurriedClock : TimeProvider
+    {
+        private long _skipped;
+
+        public void Skip(TimeSpan time) => _skipped += (long)(time.TotalSeconds * TimestampFrequency);
+
+        public override long GetTimestamp() => base.GetTimestamp() + _skipped;
+    }
+}

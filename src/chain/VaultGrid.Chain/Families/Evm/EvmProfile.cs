@@ -1,0 +1,43 @@
+namespace VaultGrid.Chain.Evm;
+
+/// <summary>What the blocks of a kind of chain mean, by its own source. The table in docs/chains.md has the same rows.</summary>
+/// <param name="Name">What the setting <see cref="ChainSettings.Profile"/> calls it.</param>
+/// <param name="Chains">The ids of the chains that have it without that setting.</param>
+public sealed record EvmProfile(string Name, IReadOnlyList<ulong> Chains)
+{
+    /// <summary>Ethereum's, by which a chain without a profile is read.</summary>
+    public static EvmProfile Ethereum { get; } =
+        new("ethereum", [1, 17000, 31337, 560048, 11155111]) { WithdrawsCoin = true, TipsMiner = true };
+
+    /// <summary>All profiles.</summary>
+    public static IReadOnlyList<EvmProfile> All { get; } =
+    [
+        Ethereum,
+        new("op-stack", [10, 8453]) { TipsMiner = true },
+        new("bnb", [56]),
+        new("gnosis", [100, 10200]) { TipsMiner = true },
+        new("polygon", [137]),
+        new("zksync", [324]),
+        new("arbitrum", [42161]),
+        new("avalanche", [43114]),
+        new("linea", [59144]) { TipsMiner = true },
+    ];
+
+    /// <summary>True where a block's withdrawals pay the chain's coin.</summary>
+    public bool WithdrawsCoin { get; private init; }
+
+    /// <summary>True where the header's <c>miner</c> is paid the tips.</summary>
+    public bool TipsMiner { get; private init; }
+
+    /// <summary>The profile that settings name, else that of their chain; null where there is none.</summary>
+    public static EvmProfile? Of(ChainSettings settings)
+    {
+        ArgumentNullException.ThrowIfNull(settings);
+        return settings.Profile is { } name
+            ? All.FirstOrDefault(profile => profile.Name.Equals(name.Trim(), StringComparison.OrdinalIgnoreCase))
+            : All.FirstOrDefault(profile => profile.Chains.Contains(settings.ChainId ?? 0));
+    }
+
+    /// <summary>The names of all profiles, for a message.</summary>
+    public static string Names => string.Join(", ", All.Select(profile => profile.Name));
+}

@@ -1,0 +1,16 @@
+using VaultGrid.Crypto.Ethereum;
+
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>What addresses held at a block, on a chain whose blocks only say where to look (<see cref="BalanceCheck"/>).</summary>
+internal interface IBalanceHistory
+{
+    /// <summary>Up to this many watched addresses are compared for a block that lacks traces.</summary>
+    int MaxAddresses { get; }
+
+    /// <summary>The coin of each address, in order; <c>chain.refused</c> where the nodes lack that state.</summary>
+    Task<Outcome<List<UInt256>>> BalancesAsync(IReadOnlyList<string> addresses, string blockHash, CancellationToken cancellationToken);
+
+    /// <summary>What some addresses hold of an asset together.</summary>
+    Task<Outcome<UInt256>> SumAsync(IEnumerable<string> addresses, AssetUnit asset, ulong block, CancellationToken cancellationToken);
+}

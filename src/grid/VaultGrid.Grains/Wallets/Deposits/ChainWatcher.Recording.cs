@@ -1,0 +1,90 @@
+using VaultGrid.Chain;
+
+namespace VaultGrid.Grains.Wallets;
+
+// How the watcher's state changes. Blocks are read and compared beside each other, and committed one after the other.
+internal sealed partial class ChainWatcher
+{
+    private static readonly Refusal Overtaken = new(
+        RefusalCode.GridUnavailable,
+        "another silo has just moved this chain's watcher on; try again"
+    );
+
+    private readonly Turns _commits = new();
+    private ChainWatchState _state = null!;
+
+    // Counts the changes after which a reading that is under way may be wrong: lost blocks, and commits of another activation.
+    private long _epoch;
+
+    private RetryTimes Times => new(chain.PollInterval);
+
+    private BlockVisit Visit() => new(_state.Tip, _epoch);
+
+    private Task<bool> LoadAsync(CancellationToken cancellationToken) =>
+        _commits.TakeAsync(async () =>
+        {
+            if (await store.FindWatchAsync(chain.Id, cancellationToken) is not { } stored)
+                return false;
+            if (stored.Version != _state?.Version)
+                _epoch++;
+            _state = stored;
+            return true;
+        });
+
+    /// <summary>Records what is certain of a block, and lists what isn't.</summary>
+    private async Task<Refusal?> RecordAsync(BlockActivity block, BlockVisit visit, CancellationToken cancellationToken)
+    {
+        if (!(await _finder.FindAsync(block, visit, cancellationToken)).Is(out var found, out var refusal))
+            return refusal;
+        var findings = chain.BalanceHistory is { } history
+            ? await new BalanceCheck(chain, history, store, _books, block, visit).RunAsync(found, _finder, cancellationToken)
+            : new BlockFindings(found, Unread: null, Differences: []);
+        return await ChangeAsync(visit, async change =>
+        {
+            if (visit.IsAtHead)
+                change.State = change.State with { Tip = new(block.Number, block.Hash) };
+            else
+                KeepHashes(change, block);
+            await Book.EnterAsync(change, block, findings.Movements, cancellationToken);
+            change.Contradict(findings.Differences);
+            if (findings.Unread is { } unread)
+                ListFailure(change, unread with { Account = visit.Account });
+            else
+                change.List(
+                    _state.Unread.Without(new(block.Number, block.Number), entry => entry.Account is null || entry.Account == visit.Account)
+                );
+            return true;
+        });
+    }
+
+    private static void KeepHashes(WatchChange change, BlockActivity block)
+    {
+        change.Keep(new(block.Number, block.Hash));
+        if (block.Number > 0 && change.State.Unread.Exists(entry => entry.Cause == UnreadCause.Blocks && entry.Has(block.Number - 1)))
+            change.Keep(new(block.Number - 1, block.ParentHash));
+    }
+
+    private void ListFailure(WatchChange change, UnreadBlocks failure) =>
+        change.List(change.State.Unread.Failed(failure, Times, time.GetUtcNow()), chain.WantsTraces);
+
+    private Task<Refusal?> ChangeAsync(Action<WatchChange> make) => ChangeAsync(visit: null, change =>
+        {
+            make(change);
+            return Task.FromResult(true);
+        });
+
+    /// <summary>Commits what <paramref name="make"/> does to the newest state, unless it answers false or the visit is outdated.</summary>
+    private Task<Refusal?> ChangeAsync(BlockVisit? visit, Func<WatchChange, Task<bool>> make) =>
+        _commits.TakeAsync(async () =>
+        {
+            if (visit is not null && visit.Epoch != _epoch)
+                return Overtaken;
+            var change = new WatchChange(_state, time.GetUtcNow());
+            if (!await make(change))
+                return null;
+            if (!await store.CommitAsync(change))
+                return Overtaken;
+            _state = change.State;
+            return null;
+        });
+}

@@ -1,0 +1,96 @@
+using VaultGrid.Crypto.Ethereum;
+
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>
+/// Finds the addresses whose balances differ from their recorded movements, right after the sums were read and while the nodes have that
+/// state. Deposit addresses are looked at only where their sum differs. What the nodes fail to tell stays unnamed.
+/// </summary>
+internal sealed class AddressSurvey(WalletAccount account, IBalanceHistory history, IDepositStore store, ChainHoldings holdings)
+{
+    /// <summary>For each asset. A token that rebases differs everywhere.</summary>
+    public const int MostNamed = 100;
+
+    private const int Page = 1000;
+
+    private readonly List<AddressDifference> _named = [];
+
+    private ulong Block => holdings.Block.Number;
+
+    /// <summary>The holdings with those of the account's own address, and with the addresses that differ.</summary>
+    /// <param name="before">The holdings of the period before, if there is one.</param>
+    /// <param name="cancellationToken">Gives up waiting.</param>
+    public async Task<ChainHoldings> RunAsync(ChainHoldings? before, CancellationToken cancellationToken)
+    {
+        var period = before is null ? [] : await store.ListMovementsAsync(account.Name, before.Block.Number + 1, Block, cancellationToken);
+        var owned = new List<AssetHolding>();
+        foreach (var (asset, total, _) in holdings.Assets.Where(held => held.Problem is null))
+        {
+            if (!(await history.SumAsync([account.Address], asset, Block, cancellationToken)).Is(out var own, out _))
+                continue;
+            owned.Add(new(asset, own, Problem: null));
+            var moved = period.Where(one => one.IsOnChain() && one.Asset.Contract == asset.Contract).ToLookup(one => one.Reference is null);
+            var (opening, ownOpening) = (AmountOf(before?.Assets, asset), AmountOf(before?.Own, asset));
+            if (ownOpening is { } known)
+                Compare(account.Address, reference: null, asset, Tally.Of(moved[true]).With(known), own);
+
+            // Without a period to compare, only the coin is looked at: a token that was just added has no books yet.
+            var differs = (opening, ownOpening) switch
+            {
+                ({ } all, { } its) => !Tally.Of(moved[false]).With(all.Minus(its)).Explains(total.Minus(own)),
+                ({ } all, null) => !Tally.Of(moved.SelectMany(some => some)).With(all).Explains(total),
+                _ => asset.Contract is null,
+            };
+            if (differs || before?.Differences?.Count(named => named.Contract == asset.Contract) >= MostNamed)
+                await SearchAsync(asset, cancellationToken);
+        }
+
+        return holdings with
+        {
+            Own = [.. owned],
+            Differences = _named.Count > 0 ? [.. _named] : null,
+        };
+    }
+
+    private static UInt256? AmountOf(IEnumerable<AssetHolding>? all, AssetUnit asset) =>
+        all?.FirstOrDefault(held => held.Asset.Contract == asset.Contract && held.Problem is null)?.Amount;
+
+    private bool IsFull(AssetUnit asset) => _named.Count(named => named.Contract == asset.Contract) >= MostNamed;
+
+    private void Compare(string address, string? reference, AssetUnit asset, Tally books, UInt256 balance)
+    {
+        if (!books.Explains(balance))
+            _named.Add(new(address, reference, asset.Contract, books.SurplusOf(balance), books.ShortfallOf(balance)) { Balance = balance });
+    }
+
+    private async Task SearchAsync(AssetUnit asset, CancellationToken cancellationToken)
+    {
+        var after = "";
+        while (!IsFull(asset) && await store.ListAddressesAsync(account.Name, after, Page, cancellationToken) is [.., var last] page)
+        {
+            var movements = (await store.ListMovementsAtAsync(page.Select(one => one.Address), new(0, Block), cancellationToken))
+                .Where(one => one.Account == account.Name && one.Asset.Contract == asset.Contract && one.IsOnChain())
+                .ToLookup(one => one.Address);
+            if (!await HalveAsync(asset, [.. page.Select(one => (one, Tally.Of(movements[one.Address])))], cancellationToken))
+                return;
+            after = last.Reference!;
+        }
+    }
+
+    // One call tells a sum, so a few that differ among many take few calls. False where the nodes fail.
+    private async Task<bool> HalveAsync(AssetUnit asset, (WatchedAddress Place, Tally Books)[] some, CancellationToken cancellationToken)
+    {
+        if (IsFull(asset))
+            return true;
+        if (!(await history.SumAsync(some.Select(one => one.Place.Address), asset, Block, cancellationToken)).Is(out var sum, out _))
+            return false;
+        if (some is [var (place, books)])
+            Compare(place.Address, place.Reference, asset, books, sum);
+        return some.Length == 1
+            || some.Aggregate(default(Tally), (all, one) => all.Plus(one.Books)).Explains(sum)
+            || (
+                await HalveAsync(asset, some[..(some.Length / 2)], cancellationToken)
+                && await HalveAsync(asset, some[(some.Length / 2)..], cancellationToken)
+            );
+    }
+}

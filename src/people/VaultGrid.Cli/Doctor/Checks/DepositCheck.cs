@@ -1,0 +1,47 @@
+using VaultGrid.Cli.Wallets;
+using VaultGrid.Client;
+
+namespace VaultGrid.Cli.Doctor.Checks;
+
+/// <summary>Each watched chain is followed, has a profile, and has no block left to read.</summary>
+internal static class DepositCheck
+{
+    public static async Task<IEnumerable<Finding>> ExamineAsync(SiteSurvey site)
+    {
+        var (wallet, cancellation) = (site.Grid.Wallet, site.Run.Cancellation);
+        var listed = await Listing.AllAsync(page => wallet.ListAccountsAsync(page, cancellation), new PageQuery());
+        if (!listed.Is(out var accounts, out var refusal))
+            return [Finding.Unchecked("the wallet", refusal)];
+
+        // A chain has one watcher, and any of its accounts tells of it.
+        var findings = new List<Finding>();
+        foreach (var account in accounts.DistinctBy(account => account.Chain))
+        {
+            var subject = $"chain {account.Chain}";
+            findings.AddRange(Finding.Of(subject, await wallet.GetWatchAsync(account.Name, cancellation), watch => Judge(subject, watch)));
+        }
+
+        return findings;
+    }
+
+    private static IEnumerable<Finding> Judge(string subject, WatchStatus watch) =>
+        watch.Block is null ? [] : Faults(subject, watch).DefaultIfEmpty(Finding.Ok(subject, "its watcher has no block left to read"));
+
+    private static IEnumerable<Finding> Faults(string subject, WatchStatus watch)
+    {
+        var command = $"vaultgrid wallet watch {watch.Account}";
+        if (watch.Alarm is { } alarm)
+            yield return Finding.Failed(subject, alarm, $"check the blockchain nodes, and run '{command} --resume'");
+        if (watch.Problem is { } problem)
+            yield return Finding.Warning(subject, $"its watcher waits: {problem}", "it goes on by itself when the cause is gone");
+        if (watch.Warning is { } warning)
+            yield return Finding.Warning(subject, "it is read like Ethereum", warning);
+
+        // What a hiccup has left is read in a moment.
+        foreach (var entry in (watch.Unread ?? []).Where(entry => entry.IsOverdue || entry.Lacks == "blocks"))
+        {
+            var wayOut = entry.IsOverdue ? DepositText.WayOut(watch) : $"the watcher is reading them; '{command}' shows how far it is";
+            yield return Finding.Warning(subject, $"unread: {DepositText.Words(entry)}", wayOut);
+        }
+    }
+}
