@@ -60,6 +60,11 @@ public sealed class PartialBlockTests(AnvilFixture anvil) : EvmTest(anvil)
                 logs.Add(logs[0]!.DeepClone());
         });
 
+        Nodes[0]
+            .On("eth_getTransactionReceipt", call =>
+                (string?)call.Parameters[0] == hashes[place] ? call.AnswerAsync(null) : call.PassAsync()
+            );
+
         var read = await client.ReadActivityAsync(block, isThorough: false).Value();
 
         Assert.Equal([hashes[place]], read.Unread?.Transactions);

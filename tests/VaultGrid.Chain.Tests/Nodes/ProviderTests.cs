@@ -70,6 +70,8 @@ public sealed class ProviderTests(AnvilFixture anvil) : EvmTest(anvil)
     [InlineData(Trace, "Limit exceeded.")]
     [InlineData(Receipts, "You've exceeded the RPS limit available on the current plan.")]
     [InlineData(Receipts, "credits limited to 6000/sec")]
+    [InlineData(Receipts, "daily limit exceeded")]
+    [InlineData(Receipts, "Limit exceeded. Try again later")]
     [InlineData(Trace, "daily quota reached")]
     public async Task A_limit_on_calls_loses_no_trace_and_causes_no_further_call(string method, string words)
     {

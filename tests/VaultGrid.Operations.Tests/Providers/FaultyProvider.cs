@@ -14,6 +14,9 @@ internal sealed class FaultyProvider(Dialect dialect, Random random)
 
     public bool IsFaulty { get; set; }
 
+    /// <summary>The answers for blocks' traces, by their hashes. Anvil can't trace a block once it has pruned its state.</summary>
+    public ConcurrentDictionary<string, string> Traces { get; } = new();
+
     public async Task ServeAsync(ProxiedCall call)
     {
         var fault = IsFaulty ? Draw(100) : 100;
@@ -54,7 +57,10 @@ internal sealed class FaultyProvider(Dialect dialect, Random random)
 
     private async Task AnswerAsync(ProxiedCall call, bool lags, bool isSpoilt)
     {
-        var answer = await call.AskNodeAsync();
+        var answer =
+            call.Method == "debug_traceBlockByHash" && Traces.TryGetValue((string)call.Parameters[0]!, out var kept)
+                ? new JsonObject { ["result"] = JsonNode.Parse(kept) }
+                : await call.AskNodeAsync();
         if (answer["error"] is { } error)
         {
             await call.FailAsync((int)error["code"]!, (string)error["message"]!);

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Numerics;
+using System.Text.Json.Nodes;
 using VaultGrid.Chain;
 using VaultGrid.Chain.Evm;
 using VaultGrid.Crypto.Ethereum;
@@ -76,7 +77,12 @@ internal sealed class ProvidedChain(EvmProfile profile, LocalChain chain, NodePr
             await chain.AutomineAsync(false, Token);
             for (var payments = random.Next(1, 4); payments > 0; payments--)
                 await PayAsync(_customers[random.Next(_customers.Count)], (ulong)random.Next(100, 999) * Finney);
-            await chain.MineAsync(isOutage ? 14 : 1, Token);
+            await chain.MineAsync(1, Token);
+            var hash = (await chain.CallAsync("eth_getBlockByNumber", "latest", false)).GetProperty("hash").GetString()!;
+            _provider.Traces[hash] =
+                $"{await chain.CallAsync("debug_traceBlockByHash", hash, new JsonObject { ["tracer"] = "callTracer" })}";
+            if (isOutage)
+                await chain.MineAsync(13, Token);
         }
 
         node.IsDown = false;

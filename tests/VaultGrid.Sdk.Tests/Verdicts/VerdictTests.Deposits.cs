@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Sdk.Tests;
@@ -173,6 +174,73 @@ public sealed partial class VerdictTests
         await untraced.ExpectAsync(Contradicted, undone, expected);
         untraced.Booked.UnionWith((await untraced.ExpectAsync(Confirmed, balance, expected)).Transfers);
         await untraced.ExpectAsync(Contradicted, balance with { Hash = calls[0].Hash, Position = "call 1" }, expected);
+    }
+
+    [Fact]
+    public async Task Coin_beside_all_calls_is_confirmed_by_its_blocks_balance_and_not_without_a_block()
+    {
+        var expected = await AddressAsync(await grid.OpenAsync());
+        await Chain.MineAsync(1, Cancel);
+        var block = await Chain.Client.HeightAsync(Cancel).Must();
+        await Chain.FundAsync(EthereumAddress.Parse(expected.Address).Value, 5, Cancel);
+        await MineAsync(3);
+        var bridged = new DepositStatus
+        {
+            Id = "bridged",
+            Account = "any",
+            Chain = "eip155:31337",
+            State = DepositStates.Final,
+            Address = expected.Address,
+            Asset = "ETH",
+            Amount = "0.000000000000000005",
+            Position = $"balance in block {block}",
+            Block = (long)block,
+            BlockHash = $"{await Chain.Client.BlockHashAsync(block, Cancel).Must()}",
+            BlockTime = default,
+            Seen = default,
+            Changed = default,
+        };
+
+        using var both = OnAnvil();
+        await both.ExpectAsync(Contradicted, bridged with { Amount = "0.000000000000000006" }, expected);
+        await both.ExpectAsync(Unprovable, bridged with { Position = "unexplained balance 1" }, expected);
+        both.Booked.UnionWith((await both.ExpectAsync(Confirmed, bridged, expected)).Transfers);
+        await both.ExpectAsync(Contradicted, bridged with { Id = "again" }, expected);
+    }
+
+    [Fact]
+    public async Task A_strangers_missing_receipt_and_a_bootloaders_frames_change_no_verdict()
+    {
+        var account = await grid.OpenAsync();
+        var expected = await AddressAsync(account);
+        await Chain.AutomineAsync(false, Cancel);
+        foreach (var to in (string[])[expected.Address, NewAddress()])
+            await Chain.CallAsync(
+                "eth_sendTransaction",
+                new JsonObject
+                {
+                    ["from"] = Customer,
+                    ["to"] = to,
+                    ["value"] = "0x7",
+                }
+            );
+        var paid = Assert.Single(await DepositsAsync(account.Name, 1, MineAsync));
+        await using var proxy = await NodeProxy.StartAsync(Chain.Url);
+        using var both = OnAnvil(settings => settings.Nodes[0].Url = proxy.Url);
+
+        proxy.Lie("debug_traceBlockByHash", traces =>
+        {
+            foreach (var trace in traces!.AsArray())
+                trace!["result"] = JsonNode.Parse(
+                    $$"""{"type":"call","from":"0x{{0:x40}}","to":"0x{{0x8001:x40}}","calls":[{{trace["result"]}}]}"""
+                );
+            return traces;
+        });
+        await both.ExpectAsync(Contradicted, paid with { Position = "call 1" }, expected);
+
+        proxy.Lie("eth_getBlockReceipts", receipts => new JsonArray(receipts![0]!.DeepClone()));
+        proxy.Lie("eth_getTransactionReceipt", _ => null);
+        await both.ExpectAsync(Confirmed, paid, expected);
     }
 
     [Fact]

@@ -40,6 +40,7 @@ internal sealed class RpcError
                 "too many requests",
                 "per second",
                 "rps limit",
+                "usage limit",
                 "credits limited",
                 "capacity limit",
                 "quota",
@@ -107,9 +108,6 @@ internal sealed class RpcError
     /// </summary>
     public bool Says(params IEnumerable<string> phrases) =>
         phrases.Any(phrase => _letters.Contains(Letters(phrase), StringComparison.OrdinalIgnoreCase));
-
-    /// <summary>True where the message is this phrase and no more.</summary>
-    public bool SaysOnly(string phrase) => _letters.Equals(Letters(phrase), StringComparison.OrdinalIgnoreCase);
 
     private static string Letters(string text) => string.Concat(text.Where(char.IsAsciiLetter));
 }

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Client.Grains;

@@ -105,4 +105,19 @@ public abstract class AnvilDepositTests(WalletSite site) : DepositTests(site)
         VaultSite.UntilAsync("the transaction is in a block", async () =>
             (await Site.Chain.CallAsync("eth_getTransactionReceipt", hash.GetString())).ValueKind != System.Text.Json.JsonValueKind.Null
         );
+
+    /// <summary>These blocks don't come with their transactions until the answer is completed.</summary>
+    protected TaskCompletionSource HoldBlocks(Func<long, bool> isHeld)
+    {
+        var opening = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        Site.Node.On("eth_getBlockByNumber", async call =>
+        {
+            if ((bool)call.Parameters[1]! && isHeld(Convert.ToInt64((string)call.Parameters[0]!, 16)))
+                await opening.Task.WaitAsync(TestAccount.Patience);
+            await call.PassAsync();
+        });
+        return opening;
+    }
+
+    protected static string Digits(EthereumAddress address) => Convert.ToHexString(address.AsSpan());
 }

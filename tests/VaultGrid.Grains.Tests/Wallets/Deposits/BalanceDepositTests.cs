@@ -137,6 +137,17 @@ public sealed class BalanceDepositTests(WalletSite site) : AnvilDepositTests(sit
         Assert.Equal([booked], await DepositsAsync(account));
     }
 
+    [Fact]
+    public async Task A_first_reconciliation_takes_no_uncredited_coin_for_an_opening_balance()
+    {
+        var (account, alice) = await OpenAsync();
+        await MineWithGainAsync(alice, 5 * Ether);
+
+        var coin = (await ReconcileAsync(account)).Assets[0];
+
+        Assert.Equal(("10", "5"), (coin.Opening, coin.Unexplained));
+    }
+
     private void DoubleCalls() => Site.Node.Lie(Traces, traces =>
         {
             if (traces![0]!["result"]!["calls"] is JsonArray calls)

@@ -214,6 +214,4 @@ public sealed class EvmDepositTests(WalletSite site) : AnvilDepositTests(site)
         await UntilAsync(account, Final);
         Assert.Equal(alice, await AddressAsync(account, "alice"));
     }
-
-    private static string Digits(EthereumAddress address) => Convert.ToHexString(address.AsSpan());
 }

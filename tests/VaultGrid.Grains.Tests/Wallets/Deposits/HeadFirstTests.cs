@@ -88,17 +88,4 @@ public sealed class HeadFirstTests(WalletSite site) : AnvilDepositTests(site)
         await SettleAsync(other);
         await SettleAsync(account);
     }
-
-    // Their transactions don't come until the answer is completed.
-    private TaskCompletionSource HoldBlocks(Func<long, bool> isHeld)
-    {
-        var opening = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        Site.Node.On("eth_getBlockByNumber", async call =>
-        {
-            if ((bool)call.Parameters[1]! && isHeld(Convert.ToInt64((string)call.Parameters[0]!, 16)))
-                await opening.Task.WaitAsync(TestAccount.Patience);
-            await call.PassAsync();
-        });
-        return opening;
-    }
 }

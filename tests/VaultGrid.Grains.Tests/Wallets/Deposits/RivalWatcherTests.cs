@@ -102,4 +102,29 @@ public sealed class RivalWatcherTests(WalletSite site) : DepositTests(site)
         Assert.Null((await watcher.StepAsync(Cancellation)).Refusal);
         Assert.NotNull(chain.Unprofiled);
     }
+
+    [Fact]
+    public async Task A_rescan_that_was_stored_without_an_end_ends_though_each_step_finds_a_new_block()
+    {
+        await using var source = await SharedPostgres.OpenDatabaseAsync();
+        var store = new DepositStore(new PostgresTables(source, prepares: true), new GridStateSerializer(GrainAssemblies.All));
+        var (chain, accounts) = (Site.Site.Service<WalletChains>().Find("local").Value, Site.Site.Service<IWalletStore>());
+        var tokens = new AccountTokens(chain, accounts, Site.Site.Grains);
+        var watcher = new ChainWatcher(chain, store, accounts, Site.Site.Service<IReconciliationStore>(), tokens, TimeProvider.System);
+        var account = (await accounts.FindAccountAsync((await Site.OpenAsync()).Name, Cancellation))!;
+        Assert.Null(await watcher.WatchAsync(account, rescanFrom: null, Cancellation));
+        var state = (await store.FindWatchAsync(chain.Id, Cancellation))!;
+        var released = state with { Rescan = new(account.Name, state.Tip.Number + 1, state.Tip.Number) };
+        Assert.True(await store.CommitAsync(new WatchChange(released, DateTimeOffset.UnixEpoch)));
+
+        for (var step = 0; step < 4; step++)
+        {
+            await Site.Chain.MineAsync(1, Cancellation);
+            await Task.Delay(2 * chain.PollInterval, Cancellation);
+            await watcher.StepAsync(Cancellation);
+            await watcher.CatchUpAsync(Cancellation);
+        }
+
+        Assert.Empty((await store.FindWatchAsync(chain.Id, Cancellation))!.Rescans);
+    }
 }

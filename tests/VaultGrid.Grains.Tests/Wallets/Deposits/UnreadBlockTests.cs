@@ -158,6 +158,20 @@ public sealed class UnreadBlockTests(WalletSite site) : AnvilDepositTests(site)
     }
 
     [Fact]
+    public async Task A_rescan_does_not_list_traces_that_were_read_before_the_nodes_pruned_them()
+    {
+        var (account, alice) = await OpenAsync();
+        var block = (long)(await PayByContractAsync(alice, Ether)).BlockNumber;
+        await SettleAsync(account);
+        Site.Node.Fail(Traces, -32000, "historical state is not available");
+        Prune(_ => true);
+
+        Assert.Single(await RescanAsync(account, block));
+
+        Assert.Null((await WatchOfAsync(account)).Unread);
+    }
+
+    [Fact]
     public async Task An_operator_gives_overdue_blocks_up()
     {
         var (account, alice) = await OpenAsync();
@@ -165,6 +179,7 @@ public sealed class UnreadBlockTests(WalletSite site) : AnvilDepositTests(site)
         var first = (long)(await PayByContractAsync(alice, Ether)).BlockNumber;
         await PayByContractAsync(alice, 2 * Ether);
         await SettleAsync(account);
+        await VaultSite.UntilAsync("monitoring knows", () => Task.FromResult((Metric("untraced"), Metric("unread")) == (2, 2)));
 
         var left = (await Site.Wallet.GiveUpBlocksAsync(account.Name, new GiveUpOrder { Through = first }, Cancellation)).Value;
 
@@ -198,6 +213,14 @@ public sealed class UnreadBlockTests(WalletSite site) : AnvilDepositTests(site)
 
         var deposit = Assert.Single(await SettleAsync(account));
         Assert.Equal(("1", "call 1"), (deposit.Amount, deposit.Position));
+    }
+
+    private long Metric(string name)
+    {
+        var sum = 0L;
+        using var listener = Site.Site.Listen<long>((_, value, _, _) => sum += value, $"vaultgrid.deposits.{name}");
+        listener.RecordObservableInstruments();
+        return sum;
     }
 
     private void LackTracesAndStates()

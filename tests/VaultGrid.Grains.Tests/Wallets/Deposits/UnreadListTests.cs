@@ -51,4 +51,15 @@ public sealed class UnreadListTests
         Assert.Equal((30ul, 40ul, UnreadCause.Traces, true), (entry.From, entry.Through, entry.Cause, entry.IsOverdue));
         Assert.Equal((5ul, 70ul, 60ul), (state.RescanOf("treasury")!.Next, state.Rescans[0].EndAt(state.Tip), state.FinalThrough()));
     }
+
+    [Fact]
+    public void A_part_whose_block_is_then_refused_becomes_overdue()
+    {
+        var (times, start) = (new RetryTimes(TimeSpan.FromSeconds(2)), DateTimeOffset.UnixEpoch);
+        var list = ImmutableList<UnreadBlocks>.Empty.Failed(new(7, 7, UnreadCause.Traces, "too slow"), times, start);
+        var refusal = new UnreadBlocks(7, 7, UnreadCause.Blocks, "too large");
+
+        Assert.True(list.Failed(refusal, times, start.AddMinutes(1))[0].IsAwaited());
+        Assert.False(list.Failed(refusal, times, start.AddMinutes(5))[0].IsAwaited());
+    }
 }

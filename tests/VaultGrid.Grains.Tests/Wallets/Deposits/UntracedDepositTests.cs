@@ -119,4 +119,17 @@ public sealed class UntracedDepositTests(WalletSite site) : AnvilDepositTests(si
             settings.BalanceAddresses = usual;
         }
     }
+
+    [Fact]
+    public async Task An_address_that_passes_some_of_a_payment_on_is_credited_with_the_rest()
+    {
+        var (account, alice) = await OpenAsync();
+
+        // CALL the address 0xaa with one wei.
+        await Site.Chain.CallAsync("anvil_setCode", $"{alice}", "0x6000600060006000600160aa5af100");
+        ForbidTraces();
+        await CallAsync(alice, alice, Ether);
+
+        Assert.Equal($"{Ether - 1}", Assert.Single(await SettleAsync(account)).Units);
+    }
 }

@@ -102,7 +102,7 @@ public sealed partial class EvmChain
         var untraced = new UnreadPart(
             BlockPart.Traces,
             failures.Count > 0 && missing.Count == traced.Count ? [] : missing,
-            failures.FirstOrDefault()?.Message ?? "no quorum of the blockchain nodes gives the same trace"
+            failures.FirstOrDefault()?.Message ?? "the blockchain nodes give no trace, or not the same"
         )
         {
             IsLasting = Settings.Nodes.Count - failures.Count(failure => failure.IsForbidden) < _nodes.Quorum,

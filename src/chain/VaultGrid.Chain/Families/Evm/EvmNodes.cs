@@ -13,8 +13,11 @@ internal sealed class EvmNodes : NodeFamily
 
     public override string BasicMethod => "eth_chainId";
 
-    // The words of EIP-1474. BNB Smart Chain's nodes also say them of a range of logs that is too wide.
-    public override bool LimitsCalls(string method, RpcError error) => method != "eth_getLogs" && error.SaysOnly("limit exceeded");
+    // The words of EIP-1474. Nodes also say them of an answer or a call that is too large, and BNB Smart Chain's of a range of logs.
+    public override bool LimitsCalls(string method, RpcError error) =>
+        method != "eth_getLogs"
+        && error.Says("limit exceeded")
+        && !error.Says("size", "response", "range", "gas", "revert", "depth", "stack", "memory", "fee", "pool");
 
     public override bool IsNamedBy(ChainSettings settings) => settings.ChainId is not null;
 

@@ -14,19 +14,21 @@ internal sealed record BlockVisit(ChainBlock Tip, long Epoch)
     /// <summary>True where the nodes have had their time to give the block as its balances show it.</summary>
     public bool IsOverdue { get; init; }
 
-    /// <summary>True where no transaction up to the tip is unread, so that all is known which addresses have spent.</summary>
-    public bool KnowsSpends { get; init; }
+    /// <summary>True where no other reading up to the tip is still awaited.</summary>
+    public bool IsRestRead { get; init; }
 
     /// <summary>The addresses that a reconciliation has found to hold more coin than their books.</summary>
     public IReadOnlyCollection<string> Named { get; init; } = [];
 
-    public bool Counts(WatchedAddress address, ulong block) => IsAtHead || address.Account == Account || address.FirstBlock <= block;
+    /// <summary>A block on the chain's own list may have replaced one that a customer's address was given out behind.</summary>
+    public bool Counts(WatchedAddress address, ulong block) =>
+        IsAtHead || address.FirstBlock <= block || (Account is null ? address.Reference is not null : address.Account == Account);
 }
 
 /// <summary>What is to be recorded of a block.</summary>
 /// <param name="Movements">Those that are certain.</param>
 /// <param name="Unread">What is left to read; null where nothing is.</param>
-/// <param name="Differences">Where balances have had the last word against it.</param>
+/// <param name="Differences">Where balances keep contradicting it.</param>
 internal sealed record BlockFindings(List<Movement> Movements, UnreadBlocks? Unread, IReadOnlyList<BalanceDifference> Differences);
 
 /// <summary>An address of an account has gained more or less than a block is said to pay it.</summary>

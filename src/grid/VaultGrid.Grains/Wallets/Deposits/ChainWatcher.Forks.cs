@@ -20,7 +20,6 @@ internal sealed partial class ChainWatcher
         var alarm = $"the chain has lost the blocks from {fork.Number + 1} on, and those through {_state.Final} were final";
         return await ChangeAsync(change =>
         {
-            _epoch++;
             change.State = change.State with { Alarm = alarm };
             change.Raise(DeepReorganisation, alarm);
         });

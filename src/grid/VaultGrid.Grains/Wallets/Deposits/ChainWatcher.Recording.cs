@@ -46,7 +46,11 @@ internal sealed partial class ChainWatcher
             else
                 KeepHashes(change, block);
             await Book.EnterAsync(change, block, findings.Movements, cancellationToken);
-            change.Contradict(findings.Differences);
+
+            // Later tries find the same again, and are news only where they end the tries or credit something by the balance.
+            var isKnown = findings.Unread is not null && _state.Unread.EntryOf(block.Number, visit.Account) is { IsOverdue: true };
+            if (!isKnown || findings.Movements.Exists(one => TransferPlaces.Is(one.Position, TransferPlaces.Balance)))
+                change.Contradict(findings.Differences);
             if (findings.Unread is { } unread)
                 ListFailure(change, unread with { Account = visit.Account });
             else
@@ -64,8 +68,23 @@ internal sealed partial class ChainWatcher
             change.Keep(new(block.Number - 1, block.ParentHash));
     }
 
-    private void ListFailure(WatchChange change, UnreadBlocks failure) =>
-        change.List(change.State.Unread.Failed(failure, Times, time.GetUtcNow()), chain.WantsTraces);
+    private void ListFailure(WatchChange change, UnreadBlocks failure)
+    {
+        var list = _state.Unread.Failed(failure, Times, time.GetUtcNow());
+
+        // Since its account is watched, a rescan's blocks were read before. What they lacked then is on the chain's own list, and traces
+        // that the nodes have pruned since are not missed.
+        if (failure.Account is { } account && _state.RescanOf(account) is { FirstBlock: var first } && failure.From >= first)
+        {
+            var isKnown = _state.Unread.EntryOf(failure.From, account: null)?.Cause == failure.Cause;
+            list = list.Without(new(first, ulong.MaxValue), entry =>
+                    entry is { Cause: UnreadCause.Traces, IsOverdue: true } && entry.Account == account
+                )
+                .Without(new(failure.From, failure.From), entry => isKnown && entry.Account == account);
+        }
+
+        change.List(list, chain.WantsTraces);
+    }
 
     private Task<Refusal?> ChangeAsync(Action<WatchChange> make) => ChangeAsync(visit: null, change =>
         {
@@ -77,7 +96,7 @@ internal sealed partial class ChainWatcher
     private Task<Refusal?> ChangeAsync(BlockVisit? visit, Func<WatchChange, Task<bool>> make) =>
         _commits.TakeAsync(async () =>
         {
-            if (visit is not null && visit.Epoch != _epoch)
+            if (visit is not null && (visit.Epoch != _epoch || _state.Alarm is not null))
                 return Overtaken;
             var change = new WatchChange(_state, time.GetUtcNow());
             if (!await make(change))

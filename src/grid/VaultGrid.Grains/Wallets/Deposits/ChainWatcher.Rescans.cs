@@ -18,24 +18,22 @@ internal sealed partial class ChainWatcher
         var rescan = running[_rescanTurn = (_rescanTurn + 1) % running.Count];
         var surplus = await NamedSurplus.OfAsync(rescan, _books, cancellationToken);
         var (visit, next, trouble) = (Visit() with { Account = rescan.Account, Named = surplus.Addresses }, rescan.Next, default(Refusal));
+        if (AwaitedBefore(next, surplus) is { } waiting)
+            return waiting;
+
+        var areAllRead = true;
         foreach (var (number, read) in await ReadAsync(Ascending(next, rescan.EndAt(_state.Tip)), isThorough: false, cancellationToken))
         {
             if (read.Refusal is { } unread && chain.IsReadInOrder && number == rescan.Next)
                 return await SkipPrunedAsync(rescan, unread, cancellationToken) is { } refusal ? refusal : true;
             if ((trouble = await RereadAsync(number, read, visit, surplus, cancellationToken)) is not null)
                 break;
-            next = number + 1;
+            (next, areAllRead) = (number + 1, areAllRead && read.Refusal is null);
         }
 
-        if (next > rescan.Next && await ChangeAsync(change => Advance(change, rescan, next)) is { } overtaken)
-            return overtaken;
-
         // Nodes that fail get a pause.
-        return trouble is not null
-            ? trouble
-            : !_state.Unread.Exists(entry =>
-                entry is { Cause: UnreadCause.Blocks } && entry.Account == rescan.Account && entry.Through >= rescan.Next
-            );
+        var overtaken = next > rescan.Next ? await ChangeAsync(change => Advance(change, rescan, next)) : null;
+        return (overtaken ?? trouble) is { } held ? held : areAllRead;
     }
 
     // A refusal where the rescan can't pass the block yet. Unless order matters, one that can't be read is left to the list.
@@ -48,23 +46,39 @@ internal sealed partial class ChainWatcher
     )
     {
         if (chain.IsReadInOrder)
-            return read.Refusal
-                ?? await StrayAsync(read.Value, cancellationToken)
-                ?? await RecordAsync(read.Value, visit, cancellationToken);
-        if (!surplus.IsAt(number))
-            return await RevisitAsync(number, read, visit, cancellationToken);
-
-        // What is left over here is booked as one sum, so all that can still be found by itself comes first.
-        if (_state.Unread.Find(entry => entry.From <= number && !entry.IsOverdue) is { } awaited)
-            return new Refusal(RefusalCode.ChainUnavailable, $"a rescan waits for {awaited.Blocks()}");
-        if ((read.Refusal ?? await RevisitAsync(number, read, visit, cancellationToken)) is { } refusal)
+            return await TryRecordAsync(read, visit, cancellationToken);
+        if ((await RevisitAsync(number, read, visit, cancellationToken) ?? AwaitedBefore(number, surplus)) is { } refusal)
             return refusal;
-        return await ChangeAsync(visit, async change =>
+        return surplus.IsAt(number)
+            ? await ChangeAsync(visit, change => BookAsync(change, number, read, surplus, cancellationToken))
+            : null;
+    }
+
+    // A surplus is booked as one sum, so all that can still be found by itself comes first.
+    private Refusal? AwaitedBefore(ulong number, NamedSurplus surplus) =>
+        surplus.IsAt(number) && _state.Unread.Find(entry => entry.From <= number && !entry.IsOverdue) is { } awaited
+            ? new Refusal(RefusalCode.ChainUnavailable, $"a rescan waits for {awaited.Blocks()}")
+            : null;
+
+    // An unread transaction may be a sweep or its gas, which would be credited as a deposit.
+    private async Task<bool> BookAsync(
+        WatchChange change,
+        ulong number,
+        Outcome<BlockActivity> read,
+        NamedSurplus surplus,
+        CancellationToken cancellationToken
+    )
+    {
+        var unread = _state.Unread.Find(entry => entry.From <= number && entry.Cause is not (UnreadCause.Traces or UnreadCause.Balances));
+        if ((unread?.Words() ?? read.Refusal?.Detail) is { } why)
         {
-            var deposits = await surplus.DepositsAsync(read.Value, chain.Coin.Unit(), store, cancellationToken);
-            await Book.EnterAsync(change, read.Value, deposits, cancellationToken);
-            return deposits.Count > 0;
-        });
+            change.Withhold(surplus.Account, $"a rescan has not credited what addresses had more at block {number}: {why}");
+            return true;
+        }
+
+        var deposits = await surplus.DepositsAsync(read.Value, chain.Coin.Unit(), store, cancellationToken);
+        await Book.EnterAsync(change, read.Value, deposits, cancellationToken);
+        return deposits.Count > 0;
     }
 
     // The account may have begun another meanwhile.

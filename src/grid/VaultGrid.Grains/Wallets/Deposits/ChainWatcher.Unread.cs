@@ -36,7 +36,7 @@ internal sealed partial class ChainWatcher
         {
             Account = entry.Account,
             IsOverdue = !isGap && Times.IsOverdue(entry, now),
-            KnowsSpends = KnowsSpends(entry.Account),
+            IsRestRead = IsRestRead(entry.Account),
         };
         var start = entry.Next ?? entry.Through;
         if (start > _state.Final && entry.Has(_state.Final) && await store.FindBlockAsync(chain.Id, start, cancellationToken) is null)
@@ -54,8 +54,8 @@ internal sealed partial class ChainWatcher
         return hasGained;
     }
 
-    private bool KnowsSpends(string? account) =>
-        _state.Unread.TrueForAll(entry => entry.Cause is UnreadCause.Traces or UnreadCause.Balances)
+    private bool IsRestRead(string? account) =>
+        _state.Unread.TrueForAll(entry => entry.Cause == UnreadCause.Balances || (entry.Cause != UnreadCause.Blocks && entry.IsOverdue))
         && !Rescanning.Exists(rescan => rescan.Account == account);
 
     // Records a block below the tip, or lists why it can't. A refusal where not even that could be stored.
@@ -66,9 +66,7 @@ internal sealed partial class ChainWatcher
         CancellationToken cancellationToken
     )
     {
-        var refusal = read.Refusal
-            ?? await StrayAsync(read.Value, cancellationToken)
-            ?? await RecordAsync(read.Value, visit, cancellationToken);
+        var refusal = await TryRecordAsync(read, visit, cancellationToken);
         if (refusal is null || refusal == Overtaken)
             return refusal;
         return await ChangeAsync(visit, change =>
@@ -77,6 +75,9 @@ internal sealed partial class ChainWatcher
             return Task.FromResult(true);
         });
     }
+
+    private async Task<Refusal?> TryRecordAsync(Outcome<BlockActivity> read, BlockVisit visit, CancellationToken cancellationToken) =>
+        read.Refusal ?? await StrayAsync(read.Value, cancellationToken) ?? await RecordAsync(read.Value, visit, cancellationToken);
 
     // Null where a block is on the branch that the watcher follows: hashes tie it to the tip, or it is final.
     private async Task<Refusal?> StrayAsync(BlockActivity block, CancellationToken cancellationToken)

@@ -49,10 +49,10 @@ internal sealed partial class ChainWatcher(
         var tip = _state.Tip;
         Head = head.Block.Number;
         _decimals.BeginStep();
-        var unread = await FollowAsync(head.Block, cancellationToken);
+        var unread = await EndRescansAsync() ?? await FollowAsync(head.Block, cancellationToken);
         if (_state.Alarm is not null)
             return false;
-        if ((await ReviewHoldsAsync(cancellationToken) ?? await EndRescansAsync()) is { } overtaken)
+        if (await ReviewHoldsAsync(cancellationToken) is { } overtaken)
             return overtaken;
 
         // The blocks before one that can't be read become final all the same.

@@ -123,11 +123,12 @@ public sealed class WatchChange(ChainWatchState before, DateTimeOffset now)
     {
         State = State with { Differences = State.Differences + differences.Count };
         foreach (var (account, detail) in differences.DistinctBy(difference => difference.Account))
-        {
-            var notice = new AlarmNotice(BalanceAlarm, $"{detail}; the lesser is credited") { Chain = State.Chain };
-            _events.Add(NewEvent.AlarmRaised(account, State.Version, now, notice));
-        }
+            Withhold(account, $"{detail}; only what balances show is credited");
     }
+
+    /// <summary>Tells an account that the balances and the books of its addresses disagree.</summary>
+    internal void Withhold(string account, string detail) =>
+        _events.Add(NewEvent.AlarmRaised(account, State.Version, now, new(BalanceAlarm, detail) { Chain = State.Chain }));
 
     private ImmutableList<TokenHold> HoldsBeside(TokenHold hold) =>
         State.Holds?.RemoveAll(other => (other.Account, other.Token.Contract) == (hold.Account, hold.Token.Contract)) ?? [];

@@ -34,12 +34,12 @@ internal sealed class AddressSurvey(WalletAccount account, IBalanceHistory histo
             if (ownOpening is { } known)
                 Compare(account.Address, reference: null, asset, Tally.Of(moved[true]).With(known), own);
 
-            // Without a period to compare, only the coin is looked at: a token that was just added has no books yet.
+            // Without a sum to compare they are looked at in any case, except for a token that was just added and has no books yet.
             var differs = (opening, ownOpening) switch
             {
                 ({ } all, { } its) => !Tally.Of(moved[false]).With(all.Minus(its)).Explains(total.Minus(own)),
                 ({ } all, null) => !Tally.Of(moved.SelectMany(some => some)).With(all).Explains(total),
-                _ => asset.Contract is null,
+                _ => asset.Contract is null || before?.Assets.Any(held => held.Asset.Contract == asset.Contract) is true,
             };
             if (differs || before?.Differences?.Count(named => named.Contract == asset.Contract) >= MostNamed)
                 await SearchAsync(asset, cancellationToken);

@@ -57,7 +57,8 @@ internal sealed class PeriodBooks
     /// <summary>Compares the books with the chain's balance.</summary>
     /// <param name="held">The balance after the period's last block.</param>
     /// <param name="opening">The balance before its first. Where that isn't known, it is worked back from the closing one.</param>
-    public AssetAccounting Close(AssetHolding held, UInt256? opening)
+    /// <param name="uncredited">What deposit addresses hold beyond their books. They open with nothing, so it is in no opening.</param>
+    public AssetAccounting Close(AssetHolding held, UInt256? opening, UInt256 uncredited)
     {
         var contract = held.Asset.Contract;
         var (deposits, moved) = (Received(MovementKind.Deposit, contract), Received(MovementKind.Internal, contract));
@@ -65,7 +66,7 @@ internal sealed class PeriodBooks
         var fees = contract is null ? _ended.Select(payment => payment.Receipt!.Fee).Total() : UInt256.Zero;
 
         var (came, went) = (deposits.Plus(moved), paid.Plus(fees));
-        var before = opening ?? held.Amount.Plus(went).Minus(came);
+        var before = opening ?? held.Amount.Plus(went).Minus(came.Plus(uncredited));
         var closing = held.Problem is null ? held.Amount : before.Plus(came).Minus(went);
         return new AssetAccounting
         {

@@ -73,7 +73,10 @@ internal sealed class Reconciler(
         );
         if (books.Unsettled is { } payment)
             return current with { Detail = $"waits until the wallet has recorded the end of payment {payment.Id}" };
-        ImmutableArray<AssetAccounting> assets = [.. holdings.Assets.Select(held => books.Close(held, OpeningOf(held.Asset, carried)))];
+        ImmutableArray<AssetAccounting> assets =
+        [
+            .. holdings.Assets.Select(held => books.Close(held, OpeningOf(held.Asset, carried), SurplusOf(held.Asset, holdings))),
+        ];
         var robbed = assets
             .Where(figures => !figures.Shortfall.IsZero)
             .SelectMany(figures => books.SpentOutside(figures.Asset).Take(AddressSurvey.MostNamed));
@@ -89,6 +92,9 @@ internal sealed class Reconciler(
 
     private static UInt256? OpeningOf(AssetUnit asset, List<AssetAccounting> carried) =>
         carried.Find(before => before.Asset.Contract == asset.Contract)?.Closing;
+
+    private static UInt256 SurplusOf(AssetUnit asset, ChainHoldings holdings) =>
+        (holdings.Differences ?? []).Where(named => named.Contract == asset.Contract).Select(named => named.Surplus).Total();
 
     // The newest one whose block the chain still has, or none. After a reorganisation below 'final', the period begins earlier.
     private async Task<Outcome<Reconciliation[]>> PreviousAsync(long below, CancellationToken cancellationToken)

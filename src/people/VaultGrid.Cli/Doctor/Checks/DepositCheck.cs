@@ -38,10 +38,17 @@ internal static class DepositCheck
             yield return Finding.Warning(subject, "it is read like Ethereum", warning);
 
         // What a hiccup has left is read in a moment.
-        foreach (var entry in (watch.Unread ?? []).Where(entry => entry.IsOverdue || entry.Lacks == "blocks"))
+        var unread = (watch.Unread ?? []).Where(entry => entry.IsOverdue || entry.Lacks == "blocks").ToList();
+        if (unread is [var first, .. var others])
         {
-            var wayOut = entry.IsOverdue ? DepositText.WayOut(watch) : $"the watcher is reading them; '{command}' shows how far it is";
-            yield return Finding.Warning(subject, $"unread: {DepositText.Words(entry)}", wayOut);
+            var wayOut = watch.UntracedFrom is null
+                ? $"the watcher is reading them; '{command}' shows how far it is"
+                : DepositText.WayOut(watch);
+            yield return Finding.Warning(
+                subject,
+                $"unread: {DepositText.Words(first)}{(others.Count > 0 ? $", and {others.Count} more" : "")}",
+                wayOut
+            );
         }
     }
 }

@@ -78,19 +78,30 @@ internal static class DepositText
         if (unread.Count > MostUnread)
             yield return ("unread", $"{unread.Count - MostUnread} more, which '{command} --json' lists");
         if (watch.UntracedFrom is { } from)
-            yield return ("warning", $"deposits in blocks {from} to {watch.UntracedThrough} may be missing; {WayOut(watch)}");
+            yield return ("warning", $"deposits in {Blocks(from, watch.UntracedThrough ?? from)} may be missing; {WayOut(watch)}");
     }
 
     public static string WayOut(WatchStatus watch) =>
-        "add blockchain nodes that have them, and the watcher reads them by itself; "
-        + $"'vaultgrid wallet watch {watch.Account} --give-up-through {watch.UntracedThrough}' stops its tries";
+        "add blockchain nodes that have them, and the watcher reads them by itself; without such nodes, "
+        + $"'vaultgrid wallet reconcile {watch.Account}' shows what is missing, and 'wallet watch --give-up-through {watch.UntracedThrough}' ends the tries";
+
+    /// <summary>What an order to give blocks up has taken off the list.</summary>
+    public static string GivenUp(WatchStatus before, WatchStatus after) =>
+        Overdue(before) - Overdue(after) is > 0 and var count
+            ? $"{count} of the unread blocks; deposits there may be missing until a rescan reads them"
+            : "nothing: only blocks that are overdue and final can be given up";
 
     public static string Words(UnreadStatus entry)
     {
-        var blocks = entry.From == entry.Through ? $"block {entry.From}" : $"blocks {entry.From} to {entry.Through}";
+        var blocks = Blocks(entry.From, entry.Through);
         var which = entry.Transactions.Count > 0 ? $" ({string.Join(", ", entry.Transactions)})" : "";
         return $"{(entry.Lacks == "blocks" ? "" : $"{entry.Lacks} of ")}{blocks}{which}: {entry.Detail}";
     }
+
+    private static string Blocks(long from, long through) => from == through ? $"block {from}" : $"blocks {from} to {through}";
+
+    private static long Overdue(WatchStatus watch) =>
+        watch.Unread?.Where(entry => entry.IsOverdue).Sum(entry => entry.Through - entry.From + 1) ?? 0;
 
     private static JsonNode Json(DepositAddress address) => JsonSerializer.SerializeToNode(address, VaultGridJson.Answers.DepositAddress)!;
 }

@@ -33,7 +33,12 @@ internal sealed class WalletWatchCommand()
             run.Get(_resume) ? wallet.ResumeWatchAsync(account, run.Cancellation) : wallet.GetWatchAsync(account, run.Cancellation)
         ).OrEnd();
         if (run.Get(_giveUpThrough) is { } through)
+        {
+            var before = status;
             status = await wallet.GiveUpBlocksAsync(account, new GiveUpOrder { Through = through }, run.Cancellation).OrEnd();
+            run.Screen.Progress($"given up: {DepositText.GivenUp(before, status)}");
+        }
+
         if (!status.IsWatched || order.RescanFrom is not null)
             status = await wallet.WatchAsync(account, order, run.Cancellation).OrEnd();
         return DepositText.Report(status);

@@ -5,20 +5,15 @@ namespace VaultGrid.Client;
 /// <summary>An EVM chain, and its deposits.</summary>
 internal sealed partial class OwnEvmChain(ChainSettings settings) : OwnChain(settings)
 {
-    private const string CallPosition = "call ",
-        BalancePosition = "balance in block ",
-        SpanPosition = "unexplained balance ";
-
     private readonly EvmChain _nodes = new(settings);
 
     public override async Task<Verdict> FindAsync(DepositClaim claim, CancellationToken cancellationToken)
     {
         var position = claim.Deposit.Position;
-        if (position.StartsWith(SpanPosition, StringComparison.Ordinal))
+        if (TransferPlaces.Is(position, TransferPlaces.Surplus))
             return Unprovable("no block shows it: compare the address's balance with all that you have credited there");
-        var isBalance = position.StartsWith(BalancePosition, StringComparison.Ordinal);
-        var isByContract =
-            claim.Asset.ContractAddress is null && (isBalance || position.StartsWith(CallPosition, StringComparison.Ordinal));
+        var isBalance = TransferPlaces.Is(position, TransferPlaces.Balance);
+        var isByContract = claim.Asset.ContractAddress is null && (isBalance || TransferPlaces.Is(position, TransferPlaces.Call));
 
         // The setting decides, and not what the node can do today: the same coin has another key by a trace than by the balance.
         var isTraced = isByContract && _nodes.Settings.Traces;
@@ -30,7 +25,7 @@ internal sealed partial class OwnEvmChain(ChainSettings settings) : OwnChain(set
         if (block.Unread is { } unread && (block.LacksReceipts || isTraced) && TransferOf(claim, block) is null)
             return Unread(claim, unread);
         if (isByContract && !isTraced)
-            return await FindByBalanceAsync(claim, block, cancellationToken);
+            return Judge(claim, block, await GainAsync(claim, block, cancellationToken));
         if (isByContract && isBalance)
             return await FindBesideCallsAsync(claim, block, cancellationToken);
 
@@ -67,19 +62,33 @@ internal sealed partial class OwnEvmChain(ChainSettings settings) : OwnChain(set
     private EthereumAddress AddressOf(string text) => EthereumAddress.Parse(Family.PlaceOf(text)).Value;
 
     // A deposit by the balance accounts for all calls that pay the address, so that none of them is credited beside it.
-    // Where they don't add up to it, it may have come beside all of them, as from a bridge.
+    // Where they don't add up to it, some or all of it may have come beside them, as from a bridge.
     private async Task<Verdict> FindBesideCallsAsync(DepositClaim claim, BlockActivity block, CancellationToken cancellationToken)
     {
         var address = AddressOf(claim.Expected.Address).ToString();
-        var calls = block.Transfers.Where(transfer => transfer.Position.StartsWith(CallPosition, StringComparison.Ordinal)).ToList();
+        var calls = block.Transfers.Where(transfer => TransferPlaces.Is(transfer.Position, TransferPlaces.Call)).ToList();
         var came = calls.FindAll(call => call.To == address);
-        return came.Count > 0 && Sum(came) == Sum(calls.Where(call => call.From == address)).Plus(claim.Units)
-            ? Confirmed($"contracts pay it in block {claim.Block}", [.. came.Select(call => DepositKey(block, call))])
-            : await FindByBalanceAsync(claim, block, cancellationToken);
+        var (gross, keys) = (
+            claim.Units.Plus(Sum(calls.Where(call => call.From == address))),
+            came.ConvertAll(call => DepositKey(block, call))
+        );
+        if (came.Count > 0 && Sum(came) == gross)
+            return Confirmed($"contracts pay it in block {claim.Block}", [.. keys]);
+        var gain = await GainAsync(claim, block, cancellationToken);
+        return came.Count > 0 && Sum(came).Plus(gain.Amount) == gross
+            ? Confirmed($"the address gains it in block {claim.Block}", [.. keys, DepositKey(block, gain)])
+            : Judge(claim, block, gain);
     }
 
+    private Verdict Judge(DepositClaim claim, BlockActivity block, ValueTransfer gain) =>
+        gain.Amount.IsZero || gain.Amount < claim.Units ? Missing(claim)
+        : gain.Amount == claim.Units ? Confirmed($"the address gains it in block {claim.Block}", DepositKey(block, gain))
+        : Unprovable(
+            $"contracts pay the address {claim.Asset.Format(gain.Amount)} in block {claim.Block}, and only a trace shows the parts"
+        );
+
     // All that an address gains in one block beyond the transfers that are known is one transfer.
-    private async Task<Verdict> FindByBalanceAsync(DepositClaim claim, BlockActivity block, CancellationToken cancellationToken)
+    private async Task<ValueTransfer> GainAsync(DepositClaim claim, BlockActivity block, CancellationToken cancellationToken)
     {
         var address = AddressOf(claim.Expected.Address);
         var before = (await _nodes.BalancesAsync([address], block.ParentHash, cancellationToken).Answer())[0];
@@ -87,11 +96,6 @@ internal sealed partial class OwnEvmChain(ChainSettings settings) : OwnChain(set
         var (spelt, ofCoin) = (address.ToString(), block.Transfers.Where(transfer => transfer.Contract is null).ToList());
         var explained = before.Plus(Sum(ofCoin.Where(transfer => transfer.To == spelt)));
         var reached = after.Plus(Sum(ofCoin.Where(transfer => transfer.From == spelt)));
-        if (!reached.TrySubtract(explained, out var gain) || gain.IsZero || gain < claim.Units)
-            return Missing(claim);
-        var whole = new ValueTransfer(null, $"balance of {spelt.ToLowerInvariant()}", null, spelt, gain);
-        return gain == claim.Units
-            ? Confirmed($"the address gains it in block {claim.Block}", DepositKey(block, whole))
-            : Unprovable($"contracts pay the address {claim.Asset.Format(gain)} in block {claim.Block}, and only a trace shows the parts");
+        return new(null, $"balance of {spelt.ToLowerInvariant()}", null, spelt, reached.TrySubtract(explained, out var gain) ? gain : 0);
     }
 }

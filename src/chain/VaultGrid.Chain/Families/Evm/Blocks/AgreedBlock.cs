@@ -56,7 +56,7 @@ internal sealed record AgreedBlock(BlockActivity Activity, IReadOnlyList<Hash256
         };
 
     private static UnreadPart NoReceipts(List<string> transactions, NodeException? failure) =>
-        new(BlockPart.Receipts, transactions, failure?.Message ?? "no quorum of the blockchain nodes gives the same whole receipt")
+        new(BlockPart.Receipts, transactions, failure?.Message ?? "the blockchain nodes give no whole receipt, or not the same")
         {
             IsLasting = failure is { IsTooLarge: true },
         };

@@ -15,42 +15,51 @@ internal sealed class BlockReceipts(ListedBlock block) : PartReader
             return;
         var all = await TryAsync(node.ReadAsync("eth_getBlockReceipts", (ref json) => json.Items(ReceiptSummary.Read), $"{block.Hash}"));
         Add(all ?? []);
+        var doubtful = DropDoubtful();
 
         // Older nodes lack the method, and gateways limit the size of its answer.
         var isUnoffered = all is null && Failure?.Code != RefusalCode.ChainUnavailable;
-        if (!isThorough && !isUnoffered)
+        var wanted = isThorough || isUnoffered ? [.. block.Hashes.Except(_receipts.Keys)] : doubtful;
+        if (wanted.Count == 0)
             return;
         Failure = null;
-        var missing = block.Hashes.Except(_receipts.Keys).ToList();
-        var single = await EachAsync(missing, hash => node.ReadAsync("eth_getTransactionReceipt", ReceiptSummary.Read, hash));
-        Add(single.Select(answer => answer.Part));
+        var single = await EachAsync(wanted, hash => node.ReadAsync("eth_getTransactionReceipt", ReceiptSummary.Read, hash));
+        Add(single.Select(answer => answer.Part).Where(receipt => receipt.Logs.FillBloom() && !Shrinks(receipt, all)));
     }
+
+    // Of two answers, the one with fewer logs has lost some.
+    private static bool Shrinks(ReceiptSummary receipt, List<ReceiptSummary?>? earlier) =>
+        earlier?.Find(one => one?.Transaction == receipt.Transaction) is { Logs: { AreInOrder: true } logs }
+        && logs.Count > receipt.Logs.Count;
 
     private void Add(IEnumerable<ReceiptSummary?> receipts)
     {
         foreach (var receipt in receipts.OfType<ReceiptSummary>().Where(one => one.BlockHash == block.Hash && one.Logs.AreInOrder))
             _receipts.TryAdd(receipt.Transaction, receipt);
-        foreach (var receipt in Unvouched().Where(receipt => !receipt.Logs.FillBloom()))
-            _receipts.Remove(receipt.Transaction);
     }
 
-    // Logs are numbered through the block. Hashing them all would be dear, and is needed only where the numbers break off or end.
-    private List<ReceiptSummary> Unvouched()
+    // Logs are numbered through the block, and where the numbers break off, a receipt on either side may have lost one. Some nodes number
+    // each receipt's logs from 0. Nothing follows the last logs, so there only the Bloom filter tells. Hashing all would be dear.
+    private List<Hash256> DropDoubtful()
     {
-        var (unvouched, sinceLastLog, next) = (new List<ReceiptSummary>(), new List<ReceiptSummary>(), 0ul);
-        foreach (var receipt in block.Hashes.Select(hash => _receipts.GetValueOrDefault(hash)).OfType<ReceiptSummary>())
+        var (doubtful, sinceLastLog, next, isAfterHole) = (new List<ReceiptSummary>(), new List<ReceiptSummary>(), 0ul, false);
+        foreach (var receipt in block.Hashes.Select(hash => _receipts.GetValueOrDefault(hash)))
         {
-            if (receipt.Logs is { Count: > 0 } logs)
+            isAfterHole |= receipt is null;
+            if (receipt?.Logs is { Count: > 0 } logs)
             {
+                var isBroken = logs.FirstIndex != next && logs.FirstIndex != 0 && !isAfterHole;
                 if (logs.FirstIndex != next)
-                    unvouched.AddRange([.. sinceLastLog, receipt]);
+                    doubtful.AddRange(sinceLastLog.Append(receipt).Where(one => isBroken || !one.Logs.FillBloom()));
                 sinceLastLog.Clear();
-                next = logs.FirstIndex + (ulong)logs.Count;
+                (next, isAfterHole) = (logs.FirstIndex + (ulong)logs.Count, false);
             }
 
-            sinceLastLog.Add(receipt);
+            if (receipt is not null)
+                sinceLastLog.Add(receipt);
         }
 
-        return [.. unvouched.Union(sinceLastLog)];
+        var dropped = doubtful.Concat(sinceLastLog.Where(one => !one.Logs.FillBloom())).Select(one => one.Transaction);
+        return [.. dropped.Where(_receipts.Remove)];
     }
 }

@@ -28,7 +28,7 @@ internal sealed class BlockTraces(AgreedBlock block) : PartReader
             )
         )
             _traces[transaction] = trace;
-        Failure = failure;
+        Failure = failure ?? (Failure is { IsForbidden: true } ? null : Failure);
     }
 
     private void Add(List<CallTrace?> traces)

@@ -84,7 +84,7 @@ internal sealed class BlockTransfers
 
         var (payee, value) = (transaction.Member("to")?.Address() ?? receipt.Contract, transaction.Member("value")?.Number() ?? 0);
         if (payee is { } to && !value.IsZero)
-            transfers.Add(new(hash, "value", Spell(sender), Spell(to), value));
+            transfers.Add(new(hash, TransferPlaces.Value, Spell(sender), Spell(to), value));
         transfers.AddRange(TokensOf(receipt, hash));
 
         // Transactions from the zero address are the system's, and have no trace.

@@ -53,7 +53,13 @@ internal sealed class CallTrace
             if (isOwnDue && paid == call.Own)
                 isOwnDue = false;
             else if (!isBootloaded || (paid.To != _topCallee && paid.From != _topCallee))
-                yield return new(call.Transaction.ToString(), $"call {place + 1}", paid.From.ToString(), paid.To.ToString(), paid.Amount);
+                yield return new(
+                    call.Transaction.ToString(),
+                    $"{TransferPlaces.Call}{place + 1}",
+                    paid.From.ToString(),
+                    paid.To.ToString(),
+                    paid.Amount
+                );
         }
     }
 

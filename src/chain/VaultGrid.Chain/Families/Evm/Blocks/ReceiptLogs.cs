@@ -22,7 +22,7 @@ internal sealed class ReceiptLogs
     /// <summary>The index that the first log has in its block.</summary>
     public ulong FirstIndex { get; private set; }
 
-    /// <summary>False where the logs' indexes skip or repeat one.</summary>
+    /// <summary>False where the logs' indexes skip or repeat one, or a log is of a lost block.</summary>
     public bool AreInOrder { get; private set; } = true;
 
     public byte[] Bloom { get; set; } = [];
@@ -78,6 +78,8 @@ internal sealed class ReceiptLogs
                 index = json.ValueSpan;
             else if (name.SequenceEqual("topics"u8))
                 ReadTopics(ref json);
+            else if (name.SequenceEqual("removed"u8))
+                AreInOrder &= json.TokenType != JsonTokenType.True;
         }
 
         if (Count == 0)

@@ -18,8 +18,9 @@ internal sealed class AddressBooks(IDepositStore deposits, IReconciliationStore 
         CoinOf(place, await deposits.ListSpansAsync(place.Address, height, cancellationToken));
 
     /// <summary>
-    /// An address's coin from the last balance that is known before <paramref name="block"/>. A deposit address begins with nothing. The
-    /// account's own has a past, so it begins with a reconciliation; without one, all that is known is that it had no less than nothing.
+    /// An address's coin from the last balance that is known before <paramref name="block"/>. A deposit address begins with nothing, or
+    /// anew where a reconciliation has found it short. The account's own has a past, so it begins with a reconciliation; without one, all
+    /// that is known is that it had no less than nothing.
     /// </summary>
     public async Task<(BlockRange Span, Tally Books)> SpanAsync(
         WatchedAddress place,
@@ -28,14 +29,14 @@ internal sealed class AddressBooks(IDepositStore deposits, IReconciliationStore 
         CancellationToken cancellationToken
     )
     {
-        var (from, opening) = (0ul, UInt256.Zero);
-        if (place.Reference is null)
+        var (from, opening) = (place.Reference is null ? block : 0, UInt256.Zero);
+        var earlier = FinishedAsync(place.Account, cancellationToken).Where(one => one.Block.Number < block).Take(ReconciliationsAtOnce);
+        await foreach (var holdings in earlier)
         {
-            var known = await FinishedAsync(place.Account, cancellationToken)
-                .FirstOrDefaultAsync(one => one.Block.Number < block, cancellationToken);
-            (from, opening) = known?.Own?.Find(held => held.Asset.Contract is null) is { } own
-                ? (known.Block.Number + 1, own.Amount)
-                : (block, 0);
+            if (BalanceIn(holdings, place) is not { } known || await IsLostAsync(place.Chain, holdings.Block, cancellationToken))
+                continue;
+            (from, opening) = (holdings.Block.Number + 1, known);
+            break;
         }
 
         var span = new BlockRange(from, through);
@@ -53,6 +54,16 @@ internal sealed class AddressBooks(IDepositStore deposits, IReconciliationStore 
             below = last.Number;
         }
     }
+
+    private static UInt256? BalanceIn(ChainHoldings holdings, WatchedAddress place) =>
+        place.Reference is null
+            ? holdings.Own?.Find(held => held.Asset.Contract is null)?.Amount
+            : holdings
+                .Differences?.Find(named => named is { Contract: null, Shortfall.IsZero: false } && named.Address == place.Address)
+                ?.Balance;
+
+    private async Task<bool> IsLostAsync(string chain, ChainBlock block, CancellationToken cancellationToken) =>
+        await deposits.FindBlockAsync(chain, block.Number, cancellationToken) is { } kept && kept != block.Hash;
 
     private static List<Movement> CoinOf(WatchedAddress place, IEnumerable<Movement> movements) =>
         [.. movements.Where(one => one.Account == place.Account && one.Asset.Contract is null && one.IsOnChain())];

@@ -1,5 +1,4 @@
 using VaultGrid.Chain;
-using VaultGrid.Chain.Evm;
 using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Grains.Wallets;
@@ -8,7 +7,7 @@ namespace VaultGrid.Grains.Wallets;
 /// Lets through the coin of one block that balances show. Receipts and traces only say where to look: an address is credited no more
 /// than it gained in the block, with what it spent there counted in.
 /// </summary>
-internal sealed class BalanceCheck(
+internal sealed partial class BalanceCheck(
     ChainLink chain,
     IBalanceHistory history,
     IDepositStore store,
@@ -21,13 +20,12 @@ internal sealed class BalanceCheck(
     private readonly List<BalanceDifference> _differences = [];
     private string? _doubt;
 
-    private BlockRange Own => new(block.Number, block.Number);
-
     // Without a receipt, a gain may be the wallet's own gas, and a loss an ordinary payment.
     private bool MayCreditByBalance => !block.LacksReceipts && (visit.IsOverdue || block.Unread is { IsLasting: true });
 
     public async Task<BlockFindings> RunAsync(List<Movement> found, MovementFinder finder, CancellationToken cancellationToken)
     {
+        found = await WithoutFalseSpendsAsync(found, cancellationToken);
         var coin = found.Where(one => one.Asset.Contract is null).ToLookup(one => (one.Account, one.Address));
         var paid = found.Where(IsCoinDeposit).Select(PlaceOf).Distinct().ToList();
         var claims = new List<CoinClaims>();
@@ -48,6 +46,23 @@ internal sealed class BalanceCheck(
     }
 
     private static bool IsCoinDeposit(Movement movement) => movement is { Kind: MovementKind.Deposit, Asset.Contract: null };
+
+    // What an address spent counts as room for deposits, so it is taken on a trace's word only where the address has code to pay with.
+    private async Task<List<Movement>> WithoutFalseSpendsAsync(List<Movement> found, CancellationToken cancellationToken)
+    {
+        var spends = found.Where(one => !one.IsIncoming() && TransferPlaces.Is(one.Position, TransferPlaces.Call));
+        foreach (var spent in spends.GroupBy(PlaceOf).ToList())
+        {
+            var asked = await history.HasCodeAsync(spent.Key.Address, cancellationToken);
+            if (asked is { Refusal: null, Value: true })
+                continue;
+            found = [.. found.Except(spent)];
+            var detail = $"a trace of block {block.Number} has {spent.Key.Address} pay, and the nodes show no code there";
+            Differ(spent.Key, detail, isSettled: visit.IsOverdue && asked.Refusal is null);
+        }
+
+        return found;
+    }
 
     // In the block's order, and then those by the balance.
     private List<Movement> Movements(List<Movement> found)
@@ -75,7 +90,12 @@ internal sealed class BalanceCheck(
         WatchedAddress place,
         ILookup<(string Account, string Address), Movement> coin,
         CancellationToken cancellationToken
-    ) => new(place, [.. coin[(place.Account, place.Address)]], visit.IsAtHead ? [] : await books.CoinAsync(place, Own, cancellationToken));
+    ) =>
+        new(
+            place,
+            [.. coin[(place.Account, place.Address)]],
+            visit.IsAtHead ? [] : await books.CoinAsync(place, new(block.Number, block.Number), cancellationToken)
+        );
 
     // False where the nodes don't give the balances around the block.
     private async Task<bool> CompareAsync(List<CoinClaims> claims, CancellationToken cancellationToken)
@@ -117,82 +137,6 @@ internal sealed class BalanceCheck(
         }
 
         return !hasLoss;
-    }
-
-    private async Task DecideAsync(CoinClaims claim, (UInt256 Before, UInt256 After) balance, CancellationToken cancellationToken)
-    {
-        var (said, gain) = (claim.Said.Came, new Tally(balance.Before, claim.Said.Went).SurplusOf(balance.After));
-
-        // More than was said is coin of contracts where traces are missing, and came beside all calls where a reconciliation has named it.
-        var takesAll = block.LacksTraces ? MayCreditByBalance : visit.Named.Contains(claim.Place.Address);
-        var owed = (takesAll || gain < said ? gain : said).Minus(claim.Counted);
-        var isExplained = said == gain || (said < gain && (takesAll || block.LacksTraces));
-        var isSettled = isExplained || (visit.IsOverdue && !block.LacksTraces);
-        var offer = CoinClaims.Offer(
-            claim.Fresh,
-            owed,
-            believesTraces: said <= gain,
-            isSettled && !block.LacksReceipts ? ByBalance(claim) : null
-        );
-        if (!isExplained)
-            Differ(
-                claim,
-                $"block {block.Number} is said to pay {Words(said)} to {claim.Place.Address}, whose balance shows {Words(gain)}",
-                isSettled
-            );
-
-        // Coin that was credited over a span may be this block's, so that span must have room too.
-        if (offer.Count > 0 && !visit.IsAtHead && (await SpansAroundAsync(claim, cancellationToken)).Count > 0)
-            await DecideOverSpanAsync(claim, offer, cancellationToken);
-        else
-            _admitted.AddRange(offer);
-    }
-
-    // An ordinary node keeps the states of recent blocks only. The span ends at the watcher's tip.
-    private async Task DecideOverSpanAsync(CoinClaims claim, List<Movement> deposits, CancellationToken cancellationToken)
-    {
-        if (deposits.Count == 0 || (await SpansAroundAsync(claim, cancellationToken)).Exists(CoinClaims.IsWholeSpan))
-            return;
-        var end = visit.IsAtHead ? new ChainBlock(block.Number, block.Hash) : visit.Tip;
-        if (!(await history.BalancesAsync([claim.Place.Address], end.Hash, cancellationToken)).Is(out var balances, out var refusal))
-        {
-            Doubt(claim, refusal);
-            return;
-        }
-
-        // What the address spent in blocks that are still unread makes the room smaller, and never larger.
-        var (span, recorded) = await books.SpanAsync(claim.Place, block.Number, end.Number, cancellationToken);
-        var (said, room) = (Tally.Of(deposits).Came, recorded.Plus(claim.Others).SurplusOf(balances[0]));
-        var isSettled = visit is { IsOverdue: true, KnowsSpends: true } && !block.LacksTraces;
-        if (said > room)
-        {
-            deposits = CoinClaims.Offer(deposits, room, believesTraces: false, isSettled ? ByBalance(claim) : null);
-            var shown = $"whose balance at block {end.Number} shows {Words(room)} of it";
-            Differ(claim, $"block {block.Number} is said to pay {Words(said)} to {claim.Place.Address}, {shown}", isSettled);
-        }
-
-        _admitted.AddRange(deposits.Select(deposit => deposit with { Span = span }));
-    }
-
-    private async Task<List<Movement>> SpansAroundAsync(CoinClaims claim, CancellationToken cancellationToken) =>
-        (await books.SpansAsync(claim.Place, block.Number, cancellationToken)).FindAll(one => one.Span!.From <= block.Number);
-
-    private Func<UInt256, Movement> ByBalance(CoinClaims claim) => amount => claim.ByBalance(block, chain.Coin.Unit(), amount);
-
-    private string Words(UInt256 amount) => chain.Coin.Words(amount);
-
-    // The nodes get some tries to mend their answer. Then the balance has the last word.
-    private void Differ(CoinClaims claim, string detail, bool isSettled)
-    {
-        if (isSettled)
-            _differences.Add(new(claim.Place.Account, detail));
-        else
-            _doubt ??= detail;
-    }
-
-    private void Doubt(CoinClaims claim, Refusal refusal)
-    {
-        _doubt ??= $"the balance of {claim.Place.Address} can't be read ({refusal.Detail})";
     }
 
     private async Task<Outcome<Dictionary<string, (UInt256 Before, UInt256 After)>>> AroundAsync(

@@ -10,65 +10,48 @@ namespace VaultGrid.Grains.Wallets;
 /// <param name="stored">Those that earlier readings have recorded.</param>
 internal sealed class CoinClaims(WatchedAddress place, List<Movement> found, List<Movement> stored)
 {
-    private const string InBlock = "balance in block ",
-        OverSpan = "unexplained balance ";
-
     public WatchedAddress Place => place;
 
     /// <summary>All that it is said to get and to spend.</summary>
-    public Tally Said { get; } = Tally.Of(found) with { Went = Larger(Tally.Of(found).Went, Tally.Of(stored).Went) };
+    public Tally Said { get; } = Tally.Of(found) with { Went = new[] { Tally.Of(found).Went, Tally.Of(stored).Went }.Max() };
 
     /// <summary>The deposits that are not recorded yet. Coin that was credited by the balance isn't counted again by a trace.</summary>
     public List<Movement> Fresh { get; } =
     [
         .. NewOf(found, stored)
-            .Where(one => one.Kind == MovementKind.Deposit && (IsFirm(one) || !stored.Exists(other => Is(other, InBlock)))),
+            .Where(one => one.Kind == MovementKind.Deposit)
+            .Where(one => IsFirm(one) || !stored.Exists(other => TransferPlaces.Is(other.Position, TransferPlaces.Balance))),
     ];
 
     /// <summary>What is new and no deposit, such as fees and sweeps. Nobody is credited with it, so it is recorded in any case.</summary>
     public Tally Others { get; } = Tally.Of(NewOf(found, stored).Where(one => one.Kind != MovementKind.Deposit));
 
     /// <summary>What has come in without the fresh deposits.</summary>
-    public UInt256 Counted => Tally.Of(stored.Where(one => !IsWholeSpan(one))).Came.Plus(Others.Came);
+    public UInt256 Counted => Tally.Of(stored.Where(one => !IsSurplus(one))).Came.Plus(Others.Came);
 
     /// <summary>True for the deposit of all that an address had more than its books at the end of a span.</summary>
-    public static bool IsWholeSpan(Movement movement) => Is(movement, OverSpan);
+    public static bool IsSurplus(Movement movement) => TransferPlaces.Is(movement.Position, TransferPlaces.Surplus);
 
-    /// <summary>The position names no block, so that the deposit has the same id if a restored database finds it again.</summary>
-    public static Movement OverSpanOf(WatchedAddress place, BlockActivity block, AssetUnit coin, UInt256 amount, int ordinal) =>
-        MovementFinder.MovementOf(block, new(null, $"{OverSpan}{ordinal}", null, place.Address, amount), place, coin);
-
-    public Movement ByBalance(BlockActivity block, AssetUnit coin, UInt256 amount) =>
-        MovementFinder.MovementOf(block, new(null, $"{InBlock}{block.Number}", null, place.Address, amount), place, coin);
+    /// <summary>True for a transaction's own value, which has its receipt behind it.</summary>
+    public static bool IsFirm(Movement movement) => movement.Position == TransferPlaces.Value;
 
     /// <summary>
-    /// The deposits that fit into some room, and one by the balance for the rest of it, where that is given. What traces say fits whole or
-    /// not at all: one false call renumbers the true ones behind it.
+    /// The deposits that fit into some room, and what is left of it. What traces say fits whole or not at all: one false call renumbers
+    /// the true ones behind it.
     /// </summary>
-    public static List<Movement> Offer(List<Movement> deposits, UInt256 room, bool believesTraces, Func<UInt256, Movement>? byBalance)
+    public static (List<Movement> Fitting, UInt256 Left) Fit(List<Movement> deposits, UInt256 room, bool believesTraces)
     {
-        var fitting = new List<Movement>();
-        foreach (var deposit in deposits.Where(IsFirm))
-            Fit([deposit]);
-        if (believesTraces)
-            Fit(deposits.FindAll(deposit => !IsFirm(deposit)));
-        return byBalance is null || room.IsZero ? fitting : [.. fitting, byBalance(room)];
-
-        void Fit(List<Movement> together)
+        var (fitting, traced) = (new List<Movement>(), deposits.FindAll(deposit => believesTraces && !IsFirm(deposit)));
+        foreach (var together in deposits.Where(IsFirm).Select(deposit => new List<Movement> { deposit }).Append(traced))
         {
             if (!room.TrySubtract(Tally.Of(together).Came, out var left))
-                return;
+                continue;
             fitting.AddRange(together);
             room = left;
         }
+
+        return (fitting, room);
     }
-
-    // A transaction's own value has its receipt behind it.
-    private static bool IsFirm(Movement movement) => movement.Position == "value";
-
-    private static bool Is(Movement movement, string position) => movement.Position.StartsWith(position, StringComparison.Ordinal);
-
-    private static UInt256 Larger(UInt256 one, UInt256 other) => one > other ? one : other;
 
     // Not by id: a deposit that was taken back returns under another.
     private static IEnumerable<Movement> NewOf(List<Movement> found, List<Movement> stored) => found.ExceptBy(stored.Select(KeyOf), KeyOf);

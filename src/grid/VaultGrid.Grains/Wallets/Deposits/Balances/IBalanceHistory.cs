@@ -11,6 +11,9 @@ internal interface IBalanceHistory
     /// <summary>The coin of each address, in order; <c>chain.refused</c> where the nodes lack that state.</summary>
     Task<Outcome<List<UInt256>>> BalancesAsync(IReadOnlyList<string> addresses, string blockHash, CancellationToken cancellationToken);
 
+    /// <summary>True where an address has code now, so that it can pay without a transaction of its own.</summary>
+    Task<Outcome<bool>> HasCodeAsync(string address, CancellationToken cancellationToken);
+
     /// <summary>What some addresses hold of an asset together.</summary>
     Task<Outcome<UInt256>> SumAsync(IEnumerable<string> addresses, AssetUnit asset, ulong block, CancellationToken cancellationToken);
 }

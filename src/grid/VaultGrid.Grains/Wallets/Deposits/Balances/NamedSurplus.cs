@@ -8,6 +8,8 @@ namespace VaultGrid.Grains.Wallets;
 /// </summary>
 internal sealed class NamedSurplus(string account, List<(ChainBlock Block, AddressDifference Named)> found, AddressBooks books)
 {
+    public string Account => account;
+
     public IReadOnlyCollection<string> Addresses { get; } = found.Select(one => one.Named.Address).ToHashSet();
 
     public static async Task<NamedSurplus> OfAsync(Rescan rescan, AddressBooks books, CancellationToken cancellationToken)
@@ -44,12 +46,16 @@ internal sealed class NamedSurplus(string account, List<(ChainBlock Block, Addre
         foreach (var place in (await store.FindAddressesAsync(named.Keys, cancellationToken)).Where(place => place.Account == account))
         {
             // A later span has all that came before it.
-            var earlier = (await books.SpansAsync(place, 0, cancellationToken)).FindAll(CoinClaims.IsWholeSpan);
+            var earlier = (await books.SpansAsync(place, 0, cancellationToken)).FindAll(CoinClaims.IsSurplus);
             if (earlier.Exists(one => one.Span!.From <= block.Number && block.Number <= one.Span.Through))
                 continue;
             var (span, recorded) = await books.SpanAsync(place, block.Number, block.Number, cancellationToken);
             if (recorded.SurplusOf(named[place.Address].Balance!.Value) is { IsZero: false } surplus)
-                deposits.Add(CoinClaims.OverSpanOf(place, block, coin, surplus, earlier.Count + 1) with { Span = span });
+            {
+                // The position names no block, so that the deposit has the same id if a restored database finds it again.
+                var transfer = new ValueTransfer(null, $"{TransferPlaces.Surplus}{earlier.Count + 1}", null, place.Address, surplus);
+                deposits.Add(MovementFinder.MovementOf(block, transfer, place, coin) with { Span = span });
+            }
         }
 
         return deposits;

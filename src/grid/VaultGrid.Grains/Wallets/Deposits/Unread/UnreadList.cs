@@ -50,14 +50,14 @@ internal static class UnreadList
             var isSame = before.Cause == failure.Cause;
             var again = before with
             {
-                Detail = isSame ? failure.Detail : before.Detail,
+                Detail = failure.Detail,
                 Transactions = isSame
                     ? Few(before.Transactions.Where(one => one.Block != failure.From).Concat(failure.Transactions))
                     : before.Transactions,
                 Since = before.Since ?? now,
                 Tried = now,
                 Next = failure.From > before.From ? failure.From - 1 : null,
-                IsOverdue = before.IsOverdue || (isSame && (failure.IsOverdue || times.IsOverdue(before, now))),
+                IsOverdue = failure.IsOverdue || times.IsOverdue(before with { Cause = failure.Cause }, now),
             };
             return Tidy(list.Replace(before, again));
         }

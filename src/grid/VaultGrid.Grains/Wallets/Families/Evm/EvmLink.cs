@@ -108,5 +108,8 @@ internal sealed class EvmLink : ChainLink, IBalanceHistory
             cancellationToken
         );
 
+    public Task<Outcome<bool>> HasCodeAsync(string address, CancellationToken cancellationToken) =>
+        _client.HasCodeAsync(EthereumAddress.Parse(address).Value, cancellationToken);
+
     public override void Dispose() => _client.Dispose();
 }

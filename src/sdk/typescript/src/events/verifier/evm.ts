@@ -44,16 +44,7 @@ export class OwnEvmChain implements OwnChain {
         // A deposit of one transaction doesn't depend on what the node lacks of others.
         const only = deposit.hash && (this.traces || !isByContract) ? lower(deposit.hash) : undefined;
         const transfers = await transfersOf(this.rpc, block, { chain: this.name, isTraced: isByContract && this.traces, only });
-        if (isByContract && !this.traces) return this.findByBalance(claim, address, block, transfers);
-        if (isByContract && isBalance) {
-            // A deposit by the balance accounts for all calls that pay the address, so that none of them is credited beside it.
-            // Where they don't add up to it, it may have come beside all of them, as from a bridge.
-            const calls = transfers.filter(({ position }) => position.startsWith('call '));
-            const came = calls.filter(({ to }) => to === address);
-            return came.length > 0 && sum(came) - sum(calls.filter(({ from }) => from === address)) === units
-                ? confirmed(`contracts pay it in block ${deposit.block}`, ...came.map((call) => this.keyOf(block, call)))
-                : this.findByBalance(claim, address, block, transfers);
-        }
+        if (isByContract && (isBalance || !this.traces)) return this.findByBalance(claim, address, block, transfers);
 
         const transfer = transfers.find(({ hash, position }) => hash === lower(deposit.hash) && position === deposit.position);
         if (transfer?.to !== address || transfer.amount !== units || transfer.contract !== asset.contract) return missing(claim);
@@ -70,15 +61,23 @@ export class OwnEvmChain implements OwnChain {
         return verifyDropped(this.rpc, claim, await this.finalHeight());
     }
 
-    // All that an address gains in one block beyond the transfers that are known is one transfer.
+    // A deposit by the balance accounts for all calls that pay the address, so that none of them is credited beside it.
+    // All that the address gains in the block beyond the transfers that are known is one more transfer, as from a bridge.
     private async findByBalance(claim: DepositClaim, address: string, block: Block, transfers: Transfer[]): Promise<Verdict> {
+        const net = (some: Transfer[]) => sum(some.filter(({ to }) => to === address)) - sum(some.filter(({ from }) => from === address));
+        const calls = transfers.filter(({ position }) => position.startsWith('call '));
+        const keys = calls.filter(({ to }) => to === address).map((call) => this.keyOf(block, call));
+        if (keys.length > 0 && net(calls) === claim.units) return confirmed(`contracts pay it in block ${claim.deposit.block}`, ...keys);
+
         const balanceAfter = async (blockHash: string) => numberOf(await this.rpc.call<string>('eth_getBalance', address, { blockHash }));
-        const ofCoin = transfers.filter(({ contract }) => !contract);
-        const explained = sum(ofCoin.filter(({ to }) => to === address)) - sum(ofCoin.filter(({ from }) => from === address));
+        const explained = net(transfers.filter(({ contract }) => !contract));
         const gain = (await balanceAfter(block.hash)) - (await balanceAfter(block.parentHash)) - explained;
+        const words = `the address gains it in block ${claim.deposit.block}`;
+        const key = this.keyOf(block, { position: `balance of ${address}` });
+        if (keys.length > 0 && gain > 0n && net(calls) + gain === claim.units) return confirmed(words, ...keys, key);
         if (gain <= 0n || gain < claim.units) return missing(claim);
         return gain === claim.units
-            ? confirmed(`the address gains it in block ${claim.deposit.block}`, this.keyOf(block, { position: `balance of ${address}` }))
+            ? confirmed(words, key)
             : unprovable(`contracts pay the address ${gain} wei in block ${claim.deposit.block}, and only a trace shows the parts`);
     }
 

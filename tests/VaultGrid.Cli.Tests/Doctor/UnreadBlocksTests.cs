@@ -1,0 +1,51 @@
+using System.Text.Json.Nodes;
+using VaultGrid.Chain;
+using VaultGrid.Chain.Evm;
+using VaultGrid.Cli.Tests.Lying;
+using VaultGrid.Crypto.Ethereum;
+using VaultGrid.LocalGrid;
+
+namespace VaultGrid.Cli.Tests.Doctor;
+
+/// <summary>What an operator is told of a transaction that no blockchain node has a receipt of.</summary>
+public sealed class UnreadBlocksTests : IDisposable
+{
+    private const string Address = "0x70997970C51812dc3A010C7d01b50e0d17dc79C8";
+
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("vg-unread-");
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    public void Dispose() => _folder.Delete(recursive: true);
+
+    [Fact]
+    public async Task The_account_and_the_doctor_name_it_until_it_is_given_up()
+    {
+        await using var chain = await LocalChain.StartAsync(_folder.FullName, cancellationToken: Cancel);
+        await using var node = await NodeProxy.StartAsync(chain.Url);
+        var settings = ChainSettings.Evm(chain.ChainId, node.Url);
+        settings.PollInterval = TimeSpan.FromMilliseconds(100);
+        await using var grid = await LyingGrid.StartAsync(new LocalGridOptions { Nodes = 1 }.WithChain("local", settings));
+        using var user = new GridUser(grid);
+        await user.RunAsync($"vaultgrid wallet open own --chain local --own-key {Address} && vaultgrid wallet watch own");
+        await user.FindsAsync("deposits", "ok chain eip155:31337");
+
+        node.Lie("eth_getBlockReceipts", _ => new JsonArray());
+        node.Lie("eth_getTransactionReceipt", _ => null);
+        var paid = await chain.TransactAsync(new EvmCall(EthereumAddress.Parse(Address).Value) { Value = 1 }, Cancel);
+        await chain.MineAsync(2, Cancel);
+        await Wait.UntilAsync("the block is overdue and final", async () =>
+            (await grid.Real.Client.Wallet.GetWatchAsync("own", Cancel)).Value.FinalBlock >= (long)paid.BlockNumber
+        );
+
+        var words = $"receipts of block {paid.BlockNumber} ({paid.Transaction})";
+        var shown = (await user.TryAsync("vaultgrid wallet show own")).Output;
+        Assert.Contains(words, shown, StringComparison.Ordinal);
+        Assert.Contains($"--give-up-through {paid.BlockNumber}", shown, StringComparison.Ordinal);
+        await user.FindsAsync("deposits", $"warning chain eip155:31337: unread: {words}");
+
+        var givenUp = await user.TryAsync($"vaultgrid wallet watch own --give-up-through {paid.BlockNumber}");
+        Assert.Contains("given up: 1 of the unread blocks", givenUp.Error, StringComparison.Ordinal);
+        await user.FindsAsync("deposits", "ok chain eip155:31337");
+    }
+}
