@@ -48,7 +48,7 @@ public sealed record UnreadBlocks(
 [GenerateSerializer, Immutable, Alias("vg.deposits.unread-transaction.v1")]
 public sealed record UnreadTransaction([property: Id(0)] ulong Block, [property: Id(1)] string Hash);
 
-/// <summary>What blocks lack.</summary>
+/// <summary>What blocks lack, from most to least.</summary>
 [GenerateSerializer, Alias("vg.deposits.unread-cause.v1")]
 public enum UnreadCause
 {

@@ -66,6 +66,34 @@ public sealed class HeadFirstTests(WalletSite site) : AnvilDepositTests(site)
     }
 
     [Fact]
+    public async Task A_gap_that_is_not_final_yet_is_filled_at_once_after_a_failure()
+    {
+        var (account, alice) = await OpenAsync();
+        Settings.Confirmations = 200;
+        try
+        {
+            Site.Node.IsDown = true;
+            await PayAsync(alice, Ether);
+            await Site.Chain.MineAsync(100, Cancellation);
+            var (failing, reads) = ($"0x{await HeightAsync() - 1:x}", 0);
+            Site.Node.On("eth_getBlockByNumber", call =>
+            {
+                // The head, and the first eight blocks of the gap.
+                var isEarly = (bool)call.Parameters[1]! && Interlocked.Increment(ref reads) <= 9;
+                return isEarly && (string?)call.Parameters[0] == failing ? call.AnswerAsync(null) : call.PassAsync();
+            });
+            Site.Node.IsDown = false;
+
+            await UntilAsync(account, Seen);
+            Assert.InRange(reads, 101, 130);
+        }
+        finally
+        {
+            Settings.Confirmations = null;
+        }
+    }
+
+    [Fact]
     public async Task A_rescan_ends_where_it_was_ordered_and_holds_up_neither_deposits_nor_others()
     {
         var ((account, alice), (other, _)) = (await OpenAsync(), await OpenAsync());

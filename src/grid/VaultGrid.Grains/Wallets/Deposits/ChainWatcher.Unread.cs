@@ -38,9 +38,11 @@ internal sealed partial class ChainWatcher
             IsOverdue = !isGap && Times.IsOverdue(entry, now),
             IsRestRead = IsRestRead(entry.Account),
         };
+
+        // Below a block that has failed, only final ones can be read.
         var start = entry.Next ?? entry.Through;
-        if (start > _state.Final && entry.Has(_state.Final) && await store.FindBlockAsync(chain.Id, start, cancellationToken) is null)
-            start = _state.Final;
+        if (start > _state.Final && await store.FindBlockAsync(chain.Id, start, cancellationToken) is null)
+            start = entry.Has(_state.Final) ? _state.Final : entry.Through;
         var numbers = Ascending(start - Math.Min(start - entry.From, BlocksAtOnce - 1), start).Reverse();
 
         var hasGained = false;

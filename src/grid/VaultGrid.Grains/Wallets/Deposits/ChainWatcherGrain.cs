@@ -125,7 +125,7 @@ internal sealed partial class ChainWatcherGrain(
     [LoggerMessage(EventId = 7153, Level = LogLevel.Error, Message = "No deposit on {Chain} is credited until it is resumed: {Alarm}")]
     private static partial void LogAlarm(ILogger logger, string chain, string alarm);
 
-    [LoggerMessage(EventId = 7155, Level = LogLevel.Warning, Message = "A watched chain is read like Ethereum: {Why}")]
+    [LoggerMessage(EventId = 7155, Level = LogLevel.Warning, Message = "A watched chain is read by the default profile: {Why}")]
     private static partial void LogUnprofiled(ILogger logger, string why);
 
     private sealed class Loop

@@ -113,8 +113,9 @@ internal static class UnreadList
     private static (UnreadBlocks Lower, UnreadBlocks Upper)? Nearest(ImmutableList<UnreadBlocks> list) =>
         list.GroupBy(entry => entry.Account)
             .SelectMany(ofAccount => ofAccount.Zip(ofAccount.Skip(1)))
-            .Where(pair => list.Count > Longest ? IsGap(pair.First) == IsGap(pair.Second) : KindOf(pair.First) == KindOf(pair.Second))
-            .OrderBy(pair => pair.Second.From - pair.First.Through)
+            .Where(pair => list.Count > Longest || KindOf(pair.First) == KindOf(pair.Second))
+            .OrderBy(pair => IsGap(pair.First) != IsGap(pair.Second))
+            .ThenBy(pair => pair.Second.From - pair.First.Through)
             .Select(pair => ((UnreadBlocks, UnreadBlocks)?)pair)
             .FirstOrDefault();
 
@@ -126,6 +127,9 @@ internal static class UnreadList
         lower with
         {
             Through = upper.Through,
+
+            // Blocks that are awaited stay so, and receipts that are missing keep a surplus from being booked.
+            Cause = lower.Cause < upper.Cause ? lower.Cause : upper.Cause,
             Transactions = Few(lower.Transactions.Concat(upper.Transactions)),
             Since = new[] { lower.Since, upper.Since }.Min(),
             Tried = new[] { lower.Tried, upper.Tried }.Min(),
