@@ -15,6 +15,7 @@ internal static class Glance
         ("softhsm", "SoftHSM2 secp256k1 signature over PKCS#11, 2 callers"),
         (Optional, "OpenBao transit P-256 signature over HTTP, 64 callers"),
         (Optional, "Vault transit P-256 signature over HTTP, 64 callers"),
+        (Optional, TransitRows.Batches("Vault")),
         ("signing", BatchRows.Name),
         ("signing", "approved B signature, idle caller, p50"),
         ("orleans", "approved B signature on PostgreSQL over REST, idle caller, p50"),

@@ -12,6 +12,9 @@ namespace VaultGrid.Benchmarks;
 /// </summary>
 internal static class TransitRows
 {
+    public static string Batches(string program) =>
+        $"{program} transit P-256 signatures in batches of {BatchRows.Size}, {Signer.Many} callers";
+
     public static async Task MeasureAsync(Report report, Effort effort, CancellationToken cancellationToken)
     {
         var (program, name) = Find("bao") is { } bao ? (bao, "OpenBao") : (Find("vault"), "Vault");
@@ -57,15 +60,33 @@ internal static class TransitRows
             await PostAsync(http, "sys/mounts/transit", new { type = "transit" }, cancellationToken);
             await PostAsync(http, "transit/keys/bench", new { type = "ecdsa-p256" }, cancellationToken);
             List<double> idle = [],
-                rates = [];
+                rates = [],
+                batched = [];
             for (var round = 0; round <= effort.Rounds; round++)
             {
                 rates.Add((await Callers.RunAsync(Signer.Many, effort.Count(5000), SignAsync)).PerSecond);
+                batched.Add(
+                    (await Callers.RunAsync(Signer.Many, effort.Count(BatchRows.InRound), SignBatchAsync)).PerSecond * BatchRows.Size
+                );
                 idle.Add(Sample.Percentile((await Callers.RunAsync(1, effort.Count(300), SignAsync)).Milliseconds, 0.5));
             }
 
             report.Add($"{name} transit P-256 signature over HTTP, {Signer.Many} callers", "1/s", Sample.Of(rates.Skip(1)));
             report.Add($"{name} transit P-256 signature over HTTP, idle caller, p50", "ms", Sample.Of(idle.Skip(1)));
+            report.Add(Batches(name), "1/s", Sample.Of(batched.Skip(1)));
+
+            // The engine answers 200 though items have failed.
+            async Task SignBatchAsync(int _)
+            {
+                var items = Enumerable.Range(0, BatchRows.Size).Select(_ => new { input = RandomNumberGenerator.GetBytes(32) });
+                using var answer = await http.PostAsJsonAsync(
+                    "transit/sign/bench",
+                    new { batch_input = items, prehashed = true },
+                    cancellationToken
+                );
+                if ((await answer.Content.ReadAsByteArrayAsync(cancellationToken)).AsSpan().Count("\"vault:v1:"u8) != BatchRows.Size)
+                    throw new BenchmarkException($"{name} did not sign a whole batch");
+            }
 
             Task SignAsync(int _) =>
                 PostAsync(

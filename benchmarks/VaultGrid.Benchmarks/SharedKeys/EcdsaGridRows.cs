@@ -50,8 +50,7 @@ internal sealed class EcdsaGridRows(Report report, Effort effort, SharedKeyGrid 
     {
         await WarmUpAsync(key, callers: 4);
         var times = await RoundsAsync(async () => (await SignAsync(key, 1, effort.Count(200))).Milliseconds.Average());
-        var peer = await DklsPeer.MeasureAsync(effort, cancellationToken);
-        report.Add(Whole, "ms", times, peer is null ? null : DklsPeer.Name, peer);
+        report.Add(Whole, "ms", times);
     }
 
     private async Task LoadedAsync(IKey key)

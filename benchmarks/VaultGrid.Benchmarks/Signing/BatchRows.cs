@@ -7,7 +7,7 @@ internal static class BatchRows
 {
     public const string Name = "signatures in approved batches of 100 over REST";
 
-    private const int Size = 100,
+    public const int Size = 100,
         InRound = 200;
 
     public static async Task MeasureAsync(Report report, Effort effort, SigningGrid grid, CancellationToken cancellationToken)
@@ -23,7 +23,7 @@ internal static class BatchRows
                 await grid.SettleAsync(cancellationToken);
         }
 
-        report.Add(Name, "1/s", Sample.Of(rates), "Vault transit P-256 signature over HTTP, 64 callers");
+        report.Add(Name, "1/s", Sample.Of(rates), TransitRows.Batches("Vault"));
     }
 
     // Batches are made before the round and signatures verified after it.
