@@ -62,7 +62,7 @@ internal sealed class NodeSet : IDisposable
     {
         var poll = await PollAsync(
             question,
-            (heard, open) => heard.Agreed(value => value) is not null || (heard.HasQuorum && open.All(node => node.IsSilent)),
+            (heard, open) => heard.Agreed(value => value) is not null || heard.IsAllHeard(open),
             cancellationToken
         );
         return poll.HasQuorum ? poll : poll.Agreed(value => value)?.Refusal ?? poll.Failure(_ => 0);

@@ -11,6 +11,9 @@ internal sealed class Poll<T>(int quorum)
 
     public bool HasQuorum => _values.Count >= quorum;
 
+    /// <summary>True where a quorum has answered, and the nodes that are still to answer have fallen silent before.</summary>
+    public bool IsAllHeard(IEnumerable<RpcNode> open) => HasQuorum && open.All(node => node.IsSilent);
+
     public void Add(RpcNode node, Outcome<T> answer)
     {
         if (answer.Is(out var value, out var refusal))

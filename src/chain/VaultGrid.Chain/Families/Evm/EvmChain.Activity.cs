@@ -45,10 +45,6 @@ public sealed partial class EvmChain
     private static BlockActivity Untraced(AgreedBlock block) =>
         block.Calls.Count == 0 ? block.Activity : block.With([], new(BlockPart.Traces, [], "tracing is switched off") { IsLasting = true });
 
-    // A node that has fallen silent is not waited for again, where a quorum has answered in part.
-    private static bool IsAllHeard<T>(Poll<T> heard, IEnumerable<RpcNode> open)
-        where T : notnull => heard.HasQuorum && open.All(node => node.IsSilent);
-
     // A document, because its memory is pooled.
     private static async Task<JsonDocument> WholeBlockAsync(RpcNode node, ulong number)
     {
@@ -63,7 +59,7 @@ public sealed partial class EvmChain
     {
         var poll = await _nodes.PollAsync(
             node => TransfersOfAsync(node, number, isThorough),
-            (heard, open) => AgreedBlock.Of(heard) is { } block && (block.Activity.Unread is null || IsAllHeard(heard, open)),
+            (heard, open) => AgreedBlock.Of(heard) is { } block && (block.Activity.Unread is null || heard.IsAllHeard(open)),
             cancellationToken
         );
         return AgreedBlock.Of(poll) is { } agreed ? agreed : poll.Failure(answer => answer.Frame);
@@ -87,7 +83,7 @@ public sealed partial class EvmChain
                 await traces.ReadAsync(node, isThorough);
                 return traces;
             },
-            (heard, open) => Agreed(heard).All(paid => paid is not null) || IsAllHeard(heard, open),
+            (heard, open) => Agreed(heard).All(paid => paid is not null) || heard.IsAllHeard(open),
             cancellationToken
         );
         if (!poll.HasQuorum)

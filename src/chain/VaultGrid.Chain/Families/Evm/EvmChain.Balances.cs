@@ -38,15 +38,6 @@ public sealed partial class EvmChain
         return balances;
     }
 
-    /// <summary>True where an address has code in the newest block, also by a delegation (EIP-7702).</summary>
-    public Task<Outcome<bool>> HasCodeAsync(EthereumAddress address, CancellationToken cancellationToken = default) =>
-        AgreeAtAsync(
-            BlockTag.Latest,
-            async (node, at) => (await node.CallAsync("eth_getCode", address.ToString(), at.ToString())).Bytes().Length > 0,
-            hasCode => hasCode,
-            cancellationToken
-        );
-
     private static async Task<ValueList<UInt256>> BalancesOfAsync(RpcNode node, EthereumAddress[] addresses, string blockHash)
     {
         try

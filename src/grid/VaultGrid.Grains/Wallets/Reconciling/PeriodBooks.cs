@@ -65,9 +65,10 @@ internal sealed class PeriodBooks
         var paid = _ended.SelectMany(Outflows).Where(move => move.Asset.Contract == contract).Select(move => move.Amount).Total();
         var fees = contract is null ? _ended.Select(payment => payment.Receipt!.Fee).Total() : UInt256.Zero;
 
-        var (came, went) = (deposits.Plus(moved), paid.Plus(fees));
-        var before = opening ?? held.Amount.Plus(went).Minus(came.Plus(uncredited));
-        var closing = held.Problem is null ? held.Amount : before.Plus(came).Minus(went);
+        var period = new Tally(deposits.Plus(moved), paid.Plus(fees));
+        var before = opening ?? period.With(uncredited).SurplusOf(held.Amount);
+        var books = period.With(before);
+        var closing = held.Problem is null ? held.Amount : books.Came.Minus(books.Went);
         return new AssetAccounting
         {
             Asset = held.Asset,
@@ -76,8 +77,8 @@ internal sealed class PeriodBooks
             Internal = moved,
             Paid = paid,
             Fees = fees,
-            Surplus = closing.Plus(went).Minus(before.Plus(came)),
-            Shortfall = before.Plus(came).Minus(closing.Plus(went)),
+            Surplus = books.SurplusOf(closing),
+            Shortfall = books.ShortfallOf(closing),
             Closing = closing,
             Problem = held.Problem,
         };

@@ -108,8 +108,10 @@ internal sealed class EvmLink : ChainLink, IBalanceHistory
             cancellationToken
         );
 
-    public Task<Outcome<bool>> HasCodeAsync(string address, CancellationToken cancellationToken) =>
-        _client.HasCodeAsync(EthereumAddress.Parse(address).Value, cancellationToken);
+    public async Task<Outcome<bool>> HasCodeAsync(string address, CancellationToken cancellationToken) =>
+        (await _client.CodeAsync(EthereumAddress.Parse(address).Value, BlockTag.Latest, cancellationToken)).Then<bool>(code =>
+            code.Length > 0
+        );
 
     public override void Dispose() => _client.Dispose();
 }
