@@ -5,8 +5,8 @@ using VaultGrid.Operations.Tests.Exchange;
 namespace VaultGrid.Operations.Tests.Providers;
 
 /// <summary>
-/// Deposits to a shared key on PostgreSQL, on a chain of each profile, behind providers that limit, fail, lag, drop and double. With
-/// <c>SOAK=1</c> it has 60 rounds and a new seed; otherwise 10 and always the same. VAULTGRID_SEED decides the payments and the faults.
+/// Deposits to a shared key under pins on PostgreSQL, on a chain of each profile, behind providers that limit, fail, lag, drop and double.
+/// With <c>SOAK=1</c> it has 60 rounds and a new seed; otherwise 10 and always the same. VAULTGRID_SEED decides payments and faults.
 /// </summary>
 [Slow]
 public sealed class FaultyProviderTests(ITestOutputHelper output) : IAsyncLifetime
@@ -79,9 +79,9 @@ public sealed class FaultyProviderTests(ITestOutputHelper output) : IAsyncLifeti
             Path = "m/44/60/0/0/0",
         };
         await ExchangeSite.AskAsync(() => Wallet.OpenAccountAsync(opening, Token));
-        chain.Misbehave(
-            (await ExchangeSite.AskAsync(() => Wallet.IssueAddressesAsync(chain.Name, new() { References = Customers }, Token))).Items
-        );
+        var pins = new GridPins(GridPins.Open(_grid.Ceremony.PinsFile).Value.Current);
+        var verifier = new GridVerifier(_grid.Client, pins, new(_grid.Ceremony.Trusted()), TimeProvider.System);
+        chain.Misbehave(await ExchangeSite.AskAsync(() => Wallet.GetAddressesAsync(chain.Name, Customers, verifier, Token)));
         for (var round = 0; round < (Soak.IsOn ? 60 : 10); round++)
         {
             await chain.TradeAsync();
