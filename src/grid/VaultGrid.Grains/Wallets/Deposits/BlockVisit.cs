@@ -8,6 +8,9 @@ internal sealed record BlockVisit(ChainBlock Tip, long Epoch)
     /// <summary>True for the block after the tip, of which nothing is recorded yet.</summary>
     public bool IsAtHead { get; init; }
 
+    /// <summary>The block, where it is read because it is listed as unread. Once it is given up, the reading is void.</summary>
+    public ulong? Listed { get; init; }
+
     /// <summary>The account that rescans. Its addresses count also from before they were watched.</summary>
     public string? Account { get; init; }
 

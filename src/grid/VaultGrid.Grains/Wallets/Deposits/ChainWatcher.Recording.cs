@@ -98,6 +98,8 @@ internal sealed partial class ChainWatcher
         {
             if (visit is not null && (visit.Epoch != _epoch || _state.Alarm is not null))
                 return Overtaken;
+            if (visit is { Listed: { } block } && _state.Unread.EntryOf(block, visit.Account) is null)
+                return null;
             var change = new WatchChange(_state, time.GetUtcNow());
             if (!await make(change))
                 return null;

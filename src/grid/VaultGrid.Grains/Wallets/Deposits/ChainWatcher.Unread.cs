@@ -48,7 +48,7 @@ internal sealed partial class ChainWatcher
         var hasGained = false;
         foreach (var (number, read) in await ReadAsync(numbers, isThorough: !isGap, cancellationToken))
         {
-            if (await RevisitAsync(number, read, visit, cancellationToken) is not null)
+            if (await RevisitAsync(number, read, visit with { Listed = number }, cancellationToken) is not null)
                 break;
             hasGained |= _state.Unread.EntryOf(number, entry.Account) is not { } left || (isGap && left.Cause != UnreadCause.Blocks);
         }
