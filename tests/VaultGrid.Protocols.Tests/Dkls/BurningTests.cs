@@ -77,16 +77,14 @@ public sealed class BurningTests : IDisposable
     [Fact]
     public void Newer_link_in_the_middle_of_round_2_wipes_nothing_under_it_and_lets_nothing_out()
     {
-        var old = Holders.CopyOfLink(1, 2);
-        var delta = old.Delta.Span.ToArray();
-        _holders.Keep(1, 2, old);
+        var old = Watch(1, 2);
         using var session = new Session(_holders, [1, 2], null);
 
         // α is drawn after the extension has passed, and before Δ goes into the answer.
         using var interrupting = new InterruptingGenerator(() =>
         {
             _holders.Linked(1, 2);
-            Assert.Equal(delta, old.Delta.Span);
+            old.Open().Dispose();
         });
         var fault = session.Step(0, session.Input(DklsRound.Extension, 0) with { Random = interrupting });
 
@@ -97,8 +95,7 @@ public sealed class BurningTests : IDisposable
     [Fact]
     public void Burnt_link_is_wiped_when_its_last_session_ends()
     {
-        var link = Holders.CopyOfLink(1, 2);
-        _holders.Keep(1, 2, link);
+        var link = Watch(1, 2);
         using var signed = new Session(_holders, [1, 2], Session.NewRequest()).RunUpTo(DklsRound.Part);
         using var prepared = new Session(_holders, [1, 2], null).RunUpTo(DklsRound.Inputs);
 
@@ -106,7 +103,7 @@ public sealed class BurningTests : IDisposable
         Assert.True(_holders.HasLink(1, 2));
         _holders.Links[1].Burn(Holders.KeyHash);
         Assert.False(_holders.HasLink(1, 2));
-        Assert.False(link.Delta.Handle.IsClosed);
+        link.Open().Dispose();
         prepared.Dispose();
         AssertWiped(link);
     }
@@ -118,11 +115,13 @@ public sealed class BurningTests : IDisposable
         var links = Enumerable.Range(0, 3).Select(_ => Holders.CopyOfLink(1, 2)).ToArray();
         _holders.Keep(3, 4, links[0]);
         _holders.Keep(3, 5, links[1]);
+        var oldest = Watch(3, 5);
         Assert.True(_holders.HasLink(3, 4));
         _holders.Keep(3, 6, links[2]);
 
         Assert.Equal((true, false, true), (_holders.HasLink(3, 4), _holders.HasLink(3, 5), _holders.HasLink(3, 6)));
-        AssertWiped(links[1]);
+        AssertWiped(oldest);
+        Assert.All(links, AssertWiped);
     }
 
     [Fact]
@@ -142,6 +141,15 @@ public sealed class BurningTests : IDisposable
         Assert.Null(table.TryLease(Holders.Header(DklsProtocol.Name, [1, 2], version: 2), peer));
         Assert.Null(table.TryLease(Holders.Header(DklsProtocol.Name, [1, 2]), peer with { Device = default }));
     }
+
+    // A lease that is given back keeps nothing from being wiped, and still opens what is left.
+    private Link.Lease Watch(int own, int peer)
+    {
+        using var lease = _holders.Lease(own, peer)!;
+        return lease;
+    }
+
+    private static void AssertWiped(Link.Lease link) => Assert.Throws<ObjectDisposedException>(link.Open);
 
     private static void AssertWiped(LinkSecrets link) =>
         Assert.All([link.Delta, link.Own, link.Zeros, link.Ones], secret => Assert.True(secret.Handle.IsClosed));

@@ -110,11 +110,10 @@ internal sealed class Holders : IDisposable
             table.Dispose();
     }
 
-    // The leases are never given back, so the secrets outlive their tables.
     private static LinkSecrets[] Make(int one, int other)
     {
         using var holders = new Holders(7, 2);
         holders.MakeLink(one, other);
-        return [holders.Lease(one, other)!.Secrets, holders.Lease(other, one)!.Secrets];
+        return [holders.Lease(one, other)!.Open(), holders.Lease(other, one)!.Open()];
     }
 }

@@ -120,6 +120,7 @@ public sealed class LinkTests : IDisposable
     {
         Assert.Null(Receive(make));
         using var lease = _holders.Lease(1, 2)!;
-        Assert.Distinct(Seeds(lease.Secrets.Own).Concat(Seeds(lease.Secrets.Zeros)).Concat(Seeds(lease.Secrets.Ones)));
+        using var secrets = lease.Open();
+        Assert.Distinct(Seeds(secrets.Own).Concat(Seeds(secrets.Zeros)).Concat(Seeds(secrets.Ones)));
     }
 }

@@ -37,7 +37,7 @@ public sealed class VectorTests
                 shares[indices[place]],
                 new(Input("sid", 32)),
                 indices,
-                [new Link(links[place]).TryLease()!],
+                [new Link(new SealedLink(links[place])).TryLease()!],
                 draws[place],
                 new SecretScope()
             ))

@@ -19,10 +19,10 @@ internal enum Verdict
 /// a bit of Δ, so the first failed check burns the link, and no verdict follows. Any thread may call.
 /// </summary>
 [DebuggerDisplay("Link(redacted)")]
-internal sealed class Link(LinkSecrets secrets)
+internal sealed class Link(SealedLink secrets)
 {
     private readonly Lock _gate = new();
-    private readonly LinkSecrets _secrets = secrets;
+    private readonly SealedLink _secrets = secrets;
     private int _leases;
     private bool _isBurnt;
 
@@ -67,7 +67,7 @@ internal sealed class Link(LinkSecrets secrets)
         }
     }
 
-    // Never under a running step: with Δ zeroed an answer would be Q_m = α, and γ2 would then show the share.
+    // Never under a session, whose next step opens the secrets before it learns of the burning.
     private void WipeIfUnused()
     {
         if (IsWiped)
@@ -79,9 +79,12 @@ internal sealed class Link(LinkSecrets secrets)
     {
         private bool _isReturned;
 
-        public LinkSecrets Secrets => link._secrets;
+        public Hash256 Id => link._secrets.Id;
 
         public bool IsBurnt => link.IsBurnt;
+
+        /// <inheritdoc cref="SealedLink.Open"/>
+        public LinkSecrets Open() => link._secrets.Open();
 
         /// <summary>Under the link's lock: refuses if it is burnt, else compares, and burns it on a mismatch.</summary>
         public Verdict Judge(Func<bool> holds)

@@ -30,11 +30,11 @@ internal sealed class LinkSecrets(Hash256 id, SecretBytes delta) : IDisposable
     /// <summary>pair[c,1]: the seeds that the peer has where its bit is 1.</summary>
     public SecretBytes Ones { get; } = new(Columns * SeedLength);
 
+    public SecretBytes[] Parts => [delta, Own, Zeros, Ones];
+
     public void Dispose()
     {
-        delta.Dispose();
-        Own.Dispose();
-        Zeros.Dispose();
-        Ones.Dispose();
+        foreach (var part in Parts)
+            part.Dispose();
     }
 }

@@ -4,7 +4,7 @@ using VaultGrid.Protocols.Sessions;
 namespace VaultGrid.Protocols.Dkls;
 
 /// <summary>
-/// An enclave's links, in locked memory only: at most one for each version of a key and device of a peer. Whatever takes a link out of the
+/// An enclave's links, in memory only: at most one for each version of a key and device of a peer. Whatever takes a link out of the
 /// table burns it. It also bounds the memory of the sessions that make and use links (Dkls/SPEC.md, "Secrets and memory"). Any thread may
 /// call.
 /// </summary>
@@ -12,8 +12,8 @@ namespace VaultGrid.Protocols.Dkls;
 [DebuggerDisplay("LinkTable(redacted)")]
 public sealed class LinkTable(int capacity = LinkTable.DefaultCapacity) : IDisposable
 {
-    /// <summary>256 links, about 3 MiB.</summary>
-    public const int DefaultCapacity = 256;
+    /// <summary>Links with six peers for each of an enclave's 1,024 keys. Each takes 12 KB of the heap.</summary>
+    public const int DefaultCapacity = 6 * 1024;
 
     /// <summary>The most pairs of a signing session and one of its peers.</summary>
     internal const int MostPairings = 1024;
@@ -68,10 +68,12 @@ public sealed class LinkTable(int capacity = LinkTable.DefaultCapacity) : IDispo
     internal void Add(SessionHeader header, DklsHolder peer, LinkSecrets secrets)
     {
         var name = new Name(header.Key, header.ShareVersion, peer.Device);
+        using var open = secrets;
+        var link = new Link(new SealedLink(open));
         lock (_gate)
         {
             Remove(name);
-            _links.Add(name, (new Link(secrets), ++_uses));
+            _links.Add(name, (link, ++_uses));
             if (_isDisposed || _links.Count > capacity)
                 Remove(_links.MinBy(entry => entry.Value.Link.IsBurnt ? 0 : entry.Value.Used).Key);
         }

@@ -42,7 +42,7 @@ internal sealed class Pairing(PrimeGroup group, Hash256 session, int place, int 
 
     private LimbField Field => group.Field.Limbs;
 
-    private Hash256 OwnColumnKey => Extension.ColumnKey(session, link.Secrets.Id, alice: peer, bob: place, _ownCommitment);
+    private Hash256 OwnColumnKey => Extension.ColumnKey(session, link.Id, alice: peer, bob: place, _ownCommitment);
 
     /// <summary>Round 1, as Bob: link ‖ C_i ‖ z_ij ‖ E.</summary>
     public byte[] Extend(Hash256 ownCommitment, IDraws draws)
@@ -52,10 +52,11 @@ internal sealed class Pairing(PrimeGroup group, Hash256 session, int place, int 
         _choices = _secrets.Own(draws.Bytes("b", Extension.ColumnLength, peer));
 
         var body = new byte[FirstLength];
-        link.Secrets.Id.CopyTo(body);
+        link.Id.CopyTo(body);
         ownCommitment.CopyTo(body.AsSpan(Hash256.Length));
         Zero.Bytes.CopyTo(body.AsSpan(ZeroOffset, PrimeGroup.ScalarLength));
-        _sent = Extension.Write(link.Secrets, OwnColumnKey, _choices, body.AsSpan(ExtensionOffset));
+        using var secrets = link.Open();
+        _sent = Extension.Write(secrets, OwnColumnKey, _choices, body.AsSpan(ExtensionOffset));
         return body;
     }
 
@@ -66,22 +67,23 @@ internal sealed class Pairing(PrimeGroup group, Hash256 session, int place, int 
             return Malformed();
 
         // [link]
-        if (new Hash256(body[..Hash256.Length]) != link.Secrets.Id)
+        if (new Hash256(body[..Hash256.Length]) != link.Id)
             return new SignerFault.Unlinked(peer);
         Commitment = new Hash256(body[Hash256.Length..ZeroOffset]);
         Zero = _secrets.Add(Zero!, -zero);
 
         // [extension]
         var extension = body[ExtensionOffset..];
-        var k1 = Extension.ColumnKey(session, link.Secrets.Id, alice: place, bob: peer, Commitment);
+        var k1 = Extension.ColumnKey(session, link.Id, alice: place, bob: peer, Commitment);
         var digest = Extension.Digest(k1, extension);
-        using var rows = Extension.AlicesRows(link.Secrets, k1, extension);
-        using var expected = Extension.ExpectedProof(link.Secrets, digest, rows);
+        using var secrets = link.Open();
+        using var rows = Extension.AlicesRows(secrets, k1, extension);
+        using var expected = Extension.ExpectedProof(secrets, digest, rows);
         if (Compare(DklsCheck.Extension, expected, Extension.Proof(extension)) is { } fault)
             return fault;
 
         using var alpha = DrawAlpha(draws);
-        using var t = Multiplication.Answer(Field, digest.PadKey(_ownCommitment), rows, link.Secrets.Delta, alpha, answer);
+        using var t = Multiplication.Answer(Field, digest.PadKey(_ownCommitment), rows, secrets.Delta, alpha, answer);
         _asAlice = [.. Enumerable.Range(0, 2).Select(e => (_secrets.ScalarAt(group, alpha, e), _secrets.ScalarAt(group, t, e)))];
         return null;
     }
@@ -94,7 +96,8 @@ internal sealed class Pairing(PrimeGroup group, Hash256 session, int place, int 
             return Malformed();
 
         // [rows]
-        using var rows = Extension.BobsRows(link.Secrets, OwnColumnKey);
+        using var secrets = link.Open();
+        using var rows = Extension.BobsRows(secrets, OwnColumnKey);
         var received = Multiplication.Receive(Field, _sent!.PadKey(Commitment), rows, choices, answer);
         using var shares = received.Shares;
         using var expected = received.ExpectedProof;
