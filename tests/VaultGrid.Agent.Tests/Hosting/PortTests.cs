@@ -184,6 +184,35 @@ public sealed class PortTests : IAsyncDisposable
         Assert.StartsWith("HTTP/1.1 200", await SendAsync(address, Request, second), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Long_bodies_wait_their_turn_and_short_ones_pass_them()
+    {
+        const int Long = 2_000_000;
+        var (held, most, release) = (0, 0, new TaskCompletionSource());
+        var address = await StartAsync(new HttpFrontEnd("test", Loopback, HoldAsync) { BodyLimit = Long });
+        var request = $"POST / HTTP/1.1\r\n{Authorised}Content-Length: {Long}\r\n\r\n{new string('x', Long)}";
+
+        var answers = Task.WhenAll(Enumerable.Range(0, 16).Select(_ => SendAsync(address, request)));
+        await Wait.UntilAsync("two bodies are read", () => Task.FromResult(Volatile.Read(ref held) >= 2));
+        Assert.Equal("HTTP/1.1 200 OK", await SendAsync(address, $"POST / HTTP/1.1\r\n{Authorised}Content-Length: 2\r\n\r\nhi"));
+        release.SetResult();
+
+        Assert.All(await answers, answer => Assert.Equal("HTTP/1.1 200 OK", answer));
+        Assert.Equal(2, most);
+
+        async Task HoldAsync(HttpContext http, ReadOnlyMemory<byte> body)
+        {
+            if (body.Length < Long)
+                return;
+            lock (release)
+                most = Math.Max(most, ++held);
+            await release.Task;
+            await Task.Delay(20, Cancel);
+            lock (release)
+                held--;
+        }
+    }
+
     public async ValueTask DisposeAsync()
     {
         if (_host is not null)

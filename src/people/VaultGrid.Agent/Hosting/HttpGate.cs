@@ -1,6 +1,4 @@
-using System.Buffers;
 using System.Net;
-using System.Security.Cryptography;
 using Microsoft.AspNetCore.Http;
 
 namespace VaultGrid.Agent;
@@ -10,7 +8,7 @@ internal sealed class HttpGate(HttpFrontEnd frontEnd, AccessToken? token, TimePr
 {
     public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(60);
 
-    public async Task ServeAsync(HttpContext http)
+    public async Task ServeAsync(HttpContext http, BodyRoom room)
     {
         http.Response.Headers.CacheControl = "no-store";
         if (Check(http) is var (status, reason))
@@ -22,11 +20,10 @@ internal sealed class HttpGate(HttpFrontEnd frontEnd, AccessToken? token, TimePr
         using var timeout = new CancellationTokenSource(Timeout, time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(http.RequestAborted, timeout.Token);
         http.RequestAborted = either.Token;
-        byte[] body = [];
         try
         {
-            body = await ReadBodyAsync(http);
-            await frontEnd.AnswerAsync(http, body);
+            using var body = await room.ReadAsync(http);
+            await frontEnd.AnswerAsync(http, body.Bytes);
         }
         catch (BadHttpRequestException bad)
         {
@@ -45,10 +42,6 @@ internal sealed class HttpGate(HttpFrontEnd frontEnd, AccessToken? token, TimePr
             // A message may quote the request.
             log($"warning: {frontEnd.Name}: an internal fault ({fault.GetType().Name})");
             await RefuseAsync(http.Response, StatusCodes.Status500InternalServerError, "an internal fault of the agent");
-        }
-        finally
-        {
-            CryptographicOperations.ZeroMemory(body);
         }
     }
 
@@ -96,20 +89,5 @@ internal sealed class HttpGate(HttpFrontEnd frontEnd, AccessToken? token, TimePr
         return request.ContentLength > frontEnd.BodyLimit
             ? (StatusCodes.Status413PayloadTooLarge, $"a body has at most {frontEnd.BodyLimit} bytes")
             : null;
-    }
-
-    private static async Task<byte[]> ReadBodyAsync(HttpContext http)
-    {
-        var reader = http.Request.BodyReader;
-        var read = await reader.ReadAsync(http.RequestAborted);
-        while (!read.IsCompleted)
-        {
-            reader.AdvanceTo(read.Buffer.Start, read.Buffer.End);
-            read = await reader.ReadAsync(http.RequestAborted);
-        }
-
-        var body = read.Buffer.ToArray();
-        reader.AdvanceTo(read.Buffer.End);
-        return body;
     }
 }

@@ -13,7 +13,8 @@ namespace VaultGrid.Agent;
 internal sealed class HttpServer(WebApplication application) : IAsyncDisposable
 {
     private const int ConnectionLimit = 1024,
-        HeadersLimit = 16 * 1024;
+        HeadersLimit = 16 * 1024,
+        ReadAhead = HeadersLimit + BodyRoom.Short;
 
     private static readonly TimeSpan HeadersTimeout = TimeSpan.FromSeconds(10);
 
@@ -30,20 +31,23 @@ internal sealed class HttpServer(WebApplication application) : IAsyncDisposable
     )
     {
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions { ContentRootPath = AppContext.BaseDirectory });
-        builder.Services.AddSingleton<IHostLifetime, NoSignals>();
+        builder.Services.AddSingleton<IHostLifetime, NoSignals>().AddSingleton(_ => new BodyRoom(frontEnd.BodyLimit));
         builder
             .WebHost.UseKestrelCore()
+            .UseSockets(sockets => sockets.MaxReadBufferSize = ReadAhead)
             .ConfigureKestrel(kestrel =>
             {
                 kestrel.AddServerHeader = false;
                 kestrel.Limits.MaxConcurrentConnections = ConnectionLimit;
+                kestrel.Limits.MaxRequestBufferSize = ReadAhead;
                 kestrel.Limits.MaxRequestBodySize = frontEnd.BodyLimit;
                 kestrel.Limits.MaxRequestHeadersTotalSize = HeadersLimit;
                 kestrel.Limits.RequestHeadersTimeout = HeadersTimeout;
                 kestrel.Listen(frontEnd.Address, listen => Configure(listen, tls));
             });
         var application = builder.Build();
-        application.Run(gate.ServeAsync);
+        var room = application.Services.GetRequiredService<BodyRoom>();
+        application.Run(http => gate.ServeAsync(http, room));
         try
         {
             await application.StartAsync(cancellationToken);
