@@ -132,18 +132,32 @@ public sealed class RuledSessionTests : IAsyncLifetime
         var paid = Transaction(1_000_000_000, 0);
         var request = Grid.Approved(Asked(paid) with { FeeCeiling = 21_000 * 300 });
         await SignsAsync(request, paid);
-        PerformCall Instead(SigningSubject.EthereumTransaction next) =>
-            request with
-            {
-                Request = new RequestPart(
-                    new ReplacementDocument(request.Request, default, Hash256.Sha256(next.Unsigned.Span)).ToBytes(),
-                    next.Unsigned,
-                    0
-                ).ToBytes(),
-            };
-        await SignsAsync(Instead(Transaction(1_000_000_000, 0, price: 300)), Transaction(1_000_000_000, 0, price: 300));
-        await RefusesAsync(RefusalCode.RequestMalformed, Instead(Transaction(1_000_000_000, 0, price: 301)));
+        await SignsAsync(Instead(request, Transaction(1_000_000_000, 0, price: 300)), Transaction(1_000_000_000, 0, price: 300));
+        await RefusesAsync(RefusalCode.RequestMalformed, Instead(request, Transaction(1_000_000_000, 0, price: 301)));
         await SignsAsync(Request(Transaction(999_000_000, 1)), Transaction(999_000_000, 1));
+    }
+
+    [Fact]
+    public async Task Payment_that_keepers_sign_with_another_nonce_is_counted_once()
+    {
+        var request = Kept(Transaction(1_000_000_000, 0));
+
+        await SignsAsync(Instead(request, Transaction(1_000_000_000, 5)), Transaction(1_000_000_000, 5));
+        await SignsAsync(Instead(request, Transaction(1_000_000_000, 5, price: 300)), Transaction(1_000_000_000, 5, price: 300));
+        await SignsAsync(Request(Transaction(999_000_000, 6)), Transaction(999_000_000, 6));
+    }
+
+    [Fact]
+    public async Task Prepared_session_gives_no_part_for_a_second_nonce()
+    {
+        var request = Kept(Transaction(1, 0));
+        var (moved, prepared) = (Transaction(1, 5), await TestSession.PlanAsync(_site, _deal, ["1/1", "2/1"], null));
+        await prepared.SignAsync();
+        await SignsAsync(Instead(request, moved), moved);
+
+        await RefusesAsync(RefusalCode.RequestConflict, request);
+        var go = new StepSessionCall(prepared.Plan.Session, Protocols.ThresholdEcdsa.EcdsaRound.Go, [], request.Request, request.Approvals);
+        await _site["1/1"].RefusesAsync(RefusalCode.RequestConflict, go);
     }
 
     private static SigningSubject.EthereumTransaction Transaction(ulong gwei, ulong nonce, string to = Ruled.Client, ulong price = 100) =>
@@ -159,6 +173,18 @@ public sealed class RuledSessionTests : IAsyncLifetime
                 MaxPriorityFeePerGas = 1,
             }.EncodeUnsigned()
         );
+
+    private static PerformCall Instead(PerformCall request, SigningSubject.EthereumTransaction next)
+    {
+        var replacement = new ReplacementDocument(request.Request, default, Hash256.Sha256(next.Unsigned.Span));
+        return request with { Request = new RequestPart(replacement.ToBytes(), next.Unsigned, 0).ToBytes() };
+    }
+
+    private PerformCall Kept(SigningSubject.EthereumTransaction transaction)
+    {
+        var keepers = ((string[])["1/1", "2/1"]).Select(node => new KeeperNode(_site[node].Id, _site[node].Inside.State.Self.Device));
+        return Grid.Approved(Asked(transaction) with { FeeCeiling = 21_000 * 300, Keepers = new([.. keepers], Grid.In(TimeSpan.Zero)) });
+    }
 
     private SignRequest Asked(SigningSubject subject) =>
         Grid.Sign(_deal.Key, _deal.Policy, subject, Account) with

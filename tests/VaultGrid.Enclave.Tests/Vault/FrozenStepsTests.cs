@@ -3,41 +3,55 @@ using System.Runtime.CompilerServices;
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>
-/// A store of format 4 with steps beside it: a key that the file has, two that were added, a mark of the audit log (<c>frozen/</c>). Every
-/// later version reads both files.
+/// Stores with steps beside them (<c>frozen/</c>). Format 4: a key that the file has, two that were added, a mark of the audit log. Format
+/// 9: a cluster's key that was added, and a limit that was drawn on. Every later version reads both files.
 /// </summary>
 public sealed class FrozenStepsTests
 {
-    [Fact]
-    public async Task A_store_of_format_4_is_read_with_its_steps()
+    [Theory, InlineData(StoreFormat.Steps), InlineData(StoreFormat.Changes)]
+    public async Task A_store_is_read_with_its_steps(uint format)
     {
-        var expected = await File.ReadAllTextAsync(Frozen("store-4.txt"), TestContext.Current.CancellationToken);
-        Assert.Equal(expected, Describe(Frozen("store-4.sealed"), Frozen("steps-4.sealed"), Frozen("store-4.key")));
+        var expected = await File.ReadAllTextAsync(Frozen($"store-{format}.txt"), TestContext.Current.CancellationToken);
+        Assert.Equal(expected, Describe(Frozen, format));
     }
 
     /// <summary>Writes the frozen files anew: when a format is added, never to make a test pass.</summary>
     [Fact(Explicit = true)]
-    public async Task Freeze()
+    public async Task Freeze_format_4()
     {
         await using var grid = await SharedGrid.StartAsync();
         foreach (var kind in (KeyKind[])[KeyKind.Taproot, KeyKind.FrostSecp256k1, KeyKind.Bls])
             await grid.Generate(kind, policy: grid.Policy(kind, $"held-{kind.Name()}")).RunAsync();
-        var store = grid.Enclaves.Store("1/1");
+        await FreezeAsync(grid.Enclaves.Store("1/1"), StoreFormat.Steps);
+    }
+
+    /// <inheritdoc cref="Freeze_format_4"/>
+    [Fact(Explicit = true)]
+    public async Task Freeze_format_9()
+    {
+        var time = new ManualTime();
+        using var store = new TestStore(time);
+        var node = store.Start(new TestGrid(time.GetUtcNow().AddDays(-1)) { Now = time.GetUtcNow() });
+        var limited = await LargeStoreTests.FillAsync(node);
+        Assert.Null(node.Inside.Ask(limited, Ruled.Pay(20, 0), Ruled.People(node.Grid, 2)));
+        await FreezeAsync(store, StoreFormat.Changes);
+    }
+
+    private static async Task FreezeAsync(TestStore store, uint format)
+    {
         store.Stop();
-        File.Copy(store.StoreFile, Source("store-4.sealed"), overwrite: true);
+        File.Copy(store.StoreFile, Source($"store-{format}.sealed"), overwrite: true);
 
         // Without the zeros behind the last record.
         var steps = await File.ReadAllBytesAsync(StoreFiles.StepsOf(store.StoreFile));
-        await File.WriteAllBytesAsync(Source("steps-4.sealed"), steps[..(steps.AsSpan().LastIndexOfAnyExcept((byte)0) + 1)]);
-        File.Copy(store.KeyFile, Source("store-4.key"), overwrite: true);
-        await File.WriteAllTextAsync(
-            Source("store-4.txt"),
-            Describe(Source("store-4.sealed"), Source("steps-4.sealed"), Source("store-4.key"))
-        );
+        await File.WriteAllBytesAsync(Source($"steps-{format}.sealed"), steps[..(steps.AsSpan().LastIndexOfAnyExcept((byte)0) + 1)]);
+        File.Copy(store.KeyFile, Source($"store-{format}.key"), overwrite: true);
+        await File.WriteAllTextAsync(Source($"store-{format}.txt"), Describe(name => Source(name), format));
     }
 
-    private static string Describe(string store, string steps, string keyFile)
+    private static string Describe(Func<string, string> pathOf, uint format)
     {
+        var (store, steps, keyFile) = (pathOf($"store-{format}.sealed"), pathOf($"steps-{format}.sealed"), pathOf($"store-{format}.key"));
         var folder = Directory.CreateTempSubdirectory("vg-frozen-");
         try
         {
@@ -58,7 +72,8 @@ public sealed class FrozenStepsTests
             ];
             foreach (var key in state.Keys.All)
             {
-                lines.Add($"key {key.Birth.KeyId} {key.Birth.Kind.Name()} {key.Hash}: {key.Shared!.State} {key.Shared.VersionHash}");
+                var share = key.Material is Share ? $": {key.Shared!.State} {key.Shared.VersionHash}" : "";
+                lines.Add($"key {key.Birth.KeyId} {key.Birth.Kind.Name()} {key.Hash}{share}");
                 key.Close();
             }
 

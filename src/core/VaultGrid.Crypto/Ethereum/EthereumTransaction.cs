@@ -60,11 +60,13 @@ public abstract class EthereumTransaction
     /// <summary>
     /// True for a transaction of the same form and account turn that does the same: nothing differs but what the chain may take for it.
     /// </summary>
-    public bool IsSameButForFee(EthereumTransaction other)
+    public bool IsSameButForFee(EthereumTransaction other) => IsSameButForFeeAndNonce(other) && Nonce == other.Nonce;
+
+    /// <summary>As <see cref="IsSameButForFee"/>, in any turn of the account.</summary>
+    public bool IsSameButForFeeAndNonce(EthereumTransaction other)
     {
         ArgumentNullException.ThrowIfNull(other);
-        return TypeByte == other.TypeByte
-            && PublicBytes.Equal(RlpItem.ListOf(Unpriced()).Encode(), RlpItem.ListOf(other.Unpriced()).Encode());
+        return TypeByte == other.TypeByte && PublicBytes.Equal(RlpItem.ListOf(Deed()).Encode(), RlpItem.ListOf(other.Deed()).Encode());
     }
 
     /// <summary>The bytes that get hashed and signed.</summary>
@@ -135,11 +137,13 @@ public abstract class EthereumTransaction
 
     private protected RlpItem ToItem() => To is { } to ? RlpItem.Of(to.AsSpan()) : RlpItem.Of(ReadOnlySpan<byte>.Empty);
 
-    private List<RlpItem> Unpriced()
+    // Its fields without fee and nonce. The nonce stands first, or in a typed form behind the chain.
+    private List<RlpItem> Deed()
     {
         List<RlpItem> fields = [.. Fields(), .. UnsignedTail()];
         for (var i = FeePlaces.Length - 1; i >= 0; i--)
             fields.RemoveAt(FeePlaces[i]);
+        fields.RemoveAt(TypeByte is null ? 0 : 1);
         return fields;
     }
 

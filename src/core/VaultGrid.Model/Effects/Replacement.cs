@@ -39,12 +39,12 @@ public static class Replacement
                 $"may cost {Coins(next.Fee)}, more than the approved fee ceiling of {Coins(approved.Request.FeeCeiling!.Value)}"
             );
 
-        // One that leaves an input out could happen beside the first.
-        if (!first.Spends.ToHashSet().SetEquals(next.Spends))
+        // One that leaves an input out could happen beside the first. Where keepers are named, they sign only one of the two.
+        if (approved.Request.Keepers is null && !first.Spends.ToHashSet().SetEquals(next.Spends))
             return Refused("uses up something else than the approved one: both could happen");
         if (!family.JudgeReplacement(approved, first, bytes, next, signer).Is(out var cancels, out refusal))
             return refusal;
-        return first with { Parts = next.Parts, Fee = next.Fee, Warnings = next.Warnings, IsCancellation = cancels };
+        return first with { Parts = next.Parts, Fee = next.Fee, Spends = next.Spends, Warnings = next.Warnings, IsCancellation = cancels };
 
         string Coins(UInt256 fee) => BriefText.Amount(fee, first.Chain, Effect.Coin, TokenBook.BuiltIn);
     }

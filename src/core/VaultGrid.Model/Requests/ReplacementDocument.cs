@@ -57,7 +57,7 @@ public sealed record ReplacementDocument(ReadOnlyMemory<byte> Request, ReadOnlyM
             return refusal;
         if (FillsGap)
             return document.Request is SignRequest { Gaps: { } gaps }
-                ? TransactionOf(document.Expiring(gaps.Until))
+                ? TransactionOf(document.ForGaps(gaps.Until))
                 : new Refusal(RefusalCode.RequestAction, "the request lets no gap be filled: it names none");
         return document.Request is SignRequest { FeeCeiling: not null }
             ? TransactionOf(document)

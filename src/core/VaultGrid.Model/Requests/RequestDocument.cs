@@ -122,8 +122,9 @@ public sealed class RequestDocument
                 "the request's purpose holds characters that nobody sees, or blanks that are no spaces"
             );
 
-    /// <summary>The same approved bytes, for a permission of theirs that ends at another time.</summary>
-    internal RequestDocument Expiring(DateTimeOffset expires) => new(_utf8, Request with { Expires = expires }, Hash);
+    /// <summary>The same approved bytes, for their permission to fill gaps. It ends at another time, and any node may sign under it.</summary>
+    internal RequestDocument ForGaps(DateTimeOffset until) =>
+        new(_utf8, (SignRequest)Request with { Expires = until, Keepers = null }, Hash);
 
     /// <summary>Checks that it may be acted on at a time: not expired, and not made to live longer than allowed.</summary>
     public Outcome<Done> CheckTime(DateTimeOffset now)

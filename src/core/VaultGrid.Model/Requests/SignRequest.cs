@@ -55,6 +55,8 @@ public sealed record SignRequest : Request
             Subject = named with { PayeePath = reader.Path("payeePath") };
         if (form is { HasGaps: true } && reader.Has("gaps"))
             Gaps = NonceGaps.Take(reader, Expires);
+        if (form is { HasGaps: true } && Subject is IInlineTransaction && reader.Has("keepers"))
+            Keepers = NonceKeepers.Take(reader);
         if (Subject is SigningSubject.Batch || !reader.Has("feeCeiling"))
             return;
         FeeCeiling = reader.Parsed<UInt256>("feeCeiling", UInt256.TryParse);
@@ -82,6 +84,9 @@ public sealed record SignRequest : Request
 
     /// <summary>The lower nonces that transfers of nothing may use up without new approvals; null permits none.</summary>
     public NonceGaps? Gaps { get; init; }
+
+    /// <summary>The nodes that may sign its transaction with another nonce, once; null where the nonce is the approved one.</summary>
+    public NonceKeepers? Keepers { get; init; }
 
     /// <summary>True where a fee is paid for what is signed.</summary>
     public static bool HasFee(SigningAlgorithm algorithm) => algorithm.Form() is { HasFee: true };
@@ -113,6 +118,7 @@ public sealed record SignRequest : Request
         if (FeeCeiling is { } ceiling)
             writer.Add("feeCeiling", ceiling);
         Gaps?.WriteMembers(writer);
+        Keepers?.WriteMembers(writer);
     }
 
     private static SigningSubject.Batch Batch(DocumentReader reader, SigningAlgorithm algorithm)

@@ -30,6 +30,9 @@ internal sealed class KeyUse(Standing standing, RequestCheck requests, KeySigner
             return refusal;
         if (!Permitted(approved, call, key, context).Is(out var permitted, out refusal))
             return refusal;
+        SigningReading Reading() => permitted.Reading ?? SigningReader.Read(asked, request.Path, default, TokenBook.BuiltIn).Value;
+        if (rules.Nonces.Keep(key, approved.Document, Reading, [state.Node], context).Refusal is { } unkept)
+            return unkept;
         return asked switch
         {
             SigningSubject.Document subject => signer.SignDocument(key, subject, permitted.Reading!, call.Document),

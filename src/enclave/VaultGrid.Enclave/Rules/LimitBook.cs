@@ -58,14 +58,14 @@ internal sealed class LimitBook : IVersionedSection
     }
 
     /// <summary>The book with what was drawn; what counts no more goes. <c>policy.rules</c> where it is full.</summary>
-    public Outcome<LimitBook> With(IEnumerable<KeyValuePair<Hash256, ImmutableArray<Spent>>> drawn, DateTimeOffset now)
+    public Outcome<LimitBook> With(IEnumerable<KeyValuePair<Hash256, ImmutableArray<Spent>>> drawn, DateTimeOffset now, int room = Capacity)
     {
         var counts = _counts
             .RemoveRange(_counts.Where(count => count.Value.All(spent => spent.Leaves < now)).Select(count => count.Key))
             .SetItems(drawn);
-        return counts.Count <= Capacity
+        return counts.Count <= room
             ? new LimitBook(counts, Known(now), now)
-            : new Refusal(RefusalCode.PolicyRules, $"an enclave counts at most {Capacity} limits at a time");
+            : new Refusal(RefusalCode.PolicyRules, $"an enclave counts at most {room} limits at a time");
     }
 
     /// <summary>
@@ -95,10 +95,8 @@ internal sealed class LimitBook : IVersionedSection
         var reader = new WireReader(bytes);
         reader.Tag(Tag);
         var latest = reader.Time();
-        var counts = reader.List(Capacity, (ref WireReader from) =>
-            KeyValuePair.Create(from.Hash(), ImmutableArray.CreateRange(from.List(LimitCount.Kept + 1, Read)))
-        );
-        var since = reader.List(EnclaveLimits.Names + 1, (ref WireReader from) => KeyValuePair.Create(from.Hash(), from.Time()));
+        var counts = ReadCounts(ref reader);
+        var since = ReadSince(ref reader);
         if (counts.Count + since.Count == 0 || !Ascend(counts) || !Ascend(since))
             reader.Fail("limits that are empty or out of order");
         return reader.End("the store's limits", out var refusal, RefusalCode.StoreTampered)
@@ -112,6 +110,43 @@ internal sealed class LimitBook : IVersionedSection
 
     Outcome<VaultState> IVersionedSection.Load(VaultState state, ReadOnlySpan<byte> bytes, StoredSecrets secrets) =>
         Parse(bytes).Then<VaultState>(limits => state.With(limits));
+
+    byte[] IVersionedSection.ChangeSince(IVersionedSection before)
+    {
+        var (earlier, writer) = ((LimitBook)before, new WireWriter().Time(Latest));
+        WriteChange(writer, earlier._counts, _counts, (to, drawn) => to.List(drawn, Write));
+        WriteChange(writer, earlier._since, _since, (to, since) => to.Time(since));
+        return writer.ToArray();
+    }
+
+    VaultState IVersionedSection.Changed(VaultState state, ref WireReader change)
+    {
+        var latest = change.Time();
+        var counts = _counts.RemoveRange(ReadNames(ref change)).SetItems(ReadCounts(ref change));
+        return state.With(new LimitBook(counts, _since.RemoveRange(ReadNames(ref change)).SetItems(ReadSince(ref change)), latest));
+    }
+
+    // The names that are gone, and then the entries that are new or different.
+    private static void WriteChange<T>(
+        WireWriter writer,
+        ImmutableSortedDictionary<Hash256, T> before,
+        ImmutableSortedDictionary<Hash256, T> after,
+        Action<WireWriter, T> write
+    ) =>
+        writer
+            .List([.. before.Keys.Where(name => !after.ContainsKey(name))], (to, name) => to.Hash(name))
+            .List([.. after.Where(entry => !before.Contains(entry))], (to, entry) => write(to.Hash(entry.Key), entry.Value));
+
+    private static IReadOnlyList<Hash256> ReadNames(ref WireReader reader) =>
+        reader.List(Capacity + EnclaveLimits.Names, (ref WireReader from) => from.Hash());
+
+    private static IReadOnlyList<KeyValuePair<Hash256, ImmutableArray<Spent>>> ReadCounts(ref WireReader reader) =>
+        reader.List(Capacity, (ref WireReader from) =>
+            KeyValuePair.Create(from.Hash(), ImmutableArray.CreateRange(from.List(LimitCount.Kept + 1, Read)))
+        );
+
+    private static IReadOnlyList<KeyValuePair<Hash256, DateTimeOffset>> ReadSince(ref WireReader reader) =>
+        reader.List(EnclaveLimits.Names + 1, (ref WireReader from) => KeyValuePair.Create(from.Hash(), from.Time()));
 
     private static bool Ascend<T>(IReadOnlyList<KeyValuePair<Hash256, T>> items) =>
         items.Zip(items.Skip(1)).All(pair => ByBytes.Compare(pair.First.Key, pair.Second.Key) < 0);

@@ -47,6 +47,11 @@ internal sealed class LimitKeeper(EnclaveClock clock)
             if (verdict is not RuleVerdict.Admitted admitted)
                 return verdict;
 
+            // A payment that was charged before costs nothing again, but its slice may still wait for witnesses.
+            var names = admitted.Limits.Select(use => LimitBook.NameOf(key.Hash, use.Limit));
+            if (names.Any(name => context.Coming.Limits.Of(name) != state.Limits.Of(name)))
+                return SealedVault.Waits();
+
             var taken = admitted
                 .Limits.Select(use => (Name: LimitBook.NameOf(key.Hash, use.Limit), use.Limit, use.Amount))
                 .Select(use => (use.Name, use.Limit, use.Amount, Cost: payment.Cost(use.Name, use.Amount)))

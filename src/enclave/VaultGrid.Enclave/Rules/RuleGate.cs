@@ -10,8 +10,12 @@ namespace VaultGrid.Enclave;
 /// </summary>
 /// <param name="limits">Counts.</param>
 /// <param name="signer">Tells accounts' public keys.</param>
-internal sealed class RuleGate(LimitKeeper limits, KeySigner signer)
+/// <param name="nonces">Keeps nonces.</param>
+internal sealed class RuleGate(LimitKeeper limits, KeySigner signer, NonceKeeper nonces)
 {
+    /// <summary>To be asked last, also for a key without rules.</summary>
+    public NonceKeeper Nonces => nonces;
+
     /// <summary>
     /// Admits a signature under the policy in force, and counts it under its limits: <c>policy.rules</c>; <c>policy.waiting</c> for an
     /// approved request that is too early. Only for policies with rules; algorithm, approvals' signatures and the caller's permission were

@@ -57,6 +57,9 @@ internal sealed class LiveSession : IDisposable
 
     public DateTimeOffset Until { get; }
 
+    /// <summary>The step of the store that has counted its request. Nothing of the session leaves until that has taken effect.</summary>
+    public WaitingVersion? Counted { get; set; }
+
     /// <summary>True once no secret of it is left.</summary>
     public bool HasEnded => _run.HasEnded;
 

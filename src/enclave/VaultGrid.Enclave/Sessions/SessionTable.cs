@@ -65,6 +65,8 @@ internal sealed class SessionTable(
             return refusal;
         if (_sessions.TryGetValue(call.Plan.Session, out var known))
         {
+            if (IsUncounted(known, context))
+                return SealedVault.Waits();
             return known.Cast.Header.Equals(cast.Header)
                 ? known.Open(state.Identity!.Key!, context)
                 : new Refusal(RefusalCode.SessionConflict, "another session has this id");
@@ -79,6 +81,9 @@ internal sealed class SessionTable(
         var state = context.State;
         if (!Find(call.Session, state).Is(out var session, out var refusal))
             return refusal;
+        if (IsUncounted(session, context))
+            return SealedVault.Waits();
+
         ApprovedMessage? approved = null;
         var header = session.Cast.Header;
         if (!call.Request.IsEmpty)
@@ -87,6 +92,8 @@ internal sealed class SessionTable(
                 return refusal;
             if (!approvals.Request(header, call.Request, call.Approvals, key, context).Is(out approved, out refusal))
                 return refusal;
+
+            session.Counted = context.LeftWaiting ?? session.Counted;
 
             // It is on its way to disk while the step is taken.
             session.Tell(CallNotes.Requested(key.Hash, call.Session, call.Request, call.Approvals), isAhead: false, context.NoteAhead);
@@ -162,6 +169,9 @@ internal sealed class SessionTable(
         foreach (var session in _sessions.Values)
             Forget(session);
     }
+
+    // The answer to the call that took the step is held back. Another call must not fetch it, or go on without it.
+    private static bool IsUncounted(LiveSession session, CallContext context) => session.Counted?.Next.Version > context.State.Version;
 
     // Before the answer leaves: an alarm that could be undone by a restart would be none.
     private static Refusal? CountAlarm(Hash256 key, IReadOnlyList<NodeId> nodes, CallContext context) =>
@@ -257,7 +267,10 @@ internal sealed class SessionTable(
                 clock.Now + (header.Subject is SessionSubject.Presign ? PreparedLife : Life),
                 protocol.Letters(header, cast.Place),
                 GiveBackPlace
-            );
+            )
+            {
+                Counted = context.LeftWaiting,
+            };
         }
         finally
         {

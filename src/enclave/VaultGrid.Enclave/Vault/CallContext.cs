@@ -13,6 +13,9 @@ internal sealed class CallContext(EnclaveCallKind kind, SealedVault vault)
     /// <summary>The state now: a snapshot.</summary>
     public VaultState State => vault.State;
 
+    /// <inheritdoc cref="SealedVault.Coming"/>
+    public VaultState Coming => vault.Coming;
+
     /// <summary>What the call wrote into the audit log.</summary>
     public CallEntries Entries { get; } = new();
 

@@ -24,6 +24,12 @@ internal interface IVersionedSection : IModuleSection
     /// <summary>The state with the stored content in this one's place; <c>store.tampered</c>.</summary>
     Outcome<VaultState> Load(VaultState state, ReadOnlySpan<byte> bytes, StoredSecrets secrets);
 
+    /// <summary>What tells it from an earlier content, for a step beside the store; null where the whole store has to be written.</summary>
+    byte[]? ChangeSince(IVersionedSection before) => null;
+
+    /// <summary>The state after what <see cref="ChangeSince"/> wrote. It was sealed by this enclave.</summary>
+    VaultState Changed(VaultState state, ref WireReader change) => throw new InvalidOperationException("This section has no steps.");
+
     /// <summary>Appends its entries of <see cref="StoredSecrets"/>.</summary>
     void WriteSecrets(SecretBuffer to) { }
 

@@ -62,7 +62,8 @@ internal sealed partial class SealedVault
         }
     }
 
-    private static Refusal Waits() => new(RefusalCode.WitnessPending, "a step of this node waits until other members have recorded it");
+    /// <summary>The refusal of what can't be done while a step waits.</summary>
+    public static Refusal Waits() => new(RefusalCode.WitnessPending, "a step of this node waits until other members have recorded it");
 
     // The step that waits may be waiting for just this: its witnesses refuse the old certificate, or are gone for good.
     private void NoteRefused(VaultState refused)

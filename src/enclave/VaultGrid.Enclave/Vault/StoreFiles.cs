@@ -13,7 +13,12 @@ internal sealed class StoreFiles(string path, StoreSealing sealing, Action<SaveS
     private readonly SecretBuffer _record = new(16 * 1024);
     private readonly StoreSteps _steps = new(StepsOf(path), sealing.StepsKey);
     private long _length;
-    private bool _mayStep;
+    private uint _format;
+
+    // The version that was written as a whole. Witnesses know a later one by a hash of the steps, which a new file would not have.
+    private ulong _version;
+
+    private bool HasRoom => _steps.End < Math.Max(LeastGathered, _length);
 
     /// <summary>Reads both files; <c>store.*</c>.</summary>
     public static Outcome<(StoreFiles Files, VaultState State)> Open(
@@ -30,7 +35,8 @@ internal sealed class StoreFiles(string path, StoreSealing sealing, Action<SaveS
         var files = new StoreFiles(path, sealing, probe)
         {
             _length = file.Length,
-            _mayStep = StoreHeader.Read(file, out _).Value.Format >= StoreFormat.Steps,
+            _format = StoreHeader.Read(file, out _).Value.Format,
+            _version = state.Version,
         };
         if (files.Follow(Hash256.Sha256(file), state).Is(out state, out refusal))
             return (files, state);
@@ -53,7 +59,9 @@ internal sealed class StoreFiles(string path, StoreSealing sealing, Action<SaveS
     {
         try
         {
-            if (_mayStep && _steps.End < Math.Max(LeastGathered, _length) && StoreStep.TryWrite(_record, disk, next, out var hash))
+            // A store that has just become large is written once more, to name the format of its later steps.
+            var isNamed = _format >= StoreFormat.Changes || StoreFormat.For(next) < StoreFormat.Changes;
+            if (isNamed && HasRoom && StoreStep.TryWrite(_record, disk, next, _format, out var hash))
             {
                 Append();
                 return hash;
@@ -73,7 +81,7 @@ internal sealed class StoreFiles(string path, StoreSealing sealing, Action<SaveS
     /// <exception cref="IOException">It may or may not be on disk.</exception>
     public void KeepBeside(VaultState next)
     {
-        if (_steps.End == 0)
+        if (next.Version == _version && !(HasRoom && _format >= StoreFormat.Changes))
         {
             Rewrite(next);
             return;
@@ -99,8 +107,9 @@ internal sealed class StoreFiles(string path, StoreSealing sealing, Action<SaveS
 
     /// <summary>True where two states have the same versioned part, but for the version.</summary>
     public bool IsSame(VaultState next, VaultState before) =>
-        StoreStep.IsSameBut(next with { Version = before.Version }, before)
-        || Hash256.Sha256(Part(next with { Version = before.Version })) == Hash256.Sha256(Part(before));
+        StoreStep.IsSameBut(next with { Version = before.Version, Versioned = before.Versioned }, before)
+            ? StoreStep.ChangedSections(next, before).All(pair => PublicBytes.Equal(pair.Next.Encode().Span, pair.Before.Encode().Span))
+            : Hash256.Sha256(Part(next with { Version = before.Version })) == Hash256.Sha256(Part(before));
 
     /// <inheritdoc/>
     public void Dispose()
@@ -136,7 +145,7 @@ internal sealed class StoreFiles(string path, StoreSealing sealing, Action<SaveS
         probe?.Invoke(SaveStep.Before);
         var file = sealing.Seal(state, part).Span;
         DurableFile.Replace(path, file, probe is not null ? () => probe(SaveStep.Written) : null);
-        (_length, _mayStep) = (file.Length, StoreFormat.For(state) >= StoreFormat.Steps);
+        (_length, _format, _version) = (file.Length, StoreFormat.For(state), state.Version);
         _steps.Begin(Hash256.Sha256(file));
         probe?.Invoke(SaveStep.Renamed);
     }

@@ -4,13 +4,13 @@ namespace VaultGrid.Enclave;
 /// The formats of the sealed store: 1, the first; 2 knows wrap keys, alarms and threshold keys; 3 keeps what is newer in
 /// <see cref="StoreSections"/>; 4 is the same, with <see cref="StoreSteps"/> beside it; 5 allows gaps in keys' policies
 /// (<see cref="PolicyHistory"/>); 6 has membership records that name devices; 7 has several Roots; 8 has a
-/// <see cref="SteadySection"/>. A store is written in the oldest that can say what is in it: since the audit log is marked in it, format 3
+/// <see cref="SteadySection"/>; 9 has further kinds of <see cref="StoreStep"/>. A store is written in the oldest that can say what is in it: since the audit log is marked in it, format 3
 /// from provisioning on.
 /// </summary>
 internal static class StoreFormat
 {
     /// <summary>The newest that this program reads.</summary>
-    public const uint Newest = 8;
+    public const uint Newest = 9;
 
     /// <summary>From which on both parts have sections.</summary>
     public const uint Sections = 3;
@@ -32,9 +32,17 @@ internal static class StoreFormat
     /// <summary>From which on it is kept since when a shared key has had its holders.</summary>
     public const uint Steady = 8;
 
+    /// <summary>From which on any new key, and the change of a section, may be a step beside the file.</summary>
+    public const uint Changes = 9;
+
+    /// <summary>With fewer keys, a store is written as a whole about as quickly as a step.</summary>
+    public const int ManyKeys = 16;
+
     /// <summary>The oldest that can say what is in a state.</summary>
     public static uint For(VaultState state)
     {
+        if (state.Keys.Count >= ManyKeys)
+            return Changes;
         if (state.Keys.All.Any(SteadySection.Has))
             return Steady;
         if (state.Authorities is { Roots.Length: > 1 })

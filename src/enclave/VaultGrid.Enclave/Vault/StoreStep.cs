@@ -2,7 +2,7 @@ namespace VaultGrid.Enclave;
 
 /// <summary>
 /// A change of the store that is kept as one record beside it, where the rest of the versioned part stays: a new shared key, or the time
-/// floor alone; or what changes without a step.
+/// floor alone; from format 9 on also any other new key, and the changes of sections; or what changes without a step.
 /// <c>length (4) ‖ step ‖ length (4) ‖ unversioned part ‖ secrets</c>; the step is empty where there is none. Whatever replaces or removes
 /// a key writes the whole store, so that what is destroyed is in no file any more.
 /// </summary>
@@ -12,21 +12,35 @@ internal static class StoreStep
     /// <param name="to">Where it is written.</param>
     /// <param name="disk">The state on disk.</param>
     /// <param name="next">The state that follows, with its version.</param>
+    /// <param name="format">The format that the store's file names.</param>
     /// <param name="hash">The hash of the versioned part after it: that before it and the step, hashed.</param>
-    public static bool TryWrite(SecretBuffer to, VaultState disk, VaultState next, out Hash256 hash)
+    public static bool TryWrite(SecretBuffer to, VaultState disk, VaultState next, uint format, out Hash256 hash)
     {
         hash = default;
         var added = ReferenceEquals(next.Keys, disk.Keys) ? null : next.Keys.AddedTo(disk.Keys);
-        if (!IsSameBut(next with { Keys = disk.Keys, Version = disk.Version, TimeFloor = disk.TimeFloor }, disk))
+        if (
+            !IsSameBut(next with { Keys = disk.Keys, Versioned = disk.Versioned, Version = disk.Version, TimeFloor = disk.TimeFloor }, disk)
+        )
             return false;
-        if (added is null ? !ReferenceEquals(next.Keys, disk.Keys) : added.Material is not Share)
+        if (added is null && !ReferenceEquals(next.Keys, disk.Keys))
+            return false;
+
+        var changes = ChangedSections(next, disk).Select(pair => (pair.Next.Number, Bytes: pair.Next.ChangeSince(pair.Before))).ToList();
+        var isOfLaterKind = added is { Material: ClusterSecret } || changes.Count > 0;
+        if (format < (isOfLaterKind ? StoreFormat.Changes : StoreFormat.Steps) || changes.Exists(change => change.Bytes is null))
             return false;
 
         // The file's header has to name the format that knows gaps.
         if (added is { Policies.HasGaps: true })
             return false;
         var step = new WireWriter().U64(next.Version).Time(next.TimeFloor);
-        step.List<VaultKey>(added is null ? [] : [added], (writer, key) => writer.Fixed(SharesSection.Encoded(key)));
+        step.List<VaultKey>(added is { Material: Share } ? [added] : [], (writer, key) => writer.Fixed(SharesSection.Encoded(key)));
+        if (isOfLaterKind)
+        {
+            step.List<KeyEvidence>(added is { Material: ClusterSecret } ? [added.Evidence] : [], KeyEvidence.Write);
+            step.List(changes, (writer, change) => writer.U8((byte)change.Number).Fixed(change.Bytes));
+        }
+
         Write(to, step.Written, next);
         if (added is not null)
             StoredSecrets.WriteKey(to, added);
@@ -47,6 +61,10 @@ internal static class StoreStep
             VersionedPart = before.VersionedPart,
             IsHeld = before.IsHeld,
         } == before;
+
+    /// <summary>The versioned sections of a state that are other objects than before.</summary>
+    public static IEnumerable<(IVersionedSection Next, IVersionedSection Before)> ChangedSections(VaultState next, VaultState before) =>
+        next.Versioned.All.Zip(before.Versioned.All).Where(pair => !ReferenceEquals(pair.First, pair.Second));
 
     /// <summary>The state after a record; <c>store.tampered</c>.</summary>
     public static Outcome<VaultState> Read(SecretBytes record, VaultState state)
@@ -69,6 +87,17 @@ internal static class StoreStep
         var reader = new WireReader(step);
         var (version, floor) = (reader.U64(), reader.Time());
         var keys = reader.List(1, (ref WireReader from) => SharesSection.ReadStored(ref from));
+        IReadOnlyList<KeyEvidence> others = [];
+        if (!reader.AtEnd)
+        {
+            others = reader.List(1, KeyEvidence.Read);
+            for (var left = reader.Count(state.Versioned.All.Length); left > 0; left--)
+            {
+                var number = (StoreSections.Versioned)reader.U8();
+                state = state.Versioned.All.Single(section => section.Number == number).Changed(state, ref reader);
+            }
+        }
+
         if (!reader.End("a step of the store", out var refusal, RefusalCode.StoreTampered))
             return refusal;
         if (version <= state.Version)
@@ -80,12 +109,8 @@ internal static class StoreStep
             state = state with { Keys = state.Keys.With(key) };
         }
 
-        return state with
-        {
-            Version = version,
-            TimeFloor = floor,
-            VersionedPart = Hash(state.VersionedPart, step),
-        };
+        var next = state with { Version = version, TimeFloor = floor, VersionedPart = Hash(state.VersionedPart, step) };
+        return VersionedPart.ReadKeys(next, others, secrets);
     }
 
     private static void Write(SecretBuffer to, ReadOnlySpan<byte> step, VaultState next)

@@ -242,7 +242,8 @@ internal static class VersionedPart
         return state;
     }
 
-    private static Outcome<VaultState> ReadKeys(VaultState state, IReadOnlyList<KeyEvidence> keys, StoredSecrets secrets)
+    /// <summary>The state with these keys of its cluster, whose secrets are asked for.</summary>
+    public static Outcome<VaultState> ReadKeys(VaultState state, IReadOnlyList<KeyEvidence> keys, StoredSecrets secrets)
     {
         foreach (var evidence in keys)
         {

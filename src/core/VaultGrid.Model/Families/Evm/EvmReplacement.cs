@@ -2,15 +2,19 @@ using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Model.Effects;
 
-/// <summary>Compares an EVM transaction with the approved one that it replaces. Both have the same nonce.</summary>
+/// <summary>Compares an EVM transaction with the approved one that it replaces. Only keepers let their nonces differ.</summary>
 internal static class EvmReplacement
 {
     /// <summary>True for a cancellation, false for a fee bump, and a refusal for anything else.</summary>
     public static Outcome<bool> Judge(EthereumTransaction approved, EthereumTransaction next, EthereumAddress signer)
     {
+        if (next.ChainNumber != approved.ChainNumber)
+            return Neither("it is for another chain");
         if (Cancels(next, signer))
             return true;
-        if (!next.IsSameButForFee(approved))
+
+        // A contract's address follows from the nonce.
+        if (!(approved.To is null ? next.IsSameButForFee(approved) : next.IsSameButForFeeAndNonce(approved)))
             return Neither("a fee bump changes only gas prices and gas limit, and a cancellation sends nothing to the account itself");
 
         // With less gas a call may do a part of what was approved: contracts that call others go on where those run out of it.
