@@ -20,6 +20,10 @@ internal sealed class SharedKeyDesk(
 {
     public SessionCoordination Coordination => coordination;
 
+    public PresignRoom PresignRoom { get; } = new(time);
+
+    public KeyRests Rests { get; } = new(time);
+
     public SessionKeyCache Keys => coordination.SessionKeys;
 
     public OtherSites Sites => sites;

@@ -22,7 +22,11 @@ internal sealed partial class SharedKeyGrain
         if (!intent.AlgorithmFor(key.Birth.Kind).Is(out var raw, out refusal))
             return refusal;
 
-        var job = SigningJob.ForRequest(command.Request, command.Approvals, intent.Clusters) with { Intent = intent };
+        var job = SigningJob.ForRequest(command.Request, command.Approvals, intent.Clusters) with
+        {
+            Intent = intent,
+            FixedSigners = intent.Keepers,
+        };
         var signed = await SignWithNewestAsync(key, job, raw, cancellationToken);
         if (signed.Value is not null && CallDocument.Is(command.Request.Span))
             _signedCalls++;

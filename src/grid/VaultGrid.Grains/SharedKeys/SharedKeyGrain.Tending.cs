@@ -4,7 +4,7 @@ namespace VaultGrid.Grains.SharedKeys;
 /// it is due.</content>
 internal sealed partial class SharedKeyGrain
 {
-    // Where all is well holders are asked more and more rarely, so that a thousand keys that nobody uses cost next to nothing.
+    // Where all is well holders are asked more and more rarely, and then only in the key's turn.
     private const int LongestRest = 6;
 
     private bool _isTending;
@@ -12,6 +12,8 @@ internal sealed partial class SharedKeyGrain
     private bool _hasRemembered;
     private int _rest = 1;
     private int _rested;
+    private int? _untilTurn;
+    private long _alerts;
 
     private SiteTurns Turns => field ??= new(desk);
 
@@ -28,7 +30,7 @@ internal sealed partial class SharedKeyGrain
         {
             while (_isWanted && !IsStopping)
             {
-                _isWanted = false;
+                (_isWanted, _alerts) = (false, desk.Rests.Alerts);
                 _rest = await TendOnceAsync(cancellationToken) ? Math.Min(2 * _rest, LongestRest) : 1;
                 _rested = 0;
             }
@@ -46,8 +48,17 @@ internal sealed partial class SharedKeyGrain
     private async Task TickAsync(CancellationToken cancellationToken)
     {
         await KeepCountAsync(cancellationToken);
-        if (!_isTending && ++_rested >= _rest)
+        _untilTurn--;
+        if (!_isTending && ++_rested >= _rest && (_rest < LongestRest || _alerts != desk.Rests.Alerts || HasTurn()))
             await TendAsync(cancellationToken);
+    }
+
+    private bool HasTurn()
+    {
+        if ((_untilTurn ??= desk.Rests.TakeTurn(desk.Options.TendEvery)) > 0)
+            return false;
+        _untilTurn = null;
+        return true;
     }
 
     // True where nothing was to be done.
@@ -87,6 +98,8 @@ internal sealed partial class SharedKeyGrain
         var isUnbound = !IsAcrossSites(key) || await FinishLeftAsync(survey, cancellationToken);
 
         var holders = census.ToReports(key.Version);
+        if (_rest > 1 && holders.Any(holder => holder.State != ShareReport.Held))
+            desk.Rests.Alert();
         foreach (var holder in holders.Where(holder => holder.State == ShareReport.Silent))
             Signer.OnSilent(holder.Node);
         Signer.OnHeld(key, holders.Where(holder => holder.State == ShareReport.Held).Select(holder => holder.Node));

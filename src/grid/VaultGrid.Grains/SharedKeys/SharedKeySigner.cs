@@ -16,7 +16,6 @@ internal sealed class SharedKeySigner(SharedKeyDesk desk, IGrainFactory grains, 
 
     // A caller that signs one message after the other isn't idle between two.
     private static readonly TimeSpan PresignAfter = TimeSpan.FromMilliseconds(5);
-    private static readonly TimeSpan PresignLife = TimeSpan.FromMinutes(45);
 
     private readonly NodePenalties _penalties = new(desk.Options.Grudge, desk.Time);
     private readonly HedgingDelay _hedging = new(desk.Options.HedgeAfter, desk.Options.StepTimeout);
@@ -30,7 +29,7 @@ internal sealed class SharedKeySigner(SharedKeyDesk desk, IGrainFactory grains, 
     private uint _signatures;
 
     private Presigner Presigner =>
-        field ??= new(desk.Coordination, new PresignLimits(desk.Options.Pool, PresignAfter, PresignLife), GroupToPrepare);
+        field ??= new(desk.Coordination, new PresignLimits(desk.Options.Pool, PresignAfter, PresignRoom.Life), GroupToPrepare);
 
     private LinkMaker Links => field ??= new(desk.Coordination, Presigner.DropWithAll);
 
@@ -44,8 +43,11 @@ internal sealed class SharedKeySigner(SharedKeyDesk desk, IGrainFactory grains, 
 
         // Under a limit over time every signer counts the payment, so the same holders are asked each time, and no others beside them.
         var group = IsCounted(key) ? GroupOf(key, 0) : GroupOf(key, _signatures++) with { Hedging = _hedging };
-        if (group.MayPresign && job.Purpose == SessionPurpose.Request)
+        if (Presigns(key) && job.Purpose == SessionPurpose.Request)
+        {
+            desk.PresignRoom.OnSigned(key.Version.Key);
             group = group with { Presignatures = Presigner };
+        }
 
         var result = await new SessionRunner(desk.Coordination, group, job).RunAsync(cancellationToken);
 
@@ -113,8 +115,8 @@ internal sealed class SharedKeySigner(SharedKeyDesk desk, IGrainFactory grains, 
         _home = key.Nodes.Where(node => !attached.Of(node.Cluster).IsEmpty).Select(node => (ClusterId?)node.Cluster).FirstOrDefault();
     }
 
-    private bool Presigns(KnownKey key) =>
-        desk.Options.Pool > 0 && !IsCounted(key) && SessionFlows.Of(key.Birth.Kind)?.RequestRound is not null;
+    // Also under a limit over time: each signer counts the payment when it gets the request, before its part leaves.
+    private bool Presigns(KnownKey key) => desk.Options.Pool > 0 && SessionFlows.Of(key.Birth.Kind)?.RequestRound is not null;
 
     private bool Prepares(KnownKey key) => Presigns(key) || (desk.Options.Pool > 0 && HasLinks(key));
 
@@ -154,7 +156,7 @@ internal sealed class SharedKeySigner(SharedKeyDesk desk, IGrainFactory grains, 
         )
         {
             Load = _load,
-            MayPresign = Presigns(key),
+            MostPrepared = Presigns(key) ? desk.PresignRoom.For(version.Key) : 0,
             Links = HasLinks(key) ? Links : null,
         };
     }

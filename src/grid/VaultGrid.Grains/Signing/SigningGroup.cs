@@ -26,8 +26,8 @@ internal sealed record SigningGroup(
     /// <summary>Null where every signature runs the whole protocol.</summary>
     public IPresignatures? Presignatures { get; init; }
 
-    /// <summary>False where idle time goes into links alone.</summary>
-    public bool MayPresign { get; init; } = true;
+    /// <summary>The most sessions that are prepared now, within the pool's size; 0 where idle time goes into links alone.</summary>
+    public int MostPrepared { get; init; } = int.MaxValue;
 
     /// <summary>True where each step is recorded with the hashes of its packets.</summary>
     public bool HasJournal { get; init; }

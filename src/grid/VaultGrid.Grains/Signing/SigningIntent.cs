@@ -10,6 +10,9 @@ namespace VaultGrid.Grains.Signing;
 /// <param name="Clusters">The clusters that the request names.</param>
 internal sealed record SigningIntent(Hash256 Key, SigningSubject Subject, DerivationPath Path, ImmutableArray<ClusterId> Clusters)
 {
+    /// <summary>The only nodes that sign it; empty where all may.</summary>
+    public ImmutableArray<NodeId> Keepers { get; private init; } = [];
+
     /// <summary>Reads a request, a part of one, or a client's call.</summary>
     public static Outcome<SigningIntent> Read(ReadOnlyMemory<byte> bytes)
     {
@@ -44,7 +47,10 @@ internal sealed record SigningIntent(Hash256 Key, SigningSubject Subject, Deriva
     }
 
     private static SigningIntent Of(SignRequest request, SigningSubject subject, DerivationPath path) =>
-        new(request.Key, subject, path, request.Clusters?.All ?? [request.Cluster]);
+        new(request.Key, subject, path, request.Clusters?.All ?? [request.Cluster])
+        {
+            Keepers = [.. request.Keepers?.Nodes.Select(keeper => keeper.Node) ?? []],
+        };
 
     private static Outcome<SigningIntent> OfPart(RequestPart asked)
     {

@@ -65,7 +65,7 @@ internal sealed class Presigner : IPresignatures
 
             _pool.Prune(presignature => IsSpoiled(presignature, group));
             Refusal? refusal;
-            if (group.MayPresign && _pool.Count < _limits.Size)
+            if (_pool.Count < Math.Min(_limits.Size, group.MostPrepared))
                 refusal = await PrepareAsync(group, cancellationToken);
             else if (group.Links is { } links && links.BeginMissing(group, await UnpenalisedAsync(group, cancellationToken)) is { } link)
                 refusal = await AwaitAsync(link, group);
