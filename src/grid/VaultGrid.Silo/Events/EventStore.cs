@@ -32,7 +32,11 @@ internal sealed class EventStore(ISqlTables tables, IGrainStorageSerializer seri
             + "read again without 'after', and take what you missed from the listings"
     );
 
+    private Grouped<long, FeedEvent?>? _finding;
+
     public FeedHead Head { get; } = new(tables, time);
+
+    private Grouped<long, FeedEvent?> Finding => LazyInitializer.EnsureInitialized(ref _finding, () => new(time, FindAllAsync));
 
     public Task AppendAsync(NewEvent news) => tables.WriteAsync([EventRows.Insert(news, serializer)], CancellationToken.None);
 
@@ -57,7 +61,7 @@ internal sealed class EventStore(ISqlTables tables, IGrainStorageSerializer seri
             return refusal;
         if (place.Position == 0)
             return new Refusal(RefusalCode.ResourceUnknown, "this cursor is the start of the feed, and names no event");
-        return await EventsAsync([place.Position], cancellationToken) is [var found] && found.Cursor == cursor
+        return await Finding.AskAsync(place.Position).WaitAsync(cancellationToken) is { } found && found.Cursor == cursor
             ? found
             : await WhyMissingAsync(place, cancellationToken);
     }
@@ -76,6 +80,20 @@ internal sealed class EventStore(ISqlTables tables, IGrainStorageSerializer seri
         );
         while (await tables.TryWriteAsync(removal, [], cancellationToken))
             cancellationToken.ThrowIfCancellationRequested();
+    }
+
+    // A webhook reads each event anew for its try, and has several under way.
+    private async Task<FeedEvent?[]> FindAllAsync(IReadOnlyList<long> positions)
+    {
+        var found = new Dictionary<long, FeedEvent>();
+        var left = positions.Distinct().Order().ToList();
+        while (left.Count > 0 && await EventsAsync(left, CancellationToken.None) is [.., var last] events)
+        {
+            events.ForEach(news => found[FeedCursor.From(news.Cursor).Value.Position] = news);
+            left.RemoveAll(position => position <= FeedCursor.From(last.Cursor).Value.Position);
+        }
+
+        return [.. positions.Select(position => found.GetValueOrDefault(position))];
     }
 
     private async Task<Outcome<FeedCursor>> StartAsync(string? after, CancellationToken cancellationToken) =>

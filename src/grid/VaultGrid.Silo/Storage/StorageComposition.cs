@@ -49,9 +49,9 @@ internal static class StorageComposition
         services.AddSingleton<IHistoryTables, PostgresHistoryTables>();
         services.AddSingleton<IStoredJournals, PostgresJournals>();
         services.AddStore<ITrustCatalogue, TrustCatalogue>(provider => new PostgresTables(Source(provider)));
-        services.AddStore<EventStore, EventStore>(provider => new PostgresTables(Source(provider)));
-        services.AddStore<WebhookStore, WebhookStore>(provider => new PostgresTables(Source(provider)));
-        services.AddStore<DeliveryQueue, DeliveryQueue>(provider => new PostgresTables(Source(provider)));
+        services.AddStore<EventStore, EventStore>(provider => new PostgresTables(Source(provider), prepares: true));
+        services.AddStore<WebhookStore, WebhookStore>(provider => new PostgresTables(Source(provider), prepares: true));
+        services.AddStore<DeliveryQueue, DeliveryQueue>(provider => new PostgresTables(Source(provider), prepares: true));
         services.AddStore<IAuditStore, AuditStore>(provider => new PostgresTables(Source(provider)));
         services.AddStore<ISweepStore, SweepStore>(provider => new PostgresTables(Source(provider), prepares: true));
         services.AddStore<IWalletStore, WalletStore>(provider => new PostgresTables(Source(provider), prepares: true));

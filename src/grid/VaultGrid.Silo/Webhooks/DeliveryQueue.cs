@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using Orleans.Storage;
 using VaultGrid.Client;
 using VaultGrid.Grains;
@@ -10,8 +11,14 @@ namespace VaultGrid.Silo.Webhooks;
 /// The deliveries that all silos work on. Each write names what it has read, so of two silos one loses. A silo takes a delivery by moving
 /// its due time ahead: if the silo dies, the delivery becomes due again.
 /// </summary>
-internal sealed class DeliveryQueue(ISqlTables tables, IGrainStorageSerializer serializer)
+internal sealed class DeliveryQueue(ISqlTables tables, IGrainStorageSerializer serializer, TimeProvider time)
 {
+    private readonly Grouped<SqlStatement[], Done> _endings = new(time, async endings =>
+    {
+        await tables.WriteAsync([.. endings.SelectMany(statements => statements)], CancellationToken.None);
+        return new Done[endings.Count];
+    });
+
     /// <summary>
     /// Moves a webhook's cursor, and adds the deliveries of the events that it passes. False where it has moved meanwhile.
     /// </summary>
@@ -36,38 +43,35 @@ internal sealed class DeliveryQueue(ISqlTables tables, IGrainStorageSerializer s
             CancellationToken.None
         );
 
-    public Task<List<Delivery>> ListDueAsync(string webhook, DateTimeOffset now, int limit, CancellationToken cancellationToken) =>
-        tables.ListAsync(
+    /// <summary>Takes the deliveries that are due first, and keeps other silos off them until about a moment.</summary>
+    public async Task<List<Delivery>> TakeAsync(string webhook, DateTimeOffset now, int limit, DateTimeOffset until)
+    {
+        // The due time tells this silo's deliveries from another's.
+        var due = until.AddTicks(RandomNumberGenerator.GetInt32((int)TimeSpan.TicksPerMillisecond));
+        (string, object?)[] taken = [("@webhook", webhook), ("@pending", (int)DeliveryState.Pending), ("@due", due.UtcTicks)];
+        var taking = new SqlStatement(
+            """
+            UPDATE webhook_delivery SET due = @due
+            WHERE webhook = @webhook AND state = @pending AND due <= @now AND position IN (
+                SELECT position FROM webhook_delivery
+                WHERE webhook = @webhook AND state = @pending AND due <= @now ORDER BY due, position LIMIT @limit)
+            """,
+            [.. taken, ("@now", now.UtcTicks), ("@limit", limit)]
+        );
+        if (!await tables.TryWriteAsync(taking, [], CancellationToken.None))
+            return [];
+        return await tables.ListAsync(
             new(
                 """
-                SELECT position, place, event, type, tries, due FROM webhook_delivery
-                WHERE webhook = @webhook AND state = @pending AND due <= @now ORDER BY due, position LIMIT @limit
+                SELECT position, place, event, type, tries FROM webhook_delivery
+                WHERE webhook = @webhook AND state = @pending AND due = @due ORDER BY position
                 """,
-                ("@webhook", webhook),
-                ("@pending", (int)DeliveryState.Pending),
-                ("@now", now.UtcTicks),
-                ("@limit", limit)
+                taken
             ),
-            row => new Delivery(
-                webhook,
-                row.GetInt64(0),
-                row.GetString(1),
-                row.GetString(2),
-                row.GetString(3),
-                row.GetInt32(4),
-                new DateTimeOffset(row.GetInt64(5), TimeSpan.Zero)
-            ),
-            cancellationToken
+            row => new Delivery(webhook, row.GetInt64(0), row.GetString(1), row.GetString(2), row.GetString(3), row.GetInt32(4), due),
+            CancellationToken.None
         );
-
-    /// <summary>Keeps other silos off a delivery until a moment. Null where another was first.</summary>
-    public async Task<Delivery?> TakeAsync(Delivery delivery, DateTimeOffset until) =>
-        await tables.TryWriteAsync(Change(delivery, DeliveryState.Pending, delivery.Tries, until), [], CancellationToken.None)
-            ? delivery with
-            {
-                Due = until,
-            }
-            : null;
+    }
 
     /// <summary>Records a try. A delivery that was resent or taken by another silo meanwhile stays as that left it.</summary>
     public async Task FinishAsync(Delivery taken, WebhookTryReport tried)
@@ -84,7 +88,7 @@ internal sealed class DeliveryQueue(ISqlTables tables, IGrainStorageSerializer s
             ("@started", tried.Started.UtcTicks),
             ("@record", serializer.Serialize(tried).ToArray())
         );
-        await tables.WriteAsync([Change(taken, state, tried.Number, tried.Next ?? tried.Started), record], CancellationToken.None);
+        await _endings.AskAsync([Change(taken, state, tried.Number, tried.Next ?? tried.Started), record]);
     }
 
     /// <summary>Removes the tries before a moment, and the deliveries that had ended by then.</summary>

@@ -6,11 +6,12 @@ namespace VaultGrid.Silo.Webhooks;
 /// Works off one webhook's due deliveries on this silo. Several are under way at once, and each has its own retries, so one that fails or
 /// hangs holds back no other.
 /// </summary>
-internal sealed class WebhookCourier(WebhookStore store, DeliveryQueue queue, WebhookDesk desk, WebhookSeal seal, TimeProvider time)
+internal sealed class WebhookCourier(WebhookStore store, WebhookDesk desk, WebhookSeal seal, TimeProvider time)
 {
     private const int AtOnce = 8;
 
     private static readonly TimeSpan LookEvery = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan Gathering = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan SlowPause = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan LongestPause = TimeSpan.FromMinutes(1);
 
@@ -25,7 +26,9 @@ internal sealed class WebhookCourier(WebhookStore store, DeliveryQueue queue, We
         {
             while (await StartDueAsync(known, underWay, cancellationToken) || underWay.Count > 0)
             {
+                // Tries that end together share their trips to the database.
                 await Task.WhenAny([.. underWay, Task.Delay(LookEvery, time, cancellationToken)]);
+                await Task.WhenAny(Task.WhenAll(underWay), Task.Delay(Gathering, time, cancellationToken));
                 cancellationToken.ThrowIfCancellationRequested();
                 foreach (var ended in underWay.FindAll(task => task.IsCompleted))
                 {
@@ -49,10 +52,12 @@ internal sealed class WebhookCourier(WebhookStore store, DeliveryQueue queue, We
         if (await store.FindAsync(known.Name, cancellationToken) is not { Disabled: null } webhook || webhook.Id != known.Id)
             return false;
 
-        var due = await queue.ListDueAsync(webhook.Id, now, _slowUntil is null ? AtOnce - underWay.Count : 1, cancellationToken);
-        if (due.Count == 0 || seal.Open(webhook) is not { } opened)
+        if (seal.Open(webhook) is not { } opened)
             return false;
-        foreach (var taken in (await Task.WhenAll(due.Select(desk.TakeAsync))).OfType<Delivery>())
+        var due = await desk.TakeAsync(webhook, _slowUntil is null ? AtOnce - underWay.Count : 1);
+        if (due.Count == 0)
+            return false;
+        foreach (var taken in due)
             underWay.Add(desk.TryAsync(webhook, opened.Keys, taken, cancellationToken));
         if (_slowUntil is not null)
             _slowUntil = now + SlowPause;

@@ -46,8 +46,12 @@ internal sealed partial class WebhookDesk(
             && (page.More || page.Items.Count > 0);
     }
 
-    /// <summary>Takes a delivery for the time of one try. Null where another silo was first.</summary>
-    public Task<Delivery?> TakeAsync(Delivery due) => queue.TakeAsync(due, time.GetUtcNow() + options.Timeout + Margin);
+    /// <summary>Takes due deliveries for the time of one try.</summary>
+    public Task<List<Delivery>> TakeAsync(Webhook webhook, int limit)
+    {
+        var now = time.GetUtcNow();
+        return queue.TakeAsync(webhook.Id, now, limit, until: now + options.Timeout + Margin);
+    }
 
     /// <summary>Makes one try, and records it. Null where none was made: the delivery then becomes due again by itself.</summary>
     public async Task<PostResult?> TryAsync(

@@ -11,7 +11,6 @@ namespace VaultGrid.Silo.Webhooks;
 internal sealed partial class WebhookDispatcher(
     EventStore feed,
     WebhookStore store,
-    DeliveryQueue queue,
     WebhookDesk desk,
     WebhookSeal seal,
     SiloOptions silo,
@@ -42,11 +41,14 @@ internal sealed partial class WebhookDispatcher(
                 () => _disabled,
                 description: "Webhooks that get no events until they are enabled."
             );
-        while (!stoppingToken.IsCancellationRequested)
+        for (var isEarly = false; !stoppingToken.IsCancellationRequested; )
         {
             _news = new(TaskCreationOptions.RunContinuationsAsynchronously);
             var isBusy = await RoundAsync(stoppingToken);
-            await Task.WhenAny(_news.Task, Task.Delay(isBusy ? BusyPause : IdlePause, time, stoppingToken));
+
+            // While events keep coming, they are collected by the page and not one by one.
+            var pause = Task.Delay(isBusy ? BusyPause : IdlePause, time, stoppingToken);
+            isEarly = await (isEarly ? Task.WhenAny([pause]) : Task.WhenAny(_news.Task, pause)) != pause;
         }
 
         await Task.WhenAll(_workers.Values.SelectMany(worker => (Task[])[worker.Collecting, worker.Delivering]));
@@ -85,7 +87,7 @@ internal sealed partial class WebhookDispatcher(
     private void Start(WebhookWork work, long head, CancellationToken stoppingToken)
     {
         if (!_workers.TryGetValue(work.Webhook.Id, out var worker))
-            _workers[work.Webhook.Id] = worker = new Worker(new WebhookCourier(store, queue, desk, seal, time));
+            _workers[work.Webhook.Id] = worker = new Worker(new WebhookCourier(store, desk, seal, time));
         if (worker.Collecting.IsCompleted && FeedCursor.From(work.Reached).Value.Position != head)
             worker.Collecting = RunAsync(work, CollectAsync, stoppingToken);
         if (worker.Delivering.IsCompleted && work.IsDue)
