@@ -83,7 +83,7 @@ public sealed class OwnerWallet
     {
         ArgumentNullException.ThrowIfNull(orders);
         return (await OrderOfAsync(call, purpose, cancellationToken)).Is(out var order, out var refusal)
-            ? await orders.SendAsync(Account, order with { FillGaps = true }, cancellationToken)
+            ? await orders.SendAsync(Account, order with { FillGaps = true, GivesWay = false }, cancellationToken)
             : refusal;
     }
 

@@ -66,9 +66,17 @@ public sealed record Payment
     [Id(14)]
     public ImmutableArray<string> Warnings { get; init; } = [];
 
-    /// <summary>Its nonce on an EVM chain.</summary>
+    /// <summary>Its nonce on an EVM chain, unless it <see cref="GivesWay"/>.</summary>
     [Id(15)]
     public ulong? Nonce { get; init; }
+
+    /// <summary>True while it waits for approvals without a nonce. Its request names keepers, and it gets the one that is free then.</summary>
+    [Id(65)]
+    public bool GivesWay { get; init; }
+
+    /// <summary>Where it gives way, when the delay of its permit is over. It takes no nonce before.</summary>
+    [Id(66)]
+    public DateTimeOffset? DelayEnds { get; init; }
 
     /// <summary>How many nonces after its own it uses up too: one for each of the account's own authorisations (EIP-7702).</summary>
     [Id(30)]
@@ -81,6 +89,10 @@ public sealed record Payment
     /// <summary>True where its first request or its caller's call lets lower nonces be filled.</summary>
     [Id(60)]
     public bool NamesGaps { get; init; }
+
+    /// <summary>True where its caller is to sign it at once by an own call. If it doesn't, the payment gives way to later ones.</summary>
+    [Id(64)]
+    public bool IsPrompt { get; init; }
 
     /// <summary>The gaps that its caller's call may name.</summary>
     [Id(62)]

@@ -48,6 +48,10 @@ public sealed record OrderPayment(
     /// <summary>True has its request name the lower nonces that are not signed.</summary>
     [Id(50)]
     public bool FillGaps { get; init; }
+
+    /// <summary>True has it wait for its approvals without a nonce, where own calls could pay meanwhile.</summary>
+    [Id(51)]
+    public bool GivesWay { get; init; }
 }
 
 /// <summary>Speeds a payment up, or cancels it. The other members are those of the SDK's <c>ReplacementOrder</c>.</summary>

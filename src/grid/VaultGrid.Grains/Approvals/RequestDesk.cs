@@ -103,14 +103,30 @@ internal sealed class RequestDesk(
 
     /// <summary>Executes a request with the approvals that it has gathered.</summary>
     public async Task<Answer<RequestReport>> ExecuteAsync(RequestId request, CancellationToken cancellationToken) =>
-        await ChangeSpread.AddAsync(grains, await GrainOf(request).ExecuteAsync(cancellationToken), cancellationToken);
+        await CompletedAsync(request, await GrainOf(request).ExecuteAsync(cancellationToken), cancellationToken);
 
     /// <summary>Files, approves and executes.</summary>
     public async Task<Answer<RequestReport>> ExecuteApprovedAsync(
         RequestId request,
         ExecuteRequest command,
         CancellationToken cancellationToken
-    ) => await ChangeSpread.AddAsync(grains, await ExecuteInTurnAsync(request, command, cancellationToken), cancellationToken);
+    ) => await CompletedAsync(request, await ExecuteInTurnAsync(request, command, cancellationToken), cancellationToken);
+
+    // Approvals that came with the call have woken no account.
+    private async Task<Answer<RequestReport>> CompletedAsync(
+        RequestId request,
+        Answer<RequestReport> answer,
+        CancellationToken cancellationToken
+    )
+    {
+        if (answer.Refusal?.Detail == RequestHandling.LeftToWallet.Detail)
+        {
+            await grains.GetGrain<IWalletBridgeGrain>(IGridGrain.Key).NoticeApprovalAsync(request, cancellationToken);
+            answer = await GrainOf(request).ExecuteAsync(cancellationToken);
+        }
+
+        return await ChangeSpread.AddAsync(grains, answer, cancellationToken);
+    }
 
     private async Task<Answer<RequestReport>> ExecuteInTurnAsync(
         RequestId request,

@@ -107,6 +107,8 @@ internal sealed partial class RequestHandling
     private async Task<Outcome<Served<Performed>>> SignAsync(SignRequest request, PerformCall call, CancellationToken cancellationToken)
     {
         var routes = new RoutedCall(desk.Grains, request.Cluster);
+        if (request.Keepers is { Nodes: [var keeper] })
+            return await routes.AskAsync([keeper.Node], call, cancellationToken);
         var isCounted = await IsCountedAsync(request, cancellationToken);
         var route = await desk.Holders.RouteAsync(desk.Grains, request, isCounted, cancellationToken);
         if (route.IsEmpty)

@@ -169,7 +169,12 @@ internal sealed partial class RequestHandling(RequestDesk desk, RequestId id, Re
         CancellationToken cancellationToken
     )
     {
-        if (Document.Request is not SignRequest || approvals.Length > Approval.Limit || await IsSignedByItemAsync(cancellationToken))
+        if (
+            Document.Request is not SignRequest
+            || approvals.Length > Approval.Limit
+            || KeepersOf(report) is not null
+            || await IsSignedByItemAsync(cancellationToken)
+        )
             return null;
         var started = desk.Time.GetTimestamp();
         var attempt = await AttemptAsync(report, approvals, cancellationToken);
@@ -188,6 +193,8 @@ internal sealed partial class RequestHandling(RequestDesk desk, RequestId id, Re
             return await BringLateAsync(report, cancellationToken);
         if (await IsSignedByItemAsync(cancellationToken))
             return await CloseBatchAsync(report, cancellationToken);
+        if (KeepersOf(report) is { } keepers && await FollowPaymentAsync(report, keepers, cancellationToken) is { } followed)
+            return followed;
 
         var request = Document.Request;
         var started = desk.Time.GetTimestamp();

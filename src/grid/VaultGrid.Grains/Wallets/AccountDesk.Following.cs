@@ -7,7 +7,7 @@ internal sealed partial class AccountDesk
 
     private long _polls;
 
-    public bool IsBusy => _ledger.UnderWay.Count > 0 || _ledger.Account is not { WatchedUntil: null, Untold.IsEmpty: true };
+    public bool IsBusy => _ledger.HasUnderWay || _ledger.Account is not { WatchedUntil: null, Untold.IsEmpty: true };
 
     public string? Alarm => _ledger.Account.Alarm;
 
@@ -40,15 +40,14 @@ internal sealed partial class AccountDesk
         if (await _grains.Journal().CheckAsync(_ledger.Account.Clusters, rereads: false, cancellationToken) is { } hold)
             return hold.IsRecovered ? await _looking.PollAsync(isRound, cancellationToken) : null;
 
-        if (_ledger.UnderWay.Any(payment => payment.State == PaymentState.AwaitsNode))
+        if (_ledger.Open.Any(payment => payment.State == PaymentState.AwaitsNode))
             await _ledger.Siblings.RefreshAsync();
         var trouble = await _looking.PollAsync(isRound, cancellationToken);
         await _sending.SendAsync();
-
+        await _sending.ResendAsync();
         if (isRound)
             await CheckKeyAsync(cancellationToken);
-        var unsigned = _ledger.UnderWay.Where(payment => payment.Pending() is not null).OrderBy(payment => payment.Number).ToList();
-        foreach (var some in unsigned.Chunk(WalletLimits.Questions))
+        foreach (var some in _signing.Due().Chunk(WalletLimits.Questions))
             await Task.WhenAll(some.Select(payment => GoOnAsync(payment, isNews: false, cancellationToken)));
         await _batches.AdvanceAsync(cancellationToken);
         await TellAsync();

@@ -17,7 +17,7 @@ internal sealed partial class AccountDesk
     private async Task RaiseFeesAsync(CancellationToken cancellationToken)
     {
         var barrier = _onChain.FirstUnsignedNonce();
-        var waiting = _ledger.UnderWay.Where(payment => MayBeRaised(payment) && !(payment.Nonce > barrier)).ToList();
+        var waiting = _ledger.Open.Where(payment => MayBeRaised(payment) && !(payment.Nonce > barrier)).ToList();
         if (waiting.Count == 0 || !(await _chain.Watch.HeadAsync()).Is(out var head, out _))
             return;
 

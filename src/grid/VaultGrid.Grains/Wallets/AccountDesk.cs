@@ -21,6 +21,7 @@ internal sealed partial class AccountDesk
     private readonly FinalityCheck _finality;
     private readonly PaymentLooking _looking;
     private readonly TimeProvider _time;
+    private readonly SharedAnswer<Nothing> _finalBlock;
     private readonly Turns _drafts = new();
 
     public AccountDesk(ChainLink chain, AccountLedger ledger, RequestDesk requests, AuthoritiesView authorities)
@@ -32,6 +33,7 @@ internal sealed partial class AccountDesk
         _sending = new PaymentSending(_grains, _onChain, ledger, chain.PollInterval, _time);
         _batches = new BatchSigning(requests, ledger, _signing, _sending);
         _finality = new FinalityCheck(chain, ledger, _time);
+        _finalBlock = new SharedAnswer<Nothing>(chain.PollInterval, _time);
         _looking = new PaymentLooking(chain, _onChain, ledger, _finality, _signing, _sending, _writer);
     }
 
@@ -64,7 +66,7 @@ internal sealed partial class AccountDesk
     public async Task<Outcome<Payment>> OrderAsync(OrderPayment order, CancellationToken cancellationToken)
     {
         // Whoever repeats an order after a change of policy needs a new request, and not the old one until the next round.
-        if (_ledger.UnderWay.Any(waiting => waiting.Id == order.Id && waiting.AwaitsApprovals()))
+        if (_ledger.Open.Any(waiting => waiting.Id == order.Id && waiting.AwaitsApprovals()))
             await CheckKeyAsync(cancellationToken);
         if (await _ledger.FindAsync(order.Id) is not { FreesId: false } payment)
         {
@@ -235,7 +237,9 @@ internal sealed partial class AccountDesk
     private async Task<Refusal?> CatchUpAsync()
     {
         await _ledger.Siblings.RefreshAsync();
-        return await _finality.CheckAsync();
+        if (!_chain.RemembersSpends)
+            return await _finality.CheckAsync();
+        return (await _finalBlock.GetAsync(async () => await _finality.CheckAsync() is { } doubt ? doubt : Nothing.Value)).Refusal;
     }
 
     private async Task<Outcome<Payment>> AddAsync(OrderPayment order, CancellationToken cancellationToken)
@@ -246,19 +250,21 @@ internal sealed partial class AccountDesk
             return refusal;
 
         // A real payment closes a gap as well, and saves its fee.
-        if (
-            _ledger.UnderWay.FirstOrDefault(payment => payment is { Order: null, State: PaymentState.AwaitsSignature }) is { } filler
-            && (order.Nonce is { } wanted ? filler.Nonce == (ulong)wanted : make().Refusal is null)
-        )
-            await _signing.WithdrawAsync(filler, $"payment {order.Id} takes its nonce", cancellationToken);
+        await _signing.MakeRoomAsync(
+            order.Id,
+            filler => order.Nonce is { } wanted ? filler.Nonce == (ulong)wanted : make().Is(out var payment, out _) && !payment.GivesWay,
+            cancellationToken
+        );
 
         Payment? made = null;
         var added = await _ledger.AddAsync(order.Id, () =>
-            _ledger.UnderWay.Count < WalletLimits.UnderWay
+            _ledger.Room > 0
                 ? make().Then<Payment>(payment => made = payment)
                 : new Refusal(
                     RefusalCode.WalletLimit,
-                    $"the account has {WalletLimits.UnderWay} payments under way; order this one when some have ended"
+                    _ledger.Open.Count < WalletLimits.Open
+                        ? $"the account has {WalletLimits.UnderWay} payments under way; order this one when some are final"
+                        : $"the account has {WalletLimits.Open} payments that are in no block; order this one when some are"
                 )
         );
         return added.Is(out var stored, out _) && ReferenceEquals(stored, made)

@@ -15,18 +15,30 @@ internal sealed partial class AccountLedger(IWalletStore store, WalletAccount ac
     private static readonly TimeSpan WatchTime = TimeSpan.FromDays(1);
 
     private readonly Turns _turns = new();
-    private Dictionary<string, Payment> _underWay = [];
+    private PaymentsUnderWay _underWay = new([]);
     private bool _isCurrent;
 
     public WalletAccount Account { get; private set; } = account;
 
     /// <summary>In no order, and without the payouts that another carries.</summary>
-    public IReadOnlyCollection<Payment> UnderWay => [.. _underWay.Values.Where(payment => !payment.IsCarried())];
+    public IReadOnlyCollection<Payment> UnderWay => _underWay.All;
+
+    /// <summary>Those of them that are in no block.</summary>
+    public IReadOnlyCollection<Payment> Open => _underWay.Open;
+
+    /// <summary>How many more payments the account takes now.</summary>
+    public int Room => Math.Max(0, Math.Min(WalletLimits.Open - Open.Count, WalletLimits.UnderWay - _underWay.ById.Count));
+
+    public bool HasUnderWay => _underWay.ById.Count > 0;
 
     public SiblingAccounts Siblings => field ??= new SiblingAccounts(store, this);
 
     /// <summary>The payments whose nonces or coins an order of this caller must leave alone.</summary>
     public IEnumerable<Payment> Holding(string? caller = null) => UnderWay.Concat(Siblings.Holding(caller));
+
+    /// <summary>The same, of those that have this nonce or a higher one.</summary>
+    public IEnumerable<Payment> HoldingFrom(ulong nonce, string? caller = null) =>
+        _underWay.From(nonce).Concat(Siblings.Holding(caller)).Where(payment => payment.Nonce >= nonce);
 
     /// <summary>Reads what another activation has stored.</summary>
     public Task RefreshAsync() =>
@@ -39,13 +51,17 @@ internal sealed partial class AccountLedger(IWalletStore store, WalletAccount ac
 
     /// <summary>A payment, ended or not.</summary>
     public async ValueTask<Payment?> FindAsync(string id) =>
-        _isCurrent && _underWay.TryGetValue(id, out var known)
+        _isCurrent && _underWay.ById.TryGetValue(id, out var known)
             ? known
             : await store.FindPaymentAsync(Account.Name, id, CancellationToken.None);
 
     /// <summary>Payments below a number, ended or not, newest first.</summary>
     public Task<IReadOnlyList<Payment>> ListAsync(long below, int limit) =>
         store.ListPaymentsAsync(Account.Name, below, limit, CancellationToken.None);
+
+    /// <summary>The payments that have ended in this block or a later one.</summary>
+    public Task<IReadOnlyList<Payment>> ListEndedFromAsync(ulong block) =>
+        store.ListEndedFromAsync(Account.Name, block, CancellationToken.None);
 
     /// <summary>
     /// Adds a payment, which is made of the ledger as it is in its turn; where its id is taken, answers the one that has it.
@@ -82,13 +98,27 @@ internal sealed partial class AccountLedger(IWalletStore store, WalletAccount ac
                         .. changes
                             .Where(change =>
                                 change.After != change.Before
-                                && ReferenceEquals(_underWay.GetValueOrDefault(change.Before.Id), change.Before)
+                                && ReferenceEquals(_underWay.ById.GetValueOrDefault(change.Before.Id), change.Before)
                             )
                             .Select(change => Stamped(change.After)),
                     ]
                 )
             )
         );
+
+    /// <summary>Changes several in one commit, each as it is in its turn, unless it has ended.</summary>
+    public Task ChangeAsync(IReadOnlyList<(string Id, Func<Payment, Payment> Change)> changes) =>
+        DecideAsync(() =>
+        {
+            var changed =
+                from change in changes
+                let before = _underWay.ById.GetValueOrDefault(change.Id)
+                where before is not null
+                let after = change.Change(before)
+                where after != before
+                select Stamped(after);
+            return Task.FromResult<(bool, Payment[])>((true, [.. changed]));
+        });
 
     /// <summary>Changes the account alone, as it is in its turn.</summary>
     public Task ChangeAccountAsync(Func<WalletAccount, WalletAccount> change) =>
@@ -168,7 +198,7 @@ internal sealed partial class AccountLedger(IWalletStore store, WalletAccount ac
         changed = WithCarried(changed);
         var (now, told) = (time.GetUtcNow(), await FindUntoldAsync(Account.Untold.Except(next.Untold)));
         next = WithUntold(next, changed) with { EventVersion = Math.Max(Account.EventVersion + 1, now.ToUnixTimeMilliseconds()) };
-        var events = WalletEvents.Of(Account, next, _underWay, [.. changed.Where(payment => !payment.IsDroppedOrder()), .. told], now);
+        var events = WalletEvents.Of(Account, next, _underWay.ById, [.. changed.Where(payment => !payment.IsDroppedOrder()), .. told], now);
         var isStored = false;
         try
         {
@@ -184,12 +214,7 @@ internal sealed partial class AccountLedger(IWalletStore store, WalletAccount ac
             return false;
         Account = next;
         foreach (var payment in changed)
-        {
-            if (payment.HasEnded())
-                _underWay.Remove(payment.Id);
-            else
-                _underWay[payment.Id] = payment;
-        }
+            _underWay.Put(payment);
 
         return true;
     }
@@ -201,6 +226,6 @@ internal sealed partial class AccountLedger(IWalletStore store, WalletAccount ac
             return;
         var stored = await store.FindAccountAsync(Account.Name, CancellationToken.None);
         var payments = await store.ListUnderWayAsync(Account.Name, CancellationToken.None);
-        (Account, _underWay, _isCurrent) = (stored!, payments.ToDictionary(payment => payment.Id), true);
+        (Account, _underWay, _isCurrent) = (stored!, new PaymentsUnderWay(payments), true);
     }
 }

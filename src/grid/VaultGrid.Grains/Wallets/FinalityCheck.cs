@@ -54,14 +54,31 @@ internal sealed class FinalityCheck(ChainLink chain, AccountLedger ledger, TimeP
         var (examined, lost, seen) = (ledger.Account.FinalBlock, new List<Payment>(), new Dictionary<ChainBlock, Presence>());
         ChainBlock? kept = null;
         var keptNonces = 0UL;
-        for (var below = long.MaxValue; await ledger.ListAsync(below, PageSize) is [.., var oldest] page; below = oldest.Number)
+        var below = long.MaxValue;
+        while (kept is null && await ledger.ListAsync(below, PageSize) is [.., var oldest] page)
         {
-            foreach (var payment in page.Where(IsBooked))
+            if (await CompareAsync(page) is { } uncompared)
+                return uncompared;
+            below = oldest.Number;
+        }
+
+        // Blocks below one that is kept are kept. Of the older payments, only those that were mined late are in doubt.
+        var late = kept is null || ledger.Account.Payments <= PageSize ? [] : await ledger.ListEndedFromAsync(kept.Number);
+        if (await CompareAsync(late.Where(payment => payment.Number < below)) is { } unasked)
+            return unasked;
+
+        if (lost.Count == 0)
+            return null;
+        if (!await ledger.ReopenAsync(lost, examined, kept, keptNonces, AlarmOf(lost)))
+            return new Refusal(RefusalCode.GridUnavailable, "the account has changed while it was compared with the chain; try again");
+        _found = null;
+        return null;
+
+        async Task<Refusal?> CompareAsync(IEnumerable<Payment> payments)
+        {
+            foreach (var payment in payments.Where(IsBooked))
             {
-                // Blocks below one that is kept are kept. The newest payments are asked for anyway, in case an earlier loss went unseen.
                 var block = payment.Receipt!.Block();
-                if (below != long.MaxValue && block.Number < kept?.Number)
-                    continue;
                 if (!seen.TryGetValue(block, out var presence))
                 {
                     if (!(await PresenceOfAsync(block)).Is(out presence, out var refusal))
@@ -79,14 +96,9 @@ internal sealed class FinalityCheck(ChainLink chain, AccountLedger ledger, TimeP
                     kept = block;
                 keptNonces = Math.Max(keptNonces, payment.Nonce + 1 ?? 0);
             }
-        }
 
-        if (lost.Count == 0)
             return null;
-        if (!await ledger.ReopenAsync(lost, examined, kept, keptNonces, AlarmOf(lost)))
-            return new Refusal(RefusalCode.GridUnavailable, "the account has changed while it was compared with the chain; try again");
-        _found = null;
-        return null;
+        }
     }
 
     private static bool IsBooked(Payment payment) => payment.HasEnded() && payment.Receipt is not null;
@@ -104,7 +116,7 @@ internal sealed class FinalityCheck(ChainLink chain, AccountLedger ledger, TimeP
     {
         if (_isSearched)
             return _found;
-        var newest = await ledger.ListAsync(long.MaxValue, WalletLimits.UnderWay);
+        var newest = await ledger.ListAsync(long.MaxValue, WalletLimits.Open);
         (_found, _isSearched) = (newest.Where(IsBooked).Select(payment => payment.Receipt!.Block()).MaxBy(block => block.Number), true);
         return _found;
     }

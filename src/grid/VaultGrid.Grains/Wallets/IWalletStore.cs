@@ -61,6 +61,9 @@ public interface IWalletStore
         CancellationToken cancellationToken
     );
 
+    /// <summary>An account's payments that have ended in this block or a later one.</summary>
+    Task<IReadOnlyList<Payment>> ListEndedFromAsync(string account, ulong block, CancellationToken cancellationToken);
+
     /// <summary>An account's payments that have not ended.</summary>
     Task<IReadOnlyList<Payment>> ListUnderWayAsync(string account, CancellationToken cancellationToken);
 }

@@ -15,6 +15,9 @@ internal sealed class PaymentLooking(
 {
     private const string UsedUp = "another transaction has used its nonce or coins";
 
+    // Ethereum makes the payments of 32 blocks final at once. Those that a poll leaves are due at the next.
+    private const int MostInPoll = 2 * WalletLimits.Open;
+
     private readonly LookSchedule _schedule = new();
     private Refusal? _trouble;
 
@@ -37,7 +40,7 @@ internal sealed class PaymentLooking(
         if (_trouble is not null)
         {
             var hindrance = $"waits for the blockchain nodes ({_trouble.Detail})";
-            await ledger.ChangeAsync([.. Followed().Select(payment => (payment, payment with { Hindrance = hindrance }))]);
+            await HinderAsync(Foremost(Followed()), hindrance);
         }
 
         return _trouble;
@@ -58,16 +61,26 @@ internal sealed class PaymentLooking(
 
         var final = ledger.UnderWay.Any(IsIncluded) ? await chain.Watch.FinalHeightAsync() : 0UL;
         var (finalHeight, barrier) = (final.Refusal is null ? final.Value : default(ulong?), onChain.FirstUnsignedNonce());
-        var due = Followed().FindAll(payment => _schedule.IsDue(payment, head, finalHeight, barrier, isRound));
+        var due = Foremost(Followed().Where(payment => _schedule.IsDue(payment, head, finalHeight, barrier, isRound)));
         var trouble = due.Count == 0 ? null : await RecordAsync(due, head, cancellationToken);
         if (trouble is not null)
             return trouble;
 
         var hindrance = final.Refusal is { } unfinal ? $"the blockchain nodes don't say which blocks are final ({unfinal.Detail})" : null;
         var waiting = ledger.UnderWay.Where(payment => IsIncluded(payment) && !(payment.Receipt!.BlockNumber <= finalHeight));
-        await ledger.ChangeAsync([.. waiting.Select(payment => (payment, payment with { Hindrance = hindrance }))]);
+        await HinderAsync(Foremost(waiting), hindrance);
         return null;
     }
+
+    private static List<Payment> Foremost(IEnumerable<Payment> payments) =>
+        [.. payments.OrderBy(payment => payment.Receipt?.BlockNumber).ThenBy(payment => payment.Number).Take(MostInPoll)];
+
+    private Task HinderAsync(List<Payment> payments, string? hindrance) =>
+        ledger.ChangeAsync([
+            .. payments
+                .Where(payment => payment.Hindrance != hindrance)
+                .Select(payment => (payment, payment with { Hindrance = hindrance })),
+        ]);
 
     private static bool IsIncluded(Payment payment) => payment.Receipt is not null;
 
@@ -130,7 +143,7 @@ internal sealed class PaymentLooking(
         if (payment.Nonce is not null || payment.Receipt is not null || payment.Versions[0].Transaction.IsEmpty)
             return null;
         var mayHaveEnded = receipt.BlockNumber <= ledger.Account.FinalBlock?.Number;
-        var others = mayHaveEnded ? await ledger.ListAsync(payment.Number, WalletLimits.UnderWay) : ledger.UnderWay;
+        var others = mayHaveEnded ? await ledger.ListAsync(payment.Number, WalletLimits.Open) : ledger.UnderWay;
         return others.FirstOrDefault(other =>
             other.Number < payment.Number
             && other.State != PaymentState.Dropped

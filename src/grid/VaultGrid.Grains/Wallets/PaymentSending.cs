@@ -4,9 +4,9 @@ namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
 /// Hands an account's signed transactions to the nodes in the order of their nonces, or else of their orders. It sends only what is
-/// stored and what the journal has, and the same bytes as often as it takes.
+/// stored and what the journal has, and the same bytes as often as it takes. New transactions never wait for those that are sent again.
 /// </summary>
-internal sealed class PaymentSending(
+internal sealed partial class PaymentSending(
     IGrainFactory grains,
     IChainAccount onChain,
     AccountLedger ledger,
@@ -14,78 +14,130 @@ internal sealed class PaymentSending(
     TimeProvider time
 )
 {
-    // Nodes forget what they accepted: when they restart, and when their pools are full.
-    private const int PollsUntilResent = 10;
+    // A few go one by one, so that they arrive in order. A longer queue goes side by side, or a far node would set the account's pace.
+    private const int Few = 4,
+        MostAtOnce = 16;
 
-    private readonly Turns _turns = new();
-    private Dictionary<string, (long At, int Times)> _tried = [];
-    private Task? _waiting;
+    // How long the caller of a quiet account waits to hear what the nodes say.
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
 
-    /// <summary>Sends what is due. All who ask while a round is under way share the next one.</summary>
-    public Task SendAsync() =>
-        _waiting ??= _turns.TakeAsync(async () =>
+    private readonly Dictionary<string, (long At, int Times)> _tried = [];
+    private readonly HashSet<string> _noted = [];
+    private TaskCompletionSource _progress = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private Task? _sending;
+
+    /// <summary>Has the new transactions sent. It waits for them only where they are few, and not for long.</summary>
+    public async Task SendAsync()
+    {
+        if (Unsent() is not [_, ..] unsent)
+            return;
+        var sending = UnderWay.Share(ref _sending, SendAllAsync);
+        if (unsent.Count <= Few)
+            await UntilTriedAsync().EndsWithinAsync(Patience, time, CancellationToken.None);
+        if (sending.IsCompleted)
+            await sending;
+
+        async Task UntilTriedAsync()
         {
-            await Task.Yield();
-            _waiting = null;
-            await RoundAsync();
-            return true;
-        });
+            while (!sending.IsCompleted && Unsent().Select(HashOf).Intersect(unsent.Select(HashOf)).Any())
+                await _progress.Task;
+        }
+    }
 
     /// <summary>Has a transaction noted that is in a block before the wallet has sent it: its signer may have.</summary>
     public Task<Refusal?> NoteMinedAsync(Payment payment, string hash) =>
         grains.NoteAsync(ledger.Account, payment.State == PaymentState.AwaitsNode ? NotesOf(payment, hash) : []);
 
-    private async Task RoundAsync()
+    private static string HashOf(Payment payment) => payment.LastSigned()!.Hash!;
+
+    private List<Payment> Sendable()
     {
         var barrier = onChain.FirstUnsignedNonce();
-        var signed = ledger
-            .UnderWay.Where(payment => payment.Receipt is null && payment.CanBeSent() && !(payment.Nonce > barrier))
-            .OrderBy(payment => payment.Nonce)
-            .ThenBy(payment => payment.Number)
-            .ToList();
-        _tried = signed
-            .Select(payment => payment.LastSigned()!.Hash!)
-            .Where(_tried.ContainsKey)
-            .ToDictionary(hash => hash, hash => _tried[hash]);
+        var signed = ledger.Open.Where(payment => payment.CanBeSent() && !(payment.Nonce > barrier));
+        return [.. signed.OrderBy(payment => payment.Nonce).ThenBy(payment => payment.Number)];
+    }
 
-        var fresh = signed.FindAll(payment => payment.State == PaymentState.AwaitsNode && !_tried.ContainsKey(payment.LastSigned()!.Hash!));
-        if (await grains.NoteAsync(ledger.Account, fresh.SelectMany(payment => NotesOf(payment, hash: null))) is { } unnoted)
+    private bool IsUnsent(Payment payment) => payment.State == PaymentState.AwaitsNode && !_tried.ContainsKey(HashOf(payment));
+
+    private List<Payment> Unsent() => ledger.Open.Any(IsUnsent) ? Sendable().FindAll(IsUnsent) : [];
+
+    private int AtOnce(int queued) => onChain is INonceAccount ? Math.Clamp(queued / Few, 1, MostAtOnce) : 1;
+
+    // The queue is looked at anew for each step, so a replacement of the first payment goes before a long queue behind it.
+    private async Task SendAllAsync()
+    {
+        try
+        {
+            while (Unsent() is [_, ..] unsent && await NoteAsync(unsent))
+            {
+                var some = unsent[..AtOnce(unsent.Count)];
+                var answers = await OfferAsync(some);
+
+                // Nodes that are silent would keep each of the others waiting as long.
+                if (answers.Find(answer => answer.Verdict == SendVerdict.Unknown) is { } silence)
+                    answers.AddRange(Enumerable.Repeat(silence, unsent.Count - some.Count));
+                await RecordAsync([.. unsent.Zip(answers)]);
+                TellProgress();
+            }
+        }
+        finally
+        {
+            TellProgress();
+        }
+    }
+
+    private void TellProgress()
+    {
+        _progress.SetResult();
+        _progress = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    }
+
+    // False where the journal doesn't take them now. The next poll tries again.
+    private async Task<bool> NoteAsync(List<Payment> unsent)
+    {
+        var unnoted = unsent.FindAll(payment => !_noted.Contains(HashOf(payment)));
+        if (await grains.NoteAsync(ledger.Account, unnoted.SelectMany(payment => NotesOf(payment, hash: null))) is { } refusal)
         {
             await ledger.ChangeAsync([
-                .. fresh.Select(payment => (payment, payment with { Detail = $"it is not sent yet: {unnoted.Detail}" })),
+                .. unnoted.Select(payment => (payment, payment with { Detail = $"it is not sent yet: {refusal.Detail}" })),
             ]);
-            signed.RemoveAll(fresh.Contains);
+            return false;
         }
 
-        var changes = new List<(Payment, Payment)>();
-        SendAnswer? silence = null;
-
-        // Nodes that had lost a transaction have also lost those that depend on it.
-        var accepted = new HashSet<string>();
-        foreach (var payment in signed.Where(payment => IsDue(payment) || onChain.ParentHashes(payment).Any(accepted.Contains)))
-        {
-            var version = payment.LastSigned()!;
-            var answer = silence ?? await onChain.SendAsync(version, CancellationToken.None);
-            if (answer.Verdict == SendVerdict.Unknown)
-                silence = answer;
-            if (answer.IsAccepted)
-                accepted.Add(version.Hash!);
-            _tried[version.Hash!] = (time.GetTimestamp(), answer.IsAccepted ? 1 : _tried.GetValueOrDefault(version.Hash!).Times + 1);
-            changes.Add((payment, payment.AfterSending(version, answer) with { BlockedBy = null }));
-        }
-
-        await ledger.ChangeAsync(changes);
+        _noted.UnionWith(unnoted.Select(HashOf));
+        return true;
     }
 
     private IEnumerable<WalletNote> NotesOf(Payment payment, string? hash) =>
         ledger.WithPayouts(payment).Select(payout => payout.ToNote(hash));
 
-    // What nodes keep refusing is offered less and less often.
-    private bool IsDue(Payment payment)
+    private async Task<List<SendAnswer>> OfferAsync(List<Payment> some)
     {
-        if (!_tried.TryGetValue(payment.LastSigned()!.Hash!, out var tried))
-            return true;
-        var polls = payment.State == PaymentState.AwaitsNode ? Math.Min(tried.Times, PollsUntilResent) : PollsUntilResent;
-        return time.GetElapsedTime(tried.At) >= pollInterval * polls;
+        List<SendAnswer> answers = [.. await Task.WhenAll(some.Select(OfferAsync))];
+
+        // A sequencer keeps no queue: it refuses what has overtaken the one before.
+        for (var at = 1; at < some.Count; at++)
+        {
+            if (answers[at].Verdict == SendVerdict.NonceGap && answers[at - 1].IsAccepted)
+                answers[at] = await OfferAsync(some[at]);
+        }
+
+        return answers;
+    }
+
+    private Task<SendAnswer> OfferAsync(Payment payment) => onChain.SendAsync(payment.LastSigned()!, CancellationToken.None);
+
+    private async Task RecordAsync(List<(Payment Payment, SendAnswer Answer)> offered)
+    {
+        await ledger.ChangeAsync([.. offered.Select(one => (one.Payment.Id, ChangeOf(one.Payment.LastSigned()!, one.Answer)))]);
+        foreach (var (payment, answer) in offered)
+        {
+            var hash = HashOf(payment);
+            _tried[hash] = (time.GetTimestamp(), answer.IsAccepted ? 1 : _tried.GetValueOrDefault(hash).Times + 1);
+            _noted.Remove(hash);
+        }
+
+        static Func<Payment, Payment> ChangeOf(PaymentVersion sent, SendAnswer answer) =>
+            current => current.AfterSending(sent, answer) with { BlockedBy = null };
     }
 }

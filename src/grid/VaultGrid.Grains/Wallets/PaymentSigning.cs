@@ -41,6 +41,7 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
             return payment;
 
         using var turn = await _turns.TakeAsync(id, cancellationToken);
+        _waiting.Remove(id);
         var record = await desk.FindAsync(id, cancellationToken);
         if (record.Report is { State: not RequestState.Open } closed)
             return await CloseAsync(payment, version, closed);
@@ -50,17 +51,28 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
             && !refused.ToRefusal().Code.IsRetriable()
             && now.IsWithin(RefusedPause, tried.Changed)
         )
-            return payment;
+            return Waits(payment, id);
+        if (MovedFrom(payment) is { } first)
+            return await SignMovedAsync(payment, first, cancellationToken);
         if (version.ApprovedIn is { } approved)
             return await ReplaceAsync(payment, version, approved, cancellationToken);
         if (record.Report is null)
             return (await desk.SubmitAsync(id, SubmissionOf(payment, version), cancellationToken)).Refusal is { } unfiled
                 ? await NoteAsync(payment, version, unfiled.Detail)
-                : payment;
+                : Waits(payment, id);
         if (record is { Approvals.IsEmpty: true, HasLapsed: false })
-            return payment;
-        if (await LackAsync(version, record.Approvals, cancellationToken) is { } lack)
-            return await NoteAsync(payment, version, lack);
+            return Waits(payment, id);
+        var (lack, delay) = await LackAsync(version, record.Approvals, cancellationToken);
+        if (lack is not null)
+            return Waits(await NoteAsync(payment, version, lack), id);
+
+        if (payment.GivesWay)
+        {
+            if (!(await PlaceAsync(payment, record.Approvals, delay, cancellationToken)).Is(out var placed, out var unplaced))
+                return Waits(await NoteAsync(payment, version, unplaced.Detail), id);
+            if (!placed.Awaits(version))
+                return await AdvanceAsync(placed, isNews: true, cancellationToken);
+        }
 
         var answer = await desk.GrainOf(id).ExecuteAsync(cancellationToken);
         if (answer.Value is { } done)
@@ -128,7 +140,10 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
             && EndedByItself(ended)
         )
             return await CloseAsync(payment, version, ended);
-        return await ledger.ChangeAsync(payment.Id, current => current.Without(version, why, freesId));
+        return await CloseApprovedAsync(
+            await ledger.ChangeAsync(payment.Id, current => current.Without(version, why, freesId)),
+            cancellationToken
+        );
     }
 
     /// <summary>Closes the request that a payment waits for, and leaves the payment as it is, but for a signature that was made.</summary>
@@ -179,7 +194,7 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
 
     // An answer may be lost. Across sites no refusal shows that other holders didn't sign.
     private bool MayBeSignedDespite(Refused refused, PaymentVersion version) =>
-        refused.ToRefusal().Code.IsRetriable() || IsAcrossSites(version);
+        refused.ToRefusal().Code.IsRetriable() || IsAcrossSites(version) || IsKeptOtherwise(refused, version);
 
     private async Task<Payment> ExpireAsync(Payment payment, PaymentVersion version, CancellationToken cancellationToken)
     {
@@ -212,36 +227,40 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
         );
     }
 
-    // Null where an enclave is worth asking.
-    private async Task<string?> LackAsync(
+    // No lack where an enclave is worth asking. The delay is that of its permit, as if it began now.
+    private async Task<(string? Lack, TimeSpan Delay)> LackAsync(
         PaymentVersion version,
         ImmutableArray<GivenApproval> approvals,
         CancellationToken cancellationToken
     )
     {
         if (await desk.Policies.FindAsync(desk.Grains, RequestOf(version), cancellationToken) is not { } policy)
-            return null;
+            return default;
         var approvers = desk.Screen.Recall(approvals).Admins;
         var counted = ApprovalCheck.WhoCounts(approvers, policy);
-        var lack = LackOf(policy, version, counted);
-        return lack is not null && counted.Length < approvers.Length ? $"{lack}; {policy.Passkeys!.Condition}" : lack;
+        var (lack, delay) = LackOf(policy, version, counted);
+        return (lack is not null && counted.Length < approvers.Length ? $"{lack}; {policy.Passkeys!.Condition}" : lack, delay);
     }
 
-    private string? LackOf(KeyPolicy policy, PaymentVersion version, ImmutableArray<PolicyAdmin> approvers)
+    private (string? Lack, TimeSpan Delay) LackOf(KeyPolicy policy, PaymentVersion version, ImmutableArray<PolicyAdmin> approvers)
     {
         if (policy.Rules is not { } rules)
-            return approvers.Length < policy.Quorum ? $"has {approvers.Length} of {policy.Quorum} approvals" : null;
+            return (approvers.Length < policy.Quorum ? $"has {approvers.Length} of {policy.Quorum} approvals" : null, default);
 
         var (request, address) = (RequestOf(version), ledger.Account.Address);
         var reading = SigningReader.Read(request.Subject, request.Path, version.Transaction.Span, rules.Book).Value.SeenBy(address);
         var claim = new RuleClaim { Approvers = approvers, Now = desk.Time.GetUtcNow() };
         if (rules.Judge(reading, address, policy.Quorum) is not Judgement.Permitted permitted)
-            return null;
+            return default;
         return permitted.Settlement.Decide(claim, _ => true) switch
         {
-            RuleVerdict.Lacking { Permits: [{ Lack: RuleLack.Ended }, ..] } => "its permit has ended, so no approval helps: cancel it",
-            RuleVerdict.Lacking => $"has {approvers.Length} of the approvals that the rules ask for",
-            _ => null,
+            RuleVerdict.Lacking { Permits: [{ Lack: RuleLack.Ended }, ..] } => (
+                "its permit has ended, so no approval helps: cancel it",
+                default
+            ),
+            RuleVerdict.Lacking => ($"has {approvers.Length} of the approvals that the rules ask for", default),
+            RuleVerdict.Waiting waiting => (null, waiting.Until - waiting.Now),
+            _ => default,
         };
     }
 
@@ -274,7 +293,13 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
         }
 
         if (report.State != RequestState.Done)
-            return ledger.ChangeAsync(payment.Id, current => current.Without(version, RequestDecisions.WhyClosed(report)!.Detail));
+        {
+            var (why, mayBeSigned) = (RequestDecisions.WhyClosed(report)!.Detail, IsKeptOtherwise(report.Refusal, version));
+            return ledger.ChangeAsync(payment.Id, current =>
+                (mayBeSigned && current.Awaits(version) ? current.PerhapsSigned() : current).Without(version, why)
+            );
+        }
+
         return onChain.Verify(version, SignedOf(version, report).Span) is { } signed
             ? ledger.ChangeAsync(payment.Id, current => current.WithSignature(signed))
             : ledger.ChangeAsync(payment.Id, current =>

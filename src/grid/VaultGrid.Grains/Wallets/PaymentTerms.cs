@@ -78,10 +78,11 @@ internal sealed record PaymentTerms(WalletAccount Account, WalletKey? Key, Addre
         SigningSubject subject,
         string purpose,
         DateTimeOffset now,
-        NonceGaps? gaps = null
+        NonceGaps? gaps = null,
+        NonceKeepers? keepers = null
     )
     {
-        var request = RequestFor(subject, purpose, version.Expires, version.FeeCeiling, gaps, now);
+        var request = RequestFor(subject, purpose, version.Expires, version.FeeCeiling, gaps, now, keepers);
         return version with { RequestId = request.Request.Id, Request = request.Utf8, Policy = Key!.Policy.Number };
     }
 
@@ -92,7 +93,8 @@ internal sealed record PaymentTerms(WalletAccount Account, WalletKey? Key, Addre
         DateTimeOffset expires,
         UInt256? feeCeiling,
         NonceGaps? gaps,
-        DateTimeOffset now
+        DateTimeOffset now,
+        NonceKeepers? keepers = null
     )
     {
         var request = new SignRequest
@@ -109,6 +111,7 @@ internal sealed record PaymentTerms(WalletAccount Account, WalletKey? Key, Addre
             Subject = subject,
             FeeCeiling = feeCeiling,
             Gaps = gaps,
+            Keepers = keepers,
         };
         return RequestDocument.Of(request);
     }
@@ -119,6 +122,13 @@ internal sealed record PaymentTerms(WalletAccount Account, WalletKey? Key, Addre
         var request = (SignRequest)RequestDocument.ParseApproved(approved.Request.Span).Value.Request;
         if (now >= request.Expires || request.Policy != Key!.PolicyHash || version.FeeCeiling > approved.FeeCeiling)
             return null;
+        return Under(approved, version);
+    }
+
+    /// <summary>A transaction with the request by which the approvals of another have it signed.</summary>
+    public static PaymentVersion Under(PaymentVersion approved, PaymentVersion version)
+    {
+        var request = (SignRequest)RequestDocument.ParseApproved(approved.Request.Span).Value.Request;
         var bytes = new ReplacementDocument(
             approved.Request,
             request.Subject is SigningSubject.Document ? approved.Transaction : default,

@@ -25,6 +25,9 @@ internal sealed partial class PaymentWriter(
     // Room for a speed-up and a cancellation, even where each adds the whole fee of the first cancellation.
     private const ulong CancelFactor = 3;
 
+    // The SDKs' payers give an order ten minutes, by their own clocks. Whoever carries a transaction to a signer needs longer.
+    private static readonly TimeSpan PromptLife = TimeSpan.FromMinutes(11);
+
     private PaymentTerms? _terms;
 
     /// <summary>True where an order asks for this very payment, however it spells payee, amount and asset.</summary>
@@ -102,7 +105,12 @@ internal sealed partial class PaymentWriter(
             return refusal;
         if (!(await FillerFeeAsync(order.FillGaps, terms, cancellationToken)).Is(out var fillerFee, out refusal))
             return refusal;
-        return new Func<Outcome<Payment>>(() => place().Then(draft => Write(order, terms, transfer, payee.Name, draft, fillerFee)));
+        var keepers = MayGiveWay(order, terms)
+            ? await WalletKeepers.ChooseAsync(grains, terms.Key!, time.GetUtcNow(), cancellationToken)
+            : null;
+        return new Func<Outcome<Payment>>(() =>
+            place().Then(draft => Write(order, terms, transfer, payee.Name, draft, fillerFee, keepers))
+        );
     }
 
     /// <summary>
@@ -136,7 +144,7 @@ internal sealed partial class PaymentWriter(
             FeeCeiling = ceiling,
             Expires = terms.Expiry(null, now),
         };
-        var approved = payment.Versions.LastOrDefault(version => version is { RequestId: not null, ApprovedIn: null, Hash: not null });
+        var approved = ApprovedOf(payment);
         var permit = GapPermit.Of(payment);
         if (!asksAnew && (approved is null ? permit?.Cover(next, terms, now) : terms.UnderApprovalsOf(approved, next, now)) is { } covered)
             return covered;
@@ -150,6 +158,24 @@ internal sealed partial class PaymentWriter(
             ? next
             : terms.WithRequest(next, subject, $"{(cancels ? "cancels" : "speeds up")} payment {payment.Id} of {payment.Account}", now);
     }
+
+    // Only where a payment could come that needs no people: its keepers must all be there to sign it, and any nodes sign another.
+    private bool MayGiveWay(OrderPayment order, PaymentTerms terms) =>
+        order is { GivesWay: true, CallerSigns: false, Amount: not null }
+        && onChain is INonceAccount
+        && terms.Rules?.Rules.Any(rule => !rule.Callers.IsEmpty) is true;
+
+    // The newest transaction that people have approved. One that was signed with another nonce has their request inside its own.
+    private static PaymentVersion? ApprovedOf(Payment payment) =>
+        payment.Versions.LastOrDefault(version => version is { RequestId: not null, ApprovedIn: null, Hash: not null })
+        ?? (
+            payment is { Order: not null, Versions: [{ ApprovedIn: not null } moved, ..] }
+                ? moved with
+                {
+                    Request = ReplacementDocument.Parse(moved.Request.Span).Value.Request,
+                }
+                : null
+        );
 
     private Refusal? Check(OrderPayment order)
     {
@@ -210,7 +236,8 @@ internal sealed partial class PaymentWriter(
         Transfer transfer,
         string? payee,
         Draft draft,
-        UInt256 fillerFee = default
+        UInt256 fillerFee = default,
+        NonceKeepers? keepers = null
     )
     {
         var (account, subject, now) = (ledger.Account, onChain.SubjectOf(draft.Transaction), time.GetUtcNow());
@@ -261,6 +288,10 @@ internal sealed partial class PaymentWriter(
             Nonce = draft.Nonce,
             FurtherNonces = draft.FurtherNonces,
             RaisesFees = order.RaiseFees,
+            IsPrompt =
+                order is { CallerSigns: true, Transaction.IsEmpty: true, Sweep: null }
+                && terms.Key is not null
+                && order.Expires <= now + PromptLife,
             Sweep = order.Sweep?.Sweep,
             PayeePath = order.Sweep?.PayeePath,
             Versions = [version],
@@ -271,6 +302,11 @@ internal sealed partial class PaymentWriter(
         var gaps = GapsFor([payment], fillerFee, terms);
         if (callerSigns)
             return payment with { OfferedGaps = gaps is null ? null : new OfferedGaps(gaps.Nonces, gaps.Fee, gaps.Until) };
-        return payment with { Versions = [terms.WithRequest(version, subject, purpose, now, gaps)], NamesGaps = gaps is not null };
+        payment = payment with
+        {
+            Versions = [terms.WithRequest(version, subject, purpose, now, gaps, keepers)],
+            NamesGaps = gaps is not null,
+        };
+        return keepers is null ? payment : payment with { GivesWay = true, Nonce = null };
     }
 }

@@ -7,6 +7,7 @@ namespace VaultGrid.Grains.Wallets;
 internal sealed class SiblingAccounts(IWalletStore store, AccountLedger ledger)
 {
     private List<Sibling> _siblings = [];
+    private SharedTurn<bool>? _reading;
 
     public bool Exist => _siblings.Count > 0;
 
@@ -19,19 +20,7 @@ internal sealed class SiblingAccounts(IWalletStore store, AccountLedger ledger)
         || underWay.Any(payment => payment.LastSigned() is not null);
 
     /// <summary>Reads them anew.</summary>
-    public async Task RefreshAsync()
-    {
-        var siblings = new List<Sibling>();
-        foreach (var account in await store.ListSiblingsAsync(ledger.Account, CancellationToken.None))
-        {
-            siblings.Add(
-                _siblings.FirstOrDefault(known => (known.Account.Name, known.Account.Version) == (account.Name, account.Version))
-                    ?? new Sibling(account, await store.ListUnderWayAsync(account.Name, CancellationToken.None))
-            );
-        }
-
-        _siblings = siblings;
-    }
+    public Task RefreshAsync() => (_reading ??= new(ReadAsync)).AskAsync();
 
     /// <summary>
     /// Their payments that this account must leave room for: those of its own callers, and where both sides have shown the key, all.
@@ -82,12 +71,27 @@ internal sealed class SiblingAccounts(IWalletStore store, AccountLedger ledger)
         {
             if (payment.Nonce is { } nonce ? account.FinalNonces <= nonce : payment.State != PaymentState.Unknown)
                 continue;
-            var newest = await store.ListPaymentsAsync(account.Name, long.MaxValue, WalletLimits.UnderWay, CancellationToken.None);
+            var newest = await store.ListPaymentsAsync(account.Name, long.MaxValue, WalletLimits.Open, CancellationToken.None);
             if (newest.Any(other => other.HasEnded() && other.Receipt?.Hash == hash))
                 return false;
         }
 
         return !Exist || await store.ClaimAsync(ledger.Account, hash);
+    }
+
+    private async Task<bool> ReadAsync()
+    {
+        var siblings = new List<Sibling>();
+        foreach (var account in await store.ListSiblingsAsync(ledger.Account, CancellationToken.None))
+        {
+            siblings.Add(
+                _siblings.FirstOrDefault(known => (known.Account.Name, known.Account.Version) == (account.Name, account.Version))
+                    ?? new Sibling(account, await store.ListUnderWayAsync(account.Name, CancellationToken.None))
+            );
+        }
+
+        _siblings = siblings;
+        return true;
     }
 
     private static bool Has(Payment payment, string hash) => payment.Versions.Any(version => version.Hash == hash);

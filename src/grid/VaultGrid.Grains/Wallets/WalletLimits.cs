@@ -3,8 +3,11 @@ namespace VaultGrid.Grains.Wallets;
 /// <summary>What the wallet takes at most.</summary>
 internal static class WalletLimits
 {
-    /// <summary>Payments of one account that have not ended.</summary>
-    public const int UnderWay = 1024;
+    /// <summary>Payments of one account that have not ended and are in no block.</summary>
+    public const int Open = 1024;
+
+    /// <summary>The same with those that wait for their blocks to become final: fifty a second for twenty minutes.</summary>
+    public const int UnderWay = 64 * 1024;
 
     /// <summary>Transactions of one payment that pay. As many again may cancel it.</summary>
     public const int Versions = 16;

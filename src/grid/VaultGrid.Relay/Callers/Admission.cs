@@ -7,7 +7,7 @@ internal readonly struct Admission : IDisposable
     private readonly IDisposable? _all;
     private readonly IDisposable? _backlog;
 
-    public Admission(IDisposable own, IDisposable all, IDisposable? backlog) => (_own, _all, _backlog) = (own, all, backlog);
+    public Admission(IDisposable own, IDisposable? all, IDisposable? backlog) => (_own, _all, _backlog) = (own, all, backlog);
 
     public Admission(Refusal refusal, TimeSpan retryAfter) => (Refusal, RetryAfter) = (refusal, retryAfter);
 

@@ -1,4 +1,5 @@
 using System.Threading.RateLimiting;
+using VaultGrid.Client.Operations;
 
 namespace VaultGrid.Relay;
 
@@ -10,6 +11,11 @@ namespace VaultGrid.Relay;
 /// </summary>
 internal sealed class CallerLimits : IDisposable
 {
+    private static readonly Admission Overloaded = new(
+        new Refusal(RefusalCode.GridOverloaded, "the relay has as many requests under way as it takes: come back later"),
+        TimeSpan.FromSeconds(1)
+    );
+
     private readonly PartitionedRateLimiter<bool> _all;
     private readonly PartitionedRateLimiter<(string Account, bool IsWork)> _rate;
     private readonly PartitionedRateLimiter<(string Account, bool IsWork)> _atOnce;
@@ -20,6 +26,7 @@ internal sealed class CallerLimits : IDisposable
         // A relay in front of another can't tell a long way from a busy grid: the last one does.
         var limits = options.Limits;
         _backlog = options is { Upstream: null, Channel: null } ? new Backlog(limits, time) : null;
+        Payments = new TakenPayments(limits, time);
         _all = AtOnce<bool>(limits.ConcurrentRequests);
         _rate = PartitionedRateLimiter.Create<(string, bool), (string, bool)>(account =>
             RateLimitPartition.GetTokenBucketLimiter(account, _ => new()
@@ -33,9 +40,16 @@ internal sealed class CallerLimits : IDisposable
         _atOnce = AtOnce<(string, bool)>(limits.ConcurrentRequestsPerCaller);
     }
 
-    public Admission Admit(Caller caller, bool isWork)
+    public TakenPayments Payments { get; }
+
+    public Admission Admit(Caller caller, bool isWork, PaymentStep step)
     {
         var account = caller.ToString();
+        if (step is PaymentStep.Call or PaymentStep.End && Payments.Redeem(account, step) is { } owed)
+            return new Admission(owed, null, null);
+        if (step == PaymentStep.Order && Payments.IsBehind)
+            return Overloaded;
+
         var rate = _rate.AttemptAcquire((account, isWork));
         if (!rate.IsAcquired)
         {
@@ -59,17 +73,16 @@ internal sealed class CallerLimits : IDisposable
         }
 
         var all = _all.AttemptAcquire(isWork);
-        if (all.IsAcquired && (!isWork || _backlog is null))
+
+        // The end of a payment that another relay has taken.
+        if (all.IsAcquired && (!isWork || _backlog is null || step == PaymentStep.End))
             return new Admission(own, all, null);
         if (all.IsAcquired && _backlog?.Enter(account) is { } place)
             return new Admission(own, all, place);
 
         all.Dispose();
         own.Dispose();
-        return new Admission(
-            new Refusal(RefusalCode.GridOverloaded, "the relay has as many requests under way as it takes: come back later"),
-            TimeSpan.FromSeconds(1)
-        );
+        return Overloaded;
     }
 
     public void Dispose()

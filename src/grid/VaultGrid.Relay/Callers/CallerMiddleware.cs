@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Microsoft.AspNetCore.Connections.Features;
+using VaultGrid.Client.Operations;
 
 namespace VaultGrid.Relay;
 
@@ -45,7 +46,7 @@ internal sealed class CallerMiddleware(
             return;
         }
 
-        using var admission = limits.Admit(caller, IsWork(http));
+        using var admission = limits.Admit(caller, IsWork(http), StepOf(http));
         if (admission.Refusal is { } tooMuch)
         {
             await new ProblemResult(tooMuch, admission.RetryAfter).ExecuteAsync(http);
@@ -63,6 +64,8 @@ internal sealed class CallerMiddleware(
 
     private static bool IsWork(HttpContext http) =>
         !HttpMethods.IsGet(http.Request.Method) && !Has<OnlyReads>(http) && !Has<BringsLists>(http);
+
+    private static PaymentStep StepOf(HttpContext http) => http.GetEndpoint()?.Metadata.GetMetadata<OfPayment>()?.Step ?? PaymentStep.None;
 
     // A stream has no end. It checks its caller again for each message.
     private static bool IsStream(HttpContext http) => http.GetEndpoint()?.Metadata.GetMetadata<GrpcMethod>() == GrpcMethod.FollowEvents;
@@ -133,6 +136,9 @@ internal sealed class BringsLists
 {
     public static BringsLists Instance { get; } = new();
 }
+
+/// <summary>Marks one of the calls of a payment.</summary>
+internal sealed record OfPayment(PaymentStep Step);
 
 /// <summary>Marks an endpoint that administrators may call with their own certificates.</summary>
 internal sealed class OpenToAdmins

@@ -32,6 +32,8 @@ internal static class OperationEndpoints
     {
         if (operation.Audience != Audience.Clients)
             endpoint.WithMetadata(OpenToRelays.Instance);
+        if (operation.PaymentStep != PaymentStep.None)
+            endpoint.WithMetadata(new OfPayment(operation.PaymentStep));
         if (operation.IsOpenToAdmins)
             endpoint.WithMetadata(OpenToAdmins.Instance);
         if (operation.CarriesRevocationLists)

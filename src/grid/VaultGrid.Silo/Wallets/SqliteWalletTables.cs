@@ -141,5 +141,10 @@ internal sealed class SqliteWalletTables(string file) : SqliteTablesWithFeed(fil
             CREATE INDEX wallet_movement_of_address ON wallet_movement (address, block);
             CREATE INDEX wallet_movement_by_span ON wallet_movement (address, span) WHERE span IS NOT NULL;
             """,
+        """
+            ALTER TABLE wallet_movement ADD COLUMN pile TEXT NOT NULL DEFAULT 'z';
+            CREATE INDEX wallet_deposit_by_pile ON wallet_movement (account, asset, pile, address)
+                WHERE sweep IS NULL AND kind = 'deposit' AND state = 'final' AND reference IS NOT NULL AND spent_in IS NULL;
+            """,
     ];
 }

@@ -1,4 +1,5 @@
 using Orleans.Storage;
+using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Grains;
 using VaultGrid.Grains.Wallets;
 using VaultGrid.Silo.Storage;
@@ -8,6 +9,8 @@ namespace VaultGrid.Silo.Wallets;
 /// <summary>Sweeps as rows. A deposit's row names its sweep by number, so the queue is an index of those that name none.</summary>
 internal sealed class SweepStore(ISqlTables tables, IGrainStorageSerializer serializer) : ISweepStore
 {
+    private const string Queued = "sweep IS NULL AND kind = 'deposit' AND state = 'final' AND reference IS NOT NULL AND spent_in IS NULL";
+
     public Task<bool> AddAsync(Sweep sweep) =>
         tables.TryWriteAsync(
             new(
@@ -43,7 +46,7 @@ internal sealed class SweepStore(ISqlTables tables, IGrainStorageSerializer seri
                 ?
                 [
                     new(
-                        "UPDATE wallet_movement SET sweep = NULL WHERE account = @account AND sweep = @number",
+                        "UPDATE wallet_movement SET sweep = NULL, pile = 'z' WHERE account = @account AND sweep = @number",
                         ("@account", sweep.Account),
                         ("@number", sweep.Number)
                     ),
@@ -52,26 +55,52 @@ internal sealed class SweepStore(ISqlTables tables, IGrainStorageSerializer seri
             CancellationToken.None
         );
 
+    // The addresses are found first, by the index of piles: no plan may walk over the dust.
     public Task<IReadOnlyList<Movement>> ListQueuedAsync(
         string account,
+        IReadOnlyDictionary<string, UInt256> bars,
         QueuePlace after,
         int limit,
         CancellationToken cancellationToken
-    ) =>
-        AllAsync<Movement>(
+    )
+    {
+        var ofAssets = bars.Select(
+            (_, at) =>
+                $"SELECT address FROM wallet_movement WHERE account = @account AND asset = @asset{at} AND pile >= @bar{at} AND {Queued}"
+        );
+        return AllAsync<Movement>(
             new(
-                """
+                $"""
+                WITH worth AS MATERIALIZED ({string.Join(" UNION ALL ", ofAssets)})
                 SELECT record FROM wallet_movement
-                WHERE account = @account AND (address, number) > (@address, @number)
-                    AND sweep IS NULL AND kind = 'deposit' AND state = 'final' AND reference IS NOT NULL AND spent_in IS NULL
+                WHERE account = @account AND (address, number) > (@address, @number) AND {Queued}
+                    AND address IN (SELECT DISTINCT address FROM worth WHERE address >= @address ORDER BY address LIMIT @limit + 1)
                 ORDER BY address, number LIMIT @limit
                 """,
-                ("@account", account),
-                ("@address", after.Address),
-                ("@number", after.Number),
-                ("@limit", limit)
+                [
+                    ("@account", account),
+                    ("@address", after.Address),
+                    ("@number", after.Number),
+                    ("@limit", limit),
+                    .. bars.SelectMany(
+                        (bar, at) => new (string, object?)[] { ($"@asset{at}", bar.Key), ($"@bar{at}", Sortable(bar.Value)) }
+                    ),
+                ]
             ),
             cancellationToken
+        );
+    }
+
+    public Task NoteDustAsync(IReadOnlyList<(string Deposit, UInt256 Pile)> dust) =>
+        tables.WriteAsync(
+            [
+                .. dust.Select(one => new SqlStatement(
+                    "UPDATE wallet_movement SET pile = @pile WHERE id = @id AND pile <> @pile AND sweep IS NULL",
+                    ("@pile", Sortable(one.Pile)),
+                    ("@id", one.Deposit)
+                )),
+            ],
+            CancellationToken.None
         );
 
     public Task<IReadOnlyList<Movement>> ListDepositsAsync(Sweep sweep, CancellationToken cancellationToken) =>
@@ -109,6 +138,13 @@ internal sealed class SweepStore(ISqlTables tables, IGrainStorageSerializer seri
             ("@place", place)
         );
         return (await AllAsync<Sweep>(query, cancellationToken)).SingleOrDefault();
+    }
+
+    private static string Sortable(UInt256 amount)
+    {
+        Span<byte> bytes = stackalloc byte[UInt256.Size];
+        amount.WriteBigEndian(bytes);
+        return Convert.ToHexStringLower(bytes);
     }
 
     private (string, object?) Record(Sweep sweep) => ("@record", serializer.Serialize(sweep).ToArray());

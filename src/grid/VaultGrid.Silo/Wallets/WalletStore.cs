@@ -152,6 +152,20 @@ internal sealed class WalletStore(ISqlTables tables, IGrainStorageSerializer ser
             cancellationToken
         );
 
+    public Task<IReadOnlyList<Payment>> ListEndedFromAsync(string account, ulong block, CancellationToken cancellationToken) =>
+        AllAsync<Payment>(
+            new(
+                """
+                WITH ended AS MATERIALIZED (SELECT account, record FROM wallet_payment WHERE booked_to = @booked_to AND final_block >= @block)
+                SELECT record FROM ended WHERE account = @account
+                """,
+                BookedTo(account),
+                ("@block", (long)block),
+                ("@account", account)
+            ),
+            cancellationToken
+        );
+
     public Task<PayoutBatch?> FindBatchAsync(string account, string id, CancellationToken cancellationToken) =>
         OneAsync<PayoutBatch>(
             new("SELECT record FROM wallet_batch WHERE account = @account AND id = lower(@id)", ("@account", account), ("@id", id)),
@@ -163,6 +177,9 @@ internal sealed class WalletStore(ISqlTables tables, IGrainStorageSerializer ser
             new("SELECT record FROM wallet_payment WHERE account = @account AND under_way", ("@account", account)),
             cancellationToken
         );
+
+    // ACCOUNT_INDEX pays from a deposit address of ACCOUNT.
+    private static (string, object?) BookedTo(string account) => ("@booked_to", account.Split('_')[0]);
 
     private static SqlStatement Claim(string chain, string hash, string account) =>
         new(
@@ -202,7 +219,7 @@ internal sealed class WalletStore(ISqlTables tables, IGrainStorageSerializer ser
             ("@number", payment.Number),
             ("@state", (int)payment.State),
             ("@under_way", !payment.HasEnded()),
-            ("@booked_to", payment.Account.Split('_')[0]), // ACCOUNT_INDEX pays from a deposit address of ACCOUNT.
+            BookedTo(payment.Account),
             ("@final_block", payment.HasEnded() && payment.Receipt is { } receipt ? (long)receipt.BlockNumber : -1L),
             Record(payment)
         );

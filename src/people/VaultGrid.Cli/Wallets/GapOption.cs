@@ -9,5 +9,5 @@ internal sealed class GapOption : OptionGroup
             "Don't let its approvals fill the nonces of earlier payments that end unsigned; needed for approvers on 0.2.0"
         );
 
-    public bool? FillGaps(Invocation run) => run.Get(Option) ? null : true;
+    public bool FillGaps(Invocation run) => !run.Get(Option);
 }

@@ -28,6 +28,10 @@ internal sealed class WalletSendCommand : LeafCommand
         "Have the wallet speed it up by itself while it offers too little, below the fee ceiling"
     );
     private readonly GapOption _gaps = new();
+    private readonly Option<bool> _keepPlace = Inputs.Flag(
+        "--keep-place",
+        "Take a nonce now, so that own calls wait behind it; needed for approvers and enclaves on 0.3.0"
+    );
     private readonly Option<TimeSpan?> _expires = Inputs.Span(
         "--expires",
         "When it is dropped unless it is signed, at most 7d [default: 24h, and as long as rules have a signature wait]"
@@ -110,6 +114,7 @@ internal sealed class WalletSendCommand : LeafCommand
             FeeCeiling = run.Get(_ceiling),
             RaiseFees = run.Get(_raiseFees) ? true : null,
             FillGaps = _gaps.FillGaps(run),
+            GivesWay = !run.Get(_keepPlace) && _gaps.FillGaps(run),
             Expires = run.Now + run.Get(_expires),
             Unlisted = run.Get(_unlisted),
         };

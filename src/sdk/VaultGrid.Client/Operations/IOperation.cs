@@ -21,6 +21,8 @@ internal interface IOperation
     /// <summary>True where an administrator's certificate may call it, for the requests on which they decide.</summary>
     bool IsOpenToAdmins { get; }
 
+    PaymentStep PaymentStep { get; }
+
     /// <summary>Hands the operation to a visitor with its types.</summary>
     Task<TResult> AcceptAsync<TResult>(IOperationVisitor<TResult> visitor);
 }

@@ -42,6 +42,8 @@ internal sealed class Operation<TArguments, TAnswer> : IOperation
     /// <inheritdoc/>
     public bool IsOpenToAdmins { get; init; }
 
+    public PaymentStep PaymentStep { get; init; }
+
     /// <summary>True where setting up a grid may begin with this operation: in a closed grid, the caller becomes its founder.</summary>
     public bool FoundsGrid { get; init; }
 

@@ -63,6 +63,11 @@ public static class RequestSummary
                         $"{Coins(ceiling, ChainsOf(sign, document).First())}: up to that fee it may be sped up or cancelled without new approvals"
                     );
                 AddGaps(sign, document, Add);
+                if (sign.Keepers is { } keepers)
+                    Add(
+                        "gives way",
+                        $"it takes the nonce that is free once it is approved; only {keepers.NodesText} sign it, and only once"
+                    );
                 break;
             case CreateKeyRequest create:
                 Add("new key", $"{create.KeyId} ({create.Kind.Name()}), made by node {create.Cluster}/{create.Node}");

@@ -10,7 +10,7 @@ namespace VaultGrid.Client;
 /// </summary>
 public sealed class OwnCallPayer
 {
-    // Later payments wait for one that is not signed: a caller that dies halfway holds them up this long.
+    // By so short a life the wallet knows an order that is to be signed at once. It frees one that holds later payments up.
     private static readonly TimeSpan Life = TimeSpan.FromMinutes(10);
 
     private readonly IVaultGrid _grid;
@@ -104,6 +104,7 @@ public sealed class OwnCallPayer
     public async Task<Outcome<PaymentStatus>> PayAsync(PaymentOrder order, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(order);
+        order = order with { FillGaps = order.FillGaps ?? true };
         var ordered = await _grid
             .Wallet.SendAsync(
                 _account.Name,

@@ -41,9 +41,15 @@ public sealed record PaymentOrder
 
     /// <summary>
     /// True lets its approvals, or an <see cref="OwnCallPayer"/>'s call, also fill the nonces of earlier EVM payments that end unsigned.
-    /// Approvers' tools and enclaves of version 0.2.0 refuse such a request, which is why it has to be asked for.
+    /// Left out, it is true for an <see cref="OwnCallPayer"/>, and else false: approvers' tools of version 0.2.0 refuse such a request.
     /// </summary>
     public bool? FillGaps { get; init; }
+
+    /// <summary>
+    /// True lets own calls go first while an EVM payment waits for approvals: it gets its nonce once it has them. Left out, it is true for
+    /// an <see cref="OrderVerifier"/>, and else false: approvers' tools and enclaves of version 0.3.0 refuse such a request.
+    /// </summary>
+    public bool? GivesWay { get; init; }
 
     /// <summary>When it is dropped unless it has been signed. Left out, that is a day after the longest delay of the key's rules.</summary>
     public DateTimeOffset? Expires { get; init; }

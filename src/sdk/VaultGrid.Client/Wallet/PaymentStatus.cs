@@ -57,7 +57,7 @@ public sealed record PaymentStatus
     /// <summary>What deserves a second look.</summary>
     public required IReadOnlyList<string> Warnings { get; init; }
 
-    /// <summary>Its nonce on an EVM chain, which never changes.</summary>
+    /// <summary>Its nonce on an EVM chain, which never changes. One that gives way has none until it is approved.</summary>
     public long? Nonce { get; init; }
 
     /// <summary>What it waits for, where it is signed and an earlier nonce is not.</summary>

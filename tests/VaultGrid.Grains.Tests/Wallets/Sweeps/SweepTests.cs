@@ -58,6 +58,23 @@ public sealed partial class SweepTests(SweepSite site) : IClassFixture<SweepSite
         Assert.Equal("0.000000000001", await account.BalanceAsync(dust));
     }
 
+    [Fact]
+    public async Task Dust_comes_back_with_a_further_deposit_or_a_lower_threshold()
+    {
+        var account = await OpenAsync(site, KeyCustody.Copied, Sweeps, TopUps);
+        await account.DepositAsync("alice", "6", isToken: true);
+        await account.DepositAsync("bob", "3", isToken: true);
+        await account.UntilFinalAsync(2);
+        Assert.Empty(await account.PassAsync());
+
+        await account.DepositAsync("alice", "6", isToken: true);
+        await account.UntilFinalAsync(3);
+        Assert.Equal("12", Assert.Single(await account.SweepUntilAsync(Final)).Amount);
+
+        account.Order = account.Order with { Thresholds = [new("GOLD", "3")] };
+        Assert.Equal("3", (await account.SweepUntilAsync(Final, Final))[1].Amount);
+    }
+
     [Theory, InlineData(true), InlineData(false)]
     public async Task Sweep_to_an_address_of_another_key_is_a_deposit_there(bool isCustomers)
     {

@@ -41,12 +41,7 @@ public sealed partial class EvmChain
                 && await TransferFaultAsync(call, call.From!.Value, token, amount, cancellationToken) is { } fault
             )
                 return fault;
-            if (!(await EstimateAsync(call, cancellationToken)).Is(out var gas, out var failure))
-                return failure;
-            if (!new TransactionDraft(ChainId, 0, call, gas.WithMargin(), fees).Build().Checked().Is(out var transaction, out failure))
-                return failure;
-            var dataFee = await DataFeeAsync(transaction, cancellationToken);
-            return dataFee.Then<PreparedTransaction>(fee => new PreparedTransaction(transaction, fee));
+            return await PriceAsync(call, fees, cancellationToken);
         }
     }
 }

@@ -33,6 +33,17 @@ public sealed partial class EvmChain
     }
 
     /// <summary>
+    /// The same for a caller that knows the fees, its balances and its tokens' decimals: only the call is simulated. It has nonce 0.
+    /// </summary>
+    public async Task<Outcome<PreparedTransaction>> SimulateAsync(EvmCall call, GasFees fees, CancellationToken cancellationToken = default)
+    {
+        var pricing = PriceAsync(call, fees, cancellationToken);
+        if (call.Tokens is var (token, _) && await TrialFaultAsync(call, token, cancellationToken) is { } fault)
+            return fault;
+        return await pricing;
+    }
+
+    /// <summary>
     /// A transfer of all that an account has of an asset. Of the coin, the part of <see cref="PreparedTransaction.MostFee"/> that isn't
     /// charged stays behind.
     /// </summary>
@@ -116,7 +127,17 @@ public sealed partial class EvmChain
         var (estimate, offer) = (EstimateAsync(call, cancellationToken), FeesAsync(urgency, cancellationToken));
         if (!(await estimate).Is(out var gas, out var refusal) || !(await offer).Is(out var fees, out refusal))
             return refusal;
-        if (!new TransactionDraft(ChainId, nonce, call, gas.WithMargin(), fees).Build().Checked().Is(out var transaction, out refusal))
+        return await BuildAsync(new TransactionDraft(ChainId, nonce, call, gas.WithMargin(), fees), cancellationToken);
+    }
+
+    private async Task<Outcome<PreparedTransaction>> PriceAsync(EvmCall call, GasFees fees, CancellationToken cancellationToken) =>
+        (await EstimateAsync(call, cancellationToken)).Is(out var gas, out var refusal)
+            ? await BuildAsync(new TransactionDraft(ChainId, 0, call, gas.WithMargin(), fees), cancellationToken)
+            : refusal;
+
+    private async Task<Outcome<PreparedTransaction>> BuildAsync(TransactionDraft draft, CancellationToken cancellationToken)
+    {
+        if (!draft.Build().Checked().Is(out var transaction, out var refusal))
             return refusal;
         return (await DataFeeAsync(transaction, cancellationToken)).Then<PreparedTransaction>(dataFee => new PreparedTransaction(
             transaction,
@@ -134,16 +155,18 @@ public sealed partial class EvmChain
     {
         var (funds, trial) = (
             BalanceAsync(from, token, BlockTag.Latest, cancellationToken),
-            CallAsync(call, BlockTag.Latest, cancellationToken)
+            TrialFaultAsync(call, token, cancellationToken)
         );
-
         if (await CheckDecimalsAsync(token, cancellationToken) is { } doubt)
             return doubt;
         if (!(await funds).Is(out var balance, out var refusal))
             return refusal;
-        if (balance < amount)
-            return Lacking(from, token, balance, amount, "for the transfer");
-        if (!(await trial).Is(out var result, out refusal))
+        return balance < amount ? Lacking(from, token, balance, amount, "for the transfer") : await trial;
+    }
+
+    private async Task<Refusal?> TrialFaultAsync(EvmCall call, Asset token, CancellationToken cancellationToken)
+    {
+        if (!(await CallAsync(call, BlockTag.Latest, cancellationToken)).Is(out var result, out var refusal))
             return refusal;
 
         // USDT returns nothing when it succeeds.

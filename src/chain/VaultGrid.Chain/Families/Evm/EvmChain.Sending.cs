@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+
 namespace VaultGrid.Chain.Evm;
 
 // A signed transaction on its way into a final block.
@@ -63,14 +65,25 @@ public sealed partial class EvmChain
     /// The same for a caller that follows many transactions and knows the final height: a receipt whose block is on the chain, or none.
     /// The stage is <see cref="TransactionStage.Included"/> or <see cref="TransactionStage.Unknown"/>. Ask for the final height first.
     /// </summary>
-    public async Task<Outcome<EvmStatus>> ReceiptAsync(Hash256 transaction, CancellationToken cancellationToken = default)
+    public Task<Outcome<EvmStatus>> ReceiptAsync(Hash256 transaction, CancellationToken cancellationToken = default) =>
+        ReadReceipts(cancellationToken)(transaction);
+
+    /// <summary>
+    /// <see cref="ReceiptAsync"/> for the transactions of one look at the chain: each block is asked for once. Any thread may call it.
+    /// </summary>
+    public Func<Hash256, Task<Outcome<EvmStatus>>> ReadReceipts(CancellationToken cancellationToken = default)
     {
-        var answer = await _nodes.AgreeAsync(node => InclusionAsync(node, transaction), seen => seen, cancellationToken);
-        if (!answer.Is(out var status, out _) || status.Receipt is not { } receipt)
-            return answer;
-        return (await _nodes.AgreeAsync(node => HasBlockAsync(node, receipt), has => has, cancellationToken)).Then<EvmStatus>(isCanonical =>
-            isCanonical ? status : new EvmStatus(TransactionStage.Unknown)
-        );
+        var blocks = new ConcurrentDictionary<(ulong, Hash256), Lazy<Task<Outcome<bool>>>>();
+        return async transaction =>
+        {
+            var answer = await _nodes.AgreeAsync(node => InclusionAsync(node, transaction), seen => seen, cancellationToken);
+            if (!answer.Is(out var status, out _) || status.Receipt is not { } receipt)
+                return answer;
+            var block = blocks.GetOrAdd((receipt.BlockNumber, receipt.BlockHash), _ =>
+                new(() => _nodes.AgreeAsync(node => HasBlockAsync(node, receipt), has => has, cancellationToken))
+            );
+            return (await block.Value).Then<EvmStatus>(isCanonical => isCanonical ? status : new EvmStatus(TransactionStage.Unknown));
+        };
     }
 
     /// <summary>

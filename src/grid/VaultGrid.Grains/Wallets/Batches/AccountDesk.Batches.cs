@@ -100,12 +100,12 @@ internal sealed partial class AccountDesk
 
         Outcome<WrittenBatch> WithinLimit(WrittenBatch made)
         {
-            var room = WalletLimits.UnderWay - _ledger.UnderWay.Count;
+            var room = _ledger.Room;
             if (made.Payouts.Count(payout => !payout.IsCarried()) <= room)
                 return written = made;
             return new Refusal(
                 RefusalCode.WalletLimit,
-                $"the account has room for {room} more payments under way; order this batch when some have ended, or split it"
+                $"the account has room for {room} more payments under way; order this batch when some are in blocks, or split it"
             );
         }
     }

@@ -55,7 +55,7 @@ internal sealed partial class AccountLedger
         if (carriers.Count == 0)
             return changed;
         var carried = changed
-            .Concat(_underWay.Values)
+            .Concat(_underWay.ById.Values)
             .Where(payment => payment.IsCarried() && carriers.ContainsKey(payment.Batch!))
             .DistinctBy(payment => payment.Id)
             .OrderBy(payment => payment.Number);

@@ -20,7 +20,7 @@ internal sealed class BatchSigning(RequestDesk desk, AccountLedger ledger, Payme
     public Task AdvanceAsync(CancellationToken cancellationToken) =>
         _turns.TakeAsync(async () =>
         {
-            foreach (var payout in ledger.UnderWay.Where(IsWaiting).OrderBy(payment => payment.Number))
+            foreach (var payout in ledger.Open.Where(IsWaiting).OrderBy(payment => payment.Number))
                 _open.TryAdd(payout.Batch!, null);
             foreach (var batch in _open.Keys.ToList())
             {
@@ -50,7 +50,7 @@ internal sealed class BatchSigning(RequestDesk desk, AccountLedger ledger, Payme
     private static bool IsWaiting(Payment payout) => payout.AwaitsBatch() && payout.State != PaymentState.Unknown;
 
     private List<Payment> Waiting(BatchPlace batch) =>
-        [.. ledger.UnderWay.Where(payment => payment.Batch == batch && IsWaiting(payment)).OrderBy(payment => payment.Number)];
+        [.. ledger.Open.Where(payment => payment.Batch == batch && IsWaiting(payment)).OrderBy(payment => payment.Number)];
 
     private async Task SignAsync(BatchPlace batch, CancellationToken cancellationToken)
     {

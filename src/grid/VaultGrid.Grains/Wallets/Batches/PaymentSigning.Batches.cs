@@ -4,8 +4,8 @@ namespace VaultGrid.Grains.Wallets;
 internal sealed partial class PaymentSigning
 {
     /// <summary>What a payout lacks of its batch's approvals; null where an enclave is worth asking.</summary>
-    public Task<string?> LackAsync(Payment payout, ImmutableArray<GivenApproval> approvals, CancellationToken cancellationToken) =>
-        LackAsync(payout.Versions[0], approvals, cancellationToken);
+    public async Task<string?> LackAsync(Payment payout, ImmutableArray<GivenApproval> approvals, CancellationToken cancellationToken) =>
+        (await LackAsync(payout.Versions[0], approvals, cancellationToken)).Lack;
 
     /// <summary>
     /// Has a payout signed under its batch's approvals. Its item is filed under an id of its own, so one that was withdrawn stays unsigned.
@@ -13,9 +13,21 @@ internal sealed partial class PaymentSigning
     /// <returns>False where the grid could not answer, and is worth asking again soon.</returns>
     public async Task<bool> SignItemAsync(Payment payout, ImmutableArray<GivenApproval> approvals, CancellationToken cancellationToken)
     {
+        using var turn = await _turns.TakeAsync(payout.Versions[0].RequestId!.Value, cancellationToken);
+        return await SignUnderAsync(payout, approvals, cancellationToken);
+    }
+
+    /// <summary>Drops a payout of a rejected batch, unless its item was signed before.</summary>
+    public async Task EndItemAsync(Payment payout, RequestReport rejected, CancellationToken cancellationToken)
+    {
+        using var turn = await _turns.TakeAsync(payout.Versions[0].RequestId!.Value, cancellationToken);
+        await EndUnderAsync(payout, rejected, cancellationToken);
+    }
+
+    private async Task<bool> SignUnderAsync(Payment payout, ImmutableArray<GivenApproval> approvals, CancellationToken cancellationToken)
+    {
         var version = payout.Versions[0];
         var id = version.RequestId!.Value;
-        using var turn = await _turns.TakeAsync(id, cancellationToken);
         var command = new ExecuteRequest(SubmissionOf(payout, version), approvals);
         var answer = await desk.GrainOf(id).ExecuteApprovedAsync(command, cancellationToken);
         if ((answer.Value ?? (await desk.Records.FindAsync(id, cancellationToken)).Report) is { State: not RequestState.Open } closed)
@@ -31,16 +43,21 @@ internal sealed partial class PaymentSigning
         return !isLost;
     }
 
-    /// <summary>Drops a payout of a rejected batch, unless its item was signed before.</summary>
-    public async Task EndItemAsync(Payment payout, RequestReport rejected, CancellationToken cancellationToken)
+    private async Task EndUnderAsync(Payment payout, RequestReport rejected, CancellationToken cancellationToken)
     {
         var version = payout.Versions[0];
         var id = version.RequestId!.Value;
-        using var turn = await _turns.TakeAsync(id, cancellationToken);
         await MarkLostAnswerAsync(payout, version, cancellationToken);
         var item = (await desk.Records.FindAsync(id, cancellationToken)).Report;
         if (item is { State: RequestState.Open })
-            item = (await desk.GrainOf(id).WithdrawAsync(SubmissionOf(payout, version), "its batch was rejected", cancellationToken)).Value;
+            item = (
+                await desk.GrainOf(id)
+                    .WithdrawAsync(
+                        SubmissionOf(payout, version),
+                        payout.Batch is null ? "its request was rejected" : "its batch was rejected",
+                        cancellationToken
+                    )
+            ).Value;
         await CloseAsync(payout, version, item is { State: RequestState.Done } ? item : rejected);
     }
 }

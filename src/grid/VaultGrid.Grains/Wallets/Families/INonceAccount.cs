@@ -19,6 +19,15 @@ internal interface INonceAccount : IChainAccount
         CancellationToken cancellationToken
     );
 
+    /// <summary>As <see cref="IChainAccount.DraftAsync"/>, for a payment that has given way: its transaction with a free nonce.</summary>
+    Task<Outcome<Func<Draft>>> PlaceAsync(Payment payment, CancellationToken cancellationToken);
+
+    /// <summary>The nonce that the chain takes next, as the nodes last told it.</summary>
+    ulong NextNonce { get; }
+
+    /// <summary>False where the nodes say that their pools have no transaction with this nonce, the first that the wallet lacks.</summary>
+    Task<bool> MayBePooledAsync(ulong nonce, CancellationToken cancellationToken);
+
     /// <summary>The most that a transfer of nothing to the account itself costs at today's prices.</summary>
     Task<Outcome<UInt256>> FillerFeeAsync(CancellationToken cancellationToken);
 

@@ -9,6 +9,9 @@ internal sealed partial class AccountDesk
     // A gap that can't be filled, or whose filling people cancel, is not tried at every look. A new policy ends the pause.
     private static readonly TimeSpan FillingPause = TimeSpan.FromMinutes(10);
 
+    // An own call takes milliseconds, and seconds under overload or while a holder is silent.
+    private static readonly TimeSpan CallersPatience = TimeSpan.FromSeconds(20);
+
     private (ulong Nonce, DateTimeOffset At, Hash256? Policy, Refusal? Refusal)? _filled;
     private (ulong Nonce, int Times) _permitsTried;
 
@@ -24,14 +27,17 @@ internal sealed partial class AccountDesk
     // Signed payments behind a nonce without a signature say what they wait for. Where no payment has it, a transfer of nothing is ordered.
     private async Task UnblockAsync(ulong barrier, bool isRound, CancellationToken cancellationToken)
     {
-        if (!_ledger.UnderWay.Any(IsHeld))
+        if (!_ledger.Open.Any(IsHeld))
             return;
         await _ledger.Siblings.RefreshAsync();
-        if (_onChain.FirstUnsignedNonce() != barrier || _ledger.UnderWay.FirstOrDefault(IsHeld) is not { } some)
+        if (_onChain.FirstUnsignedNonce() != barrier || _ledger.Open.FirstOrDefault(IsHeld) is not { } some)
             return;
 
+        var first = _ledger.HoldingFrom(barrier).FirstOrDefault(payment => payment.Nonce == barrier);
+        if (first?.Account == some.Account && await FreeAbandonedAsync(first, cancellationToken))
+            first = null;
+
         // A filler that waits for people gives way once a permit covers the nonce: a later payment was approved, or fees have fallen.
-        var first = _ledger.Holding().FirstOrDefault(payment => payment.Nonce == barrier);
         var isNewGap = first is null && !(IsFillingPaused && _filled?.Nonce == barrier);
         if (isNewGap || (isRound && (first is null || (first.Account == some.Account && AwaitsPeople(first)))))
             first = await FillUnderPermitAsync(barrier, some.Caller, first, cancellationToken);
@@ -49,7 +55,7 @@ internal sealed partial class AccountDesk
         };
         var own = first?.Account == some.Account ? first : null;
         var blockage = new Blockage(barrier, own?.Id, own?.Batch?.Request ?? own?.Pending()?.RequestId);
-        var held = _ledger.UnderWay.Where(IsHeld);
+        var held = _ledger.Open.Where(IsHeld);
         await _ledger.ChangeAsync([
             .. held.Select(payment => (payment, payment with { State = PaymentState.AwaitsNode, Detail = detail, BlockedBy = blockage })),
         ]);
@@ -59,6 +65,19 @@ internal sealed partial class AccountDesk
 
         static bool AwaitsPeople(Payment payment) =>
             payment is { Order: null, Versions: [{ ApprovedIn: null }] } && payment.AwaitsApprovals();
+    }
+
+    // Its id is free again, so a caller that comes back repeats its order. True where it was dropped.
+    private async Task<bool> FreeAbandonedAsync(Payment payment, CancellationToken cancellationToken)
+    {
+        if (
+            payment is not { IsPrompt: true, State: PaymentState.AwaitsSignature }
+            || _time.GetUtcNow() < payment.Ordered + CallersPatience
+            || await ((INonceAccount)_onChain).MayBePooledAsync(payment.Nonce!.Value, cancellationToken)
+        )
+            return false;
+        const string Why = "its caller did not sign it in time, and later payments waited; repeat the order under the same id";
+        return (await _signing.WithdrawAsync(payment, Why, freesId: true, cancellationToken)).FreesId;
     }
 
     // Answers the payment that has the nonce afterwards, as far as it knows of one.

@@ -62,7 +62,7 @@ internal sealed partial class PaymentWriter
             return null;
         var last = payments[^1];
         var open = ledger
-            .Holding(last.Caller)
+            .HoldingFrom(((INonceAccount)onChain).NextNonce, last.Caller)
             .Concat(payments)
             .Where(payment => payment.Nonce < last.Nonce && payment.State == PaymentState.AwaitsSignature)
             .ToList();

@@ -5,7 +5,7 @@ internal sealed partial class AccountLedger
 {
     /// <summary>A payment, and the payouts whose transaction it carries.</summary>
     public IEnumerable<Payment> WithPayouts(Payment payment) =>
-        payment.Batch?.Carrier is null ? [payment] : _underWay.Values.Where(payout => payout.Batch == payment.Batch);
+        payment.Batch?.Carrier is null ? [payment] : _underWay.ById.Values.Where(payout => payout.Batch == payment.Batch);
 
     /// <summary>The payments of these drops, without those whose ids were ordered again.</summary>
     public async Task<List<Payment>> FindUntoldAsync(IEnumerable<UntoldDrop> drops)

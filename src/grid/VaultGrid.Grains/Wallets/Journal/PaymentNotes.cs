@@ -71,7 +71,7 @@ internal static class PaymentNotes
 
     /// <summary>True where a payment is the order that a note is about, and no earlier one that has freed the id since.</summary>
     public static bool IsOrderOf(this Payment payment, PaymentNote note) =>
-        (payment.Number, payment.Order, payment.Nonce) == (note.Number, note.Terms!.Order, note.Terms.Nonce);
+        (payment.Number, payment.Order) == (note.Number, note.Terms!.Order) && (payment.GivesWay || payment.Nonce == note.Terms.Nonce);
 
     /// <summary>An order of which the database has nothing. Its purpose, its caller and its batch are lost.</summary>
     public static Payment ToPayment(this PaymentNote note, WalletAccount account, AssetUnit asset, AssetUnit coin) =>
@@ -113,6 +113,8 @@ internal static class PaymentNotes
         return payment with
         {
             State = PaymentState.Sent,
+            Nonce = payment.Nonce ?? Decisive(notes).Terms!.Nonce,
+            GivesWay = false,
             Versions = [.. payment.Versions.Where(version => version.Hash is not null), .. lost.Select(VersionOf)],
             Receipt = null,
             Moves = [],

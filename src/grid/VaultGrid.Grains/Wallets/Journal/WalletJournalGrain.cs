@@ -36,6 +36,8 @@ internal sealed partial class WalletJournalGrain(
 
     private ComparedLogs Compared => field ??= new(GrainFactory);
 
+    private SharedTurn<bool> Rereading => field ??= new(HasGoneBackAsync);
+
     private WalletHold? Alarm =>
         kept.State.Noticed is null ? null : new(kept.State.WhyHeld()) { IsAlarm = true, IsRecovered = _isRecovered };
 
@@ -104,7 +106,7 @@ internal sealed partial class WalletJournalGrain(
         if (!await starting.EndsWithinAsync(Patience, time, cancellationToken))
             return Comparing;
         await starting;
-        if (rereads && await HasGoneBackAsync(cancellationToken))
+        if (rereads && await Rereading.AskAsync().WaitAsync(cancellationToken))
             return Comparing;
         KeepRecovering();
         return Alarm;
@@ -155,10 +157,10 @@ internal sealed partial class WalletJournalGrain(
     }
 
     // Under running silos, as in a failover to a replica that lags. The next activation reads its record and the logs anew.
-    private async Task<bool> HasGoneBackAsync(CancellationToken cancellationToken)
+    private async Task<bool> HasGoneBackAsync()
     {
         var isKept = _newest is { } note
-            ? await IsStoredAsync([note], cancellationToken)
+            ? await IsStoredAsync([note], CancellationToken.None)
             : await _changes.TakeAsync(async () => (await kept.ReadAsync(CancellationToken.None))?.Mark == _mark);
         if (!isKept)
             DeactivateOnIdle();

@@ -1,10 +1,19 @@
+using VaultGrid.Chain;
+using VaultGrid.Crypto.Ethereum;
+
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>All that differs between sweeping balances and sweeping coins, for one step of a pass.</summary>
 internal interface ISweepChain
 {
-    /// <summary>Groups queued deposits into those that one sweep each would take, in the queue's order. Asks for no balances.</summary>
-    Task<Outcome<IReadOnlyList<SweepCandidate>>> GroupAsync(IReadOnlyList<Movement> queued, CancellationToken cancellationToken);
+    /// <summary>The least amount of each swept asset that is worth a sweep at today's fees. Less is dust.</summary>
+    Task<Outcome<Dictionary<Asset, UInt256>>> BarsAsync(CancellationToken cancellationToken);
+
+    /// <summary>The same for all deposits that count together against their asset's bar.</summary>
+    string PileOf(Movement deposit);
+
+    /// <summary>Groups deposits that are no dust into those that one sweep each would take, in their order. Asks for no balances.</summary>
+    Task<IReadOnlyList<SweepCandidate>> GroupAsync(IReadOnlyList<Movement> queued, CancellationToken cancellationToken);
 
     /// <summary>Completes a sweep that is about to begin; null where the chain shows that it isn't worth it.</summary>
     Task<Sweep?> OpenAsync(Sweep sweep, Movement first, CancellationToken cancellationToken);

@@ -1,3 +1,5 @@
+using VaultGrid.Crypto.Ethereum;
+
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>Sweeps, and the queue of final deposits that belong to none.</summary>
@@ -9,8 +11,25 @@ public interface ISweepStore
     /// <summary>Stores a sweep's change, unless it has ended. One that fails gives its deposits back to the queue.</summary>
     Task ChangeAsync(Sweep sweep);
 
-    /// <summary>The queue's deposits after a place, in order of address and then of number.</summary>
-    Task<IReadOnlyList<Movement>> ListQueuedAsync(string account, QueuePlace after, int limit, CancellationToken cancellationToken);
+    /// <summary>
+    /// The queue's deposits after a place, in order of address and then of number. It leaves out an address that has only dust and other
+    /// assets.
+    /// </summary>
+    /// <param name="account">The account.</param>
+    /// <param name="bars">By the contract of each swept asset, the least that is no dust. The coin's contract is the empty text.</param>
+    /// <param name="after">The place.</param>
+    /// <param name="limit">The most deposits.</param>
+    /// <param name="cancellationToken">Gives up waiting.</param>
+    Task<IReadOnlyList<Movement>> ListQueuedAsync(
+        string account,
+        IReadOnlyDictionary<string, UInt256> bars,
+        QueuePlace after,
+        int limit,
+        CancellationToken cancellationToken
+    );
+
+    /// <summary>Notes deposits as dust, each with the sum of those that a sweep would take with it.</summary>
+    Task NoteDustAsync(IReadOnlyList<(string Deposit, UInt256 Pile)> dust);
 
     /// <summary>The deposits of a sweep.</summary>
     Task<IReadOnlyList<Movement>> ListDepositsAsync(Sweep sweep, CancellationToken cancellationToken);

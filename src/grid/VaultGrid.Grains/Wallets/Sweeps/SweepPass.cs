@@ -1,3 +1,5 @@
+using VaultGrid.Crypto.Ethereum;
+
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
@@ -25,11 +27,17 @@ internal sealed class SweepPass(SweepTerms terms, ISweepChain chain, SweepPaymen
         // The number before the queue: where another activation takes deposits meanwhile, it has taken the next number too.
         var number = await store.ListAsync(Account, long.MaxValue, 1, cancellationToken) is [var newest] ? newest.Number : 0;
         var underWay = (await store.ListUnderWayAsync(Account, cancellationToken)).ToList();
-        var (queued, next) = await PageAsync(cancellationToken);
+        var priced = await chain.BarsAsync(cancellationToken);
+        var bars = (priced.Refusal is null ? priced.Value : terms.Thresholds).ToDictionary(
+            bar => bar.Key.ContractAddress ?? "",
+            bar => bar.Value
+        );
+        var (queued, next) = await PageAsync(bars, cancellationToken);
         if (queued.Count == 0 || underWay.Count >= MostUnderWay)
             return new WalletPage<SweepReport>([]);
-        if (!(await chain.GroupAsync(queued, cancellationToken)).Is(out var candidates, out var refusal))
+        if (priced.Refusal is { } refusal)
             return refusal;
+        var candidates = await chain.GroupAsync(await WithoutDustAsync(queued, bars), cancellationToken);
 
         var begun = new List<Sweep>();
         foreach (var candidate in candidates)
@@ -55,13 +63,27 @@ internal sealed class SweepPass(SweepTerms terms, ISweepChain chain, SweepPaymen
     }
 
     // A page ends with a whole address. One that fills it goes on in the next, or anybody could hide its deposits behind dust.
-    private async Task<(IReadOnlyList<Movement> Queued, string? Next)> PageAsync(CancellationToken cancellationToken)
+    private async Task<(IReadOnlyList<Movement> Queued, string? Next)> PageAsync(
+        Dictionary<string, UInt256> bars,
+        CancellationToken cancellationToken
+    )
     {
-        var queued = await store.ListQueuedAsync(Account, QueuePlace.Of(terms.Order.After), PageLength, cancellationToken);
+        var queued = await store.ListQueuedAsync(Account, bars, QueuePlace.Of(terms.Order.After), PageLength, cancellationToken);
         if (queued.Count < PageLength)
             return (queued, null);
         var whole = queued.TakeWhile(deposit => deposit.Address != queued[^1].Address).ToList();
         return whole.Count == 0 ? (queued, QueuePlace.CursorAfter(queued[^1])) : (whole, whole[^1].Address);
+    }
+
+    // No later pass reads dust, until its address gets another deposit or its bar falls to it.
+    private async Task<List<Movement>> WithoutDustAsync(IReadOnlyList<Movement> queued, Dictionary<string, UInt256> bars)
+    {
+        var swept = queued.Where(deposit => bars.ContainsKey(deposit.Asset.Contract ?? "")).ToList();
+        var piles = swept.GroupBy(chain.PileOf, deposit => deposit.Amount).ToDictionary(pile => pile.Key, pile => pile.Total());
+        var isDust = swept.ToLookup(deposit => piles[chain.PileOf(deposit)] < bars[deposit.Asset.Contract ?? ""]);
+        if (isDust[true].Any())
+            await store.NoteDustAsync([.. isDust[true].Select(deposit => (deposit.Id, piles[chain.PileOf(deposit)]))]);
+        return [.. isDust[false]];
     }
 
     private async Task<Sweep?> OpenAsync(SweepCandidate candidate, long number, CancellationToken cancellationToken)

@@ -48,8 +48,10 @@ internal sealed record SweepTerms(OrderSweeps Order, WalletAccount Account, stri
     /// <summary>The asset of a deposit, unless the order leaves it where it is.</summary>
     public Asset? AssetOf(AssetUnit unit) => Thresholds.Keys.FirstOrDefault(asset => asset.ContractAddress == unit.Contract);
 
-    /// <summary>True where an amount of the coin is worth a fee.</summary>
-    public bool IsWorth(UInt256 amount, UInt256 fee) => amount >= fee.Times((ulong)(Order.FeeMultiple ?? UsualFeeMultiple));
+    /// <summary>The least amount of the coin that is worth a fee.</summary>
+    public UInt256 WorthOf(UInt256 fee) => fee.Times((ulong)(Order.FeeMultiple ?? UsualFeeMultiple));
+
+    public bool IsWorth(UInt256 amount, UInt256 fee) => amount >= WorthOf(fee);
 
     private static string? Fault(OrderSweeps order, WalletAccount account, WalletAccount? gas, ChainLink chain)
     {

@@ -33,6 +33,7 @@ internal static class RequestOperations
         Summary = "Files, approves and executes in one call.",
         Route = IdempotentPost("/requests/execute-approved", Body<ApprovedSubmission>()),
         Needs = body => new OnRequest(Right.File | Right.Execute, body.Request, OrSeeResult: true),
+        PaymentStep = PaymentStep.Call,
         Call = (grid, body, cancel) => grid.ExecuteApprovedAsync(new(body.Request, body.Document), body.Approvals, cancel),
     };
 

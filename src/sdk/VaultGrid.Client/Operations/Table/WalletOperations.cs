@@ -90,6 +90,7 @@ internal static class WalletOperations
         Summary = "Orders a payment, which goes on by itself once its request is approved. The same id is paid once.",
         Route = IdempotentPost("/wallet/accounts/{account}/payments", Ids.Account.And(Body<PaymentOrder>())),
         Needs = call => new OnAccount(Pay, call.Account),
+        PaymentStep = PaymentStep.Order,
         Call = (grid, call, cancel) => grid.Wallet.SendAsync(call.Account, call.Body, cancel),
     };
 
@@ -117,6 +118,7 @@ internal static class WalletOperations
             Ids.Account.And(Ids.Payment, Body<SignedPayment>())
         ),
         Needs = call => new OnAccount(Pay, call.Account),
+        PaymentStep = PaymentStep.End,
         Call = (grid, call, cancel) => grid.Wallet.SubmitSignedAsync(call.Account, call.Payment, call.Body, cancel),
     };
 
@@ -141,6 +143,7 @@ internal static class WalletOperations
             Ids.Account.And(Ids.Payment, Body<ReplacementOrder>())
         ),
         Needs = call => new OnAccount(Pay, call.Account),
+        PaymentStep = PaymentStep.End,
         Call = (grid, call, cancel) => grid.Wallet.CancelAsync(call.Account, call.Payment, call.Body, cancel),
     };
 

@@ -8,10 +8,14 @@ public sealed partial class OrderVerifier
         string account,
         PaymentOrder order,
         CancellationToken cancellationToken
-    ) =>
-        (await Wallet.SendAsync(account, order, cancellationToken).ConfigureAwait(false)).Is(out var payment, out var refusal)
+    )
+    {
+        ArgumentNullException.ThrowIfNull(order);
+        order = order with { GivesWay = order.GivesWay ?? true };
+        return (await Wallet.SendAsync(account, order, cancellationToken).ConfigureAwait(false)).Is(out var payment, out var refusal)
             ? await VerifyAsync(account, order, payment, cancellationToken).ConfigureAwait(false)
             : refusal;
+    }
 
     /// <summary>The same for an order that was sent in another way.</summary>
     public async Task<Outcome<VerifiedOrder<PaymentStatus>>> VerifyAsync(

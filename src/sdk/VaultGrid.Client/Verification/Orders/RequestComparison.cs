@@ -48,7 +48,14 @@ internal sealed class RequestComparison(WalletAccountStatus account, KeyPolicy? 
             SigningSubject.EthereumTransaction inline when account.ExtendedPublicKey is null => OfTransaction(
                 inline.Unsigned,
                 wanted,
-                terms
+                // Its keepers sign it with one nonce, whichever that is.
+                request.Keepers
+                    is null
+                    ? terms
+                    : terms with
+                    {
+                        Nonce = null,
+                    }
             ),
             SigningSubject.Document { Algorithm: SigningAlgorithm.BitcoinTransaction } named
                 when named.Hash == Hash256.Sha256(document.Span) && IsAccount(named) => OfTransaction(document, wanted, terms),

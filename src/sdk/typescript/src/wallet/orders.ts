@@ -53,6 +53,7 @@ export class Orders {
     ) {}
 
     async send(account: string, order: api.PaymentOrder): Promise<Compared<api.PaymentStatus>> {
+        order = { ...order, givesWay: order.givesWay ?? true };
         const payment = await this.rest.post<api.PaymentStatus>(route`/wallet/accounts/${account}/payments`, order);
         const isFirst = payment.state === 'unsigned';
 

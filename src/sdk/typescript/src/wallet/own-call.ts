@@ -12,13 +12,22 @@ const targetIsKey = 1;
 // The answer has no secret, so nobody ever opens anything with this key.
 const answerKey = createECDH('prime256v1').generateKeys();
 
-export function ownCall(identity: Identity, { status, key, extended, scriptType }: StatedAccount, transaction: Buffer): Buffer {
+/** The lower nonces that the call lets the wallet use up by transfers of nothing, each for at most `fee` wei. */
+export interface Gaps {
+    nonces: number[];
+    fee: bigint;
+    until: Date;
+}
+
+export function ownCall(identity: Identity, account: StatedAccount, transaction: Buffer, gaps?: Gaps): Buffer {
+    const { status, key, extended, scriptType } = account;
     const parameters = Buffer.concat([
-        u8(2),
+        u8(gaps ? 4 : 2),
         text(scriptType ? 'bitcoin-transaction' : 'ethereum-transaction'),
         text(status.path),
         sha256(transaction),
         bytes(scriptType ? extended.bytes : Buffer.alloc(0)),
+        ...(gaps ? membersOf(gaps) : []),
     ]);
     const clusters = key.clusters.map((cluster) => u32(Number(cluster)));
     const body = Buffer.concat([
@@ -34,4 +43,8 @@ export function ownCall(identity: Identity, { status, key, extended, scriptType 
     ]);
     const signature = signStatement(identity.key, tagged('call', body));
     return tagged('call-document', bytes(body), bytes(identity.certificate.raw), bytes(signature), bytes(parameters));
+}
+
+function membersOf({ nonces, fee, until }: Gaps): Buffer[] {
+    return [list(nonces.map(u64)), Buffer.from(fee.toString(16).padStart(64, '0'), 'hex'), u64(Math.floor(until.getTime() / 1000))];
 }

@@ -6,11 +6,11 @@ import { hasCode } from '../errors.js';
 import { type Rest, route } from '../rest.js';
 import type { Identity } from '../tls/identity.js';
 import type { StatedAccount } from '../verification/accounts.js';
-import { ownCall } from './own-call.js';
-import { checkPayment } from './payment-check.js';
+import { type Gaps, ownCall } from './own-call.js';
+import { checkPayment, gapsOf } from './payment-check.js';
 import { policyOf } from './policy.js';
 
-// Later payments wait for one that is not signed: a caller that dies halfway holds them up this long.
+// By so short a life the wallet knows an order that is to be signed at once. It frees one that holds later payments up.
 const life = 10 * 60_000;
 
 /** Pays from one account without people. It knows the tokens that the key's policy had when it was opened. */
@@ -33,6 +33,7 @@ export class Payer {
      */
     async pay(order: PaymentOrder): Promise<PaymentStatus> {
         const { name } = this.account.status;
+        order = { ...order, fillGaps: order.fillGaps ?? true };
         const expires = order.expires ?? new Date(Date.now() + life).toISOString();
         const payment = await this.rest.post<PaymentStatus>(route`/wallet/accounts/${name}/payments`, {
             ...order,
@@ -58,18 +59,20 @@ export class Payer {
     private async checkAndSign(payment: PaymentStatus, order: PaymentOrder | undefined): Promise<PaymentStatus> {
         if (!payment.unsigned) return payment;
         checkPayment(this.account, payment, order, this.tokens);
-        const signed = await this.call(payment.unsigned).catch(async (error: unknown) => {
+        const gaps = order?.fillGaps ? gapsOf(payment, order) : undefined;
+        const { request, signed } = await this.call(payment.unsigned, gaps).catch(async (error: unknown) => {
             // An enclave that has just started takes no call from before its start.
             if (!hasCode(error, 'enclave.busy', 'call.expired')) throw error;
             await sleep(1000);
-            return this.call(payment.unsigned!);
+            return this.call(payment.unsigned!, gaps);
         });
         const transaction = signed.signedBitcoin?.transaction ?? signed.signature?.rawTransaction ?? '0x';
-        return this.rest.post(route`/wallet/accounts/${this.account.status.name}/payments/${payment.id}/signature`, { transaction });
+        const path = route`/wallet/accounts/${this.account.status.name}/payments/${payment.id}/signature`;
+        return this.rest.post(path, gaps ? { transaction, call: request } : { transaction });
     }
 
-    private call(document: string): Promise<RequestStatus> {
-        const request = toHex(ownCall(this.identity, this.account, fromHex(document)));
-        return this.rest.post('/requests/execute-approved', { request, document, approvals: [] });
+    private async call(document: string, gaps: Gaps | undefined): Promise<{ request: string; signed: RequestStatus }> {
+        const request = toHex(ownCall(this.identity, this.account, fromHex(document), gaps));
+        return { request, signed: await this.rest.post('/requests/execute-approved', { request, document, approvals: [] }) };
     }
 }

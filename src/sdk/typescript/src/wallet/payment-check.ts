@@ -7,6 +7,7 @@ import { isCalled, type Token } from '../chains/tokens.js';
 import { fromHex } from '../encoding/bytes.js';
 import { failClosed, VaultGridError } from '../errors.js';
 import type { StatedAccount } from '../verification/accounts.js';
+import type { Gaps } from './own-call.js';
 
 const etherDecimals = 18;
 const bitcoinDecimals = 8;
@@ -148,3 +149,10 @@ function unitsOf(amount: string, decimals: number): bigint {
 
 const another = (how: string): Error =>
     new VaultGridError('wallet.signature', `the wallet built another transaction than was ordered: ${how}`);
+
+/** The gaps that the silo offers, with no more for each than the payment's fee ceiling. */
+export function gapsOf({ gaps, feeCeiling }: PaymentStatus, order: PaymentOrder): Gaps | undefined {
+    if (!gaps) return undefined;
+    const [fee, ceiling] = [unitsOf(gaps.fee, etherDecimals), unitsOf(order.feeCeiling ?? feeCeiling, etherDecimals)];
+    return { nonces: gaps.nonces, fee: fee < ceiling ? fee : ceiling, until: new Date(gaps.until) };
+}

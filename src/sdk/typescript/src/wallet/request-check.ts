@@ -24,6 +24,7 @@ export interface SignRequest {
     items?: string;
     feeCeiling?: string;
     gaps?: string[];
+    keepers?: string[];
 }
 
 /** What an order permits beside its transfers. */
@@ -63,6 +64,9 @@ export class RequestCheck {
         if (request.key !== key.hash || request.path !== status.path)
             throw unverified(`it pays from another account than '${status.name}'`);
         if (request.gaps && !terms.mayFillGaps) throw unverified('its approvals would also fill gaps, which was not ordered');
+
+        // Its keepers sign it with one nonce, whichever that is.
+        if (request.keepers) terms = { ...terms, nonce: undefined };
         if (request.algorithm !== (scriptType ? 'bitcoin-transaction' : 'ethereum-transaction')) throw otherSubject();
         if (scriptType) {
             // The account's key tells which outputs are change.

@@ -1,6 +1,7 @@
 using VaultGrid.Chain;
 using VaultGrid.Chain.Bitcoin;
 using VaultGrid.Crypto.Bitcoin;
+using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Grains.Wallets;
 
@@ -25,16 +26,22 @@ internal sealed class BitcoinSweeps(
     // The virtual size of a nested segwit input, the largest that the wallet's accounts have.
     private const int InputSize = 91;
 
-    public async Task<Outcome<IReadOnlyList<SweepCandidate>>> GroupAsync(
-        IReadOnlyList<Movement> queued,
-        CancellationToken cancellationToken
-    )
-    {
-        if (!(await chain.FeeRateAsync(cancellationToken: cancellationToken)).Is(out var rate, out var refusal))
-            return refusal;
+    // The order's threshold is for the sum of a sweep. Each coin has to be worth its own input.
+    public async Task<Outcome<Dictionary<Asset, UInt256>>> BarsAsync(CancellationToken cancellationToken) =>
+        (await chain.FeeRateAsync(cancellationToken: cancellationToken)).Then<Dictionary<Asset, UInt256>>(rate => new Dictionary<
+            Asset,
+            UInt256
+        >
+        {
+            [coin] = terms.WorthOf(rate.For(InputSize)),
+        });
 
+    public string PileOf(Movement deposit) => deposit.Id;
+
+    public async Task<IReadOnlyList<SweepCandidate>> GroupAsync(IReadOnlyList<Movement> queued, CancellationToken cancellationToken)
+    {
         var (groups, room) = (new List<List<Movement>>(), 0);
-        foreach (var deposit in queued.Where(deposit => IsWorth(deposit, rate)))
+        foreach (var deposit in queued)
         {
             if (await CoinOfAsync(deposit, cancellationToken) is not { } found || BytesOf(found) > MostBytes)
                 continue;

@@ -15,16 +15,17 @@ internal sealed partial class EvmAccount
     {
         if (!(await MinedAsync(cancellationToken)).Is(out var mined, out var refusal))
             return refusal;
-        var outdated = _spentAt.Keys.Where(nonce => nonce >= mined || ledger.UnderWay.All(payment => payment.Nonce != nonce));
+        var outdated = _spentAt.Keys.Where(nonce => nonce >= mined || ledger.Open.All(payment => payment.Nonce != nonce));
         foreach (var nonce in outdated.ToList())
             _spentAt.Remove(nonce);
 
         // Where none of its own payments comes next, another account of the address may have that nonce.
-        var signed = ledger.UnderWay.Where(payment => payment.Nonce >= mined && payment.CanBeSent());
+        var signed = ledger.Open.Where(payment => payment.Nonce >= mined && payment.CanBeSent());
         if (signed.Min(payment => payment.Nonce) > mined && ledger.Siblings.Exist)
             await ledger.Siblings.RefreshAsync();
-        var next = ledger.Holding().FirstOrDefault(payment => payment.Nonce == mined && payment.CanBeSent());
-        return new Func<Payment, Task<Sighting?>>(async payment => await FindAsync(payment, mined, next, cancellationToken));
+        var next = ledger.HoldingFrom(mined).FirstOrDefault(payment => payment.Nonce == mined && payment.CanBeSent());
+        var look = new Look(mined, next, new(link.Watch.FinalHeightAsync), chain.ReadReceipts(cancellationToken));
+        return new Func<Payment, Task<Sighting?>>(async payment => await FindAsync(payment, look, cancellationToken));
     }
 
     public async Task<Refusal?> FindUnexplainedAsync(CancellationToken cancellationToken)
@@ -40,18 +41,19 @@ internal sealed partial class EvmAccount
             );
     }
 
-    private async Task<Sighting> FindAsync(Payment payment, ulong mined, Payment? next, CancellationToken cancellationToken)
+    private async Task<Sighting> FindAsync(Payment payment, Look look, CancellationToken cancellationToken)
     {
+        var mined = look.Mined;
         if (payment.Receipt is null && payment.Nonce >= Math.Max(mined, _refusedBelow))
-            return await WaitingAsync(payment, next);
+            return await WaitingAsync(payment, look.Next);
         if (payment.LastSigned() is null)
             return payment.Nonce < mined ? new Sighting.Spent() : new Sighting.Nowhere();
 
         // Before the receipts: a block that is on the chain after its height became final stays there.
-        var final = await link.Watch.FinalHeightAsync();
+        var final = await look.Final.Value;
         foreach (var version in payment.Versions.Where(version => version.Hash is not null).Reverse())
         {
-            if (!(await chain.ReceiptAsync(Hash256.Parse(version.Hash!), cancellationToken)).Is(out var status, out var refusal))
+            if (!(await look.ReceiptAsync(Hash256.Parse(version.Hash!))).Is(out var status, out var refusal))
                 return new Sighting.Unanswered(refusal);
             if (status.Receipt is { } receipt)
             {
@@ -148,4 +150,12 @@ internal sealed partial class EvmAccount
             ? null
             : $"the token's events show that {EtherAmount.Scale(paid, payment.Asset.Decimals)} {payment.Asset.Symbol} arrived";
     }
+
+    // What all payments of one look share. Next is the one that the chain must take first.
+    private sealed record Look(
+        ulong Mined,
+        Payment? Next,
+        Lazy<Task<Outcome<ulong>>> Final,
+        Func<Hash256, Task<Outcome<EvmStatus>>> ReceiptAsync
+    );
 }

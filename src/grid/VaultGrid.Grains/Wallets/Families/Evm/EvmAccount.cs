@@ -8,7 +8,7 @@ namespace VaultGrid.Grains.Wallets;
 /// An address on an EVM chain. There is no counter that could run ahead: a payment takes the lowest nonce that neither the chain nor a
 /// payment under way has.
 /// </summary>
-internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLedger ledger) : INonceAccount
+internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLedger ledger, TimeProvider time) : INonceAccount
 {
     private readonly EthereumAddress _address = EthereumAddress.Parse(ledger.Account.Address).Value;
 
@@ -21,6 +21,8 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
     public SigningAlgorithm Algorithm => SigningAlgorithm.EthereumTransaction;
 
     public string SigningHint => "sign every field as it is given (ethers wants 'gas' as 'gasLimit')";
+
+    public ulong NextNonce => _mined;
 
     private Asset Coin => link.Coin;
 
@@ -46,16 +48,13 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
 
     public async Task<Outcome<Func<Outcome<Draft>>>> DraftAsync(Transfer transfer, CancellationToken cancellationToken)
     {
-        // The count before the balances: a payment that is mined between the two is taken off twice, never forgotten.
         var (asset, isToken) = (transfer.Asset, transfer.Asset.Contract is not null);
-        if (!(await MinedAsync(cancellationToken)).Is(out var mined, out var refusal))
+        if (transfer is { Amount: null } or { Built: not null })
+            ForgetFunds();
+        if (!(await FundsAsync(asset, cancellationToken)).Is(out var funds, out var refusal))
             return refusal;
-        if (!(await chain.BalanceAsync(_address, cancellationToken: cancellationToken)).Is(out var coins, out refusal))
-            return refusal;
-        var held = coins;
-        if (isToken && !(await chain.BalanceAsync(_address, asset, cancellationToken: cancellationToken)).Is(out held, out refusal))
-            return refusal with { Detail = $"the balance of {asset.Symbol} can't be read: {refusal.Detail}" };
 
+        var (mined, coins, held) = funds;
         var before = Unmined(mined, transfer.Caller);
         var amount = transfer.Amount ?? (isToken ? held.Minus(Promised(asset, before)) : default(UInt256?));
         if (transfer.Amount is null && amount is { IsZero: true })
@@ -86,10 +85,10 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
                 );
 
             // No cancellation can be mined behind a gap, so a mistyped nonce would hold its amount for good.
-            if (wanted is not null && nonce - mined >= WalletLimits.UnderWay)
+            if (wanted is not null && nonce - mined >= WalletLimits.Open)
                 return new Refusal(
                     RefusalCode.WalletConflict,
-                    $"nonce {wanted} is {WalletLimits.UnderWay} or more ahead of the chain, which takes {mined} next"
+                    $"nonce {wanted} is {WalletLimits.Open} or more ahead of the chain, which takes {mined} next"
                 );
 
             var authorised = transaction.AuthorisedNoncesOf(_address);
@@ -138,15 +137,20 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
             : new Draft(next.EncodeUnsigned(), fee);
     }
 
-    public async Task<Outcome<UInt256>> FillerFeeAsync(CancellationToken cancellationToken)
+    public async Task<Outcome<Func<Draft>>> PlaceAsync(Payment payment, CancellationToken cancellationToken)
     {
-        var prepared = await chain.PrepareAsync(
-            EvmCall.Transfer(_address, _address, Coin, 0),
-            _mined,
-            cancellationToken: cancellationToken
-        );
-        return prepared.Then<UInt256>(filler => filler.MostFee);
+        if (!(await MinedAsync(cancellationToken)).Is(out var mined, out var refusal))
+            return refusal;
+        var (version, transaction) = (payment.Versions[0], EthereumTransaction.DecodeUnsigned(payment.Versions[0].Transaction.Span).Value);
+        return new Func<Draft>(() =>
+        {
+            var nonce = FirstBeside(Unmined(mined, payment.Caller), mined);
+            return new Draft(transaction.WithNonce(nonce).EncodeUnsigned(), version.MaxFee, payment.Amount, nonce);
+        });
     }
+
+    public async Task<bool> MayBePooledAsync(ulong nonce, CancellationToken cancellationToken) =>
+        !(await chain.NonceAsync(_address, BlockTag.Pending, cancellationToken)).Is(out var next, out _) || next > nonce;
 
     public async Task<bool> IsUnderpricedAsync(PaymentVersion version, CancellationToken cancellationToken)
     {
@@ -163,7 +167,7 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
 
     // Only a payment of the coin can have call data.
     public bool HasCallData(Payment payment, ReadOnlySpan<byte> data) =>
-        payment.Nonce is null || payment.Asset.Contract is not null
+        payment.Asset.Contract is not null
             ? data.IsEmpty
             : EthereumTransaction.DecodeUnsigned(payment.Versions[0].Transaction.Span).Is(out var first, out _)
                 && first.Data.Span.SequenceEqual(data);
@@ -180,7 +184,7 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
             }
             : null;
 
-    public ulong? FirstUnsignedNonce() => FirstBeside(ledger.Holding().Where(payment => payment.CanBeSent()), _mined);
+    public ulong? FirstUnsignedNonce() => FirstBeside(ledger.HoldingFrom(_mined).Where(payment => payment.CanBeSent()), _mined);
 
     public async Task<SendAnswer> SendAsync(PaymentVersion version, CancellationToken cancellationToken)
     {
@@ -220,7 +224,7 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
         var call = transfer.Data.IsEmpty
             ? EvmCall.Transfer(_address, to, transfer.Asset, exact)
             : new EvmCall(to, transfer.Data) { From = _address, Value = exact };
-        return chain.PrepareAsync(call, nonce, cancellationToken: cancellationToken);
+        return SimulateAsync(call, cancellationToken);
     }
 
     // A payment that is in a block holds none: where it was cancelled, its further nonces are free again.
@@ -236,23 +240,6 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
         return nonce;
     }
 
-    private List<Payment> Unmined(ulong mined, string? caller) => [.. ledger.Holding(caller).Where(payment => payment.Nonce >= mined)];
-
-    private static UInt256 Promised(Asset asset, List<Payment> unmined)
-    {
-        var contract = asset.ContractAddress;
-        var amounts = unmined.Where(payment => payment.Asset.Contract == contract).Select(payment => payment.Amount).Total();
-        return contract is null
-            ? amounts.Plus(unmined.Select(payment => payment.Versions.Max(version => version.MaxFee)).Total())
-            : amounts;
-    }
-
-    private static Refusal? Lack(Asset asset, UInt256 needed, UInt256 held, List<Payment> unmined)
-    {
-        var promised = Promised(asset, unmined);
-        if (held.Minus(promised) >= needed)
-            return null;
-        var taken = promised.IsZero ? "" : $", of which payments under way take {asset.Words(promised)}";
-        return new Refusal(RefusalCode.ChainFunds, $"the payment takes {asset.Words(needed)}; the account has {asset.Words(held)}{taken}");
-    }
+    private List<Payment> Unmined(ulong mined, string? caller) =>
+        [.. ledger.HoldingFrom(mined, caller), .. ledger.Open.Where(payment => payment.GivesWay)];
 }

@@ -9,12 +9,13 @@ namespace VaultGrid.Grains.Wallets;
 internal sealed class EvmLink : ChainLink, IBalanceHistory
 {
     private readonly EvmChain _client;
+    private readonly TimeProvider _time;
     private readonly Recent<Outcome<GasPrice>> _baseFee;
 
     public EvmLink(string name, ChainSettings settings, TimeProvider time)
         : base(name, settings, time)
     {
-        _client = new(settings, time);
+        (_client, _time) = (new(settings, time), time);
         _baseFee = new(() => _client.BaseFeeAsync(), PollInterval, time);
     }
 
@@ -81,7 +82,7 @@ internal sealed class EvmLink : ChainLink, IBalanceHistory
         CancellationToken cancellationToken
     ) => new EvmHoldings(_client, depositAddresses.Prepend(account.Address), assets).SumAsync(blocks, cancellationToken);
 
-    public override IChainAccount Open(AccountLedger ledger) => new EvmAccount(_client, this, ledger);
+    public override IChainAccount Open(AccountLedger ledger) => new EvmAccount(_client, this, ledger, _time);
 
     public override Outcome<Transfer> WithBuilt(Transfer transfer, OrderPayment order, WalletAccount account) =>
         BuiltTransaction.AddTo(transfer, order, account);

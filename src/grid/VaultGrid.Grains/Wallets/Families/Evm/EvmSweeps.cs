@@ -22,26 +22,26 @@ internal sealed class EvmSweeps(
 
     private EthereumAddress Payee => AddressOf(terms.To);
 
-    // Tokens come first, since the coin at their address can pay their fee.
-    public async Task<Outcome<IReadOnlyList<SweepCandidate>>> GroupAsync(
-        IReadOnlyList<Movement> queued,
-        CancellationToken cancellationToken
-    )
+    public async Task<Outcome<Dictionary<Asset, UInt256>>> BarsAsync(CancellationToken cancellationToken)
     {
         if (!(await chain.FeesAsync(cancellationToken: cancellationToken)).Is(out var fees, out var refusal))
             return refusal;
-        var leastFee = fees.MaxFee.Times(new Gas(TransferGas));
-        List<SweepCandidate> candidates =
-        [
-            .. from atAddress in queued.GroupBy(deposit => deposit.Address)
-            from same in atAddress.GroupBy(deposit => deposit.Asset.Contract).OrderBy(same => same.Key is null)
-            let asset = terms.AssetOf(same.First().Asset)
-            let sum = same.Select(deposit => deposit.Amount).Total()
-            where asset is not null && sum >= terms.Thresholds[asset] && (same.Key is not null || terms.IsWorth(sum, leastFee))
-            select new SweepCandidate($"{atAddress.Key} {same.Key}", [.. same]),
-        ];
-        return candidates;
+        var worth = terms.WorthOf(fees.MaxFee.Times(new Gas(TransferGas)));
+        return terms.Thresholds.ToDictionary(
+            least => least.Key,
+            least => least.Key.Contract is null && worth > least.Value ? worth : least.Value
+        );
     }
+
+    public string PileOf(Movement deposit) => $"{deposit.Address} {deposit.Asset.Contract}";
+
+    // Tokens come first, since the coin at their address can pay their fee.
+    public Task<IReadOnlyList<SweepCandidate>> GroupAsync(IReadOnlyList<Movement> queued, CancellationToken cancellationToken) =>
+        Task.FromResult<IReadOnlyList<SweepCandidate>>([
+            .. from atAddress in queued.GroupBy(deposit => deposit.Address)
+            from pile in atAddress.GroupBy(PileOf).OrderBy(pile => pile.First().Asset.Contract is null)
+            select new SweepCandidate(pile.Key, [.. pile]),
+        ]);
 
     public async Task<Sweep?> OpenAsync(Sweep sweep, Movement first, CancellationToken cancellationToken)
     {

@@ -3,8 +3,8 @@ import { optional, post } from '../api.js';
 import { input } from '../ui/controls.js';
 import { accountPath, paymentOf } from './accounts.js';
 
-// An earlier payment that is rejected or expires then blocks this one no more.
-const TERMS = { fillGaps: true };
+// An earlier payment that is rejected or expires then blocks this one no more, and this one blocks no own call while it waits.
+const TERMS = { fillGaps: true, givesWay: true };
 
 // Each order has an entry of its own, since several tabs may pay from one account.
 const keyOf = (account, id) => `unanswered order ${account.name}/${id}`;

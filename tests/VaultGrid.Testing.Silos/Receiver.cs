@@ -5,17 +5,19 @@ using System.Security.Cryptography.X509Certificates;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
+using VaultGrid.Client;
+using VaultGrid.Crypto;
 
-namespace VaultGrid.Grains.Tests.Events;
+namespace VaultGrid.Testing;
 
 /// <summary>A delivery as it arrived.</summary>
-internal sealed record Posted(string Id, string Timestamp, string Signature, byte[] Body)
+public sealed record Posted(string Id, string Timestamp, string Signature, byte[] Body)
 {
     public Outcome<GridEvent> VerifiedBy(string? secret) => new WebhookVerifier(secret!).Verify(Id, Timestamp, Signature, Body);
 }
 
 /// <summary>An HTTPS server on the loopback, with a path for each webhook.</summary>
-internal sealed class Receiver : IAsyncDisposable
+public sealed class Receiver : IAsyncDisposable
 {
     private readonly ConcurrentDictionary<string, Inbox> _inboxes = new();
     private readonly X509Certificate2 _certificate = SelfSigned();
@@ -66,7 +68,7 @@ internal sealed class Receiver : IAsyncDisposable
     }
 
     /// <summary>One path.</summary>
-    internal sealed class Inbox(string url)
+    public sealed class Inbox(string url)
     {
         public string Url => url;
 
@@ -76,11 +78,5 @@ internal sealed class Receiver : IAsyncDisposable
         public Func<Posted, HttpContext, Task<int>> Answer { get; set; } = (_, _) => Task.FromResult(204);
 
         public void Answers(int status) => Answer = (_, _) => Task.FromResult(status);
-
-        public async Task<Posted[]> UntilAsync(int count)
-        {
-            await Wait.UntilAsync($"{count} deliveries", () => All.Count >= count);
-            return [.. All];
-        }
     }
 }

@@ -1,0 +1,117 @@
+using VaultGrid.Grains.Approvals;
+using VaultGrid.Model.Json;
+
+namespace VaultGrid.Grains.Wallets;
+
+/// <content>Payments that get their nonce only with their approvals.</content>
+internal sealed partial class PaymentSigning
+{
+    // Each keeper counts from when it was asked, in whole seconds of its own clock.
+    private static readonly TimeSpan DelayMargin = TimeSpan.FromSeconds(5);
+
+    /// <summary>Withdraws the transfer of nothing that waits for a gap's nonce, where a payment is about to take that instead.</summary>
+    public async Task MakeRoomAsync(string id, Func<Payment, bool> isWanted, CancellationToken cancellationToken)
+    {
+        if (
+            ledger.Open.FirstOrDefault(payment => payment is { Order: null, State: PaymentState.AwaitsSignature }) is { } filler
+            && isWanted(filler)
+        )
+            await WithdrawAsync(filler, $"payment {id} takes its nonce", cancellationToken);
+    }
+
+    // The request whose approvals are to sign its first transaction with another nonce; null for any other payment.
+    private static RequestId? MovedFrom(Payment payment) => payment is { Order: not null, Versions: [var first] } ? first.ApprovedIn : null;
+
+    // Somebody else has had it signed with another nonce, or its keepers can't rule that out.
+    private static bool IsKeptOtherwise(Refused? refused, PaymentVersion version) =>
+        refused?.ToRefusal().Code == RefusalCode.RequestConflict && RequestOf(version).Keepers is not null;
+
+    // It takes no nonce that it could not use at once: later payments would wait behind it.
+    private async Task<Outcome<Payment>> PlaceAsync(
+        Payment payment,
+        ImmutableArray<GivenApproval> approvals,
+        TimeSpan delay,
+        CancellationToken cancellationToken
+    )
+    {
+        var version = payment.Versions[0];
+        if (await WalletKeepers.MissingAsync(desk.Grains, RequestOf(version), cancellationToken) is [_, ..] missing)
+        {
+            return new Refusal(
+                RefusalCode.GridUnavailable,
+                $"it is approved, and waits for its keeper {string.Join(" and ", missing)}: bring that back, or cancel it and order it anew"
+            );
+        }
+
+        if (delay > TimeSpan.Zero && payment.DelayEnds is null)
+        {
+            if (!(await BeginDelayAsync(payment, approvals, delay, cancellationToken)).Is(out var begun, out var unbegun))
+                return unbegun;
+            payment = begun;
+        }
+
+        if (delay > TimeSpan.Zero && desk.Time.GetUtcNow() < payment.DelayEnds)
+            return new Refusal(
+                RefusalCode.PolicyWaiting,
+                $"it is approved, and its permit has it wait until {UtcTime.Format(payment.DelayEnds.Value)}"
+            );
+
+        await ledger.Siblings.RefreshAsync();
+        if (!(await ((INonceAccount)onChain).PlaceAsync(payment, cancellationToken)).Is(out var place, out var refusal))
+            return refusal;
+        await MakeRoomAsync(payment.Id, _ => true, cancellationToken);
+        return await ledger.ChangeAsync(payment.Id, current => current.GivesWay ? Placed(current, place()) : current);
+    }
+
+    // The keepers' delay runs from their first refusal. The end is stored before, so they are never asked like this once it is over.
+    private async Task<Outcome<Payment>> BeginDelayAsync(
+        Payment payment,
+        ImmutableArray<GivenApproval> approvals,
+        TimeSpan delay,
+        CancellationToken cancellationToken
+    )
+    {
+        await SetEndAsync(desk.Time.GetUtcNow() + delay);
+        var same = PaymentTerms.Under(payment.Versions[0], payment.Versions[0]);
+        var (grain, submission) = (desk.GrainOf(same.RequestId!.Value), SubmissionOf(payment, same));
+        var refusal = (await grain.ExecuteApprovedAsync(new ExecuteRequest(submission, approvals), cancellationToken)).Refusal?.ToRefusal();
+        if (refusal?.Code.IsRetriable() is true && refusal.Code != RefusalCode.PolicyWaiting)
+        {
+            await SetEndAsync(null);
+            return refusal;
+        }
+
+        return await SetEndAsync(
+            desk.Time.GetUtcNow() + (refusal?.Code == RefusalCode.PolicyWaiting ? delay + DelayMargin : TimeSpan.Zero)
+        );
+
+        Task<Payment> SetEndAsync(DateTimeOffset? end) => ledger.ChangeAsync(payment.Id, current => current with { DelayEnds = end });
+    }
+
+    private static Payment Placed(Payment payment, Draft draft)
+    {
+        var version = payment.Versions[0];
+        if (!PublicBytes.Equal(draft.Transaction.Span, version.Transaction.Span))
+            version = PaymentTerms.Under(version, version with { Transaction = draft.Transaction });
+        return payment with { GivesWay = false, Nonce = draft.Nonce, Versions = [version] };
+    }
+
+    // As a batch's item: the approvals, and a rejection, are those of the request that people saw.
+    private async Task<Payment> SignMovedAsync(Payment payment, RequestId approved, CancellationToken cancellationToken)
+    {
+        var record = await desk.FindAsync(approved, cancellationToken);
+        if (record.Report?.IsRejected() is true)
+            await EndUnderAsync(payment, record.Report, cancellationToken);
+        else
+            await SignUnderAsync(payment, record.Approvals, cancellationToken);
+        return await CloseApprovedAsync((await ledger.FindAsync(payment.Id))!, cancellationToken);
+    }
+
+    // Executed now, that request ends as its payment has.
+    private async Task<Payment> CloseApprovedAsync(Payment payment, CancellationToken cancellationToken)
+    {
+        if (MovedFrom(payment) is { } approved && !payment.AwaitsApprovals())
+            await desk.GrainOf(approved).ExecuteAsync(cancellationToken);
+        return payment;
+    }
+}
