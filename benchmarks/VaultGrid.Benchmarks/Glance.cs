@@ -8,6 +8,12 @@ internal static class Glance
 
     private static readonly (string Group, string Row)[] Table =
     [
+        ("payouts", PayoutRows.Idle),
+        ("payouts", PayoutRows.Limit),
+        ("payouts", PayoutRows.Flooded),
+        ("payouts", PayoutRows.Processor),
+        ("payouts", PayoutRows.Enclaves),
+        ("payouts", PayoutRows.UnderTotal),
         ("signing", "approved B signature, 64 callers"),
         ("orleans", "approved B signature on PostgreSQL, 64 callers"),
         ("orleans", "approved B signature on PostgreSQL over REST, 64 callers"),

@@ -32,4 +32,18 @@ internal static class Callers
             }
         }
     }
+
+    /// <summary>Begins calls at a rate, whatever they are answered. Each is told when it was due.</summary>
+    public static async Task OnTimeAsync(double rate, TimeSpan duration, Func<TimeSpan, Task> call)
+    {
+        var (clock, calls) = (Stopwatch.StartNew(), new List<Task>());
+        for (var due = TimeSpan.Zero; due < duration; due = TimeSpan.FromSeconds(calls.Count / rate))
+        {
+            while (due - clock.Elapsed is { Ticks: > 0 } early)
+                await Task.Delay(early + TimeSpan.FromMilliseconds(1));
+            calls.Add(call(due));
+        }
+
+        await Task.WhenAll(calls);
+    }
 }

@@ -5,7 +5,7 @@ namespace VaultGrid.Benchmarks;
 /// <summary>Signatures in approved batches, the whole way: over REST to one silo on SQLite, with the audit log on.</summary>
 internal static class BatchRows
 {
-    public const string Name = "signatures in approved batches of 100 over REST";
+    public const string Name = "signatures in approved batches of 100, against Vault's batches";
 
     public const int Size = 100,
         InRound = 200;

@@ -59,7 +59,7 @@ internal static class OverloadRows
             new ConcurrentQueue<(ApprovedRequest Request, SignatureStatus Signature, double Took)>()
         );
         var clock = Stopwatch.StartNew();
-        await OnTimeAsync(rate, duration, async due =>
+        await Callers.OnTimeAsync(rate, duration, async due =>
         {
             if (!fresh.TryDequeue(out var request))
                 throw new BenchmarkException("the grid took twice as much as its limit");
@@ -78,25 +78,12 @@ internal static class OverloadRows
     private static async Task<double[]> WatchAsync(VaultGridClient door, TimeSpan duration, CancellationToken cancellationToken)
     {
         var (clock, took) = (Stopwatch.StartNew(), new ConcurrentQueue<double>());
-        await OnTimeAsync(50, duration, async due =>
+        await Callers.OnTimeAsync(50, duration, async due =>
         {
             if ((await door.GetGridAsync(cancellationToken)).Refusal is { } refusal)
                 throw new BenchmarkException($"a status call was refused: {refusal}");
             took.Enqueue((clock.Elapsed - due).TotalMilliseconds);
         });
         return [.. took];
-    }
-
-    private static async Task OnTimeAsync(double rate, TimeSpan duration, Func<TimeSpan, Task> call)
-    {
-        var (clock, calls) = (Stopwatch.StartNew(), new List<Task>());
-        for (var due = TimeSpan.Zero; due < duration; due = TimeSpan.FromSeconds(calls.Count / rate))
-        {
-            while (due - clock.Elapsed is { Ticks: > 0 } early)
-                await Task.Delay(early + TimeSpan.FromMilliseconds(1));
-            calls.Add(call(due));
-        }
-
-        await Task.WhenAll(calls);
     }
 }
