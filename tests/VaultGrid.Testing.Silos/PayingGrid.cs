@@ -1,13 +1,12 @@
 using System.Security.Cryptography;
 using VaultGrid.Client;
-using VaultGrid.Crypto;
 using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Model;
 using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Testing;
 
-/// <summary>The recommended set-up: a (3, 1) ECDSA key under a total, PostgreSQL, pins, a webhook, and a chain of one block a second.</summary>
+/// <summary>The recommended set-up: a (3, 1) ECDSA key under a total, PostgreSQL, pins, a webhook, and a block a second.</summary>
 public sealed class PayingGrid : IAsyncDisposable
 {
     private static readonly ClusterId Cluster = new(1);

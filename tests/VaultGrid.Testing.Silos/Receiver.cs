@@ -6,7 +6,6 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using VaultGrid.Client;
-using VaultGrid.Crypto;
 
 namespace VaultGrid.Testing;
 

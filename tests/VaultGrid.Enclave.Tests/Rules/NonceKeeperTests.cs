@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Enclave.Tests;
@@ -94,12 +95,8 @@ public sealed class NonceKeeperTests : IAsyncLifetime
     [Fact]
     public async Task Keeper_that_has_lost_its_memory_since_refuses()
     {
-        var (approved, port) = (Approve(Payment(Approved)), new CorePort(_cluster.Core(0)));
-        _ = port.Vault.Change<Done>(
-            state => new Step<Done>(state.With(state.Limits.Forgot(null, _cluster.Time.GetUtcNow())), default),
-            null
-        );
-        await _cluster.CarryAsync(0);
+        var approved = Approve(Payment(Approved));
+        await ChangeAsync(book => book.Forgot(null, _cluster.Time.GetUtcNow()));
 
         await Node.RefusesAsync(RefusalCode.RequestConflict, approved);
     }
@@ -121,6 +118,48 @@ public sealed class NonceKeeperTests : IAsyncLifetime
         Assert.IsType<Performed.Signed>(await Node.AskAsync(call));
     }
 
+    [Fact]
+    public async Task Refused_nonces_take_nothing_of_a_total()
+    {
+        const ulong Wei = EtherAmount.WeiPerEther / 100;
+        _policy = Ruled.With(_cluster.Grid.KeyPolicy("limited"), "permit transfer total 1 ETH in 1d");
+        _key = await Ruled.CreateAsync(Node, _policy);
+        var approved = Approve(Payment(Approved, Wei));
+        Assert.IsType<Performed.Signed>(await Node.AskAsync(approved));
+
+        for (var nonce = 20UL; nonce < 140; nonce++)
+            await Node.RefusesAsync(RefusalCode.RequestConflict, Instead(approved, Payment(nonce, Wei)));
+
+        Assert.IsType<Performed.Signed>(await Node.AskAsync(Approve(Payment(10, Wei))));
+    }
+
+    [Fact]
+    public async Task Nonce_that_was_dropped_while_the_clock_was_ahead_lets_no_other_in()
+    {
+        var (approved, now) = (Approve(Payment(Approved)), _cluster.Grid.In(TimeSpan.Zero));
+        await SignsAsync(approved, Payment(12));
+
+        // Any draw on a limit, and then the copy of another key.
+        await ChangeAsync(book => book.With([Entry(0, now.AddDays(9))], now.AddDays(8)).Value);
+        await ChangeAsync(book => book.Forgot(Hash256.Sha256([7]), now));
+
+        await Node.RefusesAsync(RefusalCode.RequestConflict, Instead(approved, Payment(13)));
+    }
+
+    [Fact]
+    public async Task Full_keeper_refuses_for_good_so_that_the_payment_frees_its_nonce()
+    {
+        var now = _cluster.Grid.In(TimeSpan.Zero);
+        await ChangeAsync(book =>
+            book.With(Enumerable.Range(0, LimitBook.Capacity / 2).Select(name => Entry(name, now.AddDays(1))), now).Value
+        );
+
+        await Node.RefusesAsync(RefusalCode.RequestConflict, Approve(Payment(Approved)), "keep its place");
+    }
+
+    private static KeyValuePair<Hash256, ImmutableArray<Spent>> Entry(int name, DateTimeOffset leaves) =>
+        new(Hash256.Sha256(BitConverter.GetBytes(name)), [new Spent(1, leaves)]);
+
     private static Eip1559Transaction Payment(ulong nonce, ulong wei = 1, string? to = Ruled.Client, ulong price = 100, ulong chain = 1) =>
         new()
         {
@@ -140,6 +179,12 @@ public sealed class NonceKeeperTests : IAsyncLifetime
             Request = new ReplacementDocument(approved.Request, default, Hash256.Sha256(other.EncodeUnsigned())).ToBytes(),
             Document = other.EncodeUnsigned(),
         };
+
+    private async Task ChangeAsync(Func<LimitBook, LimitBook> change)
+    {
+        _ = new CorePort(_cluster.Core(0)).Vault.Change<Done>(state => new Step<Done>(state.With(change(state.Limits)), default), null);
+        await _cluster.CarryAsync(0);
+    }
 
     private PerformCall Approve(EthereumTransaction payment, Func<NonceKeepers, NonceKeepers?>? change = null)
     {

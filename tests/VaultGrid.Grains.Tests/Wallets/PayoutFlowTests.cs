@@ -90,6 +90,19 @@ public sealed class PayoutFlowTests(PayoutFlowTests.Fixture fixture) : IClassFix
     }
 
     [Fact]
+    public async Task Client_takes_keepers_for_no_speed_up_and_for_no_order_that_keeps_its_place()
+    {
+        var large = await OrderAsync("large");
+
+        var asSpeedUp = await Orders.VerifyAsync(large with { State = Sent, Nonce = 77 }, Cancellation);
+        var asKeeping = await Orders.VerifyAsync(_account.Name, _orders[0] with { GivesWay = false, FillGaps = true }, large, Cancellation);
+
+        Assert.All([asSpeedUp, asKeeping], compared =>
+            Assert.Contains("another nonce", compared.Refusal?.Detail, StringComparison.Ordinal)
+        );
+    }
+
+    [Fact]
     public async Task Approved_payment_waits_for_its_keeper_without_holding_up_own_calls()
     {
         var large = await OrderAsync("large");
@@ -165,11 +178,13 @@ public sealed class PayoutFlowTests(PayoutFlowTests.Fixture fixture) : IClassFix
     {
         var (random, waiting) = (Seeded.New(out var seed, Soak.IsOn ? null : 51), new List<PaymentStatus>());
         TestContext.Current.TestOutputHelper!.WriteLine(seed);
-        for (var step = 0; step < Soak.Cases(100); step++)
+        var mishaps = Enumerable.Range(0, Soak.Cases(120)).Select(step => step % 12).ToArray();
+        random.Shuffle(mishaps);
+        foreach (var (step, mishap) in mishaps.Index())
         {
             var work = Task.WhenAll(PayAsync($"small-{step}"), ApproveOneAsync(random.Next(2) == 0, random.Next()));
             await Task.Delay(random.Next(60), Cancellation);
-            await MishapAsync(random.Next(12), Local.Nodes[random.Next(Local.Nodes.Count)]);
+            await MishapAsync(mishap, Local.Nodes[random.Next(Local.Nodes.Count)]);
             await work;
             if (random.Next(2) == 0)
                 waiting.Add(await OrderAsync($"large-{step}"));

@@ -39,7 +39,7 @@ internal sealed class LimbField
     public bool IsNearRadix => _modulus.L3 == ulong.MaxValue && _modulus.L2 >= ulong.MaxValue - 1;
 
     /// <summary>a + b.</summary>
-    [MethodImpl(Hot)]
+    [MethodImpl(Hot | Inline)]
     public LimbScalar Add(in LimbScalar a, in LimbScalar b)
     {
         var sum = Sum(a, b, out var carry);
@@ -47,7 +47,7 @@ internal sealed class LimbField
     }
 
     /// <summary>a − b.</summary>
-    [MethodImpl(Hot)]
+    [MethodImpl(Hot | Inline)]
     public LimbScalar Subtract(in LimbScalar a, in LimbScalar b)
     {
         var difference = Difference(a, b, out var borrow);

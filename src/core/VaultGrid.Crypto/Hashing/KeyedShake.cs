@@ -2,6 +2,7 @@ using System.Buffers.Binary;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
+using System.Runtime.Intrinsics.X86;
 
 namespace VaultGrid.Crypto;
 
@@ -82,9 +83,31 @@ internal static class KeyedShake
             }
 
             KeccakPermutation.Apply<TLane, T>(state, scratch);
+            var outputs = output.Slice(done * outputLength, states * outputLength);
+            var squeezed = Avx2.IsSupported && states == 4 ? SqueezeFours(words, outputs) : 0;
             for (var s = 0; s < states; s++)
-                Squeeze(words[s..], width, output.Slice((done + s) * outputLength, outputLength));
+                Squeeze(words[((squeezed * width) + s)..], width, outputs.Slice(s * outputLength, outputLength)[(squeezed * Word)..]);
         }
+    }
+
+    // Four lanes of four states at a time, transposed. Answers how many lanes of each state it has written.
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static int SqueezeFours(ReadOnlySpan<ulong> words, Span<byte> outputs)
+    {
+        var lanes = MemoryMarshal.Cast<ulong, Vector256<ulong>>(words);
+        var (length, lane) = (outputs.Length / 4, 0);
+        for (; (lane + 4) * Word <= length; lane += 4)
+        {
+            var (even, odd) = (Avx2.UnpackLow(lanes[lane], lanes[lane + 1]), Avx2.UnpackHigh(lanes[lane], lanes[lane + 1]));
+            var (nextEven, nextOdd) = (Avx2.UnpackLow(lanes[lane + 2], lanes[lane + 3]), Avx2.UnpackHigh(lanes[lane + 2], lanes[lane + 3]));
+            var to = outputs[(lane * Word)..];
+            Avx2.Permute2x128(even, nextEven, 0x20).AsByte().CopyTo(to);
+            Avx2.Permute2x128(odd, nextOdd, 0x20).AsByte().CopyTo(to[length..]);
+            Avx2.Permute2x128(even, nextEven, 0x31).AsByte().CopyTo(to[(2 * length)..]);
+            Avx2.Permute2x128(odd, nextOdd, 0x31).AsByte().CopyTo(to[(3 * length)..]);
+        }
+
+        return lane;
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

@@ -43,7 +43,7 @@ public sealed record NonceKeepers(ImmutableArray<KeeperNode> Nodes, DateTimeOffs
     }
 }
 
-/// <summary>One of a request's <see cref="NonceKeepers"/>. A fresh device of the same name is another, since it remembers nothing.</summary>
+/// <summary>One of a request's <see cref="NonceKeepers"/>. A fresh device of its name remembers nothing, so it is another.</summary>
 /// <param name="Node">The node.</param>
 /// <param name="Device">SHA-256 of its D public key's SubjectPublicKeyInfo (DER).</param>
 public sealed record KeeperNode(NodeId Node, Hash256 Device);

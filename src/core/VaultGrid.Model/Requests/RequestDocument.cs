@@ -122,7 +122,7 @@ public sealed class RequestDocument
                 "the request's purpose holds characters that nobody sees, or blanks that are no spaces"
             );
 
-    /// <summary>The same approved bytes, for their permission to fill gaps. It ends at another time, and any node may sign under it.</summary>
+    /// <summary>The same approved bytes as their permission to fill gaps, which ends at another time and has no keepers.</summary>
     internal RequestDocument ForGaps(DateTimeOffset until) =>
         new(_utf8, (SignRequest)Request with { Expires = until, Keepers = null }, Hash);
 

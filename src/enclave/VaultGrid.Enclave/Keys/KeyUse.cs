@@ -30,9 +30,6 @@ internal sealed class KeyUse(Standing standing, RequestCheck requests, KeySigner
             return refusal;
         if (!Permitted(approved, call, key, context).Is(out var permitted, out refusal))
             return refusal;
-        SigningReading Reading() => permitted.Reading ?? SigningReader.Read(asked, request.Path, default, TokenBook.BuiltIn).Value;
-        if (rules.Nonces.Keep(key, approved.Document, Reading, [state.Node], context).Refusal is { } unkept)
-            return unkept;
         return asked switch
         {
             SigningSubject.Document subject => signer.SignDocument(key, subject, permitted.Reading!, call.Document),
@@ -118,13 +115,17 @@ internal sealed class KeyUse(Standing standing, RequestCheck requests, KeySigner
 
         if (!approved.CheckNotRejected(reading, context.State).Is(out _, out refusal))
             return refusal;
-        if (policy.Rules is null)
-            return new Permission(reading);
-        if (reading is null && !SigningReader.Read(request.Subject, request.Path, default, policy.Rules.Book).Is(out reading, out refusal))
+        if (
+            policy.Rules is not null
+            && reading is null
+            && !SigningReader.Read(request.Subject, request.Path, default, policy.Rules.Book).Is(out reading, out refusal)
+        )
             return refusal;
-        return rules.Admit(key, reading, new RuleAsker(document.Hash, approvers), context).Is(out _, out refusal)
-            ? new Permission(reading)
-            : refusal;
+        return rules.Pass(key, document, Reading, new RuleAsker(document.Hash, approvers), [context.State.Node], context) is { } unpermitted
+            ? unpermitted
+            : new Permission(reading);
+
+        SigningReading Reading() => reading ?? SigningReader.Read(request.Subject, request.Path, default, TokenBook.BuiltIn).Value;
     }
 
     /// <summary>What a cluster answers alone for a key of several.</summary>

@@ -74,7 +74,12 @@ internal sealed class LimitBook : IVersionedSection
     /// </summary>
     /// <param name="key">The key; null for all.</param>
     /// <param name="now">Now.</param>
-    public LimitBook Forgot(Hash256? key, DateTimeOffset now) => new(_counts, Known(now).SetItem(key ?? default, now), now);
+    public LimitBook Forgot(Hash256? key, DateTimeOffset now)
+    {
+        // What was dropped while the clock was ahead must stay over.
+        var latest = now > Latest ? now : Latest;
+        return new(_counts, Known(latest).SetItem(key ?? default, latest), latest);
+    }
 
     /// <summary>The store's section; empty where there is nothing to keep.</summary>
     public byte[] ToBytes() =>

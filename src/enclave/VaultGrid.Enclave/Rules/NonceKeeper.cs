@@ -15,22 +15,24 @@ internal sealed class NonceKeeper(EnclaveClock clock)
     // The rest of the book is for the limits of an enclave's keys.
     private const int Room = LimitBook.Capacity / 2;
 
-    /// <summary>Stores the nonce that an approved request is signed with, or refuses another; nothing for one without keepers.</summary>
+    /// <summary>Stores the nonce that a request with keepers is signed with, or refuses another.</summary>
     /// <param name="key">The key.</param>
-    /// <param name="document">The request, which has passed every other check.</param>
+    /// <param name="document">The request, whose approvals were checked.</param>
     /// <param name="reading">What is signed.</param>
     /// <param name="signers">All who sign together.</param>
+    /// <param name="admit">Asks the rules. Only a nonce that can be kept gets that far, or any other would use a limit up.</param>
     /// <param name="context">The call; its answer waits for the store.</param>
     public Outcome<Done> Keep(
         VaultKey key,
         RequestDocument document,
-        Func<SigningReading> reading,
+        SigningReading reading,
         IEnumerable<NodeId> signers,
+        Func<Refusal?> admit,
         CallContext context
     )
     {
-        if (document.Request is not SignRequest { Keepers: { } keepers } request)
-            return default(Done);
+        var request = (SignRequest)document.Request;
+        var keepers = request.Keepers!;
         var self = new KeeperNode(context.State.Node, context.State.Self.Device);
         if (!keepers.Nodes.Contains(self) || !signers.ToHashSet().SetEquals(keepers.Nodes.Select(keeper => keeper.Node)))
             return new Refusal(
@@ -39,9 +41,11 @@ internal sealed class NonceKeeper(EnclaveClock clock)
             );
 
         var name = Hash256.Of("kept-nonce", document.Hash.AsSpan());
-        var place = Hash256.Of("place", new WireWriter().List(reading().Spends, (to, spend) => to.Text(spend)).Written);
+        var place = Hash256.Of("place", new WireWriter().List(reading.Spends, (to, spend) => to.Text(spend)).Written);
         ImmutableArray<Spent> entry = [new Spent(UInt256.FromBigEndian(place.AsSpan()), request.Expires)];
-        return context.Change<Done>(Decide, _ => new AuditNote(Kept) { Key = key.Hash, Request = document.Hash });
+        return Decide(context.State).Refusal
+            ?? admit()
+            ?? context.Change<Done>(Decide, _ => new AuditNote(Kept) { Key = key.Hash, Request = document.Hash });
 
         Outcome<Step<Done>> Decide(VaultState state)
         {
@@ -55,8 +59,12 @@ internal sealed class NonceKeeper(EnclaveClock clock)
                 );
             if (now < keepers.Since)
                 return new Refusal(RefusalCode.EnclaveBusy, "the request is dated ahead of this node's clock");
-            return book.With([KeyValuePair.Create(name, entry)], now, Room)
-                .Then<Step<Done>>(next => new Step<Done>(state.With(next), default));
+            return book.With([KeyValuePair.Create(name, entry)], now, Room).Is(out var next, out _)
+                ? new Step<Done>(state.With(next), default)
+                : new Refusal(
+                    RefusalCode.RequestConflict,
+                    $"this node keeps {Room} nonces already: order it anew, and have it keep its place"
+                );
         }
     }
 }

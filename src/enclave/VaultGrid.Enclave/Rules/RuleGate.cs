@@ -13,8 +13,28 @@ namespace VaultGrid.Enclave;
 /// <param name="nonces">Keeps nonces.</param>
 internal sealed class RuleGate(LimitKeeper limits, KeySigner signer, NonceKeeper nonces)
 {
-    /// <summary>To be asked last, also for a key without rules.</summary>
-    public NonceKeeper Nonces => nonces;
+    /// <summary>The last check of any key before it signs: its rules, if it has any, and the keepers, if its request names any.</summary>
+    /// <param name="key">The key.</param>
+    /// <param name="request">The approved request; null for an own call.</param>
+    /// <param name="reading">What is signed; read only where it is needed.</param>
+    /// <param name="asker">Who asks.</param>
+    /// <param name="signers">All who sign together.</param>
+    /// <param name="context">The call.</param>
+    public Refusal? Pass(
+        VaultKey key,
+        RequestDocument? request,
+        Func<SigningReading> reading,
+        RuleAsker asker,
+        IEnumerable<NodeId> signers,
+        CallContext context
+    )
+    {
+        return request?.Request is SignRequest { Keepers: not null }
+            ? nonces.Keep(key, request, reading(), signers, AskRules, context).Refusal
+            : AskRules();
+
+        Refusal? AskRules() => key.Policies.Current.Rules is null ? null : Admit(key, reading(), asker, context).Refusal;
+    }
 
     /// <summary>
     /// Admits a signature under the policy in force, and counts it under its limits: <c>policy.rules</c>; <c>policy.waiting</c> for an

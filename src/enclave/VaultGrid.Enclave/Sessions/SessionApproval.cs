@@ -46,18 +46,17 @@ internal sealed class SessionApproval(RequestCheck requests, CallGate calls, Rul
     {
         if (!Check(header, bytes, approvals, key, context.State, _verified.Verifies).Is(out var check, out var refusal))
             return refusal;
-        var ruled = key.Policies.Current.Rules;
-        if (ruled is not null && rules.Admit(key, Meaning(), check.Asker, context).Refusal is { } unpermitted)
-            return unpermitted;
         var signers = header.Participants.Select(one => new NodeId(new ClusterId(one.Cluster), one.Node));
-        return
-            check.Wish.Request is { } approved && rules.Nonces.Keep(key, approved.Document, Meaning, signers, context).Refusal is { } unkept
-            ? unkept
+        return rules.Pass(key, check.Wish.Request?.Document, Meaning, check.Asker, signers, context) is { } unpermitted
+            ? unpermitted
             : check.Message;
 
         // What came without a document was decoded to find its digest.
         SigningReading Meaning() =>
-            check.Meaning ?? SigningReader.Read(check.Wish.Subject, check.Wish.Path, default, ruled?.Book ?? TokenBook.BuiltIn).Value;
+            check.Meaning
+            ?? SigningReader
+                .Read(check.Wish.Subject, check.Wish.Path, default, key.Policies.Current.Rules?.Book ?? TokenBook.BuiltIn)
+                .Value;
     }
 
     /// <summary>

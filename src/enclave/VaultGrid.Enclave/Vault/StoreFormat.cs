@@ -4,8 +4,8 @@ namespace VaultGrid.Enclave;
 /// The formats of the sealed store: 1, the first; 2 knows wrap keys, alarms and threshold keys; 3 keeps what is newer in
 /// <see cref="StoreSections"/>; 4 is the same, with <see cref="StoreSteps"/> beside it; 5 allows gaps in keys' policies
 /// (<see cref="PolicyHistory"/>); 6 has membership records that name devices; 7 has several Roots; 8 has a
-/// <see cref="SteadySection"/>; 9 has further kinds of <see cref="StoreStep"/>. A store is written in the oldest that can say what is in it: since the audit log is marked in it, format 3
-/// from provisioning on.
+/// <see cref="SteadySection"/>; 9 has further kinds of <see cref="StoreStep"/>. A store is written in the oldest that can say what
+/// is in it: since the audit log is marked in it, format 3 from provisioning on.
 /// </summary>
 internal static class StoreFormat
 {

@@ -70,7 +70,7 @@ public sealed record Payment
     [Id(15)]
     public ulong? Nonce { get; init; }
 
-    /// <summary>True while it waits for approvals without a nonce. Its request names keepers, and it gets the one that is free then.</summary>
+    /// <summary>True while it waits for approvals without a nonce. Its request names keepers, so any will do then.</summary>
     [Id(65)]
     public bool GivesWay { get; init; }
 

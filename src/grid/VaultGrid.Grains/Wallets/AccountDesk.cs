@@ -272,13 +272,9 @@ internal sealed partial class AccountDesk
             : added;
     }
 
-    // Each account stores its nonce before it reads the others', so of two that take the same one at least one sees that.
     private async Task<Outcome<Payment>> YieldToSiblingsAsync(Payment payment, CancellationToken cancellationToken)
     {
-        if (!_ledger.Siblings.Exist || payment.Nonce is null)
-            return payment;
-        await _ledger.Siblings.RefreshAsync();
-        if (_ledger.Siblings.Holding(payment.Caller).All(other => other.Nonce != payment.Nonce))
+        if (!await _ledger.Siblings.HaveNonceOfAsync(payment))
             return payment;
 
         const string Why = "another account of this address has just taken the same nonce; the order may be repeated";

@@ -97,4 +97,13 @@ internal sealed class SiblingAccounts(IWalletStore store, AccountLedger ledger)
     private static bool Has(Payment payment, string hash) => payment.Versions.Any(version => version.Hash == hash);
 
     private sealed record Sibling(WalletAccount Account, IReadOnlyList<Payment> UnderWay);
+
+    /// <summary>Asked once a payment's nonce is stored, so of two accounts that take the same one at least one sees that.</summary>
+    public async Task<bool> HaveNonceOfAsync(Payment payment)
+    {
+        if (!Exist || payment.Nonce is null)
+            return false;
+        await RefreshAsync();
+        return Holding(payment.Caller).Any(other => other.Nonce == payment.Nonce);
+    }
 }

@@ -64,10 +64,7 @@ public static class RequestSummary
                     );
                 AddGaps(sign, document, Add);
                 if (sign.Keepers is { } keepers)
-                    Add(
-                        "gives way",
-                        $"it takes the nonce that is free once it is approved; only {keepers.NodesText} sign it, and only once"
-                    );
+                    Add("gives way", $"its nonce may change until it is approved; it is signed only once, by nodes {keepers.NodesText}");
                 break;
             case CreateKeyRequest create:
                 Add("new key", $"{create.KeyId} ({create.Kind.Name()}), made by node {create.Cluster}/{create.Node}");

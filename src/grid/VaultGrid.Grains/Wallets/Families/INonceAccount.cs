@@ -22,6 +22,9 @@ internal interface INonceAccount : IChainAccount
     /// <summary>As <see cref="IChainAccount.DraftAsync"/>, for a payment that has given way: its transaction with a free nonce.</summary>
     Task<Outcome<Func<Draft>>> PlaceAsync(Payment payment, CancellationToken cancellationToken);
 
+    /// <summary>A transaction with a nonce that its account never reaches, and each time with another.</summary>
+    ReadOnlyMemory<byte> OutOfReach(PaymentVersion version);
+
     /// <summary>The nonce that the chain takes next, as the nodes last told it.</summary>
     ulong NextNonce { get; }
 

@@ -9,6 +9,8 @@ internal sealed partial class PaymentSigning
     // Each keeper counts from when it was asked, in whole seconds of its own clock.
     private static readonly TimeSpan DelayMargin = TimeSpan.FromSeconds(5);
 
+    private INonceAccount Nonces => (INonceAccount)onChain;
+
     /// <summary>Withdraws the transfer of nothing that waits for a gap's nonce, where a payment is about to take that instead.</summary>
     public async Task MakeRoomAsync(string id, Func<Payment, bool> isWanted, CancellationToken cancellationToken)
     {
@@ -39,7 +41,7 @@ internal sealed partial class PaymentSigning
         {
             return new Refusal(
                 RefusalCode.GridUnavailable,
-                $"it is approved, and waits for its keeper {string.Join(" and ", missing)}: bring that back, or cancel it and order it anew"
+                $"it is approved, and waits for its keeper {string.Join(" and ", missing)}: bring that node back, or cancel the payment and order it under a new id"
             );
         }
 
@@ -57,13 +59,20 @@ internal sealed partial class PaymentSigning
             );
 
         await ledger.Siblings.RefreshAsync();
-        if (!(await ((INonceAccount)onChain).PlaceAsync(payment, cancellationToken)).Is(out var place, out var refusal))
+        if (!(await Nonces.PlaceAsync(payment, cancellationToken)).Is(out var place, out var refusal))
             return refusal;
         await MakeRoomAsync(payment.Id, _ => true, cancellationToken);
-        return await ledger.ChangeAsync(payment.Id, current => current.GivesWay ? Placed(current, place()) : current);
+        var placed = await ledger.ChangeAsync(payment.Id, current => current.GivesWay ? Placed(current, place()) : current);
+        if (!await ledger.Siblings.HaveNonceOfAsync(placed))
+            return placed;
+
+        await ledger.ChangeAsync(payment.Id, current =>
+            current.Awaits(placed.Versions[0]) ? current with { GivesWay = true, Nonce = null, Versions = [version] } : current
+        );
+        return new Refusal(RefusalCode.GridUnavailable, "another account of this address has just taken the same nonce");
     }
 
-    // The keepers' delay runs from their first refusal. The end is stored before, so they are never asked like this once it is over.
+    // The keepers' delay runs from their first refusal. They are asked with a nonce that no chain reaches, so nothing can come of it.
     private async Task<Outcome<Payment>> BeginDelayAsync(
         Payment payment,
         ImmutableArray<GivenApproval> approvals,
@@ -71,21 +80,16 @@ internal sealed partial class PaymentSigning
         CancellationToken cancellationToken
     )
     {
-        await SetEndAsync(desk.Time.GetUtcNow() + delay);
-        var same = PaymentTerms.Under(payment.Versions[0], payment.Versions[0]);
-        var (grain, submission) = (desk.GrainOf(same.RequestId!.Value), SubmissionOf(payment, same));
+        var first = payment.Versions[0];
+        var probe = PaymentTerms.Under(first, first with { Transaction = Nonces.OutOfReach(first) });
+        var (grain, submission) = (desk.GrainOf(probe.RequestId!.Value), SubmissionOf(payment, probe));
         var refusal = (await grain.ExecuteApprovedAsync(new ExecuteRequest(submission, approvals), cancellationToken)).Refusal?.ToRefusal();
-        if (refusal?.Code.IsRetriable() is true && refusal.Code != RefusalCode.PolicyWaiting)
-        {
-            await SetEndAsync(null);
+        await grain.WithdrawAsync(submission, "it only began a delay", cancellationToken);
+        if (refusal is { Code: not RefusalCode.PolicyWaiting } && refusal.Code.IsRetriable())
             return refusal;
-        }
 
-        return await SetEndAsync(
-            desk.Time.GetUtcNow() + (refusal?.Code == RefusalCode.PolicyWaiting ? delay + DelayMargin : TimeSpan.Zero)
-        );
-
-        Task<Payment> SetEndAsync(DateTimeOffset? end) => ledger.ChangeAsync(payment.Id, current => current with { DelayEnds = end });
+        var end = desk.Time.GetUtcNow() + (refusal?.Code == RefusalCode.PolicyWaiting ? delay + DelayMargin : TimeSpan.Zero);
+        return await ledger.ChangeAsync(payment.Id, current => current with { DelayEnds = end });
     }
 
     private static Payment Placed(Payment payment, Draft draft)

@@ -35,7 +35,10 @@ public sealed partial class OrderVerifier
         // Only a first request has the order's terms, and a repetition may spell them otherwise once it is signed.
         var isFirst = payment.State == PaymentStates.Unsigned;
         var ceiling = Waits(payment) ? (isFirst ? order.FeeCeiling : null) ?? payment.FeeCeiling : null;
-        var terms = new OrderTerms(ceiling, !isFirst || order.FillGaps is true, payment.Nonce);
+        var terms = new OrderTerms(ceiling, !isFirst || order.FillGaps is true, payment.Nonce)
+        {
+            MayGiveWay = isFirst ? order.GivesWay is true : !Waits(payment),
+        };
         var verified = RequestComparison.OfAnswer(order.To, order.Amount, payment.To, payment.Amount) is { } other
             ? Differs($"payment '{order.Id}'", other)
             : await CompareAsync(account, order.Id, payment, order, terms, cancellationToken).ConfigureAwait(false);
@@ -58,7 +61,10 @@ public sealed partial class OrderVerifier
     public async Task<Outcome<VerifiedOrder<PaymentStatus>>> VerifyAsync(PaymentStatus payment, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(payment);
-        var terms = new OrderTerms(payment.FeeCeiling, MayFillGaps: true, payment.Nonce);
+        var terms = new OrderTerms(payment.FeeCeiling, MayFillGaps: true, payment.Nonce)
+        {
+            MayGiveWay = payment.State == PaymentStates.Unsigned,
+        };
         return Advised(
             await CompareAsync(payment.Account, payment.Id, payment, order: null, terms, cancellationToken).ConfigureAwait(false),
             payment

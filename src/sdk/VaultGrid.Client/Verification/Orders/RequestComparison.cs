@@ -48,7 +48,7 @@ internal sealed class RequestComparison(WalletAccountStatus account, KeyPolicy? 
             SigningSubject.EthereumTransaction inline when account.ExtendedPublicKey is null => OfTransaction(
                 inline.Unsigned,
                 wanted,
-                // Its keepers sign it with one nonce, whichever that is.
+                // Keepers sign it with one nonce, whichever that is.
                 request.Keepers
                     is null
                     ? terms
@@ -148,6 +148,8 @@ internal sealed class RequestComparison(WalletAccountStatus account, KeyPolicy? 
     {
         if (request.Key != account.Key || request.Path.ToString() != account.Path)
             return $"it pays from another account than '{account.Name}'";
+        if (request.Keepers is not null && !terms.MayGiveWay)
+            return "its approvals would also have it signed with another nonce, which was not ordered";
         return request.Gaps is not null && !terms.MayFillGaps ? "its approvals would also fill gaps, which was not ordered" : null;
     }
 
@@ -164,4 +166,8 @@ internal sealed class RequestComparison(WalletAccountStatus account, KeyPolicy? 
 /// <param name="FeeCeiling">For each transaction, in whole coins; null where nothing is left to approve.</param>
 /// <param name="MayFillGaps">True where its approvals may fill gaps.</param>
 /// <param name="Nonce">The nonce that its transaction must have, where one is known.</param>
-internal sealed record OrderTerms(string? FeeCeiling, bool MayFillGaps, long? Nonce = null);
+internal sealed record OrderTerms(string? FeeCeiling, bool MayFillGaps, long? Nonce = null)
+{
+    /// <summary>True where its request may name keepers. Never for a replacement, which could then be paid beside the first.</summary>
+    public bool MayGiveWay { get; init; }
+}

@@ -15,6 +15,8 @@ internal sealed record ExpectedAnswer(SigningSubject Subject, SignInput Input, E
 
     private ReplacementDocument? Replacing { get; init; }
 
+    private bool HasKeepers { get; init; }
+
     /// <summary>For a request to sign, or what was sent in its place.</summary>
     public static Outcome<ExpectedAnswer> Of(RequestDocument asked, ReadOnlyMemory<byte> document, ExpectedSigner signer)
     {
@@ -25,6 +27,7 @@ internal sealed record ExpectedAnswer(SigningSubject Subject, SignInput Input, E
             .Then<ExpectedAnswer>(input => new ExpectedAnswer(request.Subject, input, signer with { Key = request.Key })
             {
                 Replacing = replacing,
+                HasKeepers = request.Keepers is not null,
             });
     }
 
@@ -53,6 +56,10 @@ internal sealed record ExpectedAnswer(SigningSubject Subject, SignInput Input, E
             ({ } ecdsa, null, null) => Verify(ecdsa),
             (null, { } message, null) => Verify(message),
             (null, null, { } parts) => Verify(parts, mayBePartial),
+            (null, null, null) when HasKeepers => new Refusal(
+                RefusalCode.WalletConflict,
+                $"request {status.RequestId} gave way, so its payment has the signature: see 'vaultgrid wallet status'"
+            ),
             (null, null, null) => new Refusal(
                 RefusalCode.EnclaveFault,
                 $"request {status.RequestId} is {status.State}, and has no signature"

@@ -31,6 +31,8 @@ export class Relay {
             minVersion: 'TLSv1.3',
             rejectUnauthorized: true,
             keepAlive: overdue === 'refused',
+            // A relay cuts a caller's connections beyond 256, also one that brings a payment's signature. Further calls wait here.
+            maxSockets: 128,
             // A resumed session would skip the check below.
             maxCachedSessions: 0,
             checkServerIdentity: (host, peer) => {

@@ -64,7 +64,8 @@ export class Orders {
                 `'${order.id}' is a payout of batch '${payment.batch}', which waits: repeat that batch`,
             );
         const feeCeiling = waits(payment) ? ((isFirst ? order.feeCeiling : undefined) ?? payment.feeCeiling) : undefined;
-        const terms = { feeCeiling, mayFillGaps: !isFirst || order.fillGaps === true, nonce: payment.nonce };
+        const mayGiveWay = isFirst ? order.givesWay : !waits(payment);
+        const terms = { feeCeiling, mayFillGaps: !isFirst || order.fillGaps === true, mayGiveWay, nonce: payment.nonce };
         const withdrawal = route`/wallet/accounts/${account}/payments/${order.id}/cancel`;
         const compared = await this.verified(`payment '${order.id}'`, payment, withdrawal, () => {
             checkAnswer(order, payment);

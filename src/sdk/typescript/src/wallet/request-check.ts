@@ -32,6 +32,8 @@ export interface Terms {
     /** For each transaction; left out where nothing is left to approve. */
     feeCeiling?: string;
     mayFillGaps: boolean;
+    /** Its request may name keepers. Never for a replacement, which could then be paid beside the first. */
+    mayGiveWay?: boolean;
     nonce?: number;
     /** Of a batch: the nonce that the grid shows for each payout. */
     nonces?: (number | undefined)[];
@@ -64,8 +66,10 @@ export class RequestCheck {
         if (request.key !== key.hash || request.path !== status.path)
             throw unverified(`it pays from another account than '${status.name}'`);
         if (request.gaps && !terms.mayFillGaps) throw unverified('its approvals would also fill gaps, which was not ordered');
+        if (request.keepers && !terms.mayGiveWay)
+            throw unverified('its approvals would also have it signed with another nonce, which was not ordered');
 
-        // Its keepers sign it with one nonce, whichever that is.
+        // Keepers sign it with one nonce, whichever that is.
         if (request.keepers) terms = { ...terms, nonce: undefined };
         if (request.algorithm !== (scriptType ? 'bitcoin-transaction' : 'ethereum-transaction')) throw otherSubject();
         if (scriptType) {

@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using VaultGrid.Chain;
 using VaultGrid.Chain.Evm;
 using VaultGrid.Crypto.Ethereum;
@@ -147,6 +148,12 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
             var nonce = FirstBeside(Unmined(mined, payment.Caller), mined);
             return new Draft(transaction.WithNonce(nonce).EncodeUnsigned(), version.MaxFee, payment.Amount, nonce);
         });
+    }
+
+    public ReadOnlyMemory<byte> OutOfReach(PaymentVersion version)
+    {
+        var nonce = long.MaxValue - RandomNumberGenerator.GetInt32(int.MaxValue);
+        return EthereumTransaction.DecodeUnsigned(version.Transaction.Span).Value.WithNonce((ulong)nonce).EncodeUnsigned();
     }
 
     public async Task<bool> MayBePooledAsync(ulong nonce, CancellationToken cancellationToken) =>
