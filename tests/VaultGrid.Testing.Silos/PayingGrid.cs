@@ -111,6 +111,9 @@ public sealed class PayingGrid : IAsyncDisposable
             },
         };
         Local = await LocalVaultGrid.BringUpAsync(options, null, TimeProvider.System, cancellationToken);
+
+        // Anvil would also mine a block for each transaction.
+        await Chain.CallAsync("evm_setIntervalMining", 1);
         var pins = new GridPins(GridPins.Open(Local.Ceremony.PinsFile).Value.Current);
         Verifier = new GridVerifier(Local.Client, pins, new(Local.Ceremony.Trusted()), TimeProvider.System);
 

@@ -54,7 +54,7 @@ internal sealed class PayoutRows(Report report, Effort effort, PayingGrid grid, 
     private async Task<double> LoadedAsync(WalletAccountStatus account, OwnCallPayer payer)
     {
         var rounds = new List<(Cost Bare, Cost Paid, double Rate, double Bytes)>();
-        for (var round = -effort.WarmUps / 2; round < effort.Rounds; round++)
+        for (var round = -effort.WarmUps; round < effort.Rounds; round++)
         {
             var bare = await CostAsync(() => Callers.RunAsync(Many, InRound, _ => SignAsync(account)));
             var (rate, stored) = (0.0, await StoredAsync());

@@ -131,6 +131,7 @@ public sealed class NonceKeeperTests : IAsyncLifetime
             await Node.RefusesAsync(RefusalCode.RequestConflict, Instead(approved, Payment(nonce, Wei)));
 
         Assert.IsType<Performed.Signed>(await Node.AskAsync(Approve(Payment(10, Wei))));
+        await Node.RefusesAsync(RefusalCode.PolicyRules, Approve(Payment(11, 99 * Wei)));
     }
 
     [Fact]
@@ -155,6 +156,29 @@ public sealed class NonceKeeperTests : IAsyncLifetime
         );
 
         await Node.RefusesAsync(RefusalCode.RequestConflict, Approve(Payment(Approved)), "keep its place");
+    }
+
+    [Fact]
+    public async Task Session_whose_nonce_waits_for_witnesses_neither_repeats_its_answer_nor_goes_on()
+    {
+        await using var site = new ThresholdGrid(clusters: 2, nodesPerCluster: 2, witnesses: true);
+        await site.StartAsync();
+        var deal = await site.DealAsync(2, policy: name => TestGrid.Policy(KeyId.Parse(name), 2, site.Grid.Admins, null, "m/44/60/*/0/*"));
+        string[] signers = ["1/1", "2/1"];
+        var keepers = signers.Select(node => new KeeperNode(site[node].Id, new CorePort(site.Store(node).Core!).State.Self.Device));
+        var request = site.Grid.Sign(
+            deal.Key,
+            deal.Policy,
+            new SigningSubject.EthereumTransaction(Payment(0).EncodeUnsigned()),
+            "m/44/60/0/0/7"
+        );
+        request = request with { Clusters = ClusterSet.Of(1, 2), Keepers = new([.. keepers], site.Grid.In(TimeSpan.Zero)) };
+        var session = await TestSession.PlanAsync(site, deal, signers, site.Grid.Approved(request));
+        site.CarryWords(false);
+
+        await site["1/1"].RefusesAsync(RefusalCode.WitnessPending, session.Opening);
+        await site["1/1"].RefusesAsync(RefusalCode.WitnessPending, session.Opening);
+        await site["1/1"].RefusesAsync(RefusalCode.WitnessPending, new StepSessionCall(session.Plan.Session, 1, [], default, []));
     }
 
     private static KeyValuePair<Hash256, ImmutableArray<Spent>> Entry(int name, DateTimeOffset leaves) =>

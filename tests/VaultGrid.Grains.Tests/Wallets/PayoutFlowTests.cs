@@ -156,14 +156,18 @@ public sealed class PayoutFlowTests(PayoutFlowTests.Fixture fixture) : IClassFix
     {
         using var client = Local.NewClient(retries: 0);
         var (payer, refused) = (await fixture.Grid.PayerAsync(client, _account, Cancellation), new ConcurrentBag<string>());
-        var orders = Enumerable.Range(0, 400).Select(number => Note(PayingGrid.Order($"p{number}"))).ToList();
+        var orders = Enumerable.Range(0, 600).Select(number => Note(PayingGrid.Order($"p{number}"))).ToList();
 
         await Task.WhenAll(
-            orders.Select(async order =>
-            {
-                if ((await payer.PayAsync(order, Cancellation)).Refusal is { } refusal)
-                    refused.Add(refusal.Code.IsRetriable() ? order.Id : throw new InvalidOperationException(refusal.ToString()));
-            })
+            orders.Select(
+                async (order, number) =>
+                {
+                    // The first burst has the client told to hold back, and the others meet that.
+                    await Task.Delay(Math.Max(0, number - 200) * 5, Cancellation);
+                    if ((await payer.PayAsync(order, Cancellation)).Refusal is { } refusal)
+                        refused.Add(refusal.Code.IsRetriable() ? order.Id : throw new InvalidOperationException(refusal.ToString()));
+                }
+            )
         );
 
         Assert.InRange(refused.Count, 1, orders.Count - 1);

@@ -14,9 +14,12 @@ internal sealed partial class PaymentSending(
     TimeProvider time
 )
 {
-    // A few go one by one, so that they arrive in order. A longer queue goes side by side, or a far node would set the account's pace.
+    // A few are sent and recorded one by one, and a longer queue in groups.
     private const int Few = 4,
         MostAtOnce = 16;
+
+    // A group goes side by side only to nodes that would else set the account's pace. Some strand a transaction that overtakes another.
+    private static readonly TimeSpan Far = TimeSpan.FromMilliseconds(10);
 
     // How long the caller of a quiet account waits to hear what the nodes say.
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
@@ -25,6 +28,7 @@ internal sealed partial class PaymentSending(
     private readonly HashSet<string> _noted = [];
     private TaskCompletionSource _progress = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private Task? _sending;
+    private TimeSpan? _quickest;
 
     /// <summary>Has the new transactions sent. It waits for them only where they are few, and not for long.</summary>
     public async Task SendAsync()
@@ -113,7 +117,11 @@ internal sealed partial class PaymentSending(
 
     private async Task<List<SendAnswer>> OfferAsync(List<Payment> some)
     {
-        List<SendAnswer> answers = [.. await Task.WhenAll(some.Select(OfferAsync))];
+        List<SendAnswer> answers = [];
+        if (_quickest > Far)
+            answers.AddRange(await Task.WhenAll(some.Select(OfferAsync)));
+        foreach (var payment in some.Skip(answers.Count))
+            answers.Add(answers is [.., { Verdict: SendVerdict.Unknown } silence] ? silence : await OfferAsync(payment));
 
         // A sequencer keeps no queue: it refuses what has overtaken the one before.
         for (var at = 1; at < some.Count; at++)
@@ -125,7 +133,14 @@ internal sealed partial class PaymentSending(
         return answers;
     }
 
-    private Task<SendAnswer> OfferAsync(Payment payment) => onChain.SendAsync(payment.LastSigned()!, CancellationToken.None);
+    private async Task<SendAnswer> OfferAsync(Payment payment)
+    {
+        var begun = time.GetTimestamp();
+        var answer = await onChain.SendAsync(payment.LastSigned()!, CancellationToken.None);
+        if (answer.IsAccepted && time.GetElapsedTime(begun) is var taken && !(_quickest < taken))
+            _quickest = taken;
+        return answer;
+    }
 
     private async Task RecordAsync(List<(Payment Payment, SendAnswer Answer)> offered)
     {

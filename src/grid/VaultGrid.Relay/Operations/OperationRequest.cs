@@ -32,7 +32,7 @@ internal abstract class OperationRequest(HttpContext http) : IOperationVisitor<I
         if (!(await operation.Call(http.Grid(), arguments, http.RequestAborted)).Is(out var answer, out refusal))
             return new ProblemResult(refusal);
 
-        if (operation.PaymentStep == PaymentStep.Order && answer is PaymentStatus { State: PaymentStates.Unsigned, RequestId: null })
+        if (operation.PaymentStep.IsTaken(answer))
             http.RequestServices.GetRequiredService<CallerLimits>().Payments.Take(http.Features.Get<Caller>()!.ToString());
 
         // Lists that the grid accepted apply here from the next request on, not from the next refresh.

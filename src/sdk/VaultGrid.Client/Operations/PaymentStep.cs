@@ -14,3 +14,10 @@ internal enum PaymentStep
     /// <summary>Its signature, or its cancellation where the rules have refused.</summary>
     End,
 }
+
+internal static class PaymentSteps
+{
+    /// <summary>True for an order that was taken, and that its caller is now to sign.</summary>
+    public static bool IsTaken(this PaymentStep step, object? answer) =>
+        step == PaymentStep.Order && answer is PaymentStatus { State: PaymentStates.Unsigned, RequestId: null };
+}

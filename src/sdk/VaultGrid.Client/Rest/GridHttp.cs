@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Net.Http.Headers;
 using System.Text.Json.Serialization.Metadata;
+using VaultGrid.Client.Operations;
 
 namespace VaultGrid.Client;
 
@@ -28,6 +29,7 @@ internal sealed class GridHttp(HttpClient http, VaultGridClientOptions options, 
         JsonTypeInfo<T> answer,
         Forwarding? forwarding,
         bool isIdempotent,
+        PaymentStep step,
         CancellationToken cancellationToken
     )
         where T : notnull
@@ -39,7 +41,7 @@ internal sealed class GridHttp(HttpClient http, VaultGridClientOptions options, 
         {
             // A relay speaks for many, of whom one's flood must not hold back the others.
             var attempt = await (
-                method == HttpMethod.Get || forwarding is not null ? AttemptAsync() : _restraint.WithinAsync(AttemptAsync)
+                method == HttpMethod.Get || forwarding is not null ? AttemptAsync() : _restraint.WithinAsync(AttemptAsync, step)
             );
             trace?.SetTag("vaultgrid.attempts", number + 1);
             trace?.SetTag("vaultgrid.refusal", attempt.Outcome.Refusal?.Code.Name());

@@ -26,6 +26,7 @@ internal sealed record RestTransport(GridHttp Http, GridHttp OverdueTolerant, Fo
             OperationJson.Answer<TAnswer>(),
             Forwarding,
             route.IsIdempotent(arguments),
+            operation.PaymentStep,
             cancellationToken
         );
     }
