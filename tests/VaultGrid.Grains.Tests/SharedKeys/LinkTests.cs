@@ -1,4 +1,6 @@
 using System.Collections.Concurrent;
+using VaultGrid.Crypto.Ethereum;
+using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Grains.Tests.SharedKeys;
 
@@ -29,12 +31,12 @@ public sealed class LinkTests
         Assert.Equal(4, opened.Values.Count(protocol => protocol == "dkls-link"));
     }
 
-    [Fact]
-    public async Task Idle_key_prepares_sessions_and_signs_from_them()
+    [Theory, InlineData(false), InlineData(true)]
+    public async Task Idle_key_prepares_sessions_and_signs_from_them(bool hasTotal)
     {
         var way = new LostMessages();
         await using var site = await StartAsync(way, pool: 2);
-        var sign = await NewKeyAsync(site);
+        var sign = await NewKeyAsync(site, hasTotal);
         var prepared = new ConcurrentDictionary<Hash256, SessionPlan>();
         way.SeesSession = plan => _ = plan is { Protocol: "dkls", Purpose: SessionPurpose.Presign } && prepared.TryAdd(plan.Session, plan);
         Assert.False((await sign()).IsPooled);
@@ -122,13 +124,32 @@ public sealed class LinkTests
             ]
         );
 
-    private static async Task<Func<Task<MessageSignatureReport>>> NewKeyAsync(VaultSite site)
+    private static async Task<Func<Task<MessageSignatureReport>>> NewKeyAsync(VaultSite site, bool hasTotal = false)
     {
         var (request, policy) = site.GenerateShared("ether", KeyKind.Ecdsa, [.. site.Enclaves.Take(3).Select(enclave => enclave.Node)]);
+        SigningSubject subject = new SigningSubject.Digest(Hash256.Sha256("payment"u8));
+        if (hasTotal)
+        {
+            PolicyRule[] rules = [PolicyRule.Understand("permit transfer total 3 ETH in 1d").Value];
+            var limited = PolicyRules.Create([.. rules], [PolicyToken.Understand("eip155:1/coin ETH 18").Value], [], []).Value;
+            policy = policy with { Algorithms = [SigningAlgorithm.EthereumTransaction], Rules = limited };
+            request = request with { FirstPolicy = policy.Hash() };
+            var transfer = new Eip155Transaction
+            {
+                ChainId = 1,
+                Nonce = 0,
+                To = default(EthereumAddress),
+                Value = 1,
+                GasLimit = 21_000,
+                GasPrice = 1,
+            };
+            subject = new SigningSubject.EthereumTransaction(transfer.EncodeUnsigned());
+        }
+
         var key = (await site.DoAsync(request, policy.ToUtf8())).Key!.Value;
         return async () =>
         {
-            var approved = site.Admins.Approved(site.Admins.Sign(key, policy, new SigningSubject.Digest(Hash256.Sha256("payment"u8)), "m"));
+            var approved = site.Admins.Approved(site.Admins.Sign(key, policy, subject, "m"));
             var order = new SignMessage(
                 approved.Request,
                 [.. approved.Approvals.Select(one => new GivenApproval(one.Certificate, one.Signature))]

@@ -26,7 +26,7 @@ internal sealed record SigningGroup(
     /// <summary>Null where every signature runs the whole protocol.</summary>
     public IPresignatures? Presignatures { get; init; }
 
-    /// <summary>The most sessions that are prepared now, within the pool's size; 0 where idle time goes into links alone.</summary>
+    /// <summary>Up to how many sessions the pool grows now, within its size; 0 where idle time goes into links alone.</summary>
     public int MostPrepared { get; init; } = int.MaxValue;
 
     /// <summary>True where each step is recorded with the hashes of its packets.</summary>

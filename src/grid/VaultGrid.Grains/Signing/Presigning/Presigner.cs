@@ -15,6 +15,9 @@ internal sealed class Presigner : IPresignatures
     // The group of the last presignature: the way to the signers of all that are in the pool.
     private SigningGroup? _prepared;
 
+    // What signatures have taken is replaced, also in a pool that has more than its key's share by now.
+    private int _unreplaced;
+
     /// <param name="coordination">The silo's services.</param>
     /// <param name="limits">The pool's size and times.</param>
     /// <param name="current">Gives the key's version in force; null where nothing is to be prepared any more.</param>
@@ -38,8 +41,10 @@ internal sealed class Presigner : IPresignatures
         if (_pool.Count == 0 || _current() is not { } group)
             return null;
         var taken = _pool.Take(presignature => IsSpoiled(presignature, group) || presignature.Signers.Any(avoid.Contains), admits);
-        if (taken is not null)
-            _coordination.Instruments.OnDepth(taken.Plan.Protocol, -1);
+        if (taken is null)
+            return null;
+        _coordination.Instruments.OnDepth(taken.Plan.Protocol, -1);
+        _unreplaced++;
         return taken;
     }
 
@@ -65,7 +70,7 @@ internal sealed class Presigner : IPresignatures
 
             _pool.Prune(presignature => IsSpoiled(presignature, group));
             Refusal? refusal;
-            if (_pool.Count < Math.Min(_limits.Size, group.MostPrepared))
+            if (_pool.Count < _limits.Size && (_pool.Count < group.MostPrepared || _unreplaced > 0))
                 refusal = await PrepareAsync(group, cancellationToken);
             else if (group.Links is { } links && links.BeginMissing(group, await UnpenalisedAsync(group, cancellationToken)) is { } link)
                 refusal = await AwaitAsync(link, group);
@@ -116,7 +121,7 @@ internal sealed class Presigner : IPresignatures
 
     private void Add(Presignature presignature, SigningGroup group, DateTimeOffset until)
     {
-        _prepared = group;
+        (_prepared, _unreplaced) = (group, Math.Max(0, _unreplaced - 1));
         _pool.Add(presignature, until);
         _coordination.Instruments.OnPrepared(presignature.Plan.Protocol);
         _coordination.Instruments.OnDepth(presignature.Plan.Protocol, 1);

@@ -41,7 +41,8 @@ internal sealed partial class PaymentSigning
         {
             return new Refusal(
                 RefusalCode.GridUnavailable,
-                $"it is approved, and waits for its keeper {string.Join(" and ", missing)}: bring that node back, or cancel the payment and order it under a new id"
+                $"it is approved, and waits for its keeper {string.Join(" and ", missing)}: "
+                    + "bring that node back, or cancel the payment and order it under a new id"
             );
         }
 
