@@ -45,6 +45,9 @@ internal sealed record Withdrawal(string Id, string Customer, string Account, st
             Amount = Amount,
             Asset = Asset,
             FillGaps = true,
+
+            // No own call pays from this account, and only a nonce that is known from the order proves that it was not paid.
+            GivesWay = false,
         };
 
     public Payout ToPayout() =>

@@ -90,10 +90,11 @@ public sealed class PayoutFlowTests(PayoutFlowTests.Fixture fixture) : IClassFix
     }
 
     [Fact]
-    public async Task Client_takes_keepers_for_no_speed_up_and_for_no_order_that_keeps_its_place()
+    public async Task Client_takes_keepers_only_for_an_order_that_gives_way_and_then_no_nonce()
     {
         var large = await OrderAsync("large");
 
+        Assert.Null((await Orders.VerifyAsync(large with { Nonce = 77 }, Cancellation)).Value.Status.Nonce);
         var asSpeedUp = await Orders.VerifyAsync(large with { State = Sent, Nonce = 77 }, Cancellation);
         var asKeeping = await Orders.VerifyAsync(_account.Name, _orders[0] with { GivesWay = false, FillGaps = true }, large, Cancellation);
 

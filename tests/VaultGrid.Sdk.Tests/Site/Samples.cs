@@ -21,6 +21,9 @@ internal static class Samples
             To = NewAddress(),
             Amount = amount,
             Asset = asset,
+
+            // The grid in memory and the verdicts go by the nonce of an order.
+            GivesWay = false,
         };
 
     public static async Task<T> Must<T>(this Task<Outcome<T>> asked)

@@ -16,11 +16,11 @@ public sealed class FalseAnswerTests(WalletSite site) : AnvilDepositTests(site)
         AddCalls(transaction: null, isAlsoPaid ? [(Stranger, $"{alice}"), ($"{alice}", Stranger)] : [($"{alice}", Stranger)]);
 
         await PayAsync(await ContractAsync("00"), 1);
+        await Wait.UntilAsync("the false trace is read", async () => (await AlarmsAsync(account, "balance")).Count > 0);
         Assert.Empty(await SettleAsync(account));
 
         Site.Node.Reset();
         Assert.Empty(await RescanAsync(account, (await ReconcileAsync(account)).FromBlock!.Value));
-        Assert.NotEmpty(await AlarmsAsync(account, "balance"));
     }
 
     [Fact]

@@ -12,6 +12,9 @@ public sealed class UntracedDepositTests(WalletSite site) : AnvilDepositTests(si
         ForbidTraces();
 
         var paid = await PayByContractAsync(alice, Ether);
+
+        // While anvil mines a block, it answers that block's balances for the one before.
+        await UntilAsync(account, Seen);
         await account.PayAsync(account.Order("direct", "2") with { To = alice.ToString() }, PaymentStates.Included);
         var deposits = await SettleAsync(account);
 

@@ -177,7 +177,15 @@ public sealed partial class OrderVerifier
         var asked = new AskedRequest(request, account, what, waits, IsReplacement: waits && payment.State != PaymentStates.Unsigned);
         if (payment.Batch is not null && (payment.Nonce is null || !asked.IsReplacement))
             return await ComparePayoutAsync(payment, asked, terms, cancellationToken).ConfigureAwait(false);
-        return await CompareAsync(payment, asked, Compare, cancellationToken).ConfigureAwait(false);
+        var compared = await CompareAsync(payment, asked, Compare, cancellationToken).ConfigureAwait(false);
+
+        // Backends store a compared nonce to prove later that nothing was paid. With keepers, none proves that.
+        return compared.Is(out var verified, out _) && verified.Request?.Request is SignRequest { Keepers: not null }
+            ? verified with
+            {
+                Status = payment with { Nonce = null },
+            }
+            : compared;
 
         string? Compare(RequestComparison comparison, SignRequest sign, ReadOnlyMemory<byte> document)
         {

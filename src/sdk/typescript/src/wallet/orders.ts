@@ -232,7 +232,12 @@ export class Orders {
         const document = failClosed('its request', () => fromHex(filed.document ?? '0x'));
         failClosed('its request', () => compare(check, request, document));
         if (!asked.waits) return undefined;
-        return { requestHash: toHex(sha256(fromHex(filed.request!))), ...(check.account.scriptType && { coins: coinsOf(document) }) };
+        return {
+            requestHash: toHex(sha256(fromHex(filed.request!))),
+            ...(check.account.scriptType && { coins: coinsOf(document) }),
+            // Backends store a compared nonce to prove later that nothing was paid. With keepers, none proves that.
+            ...(request.keepers && { nonce: undefined }),
+        };
     }
 
     private async checkOf(name: string, request: SignRequest): Promise<RequestCheck> {
