@@ -144,7 +144,7 @@ public sealed class OrderComparisonTests(WalletGrid grid) : IAsyncLifetime
         ];
 
         // A gap is a lower nonce that waits.
-        await Wallet.SendAsync(account, ether with { Id = "WD-0" }, Cancel).Must();
+        await Wallet.SendAsync(account, ether with { Id = "WD-0", GivesWay = false }, Cancel).Must();
         foreach (var (order, member, instead) in lies)
         {
             Reorder("payments", body => body[member] = instead, shown => (shown["to"], shown["amount"]) = (Payee, "1"));
