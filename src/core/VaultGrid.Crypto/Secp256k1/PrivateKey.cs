@@ -15,6 +15,8 @@ public sealed class PrivateKey : IDisposable
     /// <summary>Bytes of the scalar.</summary>
     public const int Length = Scalars.Length;
 
+    private const int EntropyLength = 32;
+
     [DebuggerBrowsable(DebuggerBrowsableState.Never)]
     private readonly SecretBytes _scalar;
 
@@ -65,7 +67,7 @@ public sealed class PrivateKey : IDisposable
     /// <returns>A signature with low s and recovery id, verified before it is handed out.</returns>
     public EcdsaSignature Sign(ReadOnlySpan<byte> digest)
     {
-        Span<byte> entropy = stackalloc byte[32];
+        Span<byte> entropy = stackalloc byte[EntropyLength];
         try
         {
             RandomNumberGenerator.Fill(entropy);
@@ -82,7 +84,7 @@ public sealed class PrivateKey : IDisposable
     /// <param name="entropy">32 bytes.</param>
     public EcdsaSignature Sign(ReadOnlySpan<byte> digest, ReadOnlySpan<byte> entropy)
     {
-        if (entropy.Length != 32)
+        if (entropy.Length != EntropyLength)
             throw new ArgumentException($"Extra entropy has 32 bytes, not {entropy.Length}.", nameof(entropy));
         return SignWith(digest, entropy);
     }
@@ -90,6 +92,20 @@ public sealed class PrivateKey : IDisposable
     /// <summary>Signs with the plain RFC 6979 nonce: the same digest gives the same signature. For test vectors.</summary>
     /// <param name="digest">32 bytes.</param>
     public EcdsaSignature SignDeterministic(ReadOnlySpan<byte> digest) => SignWith(digest, []);
+
+    /// <summary>
+    /// <see cref="Sign(ReadOnlySpan{byte})"/> for many digests. The signer can verify with one fixed-base multiplication for each.
+    /// </summary>
+    internal IReadOnlyList<EcdsaSignature> SignAll(IReadOnlyList<Hash256> digests)
+    {
+        var (expected, signatures) = (PublicKey, new EcdsaSignature[digests.Count]);
+        using var entropy = SecretBytes.Random(EntropyLength);
+        for (var i = 0; i < signatures.Length; i++)
+            signatures[i] = SignUnverified(digests[i].AsSpan(), entropy.Span);
+
+        // A scalar that a fault has changed would pass its own signatures, so its public key is computed again afterwards.
+        return OwnSignatures.AreValid(_scalar, digests, signatures) && Derive().Equals(expected) ? signatures : throw Faulty();
+    }
 
     /// <summary>The sum of this key and a number (BIP-32, taproot).</summary>
     /// <param name="tweak">32 bytes; treated as secret.</param>
@@ -127,18 +143,25 @@ public sealed class PrivateKey : IDisposable
     /// <summary>Always the same text.</summary>
     public override string ToString() => "PrivateKey(redacted)";
 
-    private EcdsaSignature SignWith(ReadOnlySpan<byte> digest, ReadOnlySpan<byte> entropy)
+    private static NativeCallException Faulty() => new("secp256k1_ecdsa_sign_recoverable (verification of its result)", 0);
+
+    private EcdsaSignature SignUnverified(ReadOnlySpan<byte> digest, ReadOnlySpan<byte> entropy)
     {
         Digests.RequireLength(digest);
         Span<byte> recoverable = stackalloc byte[Lib.RecoverableSignatureSize];
         var code = Lib.SignRecoverable(Secp256k1Context.Shared, recoverable, digest, _scalar.Handle, 0, entropy);
         NativeCallException.ThrowUnless(code == 1, code, "secp256k1_ecdsa_sign_recoverable");
-        var signature = EcdsaSignature.FromNative(recoverable);
+        return EcdsaSignature.FromNative(recoverable);
+    }
+
+    private EcdsaSignature SignWith(ReadOnlySpan<byte> digest, ReadOnlySpan<byte> entropy)
+    {
+        var signature = SignUnverified(digest, entropy);
 
         // Verify before release: a faulty signature may give the key away. Recovery checks r, s and the recovery id at once,
         // for the recovered key is the one under which the signature is valid. The library signs low s only; that is checked too.
         if (!signature.Recover(digest).Is(out var signer, out _) || !signer.Equals(PublicKey) || !signature.IsLowS)
-            throw new NativeCallException("secp256k1_ecdsa_sign_recoverable (verification of its result)", 0);
+            throw Faulty();
         return signature;
     }
 

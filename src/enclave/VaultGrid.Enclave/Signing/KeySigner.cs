@@ -71,9 +71,8 @@ internal sealed class KeySigner(NodeCache nodes)
         return Use<Performed>(key, path, account =>
         {
             var publicKey = account.PublicKey.Compressed.ToArray();
-            return new Performed.PartsSigned([
-                .. batch.Items.Select(item => new KeySignature(publicKey, account.PrivateKey.Sign(item.Bytes.Span).Compact.ToArray())),
-            ]);
+            var signatures = account.PrivateKey.SignAll([.. batch.Items.Select(item => new Hash256(item.Bytes.Span))]);
+            return new Performed.PartsSigned([.. signatures.Select(signature => new KeySignature(publicKey, signature.Compact.ToArray()))]);
         });
     }
 
