@@ -224,7 +224,8 @@ public sealed class SharedEcdsaTests : IAsyncLifetime
         var liar = _grid[Pair[1]].Inside;
         var cast = liar.Sessions.Check(plan, liar.State).Value;
         var message = new RoundMessage(cast.Header, DklsRound.Extension, 1, 0, cast.Header.Hash, RandomNumberGenerator.GetBytes(100));
-        return SessionMail.Pack(message, cast, liar.State.Identity!.Key!);
+        using var mail = new SessionMail(cast);
+        return mail.Pack(message, liar.State.Identity!.Key!);
     }
 
     private async Task<SessionPlan> PlanAsync(string protocol) =>

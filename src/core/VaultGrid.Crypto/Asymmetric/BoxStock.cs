@@ -47,18 +47,22 @@ public sealed class BoxStock : IDisposable
     /// <param name="transcript">What both sides know of the exchange so far; the key depends on it.</param>
     public PreparedBox Prepare(ReadOnlySpan<byte> transcript)
     {
-        (byte[] Ephemeral, SecretBytes Shared) agreed;
-        bool isReady;
+        var (ephemeral, shared) = Take();
+        using (shared)
+            return SealedBox.Prepare(Recipient, ephemeral, shared, transcript);
+    }
+
+    /// <summary>An agreement of the stock, or a new one. It is the caller's.</summary>
+    internal (byte[] Ephemeral, SecretBytes Shared) Take()
+    {
         lock (_gate)
         {
             _isUsed = true;
-            isReady = _stock.TryPop(out agreed);
+            if (_stock.TryPop(out var agreed))
+                return agreed;
         }
 
-        if (!isReady)
-            agreed = SealedBox.Agree(Recipient);
-        using (agreed.Shared)
-            return SealedBox.Prepare(Recipient, agreed.Ephemeral, agreed.Shared, transcript);
+        return SealedBox.Agree(Recipient);
     }
 
     /// <summary>Adds one: a tenth of a millisecond of work. The background step.</summary>

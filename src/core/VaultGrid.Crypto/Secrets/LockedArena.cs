@@ -14,8 +14,11 @@ internal static class LockedArena
     private const int SmallestBlock = 32;
     private const int SlabBytes = 16 * 1024;
 
-    private const int MostSpares = 8;
-    private const int LongestSpare = 32 * 1024;
+    // Two steps of ECDSA at once hold about twenty.
+    private const int MostSpares = 24;
+
+    // The longest message of a session, once it is opened.
+    private const int LongestSpare = 72 * 1024;
 
     private static readonly LockedSpares Spares = new(MostSpares, LongestSpare);
 

@@ -10,7 +10,7 @@ internal sealed class KnownPeers(EnclaveClock clock, CertificateGate certificate
 {
     private const int Capacity = 4096;
 
-    // As many as two sessions send a peer.
+    // One for each session.
     private const int BoxesKept = 4;
 
     private readonly ConcurrentDictionary<Hash256, (SessionKeyStatement Statement, Hash256 Hash, BoxStock Boxes)> _known = new();

@@ -80,7 +80,6 @@ internal sealed class EnclaveCore : IDisposable
         var answer = Decide(kind, body, context);
         var isKept = _vault.Trail.Wait(context.Entries.Awaited);
         _vault.Trail.Announce(context.Entries.Urgency);
-        context.Finish(elsewhere: true);
         return isKept ? answer : Broken();
     }
 
@@ -117,7 +116,6 @@ internal sealed class EnclaveCore : IDisposable
         else
             _vault.Trail.WhenKept(context.Entries.Awaited, kept => take(kept ? answer : Broken()));
         _vault.Trail.Announce(context.Entries.Urgency, mayBring: !isReader);
-        context.Finish(elsewhere: isReader);
     }
 
     /// <summary>From now on idle time is used: noise for threshold keys is drawn ahead.</summary>

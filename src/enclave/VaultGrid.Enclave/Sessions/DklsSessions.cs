@@ -21,13 +21,4 @@ internal sealed class DklsSessions(LinkTable links) : ISessionProtocol
         Shareholders.Open(key, header, (own, indices) =>
             DklsProtocol.Open(own.Share, links, header, place, Shareholders.WithDevices(key, indices), approved, random)
         );
-
-    /// <inheritdoc/>
-    public IReadOnlyList<(byte Round, byte Receiver)> Letters(SessionHeader header, int place) =>
-        [
-            .. from round in (byte[])[DklsRound.Answer, DklsRound.Inputs]
-            from peer in Enumerable.Range(0, header.Participants.Count)
-            where peer != place
-            select (round, (byte)peer),
-        ];
 }

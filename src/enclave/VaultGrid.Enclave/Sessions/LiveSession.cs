@@ -24,8 +24,7 @@ internal sealed class LiveSession : IDisposable
     private readonly Leased<P256AgreementKey>.Lease _own;
     private readonly Dictionary<Hash256, SessionPacket> _packets = [];
     private readonly Action _ended;
-    private readonly Dictionary<(byte Round, byte Receiver), PreparedBox?> _boxes = [];
-    private IReadOnlyList<(byte Round, byte Receiver)> _letters;
+    private readonly SessionMail _mail;
     private IDisposable? _uses;
     private volatile bool _hasRequest;
     private bool _over;
@@ -36,18 +35,10 @@ internal sealed class LiveSession : IDisposable
     /// <param name="opening">What the protocol opened; likewise.</param>
     /// <param name="own">The session key's private half, held for as long as the session lives; likewise.</param>
     /// <param name="until">When it is given up.</param>
-    /// <param name="letters">The messages to others that follow the opening.</param>
     /// <param name="ended">Told once, when no secret is left.</param>
-    public LiveSession(
-        SessionCast cast,
-        SessionOpening opening,
-        Leased<P256AgreementKey>.Lease own,
-        DateTimeOffset until,
-        IReadOnlyList<(byte Round, byte Receiver)> letters,
-        Action ended
-    )
+    public LiveSession(SessionCast cast, SessionOpening opening, Leased<P256AgreementKey>.Lease own, DateTimeOffset until, Action ended)
     {
-        (Cast, Until, _own, _uses, _letters, _ended) = (cast, until, own, opening.Uses, letters, ended);
+        (Cast, Until, _own, _uses, _mail, _ended) = (cast, until, own, opening.Uses, new(cast), ended);
         _run = new SessionRun(opening.First);
         if (_run.HasEnded)
             GiveBack();
@@ -67,18 +58,11 @@ internal sealed class LiveSession : IDisposable
     public bool IsPresigning => Cast.Header.Subject is SessionSubject.Presign && !_hasRequest;
 
     /// <summary>What the opening sends; the same bytes each time.</summary>
-    public Outcome<SessionAnswer> Open(IDeviceKey device, CallContext context)
+    public Outcome<SessionAnswer> Open(IDeviceKey device)
     {
         lock (_gate)
         {
-            if (_disposed)
-                return Unknown(Cast.Header.Session);
-            var answer = Answer(_run.Opening, _run.Opening.Count == 0 ? _run.Fault : null, device);
-
-            // Boxes for the messages that follow are made while others are at work; whichever is not there when it is needed is made then.
-            if (_letters.Count > 0)
-                context.DoLater(MakeBoxes);
-            return answer;
+            return _disposed ? Unknown(Cast.Header.Session) : Answer(_run.Opening, _run.Opening.Count == 0 ? _run.Fault : null, device);
         }
     }
 
@@ -127,6 +111,8 @@ internal sealed class LiveSession : IDisposable
                 return Unknown(call.Session);
             _hasRequest |= approved is not null;
             answer = Take(call, approved, device, random, witness, out fault);
+            if (_run.HasEnded)
+                _mail.Dispose();
         }
 
         return Told(fault, alarm) is { } broken ? broken : answer;
@@ -143,7 +129,7 @@ internal sealed class LiveSession : IDisposable
             _run.Dispose();
             GiveBack();
             _own.Dispose();
-            DropBoxes();
+            _mail.Dispose();
             _packets.Clear();
         }
     }
@@ -173,7 +159,7 @@ internal sealed class LiveSession : IDisposable
         {
             if (packet.Round != call.Round)
                 return Mismatch("a packet is of another round than the step");
-            if (!SessionMail.Open(packet, Cast, _own.Value).Is(out var message, out var refusal))
+            if (!_mail.Open(packet, _own.Value).Is(out var message, out var refusal))
                 return refusal;
             messages.Add(message);
         }
@@ -187,10 +173,7 @@ internal sealed class LiveSession : IDisposable
         DropPackets();
         if (_run.HasEnded)
             GiveBack();
-        var answer = Answer(send, fault, device);
-        if (_run.HasEnded)
-            DropBoxes();
-        return answer;
+        return Answer(send, fault, device);
     }
 
     private Refusal? Told(SessionFault? fault, Func<IReadOnlyList<NodeId>, Refusal?> alarm)
@@ -224,63 +207,14 @@ internal sealed class LiveSession : IDisposable
         );
     }
 
-    private SessionPacket Packet(RoundMessage message, IDeviceKey device)
-    {
-        if (_packets.TryGetValue(message.Hash, out var packet))
-            return packet;
-
-        // What has left needs no box any more, also where none was there in time.
-        var place = (message.Round, message.Receiver);
-        _ = _boxes.TryGetValue(place, out var box);
-        _boxes[place] = null;
-        return _packets[message.Hash] = SessionMail.Pack(message, Cast, device, box);
-    }
-
-    private void MakeBoxes()
-    {
-        try
-        {
-            IReadOnlyList<(byte Round, byte Receiver)> letters;
-            lock (_gate)
-                (letters, _letters) = (_letters, []);
-            foreach (var letter in letters)
-            {
-                // Made outside the lock: a step that comes meanwhile doesn't wait for it.
-                lock (_gate)
-                {
-                    if (_disposed || _run.HasEnded || _boxes.ContainsKey(letter))
-                        continue;
-                }
-
-                var box = SessionMail.Box(Cast, letter.Round, letter.Receiver);
-                lock (_gate)
-                {
-                    if (!_disposed && !_run.HasEnded && _boxes.TryAdd(letter, box))
-                        continue;
-                }
-
-                box.Dispose();
-            }
-        }
-        catch (Exception fault) when (fault is not OutOfMemoryException)
-        {
-            // Each message then gets its own when it is sent.
-            Notices.Failed("boxes could not be made ahead", fault);
-        }
-    }
+    private SessionPacket Packet(RoundMessage message, IDeviceKey device) =>
+        _packets.TryGetValue(message.Hash, out var packet) ? packet : _packets[message.Hash] = _mail.Pack(message, device);
 
     // The run drops long messages once they are answered, and their packets go with them.
     private void DropPackets()
     {
         foreach (var message in _packets.Keys.Where(message => !_run.Keeps(message)).ToList())
             _packets.Remove(message);
-    }
-
-    private void DropBoxes()
-    {
-        foreach (var box in _boxes.Values)
-            box?.Dispose();
-        _boxes.Clear();
     }
 
     private void GiveBack()

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using VaultGrid.Protocols.Frost;
 using VaultGrid.Protocols.Sessions;
 
@@ -5,35 +6,28 @@ namespace VaultGrid.Enclave;
 
 /// <summary>
 /// Messages of one session as packets: signed by the sender's D key, then sealed to the receiver's session key, with header, round and
-/// places as additional data; in the clear to the coordinator.
+/// places as additional data; in the clear to the coordinator. One thread at a time may call.
 /// </summary>
-internal static class SessionMail
+/// <remarks>All boxes to one peer share an ephemeral key. Each has a key of its own, which is derived with its round and places.</remarks>
+[DebuggerDisplay("SessionMail(redacted)")]
+internal sealed class SessionMail(SessionCast cast) : IDisposable
 {
     private const string Unopened = "it was not sealed for this place in this session";
 
-    /// <summary>An empty box for a message that will be sent.</summary>
-    public static PreparedBox Box(SessionCast cast, byte round, byte receiver) =>
-        cast.Peers[receiver].Boxes.Prepare(AdditionalData(cast, round, (byte)cast.Place, receiver));
+    // By the peer's place.
+    private readonly Dictionary<byte, (byte[] Ephemeral, SecretBytes Shared)> _sending = [];
+    private readonly Dictionary<byte, (P256PublicKey Ephemeral, SecretBytes Shared)> _receiving = [];
 
     /// <summary>Signs and seals.</summary>
-    /// <param name="message">What is sent.</param>
-    /// <param name="cast">Who takes part.</param>
-    /// <param name="device">Signs.</param>
-    /// <param name="box">A box for this round and receiver (<see cref="Box"/>); null where none was made ahead.</param>
-    public static SessionPacket Pack(RoundMessage message, SessionCast cast, IDeviceKey device, PreparedBox? box = null)
+    public SessionPacket Pack(RoundMessage message, IDeviceKey device)
     {
-        var signature = device.Sign(Statement(message));
-        var letter = new WireWriter().Bytes(message.Bytes).Bytes(signature);
-        var isPublic = message.Receiver == RoundMessage.Coordinator;
-        using var own = isPublic || box is not null ? null : Box(cast, message.Round, message.Receiver);
-        var body = isPublic
-            ? letter.ToArray()
-            : (box ?? own!).Seal(AdditionalData(cast, message.Round, message.Sender, message.Receiver), letter.Written);
+        var letter = new WireWriter().Bytes(message.Bytes).Bytes(device.Sign(Statement(message)));
+        var body = message.Receiver == RoundMessage.Coordinator ? letter.ToArray() : Seal(message, letter.Written);
         return new SessionPacket(message.Header.Session, message.Round, message.Sender, message.Receiver, body);
     }
 
     /// <summary>Opens and verifies; whatever fails here nobody has signed for, so it ends nothing: <c>session.mismatch</c>.</summary>
-    public static Outcome<RoundMessage> Open(SessionPacket packet, SessionCast cast, P256AgreementKey own)
+    public Outcome<RoundMessage> Open(SessionPacket packet, P256AgreementKey own)
     {
         var header = cast.Header;
         if (packet.Receiver == SessionPacket.Coordinator && IsForAll(header, packet.Round))
@@ -45,8 +39,8 @@ internal static class SessionMail
             || packet.Sender >= cast.Peers.Count
         )
             return Mismatch("it is not from another participant to this one");
-        var data = AdditionalData(cast, packet.Round, packet.Sender, packet.Receiver);
-        if (!SealedBox.Open(own, data, data, packet.Body.Span).Is(out var letter, out _))
+        var data = AdditionalData(packet.Round, packet.Sender, packet.Receiver);
+        if (!SealedBox.Open(own.PublicKey, key => Agree(own, packet.Sender, key), data, data, packet.Body.Span).Is(out var letter, out _))
             return Mismatch(cast.Proof.IsEmpty ? Unopened : $"{Unopened} by a holder of the key in a pinned cluster");
         using (letter)
         {
@@ -94,13 +88,47 @@ internal static class SessionMail
             : Mismatch($"the signature of {peers[message.Sender].Node} is not over it");
     }
 
+    /// <summary>Wipes what was agreed with the peers.</summary>
+    public void Dispose()
+    {
+        foreach (var shared in _sending.Values.Select(to => to.Shared).Concat(_receiving.Values.Select(from => from.Shared)))
+            shared.Dispose();
+        _sending.Clear();
+        _receiving.Clear();
+    }
+
+    /// <summary>Always the same text.</summary>
+    public override string ToString() => "SessionMail(redacted)";
+
+    private byte[] Seal(RoundMessage message, ReadOnlySpan<byte> letter)
+    {
+        var peer = cast.Peers[message.Receiver];
+        if (!_sending.TryGetValue(message.Receiver, out var agreed))
+            _sending[message.Receiver] = agreed = peer.Boxes.Take();
+        var data = AdditionalData(message.Round, message.Sender, message.Receiver);
+        using var box = SealedBox.Prepare(peer.SessionKey, agreed.Ephemeral, agreed.Shared, data);
+        return box.Seal(data, letter);
+    }
+
+    // A sender may draw a new ephemeral key for any box.
+    private SecretBytes Agree(P256AgreementKey own, byte sender, P256PublicKey ephemeral)
+    {
+        if (!_receiving.TryGetValue(sender, out var last) || !last.Ephemeral.Equals(ephemeral))
+        {
+            _receiving[sender] = (ephemeral, own.Agree(ephemeral));
+            last.Shared?.Dispose();
+        }
+
+        return _receiving[sender].Shared.Clone();
+    }
+
     // Commitments to nonces are public: what is for the coordinator in this round is for all.
     private static bool IsForAll(SessionHeader header, byte round) =>
         header.Protocol == FrostProtocol.Name && round == FrostProtocol.CommitmentRound;
 
     private static byte[] Statement(RoundMessage message) => Tagged.Statement("session-message", message.Bytes);
 
-    private static byte[] AdditionalData(SessionCast cast, byte round, byte sender, byte receiver) =>
+    private byte[] AdditionalData(byte round, byte sender, byte receiver) =>
         Tagged.Statement(
             cast.Proof.IsEmpty ? "session-packet" : "session-packet-of-holders",
             [.. cast.Header.Bytes, round, sender, receiver, .. cast.Proof.Span]

@@ -68,11 +68,11 @@ internal sealed class SessionTable(
             if (IsUncounted(known, context))
                 return SealedVault.Waits();
             return known.Cast.Header.Equals(cast.Header)
-                ? known.Open(state.Identity!.Key!, context)
+                ? known.Open(state.Identity!.Key!)
                 : new Refusal(RefusalCode.SessionConflict, "another session has this id");
         }
 
-        return Begin(call, cast, context).Is(out var session, out refusal) ? session.Open(state.Identity!.Key!, context) : refusal;
+        return Begin(call, cast, context).Is(out var session, out refusal) ? session.Open(state.Identity!.Key!) : refusal;
     }
 
     /// <summary>Takes one step of a session.</summary>
@@ -265,7 +265,6 @@ internal sealed class SessionTable(
                 opening,
                 own,
                 clock.Now + (header.Subject is SessionSubject.Presign ? PreparedLife : Life),
-                protocol.Letters(header, cast.Place),
                 GiveBackPlace
             )
             {

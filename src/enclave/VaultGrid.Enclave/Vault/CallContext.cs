@@ -1,15 +1,13 @@
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// A call on its way through the enclave. Whatever changes the state, uses a key or leaves work for later does it through this, so that the
+/// A call on its way through the enclave. Whatever changes the state or uses a key does it through this, so that the
 /// answer waits for what has to be on disk, and for witnesses. One thread at a time.
 /// </summary>
 /// <param name="kind">Which call.</param>
 /// <param name="vault">The state and the audit log.</param>
 internal sealed class CallContext(EnclaveCallKind kind, SealedVault vault)
 {
-    private Action? _later;
-
     /// <summary>The state now: a snapshot.</summary>
     public VaultState State => vault.State;
 
@@ -63,24 +61,5 @@ internal sealed class CallContext(EnclaveCallKind kind, SealedVault vault)
         if (outcome.Is(out var answer, out _) && note(answer) is { } written)
             Note(written);
         return outcome;
-    }
-
-    /// <summary>
-    /// Leaves work that is neither waited for nor allowed to fail until the answer has gone: begun at once, it would take a processor from
-    /// whom the answer is for.
-    /// </summary>
-    public void DoLater(Action work) => _later += work;
-
-    /// <summary>Does what was left.</summary>
-    /// <param name="elsewhere">True where this thread has the answer to go on with: another does it.</param>
-    public void Finish(bool elsewhere)
-    {
-        if (_later is not { } work)
-            return;
-        _later = null;
-        if (elsewhere)
-            ThreadPool.UnsafeQueueUserWorkItem(static work => work(), work, preferLocal: false);
-        else
-            work();
     }
 }
