@@ -45,6 +45,6 @@ public sealed class OwnSignaturesTests
         _ = key.PublicKey;
         key.Scalar.Span[^1] ^= 1;
 
-        Assert.Throws<Native.NativeCallException>(() => key.SignAll(Digests));
+        Assert.Throws<NativeCallException>(() => key.SignAll(Digests));
     }
 }

@@ -41,8 +41,11 @@ internal sealed class LimitBook : IVersionedSection
     /// <summary>True where there is nothing to keep.</summary>
     public bool IsEmpty => _counts.IsEmpty && _since.IsEmpty;
 
-    /// <summary>When it was last written in: no clock that was set back since counts from before.</summary>
+    /// <summary>When it was last written in.</summary>
     public DateTimeOffset Latest { get; }
+
+    /// <summary>The time to count from: what was dropped while the clock was ahead must stay over.</summary>
+    public DateTimeOffset TimeAt(DateTimeOffset now) => now > Latest ? now : Latest;
 
     /// <summary>The name under which a limit of a key is counted.</summary>
     public static Hash256 NameOf(Hash256 key, RuleLimit limit) => Hash256.Of("limit", new WireWriter().Hash(key).Text(limit.Name).Written);
@@ -76,8 +79,7 @@ internal sealed class LimitBook : IVersionedSection
     /// <param name="now">Now.</param>
     public LimitBook Forgot(Hash256? key, DateTimeOffset now)
     {
-        // What was dropped while the clock was ahead must stay over.
-        var latest = now > Latest ? now : Latest;
+        var latest = TimeAt(now);
         return new(_counts, Known(latest).SetItem(key ?? default, latest), latest);
     }
 

@@ -49,7 +49,7 @@ internal sealed class NonceKeeper(EnclaveClock clock)
 
         Outcome<Step<Done>> Decide(VaultState state)
         {
-            var (book, now) = (state.Limits, clock.NowInSeconds > state.Limits.Latest ? clock.NowInSeconds : state.Limits.Latest);
+            var (book, now) = (state.Limits, state.Limits.TimeAt(clock.NowInSeconds));
             if (book.Of(name).SequenceEqual(entry))
                 return new Step<Done>(state, default);
             if (!book.Of(name).IsEmpty || book.Since(key.Hash) >= keepers.Since || now > request.Expires)
