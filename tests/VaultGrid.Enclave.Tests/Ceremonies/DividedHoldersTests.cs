@@ -1,3 +1,5 @@
+using VaultGrid.Protocols.Refresh;
+
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>
@@ -91,54 +93,35 @@ public sealed class DividedHoldersTests
     }
 
     [Fact]
-    public async Task Nobody_withdraws_from_a_version_that_a_quorum_may_stand_by_whatever_is_said_in_others_names()
+    public async Task Words_in_others_names_or_of_another_request_settle_nothing()
     {
         await using var grid = await SharedGrid.StartAsync();
         var first = await grid.Generate(KeyKind.Ed25519).RunAsync();
-        var refresh = grid.Refresh(first.Certified, grid.RefreshRequest(first.Certified));
-        refresh.Tamper = (message, to) =>
-            message.Kind == CeremonyMessageKind.Vote
-            || (message.Kind == CeremonyMessageKind.Acknowledgement && to.Node == NodeId.Parse("2/2"))
-                ? []
-                : [message];
-        await refresh.OpenAsync();
-        await refresh.CarryAsync(proposals: 0);
-        var opening = await refresh.OpeningAsync() with { Directory = [] };
-        var stands = await grid["1/1"].AskAsync(new WithdrawCeremonyCall(opening, []));
-        Assert.False(CeremonyStanding.Parse(stands.Statement.Span).Value.IsWithdrawn);
+        var (refresh, other) = (
+            await grid.Refresh(first.Certified, grid.RefreshRequest(first.Certified)).OpenAsync(),
+            grid.Refresh(first.Certified, grid.RefreshRequest(first.Certified))
+        );
+        var opening = await refresh.OpeningAsync();
+        SignedStatement Commit(TestCeremony of, string node) =>
+            SignedWords.Sign(of.Plan, new(default, SettlementStep.Committed, 1, default), grid[node].Inside.State);
+        var (second, third, fourth) = (Commit(refresh, "1/2"), Commit(refresh, "2/1"), Commit(refresh, "2/2"));
+        var stranger = grid.Grid.Stranger("2/2");
+        SignedStatement[] wrong =
+        [
+            third,
+            Commit(other, "2/2"),
+            third with { Certificate = fourth.Certificate },
+            Commit(other, "2/2") with { Statement = fourth.Statement },
+            fourth with { Statement = new byte[3] },
+            fourth with { Certificate = new byte[3] },
+            stranger.Sign(fourth.Statement.ToArray()),
+        ];
 
-        // Only the fourth has not sealed its share: one is no more than can lie.
-        var left = await grid["2/2"].AskAsync(new WithdrawCeremonyCall(opening, []));
-        Assert.True(CeremonyStanding.Parse(left.Statement.Span).Value.IsWithdrawn);
-        var other = await grid["2/2"]
-            .AskAsync(
-                new WithdrawCeremonyCall(await grid.Refresh(first.Certified, grid.RefreshRequest(first.Certified)).OpeningAsync(), [])
-            );
-        var forged = left with { Certificate = stands.Certificate };
-        foreach (
-            var said in (SignedStatement[][])
-                [
-                    [left],
-                    [left, left, left],
-                    [left, other],
-                    [left, forged],
-                    [left, left with { Statement = other.Statement }],
-                ]
-        )
-            Assert.Equal(
-                stands.Statement.ToArray(),
-                (await grid["1/1"].AskAsync(new WithdrawCeremonyCall(opening, said))).Statement.ToArray()
-            );
-
-        // The three vote; from then on nothing makes them withdraw.
-        refresh.Tamper = (message, _) => TestCeremony.IsVote(message) ? [] : [message];
-        await refresh.RecoverAsync();
-        await refresh.CarryAsync();
-        Assert.False(await grid.WithdrawAsync(refresh));
-        refresh.Tamper = null;
-        await refresh.RecoverAsync();
-        await refresh.CarryAsync();
-        Assert.Equal(grid.All.Take(3), refresh.Done);
+        // The plan of the call names the stranger. The enclave's own does not.
+        var posed = refresh.Plan with { Members = [.. refresh.Plan.Members.SkipLast(1), stranger.Holder] };
+        foreach (var word in wrong)
+            Assert.Null((await grid["1/1"].AskAsync(new SettleCeremonyCall(opening with { Plan = posed.ToBytes() }, [second, third, word]))).Outcome);
+        Assert.Equal(default(Hash256), (await grid["1/1"].AskAsync(new SettleCeremonyCall(opening, [second, third, fourth]))).Outcome);
     }
 
     [Fact]
@@ -150,15 +133,10 @@ public sealed class DividedHoldersTests
         var reshare = grid.Reshare(first.Certified, first.Routes.Evidence!, ["1/3", "1/4", "2/3", "2/4"], 1);
         reshare.Tamper = (message, _) => message.Kind == CeremonyMessageKind.Share ? [] : [message];
         await reshare.RunAsync();
-        var opening = await reshare.OpeningAsync() with { Directory = [] };
-        await grid["1/1"].RefusesAsync(RefusalCode.StateConflict, new WithdrawCeremonyCall(opening, []));
-        var said = new List<SignedStatement>();
-        foreach (var id in (string[])["1/3", "1/4"])
-            said.Add(await grid[id].AskAsync(new WithdrawCeremonyCall(opening, [])));
-        await grid["1/1"].RefusesAsync(RefusalCode.StateConflict, new WithdrawCeremonyCall(opening, said));
-        said.Add(await grid["2/3"].AskAsync(new WithdrawCeremonyCall(opening, [])));
-        foreach (var id in old)
-            await grid[id].AskAsync(new WithdrawCeremonyCall(opening, said));
+        await grid["1/1"].AskAsync(new SettleCeremonyCall(await reshare.OpeningAsync(), []));
+        await grid["1/1"].AskAsync(new BindingCeremonyCall(first.Key, null));
+
+        Assert.True(await grid.WithdrawAsync(reshare));
         Assert.Equal(old, (await grid.Refresh(first.Certified, grid.RefreshRequest(first.Certified)).RunAsync()).Done);
     }
 
@@ -170,10 +148,10 @@ public sealed class DividedHoldersTests
         for (var i = 0; i < JournalFolder.Capacity; i++)
             await grid["1/1"]
                 .AskAsync(
-                    new WithdrawCeremonyCall(await grid.Refresh(first.Certified, grid.RefreshRequest(first.Certified)).OpeningAsync(), [])
+                    new SettleCeremonyCall(await grid.Refresh(first.Certified, grid.RefreshRequest(first.Certified)).OpeningAsync(), [])
                 );
         var last = await grid.Refresh(first.Certified, grid.RefreshRequest(first.Certified)).OpeningAsync();
-        await grid["1/1"].RefusesAsync(RefusalCode.EnclaveBusy, new WithdrawCeremonyCall(last, []));
+        await grid["1/1"].RefusesAsync(RefusalCode.EnclaveBusy, new SettleCeremonyCall(last, []));
         await grid["1/1"].RefusesAsync(RefusalCode.EnclaveBusy, last);
 
         // The others make the next version, and with it all of that is over.
@@ -188,14 +166,14 @@ public sealed class DividedHoldersTests
     {
         await using var grid = await SharedGrid.StartAsync();
         var birth = grid.Generate(KeyKind.Ed25519);
-        await grid["1/1"].RefusesAsync(RefusalCode.SessionMismatch, new WithdrawCeremonyCall(await birth.OpeningAsync(), []));
+        await grid["1/1"].RefusesAsync(RefusalCode.SessionMismatch, new SettleCeremonyCall(await birth.OpeningAsync(), []));
         await grid["1/1"]
             .RefusesAsync(
                 RefusalCode.InputMalformed,
-                new WithdrawCeremonyCall(new OpenCeremonyCall(default, [], default, [], default), [])
+                new SettleCeremonyCall(new OpenCeremonyCall(default, [], default, [], default), [])
             );
         var first = await birth.RunAsync();
         var refresh = await grid.Refresh(first.Certified, grid.RefreshRequest(first.Certified)).OpeningAsync();
-        await grid["1/1"].RefusesAsync(RefusalCode.ApprovalQuorum, new WithdrawCeremonyCall(refresh with { Approvals = [] }, []));
+        await grid["1/1"].RefusesAsync(RefusalCode.ApprovalQuorum, new SettleCeremonyCall(refresh with { Approvals = [] }, []));
     }
 }

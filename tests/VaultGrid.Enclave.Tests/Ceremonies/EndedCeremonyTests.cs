@@ -23,7 +23,7 @@ public sealed class EndedCeremonyTests
             );
             Refused.With(
                 RefusalCode.EnclaveBusy,
-                await holder.Port.AskAsync(new WithdrawCeremonyCall(holder.Others(1).Opening, []), TestContext.Current.CancellationToken)
+                await holder.Port.AskAsync(new SettleCeremonyCall(holder.Others(1).Opening, []), TestContext.Current.CancellationToken)
             );
             StaysEnded(holder, Deeds.Withdrawn);
         }
@@ -55,9 +55,9 @@ public sealed class EndedCeremonyTests
         {
             holder.BeginAnew();
             holder.Take(new(HolderAct.Open));
-            var call = new WithdrawCeremonyCall(holder.Others(0).Opening, holder.Others(0).Withdrawn[1..]);
+            var call = new SettleCeremonyCall(holder.Others(0).Opening, holder.Others(0).Over[1..]);
             using (failing())
-                Assert.NotNull(Record.Exception(() => holder.Port.Ceremonies.Withdraw(call, holder.Port.Call(call.Kind))));
+                Assert.NotNull(Record.Exception(() => holder.Port.Ceremonies.Settle(call, holder.Port.Call(call.Kind))));
             Assert.Equal(Deeds.Withdrawn, holder.Take(new(HolderAct.Withdrawals, Others: 3)));
             StaysEnded(holder, Deeds.Withdrawn);
         }
@@ -73,7 +73,7 @@ public sealed class EndedCeremonyTests
     }
 
     [Fact]
-    public async Task What_is_over_stays_while_another_ceremony_of_its_request_forbids_the_withdrawal()
+    public async Task Dealer_is_freed_only_by_the_receivers_of_the_plan_that_binds_it()
     {
         await using var grid = await SharedGrid.StartAsync(nodesPerCluster: 3);
         var key = await grid.Generate(KeyKind.FrostSecp256k1, nodes: ["1/1", "1/2", "2/1", "2/2"]).RunAsync();
@@ -88,12 +88,14 @@ public sealed class EndedCeremonyTests
         };
         await grid["1/1"].AskAsync(opening with { Directory = [] });
         await grid["1/1"].AskAsync(opening with { Plan = other.ToBytes() });
-        var said = new List<SignedStatement>();
-        foreach (var node in (string[])["2/1", "2/2", "2/3"])
-            said.Add(await grid[node].AskAsync(new WithdrawCeremonyCall(opening, [])));
+        over.Silent.Add("1/1");
+        Assert.True(await grid.WithdrawAsync(over));
+        var decision = (await grid["2/1"].AskAsync(new SettleCeremonyCall(opening, []))).Said;
 
-        await grid["1/1"].RefusesAsync(RefusalCode.StateConflict, new WithdrawCeremonyCall(opening, said), "too few");
-        Assert.NotNull(grid["1/1"].Inside.FindCeremony(over.Plan.Id));
+        // Any three of the four decide. These are the three with the new holder.
+        var said = ((string[])["2/1", "2/2", "2/3"]).Select(node => SignedWords.Sign(over.Plan, SignedWords.Read(over.Plan, decision).Keys.First(), grid[node].Inside.State));
+        Assert.Null((await grid["1/1"].AskAsync(new SettleCeremonyCall(opening, [.. said]))).Outcome);
+        await grid["1/1"].AskAsync(new BindingCeremonyCall(key.Key, null));
     }
 
     private static JournalFolder Slots(RealHolder holder) => CorePort.Field<JournalFolder>(holder.Port.Ceremonies, "_journals");

@@ -279,26 +279,30 @@ internal sealed class SharedGrid(int clusters, int nodesPerCluster, bool witness
         return ShareStatement.Parse(said.Statement.Span).Value;
     }
 
-    /// <summary>Has all members of a refresh or resharing withdraw from its request, as far as they may.</summary>
-    /// <returns>True where all of them are free of it.</returns>
-    public async Task<bool> WithdrawAsync(TestCeremony ceremony)
+    /// <summary>Has the members of a refresh or resharing that aren't silent settle its request.</summary>
+    /// <returns>The outcome that all of them name; null where they don't.</returns>
+    public async Task<Hash256?> SettleAsync(TestCeremony ceremony)
     {
         var opening = await ceremony.OpeningAsync() with { Directory = [] };
-        List<SignedStatement> said = [];
-        for (var round = 0; round < 4; round++)
+        var members = ceremony.Plan.Members.Where(member => !ceremony.Silent.Contains(member.Node.ToString())).ToList();
+        List<SettlementAnswer> answers = [];
+        for (var exchange = 0; exchange < 10; exchange++)
         {
-            var next = new List<SignedStatement>();
-            foreach (var member in ceremony.Plan.Members)
+            var chosen = answers.Select(answer => answer.Sealed).FirstOrDefault(version => version?.Hash() == answers[0].Outcome);
+            var call = new SettleCeremonyCall(opening, [.. answers.SelectMany(answer => answer.Said)], answers.Count > 0 && answers[0].Outcome is not null ? chosen : null);
+            answers = [];
+            foreach (var member in members)
             {
-                if ((await this[member.Node].TryAsync(new WithdrawCeremonyCall(opening, said))).Is(out var stands, out _))
-                    next.Add(stands);
+                if ((await this[member.Node].TryAsync(call)).Is(out var answer, out _))
+                    answers.Add(answer);
             }
-
-            said = next;
         }
 
-        return said.Count(stands => CeremonyStanding.Parse(stands.Statement.Span).Value.IsWithdrawn) == ceremony.Plan.Members.Count;
+        return answers.Count == members.Count && answers.DistinctBy(answer => answer.Outcome).Count() == 1 ? answers[0].Outcome : null;
     }
+
+    /// <summary>True where the members settle that the request makes no version.</summary>
+    public async Task<bool> WithdrawAsync(TestCeremony ceremony) => await SettleAsync(ceremony) == default(Hash256);
 
     /// <summary>
     /// Whether the shares of these holders make a signature of a version that signs with FROST; no nonce may have come before in this grid.

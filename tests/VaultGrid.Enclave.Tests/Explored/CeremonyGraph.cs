@@ -129,15 +129,17 @@ internal sealed class CeremonyGraph
         }
     }
 
-    // A key gets its next version where one is certified, and where nobody is bound: by another ceremony then.
+    // A key gets its next version where one is certified, and where nobody is bound: by another ceremony then. Where a holder has voted, a
+    // settlement chooses that version or none (SettlementTests).
     private string? Wrong(ReadOnlySpan<int> holders, out bool isEnd)
     {
-        var (certified, isFree) = (0, isEnd = true);
+        var (certified, hasVotes, isFree) = (0, false, isEnd = true);
         foreach (var holder in holders)
             isFree &= ((_places[holder >> PlaceShift].A | _places[holder >> PlaceShift].B) & Deeds.Bound) == 0;
         for (var each = 0; each < 4; each++)
         {
             var (which, version) = Math.DivRem(each, 2);
+            hasVotes |= Saying(holders, In(which, Voted << version)) > _liars && Saying(holders, In(which, Withdrawn)) > _liars;
             if (Saying(holders, In(which, Voted << version)) < Quorum)
                 continue;
             if (++certified > 1)
@@ -152,7 +154,7 @@ internal sealed class CeremonyGraph
         }
 
         Certified += certified;
-        isEnd = certified > 0 || isFree;
+        isEnd = certified > 0 || isFree || hasVotes;
         return null;
     }
 
@@ -233,7 +235,7 @@ internal sealed class CeremonyGraph
                 _ => 0,
             }
         );
-        if (input.Act == HolderAct.Certificate)
+        if (input is { Act: HolderAct.Certificate } or { Act: HolderAct.Withdrawals, Others: > 0 })
             return Saying(holders, words) >= Quorum;
         return Saying(holders, words, who) >= input.Others
             && (

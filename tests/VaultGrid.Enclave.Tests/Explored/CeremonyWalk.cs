@@ -121,10 +121,10 @@ internal sealed class CeremonyWalk : IAsyncDisposable
                 if (
                     (
                         await _grid[node]
-                            .TryAsync(new WithdrawCeremonyCall(opening, _random.Next(2) == 0 ? [] : [.. _standings.TakeLast(64)]))
+                            .TryAsync(new SettleCeremonyCall(opening, _random.Next(2) == 0 ? [] : [.. _standings.TakeLast(_random.Next(48))]))
                     ).Is(out var stands, out _)
                 )
-                    _standings.Add(stands);
+                    _standings.AddRange(stands.Said);
                 break;
             case Act.Learn:
                 if (Parts().FirstOrDefault(part => part.Number > _current.Version.Number) is { } newer)
@@ -204,6 +204,29 @@ internal sealed class CeremonyWalk : IAsyncDisposable
             Assert.True(known[key] == hash, $"{otherwise}\n{this}");
     }
 
+    // Whoever lacks a share of a chosen version is repaired by two that have theirs, once no other ceremony binds it.
+    private async Task<bool> FinishChosenAsync()
+    {
+        foreach (var chosen in _ceremonies.Where(one => _nodes.Any(node => IsChosen(node, one))))
+        {
+            await _grid.SettleAsync(_ceremonies.Single(other => other != chosen));
+            await _grid.SettleAsync(chosen);
+            await chosen.RecoverAsync();
+            var sealers = _nodes.Where((_, place) => chosen.Routes.StageOf((byte)place) >= CeremonyStage.Voting).ToArray();
+            foreach (var node in _nodes.Except(sealers))
+                await _grid.Help(chosen, node, sealers[..2]).RunAsync();
+            await chosen.RecoverAsync();
+            await chosen.CarryAsync();
+            Look();
+            return true;
+        }
+
+        return false;
+
+        bool IsChosen(string node, TestCeremony one) =>
+            _grid[node].Inside.FindCeremony(one.Plan.Id) is LiveDealing live && CorePort.Field<Hash256?>(live, "_chosen") is not null;
+    }
+
     // What the grid does for a key: one ceremony after the other is carried on by somebody who was told nothing, who missed the version is
     // brought it, and has its share repaired.
     private async Task FinishAsync()
@@ -213,9 +236,9 @@ internal sealed class CeremonyWalk : IAsyncDisposable
             // Where neither ends holders withdraw from one, so that the other does; and where nobody stands by either administrators
             // approve a third.
             if (turn is 4 or 5)
-                _acts.Add(
-                    $"{(await _grid.WithdrawAsync(_ceremonies[turn - 4]) ? "all" : "not all")} withdraw from {(char)('A' + turn - 4)}"
-                );
+                _acts.Add($"{(char)('A' + turn - 4)} is settled: {await _grid.SettleAsync(_ceremonies[turn - 4])}");
+            if (turn is 4 or 5 && await FinishChosenAsync())
+                break;
             if (turn == 6)
                 _ceremonies = [.. _ceremonies, _grid.Refresh(_current, _grid.RefreshRequest(_current))];
             var which = turn switch

@@ -31,6 +31,8 @@ internal enum HolderAct
     OtherDealers,
     Seals,
     Votes,
+
+    /// <summary>A settlement halts it; with the words of three others, it learns that the request makes no version.</summary>
     Withdrawals,
     Certificate,
     Deadline,

@@ -47,13 +47,12 @@ internal sealed class HolderMachine
             yield return From(HolderAct.Dealings, 1, 2);
             if (state[which].HasFlag(Deeds.Acknowledged))
                 yield return From(HolderAct.Acknowledgements, 1, 2);
-            yield return From(HolderAct.Withdrawals, 0, 1, 2, 3);
+            yield return From(HolderAct.Withdrawals, 0);
+            yield return From(HolderAct.Withdrawals, 3);
             if (!state[which].HasFlag(Deeds.Sealed))
                 continue;
             yield return From(HolderAct.OtherDealers, 0);
             yield return [new(HolderAct.Seals, which, Against: 2), .. From(HolderAct.Seals, 1, 2)];
-            yield return [new(HolderAct.Withdrawals, which, Against: 1), new(HolderAct.Withdrawals, which, Against: 2)];
-            yield return [new(HolderAct.Withdrawals, which, Others: 1, Against: 1)];
             if (state[which].HasFlag(Deeds.Voted))
                 yield return From(HolderAct.Votes, 1, 2);
             yield return From(HolderAct.Certificate, 0);

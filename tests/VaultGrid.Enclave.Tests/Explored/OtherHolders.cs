@@ -1,4 +1,5 @@
 using VaultGrid.Protocols;
+using VaultGrid.Protocols.Refresh;
 
 namespace VaultGrid.Enclave.Tests;
 
@@ -23,7 +24,8 @@ internal sealed class OtherHolders : IDisposable
                     CorePort.Field<DealingMember>(grid[member.Node].Inside.Ceremony(plan.Id), "_member").ShareFor(new PartyIndex(1))
                 ),
         ];
-        (Withdrawn, Against) = (Standings(default), Standings(Hash256.Sha256("another version"u8)));
+        Over = Words(new(default, SettlementStep.Committed, 1, default));
+        Against = Words(new(default, SettlementStep.Sealed, 0, Hash256.Sha256("another version"u8)));
     }
 
     public static CeremonyProposal Version { get; } = new(CeremonyProposalKind.Version, [1, 2]);
@@ -34,8 +36,8 @@ internal sealed class OtherHolders : IDisposable
 
     public CertifiedVersion Certified { get; private set; } = null!;
 
-    /// <summary>By place: the word that a holder has withdrawn.</summary>
-    public SignedStatement[] Withdrawn { get; }
+    /// <summary>By place: the last word of a settlement in which the request makes no version.</summary>
+    public SignedStatement[] Over { get; }
 
     /// <summary>By place: the word that it has sealed another version.</summary>
     public SignedStatement[] Against { get; }
@@ -111,15 +113,6 @@ internal sealed class OtherHolders : IDisposable
 
     private VaultState State(int place) => _grid[Plan.Members[place].Node].Inside.State;
 
-    private SignedStatement[] Standings(Hash256 version)
-    {
-        var statement = CeremonyStanding.Of(Plan, version).ToBytes();
-        return
-        [
-            .. Enumerable
-                .Range(0, Plan.Members.Count)
-                .Select(State)
-                .Select(state => new SignedStatement(statement, state.Certificate!.Der, state.Identity!.Key!.Sign(statement))),
-        ];
-    }
+    private SignedStatement[] Words(SettlementWord word) =>
+        [.. Enumerable.Range(0, Plan.Members.Count).Select(place => SignedWords.Sign(Plan, word, State(place)))];
 }

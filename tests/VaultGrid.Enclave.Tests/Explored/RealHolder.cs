@@ -186,17 +186,11 @@ internal sealed class RealHolder : IAsyncDisposable
             Ask(new StepCeremonyCall(others.Plan.Id, [.. messages], others.Opening.Directory, proposal), Said);
     }
 
-    // Its own word counts too, once it has given it.
+    // A holder that has halted without a vote lets the request be ended.
     private Deeds Withdraw(HolderInput input, OtherHolders others)
     {
-        SignedStatement[] said =
-        [
-            .. others.Withdrawn[(DeedsIn(others).HasFlag(Deeds.Withdrawn) ? 0 : 1)..(input.Others + 1)],
-            .. others.Against[^input.Against..],
-        ];
-        return Ask(new WithdrawCeremonyCall(others.Opening with { Directory = [] }, said), stands =>
-            CeremonyStanding.Parse(stands.Statement.Span).Value.IsWithdrawn ? Deeds.Withdrawn : Deeds.Sealed
-        );
+        var said = DeedsIn(others).HasFlag(Deeds.Voted) ? Deeds.None : Deeds.Withdrawn;
+        return Ask(new SettleCeremonyCall(others.Opening with { Directory = [] }, others.Over[1..(input.Others + 1)]), _ => said);
     }
 
     // The clock stays, or approvals would run out too.
@@ -260,9 +254,9 @@ internal sealed class RealHolder : IAsyncDisposable
 
     private Deeds DeedsIn(OtherHolders others)
     {
-        var withdrawn = CorePort.Field<Dictionary<(CeremonySubject Subject, Hash256 Request), CeremonyJournal>>(
+        var withdrawn = CorePort.Field<Dictionary<(CeremonySubject Subject, Hash256 Request), LiveSettlement>>(
             Port.Ceremonies,
-            "_withdrawn"
+            "_settlements"
         );
         var ceremony = Port.FindCeremony(others.Plan.Id);
         var deeds =

@@ -206,7 +206,7 @@ internal sealed class CallSeeds
             var opened = new DealtBackup(said, said, [new OpenedPiece(1, made.Key, asked)]);
             seeds.Add(new DescribeShareCall(made.Key), new SharedRestoreDocument(made.Routes.Evidence!, [opened]).ToBytes());
             var refresh = await shared.Refresh(made.Certified, shared.RefreshRequest(made.Certified)).OpeningAsync();
-            seeds.Add(new WithdrawCeremonyCall(refresh, [said]), new CeremonyStanding(made.Key, made.Key, made.Key, default).ToBytes());
+            seeds.Add(new SettleCeremonyCall(refresh, [said]), new CeremonyStanding(made.Key, made.Key, made.Key, default).ToBytes());
             seeds._passed.Enqueue(
                 (
                     EnclaveCallKind.Perform,

@@ -35,18 +35,18 @@ public sealed class OvertakenCeremonyTests(HolderSite site) : IClassFixture<Hold
     }
 
     [Fact]
-    public async Task Whoever_has_dealt_its_share_and_withdrawn_says_no_more()
+    public async Task Whoever_has_dealt_its_share_and_halted_says_no_more()
     {
         var key = await site.Generate().RunAsync();
         var reshare = await site.Shared.Reshare(key.Certified, key.Routes.Evidence!, HolderSite.Holders, 1).OpenAsync();
-        await site.Holder.AskAsync(new WithdrawCeremonyCall(await reshare.OpeningAsync(), []));
+        await site.Holder.AskAsync(new SettleCeremonyCall(await reshare.OpeningAsync(), []));
 
         await site.Holder.RefusesAsync(
             RefusalCode.StateConflict,
             new StepCeremonyCall(reshare.Plan.Id, reshare.Routes.For(0), [], CeremonyProposal.None),
-            "withdrawn"
+            "settling"
         );
-        await site.Holder.RefusesAsync(RefusalCode.StateConflict, new CeremonyStatusCall(reshare.Plan.Id), "withdrawn");
+        await site.Holder.RefusesAsync(RefusalCode.StateConflict, new CeremonyStatusCall(reshare.Plan.Id), "settling");
     }
 
     [Fact]

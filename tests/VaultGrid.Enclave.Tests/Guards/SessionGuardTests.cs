@@ -169,7 +169,7 @@ public sealed class SessionGuardTests(HolderSite site) : IClassFixture<HolderSit
             );
         Refused.With(
             RefusalCode.SessionUnknown,
-            live.Open(site.Holder.Inside.State.Identity!.Key!, site.Holder.Inside.Call(EnclaveCallKind.OpenSession))
+            live.Open(site.Holder.Inside.State.Identity!.Key!)
         );
     }
 
@@ -183,11 +183,10 @@ public sealed class SessionGuardTests(HolderSite site) : IClassFixture<HolderSit
             new SessionOpening(new SessionStep.Aborts(new SessionFault.Enclave()), Stream.Null),
             default,
             port.Clock.Now,
-            [],
             () => { }
         );
 
-        Refused.With(RefusalCode.EnclaveFault, live.Open(port.State.Identity!.Key!, port.Call(EnclaveCallKind.OpenSession)), "withheld");
+        Refused.With(RefusalCode.EnclaveFault, live.Open(port.State.Identity!.Key!), "withheld");
     }
 
     [Fact]

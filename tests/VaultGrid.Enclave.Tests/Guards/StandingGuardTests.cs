@@ -37,7 +37,7 @@ public sealed class StandingGuardTests
         await node.RefusesAsync(code, new StepCeremonyCall(refresh.Plan.Id, [], [], CeremonyProposal.None));
         await node.RefusesAsync(code, new CeremonyStatusCall(refresh.Plan.Id));
         await node.RefusesAsync(code, new BindingCeremonyCall(key.Key, null));
-        await node.RefusesAsync(code, new WithdrawCeremonyCall(opening, []));
+        await node.RefusesAsync(code, new SettleCeremonyCall(opening, []));
         await node.RefusesAsync(code, new DescribeShareCall(key.Key));
         await node.RefusesAsync(code, new LearnVersionCall(key.Certified, null, default, []));
         await node.RefusesAsync(

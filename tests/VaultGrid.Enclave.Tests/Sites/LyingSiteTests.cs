@@ -139,25 +139,4 @@ public sealed class LyingSiteTests : IAsyncLifetime
         var own = Grid.Bundle(Grid.Clusters[0].List(2, now.AddDays(1)), Grid.AdminCa.List(3, now));
         await _sites[1].RefusesAsync(RefusalCode.RevocationsMalformed, new AddAuthoritiesCall(own));
     }
-
-    [Fact]
-    public async Task A_site_that_divides_a_refresh_and_falls_silent_holds_up_the_next_version_and_no_signature()
-    {
-        var key = await _sites.KeyAsync();
-        var refresh = _sites.Refresh(key.Certified, 1, 2, 3, 4);
-        refresh.Tamper = (message, to) =>
-            message.Kind == CeremonyMessageKind.Vote || (message.Kind == CeremonyMessageKind.Acknowledgement && to.Node.Cluster.Number > 2)
-                ? []
-                : [message];
-        await refresh.OpenAsync();
-        await refresh.CarryAsync(proposals: 0);
-        var opening = await refresh.OpeningAsync();
-        var third = await _sites[3].AskAsync(new WithdrawCeremonyCall(opening, []));
-
-        var first = await _sites[1].AskAsync(new WithdrawCeremonyCall(opening, [third]));
-
-        Assert.False(CeremonyStanding.Parse(first.Statement.Span).Value.IsWithdrawn);
-        Assert.True(await Shared.SignsAsync(KeyKind.Ed25519, key.Certified, "1/1", "3/1"));
-        Assert.True(await Shared.WithdrawAsync(refresh));
-    }
 }

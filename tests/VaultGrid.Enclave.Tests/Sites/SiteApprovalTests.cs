@@ -211,17 +211,23 @@ public sealed class SiteApprovalTests(SiteGrid sites) : IClassFixture<SiteGrid>
     }
 
     [Fact]
-    public async Task A_site_that_never_approved_withdraws_once_more_than_f_holders_have()
+    public async Task A_site_that_never_approved_settles_once_more_than_f_holders_do()
     {
         var key = await sites.KeyAsync();
         var opening = await sites.Refresh(key.Certified, 1, 2, 3).OpeningAsync();
-        var one = await sites[1].AskAsync(new WithdrawCeremonyCall(opening, []));
-        var two = await sites[2].AskAsync(new WithdrawCeremonyCall(opening, []));
+        SignedStatement[] said = [await PreparedAsync(1), await PreparedAsync(2)];
+        var plan = CeremonyPlan.Parse(opening.Plan.Span).Value;
+        var posed = plan with { Members = [plan.Members[0], plan.Members[1], sites.Grid.Stranger("3/1").Holder, plan.Members[3]] };
 
-        await sites[4].RefusesAsync(RefusalCode.ApprovalQuorum, new WithdrawCeremonyCall(opening, [one, one]));
-        var said = await sites[4].AskAsync(new WithdrawCeremonyCall(opening, [one, two]));
+        await sites[4].RefusesAsync(RefusalCode.ApprovalQuorum, new SettleCeremonyCall(opening, [said[0], said[0]]));
+        await sites[4].RefusesAsync(RefusalCode.SessionMismatch, new SettleCeremonyCall(opening with { Plan = posed.ToBytes() }, said));
+        await sites[4].AskAsync(new SettleCeremonyCall(opening, said));
 
-        Assert.True(CeremonyStanding.Parse(said.Statement.Span).Value.IsWithdrawn);
+        async Task<SignedStatement> PreparedAsync(uint site)
+        {
+            await sites[site].AskAsync(new SettleCeremonyCall(opening, []));
+            return Assert.Single((await sites[site].AskAsync(new SettleCeremonyCall(opening, []))).Said);
+        }
     }
 
     private static HashSet<CeremonyMessageKind> Overhear(TestCeremony ceremony)

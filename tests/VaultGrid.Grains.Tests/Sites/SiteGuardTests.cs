@@ -53,7 +53,7 @@ public sealed class SiteGuardTests(TestSites sites) : IAsyncDisposable
             (await AskAsync(4, new LearnVersionCall(new CertifiedVersion(version, []), null, default, []))).Refusal,
             (await AskAsync(4, new RejectCall(deletion.Request, []))).Refusal,
             (await AskAsync(4, refresh)).Refusal,
-            (await AskAsync(4, new WithdrawCeremonyCall(refresh, []))).Refusal,
+            (await AskAsync(4, new SettleCeremonyCall(refresh, []))).Refusal,
             (await AskAsync(4, deletion)).Refusal,
         ];
         Assert.All(refusals, refusal => Assert.Equal($"site 'b': {SiteHoldings.Unknown(key).Detail}", refusal?.Detail));
@@ -161,7 +161,7 @@ public sealed class SiteGuardTests(TestSites sites) : IAsyncDisposable
         var time = new ManualTime(DateTimeOffset.UtcNow);
         var options = new GridGrainOptions { Sites = { Ceremonies = 1 } };
         var places = new SitePlaces(Node, sites[2].Grains.GetGrain<ICustomersGrain>(IGridGrain.Key));
-        var enclave = new GuardedEnclave(sites.Enclave(2, Node), places, options, sites[2].Service<SiteInstruments>(), time);
+        var enclave = new GuardedEnclave(sites.Enclave(2, Node), sites[2].Service<OtherSites>(), places, options, sites[2].Service<SiteInstruments>(), time);
         var gate = new SiteGate(enclave, 3, (_, key) => Task.FromResult<Refusal?>(SiteHoldings.Unknown(key)));
         async Task<Refusal?> PassAsync<T>(uint site, EnclaveCall<T> call)
             where T : notnull =>
@@ -174,7 +174,7 @@ public sealed class SiteGuardTests(TestSites sites) : IAsyncDisposable
             ).Refusal;
 
         // Asking early, as a site may that has seen the request before its approvals, gains it nothing.
-        Assert.Equal(RefusalCode.EnclaveBusy, (await PassAsync(3, new WithdrawCeremonyCall(opening, [])))?.Code);
+        Assert.Equal(RefusalCode.EnclaveBusy, (await PassAsync(3, new SettleCeremonyCall(opening, [])))?.Code);
         time.Advance(options.Sites.WithdrawAfter);
 
         Assert.Null(await PassAsync(1, opening));
@@ -184,12 +184,12 @@ public sealed class SiteGuardTests(TestSites sites) : IAsyncDisposable
         Assert.Null(await PassAsync(3, opening));
         Assert.Equal(RefusalCode.EnclaveBusy, (await PassAsync(3, new CloseCeremonyCall(id)))?.Code);
         Assert.Equal(RefusalCode.EnclaveBusy, (await PassAsync(3, rival))?.Code);
-        Assert.Equal(RefusalCode.EnclaveBusy, (await PassAsync(3, new WithdrawCeremonyCall(opening, [])))?.Code);
+        Assert.Equal(RefusalCode.EnclaveBusy, (await PassAsync(3, new SettleCeremonyCall(opening, [])))?.Code);
 
         time.Advance(options.Sites.WithdrawAfter);
         Assert.Null(await PassAsync(3, new CeremonyStatusCall(id)));
         Assert.Null(await PassAsync(3, new CloseCeremonyCall(id)));
-        Assert.Null(await PassAsync(3, new WithdrawCeremonyCall(opening, [])));
+        Assert.Null(await PassAsync(3, new SettleCeremonyCall(opening, [])));
     }
 
     [Fact]
@@ -205,7 +205,7 @@ public sealed class SiteGuardTests(TestSites sites) : IAsyncDisposable
         Assert.Equal(RefusalCode.SessionUnknown, (await AskAsync(4, close)).Code());
         Assert.Contains(
             "(Sites:WithdrawAfter)",
-            (await AskAsync(3, new WithdrawCeremonyCall(opening, []))).Refusal?.Detail,
+            (await AskAsync(3, new SettleCeremonyCall(opening, []))).Refusal?.Detail,
             StringComparison.Ordinal
         );
 

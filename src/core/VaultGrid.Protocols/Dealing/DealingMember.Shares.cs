@@ -3,6 +3,14 @@ namespace VaultGrid.Protocols;
 /// <content>Shares on their way in: those that fit, those that somebody has signed, those that others repaired.</content>
 public sealed partial class DealingMember
 {
+    /// <summary>Begins as a receiver of a version that was made without it: it deals and acknowledges nothing, and awaits its repair.</summary>
+    public static DealingMember Adopt(DealingCeremony ceremony, PartyIndex receiver, SharedKey version, IStatementSigner signer)
+    {
+        ArgumentNullException.ThrowIfNull(ceremony);
+        ArgumentNullException.ThrowIfNull(signer);
+        return new DealingMember(ceremony, null, receiver, null, signer) { Starved = version };
+    }
+
     /// <summary>Takes a share if it is that of a dealing that is here: then it is the dealer's, whoever brought it.</summary>
     /// <param name="dealer">Whose dealing.</param>
     /// <param name="share">The share; stays the caller's.</param>
@@ -36,7 +44,7 @@ public sealed partial class DealingMember
             || Starved is not { } key
             || !share.Key.Equals(key)
             || share.Index != Receiver
-            || !_receiver!.Decide(key.Transcript)
+            || _receiver?.Decide(key.Transcript) == false
         )
             return false;
         (Result, Starved, _progress) = (share.Clone(), null, DealingProgress.Decided);

@@ -1,9 +1,6 @@
 namespace VaultGrid.Protocols.Refresh;
 
-/// <summary>
-/// What a receiver of a refresh or resharing may do by what the receivers have said, so that they never divide for good (SPEC.md, "Nobody
-/// is held for ever"). Pure.
-/// </summary>
+/// <summary>When a receiver of a refresh or resharing may vote (SPEC.md). Pure.</summary>
 public static class VersionChoice
 {
     /// <summary>True where it may vote for the version that it has sealed its share of: a quorum has sealed theirs of the same.</summary>
@@ -21,6 +18,7 @@ public static class VersionChoice
     /// </summary>
     /// <param name="receivers">n and f of the receivers.</param>
     /// <param name="others">How many of them say so.</param>
+    [Obsolete("Receivers agree on a request's end: use Settlement.")]
     public static bool MayWithdraw(ThresholdParameters receivers, int others)
     {
         ArgumentNullException.ThrowIfNull(receivers);
@@ -32,6 +30,7 @@ public static class VersionChoice
     /// </summary>
     /// <param name="receivers">n and f of the receivers.</param>
     /// <param name="withdrawn">How many have withdrawn.</param>
+    [Obsolete("Receivers agree on a request's end: use Settlement.")]
     public static bool IsOver(ThresholdParameters receivers, int withdrawn)
     {
         ArgumentNullException.ThrowIfNull(receivers);

@@ -171,7 +171,7 @@ public enum EnclaveCallKind : byte
     /// <summary><see cref="BindingCeremonyCall"/>.</summary>
     BindingCeremony = 69,
 
-    /// <summary><see cref="WithdrawCeremonyCall"/>.</summary>
+    /// <summary>No enclave answers it: see <see cref="SettleCeremony"/>.</summary>
     WithdrawCeremony = 70,
 
     /// <summary><see cref="VouchCall"/>.</summary>
@@ -182,6 +182,9 @@ public enum EnclaveCallKind : byte
 
     /// <summary><see cref="DescribeHoldingCall"/>.</summary>
     DescribeHolding = 73,
+
+    /// <summary><see cref="SettleCeremonyCall"/>.</summary>
+    SettleCeremony = 74,
 
     /// <summary><see cref="DescribeHostCall"/>.</summary>
     DescribeHost = 80,

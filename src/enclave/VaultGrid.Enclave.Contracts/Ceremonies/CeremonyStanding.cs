@@ -3,14 +3,12 @@ using VaultGrid.Model.Wire;
 namespace VaultGrid.Enclave.Contracts;
 
 /// <summary>
-/// Where a receiver stands in the refreshes or resharings of one request: for which version it has sealed its share, or that it has
-/// withdrawn and takes part in none any more. Signed with its D key. It seals one version of a request, ever, and where it has withdrawn it
-/// votes for none.
+/// A receiver's statement that it has sealed its share of a version, in the refreshes or resharings of one request. Signed with its D key.
 /// </summary>
 /// <param name="Key">The hash of the key's birth record.</param>
 /// <param name="Version">The hash of the version that is replaced.</param>
 /// <param name="Request">The hash of the request; zeros for refreshes that are due.</param>
-/// <param name="Sealed">The hash of the version that its share is sealed of; zeros where it has withdrawn.</param>
+/// <param name="Sealed">The hash of the version that its share is sealed of; zeros where an enclave of 0.3.0 has withdrawn.</param>
 public sealed record CeremonyStanding(Hash256 Key, Hash256 Version, Hash256 Request, Hash256 Sealed)
 {
     private static ReadOnlySpan<byte> Tag => "VaultGrid/v1/ceremony-standing\0"u8;

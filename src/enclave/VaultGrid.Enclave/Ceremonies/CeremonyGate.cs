@@ -1,4 +1,5 @@
 using VaultGrid.Protocols;
+using VaultGrid.Protocols.Refresh;
 
 namespace VaultGrid.Enclave;
 
@@ -46,20 +47,29 @@ internal sealed class CeremonyGate(
         );
     }
 
-    /// <inheritdoc cref="SharedEvidenceCheck.Standings"/>
-    public IReadOnlyDictionary<byte, Hash256> Standings(CeremonyPlan plan, IReadOnlyList<SignedStatement> said, VaultState state) =>
-        evidence.Standings(plan, said, state);
-
     /// <summary>
-    /// True if more holders of a key across sites than can lie have said where they stand in a request. Then this one may withdraw from it
-    /// without its own site's approval: that changes no share, and frees the others.
+    /// Checks a plan whose request is to be settled. A holder of a key across sites needs no approval of its own site for that, once more
+    /// other holders than can lie have signed something about the request: ending it changes no share.
     /// </summary>
-    public bool IsKnownToOthers(CeremonyPlan plan, IReadOnlyList<SignedStatement> said, VaultState state) =>
-        Places(plan, state).Refusal is null
-        && InForce(plan, state).Is(out var found, out _)
-        && found.Key.IsAcrossSites(state)
-        && Standings(plan, said, state).Keys.Count(place => found.Share.Holders.Contains(plan.Members[place]))
-            > found.Share.Key.Parameters.Faulty;
+    public Refusal? CheckToSettle(OpenCeremonyCall call, IEnumerable<SettlementWord> heard, VaultState state)
+    {
+        if (Check(call, isApproved: false, state).Refusal is not { } refusal)
+            return null;
+        if (!Check(call, isApproved: true, state).Is(out var opening, out _) || opening.Key?.Material is not Share share)
+            return refusal;
+
+        // A check of what was approved passes over the devices.
+        var (plan, holders) = (opening.Plan, share.Holders);
+        KeyHolder[] receivers = [.. plan.Receivers.Select(place => plan.Members[place])];
+        var signers = heard.Where(word => word.Step != SettlementStep.Voted).Select(word => receivers[word.Receiver.Value - 1]);
+        return
+            opening.Key.IsAcrossSites(state)
+            && plan.Members.Take(holders.Length).SequenceEqual(holders)
+            && NamedHolders.OfPlan(receivers, (opening.Document?.Request as ReshareKeyRequest)?.Devices, holders, state).Refusal is null
+            && signers.Intersect(holders).Count() > share.Key.Parameters.Faulty
+            ? null
+            : refusal;
+    }
 
     /// <summary>True where a key's policy asks for new shares now.</summary>
     public bool IsDue(VaultKey key) =>

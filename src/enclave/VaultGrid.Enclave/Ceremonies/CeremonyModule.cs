@@ -42,12 +42,7 @@ internal sealed class CeremonyModule : IEnclaveModule
             (call, context) => Table.Binding(call, context.State),
             (writer, opening) => opening.Write(writer)
         );
-        calls.Add(
-            EnclaveCallKind.WithdrawCeremony,
-            WithdrawCeremonyCall.Read,
-            (call, context) => context.Noted(Table.Withdraw(call, context), said => CeremonyNotes.Withdrawn(said)),
-            SignedStatement.Write
-        );
+        calls.Add(EnclaveCallKind.SettleCeremony, SettleCeremonyCall.Read, Table.Settle, SettlementAnswer.Write);
         calls.Add(EnclaveCallKind.CloseCeremony, CloseCeremonyCall.Read, (call, context) => Table.Close(call, context.State));
         calls.Urge(EnclaveCallKind.OpenCeremony);
         calls.Urge(EnclaveCallKind.StepCeremony);

@@ -6,11 +6,8 @@ internal static class CeremonyNotes
     /// <summary>The name of an opening.</summary>
     public const string Open = "ceremony.open";
 
-    /// <summary>This enclave has withdrawn from a request; null where it has not.</summary>
-    public static AuditNote? Withdrawn(SignedStatement said) =>
-        CeremonyStanding.Parse(said.Statement.Span).Is(out var stands, out _) && stands.IsWithdrawn
-            ? new AuditNote("ceremony.withdraw") { Key = stands.Key, Request = stands.Request }
-            : null;
+    /// <summary>The receivers have agreed that a request makes no version.</summary>
+    public static AuditNote Withdrawn(CeremonyPlan plan) => new("ceremony.withdraw") { Key = plan.Key, Request = plan.Request };
 
     /// <summary>A ceremony was opened, on the approvals that this enclave checked when it began.</summary>
     public static AuditNote? Opened(OpenCeremonyCall call, Func<Hash256, IReadOnlyList<Approval>> approvalsOf) =>

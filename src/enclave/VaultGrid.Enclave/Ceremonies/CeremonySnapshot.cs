@@ -8,9 +8,13 @@ namespace VaultGrid.Enclave;
 /// </summary>
 internal sealed record CeremonySnapshot(OpenCeremonyCall Call, DateTimeOffset OpenedAt, ReadOnlyMemory<byte> Public)
 {
-    // What is in the second differs in its meaning alone: the share is sealed, and this enclave has not voted.
+    // The second differs in its meaning alone: the share is sealed, and this enclave has not voted. The third is the first with words.
     private const byte Version = 1,
-        BeforeVote = 2;
+        BeforeVote = 2,
+        WithWords = 3;
+
+    /// <summary>The seals that this enclave voted on, or the words of a settlement.</summary>
+    public IReadOnlyList<SignedStatement> Words { get; private init; } = [];
 
     /// <summary>True where the share of the next version is sealed and the vote for it has yet to be decided.</summary>
     public bool IsBeforeVote { get; private init; }
@@ -21,12 +25,19 @@ internal sealed record CeremonySnapshot(OpenCeremonyCall Call, DateTimeOffset Op
         DateTimeOffset openedAt,
         IReadOnlyList<SignedStatement> directory,
         SavedState state,
-        bool isBeforeVote = false
+        bool isBeforeVote = false,
+        IReadOnlyList<SignedStatement>? words = null
     )
     {
-        var writer = new WireWriter().U8(isBeforeVote ? BeforeVote : Version).Time(openedAt);
+        var version =
+            isBeforeVote ? BeforeVote
+            : words is { Count: > 0 } ? WithWords
+            : Version;
+        var writer = new WireWriter().U8(version).Time(openedAt);
         (call with { Directory = directory }).Write(writer);
         writer.Bytes(state.PublicPart.Span);
+        if (version == WithWords)
+            writer.List(words!, SignedStatement.Write);
         using var buffer = new SecretBuffer(sizeof(uint) + writer.Written.Length + state.SecretPart.Length);
         buffer.WriteUInt32((uint)writer.Written.Length);
         buffer.Write(writer.Written);
@@ -43,10 +54,12 @@ internal sealed record CeremonySnapshot(OpenCeremonyCall Call, DateTimeOffset Op
             return new Refusal(RefusalCode.StoreTampered, "the journal of a ceremony can't be read");
         var reader = new WireReader(snapshot.Span.Slice(sizeof(uint), (int)length));
         var version = reader.U8();
-        if (version is not (Version or BeforeVote))
+        if (version is not (Version or BeforeVote or WithWords))
             reader.Fail("its version is unknown");
         var read = new CeremonySnapshot(null!, reader.Time(), default) { IsBeforeVote = version == BeforeVote };
         read = read with { Call = OpenCeremonyCall.Read(ref reader), Public = reader.Memory(EnclaveLimits.Frame) };
+        if (version == WithWords)
+            read = read with { Words = reader.List(2 * SettlementAnswer.MostWords(HolderSet.Limit), SignedStatement.Read) };
         if (!reader.End("the journal of a ceremony", out var refusal, RefusalCode.StoreTampered))
             return refusal;
         var secretStart = sizeof(uint) + (int)length;

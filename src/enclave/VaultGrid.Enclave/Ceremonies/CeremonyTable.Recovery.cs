@@ -29,7 +29,7 @@ internal sealed partial class CeremonyTable
         {
             using (last)
             {
-                if (TryRecallWithdrawn(journal, last))
+                if (TryRecallSettlement(journal, last, state))
                     continue;
                 if (Resume(journal, last, state).Is(out var live, out var refusal))
                 {
@@ -51,8 +51,8 @@ internal sealed partial class CeremonyTable
             }
         }
 
-        foreach (var live in _ceremonies.Values.OfType<LiveDealing>().Where(live => _withdrawn.ContainsKey(NameOf(live.Plan))))
-            live.Withdraw(_ => int.MaxValue);
+        foreach (var settlement in _settlements.Values)
+            Obey(settlement, state);
 
         // Of several for one version the one goes on that this enclave is bound by, else the one that it has acknowledged something in,
         // else the newest.

@@ -47,7 +47,7 @@ internal sealed partial class CeremonyTable(
             {
                 if (live.Plan.Hash() != plan.Hash())
                     return new Refusal(RefusalCode.SessionConflict, "another ceremony has this id");
-                if (live is LiveDealing { IsSetAside: true } dealing && TakeTurn(dealing.Subject) is { } taken)
+                if (live is LiveDealing { IsSetAside: true } dealing && TakeTurn(plan, dealing.Subject) is { } taken)
                     return taken;
                 live.TrySetAside(false);
             }
@@ -170,7 +170,7 @@ internal sealed partial class CeremonyTable(
                 Wake(state);
             var coming = vault.Coming;
             DropAll(live => live.IsOver(coming), evenIfBound: true);
-            ForgetWithdrawn(subject => subject.IsOver(coming));
+            ForgetSettlements(subject => subject.IsOver(coming));
         }
     }
 
@@ -212,7 +212,7 @@ internal sealed partial class CeremonyTable(
         lock (_gate)
         {
             DropAll(_ => true, evenIfBound: true);
-            ForgetWithdrawn(_ => true);
+            ForgetSettlements(_ => true);
             if (_awake)
                 return;
             _awake = true;
@@ -231,11 +231,11 @@ internal sealed partial class CeremonyTable(
         {
             foreach (var live in _ceremonies.Values)
                 live.Dispose();
-            foreach (var journal in _withdrawn.Values)
-                journal.Dispose();
+            foreach (var settlement in _settlements.Values)
+                settlement.Dispose();
             _ceremonies.Clear();
             _undone.Clear();
-            _withdrawn.Clear();
+            _settlements.Clear();
             _journals.Dispose();
         }
     }
@@ -321,9 +321,7 @@ internal sealed partial class CeremonyTable(
             return _ceremonies[opening.Plan.Id] = repair;
         }
 
-        if (_withdrawn.ContainsKey(NameOf(opening.Plan)))
-            return Withdrawn();
-        if (TakeTurn(opening.Subject) is { } taken)
+        if ((CheckUnsettled(opening.Plan) ?? TakeTurn(opening.Plan, opening.Subject)) is { } taken)
             return taken;
         MakeRoom();
         if (!_journals.Take().Is(out var journal, out refusal))
@@ -361,10 +359,13 @@ internal sealed partial class CeremonyTable(
         return _ceremonies[plan.Id] = repair;
     }
 
-    // One ceremony for each key and name: another gives way unless this enclave is bound by it. No approval overrules that: its version may
-    // be in force elsewhere.
-    private Refusal? TakeTurn(CeremonySubject subject)
+    // An enclave takes part in one ceremony for each key and name. Another gives way unless it binds the enclave, whatever was approved: its
+    // version may be in force elsewhere.
+    private Refusal? TakeTurn(CeremonyPlan plan, CeremonySubject subject)
     {
+        if (subject.Restored is null && CheckNoneChosen(plan) is { } chosen)
+            return chosen;
+
         // Its certificate may exist, and would undo whatever else came into force.
         if (subject.Restored is null && SealedRestore(subject.Key) is { } restore)
             return new Refusal(

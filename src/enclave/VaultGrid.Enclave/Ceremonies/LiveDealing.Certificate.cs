@@ -39,6 +39,7 @@ internal sealed partial class LiveDealing
         if (_member.Result is null)
             return this;
         _isVoting = _isVoteKept = !snapshot.IsBeforeVote;
+        _seals = snapshot.Words;
         _ = MakeVersion(state);
         return this;
     }
@@ -75,23 +76,29 @@ internal sealed partial class LiveDealing
         return null;
     }
 
-    // A version gets no vote before a quorum has sealed its shares of it: whoever could not vote any more is no more then than can lie, and
-    // it comes to its end (Refresh/SPEC.md). Of a new key nobody holds anything yet.
-    private bool MayVote() =>
-        _isVoting
-        || Plan.IsBirth
-        || (
-            _votes.Count >= Receivers.CertificateQuorum
-            && VersionChoice.MayVote(Receivers, _votes.Count(said => HasSealed(Plan.Receivers[said.Key - 1], said.Value)))
-        );
+    // A receiver votes once a quorum has sealed shares of the version, or a settlement has chosen it (Refresh/SPEC.md). A new key replaces
+    // no share, so its receivers vote at once.
+    private bool MayVote()
+    {
+        if (Plan.IsBirth || _chosen == _version!.Hash())
+            return true;
+        if (_votes.Count < Receivers.CertificateQuorum)
+            return false;
+        SignedStatement[] seals = [.. _votes.Select(said => SealOf(Plan.Receivers[said.Key - 1], said.Value)).OfType<SignedStatement>()];
+        if (!VersionChoice.MayVote(Receivers, seals.Length + 1))
+            return false;
+        _seals = seals;
+        return true;
+    }
 
     private ThresholdParameters Receivers => _member.Result!.Key.Parameters;
 
-    // Whoever votes has sealed its share, and says no more than that in earlier programs.
-    private bool HasSealed(byte place, List<VersionVote> said)
+    // Another receiver's vote stands for its seal: enclaves of 0.1.0 send nothing else.
+    private SignedStatement? SealOf(byte place, List<VersionVote> said)
     {
-        var (sealedIt, vote) = (CeremonyStanding.Of(Plan, _version!.Hash()).ToBytes(), VersionVote.Statement(_version));
-        return place == _opening.Place || said.Exists(word => _directory.Verify(place, word.IsVote ? vote : sealedIt, word.Signature.Span));
+        var (seal, vote) = (CeremonyStanding.Of(Plan, _version!.Hash()).ToBytes(), VersionVote.Statement(_version));
+        var word = said.Find(word => place != _opening.Place && _directory.Verify(place, word.IsVote ? vote : seal, word.Signature.Span));
+        return word is null ? null : new(word.IsVote ? vote : seal, _directory.Find(place)!.Certificate, word.Signature);
     }
 
     private void Vote(VaultState state)

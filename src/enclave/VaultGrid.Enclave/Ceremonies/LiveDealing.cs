@@ -33,7 +33,6 @@ internal sealed partial class LiveDealing : LiveCeremony
     private bool _isVoting;
     private bool _isVoteKept;
     private bool _hasVoted;
-    private bool _hasWithdrawn;
     private bool _isLate;
     private bool _awaitsConsents;
 
@@ -89,7 +88,7 @@ internal sealed partial class LiveDealing : LiveCeremony
     // Others vote because this enclave has sealed its share, and its own vote may be one of those that put the version in force elsewhere;
     // and what was dealt of an old share may be used without us.
     protected override bool IsBound =>
-        !IsDone && ((_member.Result is not null && !_hasWithdrawn) || (Plan.Kind == CeremonyKind.Reshare && _member.HasDealt));
+        !IsDone && (_member.Result is not null || (Plan.Kind == CeremonyKind.Reshare && _member.HasDealt));
 
     /// <summary>Begins; the first snapshot is on disk when this returns, but for who comes late.</summary>
     public static Outcome<LiveDealing> Open(
@@ -169,8 +168,8 @@ internal sealed partial class LiveDealing : LiveCeremony
     {
         if (IsDone)
             return Answer([]);
-        if (_hasWithdrawn)
-            return CeremonyTable.Withdrawn();
+        if (_isHalted)
+            return CeremonyTable.Halted();
         _directory.Take(call.Directory, state);
         if (CheckNotOvertaken(state).Then(_ => CheckMembers(state)).Refusal is { } refusal)
             return refusal;
@@ -181,7 +180,7 @@ internal sealed partial class LiveDealing : LiveCeremony
 
     protected override Outcome<CeremonyAnswer> Repeat(VaultState state, CallContext context) =>
         IsDone ? Answer(_words)
-        : _hasWithdrawn ? CeremonyTable.Withdrawn()
+        : _isHalted ? CeremonyTable.Halted()
         : CheckNotOvertaken(state)
             .Then(_ => CheckMembers(state))
             .Then(_ => Advance([], CeremonyProposal.None, state, repeat: true, context));
@@ -281,7 +280,8 @@ internal sealed partial class LiveDealing : LiveCeremony
             _openedAt,
             _directory.Statements,
             saved,
-            isBeforeVote: _member.Result is not null && !_isVoting
+            isBeforeVote: _member.Result is not null && !_isVoting,
+            words: _seals
         );
         _journal.Append(snapshot, isDurable: _member.Progress == DealingProgress.Decided || _isVoting != _isVoteKept);
         _member.Kept();
@@ -388,7 +388,7 @@ internal sealed partial class LiveDealing : LiveCeremony
             SealedDealers = [.. proposal.Kind == CeremonyProposalKind.Version ? proposal.Dealers : Plan.Dealers];
         if (_member.Result is not null && _version is null && MakeVersion(state) is { } taken)
             return taken;
-        _isVoting |= _version is not null && MayVote();
+        _isVoting = _isVoting || (_version is not null && MayVote());
 
         // Nothing that follows from what was just decided leaves before it is on disk.
         Keep();
@@ -419,7 +419,7 @@ internal sealed partial class LiveDealing : LiveCeremony
     {
         if (Plan.Kind != CeremonyKind.Reshare || _opening.Dealer is null || _member.HasDealt || _member.Result is not null)
             return;
-        if (!_consents.AreEnough)
+        if (_chosen is not null || !_consents.AreEnough)
             return;
         if (!AreThere(Plan.Receivers, Plan.Faulty, place => _directory.RecipientAt(place, state)))
             return;
@@ -481,7 +481,7 @@ internal sealed partial class LiveDealing : LiveCeremony
 
     private CeremonyStage Stage() =>
         _version is not null ? CeremonyStage.Voting
-        : _member.HasAcknowledged ? CeremonyStage.Acknowledging
+        : _member.HasAcknowledged || _chosen is not null ? CeremonyStage.Acknowledging
         : _member.HasList ? CeremonyStage.Dealing
         : _member.HasVotedForList ? CeremonyStage.Listing
         : CeremonyStage.Committing;

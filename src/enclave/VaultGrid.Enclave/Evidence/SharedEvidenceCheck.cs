@@ -128,34 +128,6 @@ internal sealed class SharedEvidenceCheck(CertificateGate certificates, RecordCh
     /// <summary>The holders who voted for a version, and whose certificates count now.</summary>
     public IReadOnlyList<KeyHolder> Voters(CertifiedVersion certified, VaultState state) => Tally(certified, state).Standing;
 
-    /// <summary>
-    /// Where receivers of a refresh or resharing stand, by their places: the version that each has sealed its share of, or zeros where it
-    /// has withdrawn. What does not verify says nothing.
-    /// </summary>
-    public IReadOnlyDictionary<byte, Hash256> Standings(CeremonyPlan plan, IReadOnlyList<SignedStatement> said, VaultState state)
-    {
-        var standings = new Dictionary<byte, Hash256>();
-        foreach (var each in said)
-        {
-            if (!CeremonyStanding.Parse(each.Statement.Span).Is(out var stands, out _) || !stands.IsAbout(plan))
-                continue;
-            if (
-                !certificates.AnyDeviceNow(each.Certificate.Span, state).Is(out var device, out _)
-                || !device.Key.VerifiesStatement(each.Statement.Span, each.Signature.Span)
-            )
-                continue;
-            var places = plan.Receivers.Where(place =>
-                plan.Members[place].Node == device.Identity.Node && plan.Members[place].Device == new Hash256(device.Key.SpkiHash.Span)
-            );
-
-            // Whoever has withdrawn has said its last word.
-            foreach (var place in places.Where(place => !standings.TryGetValue(place, out var before) || before != default))
-                standings[place] = stands.Sealed;
-        }
-
-        return standings;
-    }
-
     /// <summary>The public side of a version, if it is one of the key.</summary>
     public static Outcome<SharedKey> Public(KeyVersion version, BirthRecord birth)
     {

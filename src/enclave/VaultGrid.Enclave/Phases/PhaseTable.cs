@@ -44,7 +44,7 @@ internal static class PhaseTable
                     or EnclaveCallKind.CeremonyStatus
                     or CloseCeremony
                     or BindingCeremony
-                    or WithdrawCeremony
+                    or SettleCeremony
             ) => true,
             (Member, DescribeShare or DescribeHolding or LearnVersion or Vouch or BackupShare or VerifyBackup or Aggregate or Evaluate) =>
                 true,

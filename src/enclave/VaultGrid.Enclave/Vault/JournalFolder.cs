@@ -46,7 +46,7 @@ internal sealed class JournalFolder(string path, Func<Hash256, SecretBytes> keys
     public Outcome<CeremonyJournal> Take()
     {
         lock (_gate)
-            return Full() is { } full ? full : Next();
+            return Full() is { } full ? full : TakeAnyway();
     }
 
     /// <summary>
@@ -55,7 +55,7 @@ internal sealed class JournalFolder(string path, Func<Hash256, SecretBytes> keys
     /// </summary>
     public CeremonyJournal Keep(SecretBytes snapshot)
     {
-        var (journal, isKept) = (Next(), false);
+        var (journal, isKept) = (TakeAnyway(), false);
         try
         {
             journal.Append(snapshot, isDurable: true);
@@ -79,7 +79,8 @@ internal sealed class JournalFolder(string path, Func<Hash256, SecretBytes> keys
         }
     }
 
-    private CeremonyJournal Next()
+    /// <summary>A slot beyond the capacity if need be, for what ends a ceremony.</summary>
+    public CeremonyJournal TakeAnyway()
     {
         lock (_gate)
         {

@@ -105,7 +105,7 @@ internal sealed class Account(Hash256 id) : IDisposable
     /// <summary>
     /// Never behind the last count: what is counted at a time that lies behind would leave too early once the clock is right again.
     /// </summary>
-    public DateTimeOffset CountingTime(DateTimeOffset clock) => clock > Limits.Latest ? clock : Limits.Latest;
+    public DateTimeOffset CountingTime(DateTimeOffset clock) => Limits.TimeAt(clock);
 
     /// <summary>Takes a key with the next revision.</summary>
     public void Add(UserKey key)

@@ -63,18 +63,22 @@ internal sealed class SharedKeyDesk(
     )
     {
         var asked = holders.Select(holder => AskHolderAsync(grains, holder, call, cancellationToken)).ToList();
-        if (!IsAcrossSites(holders.Select(holder => holder.Node)))
-            return await Task.WhenAll(asked);
+        return await (IsAcrossSites(holders.Select(holder => holder.Node)) ? AwaitMostAsync(asked, faulty) : Task.WhenAll(asked));
+    }
 
-        while (asked.Count(HasAnswered) < holders.Count - faulty && asked.FindAll(one => !one.IsCompleted) is [_, ..] pending)
+    /// <summary>The answers of several enclaves. The last f are not waited for long.</summary>
+    public async Task<Outcome<T>[]> AwaitMostAsync<T>(List<Task<Outcome<T>>> asked, int faulty)
+        where T : notnull
+    {
+        while (asked.Count(HasAnswered) < asked.Count - faulty && asked.FindAll(one => !one.IsCompleted) is [_, ..] pending)
             await Task.WhenAny(pending);
         await ((Task)Task.WhenAll(asked))
             .WaitAsync(Options.CeremonyPatience, time, CancellationToken.None)
             .ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
-        Outcome<SignedStatement> late = new Refusal(RefusalCode.EnclaveDetached, "the holder did not answer with the others");
+        Outcome<T> late = new Refusal(RefusalCode.EnclaveDetached, "the holder did not answer with the others");
         return await Task.WhenAll(asked.Select(one => one.IsCompleted ? one : Task.FromResult(late)));
 
-        static bool HasAnswered(Task<Outcome<SignedStatement>> one) =>
+        static bool HasAnswered(Task<Outcome<T>> one) =>
             one is { IsCompletedSuccessfully: true, Result.Refusal: null or { Code: not RefusalCode.EnclaveDetached } };
     }
 

@@ -7,6 +7,7 @@ namespace VaultGrid.Grains.Sites;
 /// <summary>An enclave that other sites call, with what the parts of its <see cref="SiteGate"/> share.</summary>
 internal sealed record GuardedEnclave(
     IEnclavePort Port,
+    OtherSites Sites,
     SitePlaces Places,
     GridGrainOptions Options,
     SiteInstruments Instruments,

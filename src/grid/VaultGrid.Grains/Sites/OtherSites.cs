@@ -21,6 +21,11 @@ public sealed class OtherSites(ImmutableArray<OtherSite> all, IClusterGateways g
     /// <summary>True for a node that is at no other site.</summary>
     public bool IsLocal(NodeId node) => !_byCluster.ContainsKey(node.Cluster);
 
+    /// <summary>True for a resharing that leaves a site without a share. A site that is null is this one.</summary>
+    internal bool IsLeftOut(OtherSite? site, CeremonyPlan plan) =>
+        plan.Kind == CeremonyKind.Reshare
+        && !plan.Receivers.Any(place => place < plan.Members.Count && Of(plan.Members[place].Node.Cluster)?.Name == site?.Name);
+
     /// <summary>Why a call about another site's cluster is refused. The relay adds the site's name for callers who may see it.</summary>
     internal static string Elsewhere(ClusterId cluster) => $"cluster {cluster} belongs to another site: ask that site";
 
@@ -39,7 +44,7 @@ public sealed class OtherSites(ImmutableArray<OtherSite> all, IClusterGateways g
             CancellationToken cancellationToken
         )
         {
-            if (kind is not (EnclaveCallKind.OpenCeremony or EnclaveCallKind.StepCeremony or EnclaveCallKind.CloseCeremony))
+            if (kind is not (EnclaveCallKind.OpenCeremony or EnclaveCallKind.StepCeremony or EnclaveCallKind.CloseCeremony or EnclaveCallKind.SettleCeremony))
                 return await grains.Enclave(node).CallAsync(kind, body, cancellationToken);
             try
             {

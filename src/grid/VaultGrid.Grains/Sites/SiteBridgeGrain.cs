@@ -102,6 +102,7 @@ internal sealed class SiteBridgeGrain(OtherSites sites, IOptions<GridGrainOption
             : _gates[node] = new SiteGate(
                 new GuardedEnclave(
                     GrainFactory.Enclave(node),
+                    sites,
                     new SitePlaces(node, GrainFactory.GetGrain<ICustomersGrain>(IGridGrain.Key)),
                     options.Value,
                     instruments,

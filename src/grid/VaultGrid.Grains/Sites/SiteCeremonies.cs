@@ -17,6 +17,7 @@ internal sealed class SiteCeremonies(GuardedEnclave enclave, SiteHoldings holdin
 
     private readonly Dictionary<Hash256, CarriedCeremony> _ceremonies = [];
     private readonly WithdrawalClock _withdrawals = new(enclave.Time);
+    private readonly SettlingTurns _turns = new(enclave.Sites, enclave.Time);
 
     private DateTimeOffset Now => enclave.Time.GetUtcNow();
 
@@ -25,7 +26,7 @@ internal sealed class SiteCeremonies(GuardedEnclave enclave, SiteHoldings holdin
         {
             EnclaveCallKind.OpenCeremony => OpenAsync(site, message, cancellationToken),
             EnclaveCallKind.BindingCeremony when site is not null => BindingAsync(site, message, cancellationToken),
-            EnclaveCallKind.WithdrawCeremony when site is not null => WithdrawAsync(site, message, cancellationToken),
+            EnclaveCallKind.SettleCeremony => SettleAsync(site, message, cancellationToken),
             _ => ContinueAsync(site, message, cancellationToken),
         };
 
@@ -46,7 +47,7 @@ internal sealed class SiteCeremonies(GuardedEnclave enclave, SiteHoldings holdin
     {
         if (!TryOpen(message.Body, OpenCeremonyCall.Read, out var call) || PlanIn(call) is not { } plan)
             return Malformed(message);
-        if (site is not null && await CheckConcernsAsync(site, plan, cancellationToken) is { } foreign)
+        if (site is not null && (await CheckConcernsAsync(site, plan, cancellationToken) ?? CheckStays(site, plan)) is { } foreign)
             return foreign;
         await AwaitRivalsAsync(site, plan, cancellationToken);
         if ((CheckTurn(site, plan) ?? (site is null ? null : MakeRoom(site, plan))) is { } refusal)
@@ -101,7 +102,7 @@ internal sealed class SiteCeremonies(GuardedEnclave enclave, SiteHoldings holdin
         ceremony.Place ??= place;
         if (plan.Kind is CeremonyKind.Reshare or CeremonyKind.Restore)
             holdings.LetFollow(plan.Key, plan.Members.Select(member => member.Node.Cluster));
-        _withdrawals.OnOpened(plan);
+        _withdrawals.OnOpened(plan, stays: !enclave.Sites.IsLeftOut(site, plan));
         Observe(ceremony, outcome);
         ForgetOld();
         return outcome;
@@ -117,6 +118,8 @@ internal sealed class SiteCeremonies(GuardedEnclave enclave, SiteHoldings holdin
         var isClosing = (EnclaveCallKind)message.Kind == EnclaveCallKind.CloseCeremony;
         if (site is not null && ceremony?.WasOpenedBy(site) is not true)
             return Unknown();
+        if (site is not null && CheckStays(site, ceremony!.Plan) is { } leftOut)
+            return leftOut;
         if (site is not null && isClosing && IsAnothers(ceremony!, site))
             return Carried();
         if (isClosing)
@@ -149,22 +152,32 @@ internal sealed class SiteCeremonies(GuardedEnclave enclave, SiteHoldings holdin
             : Unknown();
     }
 
-    // A withdrawal ends an approved request for good, and a site that lies would end each one as soon as it hears of it.
-    private async Task<Outcome<ReadOnlyMemory<byte>>> WithdrawAsync(
-        OtherSite site,
+    private async Task<Outcome<ReadOnlyMemory<byte>>> SettleAsync(
+        OtherSite? site,
         EnclaveMessage message,
         CancellationToken cancellationToken
     )
     {
-        if (!TryOpen(message.Body, WithdrawCeremonyCall.Read, out var call) || PlanIn(call.Opening) is not { } plan)
+        if (!TryOpen(message.Body, SettleCeremonyCall.Read, out var call) || PlanIn(call.Opening) is not { } plan)
             return Malformed(message);
-        if (await CheckConcernsAsync(site, plan, cancellationToken) is { } refusal)
+        if (site is not null && (await CheckConcernsAsync(site, plan, cancellationToken) ?? CheckStays(site, plan) ?? CheckAge(site, plan)) is { } refusal)
             return refusal;
-        var wait = enclave.Options.Sites.WithdrawAfter;
-        return _withdrawals.AgeFor(site, plan) < wait
-            ? new Refusal(RefusalCode.EnclaveBusy, $"another site may end a ceremony only after {wait} (Sites:WithdrawAfter)")
-            : await enclave.SendAsync(message, cancellationToken);
+        return _turns.Admits(site, plan)
+            ? await enclave.SendAsync(message, cancellationToken)
+            : new Refusal(RefusalCode.EnclaveBusy, "another site is settling this request here");
     }
+
+    // A settlement may end an approved request for good, and a site that lies would end each one as soon as it hears of it.
+    private Refusal? CheckAge(OtherSite site, CeremonyPlan plan) =>
+        enclave.Options.Sites.WithdrawAfter is var wait && _withdrawals.AgeFor(site, plan) < wait
+            ? new Refusal(RefusalCode.EnclaveBusy, $"another site may end a ceremony only after {wait} (Sites:WithdrawAfter)")
+            : null;
+
+    // A site could spoil every resharing that removes it. The plan that it shows may be made up, so the accepted one decides.
+    private Refusal? CheckStays(OtherSite site, CeremonyPlan plan) =>
+        _withdrawals.TakenUp(plan) is { } accepted && enclave.Sites.IsLeftOut(site, accepted)
+            ? new Refusal(RefusalCode.StateConflict, "the resharing leaves the calling site out, and a site that stays carries it")
+            : null;
 
     // The enclave holds the members of a creation, resharing or restore against the request that its administrators approved.
     private async ValueTask<Refusal?> CheckConcernsAsync(OtherSite site, CeremonyPlan plan, CancellationToken cancellationToken)

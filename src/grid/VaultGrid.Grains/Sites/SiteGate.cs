@@ -43,7 +43,7 @@ internal sealed class SiteGate
             or EnclaveCallKind.CeremonyStatus
             or EnclaveCallKind.CloseCeremony
             or EnclaveCallKind.BindingCeremony
-            or EnclaveCallKind.WithdrawCeremony:
+            or EnclaveCallKind.SettleCeremony:
                 return await Ceremonies.PassAsync(site, message, cancellationToken);
             case EnclaveCallKind.Status:
                 return await StatusInTurnAsync(site, cancellationToken);

@@ -13,6 +13,7 @@ internal sealed partial class CeremonyCourier
     private const int StuckAfter = 4;
 
     private int _stalls;
+    private int _stallsOfQuorum;
 
     private bool IsContended => !IsRepair && desk.IsAcrossSites(Members.Select(member => member.Node));
 
@@ -20,7 +21,7 @@ internal sealed partial class CeremonyCourier
     // but its own, the member deals nothing yet.
     private async Task AwaitTurnAsync(CancellationToken cancellationToken)
     {
-        foreach (var member in Members.Where(member => _keys.ContainsKey(member.Node)))
+        foreach (var member in Members.Where(member => _keys.ContainsKey(member.Node) && !IsLeftOut(member)))
         {
             member.WasOpened = true;
             var alone = opening with { Directory = [_keys[member.Node]] };
@@ -51,8 +52,11 @@ internal sealed partial class CeremonyCourier
     }
 
     // With a site down, one member that another ceremony binds stops this one: that one has to be finished.
-    private bool IsBlocked() =>
-        Members.Any(member => member.Refusal?.Code == RefusalCode.StateConflict) && !HaveQuorum(member => member.Refusal is null);
+    private bool IsBlocked() => Members.Any(IsBoundElsewhere) && !HaveQuorum(member => member.Refusal is null);
+
+    private static bool IsBoundElsewhere(CeremonyMember member) => member.Refusal?.Code == RefusalCode.StateConflict;
+
+    private bool IsLeftOut(CeremonyMember member) => desk.Sites.Of(member.Node.Cluster) is { } site && desk.Sites.IsLeftOut(site, plan);
 
     // A step tells what is new only to its caller, which may be another site that carries the same plan. An opening tells everything.
     // Each is brought everything again, too: it passes over what it can't verify yet, and forgets all when another site closes its part.

@@ -51,7 +51,7 @@ internal sealed partial class CeremonyCourier
             Disbelieved(member, isQuiet: true);
         }
 
-        if (hadVersion && _helping.IsCompleted)
+        if ((hadVersion || IsChosen) && _helping.IsCompleted)
             _helping = HelpAsync(cancellationToken);
     }
 

@@ -76,9 +76,11 @@ internal sealed partial class CeremonyCourier(
     public bool IsDone =>
         IsRepair ? Receivers.All(member => member.IsDone) : Certified is not null && Receivers.Count(member => member.IsDone) >= Quorum;
 
-    /// <summary>The receivers that have sealed a share of a version, and wait for others of the same.</summary>
-    public IReadOnlyList<NodeId> Sealers =>
-        [.. Receivers.Where(member => member is { IsOpen: true, Stage: CeremonyStage.Voting }).Select(member => member.Node)];
+    /// <summary>True where a settlement has chosen this plan's version: receivers without a share of it await their repair.</summary>
+    public bool IsChosen { get; init; }
+
+    /// <summary>True where enough members answer, and carrying their messages brings no version.</summary>
+    public bool IsStuck => WhyNot() is null ? _stallsOfQuorum >= StuckAfter : Members.Any(IsBoundElsewhere);
 
     /// <summary>Carries until everybody who answers is done.</summary>
     /// <param name="cancellationToken">Gives up.</param>
@@ -200,14 +202,15 @@ internal sealed partial class CeremonyCourier(
                 continue;
             }
 
-            var isStuck = IsContended && Certified is null && ++_stalls % StuckAfter == 0;
-            if (isStuck && IsBlocked())
+            _stallsOfQuorum += HaveQuorum(member => member.IsOpen || IsBoundElsewhere(member)) ? 1 : 0;
+            var isStalled = IsContended && Certified is null && ++_stalls % StuckAfter == 0;
+            if (isStalled && IsBlocked())
                 return false;
             await LearnKeysAsync(anew: true, cancellationToken);
             if (CatchUp is not null && Members.Any(member => member.Refusal?.Code is RefusalCode.StateConflict or RefusalCode.KeyUnknown))
                 await CatchUp();
             Propose(cancellationToken);
-            if (isStuck)
+            if (isStalled)
                 OpenAgain();
             if (_proposals is not null && Remember is not null)
                 await Remember(_proposals.Now with { Minutes = new CeremonyMinutes([.. _keys.Values], _post.Public).ToBytes() });
@@ -233,8 +236,11 @@ internal sealed partial class CeremonyCourier(
 
     // Old holders deal as soon as they are opened, and in no other resharing from then on: so not before a quorum of new ones has agreed to
     // take part.
+    // A site that is left out sees the approvals last, when the sites that stay have given this one the turn.
     private bool MayOpen(CeremonyMember member) =>
-        !DealsAtOnce(member) || Receivers.Count(receiver => receiver.IsOpen || DealsAtOnce(receiver)) >= Quorum;
+        IsLeftOut(member)
+            ? Receivers.Count(receiver => receiver.IsOpen) >= Quorum
+            : !DealsAtOnce(member) || Receivers.Count(receiver => receiver.IsOpen || DealsAtOnce(receiver)) >= Quorum;
 
     // The same goes for an old key, which is dealt once for a request.
     private bool DealsAtOnce(CeremonyMember member) =>

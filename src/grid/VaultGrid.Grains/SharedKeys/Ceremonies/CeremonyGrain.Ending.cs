@@ -6,6 +6,9 @@ namespace VaultGrid.Grains.SharedKeys;
 // Decides whether a ceremony is over, and writes down how it ended.
 internal sealed partial class CeremonyGrain
 {
+    // The other ceremonies that were ended for this one. A liar may go on saying that it is bound by them.
+    private readonly HashSet<Hash256> _ended = [];
+
     private async Task DoneAsync(CeremonyCourier courier, CeremonyPlan plan, CeremonyOrder order)
     {
         var report = kept.State.Report! with
@@ -79,17 +82,14 @@ internal sealed partial class CeremonyGrain
         );
     }
 
-    // Where too few are left since others are bound by another ceremony neither can end: that one goes, or this one. True where it is this
-    // one.
+    // Holders that are divided between two ceremonies can finish neither: the other one is settled, or this one. True where this one is over.
     private async Task<bool> IsOverAsync(CeremonyCourier courier, CeremonyPlan plan, ImmutableArray<CeremonyOrder> before)
     {
         var state = kept.State;
         var opening = OpeningOf(state.Order! with { Plan = state.Plan, Document = state.Document });
-        var isDivided =
-            plan.Kind is CeremonyKind.Refresh or CeremonyKind.Reshare && courier.WhyNot() is null
-                ? await CeremonyWithdrawal.IsDividedAsync(desk, GrainFactory, opening, courier.Sealers, CancellationToken.None)
-                : !before.IsEmpty;
-        var others = before.Where(order => isDivided && !PublicBytes.Equal(order.Request.Span, opening.Request.Span)).ToList();
+        var isStuck = plan.Kind is CeremonyKind.Refresh or CeremonyKind.Reshare && courier.IsStuck;
+        var others = before.Where(order => isStuck && !PublicBytes.Equal(order.Request.Span, opening.Request.Span)).ToList();
+        others.RemoveAll(other => _ended.Contains(CeremonyTurn.NameOf(other)));
 
         // Two sites must not each end the other's: the request with the lesser hash stays, unless the other can't be ended.
         var isTied =
@@ -97,16 +97,32 @@ internal sealed partial class CeremonyGrain
         var outranks = others.Count > 0 && others.TrueForAll(other => Outranks(state.Order!, other));
         foreach (var other in isTied && !outranks ? [] : others)
         {
-            if (!await CeremonyWithdrawal.EndAsync(desk, GrainFactory, OpeningOf(other), CancellationToken.None))
+            if (!(await SettleAsync(OpeningOf(other))).IsOver)
                 continue;
+            _ended.Add(CeremonyTurn.NameOf(other));
             await DriveToEndAsync();
             return false;
         }
 
-        if (isDivided && !(isTied && outranks) && await CeremonyWithdrawal.EndAsync(desk, GrainFactory, opening, CancellationToken.None))
+        var own = isStuck && !courier.IsChosen && !(isTied && outranks) ? await SettleAsync(opening) : null;
+        if (own is { IsOver: true })
             return true;
+        if (own?.Chosen is { } chosen)
+        {
+            await kept.WriteAsync(known => known with { Plan = chosen.ToBytes(), Proposed = null }, CancellationToken.None);
+            await DriveToEndAsync(isChosen: true);
+            return false;
+        }
+
         await ResumeLaterAsync();
         return false;
+    }
+
+    private async Task<CeremonySettlement> SettleAsync(OpenCeremonyCall opening)
+    {
+        var settlement = new CeremonySettlement(desk, GrainFactory, opening);
+        await settlement.RunAsync(_stopping.Token);
+        return settlement;
     }
 
     private static bool Outranks(CeremonyOrder one, CeremonyOrder other) =>

@@ -156,7 +156,7 @@ internal sealed partial class CeremonyGrain([Kept("ceremony")] Kept<CeremonyStat
         }
     }
 
-    private async Task DriveToEndAsync()
+    private async Task DriveToEndAsync(bool isChosen = false)
     {
         var (state, order) = (kept.State, kept.State.Order!);
         var plan = CeremonyPlan.Parse(state.Plan.Span).Value;
@@ -166,6 +166,7 @@ internal sealed partial class CeremonyGrain([Kept("ceremony")] Kept<CeremonyStat
         var courier = _courier = new CeremonyCourier(desk, GrainFactory, plan, opening, DealersFaulty(plan, state.Document))
         {
             Proposed = proposed ?? ProposedDealers.None,
+            IsChosen = isChosen,
             CatchUp = plan.Kind is CeremonyKind.Refresh or CeremonyKind.Reshare ? () => CatchUpAsync(order) : null,
             Remember = now =>
                 kept.WriteAsync(

@@ -1,0 +1,150 @@
+namespace VaultGrid.Enclave;
+
+/// <content>
+/// Requests that are being settled, or were (Refresh/SPEC.md, "Settlement"). No ceremony displaces a settlement: there are no more of them
+/// than administrators have approved requests for this version.
+/// </content>
+internal sealed partial class CeremonyTable
+{
+    private readonly Dictionary<(CeremonySubject Subject, Hash256 Request), LiveSettlement> _settlements = [];
+
+    /// <summary>The refusal of a ceremony whose request is being settled.</summary>
+    public static Refusal Halted() =>
+        new(RefusalCode.StateConflict, "the request's ceremony was stuck, and its holders are settling it: execute the request again");
+
+    /// <summary>Takes one step in the settlement of a request.</summary>
+    public Outcome<SettlementAnswer> Settle(SettleCeremonyCall call, CallContext context)
+    {
+        var state = context.State;
+        if (!standing.Member(state).Is(out _, out var refusal))
+            return refusal;
+        if (!CeremonyPlan.Parse(call.Opening.Plan.Span).Is(out var plan, out refusal))
+            return refusal;
+        if (plan.Kind is not (CeremonyKind.Refresh or CeremonyKind.Reshare))
+            return new Refusal(RefusalCode.SessionMismatch, "only refreshes and resharings are settled");
+        lock (_gate)
+        {
+            Wake(state);
+            if (!_settlements.TryGetValue(NameOf(plan), out var settlement) && !NewSettlement(call, plan, state).Is(out settlement, out refusal))
+                return refusal;
+
+            // The ceremony halts before its words are read, so that no vote follows them.
+            var wasOver = settlement.IsOver;
+            SignedStatement[] own = settlement is { IsReceiver: true, Outcome: null } ? [.. DealingsOf(plan).SelectMany(part => part.Halt(state))] : [];
+            settlement.Step(own, call.Said, _journals, state);
+            if (settlement.HasBegun)
+                _settlements[NameOf(plan)] = settlement;
+            Obey(settlement, state);
+            if (settlement.IsOver && !wasOver)
+                context.Note(CeremonyNotes.Withdrawn(plan));
+            if (call.Chosen is { } version && Adopt(settlement, version, call.Opening, state) is { } unadopted)
+                return unadopted;
+            return new SettlementAnswer(settlement.Said, settlement.Outcome, DealingsOf(plan).Select(part => part.Sealed).FirstOrDefault(one => one is not null));
+        }
+    }
+
+    private static (CeremonySubject Subject, Hash256 Request) NameOf(CeremonyPlan plan) =>
+        (new CeremonySubject(plan.Key, plan.Version, null), plan.Request);
+
+    private LiveDealing[] DealingsOf(CeremonyPlan plan) => [.. _undone.Where(live => !live.IsDone && NameOf(live.Plan) == NameOf(plan))];
+
+    // The receivers are those of this enclave's own plan, where it has one: the call's plan may name anybody.
+    private Outcome<LiveSettlement> NewSettlement(SettleCeremonyCall call, CeremonyPlan plan, VaultState state)
+    {
+        if (DealingsOf(plan).OrderBy(part => part.Binding is null).FirstOrDefault() is { } own)
+            return new LiveSettlement(own.Call, state.Self);
+        if (_ceremonies.Values.FirstOrDefault(live => live is LeftCeremony && NameOf(live.Plan) == NameOf(plan)) is { } left)
+            return new LiveSettlement(call.Opening with { Plan = left.Plan.ToBytes() }, state.Self);
+        if (gate.CheckToSettle(call.Opening, SignedWords.Read(plan, call.Said).Keys, state) is { } refusal)
+            return refusal;
+
+        // Only a request that is new here needs room: one that has a ceremony here can always be ended.
+        MakeRoom();
+        return _journals.Full() is { } full ? full : new LiveSettlement(call.Opening, state.Self);
+    }
+
+    // A ceremony is erased only after the outcome is on disk: else it could be opened anew, and this enclave would deal twice in it.
+    private void Obey(LiveSettlement settlement, VaultState state)
+    {
+        foreach (var part in DealingsOf(settlement.Plan))
+        {
+            if (settlement.IsOver || (settlement is { IsReceiver: true, Chosen: { } version } && !part.TryChoose(version)))
+                TryDrop(part, evenIfBound: true);
+            else if (settlement is { IsReceiver: true, Chosen: null })
+                _ = part.Halt(state);
+        }
+    }
+
+    // A receiver without a share of the chosen version enters its ceremony, to be repaired and to vote.
+    private Refusal? Adopt(LiveSettlement settlement, KeyVersion version, OpenCeremonyCall brought, VaultState state)
+    {
+        var plan = CeremonyPlan.Parse(brought.Plan.Span).Value;
+        if (settlement.Chosen != version.Hash() || version.Ceremony != plan.Hash())
+            return new Refusal(RefusalCode.SessionMismatch, "the version is not the one that was agreed on, or not of this plan");
+        if (!settlement.IsReceiver || DealingsOf(plan).Length > 0)
+            return null;
+
+        // A refresh was agreed on by holders that this enclave knows. New holders count only where its own administrators approved them.
+        var call = settlement.Opening with { Plan = brought.Plan };
+        var isApproved = plan.Kind == CeremonyKind.Refresh;
+        if (gate.Check(call, isApproved, state).Refusal is not null)
+            call = brought;
+        if (!gate.Check(call, isApproved, state).Is(out var opening, out var refusal))
+            return refusal;
+        if (!SharedEvidenceCheck.Public(version, opening.Birth!).Is(out var key, out refusal))
+            return refusal;
+        if (TakeTurn(opening.Plan, opening.Subject) is { } taken)
+            return taken;
+
+        // A coordinator chooses ids, so a liar may have given this one to another ceremony.
+        if (_ceremonies.GetValueOrDefault(plan.Id) is { } namesake && !TryDrop(namesake, evenIfBound: namesake is LeftCeremony))
+            return new Refusal(RefusalCode.SessionConflict, "another ceremony that binds this enclave has this id: it has to end first");
+        var directory = new CeremonyDirectory(peers, parts.Recipients, plan);
+        var adopted = LiveDealing.Adopt(opening, call, directory, _journals.TakeAnyway(), parts, key, version.Hash(), state);
+        _undone.Add(adopted);
+        _ceremonies[plan.Id] = adopted;
+        return null;
+    }
+
+    private Refusal? CheckUnsettled(CeremonyPlan plan) =>
+        _settlements.GetValueOrDefault(NameOf(plan)) switch
+        {
+            null => null,
+            { IsOver: true } => new Refusal(
+                RefusalCode.StateConflict,
+                "the holders have withdrawn from the request, since its ceremony was stuck: have another one approved"
+            ),
+            _ => Halted(),
+        };
+
+    // The enclave may have dropped the part in which it dealt its old share. The chosen version binds it in that part's place.
+    private Refusal? CheckNoneChosen(CeremonyPlan plan) =>
+        _settlements.Any(one => one.Value.Chosen is not null && one.Key.Subject == NameOf(plan).Subject && one.Key != NameOf(plan))
+            ? new Refusal(RefusalCode.StateConflict, "the holders have agreed on the next version of this key: its ceremony has to end first")
+            : null;
+
+    private bool TryRecallSettlement(CeremonyJournal journal, SecretBytes last, VaultState state)
+    {
+        if (!CeremonySnapshot.Read(last).Is(out var read, out _))
+            return false;
+        using (read.State)
+        {
+            if (!LiveSettlement.IsIn(read.Snapshot) || !CeremonyPlan.Parse(read.Snapshot.Call.Plan.Span).Is(out var plan, out _))
+                return false;
+            if (!_settlements.TryGetValue(NameOf(plan), out var settlement))
+                _settlements[NameOf(plan)] = settlement = new LiveSettlement(read.Snapshot.Call, state.Self);
+            settlement.Recall(journal, read.Snapshot);
+            return true;
+        }
+    }
+
+    // The version has its successor: nothing is left to settle.
+    private void ForgetSettlements(Func<CeremonySubject, bool> which)
+    {
+        foreach (var (name, settlement) in _settlements.Where(pair => which(pair.Key.Subject)).ToArray())
+        {
+            _settlements.Remove(name);
+            settlement.Release();
+        }
+    }
+}
