@@ -9,7 +9,7 @@ export CONFIGURATION
 # Analyzers take as long as the compiler. ANALYZE=1 runs them, as .ci/run does; so do editors and a plain `dotnet build`.
 export RunAnalyzers := $(if $(filter 1,$(ANALYZE)),true,false)
 
-.PHONY: help format build programs demo device enclave image test-image docs footprint picture test-build precompiled test test-grids test-slow test-all check chaos silos sites manifests kubernetes systemd fuzz mutate bench up install packages typescript clean setup
+.PHONY: help format build programs demo device enclave image test-image docs footprint picture test-build precompiled test test-grids test-slow test-all check chaos silos sites manifests kubernetes systemd fuzz mutate bench timing up install packages typescript clean setup
 .DEFAULT_GOAL := help
 
 help: ## say what there is
@@ -128,6 +128,9 @@ mutate: ## change the code of Model and of the enclave's checks, and see whether
 
 bench: build ## measure against raw cryptography; results land in benchmarks/results
 	@eng/bench
+
+timing: ## test whether the time of the native enclave's arithmetic depends on its secrets
+	@eng/timing
 
 ADAPTER ?= software
 

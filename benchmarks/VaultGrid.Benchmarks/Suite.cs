@@ -10,7 +10,6 @@ internal static class Suite
         ["bls"],
         ["paillier"],
         ["ecdsa"],
-        ["timing"],
         ["engine"],
         ["files"],
         ["domains"],
@@ -51,8 +50,6 @@ internal static class Suite
             Group("Paillier", () => PaillierRows.Measure(report, effort));
         if (groups.Contains("ecdsa"))
             Group("ECDSA of shared keys", () => EcdsaCryptoRows.Measure(report, effort));
-        if (groups.Contains("timing"))
-            Group("timing tests", () => TimingRows.Measure(report, effort));
         if (groups.Contains("engine"))
         {
             Progress.Say("grain engine");

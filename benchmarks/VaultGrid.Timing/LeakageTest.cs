@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Security.Cryptography;
 
-namespace VaultGrid.Benchmarks;
+namespace VaultGrid.Timing;
 
 /// <summary>
 /// Tests whether an operation's time depends on its secret, as dudect does (Reparaz, Balasch and Verbauwhede, 2017): it is timed with a
@@ -22,11 +22,10 @@ internal static class LeakageTest
     /// <param name="prepare">Makes the inputs of one run, with the fixed secret for true. It isn't timed.</param>
     public static double Run(int samples, Func<bool, TimedOperation> prepare)
     {
-        // The runtime compiles the operation again while it warms up, which would hide a difference in noise.
-        for (var started = Stopwatch.GetTimestamp(); Stopwatch.GetElapsedTime(started) < TimeSpan.FromSeconds(1); )
-            _ = TimeBatch(prepare);
+        // The first runs fill the caches and the pool of locked memory.
+        _ = TimeBatch(prepare);
 
-        var timings = new List<Timing>();
+        var timings = new List<Sample>();
         while (timings.Count < samples)
             timings.AddRange(TimeBatch(prepare));
         timings.Sort((left, right) => left.Ticks.CompareTo(right.Ticks));
@@ -34,16 +33,16 @@ internal static class LeakageTest
     }
 
     // All inputs are made first: making one must not leave the caches in a state that tells the sets apart.
-    private static Timing[] TimeBatch(Func<bool, TimedOperation> prepare)
+    private static Sample[] TimeBatch(Func<bool, TimedOperation> prepare)
     {
         var isFixed = RandomNumberGenerator.GetItems([true, false], Batch);
         var operations = Array.ConvertAll(isFixed, prepare.Invoke);
-        var timings = new Timing[Batch];
+        var timings = new Sample[Batch];
         for (var at = 0; at < Batch; at++)
         {
             var started = Stopwatch.GetTimestamp();
             operations[at].Run();
-            timings[at] = new Timing(isFixed[at], Stopwatch.GetTimestamp() - started);
+            timings[at] = new Sample(isFixed[at], Stopwatch.GetTimestamp() - started);
         }
 
         foreach (var input in operations.SelectMany(operation => operation.Inputs))
@@ -52,7 +51,7 @@ internal static class LeakageTest
     }
 
     // A part that one set has almost to itself can't be tested; the leak then shows in the larger parts.
-    private static double WelchT(List<Timing> timings)
+    private static double WelchT(List<Sample> timings)
     {
         var sets = timings.ToLookup(timing => timing.IsFixed, timing => (double)timing.Ticks);
         if (sets[true].Count() < 2 || sets[false].Count() < 2)
@@ -70,5 +69,5 @@ internal static class LeakageTest
         return (mean, variance / values.Length);
     }
 
-    private readonly record struct Timing(bool IsFixed, long Ticks);
+    private readonly record struct Sample(bool IsFixed, long Ticks);
 }

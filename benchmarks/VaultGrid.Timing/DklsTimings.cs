@@ -2,16 +2,14 @@ using System.Security.Cryptography;
 using VaultGrid.Crypto.Groups;
 using VaultGrid.Protocols.Dkls;
 
-namespace VaultGrid.Benchmarks;
+namespace VaultGrid.Timing;
 
 /// <summary>The two sides of a DKLs multiplication, with choice bits of all zeros (the fixed secret) or of all ones.</summary>
 /// <remarks>Whether a check would pass doesn't change the work, so messages and seeds are random. Only the secret differs.</remarks>
 internal static class DklsTimings
 {
-    private static readonly LimbField Field = PrimeGroup.Secp256k1.Field.Limbs;
-
     /// <summary>Alice checks an extension and answers it, with such a Δ.</summary>
-    public static TimedOperation Alice(bool isFixed)
+    public static TimedOperation Alice(LimbField field, bool isFixed)
     {
         var link = NewLink(Filled(LinkSecrets.DeltaLength, isFixed));
         var alpha = SecretBytes.Random(Pads.Width * PrimeGroup.ScalarLength);
@@ -23,12 +21,12 @@ internal static class DklsTimings
             var digest = Extension.Digest(default, extension);
             using var rows = Extension.AlicesRows(link, default, extension);
             Extension.ExpectedProof(link, digest, rows).Dispose();
-            Multiplication.Answer(Field, digest.PadKey(default), rows, link.Delta, alpha, answer).Dispose();
+            Multiplication.Answer(field, digest.PadKey(default), rows, link.Delta, alpha, answer).Dispose();
         }
     }
 
     /// <summary>Bob extends with such a b, and checks an answer.</summary>
-    public static TimedOperation Bob(bool isFixed)
+    public static TimedOperation Bob(LimbField field, bool isFixed)
     {
         var link = NewLink(SecretBytes.Random(LinkSecrets.DeltaLength));
         var choices = Filled(Extension.ColumnLength, isFixed);
@@ -39,7 +37,7 @@ internal static class DklsTimings
         {
             var digest = Extension.Write(link, default, choices, extension);
             using var rows = Extension.BobsRows(link, default);
-            var (shares, proof) = Multiplication.Receive(Field, digest.PadKey(default), rows, choices, answer);
+            var (shares, proof) = Multiplication.Receive(field, digest.PadKey(default), rows, choices, answer);
             shares.Dispose();
             proof.Dispose();
         }

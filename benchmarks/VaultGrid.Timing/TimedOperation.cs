@@ -1,4 +1,4 @@
-namespace VaultGrid.Benchmarks;
+namespace VaultGrid.Timing;
 
 /// <summary>One run of a <see cref="LeakageTest"/>.</summary>
 /// <param name="Run">The operation that is timed.</param>
