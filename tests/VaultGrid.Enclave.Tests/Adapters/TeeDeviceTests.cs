@@ -16,8 +16,10 @@ public sealed class TeeDeviceTests : TeeMachineTest
     {
         var machine = Machine(kind);
         using var adapter = machine.Adapter();
-        var (evidence, certificates) = adapter.Evidence(Asked)!;
-        Assert.Equal(kind, evidence.Kind);
+        var (report, certificates) = adapter.Evidence(Asked)!;
+        var evidence = TeeEvidence.Parse(report.Bytes.Span).Value;
+        Assert.Equal((kind, false, null), (evidence.Kind, report.IsDebug, report.Warning));
+        Assert.Equal(evidence.Measurement.ToArray(), report.Measurement.ToArray());
         Assert.Equal([.. Asked.ToArray(), .. new byte[32]], evidence.Data.ToArray());
 
         // SNP's host hands over all that a verifier needs.
@@ -66,7 +68,7 @@ public sealed class TeeDeviceTests : TeeMachineTest
         Parallel.For(0, 8, number =>
         {
             var data = Hash256.Sha256([(byte)number]);
-            Assert.Equal(data.ToArray(), adapter.Evidence(data)!.Evidence.Data[..32].ToArray());
+            Assert.Equal(data.ToArray(), adapter.Evidence(data)!.Report.Body[0x140..0x160].ToArray());
         });
     }
 

@@ -40,6 +40,33 @@ public sealed class TeeSealingTests : TeeMachineTest
         );
     }
 
+    [Theory]
+    [InlineData(TeeKind.Snp, "version")]
+    [InlineData(TeeKind.Snp, "signature")]
+    [InlineData(TeeKind.Snp, "length")]
+    [InlineData(TeeKind.Sgx, "version")]
+    [InlineData(TeeKind.Sgx, "header")]
+    public async Task Store_opens_under_a_report_that_no_verifier_knows_yet(TeeKind kind, string news)
+    {
+        var machine = Machine(kind);
+        using var store = new TestStore { Adapter = machine.Adapter };
+        await store.Start(new TestGrid(DateTimeOffset.UtcNow.AddDays(-1))).CertifyAsync();
+        store.Stop();
+
+        machine.Answer = (_, known) =>
+            news switch
+            {
+                "version" => [9, .. known[1..]],
+                "signature" => [.. known[..0x34], 2, .. known[0x35..]],
+                "length" => [.. known, .. new byte[64]],
+                _ => [9, .. known[1..48], .. new byte[16], .. known[48..]],
+            };
+        Assert.Null(store.TryStart().Refusal);
+        using var adapter = machine.Adapter();
+        Assert.Contains("can't verify", adapter.Self.Warning, StringComparison.Ordinal);
+        Assert.NotNull(TeeEvidence.Parse(adapter.Evidence(Hash256.Sha256([1]))!.Report.Bytes.Span).Refusal);
+    }
+
     [Fact]
     public void Store_outlives_an_update_that_keeps_old_keys_and_tells_its_old_level()
     {

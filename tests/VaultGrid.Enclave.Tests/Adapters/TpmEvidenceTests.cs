@@ -37,7 +37,7 @@ public sealed class TpmEvidenceTests : TeeMachineTest
             .Value;
         using var adapter = AdapterComposition.Open(options with { TeePlaces = Machine(TeeKind.Tdx).Places() }, directory).Value;
         Assert.Equal("tpm", adapter.Kind);
-        Assert.Equal(TeeKind.Tdx, adapter.Evidence(Asked)?.Evidence.Kind);
+        Assert.Equal(TeeKind.Tdx, adapter.Evidence(Asked)?.Report.Kind);
         Assert.NotNull(adapter.Quote(Asked));
     }
 
@@ -52,7 +52,7 @@ public sealed class TpmEvidenceTests : TeeMachineTest
         {
             var device = new AzureDevice(tpm, wait: _ => { });
             Assert.Contains("other data", Assert.Throws<AdapterException>(device.Probe).Message, StringComparison.Ordinal);
-            Assert.IsType<AzureReport>(device.Evidence(Asked).Evidence);
+            Assert.IsType<AzureReport>(TeeEvidence.Parse(device.Evidence(Asked).Report.Bytes.Span).Value);
         }
 
         Assert.Equal(data, chip.Content(0x01400002));

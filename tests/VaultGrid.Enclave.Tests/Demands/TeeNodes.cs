@@ -89,7 +89,7 @@ internal sealed class TeeNodes(Func<string, TestNode> nodes, TimeProvider time) 
         public HardwareEvidence? Evidence(Hash256 data) =>
             host.Evidence([.. data.AsSpan(), .. new byte[32]]) is { } evidence
                 ? new(
-                    TeeEvidence.Parse(evidence).Value,
+                    OwnReport.Read(host.Machine.Kind, evidence, TeeEvidence.Parse(evidence).Value.Data.Span),
                     host.Machine.GivesCertificates ? [.. host.Machine.Collateral().Select(file => (ReadOnlyMemory<byte>)file)] : []
                 )
                 : null;

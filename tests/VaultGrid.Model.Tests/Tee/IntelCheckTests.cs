@@ -25,7 +25,6 @@ public sealed class IntelCheckTests
         ["profiling"] = (tdx => tdx.Body[0x78] = 0x10, Debug, "debug"),
         ["exceptions from the host"] = (tdx => tdx.Body[0x7B] = 0, Unsafe, "SEPT_VE_DISABLE"),
         ["migration"] = (tdx => tdx.Body[0x7B] = 0x30, Unsafe, "migrate"),
-        ["a service TD"] = (tdx => tdx.Body[^1] = 1, Unsafe, "service TD"),
         ["an expired CA"] = (tdx => tdx.CaCertificate = IntelRoot.Certify(PckCa, true, isExpired: true), Expired, "PCK's CA"),
         ["an expired PCK"] = (tdx => tdx.IsPckExpired = true, Expired, "PCK's certificate"),
         ["a revoked CA"] = (tdx => tdx.RootList = IntelRoot.List(Issuer.Serial), Revoked, "PCK's CA"),
@@ -73,6 +72,14 @@ public sealed class IntelCheckTests
         var verdict = tdx.Verify();
         Assert.Equal(fault, verdict.Fault);
         Assert.Contains(words, verdict.Detail, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Guest_with_a_service_td_that_cannot_be_migrated_is_accepted()
+    {
+        var tdx = new MadeTdx();
+        tdx.Body[^1] = 1;
+        Assert.Null(tdx.Verify().Fault);
     }
 
     [Theory]

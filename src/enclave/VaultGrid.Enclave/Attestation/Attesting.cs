@@ -79,7 +79,7 @@ internal sealed class Attesting(IVaultAdapter adapter, EnclaveClock clock, Sessi
         if (adapter.Evidence((said with { Tee = claims }).Evidenced()) is not { } made)
             return said;
         var files = TeeProof.Fitting([.. made.Certificates, .. collateral]);
-        return said with { Tee = claims with { Evidence = made.Evidence.ToBytes(), Collateral = files } };
+        return said with { Tee = claims with { Evidence = made.Report.Bytes, Collateral = files } };
     }
 
     private static Refusal Unattested(string why) => new(RefusalCode.NodeUnattested, why);

@@ -2,7 +2,6 @@ using System.Runtime.CompilerServices;
 using VaultGrid.Crypto.Pkcs11;
 using VaultGrid.Enclave.Native;
 using VaultGrid.Model.Preflight;
-using VaultGrid.Model.Tee;
 
 namespace VaultGrid.Enclave;
 
@@ -121,12 +120,14 @@ internal static class Preflight
         );
     }
 
-    private static PreflightCheck Tee(TeeEvidence self, bool isEphemeral)
+    private static PreflightCheck Tee(OwnReport self, bool isEphemeral)
     {
         const string Name = "adapter";
         var found = $"{self.Kind.ToString().ToUpperInvariant()} measured {Hex.Encode(self.Measurement.Span)}; firmware: {self.Firmware}";
         if (self.IsDebug)
             return PreflightCheck.Warning(Name, $"the host can debug this machine, so no peer accepts its evidence. {found}");
+        if (self.Warning is { } unknown)
+            return PreflightCheck.Warning(Name, $"{unknown}. {found}");
         return isEphemeral
             ? PreflightCheck.Warning(Name, $"the store ends with the process: keep backups of all keys. {found}")
             : PreflightCheck.Ok(Name, found);

@@ -1,5 +1,3 @@
-using VaultGrid.Model.Tee;
-
 namespace VaultGrid.Enclave;
 
 /// <summary>
@@ -12,7 +10,7 @@ internal sealed class TeeAdapter : IVaultAdapter
     private readonly TeeSecret _secret;
     private readonly SoftwareAdapter _keys;
 
-    private TeeAdapter(TeeDevice device, TeeEvidence self, bool isEphemeral)
+    private TeeAdapter(TeeDevice device, OwnReport self, bool isEphemeral)
     {
         (_device, Self, _secret) = (device, self, new TeeSecret(device, self, isEphemeral));
         _keys = new SoftwareAdapter(_secret);
@@ -22,7 +20,7 @@ internal sealed class TeeAdapter : IVaultAdapter
     public string Kind => "tee";
 
     /// <summary>What the hardware said of this program when the adapter was opened.</summary>
-    public TeeEvidence Self { get; }
+    public OwnReport Self { get; }
 
     /// <inheritdoc/>
     public ulong? SealedTcb => _secret.SealedTcb;

@@ -32,20 +32,18 @@ internal abstract class TeeDevice
         DeviceAnswer answer;
         lock (_gate)
             answer = Request(data);
-        if (!TeeEvidence.Parse(answer.Evidence).Is(out var evidence, out var refusal))
-            throw new AdapterException($"the TEE's answer is no evidence: {refusal.Detail}");
-        if (evidence.Kind != Kind)
-            throw new AdapterException($"the device of {Kind} gave evidence of {evidence.Kind}");
-
-        // The kernel takes the data when their file is closed, and drops any error.
-        return PublicBytes.Equal(evidence.Data.Span, data)
-            ? new HardwareEvidence(evidence, answer.Certificates)
-            : throw new AdapterException("the TEE's evidence is over other data than it was given");
+        return new HardwareEvidence(OwnReport.Read(Kind, answer.Evidence, data), answer.Certificates);
     }
 
     /// <summary>Evidence over random bytes, which shows that the device works, and what it has measured.</summary>
     /// <exception cref="AdapterException">It doesn't work.</exception>
-    public TeeEvidence Probe() => Evidence(new Hash256(RandomNumberGenerator.GetBytes(Hash256.Length))).Evidence;
+    public OwnReport Probe()
+    {
+        var report = Evidence(new Hash256(RandomNumberGenerator.GetBytes(Hash256.Length))).Report;
+        if (report.Warning is { } warning)
+            Notices.Say($"warning: {warning}");
+        return report;
+    }
 
     /// <summary>A secret that only this program gets, and only on this processor; null if the hardware has none.</summary>
     /// <param name="tcb">The level of SNP's firmware that it is for. Other hardware takes none.</param>

@@ -10,7 +10,7 @@ namespace VaultGrid.Enclave;
 /// <param name="device">The hardware.</param>
 /// <param name="self">Its evidence of this program.</param>
 /// <param name="isEphemeral">True to leave the processor's key alone.</param>
-internal sealed class TeeSecret(TeeDevice device, TeeEvidence self, bool isEphemeral) : ISealingSecret
+internal sealed class TeeSecret(TeeDevice device, OwnReport self, bool isEphemeral) : ISealingSecret
 {
     private readonly SecretBytes? _ephemeral = isEphemeral ? SecretBytes.Random(Aes256Gcm.KeyLength) : null;
 
@@ -19,7 +19,7 @@ internal sealed class TeeSecret(TeeDevice device, TeeEvidence self, bool isEphem
 
     private bool HasLevels => !isEphemeral && device.Kind == TeeKind.Snp;
 
-    private ulong HighestTcb => HasLevels ? SevGuest.HighestTcb(self.ToBytes()) : 0;
+    private ulong HighestTcb => HasLevels ? SevGuest.HighestTcb(self.Body.Span) : 0;
 
     /// <summary>Asks for the root key once, so that a machine without one is noticed before there is a store.</summary>
     /// <exception cref="AdapterException">It has none.</exception>

@@ -49,8 +49,9 @@ internal sealed class TdxQuote(IntelQuote.Parts parts) : IntelQuote(parts)
     {
         if ((Attributes & SeptVeDisable) == 0)
             return new(TeeFault.Unsafe, "SEPT_VE_DISABLE is off, so the host can raise exceptions in the TD");
-        var hasServiceTd = Body.Length == LengthOf15 && Body.Span[^Register..].ContainsAnyExcept((byte)0);
-        return hasServiceTd || (Attributes & Migratable) != 0 ? new(TeeFault.Unsafe, "a service TD can migrate the TD's memory") : null;
+
+        // Providers bind a service TD to every guest. The TDX module exports nothing to it without this attribute.
+        return (Attributes & Migratable) != 0 ? new(TeeFault.Unsafe, "a service TD can migrate the TD's memory") : null;
     }
 
     protected override IEnumerable<TcbLevel> LevelsIn(TcbInfo info) =>
