@@ -175,7 +175,7 @@ public sealed class ApprovedActionTests : IAsyncLifetime
             RefusalCode.StateConflict,
             _grid.Approved(_grid.ClearAlarms(_node.Id, _key, (await _node.StatusAsync()).AlarmsHash, Liar))
         );
-        _port.Change(state => state with { Alarms = state.Alarms.Raise(_key, [Liar]) });
+        _port.Change(state => state with { Alarms = state.Alarms.Raise(_key, [Liar], state.Keys) });
         var alarms = (await _node.StatusAsync()).AlarmsHash;
         await _node.RefusesAsync(RefusalCode.StateConflict, _grid.Approved(_grid.ClearAlarms(_node.Id, _key, Hash256.Sha256([1]), Liar)));
         await _node.RefusesAsync(RefusalCode.StateConflict, _grid.Approved(_grid.ClearAlarms(_node.Id, _key, alarms, NodeId.Parse("3/1"))));
@@ -281,7 +281,7 @@ public sealed class ApprovedActionTests : IAsyncLifetime
     // One of each action that this node would carry out.
     private async Task<IReadOnlyList<PerformCall>> AllAsync()
     {
-        _port.Change(state => state.Alarms.IsEmpty ? state with { Alarms = state.Alarms.Raise(_key, [Liar]) } : state);
+        _port.Change(state => state.Alarms.IsEmpty ? state with { Alarms = state.Alarms.Raise(_key, [Liar], state.Keys) } : state);
         var status = await _node.StatusAsync();
         var (created, changed) = (_grid.KeyPolicy("second"), _grid.KeyPolicy(after: _policy));
         var admins = TestGrid.Policy(KeyId.Provisioning, 1, [_grid.Admins[2]], _grid.AdminPolicy);

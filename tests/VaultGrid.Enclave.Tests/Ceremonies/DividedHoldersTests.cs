@@ -110,17 +110,31 @@ public sealed class DividedHoldersTests
         [
             third,
             Commit(other, "2/2"),
-            third with { Certificate = fourth.Certificate },
-            Commit(other, "2/2") with { Statement = fourth.Statement },
-            fourth with { Statement = new byte[3] },
-            fourth with { Certificate = new byte[3] },
+            third with
+            {
+                Certificate = fourth.Certificate,
+            },
+            Commit(other, "2/2") with
+            {
+                Statement = fourth.Statement,
+            },
+            fourth with
+            {
+                Statement = new byte[3],
+            },
+            fourth with
+            {
+                Certificate = new byte[3],
+            },
             stranger.Sign(fourth.Statement.ToArray()),
         ];
 
         // The plan of the call names the stranger. The enclave's own does not.
         var posed = refresh.Plan with { Members = [.. refresh.Plan.Members.SkipLast(1), stranger.Holder] };
         foreach (var word in wrong)
-            Assert.Null((await grid["1/1"].AskAsync(new SettleCeremonyCall(opening with { Plan = posed.ToBytes() }, [second, third, word]))).Outcome);
+            Assert.Null(
+                (await grid["1/1"].AskAsync(new SettleCeremonyCall(opening with { Plan = posed.ToBytes() }, [second, third, word]))).Outcome
+            );
         Assert.Equal(default(Hash256), (await grid["1/1"].AskAsync(new SettleCeremonyCall(opening, [second, third, fourth]))).Outcome);
     }
 
@@ -168,10 +182,7 @@ public sealed class DividedHoldersTests
         var birth = grid.Generate(KeyKind.Ed25519);
         await grid["1/1"].RefusesAsync(RefusalCode.SessionMismatch, new SettleCeremonyCall(await birth.OpeningAsync(), []));
         await grid["1/1"]
-            .RefusesAsync(
-                RefusalCode.InputMalformed,
-                new SettleCeremonyCall(new OpenCeremonyCall(default, [], default, [], default), [])
-            );
+            .RefusesAsync(RefusalCode.InputMalformed, new SettleCeremonyCall(new OpenCeremonyCall(default, [], default, [], default), []));
         var first = await birth.RunAsync();
         var refresh = await grid.Refresh(first.Certified, grid.RefreshRequest(first.Certified)).OpeningAsync();
         await grid["1/1"].RefusesAsync(RefusalCode.ApprovalQuorum, new SettleCeremonyCall(refresh with { Approvals = [] }, []));

@@ -93,7 +93,9 @@ public sealed class EndedCeremonyTests
         var decision = (await grid["2/1"].AskAsync(new SettleCeremonyCall(opening, []))).Said;
 
         // Any three of the four decide. These are the three with the new holder.
-        var said = ((string[])["2/1", "2/2", "2/3"]).Select(node => SignedWords.Sign(over.Plan, SignedWords.Read(over.Plan, decision).Keys.First(), grid[node].Inside.State));
+        var said = ((string[])["2/1", "2/2", "2/3"]).Select(node =>
+            SignedWords.Sign(over.Plan, SignedWords.Read(over.Plan, decision).Keys.First(), grid[node].Inside.State)
+        );
         Assert.Null((await grid["1/1"].AskAsync(new SettleCeremonyCall(opening, [.. said]))).Outcome);
         await grid["1/1"].AskAsync(new BindingCeremonyCall(key.Key, null));
     }

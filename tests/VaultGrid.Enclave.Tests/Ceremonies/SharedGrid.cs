@@ -289,7 +289,11 @@ internal sealed class SharedGrid(int clusters, int nodesPerCluster, bool witness
         for (var exchange = 0; exchange < 10; exchange++)
         {
             var chosen = answers.Select(answer => answer.Sealed).FirstOrDefault(version => version?.Hash() == answers[0].Outcome);
-            var call = new SettleCeremonyCall(opening, [.. answers.SelectMany(answer => answer.Said)], answers.Count > 0 && answers[0].Outcome is not null ? chosen : null);
+            var call = new SettleCeremonyCall(
+                opening,
+                [.. answers.SelectMany(answer => answer.Said)],
+                answers.Count > 0 && answers[0].Outcome is not null ? chosen : null
+            );
             answers = [];
             foreach (var member in members)
             {

@@ -121,7 +121,9 @@ internal sealed class CeremonyWalk : IAsyncDisposable
                 if (
                     (
                         await _grid[node]
-                            .TryAsync(new SettleCeremonyCall(opening, _random.Next(2) == 0 ? [] : [.. _standings.TakeLast(_random.Next(48))]))
+                            .TryAsync(
+                                new SettleCeremonyCall(opening, _random.Next(2) == 0 ? [] : [.. _standings.TakeLast(_random.Next(48))])
+                            )
                     ).Is(out var stands, out _)
                 )
                     _standings.AddRange(stands.Said);

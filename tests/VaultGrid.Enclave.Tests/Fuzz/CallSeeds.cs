@@ -63,7 +63,7 @@ internal sealed class CallSeeds
         _ = await one.AskAsync(grid.Approved(grid.DeleteKey(key, next)));
         _ = await one.AskAsync(new WalletNotesCall([new JournalLine("wallet.freed", "treasury WD-1 1 -", key)]));
         seeds.Add(new AuditMergedCall(1, 0, [key]), new CorePort(first.Core!).State.Deleted.ToBytes());
-        seeds.Add(new AuditCheckpointCall(2, key, 1, [key]), AlarmCounters.None.Raise(key, [two.Id]).ToBytes());
+        seeds.Add(new AuditCheckpointCall(2, key, 1, [key]), AlarmCounters.None.Raise(key, [two.Id], KeyRing.Empty).ToBytes());
         seeds.Add(new CheckKeyCall(key), WitnessBook.None.With(new(key, 1, key)).Value.ToBytes());
 
         void Keep(EnclaveCallKind kind, ReadOnlyMemory<byte> body, Outcome<ReadOnlyMemory<byte>> answer)

@@ -167,10 +167,7 @@ public sealed class SessionGuardTests(HolderSite site) : IClassFixture<HolderSit
                 RefusalCode.SessionUnknown,
                 await site.Holder.TryAsync(new StepSessionCall(plan.Session, FrostProtocol.CommitmentRound, theirs.Packets, default, []))
             );
-        Refused.With(
-            RefusalCode.SessionUnknown,
-            live.Open(site.Holder.Inside.State.Identity!.Key!)
-        );
+        Refused.With(RefusalCode.SessionUnknown, live.Open(site.Holder.Inside.State.Identity!.Key!));
     }
 
     [Fact]
@@ -204,19 +201,22 @@ public sealed class SessionGuardTests(HolderSite site) : IClassFixture<HolderSit
     }
 
     [Fact]
-    public async Task There_is_room_for_so_many_sessions_at_once_and_in_an_hour()
+    public async Task There_is_room_for_so_many_sessions_at_once_and_a_used_up_session_key_is_replaced()
     {
         var (key, port) = (await site.Generate().RunAsync(), site.Holder.Inside);
         var (first, second) = (await AuditAsync(key), await AuditAsync(key));
         Table.Sweep();
-        using (Moment.Of(Table, "_live", SessionTable.Capacity))
+        using (Moment.Of(Table, "_taken", SessionTable.Capacity))
             await RefusesAsync(RefusalCode.EnclaveBusy, first, "under way");
         var opened = Enumerable
             .Range(0, SessionKey.MostSessions)
             .Select(number => new Hash256([.. BitConverter.GetBytes(number), .. new byte[28]]))
             .ToHashSet();
         using (Moment.Of(port.Services.SessionKeys.Current(port.State.Identity!), "_sessions", opened))
-            await RefusesAsync(RefusalCode.EnclaveBusy, second, "in this hour");
+        {
+            await RefusesAsync(RefusalCode.SessionUnknown, second, "used up");
+            _ = await site.Holder.AskAsync(new OpenSessionCall(await AuditAsync(key), default, []));
+        }
     }
 
     [Fact]

@@ -102,7 +102,9 @@ public sealed class PhaseTableTests
     {
         using var store = new TestStore();
         var node = store.Start(new TestGrid(DateTimeOffset.UtcNow));
-        foreach (var call in Enum.GetValues<EnclaveCallKind>())
+
+        // No enclave knows the call that settlements have replaced.
+        foreach (var call in Enum.GetValues<EnclaveCallKind>().Where(call => call.ToString() != "WithdrawCeremony"))
         {
             var outcome = await node.Port.CallAsync(call, new byte[] { 1, 2, 3 }, TestContext.Current.CancellationToken);
             Assert.Equal(

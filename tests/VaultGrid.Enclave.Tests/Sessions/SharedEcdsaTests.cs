@@ -70,14 +70,12 @@ public sealed class SharedEcdsaTests : IAsyncLifetime
         Assert.True(Honest.Inside.IsUrgent(Bringing(plan, inputs[1])));
     }
 
-    [Theory]
-    [InlineData("_live", SessionTable.Capacity)]
-    [InlineData("_pairings", 1024)]
-    public async Task Full_enclave_gives_up_prepared_sessions_for_a_request_but_not_for_more_of_them(string count, int most)
+    [Fact]
+    public async Task Full_enclave_gives_up_prepared_sessions_for_a_request_but_not_for_more_of_them()
     {
         await LinkAsync();
         var (prepared, request) = (await PrepareAsync(), Request("m"));
-        using var full = Moment.Of(count == "_live" ? Table : LinkTable, count, most);
+        using var full = Moment.Of(Table, "_taken", SessionTable.Capacity);
         await Honest.RefusesAsync(RefusalCode.EnclaveBusy, new OpenSessionCall(await PlanAsync(DklsProtocol.Name), default, []));
         Assert.True(Table.IsPresigning(prepared.Session));
 
@@ -87,15 +85,53 @@ public sealed class SharedEcdsaTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Prepared_sessions_on_burnt_links_keep_no_new_link_out()
+    public async Task Opening_that_is_refused_or_has_no_link_evicts_nothing()
     {
-        // As after a silo's crash: its successor links anew, and knows nothing of what was prepared.
         await LinkAsync();
-        var orphan = await PrepareAsync();
+        var (prepared, request) = (await PrepareAsync(), Request("m"));
+        var unlinked = new SharedSession(_grid, _version, DklsProtocol.Name, Pair[0], "2/1");
+        _ = await unlinked.PlanAsync(SessionPurpose.Request, Hash256.Sha256(request.Request.Span).ToArray());
+        using var full = Moment.Of(Table, "_taken", SessionTable.Capacity);
+
+        await Honest.RefusesAsync(RefusalCode.ApprovalQuorum, await OpeningAsync(request with { Approvals = [request.Approvals[0]] }));
+        AssertUnlinked(await Honest.AskAsync(unlinked.Opening(request.Request, request.Approvals)));
+        Assert.True(Table.IsPresigning(prepared.Session));
+    }
+
+    [Fact]
+    public async Task Unfinished_links_keep_no_link_out_and_end_after_two_minutes()
+    {
+        for (var opened = 0; opened < 65; opened++)
+            _ = await Honest.AskAsync(new OpenSessionCall(await PlanAsync(LinkProtocol.Name), default, []));
         await LinkAsync();
-        using var full = Moment.Of(LinkTable, "_making", 63);
-        await LinkAsync();
-        await Honest.RefusesAsync(RefusalCode.SessionUnknown, Asking(orphan, Request("m")));
+        _ = await PrepareAsync();
+
+        _grid.Enclaves.Time.Advance(SessionTable.Life + TimeSpan.FromSeconds(1));
+        Table.Sweep();
+        Assert.Equal(1, Table.Live);
+    }
+
+    [Fact]
+    public async Task Alarms_last_through_a_refresh_and_a_restart_and_end_with_their_device()
+    {
+        for (var lies = 0; lies < AlarmCounters.Limit; lies++)
+        {
+            await LinkAsync();
+            _ = await HearLieAsync();
+        }
+
+        _version = (await _grid.Refresh(_version, _grid.RefreshRequest(_version)).RunAsync()).Certified;
+        _grid.Enclaves.Restart(Pair[0]);
+        await Honest.RefusesAsync(RefusalCode.SessionAlarmed, new OpenSessionCall(await PlanAsync(LinkProtocol.Name), default, []));
+
+        var old = _grid.Holder(Pair[1]);
+        await _grid.Enclaves.ReplaceAsync(Pair[1]);
+        _ = await Honest.AskAsync(_grid.ReplaceRequest(_version.Version.Key, old, await _grid.LearnDeviceAsync(Pair[1])));
+        var status = await Honest.StatusAsync();
+        Assert.Empty(status.Alarms);
+        _grid.Enclaves.Restart(Pair[0]);
+        Assert.Equal(status.AlarmsHash, (await Honest.StatusAsync()).AlarmsHash);
+        Assert.Single((await Honest.AskAsync(new OpenSessionCall(await PlanAsync(LinkProtocol.Name), default, []))).Packets);
     }
 
     [Fact]
@@ -166,12 +202,9 @@ public sealed class SharedEcdsaTests : IAsyncLifetime
         {
             await LinkAsync();
             var prepared = await PrepareAsync();
-            var plan = await PlanAsync(DklsProtocol.Name);
-            _ = await Honest.AskAsync(new OpenSessionCall(plan, default, []));
-
-            var failure = (await Honest.AskAsync(Bringing(plan, Lie(plan)))).Failure!;
+            var failure = await HearLieAsync();
             Assert.Equal((SessionFailureKind.Inconsistent, (byte)DklsCheck.Form), (failure.Kind, failure.Detail));
-            Assert.Equal(lies, Honest.Inside.State.Alarms.Of(plan.Key, [NodeId.Parse(Pair[1])]));
+            Assert.Equal(lies, Honest.Inside.State.Alarms.Of(prepared.Key, [NodeId.Parse(Pair[1])]));
             AssertUnlinked(await Honest.AskAsync(Asking(prepared, Request("m"))));
         }
 
@@ -217,6 +250,13 @@ public sealed class SharedEcdsaTests : IAsyncLifetime
 
     private static StepSessionCall Asking(SessionPlan plan, PerformCall request) =>
         new(plan.Session, DklsRound.Request, [], request.Request, request.Approvals);
+
+    private async Task<SessionFailure> HearLieAsync()
+    {
+        var plan = await PlanAsync(DklsProtocol.Name);
+        _ = await Honest.AskAsync(new OpenSessionCall(plan, default, []));
+        return (await Honest.AskAsync(Bringing(plan, Lie(plan)))).Failure!;
+    }
 
     // Random bytes under the peer's own device key, as from an enclave that was taken over.
     private SessionPacket Lie(SessionPlan plan)

@@ -38,7 +38,8 @@ public sealed class SilentLiarTests : IAsyncLifetime
         Assert.NotEqual(default(Hash256), await Shared.SettleAsync(spoiled) ?? default);
         Shared.Enclaves.Restart("3/1");
         await _sites[3].RefusesAsync(RefusalCode.StateConflict, await spoiled.OpeningAsync(), "settling");
-        await _sites[3].RefusesAsync(RefusalCode.StateConflict, await _sites.Refresh(_key.Certified, 3).OpeningAsync(), "agreed on the next");
+        await _sites[3]
+            .RefusesAsync(RefusalCode.StateConflict, await _sites.Refresh(_key.Certified, 3).OpeningAsync(), "agreed on the next");
         await Shared.SettleAsync(spoiled);
         await spoiled.RecoverAsync();
         Assert.Empty((await spoiled.CarryAsync()).Done);
@@ -82,6 +83,22 @@ public sealed class SilentLiarTests : IAsyncLifetime
         Assert.Null(await Shared.SettleAsync(spoiled));
 
         await _sites[3].RefusesAsync(RefusalCode.StateConflict, await spoiled.OpeningAsync());
+    }
+
+    [Fact]
+    public async Task Word_and_its_journal_have_the_bytes_that_the_manual_gives()
+    {
+        var spoiled = _sites.Refresh(_key.Certified, 1, 2, 3, 4);
+        var (plan, opening, outcome) = (spoiled.Plan, await spoiled.OpeningAsync(), Hash256.Sha256("version"u8));
+        var word = SignedWords.Sign(plan, new(new(1), Protocols.Refresh.SettlementStep.Committed, 258, outcome), _sites[1].Inside.State);
+        byte[] about = [.. plan.Key.AsSpan(), .. plan.Version.AsSpan(), .. plan.Request.AsSpan()];
+        Assert.Equal([.. "VaultGrid/v1/settlement\0"u8, .. about, 4, 0, 0, 1, 2, .. outcome.AsSpan()], word.Statement.ToArray());
+
+        using var mark = new Protocols.SavedState([2], SecretBytes.Take([9]));
+        using var without = CeremonySnapshot.Write(opening, DateTimeOffset.UnixEpoch, [], mark);
+        using var snapshot = CeremonySnapshot.Write(opening, DateTimeOffset.UnixEpoch, [], mark, words: [word]);
+        var words = new WireWriter().U32(1).Bytes(word.Statement.Span).Bytes(word.Certificate.Span).Bytes(word.Signature.Span).ToArray();
+        Assert.Equal([3, .. without.Span[5..^1], .. words, 9], snapshot.Span[4..].ToArray());
     }
 
     // Sites 1, 2 and 4 seal a version, and some of them vote. Site 3 gets no further than dealing, and is halted.

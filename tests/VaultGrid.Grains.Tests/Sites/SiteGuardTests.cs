@@ -152,6 +152,111 @@ public sealed class SiteGuardTests(TestSites sites) : IAsyncDisposable
     }
 
     [Fact]
+    public async Task Site_that_takes_all_it_may_of_every_table_stops_no_key_of_the_others()
+    {
+        var (common, policy) = await sites.MakeKeyAsync("filled", KeyKind.Ecdsa);
+        var (frost, _) = await sites.MakeKeyAsync("filled-frost", KeyKind.Ed25519);
+        var ours = await SiteKey.OpenAsync(sites, (await sites.MakeKeyAsync("not-filled", KeyKind.Ecdsa, 1, sites.Nodes[..3])).Key);
+        var (limits, plan, opened) = (sites.OptionsOf(2).Sites, await PlanAsync(frost, coordinator: 4), new List<Hash256>());
+        limits.CallsPerSecond = 100_000;
+        async Task<Refusal?> OpenAsync(SessionPlan like, PerformCall? approved = null)
+        {
+            opened.Add(NewId(4));
+            return (
+                await AskAsync(
+                    4,
+                    new OpenSessionCall(like with { Session = opened[^1] }, approved?.Request ?? default, approved?.Approvals ?? [])
+                )
+            ).Refusal;
+        }
+
+        async Task<string> FillAsync(SessionPlan like, PerformCall? approved = null)
+        {
+            for (var count = 0; count < 2 * limits.Sessions; count++)
+            {
+                if (await OpenAsync(like, approved) is { } full)
+                    return full.Detail;
+            }
+
+            return "it was never full";
+        }
+
+        for (var count = 0; count < 2 * limits.PreparedSessions; count++)
+            Assert.Null(await OpenAsync(plan));
+        Assert.Contains(
+            "'d' asks for audit",
+            await FillAsync(plan with { Purpose = SessionPurpose.Audit, Subject = new byte[8] }),
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "4 times in a minute",
+            await FillAsync(plan with { Key = common, Protocol = LinkFlow.Instance.Protocol }),
+            StringComparison.Ordinal
+        );
+        var (signing, signingPolicy) = await sites.MakeKeyAsync("filled-requests", KeyKind.Ed25519);
+        var request = sites.Admins.Approved(sites.SignRequest(signing, signingPolicy));
+        var asking = plan with
+        {
+            Key = signing,
+            Purpose = SessionPurpose.Request,
+            Subject = Hash256.Sha256(request.Request.Span).ToArray(),
+        };
+        Assert.Contains("(Sites:Sessions)", await FillAsync(asking, request), StringComparison.Ordinal);
+
+        Assert.InRange((await sites[2].AskAsync(Node, new StatusCall())).Value.Sessions, (uint)limits.PreparedSessions, 768u);
+        foreach (var site in (int[])[1, 2, 3])
+            await ours.UseAsync(at: site);
+        await sites[2].DoAsync(sites.SignRequest(common, policy));
+        foreach (var session in opened)
+            _ = await AskAsync(4, new CloseSessionCall(session));
+    }
+
+    [Fact]
+    public async Task Site_that_a_resharing_leaves_out_cannot_spoil_it_once_a_staying_site_carries_it()
+    {
+        var (key, _) = await sites.MakeHeldAsync("left-out");
+        var (version, reshare) = (await sites[1].VersionAsync(key), await sites.ReshareAsync(1, key, sites.Nodes[..3]));
+        var tried = new TaskCompletionSource<Refusal?[]>(TaskCreationOptions.RunContinuationsAsynchronously);
+        sites.Incoming(2).Answer = async (call, honest) =>
+        {
+            var answer = await honest();
+            if (
+                call is { Site: "a", Kind: EnclaveCallKind.OpenCeremony }
+                && GuardedEnclave.TryOpen(call.Body, OpenCeremonyCall.Read, out var opening)
+            )
+                tried.TrySetResult([
+                    (await AskAsync(4, opening)).Refusal,
+                    (await AskAsync(4, new SettleCeremonyCall(opening, []))).Refusal,
+                ]);
+            return answer;
+        };
+
+        await sites[1].DoAsync(reshare);
+
+        Assert.All(await tried.Task, refusal => Assert.Contains("leaves the calling site out", refusal?.Detail, StringComparison.Ordinal));
+        Assert.Equal(version.Number + 1, (await sites[1].VersionAsync(key)).Number);
+    }
+
+    [Fact]
+    public async Task Each_site_has_turns_in_which_no_other_disturbs_its_settlement()
+    {
+        var plan = CeremonyPlan
+            .Parse(RefreshOf(await sites[1].VersionAsync((await sites.MakeKeyAsync("turns", KeyKind.Ed25519)).Key)).Plan.Span)
+            .Value;
+        var (others, time) = (sites[2].Service<OtherSites>(), new ManualTime(DateTimeOffset.UnixEpoch));
+        var (turns, winners) = (new SettlingTurns(others, time), new HashSet<string?>());
+        OtherSite?[] callers = [null, .. others.All];
+        for (var turn = 0; turn < 32; turn++, time.Advance(SettlingTurns.Turn))
+        {
+            foreach (var site in callers)
+                _ = turns.Admits(site, plan);
+            winners.Add(Assert.Single(callers, site => turns.Admits(site, plan))?.Name);
+        }
+
+        Assert.Equal(callers.Length, winners.Count);
+    }
+
+    [Fact]
     public async Task Site_may_carry_on_the_ceremony_of_another_but_not_interrupt_it()
     {
         var (key, _) = await sites.MakeKeyAsync("carried", KeyKind.Ed25519);
@@ -161,7 +266,14 @@ public sealed class SiteGuardTests(TestSites sites) : IAsyncDisposable
         var time = new ManualTime(DateTimeOffset.UtcNow);
         var options = new GridGrainOptions { Sites = { Ceremonies = 1 } };
         var places = new SitePlaces(Node, sites[2].Grains.GetGrain<ICustomersGrain>(IGridGrain.Key));
-        var enclave = new GuardedEnclave(sites.Enclave(2, Node), sites[2].Service<OtherSites>(), places, options, sites[2].Service<SiteInstruments>(), time);
+        var enclave = new GuardedEnclave(
+            sites.Enclave(2, Node),
+            sites[2].Service<OtherSites>(),
+            places,
+            options,
+            sites[2].Service<SiteInstruments>(),
+            time
+        );
         var gate = new SiteGate(enclave, 3, (_, key) => Task.FromResult<Refusal?>(SiteHoldings.Unknown(key)));
         async Task<Refusal?> PassAsync<T>(uint site, EnclaveCall<T> call)
             where T : notnull =>

@@ -126,12 +126,7 @@ public abstract class PrimeGroup
     }
 
     /// <summary>A uniform secret scalar (512 random bits modulo the order).</summary>
-    public SecretScalar RandomSecret()
-    {
-        Span<byte> wide = stackalloc byte[2 * ScalarLength];
-        RandomNumberGenerator.Fill(wide);
-        return ReduceSecret(wide);
-    }
+    public SecretScalar RandomSecret() => RandomSecret(SystemRandom.Generator);
 
     /// <summary>A uniform secret scalar other than 0, from a given generator: randomness as an argument.</summary>
     public SecretScalar RandomSecret(RandomNumberGenerator random)

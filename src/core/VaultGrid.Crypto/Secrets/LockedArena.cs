@@ -29,12 +29,23 @@ internal static class LockedArena
             .Select(shift => new LockedSlabs(SmallestBlock << shift, SlabBytes)),
     ];
 
+    /// <summary>Tests only: told of each block that this thread rents, to see that none outlives its session.</summary>
+    [field: ThreadStatic]
+    internal static Action<LockedBlock>? Witness { get; set; }
+
     /// <summary>Rents a zeroed block.</summary>
     /// <param name="length">Bytes, at least 0.</param>
     /// <exception cref="LockedMemoryException">The operating system refuses to lock more memory.</exception>
     public static LockedBlock Rent(int length)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(length);
+        var block = Take(length);
+        Witness?.Invoke(block);
+        return block;
+    }
+
+    private static LockedBlock Take(int length)
+    {
         if (length > LargestSlabBlock)
         {
             var pages = Spares.Rent(length);

@@ -21,7 +21,7 @@ public sealed record ClearAlarmsRequest : Request
     {
         Node = RequestMembers.Node(reader);
         Key = reader.Hash("key");
-        Nodes = reader.All<NodeId>("nodes", NodeId.TryParse, ClusterSet.Limit);
+        Nodes = reader.All<NodeId>("nodes", NodeId.TryParse, HolderSet.Limit);
         Replaces = reader.Hash("replaces");
         if (Nodes.IsEmpty)
             reader.Fail("member 'nodes' names at least one node");

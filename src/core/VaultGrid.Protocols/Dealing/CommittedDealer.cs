@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+
 namespace VaultGrid.Protocols;
 
 /// <summary>A dealer of a new key that has committed to its dealing and waits for the list of all commitments.</summary>
@@ -25,21 +27,16 @@ public sealed class CommittedDealer : IDisposable
 
     /// <summary>Draws the polynomial and commits to it.</summary>
     public static CommittedDealer Start(DealingCeremony ceremony, PartyIndex me, IStatementSigner signer) =>
-        Start(ceremony, me, signer, SecretPolynomial.Random);
+        Start(ceremony, me, signer, SystemRandom.Generator);
 
-    internal static CommittedDealer Start(
-        DealingCeremony ceremony,
-        PartyIndex me,
-        IStatementSigner signer,
-        Func<Crypto.Groups.PrimeGroup, int, SecretPolynomial> draw
-    )
+    internal static CommittedDealer Start(DealingCeremony ceremony, PartyIndex me, IStatementSigner signer, RandomNumberGenerator random)
     {
         ArgumentNullException.ThrowIfNull(ceremony);
         ArgumentNullException.ThrowIfNull(signer);
         if (ceremony.Kind != DealingKind.Generate)
             throw new ArgumentException("Only the dealers of a new key commit first.", nameof(ceremony));
-        var polynomial = draw(ceremony.Group, ceremony.Degree);
-        var body = DealingBody.Write(ceremony, me, polynomial);
+        var polynomial = SecretPolynomial.Random(ceremony.Group, ceremony.Degree, random);
+        var body = DealingBody.Write(ceremony, me, polynomial, random);
         var commit = SignedMessage.Sign(
             DealingCeremony.CommitKind,
             ceremony.Binding,

@@ -5,7 +5,7 @@ namespace VaultGrid.Protocols;
 /// <summary>What a dealer tells everybody: its polynomial in the exponent and, for a new key, that it knows the constant term.</summary>
 internal sealed record DealingBody(FeldmanCommitment Commitment, PossessionProof? Proof)
 {
-    public static byte[] Write(DealingCeremony ceremony, PartyIndex dealer, SecretPolynomial polynomial)
+    public static byte[] Write(DealingCeremony ceremony, PartyIndex dealer, SecretPolynomial polynomial, RandomNumberGenerator random)
     {
         var commitment = polynomial.Commit();
 
@@ -15,7 +15,6 @@ internal sealed record DealingBody(FeldmanCommitment Commitment, PossessionProof
         );
         if (ceremony.Kind != DealingKind.Generate)
             return writer.ToArray();
-        using var random = RandomNumberGenerator.Create();
         var proof = PossessionProof.Make(ceremony.Binding, dealer, polynomial.Constant, commitment.Constant, random);
         return writer.Element(proof.R).Scalar(proof.Mu).ToArray();
     }

@@ -17,7 +17,7 @@ public sealed partial class DealingMember
             _said
         );
 
-    /// <summary>Goes on from a saved state; the other arguments as for <see cref="Start"/>.</summary>
+    /// <summary>Goes on from a saved state; the other arguments as for <c>Start</c>.</summary>
     public static Outcome<DealingMember> Restore(
         DealingCeremony ceremony,
         PartyIndex? dealer,

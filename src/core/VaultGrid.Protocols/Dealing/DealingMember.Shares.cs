@@ -3,7 +3,9 @@ namespace VaultGrid.Protocols;
 /// <content>Shares on their way in: those that fit, those that somebody has signed, those that others repaired.</content>
 public sealed partial class DealingMember
 {
-    /// <summary>Begins as a receiver of a version that was made without it: it deals and acknowledges nothing, and awaits its repair.</summary>
+    /// <summary>
+    /// Begins as a receiver of a version that was made without it: it deals and acknowledges nothing, and awaits its repair.
+    /// </summary>
     public static DealingMember Adopt(DealingCeremony ceremony, PartyIndex receiver, SharedKey version, IStatementSigner signer)
     {
         ArgumentNullException.ThrowIfNull(ceremony);

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Security.Cryptography;
 
 namespace VaultGrid.Protocols;
 
@@ -99,6 +100,16 @@ public sealed partial class DealingMember : IDisposable
         PartyIndex? receiver,
         KeyShare? old,
         IStatementSigner signer
+    ) => Start(ceremony, dealer, receiver, old, signer, SystemRandom.Generator);
+
+    /// <summary>The same, with the dealer's randomness as an argument.</summary>
+    internal static DealingMember Start(
+        DealingCeremony ceremony,
+        PartyIndex? dealer,
+        PartyIndex? receiver,
+        KeyShare? old,
+        IStatementSigner signer,
+        RandomNumberGenerator random
     )
     {
         ArgumentNullException.ThrowIfNull(ceremony);
@@ -107,31 +118,14 @@ public sealed partial class DealingMember : IDisposable
         if (dealer is { } me)
         {
             if (ceremony.Kind == DealingKind.Generate)
-                member._committed = CommittedDealer.Start(ceremony, me, signer);
+                member._committed = CommittedDealer.Start(ceremony, me, signer, random);
             else
                 member._revealed =
                     ceremony.Kind == DealingKind.Refresh
-                        ? RevealedDealer.Refresh(ceremony, me, signer)
-                        : RevealedDealer.Reshare(ceremony, old!, signer);
+                        ? RevealedDealer.Refresh(ceremony, me, signer, random)
+                        : RevealedDealer.Reshare(ceremony, old!, signer, random);
         }
 
-        member.Begin();
-        return member;
-    }
-
-    /// <summary>Begins a new key whose polynomial comes from a given generator.</summary>
-    internal static DealingMember Generate(
-        DealingCeremony ceremony,
-        PartyIndex me,
-        IStatementSigner signer,
-        System.Security.Cryptography.RandomNumberGenerator random
-    )
-    {
-        var member = new DealingMember(ceremony, me, me, null, signer)
-        {
-            _progress = DealingProgress.Decided,
-            _committed = CommittedDealer.Start(ceremony, me, signer, (group, degree) => SecretPolynomial.Random(group, degree, random)),
-        };
         member.Begin();
         return member;
     }

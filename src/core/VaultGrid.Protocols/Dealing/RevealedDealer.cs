@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using VaultGrid.Crypto.Groups;
 
 namespace VaultGrid.Protocols;
@@ -20,22 +21,28 @@ public sealed class RevealedDealer : IDisposable
     public SignedMessage Dealing { get; }
 
     /// <summary>A dealer of a refresh: a sharing of zero.</summary>
-    public static RevealedDealer Refresh(DealingCeremony ceremony, PartyIndex me, IStatementSigner signer)
+    public static RevealedDealer Refresh(DealingCeremony ceremony, PartyIndex me, IStatementSigner signer) =>
+        Refresh(ceremony, me, signer, SystemRandom.Generator);
+
+    internal static RevealedDealer Refresh(DealingCeremony ceremony, PartyIndex me, IStatementSigner signer, RandomNumberGenerator random)
     {
         ArgumentNullException.ThrowIfNull(ceremony);
         if (ceremony.Kind != DealingKind.Refresh)
             throw new ArgumentException("The ceremony is not a refresh.", nameof(ceremony));
-        return Start(ceremony, me, SecretPolynomial.OfZero(ceremony.Group, ceremony.Degree), signer);
+        return Start(ceremony, me, SecretPolynomial.OfZero(ceremony.Group, ceremony.Degree, random), signer);
     }
 
     /// <summary>A dealer of a resharing: a sharing of its own share.</summary>
-    public static RevealedDealer Reshare(DealingCeremony ceremony, KeyShare share, IStatementSigner signer)
+    public static RevealedDealer Reshare(DealingCeremony ceremony, KeyShare share, IStatementSigner signer) =>
+        Reshare(ceremony, share, signer, SystemRandom.Generator);
+
+    internal static RevealedDealer Reshare(DealingCeremony ceremony, KeyShare share, IStatementSigner signer, RandomNumberGenerator random)
     {
         ArgumentNullException.ThrowIfNull(ceremony);
         ArgumentNullException.ThrowIfNull(share);
         if (ceremony.Kind != DealingKind.Reshare || !share.Key.Equals(ceremony.Previous))
             throw new ArgumentException("The ceremony doesn't reshare this version of this key.", nameof(ceremony));
-        return Start(ceremony, share.Index, SecretPolynomial.WithConstant(share.Secret, ceremony.Degree), signer);
+        return Start(ceremony, share.Index, SecretPolynomial.WithConstant(share.Secret, ceremony.Degree, random), signer);
     }
 
     /// <summary>A dealer of a restore: a sharing of the share that it opened.</summary>
@@ -115,7 +122,7 @@ public sealed class RevealedDealer : IDisposable
     private static RevealedDealer Start(DealingCeremony ceremony, PartyIndex me, SecretPolynomial polynomial, IStatementSigner signer)
     {
         ArgumentNullException.ThrowIfNull(signer);
-        var body = DealingBody.Write(ceremony, me, polynomial);
+        var body = DealingBody.Write(ceremony, me, polynomial, SystemRandom.Generator);
         return new(ceremony, me, polynomial, SignedMessage.Sign(DealingCeremony.DealingMessageKind, ceremony.Binding, me, body, signer));
     }
 }

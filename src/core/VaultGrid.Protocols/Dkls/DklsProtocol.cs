@@ -61,11 +61,8 @@ public static class DklsProtocol
             );
         if (approved is not null && SigningTarget.Of(key, approved).Refusal is { } unsignable)
             return unsignable;
-        if (links.TryReserveSigning(holders.Count - 1) is not { } room)
-            return new Refusal(RefusalCode.EnclaveBusy, $"ECDSA sessions with {LinkTable.MostPairings} peers in all are under way");
 
         var held = new SecretScope();
-        held.Own(room);
         return SigningRounds.Holding(held, () => Begin(share, links, new DklsMail(header, place), holders, approved, held, random));
     }
 

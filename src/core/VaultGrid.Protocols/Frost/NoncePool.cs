@@ -38,11 +38,13 @@ public sealed class NoncePool : IDisposable
         }
     }
 
+    internal RandomNumberGenerator Random { get; init; } = SystemRandom.Generator;
+
     /// <summary>Makes one more pair (round 1) and hands out its commitment.</summary>
     /// <returns>The commitment, or <see cref="RefusalCode.EnclaveBusy"/>: the pool is full.</returns>
     public Outcome<NonceCommitment> Prepare()
     {
-        var nonces = SigningNonces.Generate(_suite, _share);
+        var nonces = SigningNonces.Generate(_suite, _share, Random);
         lock (_gate)
         {
             ObjectDisposedException.ThrowIf(_disposed, this);

@@ -25,18 +25,10 @@ internal sealed class SigningNonces : IDisposable
     public NonceCommitment Commitment { get; }
 
     /// <summary>commit (RFC 9591, section 5.1).</summary>
-    public static SigningNonces Generate(FrostSuite suite, KeyShare share)
+    public static SigningNonces Generate(FrostSuite suite, KeyShare share, RandomNumberGenerator random)
     {
-        Span<byte> random = stackalloc byte[64];
-        try
-        {
-            RandomNumberGenerator.Fill(random);
-            return Generate(suite, share, random);
-        }
-        finally
-        {
-            CryptographicOperations.ZeroMemory(random);
-        }
+        using var fresh = SecretBytes.Random(64, random);
+        return Generate(suite, share, fresh.Span);
     }
 
     /// <summary>

@@ -18,7 +18,9 @@ public sealed record Settlement(ThresholdParameters Receivers, PartyIndex? Self,
 
     // The receiver's last vote or commit.
     private SettlementWord? Lock =>
-        Own.Where(word => word.Step is SettlementStep.Voted or SettlementStep.Committed).Cast<SettlementWord?>().MaxBy(word => word!.Value.Round);
+        Own.Where(word => word.Step is SettlementStep.Voted or SettlementStep.Committed)
+            .Cast<SettlementWord?>()
+            .MaxBy(word => word!.Value.Round);
 
     /// <summary>Takes one step. The result has at most one word that nobody has signed yet: this receiver's next.</summary>
     /// <param name="heard">Words whose signatures were verified.</param>

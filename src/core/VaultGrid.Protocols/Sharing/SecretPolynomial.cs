@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using VaultGrid.Crypto.Groups;
 
 namespace VaultGrid.Protocols;
@@ -21,26 +22,34 @@ public sealed class SecretPolynomial : IDisposable
     public static SecretPolynomial Random(PrimeGroup group, int degree)
     {
         ArgumentNullException.ThrowIfNull(group);
-        return new(group, [.. Enumerable.Range(0, degree + 1).Select(_ => group.RandomSecret())]);
+        return Random(group, degree, SystemRandom.Generator);
     }
 
     /// <summary>Uniform coefficients from a given generator.</summary>
-    internal static SecretPolynomial Random(PrimeGroup group, int degree, System.Security.Cryptography.RandomNumberGenerator random) =>
+    internal static SecretPolynomial Random(PrimeGroup group, int degree, RandomNumberGenerator random) =>
         new(group, [.. Enumerable.Range(0, degree + 1).Select(_ => group.RandomSecret(random))]);
 
     /// <summary>A given constant term (copied), the rest uniform.</summary>
     public static SecretPolynomial WithConstant(SecretScalar constant, int degree)
     {
         ArgumentNullException.ThrowIfNull(constant);
-        return new(constant.Group, [constant.Clone(), .. Enumerable.Range(0, degree).Select(_ => constant.Group.RandomSecret())]);
+        return WithConstant(constant, degree, SystemRandom.Generator);
     }
+
+    internal static SecretPolynomial WithConstant(SecretScalar constant, int degree, RandomNumberGenerator random) =>
+        new(constant.Group, [constant.Clone(), .. Enumerable.Range(0, degree).Select(_ => constant.Group.RandomSecret(random))]);
 
     /// <summary>A constant term of 0, the rest uniform.</summary>
     public static SecretPolynomial OfZero(PrimeGroup group, int degree)
     {
         ArgumentNullException.ThrowIfNull(group);
+        return OfZero(group, degree, SystemRandom.Generator);
+    }
+
+    internal static SecretPolynomial OfZero(PrimeGroup group, int degree, RandomNumberGenerator random)
+    {
         using var zero = group.DecodeSecret(SecretBytes.Take(group.Zero.Bytes.ToArray())).Value;
-        return WithConstant(zero, degree);
+        return WithConstant(zero, degree, random);
     }
 
     /// <summary>Reads what <see cref="ToSecret"/> wrote.</summary>

@@ -26,5 +26,5 @@ public sealed record KnownAlarm(Hash256 Key, IReadOnlyList<NodeId> Nodes, uint C
 
     /// <summary>Reads what <see cref="Write"/> wrote.</summary>
     public static KnownAlarm Read(ref WireReader reader) =>
-        new(reader.Hash(), reader.List(ClusterSet.Limit, (ref WireReader from) => from.NodeId()), reader.U32());
+        new(reader.Hash(), reader.List(HolderSet.Limit, (ref WireReader from) => from.NodeId()), reader.U32());
 }

@@ -31,5 +31,6 @@ public sealed record SettlementAnswer(IReadOnlyList<SignedStatement> Said, Hash2
     internal static void WriteVersion(WireWriter writer, KeyVersion? version) =>
         writer.List<KeyVersion>(version is null ? [] : [version], (to, one) => to.Bytes(one.ToBytes()));
 
-    internal static KeyVersion? ReadVersion(ref WireReader reader) => reader.List(1, KeyVersion.ReadEnclosed) is [var version] ? version : null;
+    internal static KeyVersion? ReadVersion(ref WireReader reader) =>
+        reader.List(1, KeyVersion.ReadEnclosed) is [var version] ? version : null;
 }

@@ -30,6 +30,11 @@ public sealed record SessionPlan(
 {
     private const int NameLimit = 32;
 
+    /// <summary>
+    /// The places that it takes in an enclave's table of sessions: ECDSA of a shared key keeps a large message for each peer.
+    /// </summary>
+    public int Places => Protocol == "dkls" ? Math.Max(1, Participants.Count - 1) : 1;
+
     /// <summary>Writes it in VaultGrid's binary encoding.</summary>
     public static void Write(WireWriter writer, SessionPlan plan)
     {

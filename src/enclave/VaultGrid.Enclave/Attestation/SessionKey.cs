@@ -6,7 +6,7 @@ namespace VaultGrid.Enclave;
 [DebuggerDisplay("SessionKey(redacted)")]
 internal sealed class SessionKey(P256AgreementKey key, SessionKeyStatement statement) : IDisposable
 {
-    /// <summary>The most sessions under one key.</summary>
+    /// <summary>The most sessions under one key. Then it is replaced before its hour ends, so no flood keeps others out.</summary>
     public const int MostSessions = 1_000_000;
 
     private readonly Leased<P256AgreementKey> _key = new(key);
@@ -20,21 +20,30 @@ internal sealed class SessionKey(P256AgreementKey key, SessionKeyStatement state
     /// <summary>The hash of the statement: how session headers name it.</summary>
     public Hash256 StatementHash { get; } = statement.Hash();
 
+    public bool IsUsedUp
+    {
+        get
+        {
+            lock (_sessions)
+                return _sessions.Count >= MostSessions;
+        }
+    }
+
     /// <summary>Keeps the private half for a live session, beyond its hour if need be.</summary>
     public bool TryHold(out Leased<P256AgreementKey>.Lease lease) => _key.TryTake(out lease);
 
     /// <summary>
     /// Takes a session's id for this key; ids are remembered as long as messages to the key can be opened by new sessions. Any thread.
     /// </summary>
-    /// <returns>Null, or why not: used before (<c>session.conflict</c>), or too many (<c>enclave.busy</c>).</returns>
+    /// <returns>Null, or why not: used before (<c>session.conflict</c>), or too many (<c>session.unknown</c>).</returns>
     public Refusal? Claim(Hash256 session)
     {
         lock (_sessions)
         {
             if (_sessions.Contains(session))
                 return new Refusal(RefusalCode.SessionConflict, $"the session {session} was opened before");
-            if (_sessions.Count >= MostSessions)
-                return new Refusal(RefusalCode.EnclaveBusy, "too many sessions were opened in this hour");
+            if (IsUsedUp)
+                return new Refusal(RefusalCode.SessionUnknown, "the session key is used up; ask for the next one");
             _sessions.Add(session);
             return null;
         }

@@ -32,7 +32,7 @@ internal sealed class SessionKeys(EnclaveClock clock) : IDisposable
         lock (_gate)
         {
             var now = clock.NowInSeconds;
-            if (_current is { } current && now < current.Statement.To && now >= current.Statement.From - Skew)
+            if (_current is { IsUsedUp: false } current && now < current.Statement.To && now >= current.Statement.From - Skew)
                 return current;
 
             _last?.Dispose();

@@ -243,9 +243,9 @@ internal sealed class ApprovedActions(
             return refusal;
         if (!IsThisNode(request.Node, state).Is(out _, out refusal))
             return refusal;
-        if (!Replaces(request.Replaces, state.Alarms.Hash, "set of alarms").Is(out _, out refusal))
+        if (!Replaces(request.Replaces, state.StandingAlarms.Hash, "set of alarms").Is(out _, out refusal))
             return refusal;
-        if (state.Alarms.Clear(request.Key, request.Nodes, document.Hash) is not { } cleared)
+        if (state.StandingAlarms.Clear(request.Key, request.Nodes, document.Hash) is not { } cleared)
             return new Refusal(RefusalCode.StateConflict, $"there is no alarm about {string.Join(", ", request.Nodes)} and this key");
         return new Step<Performed>(state with { Alarms = cleared }, new Performed.AlarmsCleared(cleared.Hash));
     }

@@ -22,8 +22,8 @@ internal static class StatusReport
             RevocationLists = [.. Lists(state)],
             Time = now,
             Keys = [.. state.Keys.All.Where(key => key.Material.IsHeld).Select(key => key.Held).Take(EnclaveLimits.Keys)],
-            AlarmsHash = state.Alarms.Hash,
-            Alarms = state.Alarms.Told,
+            AlarmsHash = state.StandingAlarms.Hash,
+            Alarms = state.StandingAlarms.Told,
             Sessions = (uint)sessions,
             RootChanges = (ulong)(state.Authorities?.Roots.Length - 1 ?? 0),
         };

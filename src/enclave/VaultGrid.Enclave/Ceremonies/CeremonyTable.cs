@@ -359,8 +359,8 @@ internal sealed partial class CeremonyTable(
         return _ceremonies[plan.Id] = repair;
     }
 
-    // An enclave takes part in one ceremony for each key and name. Another gives way unless it binds the enclave, whatever was approved: its
-    // version may be in force elsewhere.
+    // An enclave takes part in one ceremony for each key and name. Another gives way unless it binds the enclave, whatever was approved:
+    // its version may be in force elsewhere.
     private Refusal? TakeTurn(CeremonyPlan plan, CeremonySubject subject)
     {
         if (subject.Restored is null && CheckNoneChosen(plan) is { } chosen)

@@ -10,8 +10,8 @@ internal static class Repetition
     {
         if (state.Moves.FirstOrDefault(move => move.Request == document.Hash) is { } moved)
             return new Performed.Moved(moved.Phase);
-        if (state.Alarms.WasClearedBy(document.Hash))
-            return new Performed.AlarmsCleared(state.Alarms.Hash);
+        if (state.StandingAlarms.WasClearedBy(document.Hash))
+            return new Performed.AlarmsCleared(state.StandingAlarms.Hash);
         if (
             (
                 In(state.AdminChanges, document)

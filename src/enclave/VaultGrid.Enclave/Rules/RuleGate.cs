@@ -95,7 +95,7 @@ internal sealed class RuleGate(LimitKeeper limits, KeySigner signer, NonceKeeper
         ));
 
         WaitingRequests Add(WaitingRequests before) =>
-            waiting.Begun.Aggregate(before, (all, permit) => all.With(NameOf(asker, permit), waiting.Now));
+            waiting.Begun.Aggregate(before, (all, permit) => all.With(NameOf(asker, permit), waiting.Now, key.Name));
     }
 
     // Each permit's delay runs from when on the request has the approvals that this one asks for.

@@ -8,15 +8,15 @@ namespace VaultGrid.Enclave;
 /// </summary>
 internal sealed class WaitingRequests : IUnversionedSection
 {
-    /// <summary>The most requests that wait; then the oldest begins anew.</summary>
+    /// <summary>The most requests that wait; then the oldest of the key that has the most begins anew.</summary>
     public const int Capacity = 1024;
 
     /// <summary>Nothing waits.</summary>
     public static readonly WaitingRequests None = new([]);
 
-    private readonly ImmutableArray<(Hash256 Request, DateTimeOffset Since)> _all;
+    private readonly ImmutableArray<Entry> _all;
 
-    private WaitingRequests(ImmutableArray<(Hash256 Request, DateTimeOffset Since)> all) => _all = all;
+    private WaitingRequests(ImmutableArray<Entry> all) => _all = all;
 
     private static ReadOnlySpan<byte> Tag => "VaultGrid/v1/waiting\0"u8;
 
@@ -24,14 +24,15 @@ internal sealed class WaitingRequests : IUnversionedSection
     public bool IsEmpty => _all.IsEmpty;
 
     /// <summary>Since when a request waits; null where it doesn't.</summary>
-    public DateTimeOffset? Since(Hash256 request) =>
-        _all.FirstOrDefault(one => one.Request == request) is { Since: var since } && since != default ? since : null;
+    public DateTimeOffset? Since(Hash256 request) => _all.FirstOrDefault(one => one.Request == request)?.Since;
 
     /// <summary>With one that waits from now on; those that have expired go.</summary>
-    public WaitingRequests With(Hash256 request, DateTimeOffset now)
+    public WaitingRequests With(Hash256 request, DateTimeOffset now, string? key = null)
     {
         var living = _all.RemoveAll(one => one.Since + Request.LongestLife < now);
-        return new WaitingRequests((living.Length < Capacity ? living : living.RemoveAt(0)).Add((request, now)));
+        if (living.Length >= Capacity)
+            living = living.Remove(living.GroupBy(one => one.Key).MaxBy(ofKey => ofKey.Count())!.First());
+        return new WaitingRequests(living.Add(new Entry(request, now, key)));
     }
 
     /// <summary>The store's section; empty where nothing waits.</summary>
@@ -45,7 +46,7 @@ internal sealed class WaitingRequests : IUnversionedSection
             return None;
         var reader = new WireReader(bytes);
         reader.Tag(Tag);
-        var all = reader.List(Capacity, (ref WireReader from) => (from.Hash(), from.Time()));
+        var all = reader.List(Capacity, (ref WireReader from) => new Entry(from.Hash(), from.Time(), Key: null));
         if (all.Count == 0)
             reader.Fail("an empty list is written out");
         return reader.End("the store's waiting requests", out var refusal, RefusalCode.StoreTampered)
@@ -59,6 +60,9 @@ internal sealed class WaitingRequests : IUnversionedSection
 
     Outcome<VaultState> IUnversionedSection.Load(VaultState state, ReadOnlySpan<byte> bytes) =>
         Parse(bytes).Then<VaultState>(waiting => state.With(waiting));
+
+    // The key isn't stored: what waited before a start counts as one key's.
+    private sealed record Entry(Hash256 Request, DateTimeOffset Since, string? Key);
 }
 
 /// <summary>Adds this section to <see cref="VaultState"/> as a property.</summary>

@@ -18,13 +18,13 @@ internal sealed class SessionTable(
     INonceWitness? witness
 ) : IDisposable
 {
-    /// <summary>The most sessions that hold secrets; those that are over are kept besides, for repetitions.</summary>
+    /// <summary>The places for sessions that hold secrets (<see cref="SessionPlan.Places"/>). Those that are over take none.</summary>
     public const int Capacity = 1024;
 
-    /// <summary>The most sessions at all.</summary>
+    /// <summary>The most sessions at all: those that are over are kept for repetitions.</summary>
     public const int MostKept = 4 * Capacity;
 
-    /// <summary>How long a session for a request or an audit lives.</summary>
+    /// <summary>How long a session for a request, an audit or a link lives.</summary>
     public static readonly TimeSpan Life = TimeSpan.FromMinutes(2);
 
     /// <summary>How long a prepared session waits for its request.</summary>
@@ -36,11 +36,11 @@ internal sealed class SessionTable(
     private readonly ConcurrentDictionary<Hash256, LiveSession> _sessions = new();
     private readonly RandomNumberGenerator _random = RandomNumberGenerator.Create();
     private int _disposed;
-    private int _live;
+    private int _taken;
     private int _kept;
 
-    /// <summary>How many sessions hold secrets, those that are just opening included.</summary>
-    public int Live => Volatile.Read(ref _live);
+    /// <summary>How many sessions hold secrets.</summary>
+    public int Live => _sessions.Count(entry => !entry.Value.HasEnded);
 
     /// <summary>True for a session that was opened without a request, and has been brought none.</summary>
     public bool IsPresigning(Hash256 id) => _sessions.TryGetValue(id, out var session) && session.IsPresigning;
@@ -178,7 +178,14 @@ internal sealed class SessionTable(
         context
             .Change(state =>
                 (Outcome<Step<Done>>)
-                    new Step<Done>(state with { Alarms = state.Alarms.Raise(key, nodes) }, default, Note: CallNotes.Alarm(key, nodes))
+                    new Step<Done>(
+                        state with
+                        {
+                            Alarms = state.StandingAlarms.Raise(key, nodes, state.Keys),
+                        },
+                        default,
+                        Note: CallNotes.Alarm(key, nodes)
+                    )
             )
             .Refusal;
 
@@ -205,6 +212,7 @@ internal sealed class SessionTable(
     }
 
     // Order: key, its version and kind, alarms, room, request and approvals; then the id is spent; then the protocol opens.
+    // Only a session that has opened evicts others.
     private Outcome<LiveSession> Begin(OpenSessionCall call, SessionCast cast, CallContext context)
     {
         var (header, state) = (cast.Header, context.State);
@@ -222,7 +230,7 @@ internal sealed class SessionTable(
                 RefusalCode.KeyUnknown,
                 $"'{key.Birth.KeyId}' is no key of {protocol.Name}: its kind is {key.Birth.Kind.Name()}"
             );
-        if (state.Alarms.Blocks(key.Hash, cast.Others))
+        if (state.StandingAlarms.Blocks(key.Hash, cast.Others))
             return new Refusal(
                 RefusalCode.SessionAlarmed,
                 $"what {string.Join(", ", cast.Others)} sent failed checks too often: administrators have to look into it"
@@ -237,9 +245,9 @@ internal sealed class SessionTable(
         }
 
         // Presignatures only save time. They give way to requests and links, or those of a lost silo would keep both out for an hour.
-        var mayEvict = header.Subject is not SessionSubject.Presign || !protocol.Signs;
-        if (!TryTakePlace() && !(mayEvict && EvictPresignatures() && TryTakePlace()))
-            return new Refusal(RefusalCode.EnclaveBusy, $"{Capacity} sessions are under way");
+        var (places, isPresignature) = (call.Plan.Places, header.Subject is SessionSubject.Presign && protocol.Signs);
+        if (!TryTake(places, mayEvict: !isPresignature))
+            return new Refusal(RefusalCode.EnclaveBusy, $"sessions that are under way take all {Capacity} places");
         LiveSession? opened = null;
         try
         {
@@ -249,34 +257,27 @@ internal sealed class SessionTable(
                 return claimed;
             if (!cast.Own.TryHold(out var own))
                 return new Refusal(RefusalCode.SessionUnknown, "the session key is gone");
-            Outcome<SessionOpening> outcome;
-            do
-            {
-                outcome = protocol.Open(key, header, cast.Place, approved is [var message] ? message : null, _random);
-            } while (outcome.Refusal?.Code == RefusalCode.EnclaveBusy && mayEvict && EvictPresignatures());
-            if (!outcome.Is(out var opening, out refusal))
+            var message = approved is [var only] ? only : null;
+            if (!protocol.Open(key, header, cast.Place, message, _random).Is(out var opening, out refusal))
             {
                 own.Dispose();
                 return refusal;
             }
 
-            opened = new LiveSession(
-                cast,
-                opening,
-                own,
-                clock.Now + (header.Subject is SessionSubject.Presign ? PreparedLife : Life),
-                GiveBackPlace
-            )
+            opened = new LiveSession(cast, opening, own, clock.Now + (isPresignature ? PreparedLife : Life), () => GiveBack(places))
             {
                 Counted = context.LeftWaiting,
+                EvictablePlaces = isPresignature ? places : 0,
             };
         }
         finally
         {
             if (opened is null)
-                GiveBackPlace();
+                GiveBack(places);
         }
 
+        if (!opened.HasEnded && !isPresignature)
+            EvictExcess();
         if (!_sessions.TryAdd(header.Session, opened))
         {
             // The same id under the session keys of two hours, at the same moment.
@@ -295,33 +296,35 @@ internal sealed class SessionTable(
         return opened;
     }
 
-    // The oldest first. False where there is none.
-    private bool EvictPresignatures()
-    {
-        var oldest = _sessions
-            .Values.Where(session => session.IsPresigning && !session.HasEnded)
-            .Where(session => protocols.Any(protocol => protocol.Signs && protocol.Name == session.Cast.Header.Protocol))
-            .OrderBy(session => session.Until)
-            .Take(EvictedTogether)
-            .ToList();
-        oldest.ForEach(Forget);
-        return oldest.Count > 0;
-    }
-
     // Taken before a session opens and given back when its last secret is gone: many openings at once can't pass the limit together.
-    private bool TryTakePlace()
+    private bool TryTake(int places, bool mayEvict)
     {
-        if (Interlocked.Increment(ref _live) <= Capacity)
+        if (Interlocked.Add(ref _taken, places) <= Capacity)
             return true;
-        GiveBackPlace();
         Sweep();
-        if (Interlocked.Increment(ref _live) <= Capacity)
+        var evictable = mayEvict ? Presignatures().Sum(session => session.EvictablePlaces) : 0;
+        if (Volatile.Read(ref _taken) - evictable <= Capacity)
             return true;
-        GiveBackPlace();
+        GiveBack(places);
         return false;
     }
 
-    private void GiveBackPlace() => Interlocked.Decrement(ref _live);
+    private void GiveBack(int places) => Interlocked.Add(ref _taken, -places);
+
+    private void EvictExcess()
+    {
+        if (Volatile.Read(ref _taken) <= Capacity)
+            return;
+        foreach (var oldest in Presignatures().OrderBy(session => session.Until))
+        {
+            Forget(oldest);
+            if (Volatile.Read(ref _taken) <= Capacity - EvictedTogether)
+                return;
+        }
+    }
+
+    private IEnumerable<LiveSession> Presignatures() =>
+        _sessions.Values.Where(session => session is { EvictablePlaces: > 0, IsPresigning: true, HasEnded: false });
 
     private void Forget(LiveSession session)
     {

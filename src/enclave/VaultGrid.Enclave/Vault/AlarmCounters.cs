@@ -3,9 +3,9 @@ using System.Collections.Immutable;
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// How often a check of what other nodes sent has failed, per key and set of those nodes (Enclave/SPEC.md, "Sessions"). Stored beside the
-/// versioned part:
-/// a count is no irreversible step. Immutable.
+/// How often a check of what other nodes sent has failed, per key and set of those nodes (Enclave/SPEC.md, "Sessions"). With a
+/// shared key it is about the devices that held their shares then. Stored beside the versioned part: a count is no irreversible step.
+/// Immutable.
 /// </summary>
 /// <remarks>
 /// Clearings are counted too, so that no two states have one hash: an approved <c>alarm-clear</c> fits once, even if the same alarms come
@@ -16,7 +16,7 @@ internal sealed class AlarmCounters
     /// <summary>From how many on sessions with a whole set are refused.</summary>
     public const uint Limit = KnownAlarm.Limit;
 
-    /// <summary>The most counters; past it the lowest goes first.</summary>
+    /// <summary>The most counters; past it the lowest of the key that has the most goes.</summary>
     public const int Capacity = 4096;
 
     /// <summary>No alarms.</summary>
@@ -60,13 +60,23 @@ internal sealed class AlarmCounters
     /// <summary>True where this request has cleared alarms before.</summary>
     public bool WasClearedBy(Hash256 request) => _requests.Contains(request);
 
+    /// <summary>Without the alarms about a device that holds its share no more. Their end counts as a clearing.</summary>
+    public AlarmCounters StandingAmong(KeyRing keys)
+    {
+        var standing = _all.RemoveAll(counter => counter.Devices != DevicesOf(counter, keys));
+        return standing.Length == _all.Length ? this : new AlarmCounters(standing, _clearings + 1, _requests);
+    }
+
     /// <summary>One more.</summary>
-    public AlarmCounters Raise(Hash256 key, IReadOnlyCollection<NodeId> nodes)
+    public AlarmCounters Raise(Hash256 key, IReadOnlyCollection<NodeId> nodes, KeyRing keys)
     {
         if (Find(key, nodes) is { } known)
             return With(_all.Replace(known, known with { Count = Math.Min(known.Count, uint.MaxValue - 1) + 1 }));
-        var kept = _all.Length < Capacity ? _all : _all.Remove(_all.MinBy(counter => counter.Count)!);
-        return With(kept.Add(new Counter(key, [.. nodes.OrderBy(node => node.Cluster.Number).ThenBy(node => node.Index)], 1)));
+        var kept = _all;
+        if (kept.Length >= Capacity)
+            kept = kept.Remove(kept.GroupBy(counter => counter.Key).MaxBy(ofKey => ofKey.Count())!.MinBy(counter => counter.Count)!);
+        var first = new Counter(key, [.. nodes.OrderBy(node => node.Cluster.Number).ThenBy(node => node.Index)], 1);
+        return With(kept.Add(About(first, keys)));
     }
 
     /// <summary>Without the counter of a key and set, by an approved request; null where there is none.</summary>
@@ -88,8 +98,8 @@ internal sealed class AlarmCounters
                 .ToArray();
     }
 
-    /// <summary>Reads what <see cref="ToBytes"/> wrote.</summary>
-    public static Outcome<AlarmCounters> Parse(ReadOnlySpan<byte> bytes)
+    /// <summary>Reads what <see cref="ToBytes"/> wrote in a store with these keys.</summary>
+    public static Outcome<AlarmCounters> Parse(ReadOnlySpan<byte> bytes, KeyRing keys)
     {
         if (bytes.IsEmpty)
             return None;
@@ -97,16 +107,27 @@ internal sealed class AlarmCounters
         var cleared = PublicBytes.Equal(bytes[..Math.Min(bytes.Length, ClearedTag.Length)], ClearedTag);
         reader.Tag(cleared ? ClearedTag : Tag);
         var all = reader.List(Capacity, (ref WireReader from) =>
-            new Counter(from.Hash(), [.. from.List(ClusterSet.Limit, (ref WireReader inner) => inner.NodeId())], from.U32())
+            new Counter(from.Hash(), [.. from.List(HolderSet.Limit, (ref WireReader inner) => inner.NodeId())], from.U32())
         );
         var clearings = cleared ? reader.U64() : 0;
         var requests = cleared ? reader.List(Remembered, (ref WireReader from) => from.Hash()) : [];
         if (clearings == 0 && (cleared || all.Count == 0))
             reader.Fail("no alarms are written out");
         return reader.End("the store's unversioned part", out var refusal, RefusalCode.StoreTampered)
-            ? new AlarmCounters([.. all], clearings, [.. requests])
+            ? new AlarmCounters([.. all.Select(counter => About(counter, keys))], clearings, [.. requests])
             : refusal;
     }
+
+    // Nothing for a dealt key, whose part all nodes of a cluster have.
+    private static Hash256 DevicesOf(Counter counter, KeyRing keys)
+    {
+        if (!keys.Find(counter.Key).Is(out var key, out _) || key.Material is not Share share)
+            return default;
+        var devices = share.Holders.Where(holder => counter.Nodes.Contains(holder.Node)).ToList();
+        return Hash256.Of("alarmed-devices", new WireWriter().List(devices, (to, holder) => to.Hash(holder.Device)).Written);
+    }
+
+    private static Counter About(Counter counter, KeyRing keys) => counter with { Devices = DevicesOf(counter, keys) };
 
     private AlarmCounters With(ImmutableArray<Counter> all) => new(all, _clearings, _requests);
 
@@ -116,5 +137,9 @@ internal sealed class AlarmCounters
     private Counter? Find(Hash256 key, IReadOnlyCollection<NodeId> nodes) =>
         _all.FirstOrDefault(counter => counter.Key == key && counter.Nodes.Length == nodes.Count && counter.Nodes.All(nodes.Contains));
 
-    private sealed record Counter(Hash256 Key, ImmutableArray<NodeId> Nodes, uint Count);
+    private sealed record Counter(Hash256 Key, ImmutableArray<NodeId> Nodes, uint Count)
+    {
+        // Not stored: a store has only the counters that stand among its own keys.
+        public Hash256 Devices { get; init; }
+    }
 }

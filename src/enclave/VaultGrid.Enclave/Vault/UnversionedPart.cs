@@ -10,9 +10,9 @@ internal static class UnversionedPart
     public static byte[] Write(VaultState state)
     {
         if (!StoreFormat.HasSections(state))
-            return state.Alarms.ToBytes();
+            return state.StandingAlarms.ToBytes();
         var sections = new StoreSections()
-            .With(StoreSections.Unversioned.Alarms, state.Alarms.ToBytes())
+            .With(StoreSections.Unversioned.Alarms, state.StandingAlarms.ToBytes())
             .With(StoreSections.Unversioned.Audit, state.Audit.ToBytes());
         foreach (var section in state.Unversioned.All)
             sections.With(section.Number, section.Encode());
@@ -21,8 +21,14 @@ internal static class UnversionedPart
         return writer.ToArray();
     }
 
-    /// <summary>One state's unversioned part in another.</summary>
-    public static VaultState Copy(VaultState from, VaultState to) => Read(Write(from), StoreFormat.For(from), to).Value;
+    /// <summary>
+    /// One state's unversioned part in another. Alarms stay about the devices of the first, which the other may have replaced.
+    /// </summary>
+    public static VaultState Copy(VaultState from, VaultState to) =>
+        Read(Write(from), StoreFormat.For(from), to).Value with
+        {
+            Alarms = from.Alarms,
+        };
 
     /// <summary>Reads it into a state that has its versioned part.</summary>
     public static Outcome<VaultState> Read(ReadOnlySpan<byte> bytes, uint format, VaultState state)
@@ -34,7 +40,7 @@ internal static class UnversionedPart
                 : new StoreSections().With(StoreSections.Unversioned.Alarms, reader.Rest());
         if (!reader.End("the store's unversioned part", out var refusal, RefusalCode.StoreTampered))
             return refusal;
-        if (!AlarmCounters.Parse(sections[StoreSections.Unversioned.Alarms].Span).Is(out var alarms, out refusal))
+        if (!AlarmCounters.Parse(sections[StoreSections.Unversioned.Alarms].Span, state.Keys).Is(out var alarms, out refusal))
             return refusal;
         if (!AuditMark.Parse(sections[StoreSections.Unversioned.Audit].Span).Is(out var audit, out refusal))
             return refusal;

@@ -76,8 +76,11 @@ internal sealed record VaultState
     /// <summary>The modules' sections outside the versioned part.</summary>
     public ModuleSections<IUnversionedSection> Unversioned { get; init; }
 
-    /// <summary>Alarms about other nodes; outside the versioned part.</summary>
+    /// <summary>Alarms about other nodes, as they were raised; outside the versioned part.</summary>
     public AlarmCounters Alarms { get; init; } = AlarmCounters.None;
+
+    /// <summary>The alarms that count, are told and are stored: none about a device that was replaced.</summary>
+    public AlarmCounters StandingAlarms => Alarms.StandingAmong(Keys);
 
     /// <summary>What the store knows of the audit log; outside the versioned part.</summary>
     public AuditMark Audit { get; init; } = AuditMark.None;

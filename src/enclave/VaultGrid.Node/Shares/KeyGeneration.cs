@@ -36,7 +36,7 @@ internal sealed class KeyGeneration(NodeVault vault, AdmittedOrder order, UserCo
         if (Parameters.Refusal is { } unsupported)
             return unsupported;
 
-        using var member = DealingMember.Generate(Ceremony, Me, this, vault.Random);
+        using var member = DealingMember.Start(Ceremony, Me, Me, old: null, this, vault.Random);
         using var saved = member.Save();
         return new UserKey(
             new KeyView(command.Key, order.Hash, command.Algorithm, _holders, []),

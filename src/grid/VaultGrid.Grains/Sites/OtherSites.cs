@@ -44,7 +44,15 @@ public sealed class OtherSites(ImmutableArray<OtherSite> all, IClusterGateways g
             CancellationToken cancellationToken
         )
         {
-            if (kind is not (EnclaveCallKind.OpenCeremony or EnclaveCallKind.StepCeremony or EnclaveCallKind.CloseCeremony or EnclaveCallKind.SettleCeremony))
+            if (
+                kind
+                is not (
+                    EnclaveCallKind.OpenCeremony
+                    or EnclaveCallKind.StepCeremony
+                    or EnclaveCallKind.CloseCeremony
+                    or EnclaveCallKind.SettleCeremony
+                )
+            )
                 return await grains.Enclave(node).CallAsync(kind, body, cancellationToken);
             try
             {

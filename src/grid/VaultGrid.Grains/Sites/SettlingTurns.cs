@@ -35,5 +35,7 @@ internal sealed class SettlingTurns(OtherSites sites, TimeProvider time)
     }
 
     private int RankOf(ClusterId cluster) =>
-        BinaryPrimitives.ReadInt32BigEndian(Hash256.Of("settling-turn", new WireWriter().U64((ulong)_turn).U32(cluster.Number).Written).AsSpan());
+        BinaryPrimitives.ReadInt32BigEndian(
+            Hash256.Of("settling-turn", new WireWriter().U64((ulong)_turn).U32(cluster.Number).Written).AsSpan()
+        );
 }

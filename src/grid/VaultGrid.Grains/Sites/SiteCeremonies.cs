@@ -160,7 +160,10 @@ internal sealed class SiteCeremonies(GuardedEnclave enclave, SiteHoldings holdin
     {
         if (!TryOpen(message.Body, SettleCeremonyCall.Read, out var call) || PlanIn(call.Opening) is not { } plan)
             return Malformed(message);
-        if (site is not null && (await CheckConcernsAsync(site, plan, cancellationToken) ?? CheckStays(site, plan) ?? CheckAge(site, plan)) is { } refusal)
+        if (
+            site is not null
+            && (await CheckConcernsAsync(site, plan, cancellationToken) ?? CheckStays(site, plan) ?? CheckAge(site, plan)) is { } refusal
+        )
             return refusal;
         return _turns.Admits(site, plan)
             ? await enclave.SendAsync(message, cancellationToken)

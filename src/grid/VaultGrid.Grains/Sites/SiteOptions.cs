@@ -15,7 +15,7 @@ public sealed class SiteOptions
     [Range(1, 1024)]
     public int Calls { get; set; } = 64;
 
-    /// <summary>The sessions that a site may have open at one node, besides prepared ones.</summary>
+    /// <summary>The sessions that a site may have open at one node, besides prepared ones. ECDSA counts once for each peer.</summary>
     /// <value>64</value>
     [Range(1, 512)]
     public int Sessions { get; set; } = 64;
@@ -30,7 +30,7 @@ public sealed class SiteOptions
     [Range(1, 32)]
     public int Ceremonies { get; set; } = 4;
 
-    /// <summary>The time that a refresh or resharing is given before another site may have this site's holders withdraw from it.</summary>
+    /// <summary>The time that a refresh or resharing is given before another site may have this site's holders settle it.</summary>
     /// <value>2 minutes</value>
     [Range(typeof(TimeSpan), "00:00:00", "1.00:00:00")]
     public TimeSpan WithdrawAfter { get; set; } = TimeSpan.FromMinutes(2);

@@ -13,16 +13,20 @@ internal sealed class SiteSessions(GuardedEnclave enclave, SiteHoldings holdings
     /// <summary>The time for which an enclave keeps a prepared session.</summary>
     public static readonly TimeSpan PreparedLife = TimeSpan.FromHours(1);
 
-    // Of an enclave's 1,024 sessions, a quarter stays with its own site however many others there are.
+    // Of an enclave's 1,024 places for sessions, a quarter stays with its own site however many others there are.
     private const int RoomForOthers = 768;
 
     // A new link ends every site's presignatures of its pair. An honest site makes one after a restart or a refresh.
     private const int LinksPerMinute = 4;
 
+    // Half of what an enclave signs for audits.
+    private const int AuditsPerSecond = 4;
+
     private static readonly TimeSpan Life = TimeSpan.FromMinutes(2);
 
     private readonly Dictionary<string, Dictionary<Hash256, Opened>> _open = [];
     private readonly List<Link> _links = [];
+    private readonly List<(string Site, DateTimeOffset At)> _audits = [];
 
     private SiteOptions Limits => enclave.Options.Sites;
 
@@ -39,7 +43,8 @@ internal sealed class SiteSessions(GuardedEnclave enclave, SiteHoldings holdings
         var open = OpenOf(site);
         var isNew = !open.ContainsKey(plan.Session);
         var link = plan.Protocol == LinkFlow.Instance.Protocol ? LinkOf(site, plan) : null;
-        if ((CheckLink(site, link) ?? (isNew ? TakePlace(site, plan) : null)) is { } full)
+        var isPrepared = plan.Purpose == SessionPurpose.Presign && link is null;
+        if ((CheckLink(site, link) ?? (isNew ? CountAudit(site, plan) ?? TakePlaces(site, plan, isPrepared) : null)) is { } full)
             return full;
         if (link is not null)
             _links.Add(link);
@@ -50,6 +55,8 @@ internal sealed class SiteSessions(GuardedEnclave enclave, SiteHoldings holdings
         // An enclave that didn't answer may have opened it.
         if (HasEnded(outcome) || (isNew && outcome.Refusal is { Code: not RefusalCode.EnclaveDetached }))
             open.Remove(plan.Session);
+        else if (isPrepared)
+            CloseOldestPrepared(site, plan.Session);
         return outcome;
     }
 
@@ -75,6 +82,9 @@ internal sealed class SiteSessions(GuardedEnclave enclave, SiteHoldings holdings
     private static bool HasEnded(Outcome<ReadOnlyMemory<byte>> outcome) =>
         outcome.Is(out var body, out _) && TryOpen(body, SessionAnswer.Read, out var answer) && answer.HasEnded;
 
+    private static int Taken(Dictionary<Hash256, Opened> open, bool isPrepared) =>
+        open.Values.Where(session => session.IsPrepared == isPrepared).Sum(session => session.Places);
+
     private static string NodeOf(SignedStatement participant) =>
         SessionKeyStatement.Parse(participant.Statement.Span, participant.Signature).Is(out var key, out _) ? key.Node.ToString() : "";
 
@@ -97,32 +107,50 @@ internal sealed class SiteSessions(GuardedEnclave enclave, SiteHoldings holdings
         return new Refusal(RefusalCode.EnclaveBusy, $"site '{site.Name}' has linked {link.Pair} {LinksPerMinute} times in a minute");
     }
 
-    private Refusal? TakePlace(OtherSite site, SessionPlan plan)
+    private Refusal? CountAudit(OtherSite site, SessionPlan plan)
     {
-        var (open, now, isPrepared) = (OpenOf(site), enclave.Time.GetUtcNow(), plan.Purpose == SessionPurpose.Presign);
+        if (plan.Purpose != SessionPurpose.Audit)
+            return null;
+        var now = enclave.Time.GetUtcNow();
+        _audits.RemoveAll(audit => !now.IsWithin(TimeSpan.FromSeconds(1), audit.At));
+        if (_audits.Count(audit => audit.Site == site.Name) >= AuditsPerSecond)
+            return new Refusal(RefusalCode.AuditRate, $"site '{site.Name}' asks for audit signatures too often; wait a second");
+        _audits.Add((site.Name, now));
+        return null;
+    }
+
+    // A site may always have one session, however many signers its key takes.
+    private Refusal? TakePlaces(OtherSite site, SessionPlan plan, bool isPrepared)
+    {
+        var (open, now) = (OpenOf(site), enclave.Time.GetUtcNow());
         foreach (var (expired, _) in open.Where(entry => entry.Value.Until < now).ToList())
             open.Remove(expired);
 
-        var alike = open.Where(entry => entry.Value.IsPrepared == isPrepared).ToList();
-        var most = PartOf(isPrepared ? Limits.PreparedSessions : Limits.Sessions);
-        if (alike.Count >= most)
+        var (taken, most) = (Taken(open, isPrepared: false), PartOf(Limits.Sessions));
+        if (!isPrepared && taken > 0 && taken + plan.Places > most)
+            return enclave.Instruments.OnLimit(site, nameof(Limits.Sessions), most);
+        open[plan.Session] = new Opened(isPrepared, plan.Places, now + (isPrepared ? PreparedLife : Life));
+        return null;
+    }
+
+    // A refusal would keep a site out for an hour whose silo has restarted and lost its pool.
+    private void CloseOldestPrepared(OtherSite site, Hash256 newest)
+    {
+        var (open, most) = (OpenOf(site), PartOf(Limits.PreparedSessions));
+        while (Taken(open, isPrepared: true) > most)
         {
-            var refusal = enclave.Instruments.OnLimit(site, isPrepared ? nameof(Limits.PreparedSessions) : nameof(Limits.Sessions), most);
-            if (!isPrepared)
-                return refusal;
-            // A refusal would keep a site out for an hour whose silo has restarted and lost its pool.
-            var oldest = alike.MinBy(entry => entry.Value.Until).Key;
+            var oldest = open.Where(entry => entry.Value.IsPrepared).MinBy(entry => (entry.Key == newest, entry.Value.Until)).Key;
+            if (oldest == newest)
+                return;
+            _ = enclave.Instruments.OnLimit(site, nameof(Limits.PreparedSessions), most);
             open.Remove(oldest);
             enclave.Port.AskAsync(new CloseSessionCall(oldest), CancellationToken.None).Ignore();
         }
-
-        open[plan.Session] = new Opened(isPrepared, now + (isPrepared ? PreparedLife : Life));
-        return null;
     }
 
     private int PartOf(int limit) => Math.Clamp(limit * RoomForOthers / (sites * (Limits.Sessions + Limits.PreparedSessions)), 1, limit);
 
-    private sealed record Opened(bool IsPrepared, DateTimeOffset Until);
+    private sealed record Opened(bool IsPrepared, int Places, DateTimeOffset Until);
 
     private sealed record Link(string Site, Hash256 Key, uint Version, string Pair, DateTimeOffset At)
     {

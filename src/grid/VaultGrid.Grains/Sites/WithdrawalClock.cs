@@ -2,10 +2,12 @@ using VaultGrid.Enclave.Contracts;
 
 namespace VaultGrid.Grains.Sites;
 
-/// <summary>Since when one enclave's site has known of each refresh and resharing, and from whom. Used on the turns of the bridge.</summary>
+/// <summary>
+/// Since when one enclave's site has known of each refresh and resharing, and from whom. Used on the turns of the bridge.
+/// </summary>
 /// <remarks>
-/// A site knows a request long before it is approved, and may ask for its settlement at any time. So its asking starts a clock for that site
-/// alone, and the first opening that the enclave accepts starts the one that counts.
+/// A site knows a request long before it is approved, and may ask for its settlement at any time. So its asking starts a clock for that
+/// site alone, and the first opening that the enclave accepts starts the one that counts.
 /// </remarks>
 internal sealed class WithdrawalClock(TimeProvider time)
 {

@@ -35,16 +35,6 @@ internal sealed class Link(SealedLink secrets)
         }
     }
 
-    /// <summary>True once it is burnt, and no session holds it any more.</summary>
-    public bool IsWiped
-    {
-        get
-        {
-            lock (_gate)
-                return _isBurnt && _leases == 0;
-        }
-    }
-
     /// <summary>Keeps the secrets from being wiped; null if the link is burnt.</summary>
     public Lease? TryLease()
     {
@@ -70,7 +60,7 @@ internal sealed class Link(SealedLink secrets)
     // Never under a session, whose next step opens the secrets before it learns of the burning.
     private void WipeIfUnused()
     {
-        if (IsWiped)
+        if (_isBurnt && _leases == 0)
             _secrets.Dispose();
     }
 

@@ -42,24 +42,14 @@ public static class LinkProtocol
             return new Refusal(RefusalCode.RequestConflict, "a link is made without a request");
         if (!DklsHolder.AreParticipants(holders, 2, share, header, place))
             return new Refusal(RefusalCode.InputMalformed, "a link is made by two different holders of the key, this one among them");
-        if (links.TryReserveLink() is not { } room)
-            return new Refusal(RefusalCode.EnclaveBusy, $"{LinkTable.MostOutside} links are being made, or are burnt and still in use");
 
-        try
-        {
-            var mail = new DklsMail(header, place);
-            var transfers = new BaseOt(header.Hash, place, new HedgedDraws(share, header.Hash, random));
-            var party = new AwaitsPeer(mail, new(transfers), room, links, holders[1 - place]);
-            return new SessionStep.Continues(party, [mail.To(1 - place, Round, transfers.Body)]);
-        }
-        catch
-        {
-            room.Dispose();
-            throw;
-        }
+        var mail = new DklsMail(header, place);
+        var transfers = new BaseOt(header.Hash, place, new HedgedDraws(share, header.Hash, random));
+        var party = new AwaitsPeer(mail, new(transfers), links, holders[1 - place]);
+        return new SessionStep.Continues(party, [mail.To(1 - place, Round, transfers.Body)]);
     }
 
-    private sealed class AwaitsPeer(DklsMail mail, Once<BaseOt> state, IDisposable room, LinkTable links, DklsHolder peer) : ISessionParty
+    private sealed class AwaitsPeer(DklsMail mail, Once<BaseOt> state, LinkTable links, DklsHolder peer) : ISessionParty
     {
         public SessionStep Receive(SessionInput input)
         {
@@ -72,10 +62,6 @@ public static class LinkProtocol
             return new SessionStep.Ends([]);
         }
 
-        public void Dispose()
-        {
-            state.Dispose();
-            room.Dispose();
-        }
+        public void Dispose() => state.Dispose();
     }
 }

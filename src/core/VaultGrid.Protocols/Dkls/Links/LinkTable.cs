@@ -5,27 +5,19 @@ namespace VaultGrid.Protocols.Dkls;
 
 /// <summary>
 /// An enclave's links, in memory only: at most one for each version of a key and device of a peer. Whatever takes a link out of the
-/// table burns it. It also bounds the memory of the sessions that make and use links (Dkls/SPEC.md, "Secrets and memory"). Any thread may
-/// call.
+/// table burns it. Any thread may call.
 /// </summary>
-/// <param name="capacity">The most links; one more evicts the one that was leased least recently.</param>
+/// <param name="capacity">
+/// The most links. One more evicts from the key that has the most, so no key's holders can push out the few links of another.
+/// </param>
 [DebuggerDisplay("LinkTable(redacted)")]
 public sealed class LinkTable(int capacity = LinkTable.DefaultCapacity) : IDisposable
 {
     /// <summary>Links with six peers for each of an enclave's 1,024 keys. Each takes 12 KB of the heap.</summary>
     public const int DefaultCapacity = 6 * 1024;
 
-    /// <summary>The most pairs of a signing session and one of its peers.</summary>
-    internal const int MostPairings = 1024;
-
-    /// <summary>The most links outside the table: being made, or burnt and still held by a session.</summary>
-    internal const int MostOutside = 64;
-
     private readonly Lock _gate = new();
     private readonly Dictionary<Name, (Link Link, long Used)> _links = [];
-    private readonly List<Link> _removed = [];
-    private int _pairings;
-    private int _making;
     private long _uses;
     private bool _isDisposed;
 
@@ -75,7 +67,7 @@ public sealed class LinkTable(int capacity = LinkTable.DefaultCapacity) : IDispo
             Remove(name);
             _links.Add(name, (link, ++_uses));
             if (_isDisposed || _links.Count > capacity)
-                Remove(_links.MinBy(entry => entry.Value.Link.IsBurnt ? 0 : entry.Value.Used).Key);
+                Remove(LeastNeeded());
         }
     }
 
@@ -92,54 +84,17 @@ public sealed class LinkTable(int capacity = LinkTable.DefaultCapacity) : IDispo
         }
     }
 
-    /// <summary>Takes room for a signing session until the result is disposed of; null if there is none.</summary>
-    internal IDisposable? TryReserveSigning(int peers)
+    private Name LeastNeeded()
     {
-        lock (_gate)
-        {
-            if (_pairings + peers > MostPairings)
-                return null;
-            _pairings += peers;
-            return new Reservation(_gate, () => _pairings -= peers);
-        }
-    }
-
-    /// <summary>The same for a session that makes a link.</summary>
-    internal IDisposable? TryReserveLink()
-    {
-        lock (_gate)
-        {
-            _removed.RemoveAll(link => link.IsWiped);
-            if (_making + _removed.Count >= MostOutside)
-                return null;
-            _making++;
-            return new Reservation(_gate, () => _making--);
-        }
+        var ofKey = _links.Keys.CountBy(name => name.Key).ToDictionary();
+        return _links.MinBy(entry => (!entry.Value.Link.IsBurnt, -ofKey[entry.Key.Key], entry.Value.Used)).Key;
     }
 
     private void Remove(Name name)
     {
-        if (!_links.Remove(name, out var entry))
-            return;
-        entry.Link.Burn();
-        if (!entry.Link.IsWiped)
-            _removed.Add(entry.Link);
+        if (_links.Remove(name, out var entry))
+            entry.Link.Burn();
     }
 
     private readonly record struct Name(Hash256 Key, uint Version, Hash256 Device);
-
-    private sealed class Reservation(Lock gate, Action giveBack) : IDisposable
-    {
-        private bool _isReturned;
-
-        public void Dispose()
-        {
-            lock (gate)
-            {
-                if (!_isReturned)
-                    giveBack();
-                _isReturned = true;
-            }
-        }
-    }
 }

@@ -25,12 +25,17 @@ internal sealed partial class CeremonyTable
         lock (_gate)
         {
             Wake(state);
-            if (!_settlements.TryGetValue(NameOf(plan), out var settlement) && !NewSettlement(call, plan, state).Is(out settlement, out refusal))
+            if (
+                !_settlements.TryGetValue(NameOf(plan), out var settlement)
+                && !NewSettlement(call, plan, state).Is(out settlement, out refusal)
+            )
                 return refusal;
 
             // The ceremony halts before its words are read, so that no vote follows them.
             var wasOver = settlement.IsOver;
-            SignedStatement[] own = settlement is { IsReceiver: true, Outcome: null } ? [.. DealingsOf(plan).SelectMany(part => part.Halt(state))] : [];
+            SignedStatement[] own = settlement is { IsReceiver: true, Outcome: null }
+                ? [.. DealingsOf(plan).SelectMany(part => part.Halt(state))]
+                : [];
             settlement.Step(own, call.Said, _journals, state);
             if (settlement.HasBegun)
                 _settlements[NameOf(plan)] = settlement;
@@ -39,7 +44,11 @@ internal sealed partial class CeremonyTable
                 context.Note(CeremonyNotes.Withdrawn(plan));
             if (call.Chosen is { } version && Adopt(settlement, version, call.Opening, state) is { } unadopted)
                 return unadopted;
-            return new SettlementAnswer(settlement.Said, settlement.Outcome, DealingsOf(plan).Select(part => part.Sealed).FirstOrDefault(one => one is not null));
+            return new SettlementAnswer(
+                settlement.Said,
+                settlement.Outcome,
+                DealingsOf(plan).Select(part => part.Sealed).FirstOrDefault(one => one is not null)
+            );
         }
     }
 
@@ -120,7 +129,10 @@ internal sealed partial class CeremonyTable
     // The enclave may have dropped the part in which it dealt its old share. The chosen version binds it in that part's place.
     private Refusal? CheckNoneChosen(CeremonyPlan plan) =>
         _settlements.Any(one => one.Value.Chosen is not null && one.Key.Subject == NameOf(plan).Subject && one.Key != NameOf(plan))
-            ? new Refusal(RefusalCode.StateConflict, "the holders have agreed on the next version of this key: its ceremony has to end first")
+            ? new Refusal(
+                RefusalCode.StateConflict,
+                "the holders have agreed on the next version of this key: its ceremony has to end first"
+            )
             : null;
 
     private bool TryRecallSettlement(CeremonyJournal journal, SecretBytes last, VaultState state)

@@ -48,7 +48,11 @@ internal sealed partial class LiveDealing
                 return [];
             Keep();
             SettlementStep[] steps = _isVoting ? [SettlementStep.Sealed, SettlementStep.Voted] : [SettlementStep.Sealed];
-            return [.. steps.Select(step => SignedWords.Sign(Plan, new(_opening.Receiver!.Value, step, 0, _version.Hash()), state)), .. _seals];
+            return
+            [
+                .. steps.Select(step => SignedWords.Sign(Plan, new(_opening.Receiver!.Value, step, 0, _version.Hash()), state)),
+                .. _seals,
+            ];
         }
     }
 

@@ -74,14 +74,20 @@ internal sealed class LiveSettlement : IDisposable
 
         // The first step only tells of seals, so that a version which can be finished is. An enclave of 0.3.0 that has withdrawn has
         // promised to support no version.
-        var breaksPromise = _hasWithdrawn && next.Kept.Except(before.Kept).Any(word => word.Receiver == next.Self && word.Outcome != default);
+        var breaksPromise =
+            _hasWithdrawn && next.Kept.Except(before.Kept).Any(word => word.Receiver == next.Self && word.Outcome != default);
         if (next.Outcome is null && (!HasBegun || breaksPromise))
             next = before;
         if (HasBegun ? next.Kept.SetEquals(_state.Kept) : !IsReceiver && next.Outcome is null)
             return;
 
-        var kept = next.Kept.ToDictionary(word => word, word =>
-            _kept.GetValueOrDefault(word) ?? sealing.GetValueOrDefault(word) ?? others.GetValueOrDefault(word) ?? SignedWords.Sign(Plan, word, state)
+        var kept = next.Kept.ToDictionary(
+            word => word,
+            word =>
+                _kept.GetValueOrDefault(word)
+                ?? sealing.GetValueOrDefault(word)
+                ?? others.GetValueOrDefault(word)
+                ?? SignedWords.Sign(Plan, word, state)
         );
         using var mark = new SavedState([_hasWithdrawn ? Withdrawn : Settling], SecretBytes.Random(1));
         using var snapshot = CeremonySnapshot.Write(Opening, DateTimeOffset.UnixEpoch, [], mark, words: [.. kept.Values]);

@@ -1,4 +1,3 @@
-using VaultGrid.Model.Certificates;
 using VaultGrid.Protocols;
 using VaultGrid.Protocols.Refresh;
 
@@ -67,7 +66,9 @@ internal static class SignedWords
         var word = new SettlementWord(receiver, (SettlementStep)reader.U8(), reader.U32(), reader.Hash());
         if (!statement.StartsWith(Tag))
             word = word with { Step = statement.StartsWith(VoteTag) ? SettlementStep.Voted : SettlementStep.Sealed, Round = 0 };
-        var fits = word.Step is SettlementStep.Prepared or SettlementStep.Committed ? word.Round > 0 : word.Round == 0 && word.Outcome != default;
+        var fits = word.Step is SettlementStep.Prepared or SettlementStep.Committed
+            ? word.Round > 0
+            : word.Round == 0 && word.Outcome != default;
         return fits && PublicBytes.Equal(Statement(plan, word), statement) ? word : null;
     }
 }

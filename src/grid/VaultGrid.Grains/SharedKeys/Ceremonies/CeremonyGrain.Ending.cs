@@ -82,7 +82,8 @@ internal sealed partial class CeremonyGrain
         );
     }
 
-    // Holders that are divided between two ceremonies can finish neither: the other one is settled, or this one. True where this one is over.
+    // Holders that are divided between two ceremonies can finish neither: the other one is settled, or this one. True where this one is
+    // over.
     private async Task<bool> IsOverAsync(CeremonyCourier courier, CeremonyPlan plan, ImmutableArray<CeremonyOrder> before)
     {
         var state = kept.State;

@@ -54,7 +54,11 @@ internal sealed class CeremonySettlement(SharedKeyDesk desk, IGrainFactory grain
         var version = _answers.Values.Select(answer => answer.Sealed).FirstOrDefault(one => one?.Hash() == outcome);
         Chosen = version is null ? null : await PlanOfAsync(version, cancellationToken);
         IsOver = outcome == default;
-        await (Chosen is null ? AskAsync(opening, null, cancellationToken) : AskAsync(opening with { Plan = Chosen.ToBytes() }, version, cancellationToken));
+        await (
+            Chosen is null
+                ? AskAsync(opening, null, cancellationToken)
+                : AskAsync(opening with { Plan = Chosen.ToBytes() }, version, cancellationToken)
+        );
     }
 
     // True where trying on is of no use: there is an outcome, or too few receivers take part.
@@ -100,7 +104,9 @@ internal sealed class CeremonySettlement(SharedKeyDesk desk, IGrainFactory grain
             .. _answers
                 .Values.OrderBy(answer => answer.Said.Sum(LengthOf))
                 .SelectMany(answer => answer.Said)
-                .DistinctBy(said => (Hash256.Sha256(said.Statement.Span), Hash256.Sha256(said.Certificate.Span), Hash256.Sha256(said.Signature.Span)))
+                .DistinctBy(said =>
+                    (Hash256.Sha256(said.Statement.Span), Hash256.Sha256(said.Certificate.Span), Hash256.Sha256(said.Signature.Span))
+                )
                 .TakeWhile(said => (bytes += LengthOf(said)) < MostBytes),
         ];
 
