@@ -31,6 +31,14 @@ internal static class Ceremonies
         return Shares(polynomial, n, f);
     }
 
+    /// <summary>The same shares each time, which the second implementation makes too.</summary>
+    public static IReadOnlyDictionary<PartyIndex, KeyShare> SeededShares(PrimeGroup group, int n, int f)
+    {
+        using var random = new SeededGenerator("key");
+        using var polynomial = SecretPolynomial.Random(group, f, random);
+        return Shares(polynomial, n, f);
+    }
+
     public static IReadOnlyDictionary<PartyIndex, KeyShare> Shares(SecretPolynomial polynomial, int n, int f)
     {
         var parameters = ThresholdParameters.Of(n, f).Value;

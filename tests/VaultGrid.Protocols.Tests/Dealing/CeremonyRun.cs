@@ -284,10 +284,10 @@ internal sealed class CeremonyRun(DealingCeremony ceremony, DeviceKeys dealers, 
                 )
                     return cheat == Cheat.DealsAnotherPolynomial && ceremony.Kind != DealingKind.Generate
                         ? null
-                        : DealingBody.Write(ceremony, party, polynomial);
+                        : DealingBody.Write(ceremony, party, polynomial, SystemRandom.Generator);
             case Cheat.WrongConstant when ceremony.Kind == DealingKind.Reshare:
                 using (var polynomial = SecretPolynomial.Random(ceremony.Group, ceremony.Degree))
-                    return DealingBody.Write(ceremony, party, polynomial);
+                    return DealingBody.Write(ceremony, party, polynomial, SystemRandom.Generator);
             case Cheat.RogueKey when ceremony.Kind == DealingKind.Generate:
                 // A constant term that cancels somebody else's, without its logarithm: the proof is another's.
                 using (var random = RandomNumberGenerator.Create())

@@ -39,7 +39,7 @@ public sealed class RestoreTests
         var ceremony = Ceremony(Opened);
         using var polynomial = SecretPolynomial.WithConstant(_old[One].Secret, 1);
 
-        var read = DealingBody.Read(ceremony, One, DealingBody.Write(ceremony, One, polynomial));
+        var read = DealingBody.Read(ceremony, One, DealingBody.Write(ceremony, One, polynomial, SystemRandom.Generator));
 
         Assert.False(read.Is(out _, out var fault));
         Assert.Equal(ProtocolCheck.ConstantTerm, Assert.IsType<ProtocolFault.Cheated>(fault).Check);

@@ -125,6 +125,19 @@ public sealed class BurningTests : IDisposable
     }
 
     [Fact]
+    public void Links_of_one_key_do_not_push_out_the_few_of_another()
+    {
+        using var table = new LinkTable(capacity: 4);
+        var crowded = Holders.Header(LinkProtocol.Name, [1]);
+        var small = new SessionHeader(crowded.Protocol, 1, crowded.Session, default, 1, crowded.Subject, crowded.Participants);
+        table.Add(small, Holders.Holder(2), Holders.CopyOfLink(1, 2));
+        for (var peer = 2; peer < 10; peer++)
+            table.Add(crowded, Holders.Holder(peer), Holders.CopyOfLink(1, 2));
+        using var lease = table.TryLease(small, Holders.Holder(2));
+        Assert.Equal((4, true), (table.Count, lease is not null));
+    }
+
+    [Fact]
     public void Disposed_table_keeps_no_link()
     {
         var late = Holders.CopyOfLink(1, 2);

@@ -29,15 +29,24 @@ internal sealed class Holders : IDisposable
 
     public Dictionary<int, LinkTable> Links { get; }
 
+    /// <summary>The generator that a holder draws from.</summary>
+    public Func<int, RandomNumberGenerator> RandomOf { get; init; } = _ => Random;
+
     public SharedKey Key => Shares[1].Key;
 
     public static DklsHolder Holder(int index) => new(new(index), Tagged.Hash("test-device", [(byte)index]));
 
-    public static SessionHeader Header(string protocol, int[] holders, SessionSubject? subject = null, uint version = 1) =>
+    public static SessionHeader Header(
+        string protocol,
+        int[] holders,
+        SessionSubject? subject = null,
+        uint version = 1,
+        Hash256? id = null
+    ) =>
         new(
             protocol,
             1,
-            new Hash256(RandomNumberGenerator.GetBytes(32)),
+            id ?? new Hash256(RandomNumberGenerator.GetBytes(32)),
             KeyHash,
             version,
             subject ?? new SessionSubject.Presign(),
@@ -90,18 +99,20 @@ internal sealed class Holders : IDisposable
     public SessionRun OpenLink(SessionHeader header, int place)
     {
         int[] pair = [.. header.Participants.Select(participant => (int)participant.Node)];
-        return new(LinkProtocol.Open(Shares[pair[place]], Links[pair[place]], header, place, [.. pair.Select(Holder)], Random).Value);
+        var own = pair[place];
+        return new(LinkProtocol.Open(Shares[own], Links[own], header, place, [.. pair.Select(Holder)], RandomOf(own)).Value);
     }
 
-    /// <summary>Runs the link protocol.</summary>
-    public void MakeLink(int one, int other)
+    /// <summary>Runs the link protocol, and returns its messages.</summary>
+    public RoundMessage[] MakeLink(int one, int other, Hash256? id = null)
     {
-        var header = Header(LinkProtocol.Name, [one, other]);
+        var header = Header(LinkProtocol.Name, [one, other], id: id);
         using var first = OpenLink(header, 0);
         using var second = OpenLink(header, 1);
         var (toFirst, toSecond) = (second.Opening.Single(), first.Opening.Single());
         Assert.Null(first.Receive(SessionInput.Of(toFirst, Random)).Fault);
         Assert.Null(second.Receive(SessionInput.Of(toSecond, Random)).Fault);
+        return [toSecond, toFirst];
     }
 
     public void Dispose()

@@ -89,23 +89,6 @@ public sealed class LinkTests : IDisposable
         }
     }
 
-    [Fact]
-    public void Links_being_made_and_burnt_ones_in_use_count_against_one_bound()
-    {
-        var table = _holders.Links[1];
-        var leases = Enumerable.Range(0, LinkTable.MostOutside).Select(_ => _holders.Linked(1, 2).Lease(1, 2)!).ToList();
-        using (_holders.OpenLink(_header, 0))
-        {
-            var second = LinkProtocol.Open(_holders.Shares[1], table, _header, 0, [Holders.Holder(1), Holders.Holder(2)], Holders.Random);
-            Assert.Equal(RefusalCode.EnclaveBusy, second.Refusal?.Code);
-        }
-
-        Assert.NotNull(table.TryReserveLink());
-        Assert.Null(table.TryReserveLink());
-        leases.ForEach(lease => lease.Dispose());
-        Assert.NotNull(table.TryReserveLink());
-    }
-
     private static string[] Seeds(SecretBytes seeds) => [.. seeds.Span.ToArray().Chunk(32).Select(seed => Hex.Encode(seed))];
 
     // Holder 1 gets, in the name of holder 2, something made of its own body.

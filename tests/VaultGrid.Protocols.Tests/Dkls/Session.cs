@@ -13,14 +13,16 @@ internal sealed class Session : IDisposable
     /// <param name="holders">The key.</param>
     /// <param name="signers">Their share indices, by place.</param>
     /// <param name="request">Null to prepare the session.</param>
-    public Session(Holders holders, int[] signers, ApprovedMessage? request)
+    /// <param name="id">Null for a random one.</param>
+    public Session(Holders holders, int[] signers, ApprovedMessage? request, Hash256? id = null)
     {
         (_holders, _signers, Request) = (holders, signers, request);
         Header = Holders.Header(
             DklsProtocol.Name,
             signers,
             request is null ? null : new SessionSubject.Request(request.Approval),
-            holders.Key.Version
+            holders.Key.Version,
+            id
         );
         Runs = [.. Places.Select(Open)];
         Sent = [.. Runs.SelectMany(run => run.Opening)];
@@ -39,6 +41,9 @@ internal sealed class Session : IDisposable
 
     public IEnumerable<int> Places => Enumerable.Range(0, _signers.Length);
 
+    /// <summary>Each place with each of its peers.</summary>
+    public static IEnumerable<(int Place, int Peer)> PairsOfThree => [(0, 1), (0, 2), (1, 0), (1, 2), (2, 0), (2, 1)];
+
     public ReadOnlyMemory<byte>[] Parts =>
         [.. Sent.Where(message => message.Round == DklsRound.Part).Select(message => message.BodyMemory)];
 
@@ -55,7 +60,7 @@ internal sealed class Session : IDisposable
                     place,
                     [.. _signers.Select(Holders.Holder)],
                     Request,
-                    Holders.Random
+                    _holders.RandomOf(_signers[place])
                 )
                 .Value
         );
@@ -72,7 +77,12 @@ internal sealed class Session : IDisposable
 
     /// <summary>The messages of a round to a place.</summary>
     public SessionInput Input(byte round, int place) =>
-        new(round, [.. Sent.Where(message => message.Round == round && message.Receiver == place)], null, Holders.Random);
+        new(
+            round,
+            [.. Sent.Where(message => message.Round == round && message.Receiver == place)],
+            null,
+            _holders.RandomOf(_signers[place])
+        );
 
     public SessionFault? Step(int place, SessionInput input)
     {

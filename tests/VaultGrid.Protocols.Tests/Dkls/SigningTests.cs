@@ -151,19 +151,6 @@ public sealed class SigningTests
     }
 
     [Fact]
-    public void Session_beyond_the_bound_is_refused_until_another_ends()
-    {
-        using var holders = new Holders(7, 2).Linked(1, 2, 3);
-        var header = Holders.Header(DklsProtocol.Name, [1, 2, 3]);
-        using var others = holders.Links[1].TryReserveSigning(LinkTable.MostPairings - 3);
-        using var session = new Session(holders, [1, 2, 3], Session.NewRequest());
-        Assert.Equal(RefusalCode.EnclaveBusy, Open(holders, header, null));
-
-        session.RunUpTo(DklsRound.Part);
-        Assert.Null(Open(holders, header, null));
-    }
-
-    [Fact]
     public void Stuck_generator_gives_other_values_for_each_share_session_name_and_index()
     {
         using var holders = new Holders();

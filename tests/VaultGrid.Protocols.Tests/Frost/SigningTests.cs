@@ -165,7 +165,9 @@ public sealed class SigningTests
     {
         var shares = Ceremonies.Shares(PrimeGroup.Secp256k1, 4, 1);
         var key = SigningKey.Of(FrostSuite.Secp256k1, shares.Values.First().Key);
-        var c = shares.Values.Select(share => SigningNonces.Generate(FrostSuite.Secp256k1, share).Commitment).ToArray();
+        var c = shares
+            .Values.Select(share => SigningNonces.Generate(FrostSuite.Secp256k1, share, SystemRandom.Generator).Commitment)
+            .ToArray();
         Assert.NotNull(SigningSession.Of(key, SigningPackage.Of([1], [c[0]])).Refusal);
         Assert.NotNull(SigningSession.Of(key, SigningPackage.Of([1], [c[0], c[0]])).Refusal);
         Assert.NotNull(SigningSession.Of(key, SigningPackage.Of([1], [c[0], c[1] with { Party = new(5) }])).Refusal);
@@ -183,7 +185,11 @@ public sealed class SigningTests
     [Fact]
     public void Nonces_print_nothing_and_have_no_encoding()
     {
-        using var nonces = SigningNonces.Generate(FrostSuite.Secp256k1, Ceremonies.Shares(PrimeGroup.Secp256k1, 3, 1)[new(1)]);
+        using var nonces = SigningNonces.Generate(
+            FrostSuite.Secp256k1,
+            Ceremonies.Shares(PrimeGroup.Secp256k1, 3, 1)[new(1)],
+            SystemRandom.Generator
+        );
         Assert.Equal("SigningNonces(redacted)", nonces.ToString());
         foreach (var type in new[] { typeof(SigningNonces), typeof(NoncePool) })
             Assert.DoesNotContain(type.GetMethods(), m =>

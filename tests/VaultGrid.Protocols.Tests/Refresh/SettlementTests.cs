@@ -28,7 +28,10 @@ public sealed class SettlementTests
 
             var outcomes = world.Honest.Select(receiver => receiver.Outcome).Union(world.Provable.Cast<Hash256?>()).ToList();
             Assert.True(outcomes is [not null], $"run {run} of {seed} ends with {string.Join(", ", outcomes)}");
-            Assert.True(outcomes[0] == default(Hash256) || world.Sealers(outcomes[0]!.Value) > faulty, $"run {run} of {seed}: too few shares");
+            Assert.True(
+                outcomes[0] == default(Hash256) || world.Sealers(outcomes[0]!.Value) > faulty,
+                $"run {run} of {seed}: too few shares"
+            );
             ends.Add(outcomes[0] == default(Hash256));
         }
 
@@ -87,7 +90,10 @@ public sealed class SettlementTests
         // One receiver is shown a few kinds of words, most of each, and the liars' words of those kinds.
         public void Mislead()
         {
-            var kinds = _random.GetItems<SettlementWord>([.. _said], _random.Next(1, 4)).Select(word => word with { Receiver = default }).ToList();
+            var kinds = _random
+                .GetItems<SettlementWord>([.. _said], _random.Next(1, 4))
+                .Select(word => word with { Receiver = default })
+                .ToList();
             var shown = _said.Where(word => kinds.Contains(word with { Receiver = default }) && _random.Next(8) > 0);
             var lies = kinds.SelectMany(kind => Liars.Select(liar => kind with { Receiver = liar })).Where(_ => _random.Next(4) > 0);
             Show(_random.Next(Honest.Length), [.. shown, .. lies]);
@@ -107,7 +113,7 @@ public sealed class SettlementTests
             Assert.InRange(Honest[who].Kept.Count, 0, (2 * _receivers.Parties) + 4);
         }
 
-        private IEnumerable<SettlementWord> Left(PartyIndex receiver)
+        private List<SettlementWord> Left(PartyIndex receiver)
         {
             var own = _said.Where(word => word.Receiver == receiver).ToList();
             if (own is not [var seal] || Sealers(seal.Outcome) + _receivers.Faulty < _receivers.CertificateQuorum || _random.Next(2) == 0)
@@ -115,7 +121,10 @@ public sealed class SettlementTests
             var step = _random.Next(2) == 0 ? SettlementStep.Sealed : SettlementStep.Voted;
             return
             [
-                seal with { Step = SettlementStep.Voted },
+                seal with
+                {
+                    Step = SettlementStep.Voted,
+                },
                 .. _said.Where(word => word.Outcome == seal.Outcome),
                 .. Liars.Select(liar => seal with { Receiver = liar, Step = step }),
             ];
