@@ -1,3 +1,5 @@
+using VaultGrid.Model.Wire;
+
 namespace VaultGrid.Operations.Tests.Sites;
 
 /// <summary>Four grids of processes, and the means to make each fail. Their logs are left in <c>artifacts/sites</c>.</summary>
@@ -27,7 +29,11 @@ internal sealed class FaultySites : IAsyncDisposable
             {
                 Nodes = 1,
                 StepTimeout = TimeSpan.FromMinutes(3),
-                Settings = new Dictionary<string, string> { ["VaultGrid:Grains:SharedKeys:TendEvery"] = "00:00:02" },
+                Settings = new Dictionary<string, string>
+                {
+                    ["VaultGrid:Grains:SharedKeys:TendEvery"] = "00:00:02",
+                    ["VaultGrid:Grains:Sites:WithdrawAfter"] = "00:00:10",
+                },
             },
             OfSite = (number, each) => each with { Between = _silos[number - 1].Intercept },
         };
@@ -100,6 +106,37 @@ internal sealed class FaultySites : IAsyncDisposable
     /// <summary>Keeps a site's holder out of ceremonies, until <see cref="BeHonest"/>.</summary>
     public void KeepFromCeremonies(int site) => _silos[site - 1].Withhold(Real[site].Nodes[0].Id, EnclaveCallKind.OpenCeremony);
 
+    /// <summary>
+    /// Lets a site that coordinates the next ceremony divide the holders. It halts one other holder, and keeps its own holder's vote back:
+    /// the remaining two are then bound to a version that they can't certify.
+    /// </summary>
+    /// <returns>Done when both have voted. The liar's enclave says nothing more.</returns>
+    public Task DivideHoldersAsync(int liar)
+    {
+        var (halted, voters) = (From(liar)[1], From(liar)[2..]);
+        _silos[halted - 1]
+            .On(null, EnclaveCallKind.OpenCeremony, async call =>
+            {
+                var halt = new SettleCeremonyCall(Read(call.Body, OpenCeremonyCall.Read), []);
+                Assert.Null((await _silos[halted - 1].Enclave(call.Node).AskAsync(halt, CancellationToken.None)).Refusal);
+                return await _silos[halted - 1].PassAsync(call);
+            });
+        _silos[liar - 1]
+            .On(null, EnclaveCallKind.StepCeremony, async call =>
+                await _silos[liar - 1].PassAsync(call) is var answer && !HasVoted(liar)
+                    ? answer
+                    : new Refusal(RefusalCode.EnclaveDetached, "withheld")
+            );
+        foreach (var silo in _silos)
+            silo.Forget();
+        return Wait.UntilAsync(
+            "two holders have voted",
+            () => Task.FromResult(voters.All(HasVoted)),
+            TimeSpan.FromMinutes(1),
+            TimeSpan.FromMilliseconds(20)
+        );
+    }
+
     /// <summary>Ends a site's lies, and fails if one of them threw or met no call.</summary>
     public void BeHonest(int site) => Assert.Empty(_relays[site - 1].EndLies().Concat(_silos[site - 1].EndLies()));
 
@@ -120,6 +157,18 @@ internal sealed class FaultySites : IAsyncDisposable
     }
 
     private static LocalProcess[] ProcessesOf(LocalVaultGrid site) => [site.Silo, site.Nodes[0].Process];
+
+    private static T Read<T>(ReadOnlyMemory<byte> bytes, WireReader.ItemReader<T> read)
+    {
+        var reader = new WireReader(bytes.Span);
+        return read(ref reader);
+    }
+
+    private bool HasVoted(int site) =>
+        _silos[site - 1]
+            .Seen.Where(seen => seen.Call.Kind == EnclaveCallKind.StepCeremony && seen.Answer.Refusal is null)
+            .SelectMany(seen => Read(seen.Answer.Value, CeremonyAnswer.Read).Messages)
+            .Any(message => message.Kind == CeremonyMessageKind.Vote && message.Body.Span[0] < VersionVote.SealedOnly);
 
     private void KeepLogs()
     {

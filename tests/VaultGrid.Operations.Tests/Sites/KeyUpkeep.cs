@@ -25,10 +25,7 @@ internal sealed class KeyUpkeep(FaultySites sites, CancellationToken cancellatio
     {
         var old = _newest[name];
         var request = sites.Real.Keys.RefreshRequest(old);
-        List<RequestApproval> approvals =
-        [
-            .. sites.Real.Approve(request, approving).Select(approval => new RequestApproval(approval.Certificate, approval.Signature)),
-        ];
+        var approvals = Approvals(request, approving);
         using var client = sites.Connect(addresses);
         await UntilAsync($"the refresh of {name}", async () =>
         {
@@ -48,6 +45,48 @@ internal sealed class KeyUpkeep(FaultySites sites, CancellationToken cancellatio
                 ? new Refusal(RefusalCode.GridUnavailable, $"version {next.Certified.Version.Number} is in force")
                 : verified;
         }
+    }
+
+    /// <summary>Has one site execute a refresh that all have approved, whatever comes of it.</summary>
+    public async Task BeginRefreshAsync(KeyId name, int site)
+    {
+        var request = sites.Real.Keys.RefreshRequest(_newest[name]);
+        _ = await sites
+            .Real[site]
+            .Client.ExecuteApprovedAsync(new RequestSubmission(request.Utf8, null), Approvals(request, []), cancellationToken);
+    }
+
+    /// <summary>
+    /// Has the other sites reshare a key among themselves. They approve anew when the key has got another version meanwhile.
+    /// </summary>
+    /// <returns>How many requests they have approved.</returns>
+    public async Task<int> RemoveAsync(KeyId name, int site)
+    {
+        var staying = FaultySites.From(site)[1..];
+        var (home, requests) = (sites.Real[staying[0]], new Dictionary<uint, RequestDocument>());
+        var holders = HolderSet.Of(staying.Order().Select(other => sites.Real[other].Nodes[0].Id), faulty: 1).Value;
+        await UntilAsync($"the resharing of {name} without site {site}", async () =>
+        {
+            if (
+                !(await home.NewCaller(home.Client.SharedKeys).VerifyAsync(_newest[name].Key, cancellationToken)).Is(
+                    out var key,
+                    out var refusal
+                )
+            )
+                return refusal;
+            var version = (_newest[name] = key).Certified.Version;
+            if (version.Holders.Select(holder => holder.Node).SequenceEqual(holders.Nodes))
+                return null;
+            if (!requests.TryGetValue(version.Number, out var request))
+                requests[version.Number] = request = ReshareRequest(key, holders);
+            var done = await home.Client.ExecuteApprovedAsync(
+                new RequestSubmission(request.Utf8, null),
+                Approvals(request, staying),
+                cancellationToken
+            );
+            return done.Refusal ?? new Refusal(RefusalCode.StateStale, "the new version is not verified yet");
+        });
+        return requests.Count;
     }
 
     /// <summary>Null if a site says that its own holder has a share of the newest version.</summary>
@@ -73,5 +112,14 @@ internal sealed class KeyUpkeep(FaultySites sites, CancellationToken cancellatio
             foreach (var site in FaultySites.From(1))
                 await AwaitHeldAsync(name, site);
         }
+    }
+
+    private List<RequestApproval> Approvals(RequestDocument request, int[] approving) =>
+        [.. sites.Real.Approve(request, approving).Select(approval => new RequestApproval(approval.Certificate, approval.Signature))];
+
+    private RequestDocument ReshareRequest(VerifiedKey key, HolderSet holders)
+    {
+        var plain = (ReshareKeyRequest)sites.Real[1].SharedKeys.ReshareRequest(key, holders).Request;
+        return sites.Real.Keys.Across(plain with { Devices = sites.Real.Devices(holders.Nodes) });
     }
 }

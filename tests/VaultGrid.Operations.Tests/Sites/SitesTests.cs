@@ -40,6 +40,9 @@ public sealed class SitesTests(ITestOutputHelper output)
             output.WriteLine($"{fault}: {_times.Count - calls} calls in {Stopwatch.GetElapsedTime(started).TotalSeconds:0} s");
         }
 
+        if (faults.LastOrDefault(fault => fault.Kind == FaultKind.Lying) is { } lying)
+            await RemoveLyingCoordinatorAsync(sites, upkeep, keys[0], lying.Site);
+
         // A failed call, refresh or repair has ended the test by now.
         _times.Sort();
         var counts =
@@ -65,6 +68,30 @@ public sealed class SitesTests(ITestOutputHelper output)
             var told = status.Value.Sites!.Single(other => other.Name == sites.Real[site].SiteName);
             return told.State == state ? null : new Refusal(RefusalCode.StateStale, $"it is {told.State}");
         });
+
+    // Last, because the key has only three holders afterwards.
+    private async Task RemoveLyingCoordinatorAsync(FaultySites sites, KeyUpkeep upkeep, KeyUse key, int liar)
+    {
+        var (started, others) = (Stopwatch.GetTimestamp(), FaultySites.From(liar)[1..]);
+        var divided = sites.DivideHoldersAsync(liar);
+        var spoiled = upkeep.BeginRefreshAsync(key.Name, liar);
+        await divided;
+        await sites.BeginAsync(new SiteFault(FaultKind.Killed, liar), Token);
+        await spoiled;
+        sites.BeHonest(others[0]);
+
+        var requests = await upkeep.RemoveAsync(key.Name, liar);
+        foreach (var site in others)
+        {
+            await upkeep.AwaitHeldAsync(key.Name, site);
+            await AwaitServingAsync(sites, upkeep, [key], site);
+        }
+
+        var seconds = Stopwatch.GetElapsedTime(started).TotalSeconds;
+        output.WriteLine(
+            $"site {liar} divided the holders of {key.Name}, and was removed with {requests} approved requests in {seconds:0} s"
+        );
+    }
 
     private async Task BearAsync(FaultySites sites, KeyUpkeep upkeep, KeyUse[] keys, SiteFault fault, KeyId refreshed)
     {
