@@ -155,24 +155,17 @@ public sealed class DividedHoldersTests
     }
 
     [Fact]
-    public async Task An_enclave_remembers_so_many_requests_that_it_has_withdrawn_from_and_takes_part_in_no_more()
+    public async Task Settlement_is_forgotten_once_the_version_has_a_successor()
     {
         await using var grid = await SharedGrid.StartAsync();
         var first = await grid.Generate(KeyKind.Ed25519).RunAsync();
-        for (var i = 0; i < JournalFolder.Capacity; i++)
-            await grid["1/1"]
-                .AskAsync(
-                    new SettleCeremonyCall(await grid.Refresh(first.Certified, grid.RefreshRequest(first.Certified)).OpeningAsync(), [])
-                );
-        var last = await grid.Refresh(first.Certified, grid.RefreshRequest(first.Certified)).OpeningAsync();
-        await grid["1/1"].RefusesAsync(RefusalCode.EnclaveBusy, new SettleCeremonyCall(last, []));
-        await grid["1/1"].RefusesAsync(RefusalCode.EnclaveBusy, last);
+        var slots = CorePort.Field<JournalFolder>(grid["1/1"].Inside.Ceremonies, "_journals");
+        Assert.True(await grid.WithdrawAsync(grid.Refresh(first.Certified, grid.RefreshRequest(first.Certified))));
+        Assert.Equal(1, slots.Taken);
 
-        // The others make the next version, and with it all of that is over.
-        var refresh = await grid.Refresh(first.Certified, grid.RefreshRequest(first.Certified)).RunAsync();
-        await grid["1/1"].AskAsync(new LearnVersionCall(refresh.Certified, null, default, []));
-        Assert.Contains("1/1", (await grid.Repair(refresh.Certified, "1/1", "1/2", "2/1").RunAsync()).Done);
-        Assert.Equal(grid.All, (await grid.Refresh(refresh.Certified, grid.RefreshRequest(refresh.Certified)).RunAsync()).Done);
+        Assert.Equal(grid.All, (await grid.Refresh(first.Certified, grid.RefreshRequest(first.Certified)).RunAsync()).Done);
+        grid["1/1"].Inside.Ceremonies.Sweep();
+        Assert.Equal(0, slots.Taken);
     }
 
     [Fact]

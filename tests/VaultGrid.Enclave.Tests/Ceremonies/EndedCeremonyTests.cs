@@ -17,13 +17,12 @@ public sealed class EndedCeremonyTests
             if (isFirst)
                 Assert.Equal(Deeds.Withdrawn, holder.Take(new(HolderAct.Withdrawals)));
             Assert.Equal(Deeds.Withdrawn, holder.Take(new(HolderAct.Withdrawals, Others: 3)));
+
+            // The ceremony has freed its slot, and the settlement counts for none.
+            Slots(holder).Take().Dispose();
             Refused.With(
                 RefusalCode.EnclaveBusy,
                 await holder.Port.AskAsync(holder.Others(1).Opening, TestContext.Current.CancellationToken)
-            );
-            Refused.With(
-                RefusalCode.EnclaveBusy,
-                await holder.Port.AskAsync(new SettleCeremonyCall(holder.Others(1).Opening, []), TestContext.Current.CancellationToken)
             );
             StaysEnded(holder, Deeds.Withdrawn);
         }
@@ -64,7 +63,7 @@ public sealed class EndedCeremonyTests
 
         Moment NoWrite()
         {
-            var next = Slots(holder).Take().Value;
+            var next = Slots(holder).Take();
             next.Release();
             return Moment.Of(next, "_keys", (Func<Hash256, SecretBytes>)(_ => throw new IOException("the disk is full")));
         }
@@ -104,10 +103,8 @@ public sealed class EndedCeremonyTests
 
     private static void TakeAllSlots(RealHolder holder)
     {
-        var taken = new List<CeremonyJournal>();
-        while (Slots(holder).Take().Is(out var journal, out _))
-            taken.Add(journal);
-        taken.ForEach(journal => journal.Dispose());
+        while (Slots(holder).Taken < JournalFolder.Capacity)
+            Slots(holder).Take().Dispose();
     }
 
     private static void StaysEnded(RealHolder holder, Deeds how)

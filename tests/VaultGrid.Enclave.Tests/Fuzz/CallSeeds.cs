@@ -207,6 +207,9 @@ internal sealed class CallSeeds
             seeds.Add(new DescribeShareCall(made.Key), new SharedRestoreDocument(made.Routes.Evidence!, [opened]).ToBytes());
             var refresh = await shared.Refresh(made.Certified, shared.RefreshRequest(made.Certified)).OpeningAsync();
             seeds.Add(new SettleCeremonyCall(refresh, [said]), new CeremonyStanding(made.Key, made.Key, made.Key, default).ToBytes());
+#pragma warning disable CS0618 // Released programs may still read the obsolete call.
+            seeds.Add(new WithdrawCeremonyCall(refresh, [said]), []);
+#pragma warning restore CS0618
             seeds._passed.Enqueue(
                 (
                     EnclaveCallKind.Perform,

@@ -44,6 +44,8 @@ public sealed class SilentLiarTests : IAsyncLifetime
         await spoiled.RecoverAsync();
         Assert.Empty((await spoiled.CarryAsync()).Done);
 
+        // The liar can't close what the third site has adopted.
+        await _sites[3].RefusesAsync(RefusalCode.StateConflict, new CloseCeremonyCall(spoiled.Plan.Id));
         Assert.Contains("3/1", (await Shared.Help(spoiled, "3/1", "1/1", "2/1").RunAsync()).Done);
         await spoiled.RecoverAsync();
         Assert.Equal(Honest, (await spoiled.CarryAsync()).Done);
@@ -83,6 +85,16 @@ public sealed class SilentLiarTests : IAsyncLifetime
         Assert.Null(await Shared.SettleAsync(spoiled));
 
         await _sites[3].RefusesAsync(RefusalCode.StateConflict, await spoiled.OpeningAsync());
+    }
+
+    [Fact]
+    public async Task Settled_requests_take_no_slot_that_the_liars_removal_needs()
+    {
+        for (var ended = 0; ended < JournalFolder.Capacity; ended++)
+            _ = await _sites[1].AskAsync(new SettleCeremonyCall(await _sites.Refresh(_key.Certified, 1, 2, 3, 4).OpeningAsync(), []));
+        Shared.Enclaves.Restart("1/1");
+
+        await RemoveAsync(_key.Certified);
     }
 
     [Fact]

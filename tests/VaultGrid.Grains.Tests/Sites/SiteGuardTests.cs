@@ -238,6 +238,62 @@ public sealed class SiteGuardTests(TestSites sites) : IAsyncDisposable
     }
 
     [Fact]
+    public async Task Site_that_keeps_opening_new_plans_does_not_keep_its_removal_out()
+    {
+        var (key, _) = await sites.MakeHeldAsync("kept-turn");
+        var (refresh, removal) = (RefreshOf(await sites[1].VersionAsync(key)), await sites.ReshareAsync(1, key, sites.Nodes[..3]));
+        Task<Outcome<CeremonyAnswer>[]> RenewAsync()
+        {
+            var renewed = refresh with { Plan = (CeremonyPlan.Parse(refresh.Plan.Span).Value with { Id = NewId(4) }).ToBytes() };
+            return Task.WhenAll(sites.Nodes[..3].Select(node => sites.Enclave(4, node).AskAsync(renewed, Cancellation)));
+        }
+
+        Assert.All(await RenewAsync(), opened => Assert.Null(opened.Refusal));
+        sites.OptionsOf(2).Sites.Ceremonies = 32;
+        var removed = sites[1].DoAsync(removal);
+        while (await Task.WhenAny(removed, Task.Delay(100, Cancellation)) != removed)
+            _ = await RenewAsync();
+
+        await removed;
+        Assert.Equal(3, (await sites[1].VersionAsync(key)).Holders.Count);
+    }
+
+    [Fact]
+    public async Task Site_cannot_pad_an_opening_or_end_its_own_removal()
+    {
+        var (key, _) = await sites.MakeHeldAsync("padded");
+        var opening = RefreshOf(await sites[1].VersionAsync(key));
+        var padded = opening with { Document = new byte[Grains.SharedKeys.CeremonySettlement.LongestOpening] };
+        Assert.Equal(RefusalCode.InputTooLarge, (await AskAsync(4, padded)).Code());
+        Assert.Equal(RefusalCode.InputTooLarge, (await AskAsync(4, new SettleCeremonyCall(padded, []))).Code());
+
+        var removal = CeremonyPlan.Parse(opening.Plan.Span).Value with { Kind = CeremonyKind.Reshare, Receivers = [0, 1, 2] };
+        var ending = new SettleCeremonyCall(opening with { Plan = removal.ToBytes() }, []);
+        Assert.Contains("leaves the calling site out", (await AskAsync(4, ending)).Refusal?.Detail, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Refused_opening_of_the_same_id_takes_no_session_out_of_its_sites_count()
+    {
+        var plan = await PlanAsync((await sites.MakeHeldAsync("uncounted")).Key, coordinator: 4);
+        var (arrived, released) = (new TaskCompletionSource(), new TaskCompletionSource());
+        sites.OptionsOf(2).Sites.PreparedSessions = 1;
+        sites.Incoming(2).ToEnclave.Holds = (_, kind) =>
+            kind == EnclaveCallKind.OpenSession && arrived.TrySetResult() ? released.Task : Task.CompletedTask;
+        var bad = AskAsync(4, new OpenSessionCall(plan with { ShareVersion = 99 }, default, []));
+        await arrived.Task.WaitAsync(TimeSpan.FromSeconds(40), Cancellation);
+        var good = AskAsync(4, new OpenSessionCall(plan, default, []));
+        await Task.WhenAny(good, Task.Delay(300, Cancellation));
+        released.SetResult();
+        Assert.Equal((RefusalCode.SessionMismatch, null), ((await bad).Refusal?.Code, (await good).Refusal));
+
+        Assert.Null((await AskAsync(4, new OpenSessionCall(plan with { Session = NewId(4) }, default, []))).Refusal);
+        await VaultSite.UntilAsync("the first is closed", async () =>
+            (await sites[2].AskAsync(Node, new OpenSessionCall(plan, default, []))).Refusal is not null
+        );
+    }
+
+    [Fact]
     public async Task Each_site_has_turns_in_which_no_other_disturbs_its_settlement()
     {
         var plan = CeremonyPlan
@@ -287,7 +343,9 @@ public sealed class SiteGuardTests(TestSites sites) : IAsyncDisposable
 
         // Asking early, as a site may that has seen the request before its approvals, gains it nothing.
         Assert.Equal(RefusalCode.EnclaveBusy, (await PassAsync(3, new SettleCeremonyCall(opening, [])))?.Code);
+        _ = await PassAsync(3, new SettleCeremonyCall(rival with { Approvals = [] }, []));
         time.Advance(options.Sites.WithdrawAfter);
+        Assert.Equal(RefusalCode.EnclaveBusy, (await PassAsync(3, new SettleCeremonyCall(rival, [])))?.Code);
 
         Assert.Null(await PassAsync(1, opening));
         Assert.Contains("(Sites:Ceremonies)", (await PassAsync(1, rival))?.Detail, StringComparison.Ordinal);

@@ -27,6 +27,9 @@ internal sealed partial class CeremonyTable(
     private readonly List<LiveDealing> _undone = [];
     private readonly JournalFolder _journals = vault.Journals();
 
+    // A settlement stays until its version has a successor, so it must not take the slot that the successor needs.
+    private bool IsFull => _journals.Taken - _settlements.Values.Sum(settlement => settlement.Slots) >= JournalFolder.Capacity;
+
     /// <summary>The refusal of a ceremony that isn't here.</summary>
     public static Refusal Unknown(Hash256 ceremony) =>
         new(RefusalCode.SessionUnknown, $"this enclave has no ceremony {ceremony}: it was not opened here, or is over");
@@ -324,8 +327,9 @@ internal sealed partial class CeremonyTable(
         if ((CheckUnsettled(opening.Plan) ?? TakeTurn(opening.Plan, opening.Subject)) is { } taken)
             return taken;
         MakeRoom();
-        if (!_journals.Take().Is(out var journal, out refusal))
-            return refusal;
+        if (IsFull)
+            return new Refusal(RefusalCode.EnclaveBusy, $"{JournalFolder.Capacity} ceremonies are under way");
+        var journal = _journals.Take();
         LiveDealing? began = null;
         try
         {
@@ -393,7 +397,7 @@ internal sealed partial class CeremonyTable(
     // What was set aside keeps its slot until another needs it, and then what was left.
     private void MakeRoom()
     {
-        if (_journals.Full() is null)
+        if (!IsFull)
             return;
         LiveCeremony[] idle =
         [
@@ -403,7 +407,7 @@ internal sealed partial class CeremonyTable(
                 .OrderBy(live => live is LeftCeremony)
                 .ThenBy(live => live.Heard),
         ];
-        foreach (var oldest in idle.TakeWhile(_ => _journals.Full() is not null))
+        foreach (var oldest in idle.TakeWhile(_ => IsFull))
             TryDrop(oldest, evenIfBound: oldest is LeftCeremony);
     }
 }

@@ -87,7 +87,8 @@ internal sealed partial class LiveDealing : LiveCeremony
 
     // Others vote because this enclave has sealed its share, and its own vote may be one of those that put the version in force elsewhere;
     // and what was dealt of an old share may be used without us.
-    protected override bool IsBound => !IsDone && (_member.Result is not null || (Plan.Kind == CeremonyKind.Reshare && _member.HasDealt));
+    protected override bool IsBound =>
+        !IsDone && (_member.Result is not null || _chosen is not null || (Plan.Kind == CeremonyKind.Reshare && _member.HasDealt));
 
     /// <summary>Begins; the first snapshot is on disk when this returns, but for who comes late.</summary>
     public static Outcome<LiveDealing> Open(

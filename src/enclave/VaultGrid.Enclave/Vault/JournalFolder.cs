@@ -8,7 +8,7 @@ namespace VaultGrid.Enclave;
 /// </summary>
 internal sealed class JournalFolder(string path, Func<Hash256, SecretBytes> keys) : IDisposable
 {
-    /// <summary>The most ceremonies at a time.</summary>
+    /// <summary>The most ceremonies at a time. What ends or settles them takes slots beyond it.</summary>
     public const int Capacity = 64;
 
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
@@ -35,18 +35,14 @@ internal sealed class JournalFolder(string path, Func<Hash256, SecretBytes> keys
         return found;
     }
 
-    /// <summary>Null where there is room for something new; else <c>enclave.busy</c>.</summary>
-    public Refusal? Full()
+    /// <summary>How many slots are in use.</summary>
+    public int Taken
     {
-        lock (_gate)
-            return _made - _free.Count < Capacity ? null : new Refusal(RefusalCode.EnclaveBusy, $"{Capacity} ceremonies are under way");
-    }
-
-    /// <summary>A slot for a new ceremony; <c>enclave.busy</c>.</summary>
-    public Outcome<CeremonyJournal> Take()
-    {
-        lock (_gate)
-            return Full() is { } full ? full : TakeAnyway();
+        get
+        {
+            lock (_gate)
+                return _made - _free.Count;
+        }
     }
 
     /// <summary>
@@ -55,7 +51,7 @@ internal sealed class JournalFolder(string path, Func<Hash256, SecretBytes> keys
     /// </summary>
     public CeremonyJournal Keep(SecretBytes snapshot)
     {
-        var (journal, isKept) = (TakeAnyway(), false);
+        var (journal, isKept) = (Take(), false);
         try
         {
             journal.Append(snapshot, isDurable: true);
@@ -79,8 +75,8 @@ internal sealed class JournalFolder(string path, Func<Hash256, SecretBytes> keys
         }
     }
 
-    /// <summary>A slot beyond the capacity if need be, for what ends a ceremony.</summary>
-    public CeremonyJournal TakeAnyway()
+    /// <summary>A free slot, or a new one.</summary>
+    public CeremonyJournal Take()
     {
         lock (_gate)
         {

@@ -7,7 +7,7 @@ internal sealed class CarriedCeremony(CeremonyPlan plan, OtherSite? beginner, Da
 {
     private const string ThisSite = "";
 
-    private readonly Dictionary<string, DateTimeOffset> _coordinators = [];
+    private readonly Dictionary<string, (OtherSite? Site, DateTimeOffset Last)> _coordinators = [];
 
     public CeremonyPlan Plan => plan;
 
@@ -32,7 +32,7 @@ internal sealed class CarriedCeremony(CeremonyPlan plan, OtherSite? beginner, Da
 
     public bool WasOpenedBy(OtherSite site) => _coordinators.ContainsKey(site.Name);
 
-    public void Open(OtherSite? site, DateTimeOffset now) => _coordinators[site?.Name ?? ThisSite] = now;
+    public void Open(OtherSite? site, DateTimeOffset now) => _coordinators[site?.Name ?? ThisSite] = (site, now);
 
     public void Carry(OtherSite? site, DateTimeOffset now)
     {
@@ -42,11 +42,11 @@ internal sealed class CarriedCeremony(CeremonyPlan plan, OtherSite? beginner, Da
 
     public void Leave(OtherSite? site) => Carry(site, DateTimeOffset.UnixEpoch);
 
-    public bool IsCarriedSince(DateTimeOffset time) => _coordinators.Values.Any(last => last > time);
+    public bool IsCarriedSince(DateTimeOffset time) => _coordinators.Values.Any(coordinator => coordinator.Last > time);
 
-    /// <summary>True where another site has carried it since then.</summary>
-    public bool IsCarriedByAnother(OtherSite? site, DateTimeOffset since) =>
-        _coordinators.Any(coordinator => coordinator.Key != (site?.Name ?? ThisSite) && coordinator.Value > since);
+    /// <summary>The other sites that have carried it since then.</summary>
+    public IEnumerable<OtherSite?> CarriersBesides(OtherSite? site, DateTimeOffset since) =>
+        _coordinators.Values.Where(other => other.Site?.Name != site?.Name && other.Last > since).Select(other => other.Site);
 
     /// <summary>True for another plan that would make the same key, or replace the same version.</summary>
     public bool IsRivalOf(CeremonyPlan other) =>

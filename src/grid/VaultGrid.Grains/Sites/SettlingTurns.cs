@@ -26,8 +26,10 @@ internal sealed class SettlingTurns(OtherSites sites, TimeProvider time)
             _best.Clear();
         _turn = turn;
 
-        var clusters = site?.Clusters ?? [.. plan.Members.Select(member => member.Node).Where(sites.IsLocal).Select(node => node.Cluster)];
-        var rank = clusters.Select(RankOf).DefaultIfEmpty(int.MaxValue).Min();
+        var members = plan
+            .Members.Select(member => member.Node)
+            .Where(node => site?.Clusters.Contains(node.Cluster) ?? sites.IsLocal(node));
+        var rank = members.Select(node => RankOf(node.Cluster)).DefaultIfEmpty(int.MaxValue).Min();
         if (_best.GetValueOrDefault((plan.Version, plan.Request), int.MaxValue) < rank)
             return false;
         _best[(plan.Version, plan.Request)] = rank;

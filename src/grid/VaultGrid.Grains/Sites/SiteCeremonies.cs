@@ -1,4 +1,5 @@
 using VaultGrid.Enclave.Contracts;
+using VaultGrid.Grains.SharedKeys;
 using static VaultGrid.Grains.Sites.GuardedEnclave;
 
 namespace VaultGrid.Grains.Sites;
@@ -16,7 +17,7 @@ internal sealed class SiteCeremonies(GuardedEnclave enclave, SiteHoldings holdin
     private static readonly TimeSpan Left = TimeSpan.FromSeconds(10);
 
     private readonly Dictionary<Hash256, CarriedCeremony> _ceremonies = [];
-    private readonly WithdrawalClock _withdrawals = new(enclave.Time);
+    private readonly SeenRequests _requests = new(enclave.Time);
     private readonly SettlingTurns _turns = new(enclave.Sites, enclave.Time);
 
     private DateTimeOffset Now => enclave.Time.GetUtcNow();
@@ -34,6 +35,12 @@ internal sealed class SiteCeremonies(GuardedEnclave enclave, SiteHoldings holdin
 
     private static Refusal Carried() => new(RefusalCode.EnclaveBusy, "another site is carrying a ceremony of this key here");
 
+    private static Refusal LeftOut() =>
+        new(RefusalCode.StateConflict, "a resharing of this version leaves the calling site out: execute the request at a site that stays");
+
+    private static Refusal TooLong() =>
+        new(RefusalCode.InputTooLarge, $"another site opens a refresh or resharing with at most {CeremonySettlement.LongestOpening} bytes");
+
     private static bool IsMember(OtherSite site, CeremonyPlan plan) =>
         plan.Members.Any(member => site.Clusters.Contains(member.Node.Cluster));
 
@@ -49,6 +56,8 @@ internal sealed class SiteCeremonies(GuardedEnclave enclave, SiteHoldings holdin
             return Malformed(message);
         if (site is not null && (await CheckConcernsAsync(site, plan, cancellationToken) ?? CheckStays(site, plan)) is { } foreign)
             return foreign;
+        if (site is not null && !CeremonySettlement.Fits(plan, call))
+            return TooLong();
         await AwaitRivalsAsync(site, plan, cancellationToken);
         if ((CheckTurn(site, plan) ?? (site is null ? null : MakeRoom(site, plan))) is { } refusal)
             return refusal;
@@ -102,7 +111,7 @@ internal sealed class SiteCeremonies(GuardedEnclave enclave, SiteHoldings holdin
         ceremony.Place ??= place;
         if (plan.Kind is CeremonyKind.Reshare or CeremonyKind.Restore)
             holdings.LetFollow(plan.Key, plan.Members.Select(member => member.Node.Cluster));
-        _withdrawals.OnOpened(plan, stays: !enclave.Sites.IsLeftOut(site, plan));
+        _requests.OnOpened(plan, stays: !enclave.Sites.IsLeftOut(site, plan));
         Observe(ceremony, outcome);
         ForgetOld();
         return outcome;
@@ -120,7 +129,7 @@ internal sealed class SiteCeremonies(GuardedEnclave enclave, SiteHoldings holdin
             return Unknown();
         if (site is not null && CheckStays(site, ceremony!.Plan) is { } leftOut)
             return leftOut;
-        if (site is not null && isClosing && IsAnothers(ceremony!, site))
+        if (site is not null && isClosing && Carriers(ceremony!, besides: site).Any())
             return Carried();
         if (isClosing)
             ceremony?.Leave(site);
@@ -162,7 +171,12 @@ internal sealed class SiteCeremonies(GuardedEnclave enclave, SiteHoldings holdin
             return Malformed(message);
         if (
             site is not null
-            && (await CheckConcernsAsync(site, plan, cancellationToken) ?? CheckStays(site, plan) ?? CheckAge(site, plan)) is { } refusal
+            && (
+                await CheckConcernsAsync(site, plan, cancellationToken)
+                ?? CheckStays(site, plan)
+                ?? CheckMaySettle(site, plan, call.Opening)
+            )
+                is { } refusal
         )
             return refusal;
         return _turns.Admits(site, plan)
@@ -170,16 +184,24 @@ internal sealed class SiteCeremonies(GuardedEnclave enclave, SiteHoldings holdin
             : new Refusal(RefusalCode.EnclaveBusy, "another site is settling this request here");
     }
 
-    // A settlement may end an approved request for good, and a site that lies would end each one as soon as it hears of it.
-    private Refusal? CheckAge(OtherSite site, CeremonyPlan plan) =>
-        enclave.Options.Sites.WithdrawAfter is var wait && _withdrawals.AgeFor(site, plan) < wait
+    // A settlement may end an approved request for good, and a site that lies would end each one as soon as it hears of it. The plan that
+    // it shows may be made up, so the accepted one counts too.
+    private Refusal? CheckMaySettle(OtherSite site, CeremonyPlan plan, OpenCeremonyCall opening)
+    {
+        if (!CeremonySettlement.Fits(plan, opening))
+            return TooLong();
+        if (enclave.Sites.IsLeftOut(site, _requests.Accepted(plan) ?? plan))
+            return LeftOut();
+        var wait = enclave.Options.Sites.WithdrawAfter;
+        return _requests.AgeFor(site, plan, opening.Approvals) < wait
             ? new Refusal(RefusalCode.EnclaveBusy, $"another site may end a ceremony only after {wait} (Sites:WithdrawAfter)")
             : null;
+    }
 
-    // A site could spoil every resharing that removes it. The plan that it shows may be made up, so the accepted one decides.
+    // A site could spoil every resharing that removes it, or hold it up by another ceremony of the same version.
     private Refusal? CheckStays(OtherSite site, CeremonyPlan plan) =>
-        _withdrawals.TakenUp(plan) is { } accepted && enclave.Sites.IsLeftOut(site, accepted)
-            ? new Refusal(RefusalCode.StateConflict, "the resharing leaves the calling site out, and a site that stays carries it")
+        plan.Kind != CeremonyKind.Repair && _requests.TakenUp(plan.Version).Any(accepted => enclave.Sites.IsLeftOut(site, accepted))
+            ? LeftOut()
             : null;
 
     // The enclave holds the members of a creation, resharing or restore against the request that its administrators approved.
@@ -194,14 +216,19 @@ internal sealed class SiteCeremonies(GuardedEnclave enclave, SiteHoldings holdin
             : await holdings.CheckHoldsAsync(site, plan.Key, cancellationToken);
     }
 
-    // An enclave sets a ceremony aside for a rival one.
+    // An enclave sets a ceremony aside for a rival one. A site that could keep its turn by ever new plans would never be removed.
     private Refusal? CheckTurn(OtherSite? site, CeremonyPlan plan) =>
-        _ceremonies.Values.Any(other => other.IsRivalOf(plan) && IsAnothers(other, site)) ? Carried() : null;
+        _ceremonies
+            .Values.Where(other => other.IsRivalOf(plan))
+            .SelectMany(other => Carriers(other, besides: site))
+            .Any(carrier => !enclave.Sites.IsLeftOut(carrier, plan))
+            ? Carried()
+            : null;
 
-    private bool IsAnothers(CarriedCeremony ceremony, OtherSite? site) =>
-        !ceremony.IsOver
-        && Now - ceremony.Begun < enclave.Options.SharedKeys.CeremonyDeadline
-        && ceremony.IsCarriedByAnother(site, Now - Left);
+    private IEnumerable<OtherSite?> Carriers(CarriedCeremony ceremony, OtherSite? besides) =>
+        !ceremony.IsOver && Now - ceremony.Begun < enclave.Options.SharedKeys.CeremonyDeadline
+            ? ceremony.CarriersBesides(besides, Now - Left)
+            : [];
 
     private Refusal? MakeRoom(OtherSite site, CeremonyPlan plan)
     {

@@ -25,6 +25,7 @@ internal sealed class SiteSessions(GuardedEnclave enclave, SiteHoldings holdings
     private static readonly TimeSpan Life = TimeSpan.FromMinutes(2);
 
     private readonly Dictionary<string, Dictionary<Hash256, Opened>> _open = [];
+    private readonly Dictionary<Hash256, Task> _opening = [];
     private readonly List<Link> _links = [];
     private readonly List<(string Site, DateTimeOffset At)> _audits = [];
 
@@ -40,24 +41,18 @@ internal sealed class SiteSessions(GuardedEnclave enclave, SiteHoldings holdings
         if (!IsCoordinator(site, plan.Session) && !(holdings.IsDealt(plan.Key) && SiteSessionId.CoordinatorOf(plan.Session) is null))
             return new Refusal(RefusalCode.CallerRefused, "the session's id names no cluster of the calling site");
 
-        var open = OpenOf(site);
-        var isNew = !open.ContainsKey(plan.Session);
-        var link = plan.Protocol == LinkFlow.Instance.Protocol ? LinkOf(site, plan) : null;
-        var isPrepared = plan.Purpose == SessionPurpose.Presign && link is null;
-        if ((CheckLink(site, link) ?? (isNew ? CountAudit(site, plan) ?? TakePlaces(site, plan, isPrepared) : null)) is { } full)
-            return full;
-        if (link is not null)
-            _links.Add(link);
-        var outcome = await enclave.SendAsync(message, cancellationToken);
-        if (link is not null && outcome.Refusal is not null)
-            _links.Remove(link);
-
-        // An enclave that didn't answer may have opened it.
-        if (HasEnded(outcome) || (isNew && outcome.Refusal is { Code: not RefusalCode.EnclaveDetached }))
-            open.Remove(plan.Session);
-        else if (isPrepared)
-            CloseOldestPrepared(site, plan.Session);
-        return outcome;
+        await AwaitOpeningAsync(plan.Session);
+        var answered = new TaskCompletionSource();
+        _opening.Add(plan.Session, answered.Task);
+        try
+        {
+            return await OpenAloneAsync(site, plan, message, cancellationToken);
+        }
+        finally
+        {
+            _opening.Remove(plan.Session);
+            answered.SetResult();
+        }
     }
 
     public async Task<Outcome<ReadOnlyMemory<byte>>> ContinueAsync(
@@ -67,6 +62,7 @@ internal sealed class SiteSessions(GuardedEnclave enclave, SiteHoldings holdings
     )
     {
         var (session, open) = (SubjectOf(message), OpenOf(site));
+        await AwaitOpeningAsync(session);
         if (!IsCoordinator(site, session) && !open.ContainsKey(session))
             return new Refusal(RefusalCode.SessionUnknown, $"the calling site has no session {session} here");
         var outcome = await enclave.SendAsync(message, cancellationToken);
@@ -87,6 +83,40 @@ internal sealed class SiteSessions(GuardedEnclave enclave, SiteHoldings holdings
 
     private static string NodeOf(SignedStatement participant) =>
         SessionKeyStatement.Parse(participant.Statement.Span, participant.Signature).Is(out var key, out _) ? key.Node.ToString() : "";
+
+    // A refusal or a close that overtook an opening of the same id would take an open session out of its site's count.
+    private async Task AwaitOpeningAsync(Hash256 session)
+    {
+        while (_opening.TryGetValue(session, out var opening))
+            await opening;
+    }
+
+    private async Task<Outcome<ReadOnlyMemory<byte>>> OpenAloneAsync(
+        OtherSite site,
+        SessionPlan plan,
+        EnclaveMessage message,
+        CancellationToken cancellationToken
+    )
+    {
+        var open = OpenOf(site);
+        var isNew = !open.ContainsKey(plan.Session);
+        var link = plan.Protocol == LinkFlow.Instance.Protocol ? LinkOf(site, plan) : null;
+        var isPrepared = plan.Purpose == SessionPurpose.Presign && link is null;
+        if ((CheckLink(site, link) ?? (isNew ? CountAudit(site, plan) ?? TakePlaces(site, plan, isPrepared) : null)) is { } full)
+            return full;
+        if (link is not null)
+            _links.Add(link);
+        var outcome = await enclave.SendAsync(message, cancellationToken);
+        if (link is not null && outcome.Refusal is not null)
+            _links.Remove(link);
+
+        // An enclave that didn't answer may have opened it.
+        if (HasEnded(outcome) || (isNew && outcome.Refusal is { Code: not RefusalCode.EnclaveDetached }))
+            open.Remove(plan.Session);
+        else if (isPrepared)
+            CloseOldestPrepared(site);
+        return outcome;
+    }
 
     private Dictionary<Hash256, Opened> OpenOf(OtherSite site) => _open.TryGetValue(site.Name, out var open) ? open : _open[site.Name] = [];
 
@@ -134,14 +164,15 @@ internal sealed class SiteSessions(GuardedEnclave enclave, SiteHoldings holdings
     }
 
     // A refusal would keep a site out for an hour whose silo has restarted and lost its pool.
-    private void CloseOldestPrepared(OtherSite site, Hash256 newest)
+    private void CloseOldestPrepared(OtherSite site)
     {
         var (open, most) = (OpenOf(site), PartOf(Limits.PreparedSessions));
         while (Taken(open, isPrepared: true) > most)
         {
-            var oldest = open.Where(entry => entry.Value.IsPrepared).MinBy(entry => (entry.Key == newest, entry.Value.Until)).Key;
-            if (oldest == newest)
+            var opened = open.Where(entry => entry.Value.IsPrepared && !_opening.ContainsKey(entry.Key)).ToList();
+            if (opened.Count == 0)
                 return;
+            var oldest = opened.MinBy(entry => entry.Value.Until).Key;
             _ = enclave.Instruments.OnLimit(site, nameof(Limits.PreparedSessions), most);
             open.Remove(oldest);
             enclave.Port.AskAsync(new CloseSessionCall(oldest), CancellationToken.None).Ignore();

@@ -148,7 +148,7 @@ internal static class Hints
                 "have it carried out again then: the approvals stay good until the request expires ('vaultgrid request show'); one that expires before has to be made anew, with a longer --expires",
             RefusalCode.StateStale => "bring the cluster up to date with 'vaultgrid cluster sync', then try again",
             RefusalCode.StateConflict =>
-                "look at the state in force with 'vaultgrid cluster status' (or 'rights show') and make the request anew",
+                "look at the state in force with 'vaultgrid cluster status' (or 'key show', 'rights show') and make the request anew",
             RefusalCode.RevocationsOverdue =>
                 "run 'vaultgrid ca routine DIR --out FILE' on the CA machine, then 'vaultgrid grid routine FILE', which the grid still accepts; where no grid is called, replace your copy of the CA bundle with the newest",
             RefusalCode.RevocationsMissing => "publish the CA bundle with 'vaultgrid ca bundle FILE --publish'",

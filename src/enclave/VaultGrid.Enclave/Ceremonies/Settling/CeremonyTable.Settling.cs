@@ -64,12 +64,9 @@ internal sealed partial class CeremonyTable
             return new LiveSettlement(own.Call, state.Self);
         if (_ceremonies.Values.FirstOrDefault(live => live is LeftCeremony && NameOf(live.Plan) == NameOf(plan)) is { } left)
             return new LiveSettlement(call.Opening with { Plan = left.Plan.ToBytes() }, state.Self);
-        if (gate.CheckToSettle(call.Opening, SignedWords.Read(plan, call.Said).Keys, state) is { } refusal)
-            return refusal;
-
-        // Only a request that is new here needs room: one that has a ceremony here can always be ended.
-        MakeRoom();
-        return _journals.Full() is { } full ? full : new LiveSettlement(call.Opening, state.Self);
+        return gate.CheckToSettle(call.Opening, SignedWords.Read(plan, call.Said).Keys, state) is { } refusal
+            ? refusal
+            : new LiveSettlement(call.Opening, state.Self);
     }
 
     // A ceremony is erased only after the outcome is on disk: else it could be opened anew, and this enclave would deal twice in it.
@@ -109,7 +106,7 @@ internal sealed partial class CeremonyTable
         if (_ceremonies.GetValueOrDefault(plan.Id) is { } namesake && !TryDrop(namesake, evenIfBound: namesake is LeftCeremony))
             return new Refusal(RefusalCode.SessionConflict, "another ceremony that binds this enclave has this id: it has to end first");
         var directory = new CeremonyDirectory(peers, parts.Recipients, plan);
-        var adopted = LiveDealing.Adopt(opening, call, directory, _journals.TakeAnyway(), parts, key, version.Hash(), state);
+        var adopted = LiveDealing.Adopt(opening, call, directory, _journals.Take(), parts, key, version.Hash(), state);
         _undone.Add(adopted);
         _ceremonies[plan.Id] = adopted;
         return null;

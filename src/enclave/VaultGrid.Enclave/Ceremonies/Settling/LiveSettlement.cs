@@ -34,6 +34,9 @@ internal sealed class LiveSettlement : IDisposable
     /// <summary>False where this enclave only deals, and so only listens.</summary>
     public bool IsReceiver => _state.Self is not null;
 
+    /// <summary>How many slots of the journals it has.</summary>
+    public int Slots => _journals.Count;
+
     /// <summary>True once something of it is on disk.</summary>
     public bool HasBegun => _journals.Count > 0;
 

@@ -6,8 +6,8 @@ namespace VaultGrid.Grains.SharedKeys;
 // Decides whether a ceremony is over, and writes down how it ended.
 internal sealed partial class CeremonyGrain
 {
-    // The other ceremonies that were ended for this one. A liar may go on saying that it is bound by them.
-    private readonly HashSet<Hash256> _ended = [];
+    // Once for each drive: a liar can name a new rival every time, and would keep this ceremony from being settled.
+    private bool _hasEndedRival;
 
     private async Task DoneAsync(CeremonyCourier courier, CeremonyPlan plan, CeremonyOrder order)
     {
@@ -90,17 +90,15 @@ internal sealed partial class CeremonyGrain
         var opening = OpeningOf(state.Order! with { Plan = state.Plan, Document = state.Document });
         var isStuck = plan.Kind is CeremonyKind.Refresh or CeremonyKind.Reshare && courier.IsStuck;
         var others = before.Where(order => isStuck && !PublicBytes.Equal(order.Request.Span, opening.Request.Span)).ToList();
-        others.RemoveAll(other => _ended.Contains(CeremonyTurn.NameOf(other)));
 
         // Two sites must not each end the other's: the request with the lesser hash stays, unless the other can't be ended.
         var isTied =
             IsAcrossSites(plan) && desk.Time.GetUtcNow() - state.Report!.Started < (2 * desk.SiteOptions.WithdrawAfter) + ReminderPeriod;
         var outranks = others.Count > 0 && others.TrueForAll(other => Outranks(state.Order!, other));
-        foreach (var other in isTied && !outranks ? [] : others)
+        var ended = await Task.WhenAll((isTied && !outranks ? [] : others).Select(other => SettleAsync(OpeningOf(other))));
+        if (!_hasEndedRival && ended.Any(other => other.IsOver))
         {
-            if (!(await SettleAsync(OpeningOf(other))).IsOver)
-                continue;
-            _ended.Add(CeremonyTurn.NameOf(other));
+            _hasEndedRival = true;
             await DriveToEndAsync();
             return false;
         }

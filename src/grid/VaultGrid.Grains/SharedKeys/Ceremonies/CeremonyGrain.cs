@@ -140,6 +140,7 @@ internal sealed partial class CeremonyGrain([Kept("ceremony")] Kept<CeremonyStat
             RememberAsync,
             new GrainTimerCreationOptions(desk.Options.CeremonyPatience, GoingOn) { KeepAlive = true, Interleave = true }
         );
+        _hasEndedRival = false;
         try
         {
             await DriveToEndAsync();

@@ -18,8 +18,12 @@ internal sealed class CeremonySettlement(SharedKeyDesk desk, IGrainFactory grain
     // Another site may disturb the rounds, but not in a turn that is this site's.
     private const int Turns = 4;
 
-    // Of a frame, the rest is for the opening.
-    private const int MostBytes = EnclaveLimits.Frame / 4 * 3;
+    // Opening and words together must pass another site's relay, which takes 2.5 MiB.
+    public const int LongestOpening = 2 * 1024 * 1024;
+    private const int MostBytes = 384 * 1024;
+
+    // A statement, its signature and a device's certificate.
+    private const int LongestWord = 4096;
 
     private readonly CeremonyPlan _plan = CeremonyPlan.Parse(opening.Plan.Span).Value;
     private readonly Dictionary<NodeId, SettlementAnswer> _answers = [];
@@ -38,6 +42,12 @@ internal sealed class CeremonySettlement(SharedKeyDesk desk, IGrainFactory grain
             .GroupBy(outcome => outcome)
             .FirstOrDefault(same => same.Count() > _plan.Faulty)
             ?.Key;
+
+    /// <summary>False for a refresh or resharing whose opening is padded so that no settlement of it could be carried.</summary>
+    public static bool Fits(CeremonyPlan plan, OpenCeremonyCall opening) =>
+        plan.Kind is not (CeremonyKind.Refresh or CeremonyKind.Reshare)
+        || opening.Request.Length + opening.Document.Length + opening.Approvals.Sum(one => one.Certificate.Length + one.Signature.Length)
+            <= LongestOpening;
 
     /// <summary>Carries words until there is an outcome, or none can be had now.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
@@ -60,6 +70,8 @@ internal sealed class CeremonySettlement(SharedKeyDesk desk, IGrainFactory grain
                 : AskAsync(opening with { Plan = Chosen.ToBytes() }, version, cancellationToken)
         );
     }
+
+    private static long LengthOf(SignedStatement said) => said.Statement.Length + said.Certificate.Length + said.Signature.Length;
 
     // True where trying on is of no use: there is an outcome, or too few receivers take part.
     private async Task<bool> ExchangeAsync(CancellationToken cancellationToken)
@@ -84,7 +96,7 @@ internal sealed class CeremonySettlement(SharedKeyDesk desk, IGrainFactory grain
         var told = await AskAllAsync(new SettleCeremonyCall(with with { Directory = [] }, Said(), chosen), cancellationToken);
         foreach (var (member, outcome) in _plan.Members.Zip(told))
         {
-            if (outcome.Is(out var answer, out _) && answer.Said.Count <= SettlementAnswer.MostWords(_plan.Receivers.Count))
+            if (outcome.Is(out var answer, out _) && IsPlausible(answer))
                 _answers[member.Node] = answer;
         }
 
@@ -94,6 +106,9 @@ internal sealed class CeremonySettlement(SharedKeyDesk desk, IGrainFactory grain
     private Task<Outcome<T>[]> AskAllAsync<T>(EnclaveCall<T> call, CancellationToken cancellationToken)
         where T : notnull =>
         desk.AwaitMostAsync([.. _plan.Members.Select(member => desk.AskAsync(grains, member.Node, call, cancellationToken))], _plan.Faulty);
+
+    private bool IsPlausible(SettlementAnswer answer) =>
+        answer.Said.Count <= SettlementAnswer.MostWords(_plan.Receivers.Count) && answer.Said.All(said => LengthOf(said) <= LongestWord);
 
     // The shortest answers first, so that a liar's long one crowds nobody out.
     private List<SignedStatement> Said()
@@ -109,8 +124,6 @@ internal sealed class CeremonySettlement(SharedKeyDesk desk, IGrainFactory grain
                 )
                 .TakeWhile(said => (bytes += LengthOf(said)) < MostBytes),
         ];
-
-        static long LengthOf(SignedStatement said) => said.Statement.Length + said.Certificate.Length + said.Signature.Length;
     }
 
     // A request can have several plans. The receivers of the chosen version are bound by its own.

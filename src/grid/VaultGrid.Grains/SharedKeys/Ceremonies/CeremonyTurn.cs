@@ -133,6 +133,7 @@ internal static class CeremonyTurn
     {
         if (
             !CeremonyPlan.Parse(opening.Plan.Span).Is(out var plan, out _)
+            || !CeremonySettlement.Fits(plan, opening)
             || plan.Key != asked.Key
             || plan.Version != version
             || plan.Request != (opening.Request.IsEmpty ? default : Hash256.Sha256(opening.Request.Span))
