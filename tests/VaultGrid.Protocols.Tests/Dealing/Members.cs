@@ -6,21 +6,27 @@ namespace VaultGrid.Protocols.Tests.Dealing;
 /// </summary>
 internal sealed class Members : IDisposable
 {
-    public Members(DealingCeremony ceremony, NodeKeys keys, IReadOnlyDictionary<PartyIndex, KeyShare>? old) =>
-        All = ceremony
-            .Dealers.Parameters.Indices.Union(ceremony.Receivers.Parameters.Indices)
-            .ToDictionary(
-                index => index,
-                index =>
-                    DealingMember.Start(
-                        ceremony,
-                        ceremony.Dealers.Parameters.Has(index) ? index : null,
-                        ceremony.Receivers.Parameters.Has(index) ? index : null,
-                        old?.GetValueOrDefault(index),
-                        keys.Of(index.Value - 1),
-                        new SeededGenerator($"{ceremony.Kind} {index.Value}")
-                    )
+    public Members(DealingCeremony ceremony, NodeKeys keys, IReadOnlyDictionary<PartyIndex, KeyShare>? old)
+    {
+        All = ceremony.Dealers.Parameters.Indices.Union(ceremony.Receivers.Parameters.Indices).ToDictionary(index => index, Start);
+
+        // As in an enclave, a holder deals its old share only after it has begun.
+        DealingMember Start(PartyIndex index)
+        {
+            var (deals, isResharing) = (ceremony.Dealers.Parameters.Has(index), ceremony.Kind == DealingKind.Reshare);
+            var member = DealingMember.Start(
+                ceremony,
+                deals && !isResharing ? index : null,
+                ceremony.Receivers.Parameters.Has(index) ? index : null,
+                isResharing ? null : old?[index],
+                keys.Of(index.Value - 1),
+                new SeededGenerator($"{ceremony.Kind} {index.Value}")
             );
+            if (deals && isResharing)
+                member.DealShare(old![index]);
+            return member;
+        }
+    }
 
     public Dictionary<PartyIndex, DealingMember> All { get; }
 

@@ -29,6 +29,7 @@ public sealed partial class DealingMember : IDisposable
     private readonly Dictionary<PartyIndex, SignedMessage[]> _evidence = [];
     private readonly List<DealingOutput> _said = [];
     private readonly List<DealingOutput> _toSay = [];
+    private RandomNumberGenerator _random = SystemRandom.Generator;
     private CommittedDealer? _committed;
     private RevealedDealer? _revealed;
     private DealingReceiver? _receiver;
@@ -114,7 +115,7 @@ public sealed partial class DealingMember : IDisposable
     {
         ArgumentNullException.ThrowIfNull(ceremony);
         ArgumentNullException.ThrowIfNull(signer);
-        var member = new DealingMember(ceremony, dealer, receiver, old, signer) { _progress = DealingProgress.Decided };
+        var member = new DealingMember(ceremony, dealer, receiver, old, signer) { _progress = DealingProgress.Decided, _random = random };
         if (dealer is { } me)
         {
             if (ceremony.Kind == DealingKind.Generate)
@@ -137,7 +138,9 @@ public sealed partial class DealingMember : IDisposable
         ArgumentNullException.ThrowIfNull(old);
         if (_revealed is not null)
             throw new InvalidOperationException("A party deals once.");
-        _revealed = IsRestore ? RevealedDealer.FromBackup(_ceremony, old, _signer) : RevealedDealer.Reshare(_ceremony, old, _signer);
+        _revealed = IsRestore
+            ? RevealedDealer.FromBackup(_ceremony, old, _signer)
+            : RevealedDealer.Reshare(_ceremony, old, _signer, _random);
         _progress = DealingProgress.Decided;
         Deal();
     }
