@@ -149,15 +149,17 @@ public sealed unsafe class LockedMemoryTests
     [Fact]
     public void Larger_blocks_come_again_zeroed_and_fenced_and_few_are_kept()
     {
+        // The most that is kept, and about half of what a round rents.
+        const int Spares = 24 * 72 * 1024;
         Settle();
         var before = Locked();
         for (var round = 0; round < 3; round++)
         {
-            var secrets = Enumerable.Range(0, 30).Select(at => SecretBytes.Random(5000 + (at * 1000))).ToArray();
+            var secrets = Enumerable.Range(0, 90).Select(at => SecretBytes.Random(5000 + (at * 700))).ToArray();
             foreach (var secret in secrets)
                 Assert.Contains(Copy(secret), b => b != 0);
             Array.ForEach(secrets, secret => secret.Dispose());
-            Assert.InRange(Locked() - before, -8 * 32 * 1024, 8 * 32 * 1024);
+            Assert.InRange(Locked() - before, -Spares, Spares);
         }
 
         using var again = new SecretBytes(20_000);
