@@ -155,6 +155,28 @@ public sealed class DividedHoldersTests
     }
 
     [Fact]
+    public async Task Adopting_a_version_drops_no_ceremony_of_the_same_id_that_binds_the_holder()
+    {
+        await using var grid = await SharedGrid.StartAsync();
+        var key = await grid.Generate(KeyKind.Ed25519).RunAsync();
+        var other = await grid.Generate(KeyKind.Ed25519, policy: grid.Policy(KeyKind.Ed25519, "other")).RunAsync();
+        var spoiled = grid.Refresh(key.Certified, grid.RefreshRequest(key.Certified));
+        spoiled.Tamper = (message, _) => TestCeremony.IsVote(message) ? [] : [message];
+        spoiled.Silent.Add("2/2");
+        await spoiled.RunAsync();
+        var namesake = grid.Reshare(other.Certified, other.Routes.Evidence!, [.. grid.All], 1).WithId(spoiled.Plan.Id);
+        await grid["2/2"].AskAsync(await namesake.OpeningAsync());
+
+        spoiled.Silent.Clear();
+        await grid.SettleAsync(spoiled);
+
+        var opening = await spoiled.OpeningAsync();
+        var chosen = (await grid["1/1"].AskAsync(new SettleCeremonyCall(opening, []))).Sealed!;
+        await grid["2/2"].RefusesAsync(RefusalCode.SessionConflict, new SettleCeremonyCall(opening, [], chosen), "has this id");
+        await grid["2/2"].AskAsync(new BindingCeremonyCall(other.Key, null));
+    }
+
+    [Fact]
     public async Task Settlement_is_forgotten_once_the_version_has_a_successor()
     {
         await using var grid = await SharedGrid.StartAsync();

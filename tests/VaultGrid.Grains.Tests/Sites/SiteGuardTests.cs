@@ -214,7 +214,7 @@ public sealed class SiteGuardTests(TestSites sites) : IAsyncDisposable
     [Fact]
     public async Task Site_that_a_resharing_leaves_out_cannot_spoil_it_once_a_staying_site_carries_it()
     {
-        var (key, _) = await sites.MakeHeldAsync("left-out");
+        var (key, _) = await sites.MakeHeldAsync("not-spoiled");
         var (version, reshare) = (await sites[1].VersionAsync(key), await sites.ReshareAsync(1, key, sites.Nodes[..3]));
         var tried = new TaskCompletionSource<Refusal?[]>(TaskCreationOptions.RunContinuationsAsynchronously);
         sites.Incoming(2).Answer = async (call, honest) =>
