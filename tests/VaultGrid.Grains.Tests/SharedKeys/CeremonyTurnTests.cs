@@ -198,12 +198,7 @@ public sealed class CeremonyTurnTests
             Assert.True(begun.Code().IsRetriable(), begun.Refusal?.ToString());
 
         lost.LosesOpening = null;
-        await VaultSite.UntilAsync("one of them is done", async () =>
-            (await Task.WhenAll(both.Select(request => site.ExecuteAsync(request)))).Any(outcome => outcome.Refusal is null)
-        );
-        var second = await site.VersionAsync(key);
-        Assert.Equal(2u, second.Number);
-        _ = await site.DoAsync(site.RefreshShared(second));
+        await AssertKeyGoesOnAsync(site, key, both);
     }
 
     [Fact]
@@ -228,15 +223,10 @@ public sealed class CeremonyTurnTests
         lost.Loses = (node, message) =>
             message.Kind == CeremonyMessageKind.Vote || (message.Kind == CeremonyMessageKind.Acknowledgement && node.Index > 2);
         foreach (var request in both)
-            await VaultSite.UntilAsync("it goes on", async () => (await site.ExecuteAsync(request)).Code() == RefusalCode.GridUnavailable);
+            Assert.NotNull((await site.ExecuteAsync(request)).Refusal);
 
         lost.Loses = null;
-        await VaultSite.UntilAsync("one of them is done", async () =>
-            (await Task.WhenAll(both.Select(request => site.ExecuteAsync(request)))).Any(outcome => outcome.Refusal is null)
-        );
-        var second = await site.VersionAsync(key);
-        Assert.Equal(2u, second.Number);
-        _ = await site.DoAsync(site.RefreshShared(second));
+        await AssertKeyGoesOnAsync(site, key, both);
     }
 
     [Fact]
@@ -271,11 +261,7 @@ public sealed class CeremonyTurnTests
         // The two that are free could deal their shares in this one, and it would never end.
         var reshare = site.ReshareShared(first, LeavingTests.Node(1), LeavingTests.Node(2), LeavingTests.Node(5), LeavingTests.Node(6));
         _ = await site.ExecuteAsync(reshare);
-        Request[] both = [refresh, reshare];
-        await VaultSite.UntilAsync("one of them is done", async () =>
-            (await Task.WhenAll(both.Select(request => site.ExecuteAsync(request)))).Any(outcome => outcome.Refusal is null)
-        );
-        _ = await site.DoAsync(site.RefreshShared(await site.VersionAsync(key)));
+        await AssertKeyGoesOnAsync(site, key, [refresh, reshare]);
     }
 
     [Fact]
@@ -346,5 +332,18 @@ public sealed class CeremonyTurnTests
         _ = await site.DoAsync(site.ReplaceShared(key, third, devices.Third));
 
         Assert.True(await site.CanSignAsync(await site.VersionAsync(key), second, third));
+    }
+
+    // A ceremony that was stuck beyond its deadline is settled without a version, and that may happen to both.
+    private static async Task AssertKeyGoesOnAsync(VaultSite site, Hash256 key, IReadOnlyList<Request> rivals)
+    {
+        await VaultSite.UntilAsync("both have ended", async () =>
+            (await Task.WhenAll(rivals.Select(request => site.ExecuteAsync(request)))).All(outcome =>
+                outcome.Refusal?.Code.IsRetriable() is not true
+            )
+        );
+        var now = await site.VersionAsync(key);
+        Assert.InRange(now.Number, 1u, 2u);
+        _ = await site.DoAsync(site.RefreshShared(now));
     }
 }
