@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Enclave.Tests;
 
@@ -132,6 +133,21 @@ public sealed class DomainUseTests : IAsyncLifetime
                 RefusalCode.DomainUse,
                 _grid.Call(new DomainParameters.SignPkcs1(pair.Keys.Hash, 0, info), _grid.Other).Use(pair)
             );
+    }
+
+    [Fact]
+    public async Task PKCS1_decrypts_only_for_a_client_that_may_sign_too_and_refuses_no_padding()
+    {
+        var domain = await _grid.CreateAsync(1, _first, MasterKeyKind.Rsa2048);
+        var wrong = new DomainParameters.DecryptPkcs1(domain.Keys.Hash, 0, (byte[])[0, .. RandomNumberGenerator.GetBytes(255)]);
+
+        Assert.Equal(1u, (await _grid[1].AskAsync(_grid.Call(wrong).Use(domain))).Master);
+
+        foreach (var only in (DomainOperations[])[DomainOperations.Decrypt, DomainOperations.Sign])
+        {
+            var client = _grid.ClientFor($"only-{(int)only}", new DomainClaim(_grid.Domain, only));
+            await _grid[1].RefusesAsync(RefusalCode.CallDenied, _grid.Call(wrong, client: client).Use(domain));
+        }
     }
 
     [Fact]

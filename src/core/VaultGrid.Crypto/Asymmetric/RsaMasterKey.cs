@@ -4,7 +4,7 @@ using System.Security.Cryptography;
 namespace VaultGrid.Crypto;
 
 /// <summary>
-/// A Domain's RSA key: signs with PSS or PKCS#1 v1.5, and decrypts OAEP (RFC 8017). It has no raw operation and no PKCS#1 v1.5 decryption.
+/// A Domain's RSA key: signs with PSS or PKCS#1 v1.5, and decrypts OAEP (RFC 8017). It has no raw operation.
 /// The key lies in OpenSSL's memory, which is not locked but wiped when freed.
 /// </summary>
 [DebuggerDisplay("RsaMasterKey(redacted)")]
@@ -53,6 +53,10 @@ public sealed class RsaMasterKey : IDisposable
 
     /// <summary>Signs a SHA-256 digest with PSS and a salt of 32 bytes.</summary>
     public byte[] SignPss(Hash256 digest) => Sign(digest.AsSpan(), HashAlgorithmName.SHA256, RSASignaturePadding.Pss);
+
+    /// <summary>Signs a <see cref="PssDigest"/>.</summary>
+    public Outcome<byte[]> SignPss(ReadOnlySpan<byte> digest) =>
+        PssDigest.HashOf(digest.Length).Is(out var hash, out var refusal) ? Sign(digest, hash, RSASignaturePadding.Pss) : refusal;
 
     /// <summary>Signs a <see cref="DigestInfo"/> with PKCS#1 v1.5.</summary>
     /// <returns>

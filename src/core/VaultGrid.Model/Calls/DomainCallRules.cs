@@ -49,6 +49,21 @@ public static class DomainCallRules
             );
     }
 
+    /// <summary>
+    /// Checks that a caller may also sign. Whoever sees the plaintexts of very many chosen ciphertexts of PKCS#1 v1.5 can compute a
+    /// signature.
+    /// </summary>
+    public static Outcome<Done> CheckPkcs1Decryption(CallBody call, RoleCertificate caller, DomainUsers? users)
+    {
+        ArgumentNullException.ThrowIfNull(call);
+        return Check(call with { Action = "domain-sign" }, caller, users).Refusal is { } refusal
+            ? refusal with
+            {
+                Detail = $"PKCS#1 v1.5 decrypts only for a client that may also sign, and {refusal.Detail}",
+            }
+            : default(Done);
+    }
+
     /// <summary>Checks a call that creates a Domain under a Trust: by an operator of that Trust, or by a client with the claim.</summary>
     public static Outcome<Done> CheckCreate(CallBody call, RoleCertificate caller, TrustBody trust)
     {

@@ -93,12 +93,25 @@ public abstract record DomainParameters
     }
 
     /// <summary>
-    /// Signs (<c>domain-sign</c>): ed25519 the message; ecdsa-p256 (DER), ecdsa-secp256k1 (r ‖ s ‖ recovery id, 65 bytes, low s) and
-    /// RSA (PSS, SHA-256, salt of 32) the message as a SHA-256 digest of 32 bytes.
+    /// Decrypts with an RSA master key and PKCS#1 v1.5 (<c>domain-decrypt</c>, by a caller that may sign too). Answer: an
+    /// <see cref="AuthenticatedAnswer"/> with what <see cref="RsaPkcs1Decryption"/> gives.
     /// </summary>
     /// <param name="Keys">The hash of the Domain's keys.</param>
     /// <param name="Master">The version of the master key; 0 for the newest.</param>
-    /// <param name="Message">At most 64 KiB, or 32 bytes.</param>
+    /// <param name="Ciphertext">As many bytes as the modulus has.</param>
+    public sealed record DecryptPkcs1(Hash256 Keys, uint Master, ReadOnlyMemory<byte> Ciphertext) : DomainParameters
+    {
+        /// <inheritdoc/>
+        public override string Action => "domain-decrypt";
+    }
+
+    /// <summary>
+    /// Signs (<c>domain-sign</c>): ed25519 the message; ecdsa-p256 (DER) and ecdsa-secp256k1 (r ‖ s ‖ recovery id, 65 bytes, low s)
+    /// a digest of 32 bytes; RSA a <see cref="PssDigest"/>.
+    /// </summary>
+    /// <param name="Keys">The hash of the Domain's keys.</param>
+    /// <param name="Master">The version of the master key; 0 for the newest.</param>
+    /// <param name="Message">At most 64 KiB, or a digest.</param>
     public sealed record Sign(Hash256 Keys, uint Master, ReadOnlyMemory<byte> Message) : DomainParameters
     {
         /// <inheritdoc/>
@@ -165,6 +178,7 @@ public abstract record DomainParameters
                     .Hash(decrypt.Keys)
                     .U32(decrypt.Master)
                     .Bytes(decrypt.Ciphertext.Span),
+                DecryptPkcs1 decrypt => writer.U8(14).Hash(decrypt.Keys).U32(decrypt.Master).Bytes(decrypt.Ciphertext.Span),
                 Sign sign => writer.U8(5).Hash(sign.Keys).U32(sign.Master).Bytes(sign.Message.Span),
                 SignPkcs1 sign => writer.U8(10).Hash(sign.Keys).U32(sign.Master).Bytes(sign.DigestInfo.Span),
                 Rotate rotate => DomainUsers.Write(
@@ -222,6 +236,8 @@ public abstract record DomainParameters
                 return ReadDecryptFile(ref reader) with { Authenticated = true };
             case 13:
                 return ReadDecryptData(ref reader) with { Authenticated = true };
+            case 14:
+                return new DecryptPkcs1(reader.Hash(), reader.U32(), reader.Bytes(CiphertextLimit).ToArray());
             default:
                 reader.Fail("their form is unknown");
                 return null;

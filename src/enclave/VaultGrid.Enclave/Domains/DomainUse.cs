@@ -207,6 +207,8 @@ internal sealed class DomainUse(
         return calls.Admit(call, parameters.Span, place.State, (body, caller) =>
         {
             var permitted = CheckAction(body, asked).Then(_ => DomainCallRules.Check(body, caller, place.Domain.Keys.Users));
+            if (asked is DomainParameters.DecryptPkcs1)
+                permitted = permitted.Then(_ => DomainCallRules.CheckPkcs1Decryption(body, caller, place.Domain.Keys.Users));
             if (!permitted.Is(out var done, out var denied))
                 return denied;
             var id = DomainOf(body);
@@ -284,6 +286,7 @@ internal sealed class DomainUse(
             DomainParameters.Encrypt encrypt => encrypt.Keys,
             DomainParameters.DecryptFile decrypt => decrypt.Keys,
             DomainParameters.DecryptData decrypt => decrypt.Keys,
+            DomainParameters.DecryptPkcs1 decrypt => decrypt.Keys,
             DomainParameters.Sign sign => sign.Keys,
             DomainParameters.SignPkcs1 sign => sign.Keys,
             _ => null,

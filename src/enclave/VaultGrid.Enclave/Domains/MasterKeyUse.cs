@@ -22,6 +22,8 @@ internal sealed class MasterKeyUse(SessionKeys sessions)
                     : new Refusal(RefusalCode.FileTampered, "the file belongs to another Domain");
             case DomainParameters.DecryptData decrypt:
                 return isRsa ? OrNewest(decrypt.Master, keys) : NotFor(kind, "decrypt data");
+            case DomainParameters.DecryptPkcs1 decrypt:
+                return isRsa ? OrNewest(decrypt.Master, keys) : NotFor(kind, "decrypt data");
             case DomainParameters.Sign sign:
                 return kind != MasterKeyKind.Aes256 ? OrNewest(sign.Master, keys) : NotFor(kind, "sign");
             case DomainParameters.SignPkcs1 sign:
@@ -71,6 +73,12 @@ internal sealed class MasterKeyUse(SessionKeys sessions)
                 version,
                 answer
             ),
+            DomainParameters.DecryptPkcs1 decrypt => Answer(
+                RsaPkcs1Decryption.Decrypt(master.Key.Secret, decrypt.Ciphertext.Span),
+                isAuthenticated: true,
+                version,
+                answer
+            ),
             DomainParameters.Sign sign => Sign(sign, master),
             DomainParameters.SignPkcs1 sign => master.WithRsa(rsa => rsa.SignPkcs1(sign.DigestInfo.Span)),
             _ => throw new InvalidOperationException("An unlisted use of a master key."),
@@ -114,6 +122,8 @@ internal sealed class MasterKeyUse(SessionKeys sessions)
         var message = sign.Message.Span;
         if (master.Kind == MasterKeyKind.Ed25519)
             return Ed25519.Sign(master.Secret, message);
+        if (RsaMasterKey.BitsOf(master.Kind) is not null)
+            return open.WithRsa(rsa => rsa.SignPss(sign.Message.Span));
         if (message.Length != Hash256.Length)
             return new Refusal(
                 RefusalCode.InputMalformed,
@@ -132,9 +142,6 @@ internal sealed class MasterKeyUse(SessionKeys sessions)
                     return (byte[])[.. signature.Compact, (byte)signature.RecoveryId!.Value];
                 }
 
-            case MasterKeyKind.Rsa2048
-            or MasterKeyKind.Rsa3072:
-                return open.WithRsa(rsa => rsa.SignPss(digest));
             default:
                 throw new InvalidOperationException("An unlisted kind of master key.");
         }

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Net.Sockets;
 
 namespace VaultGrid.Enclave;
 
@@ -12,9 +11,8 @@ internal static class Systemd
     /// <summary>Reports readiness, and feeds the watchdog for each probe that finds no failure in the time that it is given.</summary>
     public static async Task ReportAsync(Func<TimeSpan, Task<string?>> probe, CancellationToken stopping)
     {
-        if (Environment.GetEnvironmentVariable("NOTIFY_SOCKET") is not { Length: > 0 } manager)
+        if (!ServiceManager.Notify("READY=1"u8, Notices.Say))
             return;
-        Notify(manager, "READY=1"u8);
         if (!long.TryParse(Environment.GetEnvironmentVariable("WATCHDOG_USEC"), CultureInfo.InvariantCulture, out var microseconds))
             return;
 
@@ -24,23 +22,8 @@ internal static class Systemd
             if (await probe(period) is { } failure)
                 Notices.Say($"warning: the watchdog was not fed: {failure}");
             else
-                Notify(manager, "WATCHDOG=1"u8);
+                ServiceManager.Notify("WATCHDOG=1"u8, Notices.Say);
             await Task.Delay(period, stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        }
-    }
-
-    private static void Notify(string manager, ReadOnlySpan<byte> message)
-    {
-        // '@' stands for the abstract namespace.
-        var address = new UnixDomainSocketEndPoint(manager[0] == '@' ? '\0' + manager[1..] : manager);
-        using var socket = new Socket(AddressFamily.Unix, SocketType.Dgram, ProtocolType.Unspecified);
-        try
-        {
-            socket.SendTo(message, address);
-        }
-        catch (SocketException failed)
-        {
-            Notices.Say($"warning: systemd can't be reached at {manager}: {failed.Message}");
         }
     }
 }

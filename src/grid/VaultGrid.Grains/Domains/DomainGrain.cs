@@ -148,6 +148,7 @@ internal sealed class DomainGrain(
             DomainParameters.Encrypt encrypt => encrypt.Keys,
             DomainParameters.DecryptFile decrypt => decrypt.Keys,
             DomainParameters.DecryptData decrypt => decrypt.Keys,
+            DomainParameters.DecryptPkcs1 decrypt => decrypt.Keys,
             DomainParameters.Sign sign => sign.Keys,
             DomainParameters.SignPkcs1 sign => sign.Keys,
             _ => null,

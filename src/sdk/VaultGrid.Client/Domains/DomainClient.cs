@@ -142,7 +142,15 @@ public sealed class DomainClient(ITrustGrid grid, TlsIdentity identity, KnownAut
         );
     }
 
-    /// <summary>Signs with a key-pair Domain: ed25519 the message, others its SHA-256 digest.</summary>
+    /// <inheritdoc cref="IKey.DecryptPkcs1Async"/>
+    internal Task<Outcome<SecretBytes>> DecryptPkcs1Async(
+        Domain domain,
+        uint master,
+        ReadOnlyMemory<byte> ciphertext,
+        CancellationToken cancellationToken
+    ) => OpenAsync(domain, new DomainParameters.DecryptPkcs1(domain.Keys.Hash, master, ciphertext), cancellationToken);
+
+    /// <summary>Signs with a key-pair Domain: ed25519 the message, RSA a <see cref="PssDigest"/>, others a SHA-256 digest.</summary>
     /// <returns>The signature with the version of the master key that made it.</returns>
     public async Task<Outcome<DomainAnswer>> SignAsync(
         Domain domain,

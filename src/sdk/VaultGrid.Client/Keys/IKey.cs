@@ -58,4 +58,13 @@ public interface IKey
         ReadOnlyMemory<byte> associatedData,
         CancellationToken cancellationToken
     );
+
+    /// <summary>
+    /// Decrypts PKCS#1 v1.5 with an RSA key, for software that has no OAEP. The caller must be permitted to decrypt and to sign.
+    /// </summary>
+    /// <param name="ciphertext">As many bytes as the modulus has.</param>
+    /// <param name="cancellationToken">Gives up waiting.</param>
+    /// <returns>The plaintext, which the caller disposes of. A wrong ciphertext gives bytes that look random, and no refusal.</returns>
+    Task<Outcome<SecretBytes>> DecryptPkcs1Async(ReadOnlyMemory<byte> ciphertext, CancellationToken cancellationToken) =>
+        Task.FromResult<Outcome<SecretBytes>>(KeyHandle.NoRsaKey(Description));
 }

@@ -10,7 +10,7 @@ public sealed record KeyAlgorithm
     /// <summary>ECDSA on P-256 over a SHA-256 digest: <c>ecdsa-p256</c>.</summary>
     public static KeyAlgorithm EcdsaP256 { get; } = Of(SigningAlgorithm.EcdsaP256);
 
-    /// <summary>RSASSA-PSS over a SHA-256 digest, with a salt of 32 bytes: <c>rsa-pss</c>.</summary>
+    /// <summary>RSASSA-PSS over a <see cref="PssDigest"/>: <c>rsa-pss</c>.</summary>
     public static KeyAlgorithm RsaPss { get; } = new("rsa-pss", null);
 
     /// <summary>RSASSA-PKCS1-v1_5 over a <see cref="DigestInfo"/>: <c>rsa-pkcs1</c>.</summary>

@@ -33,6 +33,9 @@ public sealed record KeyDescription
     /// <summary>The revision of a Domain, which grows when its master keys or users change; 0 for other keys.</summary>
     public ulong Revision { get; init; }
 
+    /// <summary>The versions of an opened Domain's master keys, ascending; none in a listing, and for other keys.</summary>
+    public IReadOnlyList<uint> Masters { get; init; } = [];
+
     /// <summary>True for a shared key that existed before it was shared: whoever stole it then still has it.</summary>
     public bool Imported { get; init; }
 }

@@ -1,3 +1,5 @@
+using System.Globalization;
+
 namespace VaultGrid.Client;
 
 /// <summary>Names a key of any custody. <see cref="object.ToString"/> and <see cref="Parse"/> convert it to and from text.</summary>
@@ -7,13 +9,17 @@ public abstract record KeyReference
 
     private KeyReference() { }
 
-    /// <summary>Reads <c>NAME</c>, <c>CLUSTER/NAME</c>, a shared key's hash, a Domain's id or <c>isolated:NAME</c>.</summary>
+    /// <summary>
+    /// Reads <c>NAME</c>, <c>CLUSTER/NAME</c>, a shared key's hash, a Domain's <c>ID</c> or <c>ID@VERSION</c>, or <c>isolated:NAME</c>.
+    /// </summary>
     /// <returns>The reference, or <c>input.malformed</c>.</returns>
     public static Outcome<KeyReference> Parse(string? text)
     {
         // A Domain's id can be a valid name too; a key of such a name is reached as CLUSTER/NAME.
         if (DomainId.TryParse(text, out var domain))
             return new OfDomain(domain);
+        if (text?.Split('@') is [var id, var version] && DomainId.TryParse(id, out domain) && VersionOf(version) is > 0 and var master)
+            return new OfDomain(domain) { Master = master };
         if (Hash256.TryParse(text, out var hash))
             return new Shared(hash);
         if (KeyId.TryParse(text, out var name))
@@ -27,6 +33,9 @@ public abstract record KeyReference
             $"'{text}' is not a key: expected a name, CLUSTER/NAME, the hash of a shared key or the id of a Domain"
         );
     }
+
+    private static uint VersionOf(string text) =>
+        uint.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var version) ? version : 0;
 
     /// <summary>A key by its name: <c>1/treasury</c>, or <c>treasury</c> if only one key has that name.</summary>
     /// <param name="Name">The name.</param>
@@ -45,12 +54,15 @@ public abstract record KeyReference
         public override string ToString() => Hash.ToString();
     }
 
-    /// <summary>The newest master key of a Domain.</summary>
+    /// <summary>A master key of a Domain.</summary>
     /// <param name="Id">The Domain.</param>
     public sealed record OfDomain(DomainId Id) : KeyReference
     {
+        /// <summary>The version of a key pair; 0 for the newest.</summary>
+        public uint Master { get; init; }
+
         /// <inheritdoc/>
-        public override string ToString() => Id.ToString();
+        public override string ToString() => Master == 0 ? Id.ToString() : $"{Id}@{Master}";
     }
 
     /// <summary>A user's key on isolated nodes: <c>isolated:savings</c>.</summary>

@@ -3,8 +3,8 @@ namespace VaultGrid.Client;
 /// <summary>The data to sign, with its algorithm and path. It is the same for every custody.</summary>
 /// <param name="Algorithm">One of <see cref="KeyDescription.Algorithms"/>.</param>
 /// <param name="Data">
-/// A digest of 32 bytes for plain ECDSA and RSA-PSS, a <see cref="DigestInfo"/> for PKCS#1 v1.5. Otherwise the thing itself: the message,
-/// the unsigned Ethereum transaction, the JSON of typed data, or the binary PSBT.
+/// A digest of 32 bytes for plain ECDSA, a <see cref="PssDigest"/> for RSA-PSS, a <see cref="DigestInfo"/> for PKCS#1 v1.5. Otherwise the
+/// thing itself: the message, the unsigned Ethereum transaction, the JSON of typed data, or the binary PSBT.
 /// </param>
 public sealed record SignInput(KeyAlgorithm Algorithm, ReadOnlyMemory<byte> Data)
 {

@@ -15,9 +15,11 @@ internal static class AnswerReader
             return new(Value(body, type), NothingDone: false, null);
 
         var refusal = Problem(response, body);
-        var turnedAway = refusal.Code is RefusalCode.CallerRate or RefusalCode.GridOverloaded;
-        return new(refusal, turnedAway, RetryAfter(response, now));
+        return new(refusal, IsTurnedAway(refusal), RetryAfter(response, now));
     }
+
+    /// <summary>True where the grid had no room for a call, and did nothing.</summary>
+    public static bool IsTurnedAway(Refusal? refusal) => refusal?.Code is RefusalCode.CallerRate or RefusalCode.GridOverloaded;
 
     private static Outcome<T> Value<T>(ReadOnlySpan<byte> body, JsonTypeInfo<T> type)
         where T : notnull

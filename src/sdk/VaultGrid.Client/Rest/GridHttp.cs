@@ -13,6 +13,10 @@ internal sealed class GridHttp(HttpClient http, VaultGridClientOptions options, 
     private readonly RetryPlan _plan = new(options);
     private readonly Restraint _restraint = new(time);
 
+    // A relay counts them apart.
+    private readonly CallQueue? _reads = options.QueueFor > TimeSpan.Zero ? new(options.QueueFor, time) : null;
+    private readonly CallQueue? _work = options.QueueFor > TimeSpan.Zero ? new(options.QueueFor, time) : null;
+
     /// <summary>Keeps the lists current by which the relay is verified; null where nothing does.</summary>
     public ClientUpkeep? Upkeep { get; init; }
 
@@ -37,21 +41,28 @@ internal sealed class GridHttp(HttpClient http, VaultGridClientOptions options, 
         using var trace = GridTracing.Source.StartActivity($"vaultgrid {method}", ActivityKind.Client);
         trace?.SetTag("url.path", route.Split('?')[0]);
         byte[]? bytes = null;
-        for (var number = 0; ; number++)
-        {
-            // A relay speaks for many, of whom one's flood must not hold back the others.
-            var attempt = await (
-                method == HttpMethod.Get || forwarding is not null ? AttemptAsync() : _restraint.WithinAsync(AttemptAsync, step)
-            );
-            trace?.SetTag("vaultgrid.attempts", number + 1);
-            trace?.SetTag("vaultgrid.refusal", attempt.Outcome.Refusal?.Code.Name());
-            if (attempt.Outcome.Refusal is not { } refusal)
-                return attempt.Outcome;
+        return (method == HttpMethod.Get ? _reads : _work) is { } queue
+            ? await queue.InTurnAsync(WithRetriesAsync, cancellationToken)
+            : (await WithRetriesAsync()).Outcome;
 
-            var mayRepeat = isIdempotent || attempt.NothingDone;
-            if (_plan.Wait(refusal, number, mayRepeat, attempt.RetryAfter) is not { } wait)
-                return attempt.Outcome;
-            await Task.Delay(wait, time, cancellationToken);
+        async Task<Attempt<T>> WithRetriesAsync()
+        {
+            for (var number = 0; ; number++)
+            {
+                // A relay speaks for many, of whom one's flood must not hold back the others.
+                var attempt = await (
+                    method == HttpMethod.Get || forwarding is not null ? AttemptAsync() : _restraint.WithinAsync(AttemptAsync, step)
+                );
+                trace?.SetTag("vaultgrid.attempts", number + 1);
+                trace?.SetTag("vaultgrid.refusal", attempt.Outcome.Refusal?.Code.Name());
+                if (attempt.Outcome.Refusal is not { } refusal)
+                    return attempt;
+
+                var mayRepeat = isIdempotent || attempt.NothingDone;
+                if (_plan.Wait(refusal, number, mayRepeat, attempt.RetryAfter) is not { } wait)
+                    return attempt;
+                await Task.Delay(wait, time, cancellationToken);
+            }
         }
 
         async Task<Attempt<T>> AttemptAsync()

@@ -9,6 +9,10 @@ internal sealed class RetryPlan(VaultGridClientOptions options)
 {
     private const int Grain = 1 << 16;
 
+    /// <summary>A random wait, longer than nothing.</summary>
+    public static TimeSpan Below(TimeSpan ceiling) =>
+        TimeSpan.FromTicks((long)((double)ceiling.Ticks * RandomNumberGenerator.GetInt32(1, Grain + 1) / Grain));
+
     /// <summary>The wait before the next attempt, or null where the refusal stands.</summary>
     /// <param name="refusal">What the last attempt came to.</param>
     /// <param name="attempt">Its number, from 0.</param>
@@ -22,7 +26,7 @@ internal sealed class RetryPlan(VaultGridClientOptions options)
             return null;
 
         var ceiling = Math.Min(options.RetryDelay.Ticks * Math.Pow(2, attempt), options.RetryDelayMax.Ticks);
-        var drawn = TimeSpan.FromTicks((long)(ceiling * RandomNumberGenerator.GetInt32(1, Grain + 1) / Grain));
+        var drawn = Below(TimeSpan.FromTicks((long)ceiling));
 
         // Asked waits are jittered too: everyone who was turned away was told the same.
         return asked is { } least ? least + drawn : drawn;

@@ -49,6 +49,13 @@ public sealed record VaultGridClientOptions
     /// <value>10 seconds.</value>
     public TimeSpan RetryDelayMax { get; init; } = TimeSpan.FromSeconds(10);
 
+    /// <summary>
+    /// How long a call may wait for room at the grid. With a time, 64 calls are under way at once, the others wait their turn, and one that
+    /// is refused with <c>caller.rate</c> or <c>grid.overloaded</c> is sent again. Signed calls live for five minutes.
+    /// </summary>
+    /// <value>Zero, which passes such a refusal on; at most 4 minutes.</value>
+    public TimeSpan QueueFor { get; init; }
+
     /// <summary>How many connections at most.</summary>
     /// <value>16; from 1 to 1024. HTTP/2 carries many calls on each.</value>
     [Range(1, 1024)]
@@ -87,6 +94,8 @@ public sealed record VaultGridClientOptions
             return Wrong("the time between refreshes is longer than nothing");
         if (Timeout <= TimeSpan.Zero || ConnectTimeout <= TimeSpan.Zero)
             return Wrong("timeouts are longer than nothing");
+        if (QueueFor < TimeSpan.Zero || QueueFor > TimeSpan.FromMinutes(4))
+            return Wrong("a call is queued for at most 4 minutes");
         if (Retries is < 0 or > 10)
             return Wrong("a call is repeated 0 to 10 times");
         if (RetryDelay <= TimeSpan.Zero || RetryDelayMax < RetryDelay)

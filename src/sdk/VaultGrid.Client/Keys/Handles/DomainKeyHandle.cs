@@ -1,10 +1,11 @@
 namespace VaultGrid.Client;
 
 /// <summary>
-/// The master key that was a Domain's newest when it was opened. The handle stays with that key after a rotation, so that its public key
-/// never changes. A symmetric Domain's handle follows rotations.
+/// One master key of a Domain: the one that was asked for, or the newest when it was opened. The handle stays with that key after a
+/// rotation, so that its public key never changes. A symmetric Domain's handle follows rotations.
 /// </summary>
-internal sealed class DomainKeyHandle(DomainKeySource source, DomainClient domains, Domain opened) : KeyHandle
+internal sealed class DomainKeyHandle(DomainKeySource source, DomainClient domains, Domain opened, KeyReference.OfDomain reference)
+    : KeyHandle
 {
     // An enclave signs any digest for a caller with the claim, so Ethereum's formats can be hashed on this side.
     private static readonly KeyAlgorithm[] OnSecp256k1 =
@@ -15,10 +16,15 @@ internal sealed class DomainKeyHandle(DomainKeySource source, DomainClient domai
         SigningAlgorithm.EthereumMessage,
     ];
 
-    private readonly DomainMaster _master = opened.Keys.Current;
+    private readonly DomainMaster _master = reference.Master == 0 ? opened.Keys.Current : opened.Keys.Master(reference.Master).Value;
     private volatile Domain _domain = opened;
 
-    public override KeyDescription Description { get; } = Describe(opened.Keys.Id, opened.Keys.Current.Kind, opened.Keys.Revision);
+    public override KeyDescription Description { get; } =
+        Describe(opened.Keys.Id, opened.Keys.Current.Kind, opened.Keys.Revision) with
+        {
+            Reference = reference,
+            Masters = [.. opened.Keys.Masters.Select(master => master.Version)],
+        };
 
     public override KeyOperations OwnCalls =>
         domains.OwnCallsOn(_domain)
@@ -70,6 +76,11 @@ internal sealed class DomainKeyHandle(DomainKeySource source, DomainClient domai
     public override Task<Outcome<SignResult>> ResumeAsync(ReadOnlyMemory<byte> request, CancellationToken cancellationToken) =>
         cancellationToken.IsCancellationRequested ? Task.FromCanceled<Outcome<SignResult>>(cancellationToken) : NoApprovers;
 
+    public override Task<Outcome<SecretBytes>> DecryptPkcs1Async(ReadOnlyMemory<byte> ciphertext, CancellationToken cancellationToken) =>
+        Description.Type is not (KeyType.Rsa2048 or KeyType.Rsa3072) ? base.DecryptPkcs1Async(ciphertext, cancellationToken)
+        : ciphertext.Length > DomainParameters.CiphertextLimit ? Task.FromResult<Outcome<SecretBytes>>(KeyEnvelope.Malformed)
+        : WithReloadAsync(() => domains.DecryptPkcs1Async(_domain, _master.Version, ciphertext, cancellationToken), cancellationToken);
+
     protected override async Task<Outcome<Done>> ReloadAsync(CancellationToken cancellationToken)
     {
         if (!(await source.ReadAsync(_domain.Keys.Id, cancellationToken).ConfigureAwait(false)).Is(out var domain, out var refusal))
@@ -96,7 +107,8 @@ internal sealed class DomainKeyHandle(DomainKeySource source, DomainClient domai
             return Verified(
                 await domains.SignPkcs1Async(_domain, _master.Version, expected.Input.Data, cancellationToken).ConfigureAwait(false)
             );
-        var message = expected.Subject is SigningSubject.Message ? expected.Input.Data : expected.Reading.Parts[0].Digest.ToArray();
+        var isGiven = expected.Subject is SigningSubject.Message || expected.Input.Algorithm == KeyAlgorithm.RsaPss;
+        var message = isGiven ? expected.Input.Data : expected.Reading.Parts[0].Digest.ToArray();
         if (message.Length > DomainParameters.MessageLimit)
             return new Refusal(
                 RefusalCode.InputTooLarge,

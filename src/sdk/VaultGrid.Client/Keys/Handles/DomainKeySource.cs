@@ -24,12 +24,15 @@ internal sealed class DomainKeySource(ITrustGrid grid, DomainClient domains) : I
 
     public async Task<Outcome<List<KeyHandle>>> FindAsync(KeyReference reference, CancellationToken cancellationToken)
     {
-        if (reference is not KeyReference.OfDomain { Id: var id })
+        if (reference is not KeyReference.OfDomain asked)
             return new List<KeyHandle>();
-        return (await ReadAsync(id, cancellationToken).ConfigureAwait(false)).Then<List<KeyHandle>>(domain => new List<KeyHandle>
-        {
-            new DomainKeyHandle(this, domains, domain),
-        });
+        if (!(await ReadAsync(asked.Id, cancellationToken).ConfigureAwait(false)).Is(out var domain, out var refusal))
+            return refusal;
+        if (asked.Master != 0 && domain.Keys.Current.Kind == MasterKeyKind.Aes256)
+            return new Refusal(RefusalCode.InputUnsupported, $"Domain {asked.Id} is symmetric, and chooses its master key itself");
+        if (asked.Master != 0 && domain.Keys.Master(asked.Master).Refusal is not null)
+            return new Refusal(RefusalCode.KeyUnknown, $"Domain {asked.Id} has no master key {asked.Master}");
+        return new List<KeyHandle> { new DomainKeyHandle(this, domains, domain, asked) };
     }
 
     /// <summary>The newest revision, verified; <c>key.unknown</c> if the grid doesn't serve it.</summary>

@@ -88,6 +88,11 @@ internal abstract class KeyHandle : IKey
             return envelope.Open(dataKey, associatedData.Span);
     }
 
+    public virtual Task<Outcome<SecretBytes>> DecryptPkcs1Async(ReadOnlyMemory<byte> ciphertext, CancellationToken cancellationToken) =>
+        Task.FromResult<Outcome<SecretBytes>>(NoRsaKey(Description));
+
+    public static Refusal NoRsaKey(KeyDescription key) => new(RefusalCode.InputUnsupported, $"'{key.Name}' is no RSA key");
+
     /// <summary>The part of the key's state that calls name. A call that was refused under an outdated one is made again.</summary>
     protected abstract string Route { get; }
 
@@ -134,7 +139,7 @@ internal abstract class KeyHandle : IKey
         return (await GetPublicKeyAsync(path, cancellationToken).ConfigureAwait(false)).Then(key => ExpectedSignature.Of(input, key));
     }
 
-    private async Task<Outcome<T>> WithReloadAsync<T>(Func<Task<Outcome<T>>> call, CancellationToken cancellationToken)
+    protected async Task<Outcome<T>> WithReloadAsync<T>(Func<Task<Outcome<T>>> call, CancellationToken cancellationToken)
         where T : notnull
     {
         var route = Route;

@@ -43,6 +43,8 @@ internal sealed class ExpectedSignature
     {
         if (input.Tweak is not null && input.Algorithm.InPolicies != SigningAlgorithm.Taproot)
             return new Refusal(RefusalCode.InputMalformed, $"a tweak is for taproot, not for {input.Algorithm}");
+        if (input.Algorithm == KeyAlgorithm.RsaPss)
+            return PssDigest.HashOf(input.Data.Length).Then(_ => Of(input, key, SubjectOf(input, key)));
         if (input.Algorithm.SignsDigest && input.Data.Length != Hash256.Length)
             return new Refusal(
                 RefusalCode.InputMalformed,
@@ -96,7 +98,7 @@ internal sealed class ExpectedSignature
     private static SigningSubject SubjectOf(SignInput input, PublicKeyInfo key) =>
         input.Algorithm.InPolicies switch
         {
-            null when input.Algorithm == KeyAlgorithm.RsaPkcs1 => new SigningSubject.Digest(Hash256.Sha256(input.Data.Span)),
+            null when input.Data.Length != Hash256.Length => new SigningSubject.Digest(Hash256.Sha256(input.Data.Span)),
             null or SigningAlgorithm.EcdsaSecp256k1 => new SigningSubject.Digest(new Hash256(input.Data.Span)),
             SigningAlgorithm.Taproot => new SigningSubject.Message(SigningAlgorithm.Taproot, input.Data, input.Tweak ?? TaprootTweak.None),
             { } algorithm when algorithm == SigningAlgorithm.EthereumTransaction || SigningSubject.Document.IsFor(algorithm) =>
@@ -128,7 +130,7 @@ internal sealed class ExpectedSignature
     {
         var digest = part.Digest.ToArray();
         if (Key.Type is KeyType.Rsa2048 or KeyType.Rsa3072)
-            return VerifiesRsa(digest, signature.Span) ? new SignaturePart(part.Path, Key.Bytes, signature) : null;
+            return VerifiesRsa(signature.Span) ? new SignaturePart(part.Path, Key.Bytes, signature) : null;
 
         var account = (Subject as SigningSubject.Document)?.Account;
         var derived = account?.Derive(part.Path.Steps[account.Depth..]).Then<PublicKey>(child => child.PublicKey);
@@ -157,12 +159,12 @@ internal sealed class ExpectedSignature
             : null;
     }
 
-    private bool VerifiesRsa(byte[] digest, ReadOnlySpan<byte> signature)
+    private bool VerifiesRsa(ReadOnlySpan<byte> signature)
     {
         using var rsa = RSA.Create();
         rsa.ImportSubjectPublicKeyInfo(Key.Bytes.Span, out _);
         if (Input.Algorithm == KeyAlgorithm.RsaPss)
-            return rsa.VerifyHash(digest, signature, HashAlgorithmName.SHA256, RSASignaturePadding.Pss);
+            return rsa.VerifyHash(Input.Data.Span, signature, PssDigest.HashOf(Input.Data.Length).Value, RSASignaturePadding.Pss);
         var info = DigestInfo.Split(Input.Data.Span).Value;
         return rsa.VerifyHash(info.Digest, signature, info.Hash, RSASignaturePadding.Pkcs1);
     }
