@@ -15,7 +15,10 @@ internal sealed class IncomingMessage
 
     /// <summary>Adds a part if it is the next one. A part of another message takes this one's place.</summary>
     /// <returns>Null while parts are missing; then the message, which nobody has verified.</returns>
-    public Outcome<ChannelMessage>? Add(SerialFrame part)
+    public Outcome<ChannelMessage>? Add(SerialFrame part) => AddBytes(part)?.Then(whole => ChannelMessage.Parse(whole.Span));
+
+    /// <summary>The same for any bytes.</summary>
+    public Outcome<ReadOnlyMemory<byte>>? AddBytes(SerialFrame part)
     {
         if (part.Digest != Digest || part.Length != _length)
             Begin(part.Digest, part.Length);
@@ -24,11 +27,11 @@ internal sealed class IncomingMessage
         if (Count < _length)
             return null;
 
-        var whole = _bytes.WrittenSpan;
+        var whole = _bytes.WrittenMemory;
         Begin(default, 0);
-        if (Hash256.Sha256(whole) != part.Digest)
+        if (Hash256.Sha256(whole.Span) != part.Digest)
             return new Refusal(RefusalCode.InputMalformed, "the parts of the message don't match its digest");
-        return ChannelMessage.Parse(whole);
+        return whole;
     }
 
     // The buffer grows with what arrives, not with what is announced.

@@ -59,6 +59,19 @@ internal sealed record SerialFrame(SerialFrameKind Kind)
 
     public bool IsReply => Kind >= SerialFrameKind.Taken;
 
+    /// <summary>The reply to a pull: as much of an answer as it asks for.</summary>
+    public SerialFrame PartOf(ReadOnlyMemory<byte> answer, Hash256 digest)
+    {
+        var offset = Math.Min(Offset, answer.Length);
+        return new SerialFrame(SerialFrameKind.Part)
+        {
+            Digest = digest,
+            Length = answer.Length,
+            Offset = offset,
+            Data = answer.Slice(offset, Math.Min(Math.Min(Length, DataMax), answer.Length - offset)),
+        };
+    }
+
     public byte[] ToBytes() =>
         new WireWriter(HeaderLength + Data.Length)
             .U8(Version)

@@ -68,16 +68,7 @@ internal sealed class SerialReplies(ChannelDirectory channel, Action<string> rep
             _answer = (query.Digest, Hash256.Sha256(found), found);
         }
 
-        var (_, digest, bytes) = _answer!.Value;
-        var offset = Math.Min(query.Offset, bytes.Length);
-        var count = Math.Min(Math.Min(query.Length, SerialFrame.DataMax), bytes.Length - offset);
-        return new SerialFrame(SerialFrameKind.Part)
-        {
-            Digest = digest,
-            Length = bytes.Length,
-            Offset = offset,
-            Data = bytes.AsMemory(offset, count),
-        };
+        return query.PartOf(_answer!.Value.Bytes, _answer.Value.Digest);
     }
 
     private SerialFrame Drop(SerialFrame query)
