@@ -18,12 +18,19 @@ internal sealed class AgentSite : IAsyncDisposable
 
     public const string AccessKey = "AKIABENCHMARK0000000";
 
+    /// <summary>How many more RSA keys of each size the client may create.</summary>
+    public const int RsaGenerations = 30;
+
     private const int Quorum = 2;
 
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(10);
     private static readonly Dictionary<string, string> Quiet = new() { ["Logging:LogLevel:Default"] = "Warning" };
 
     private readonly Dictionary<int, DomainId> _rsa = RsaSizes.ToDictionary(bits => bits, _ => LocalTrusts.NewDomain());
+    private readonly Queue<DomainId> _spare = new(
+        Enumerable.Range(0, RsaSizes.Length * RsaGenerations).Select(_ => LocalTrusts.NewDomain())
+    );
+    private readonly TrustId _chain = LocalTrusts.NewChain();
     private readonly VaultGridClient _client;
     private LocalProcess? _agent;
 
@@ -34,7 +41,7 @@ internal sealed class AgentSite : IAsyncDisposable
         // Under the local client's name it has that client's rights.
         Identity = grid.Ceremony.Client(
             "local",
-            ClientClaims.Of(_rsa.Values.Select(id => new DomainClaim(id, DomainOperations.All))).Value
+            ClientClaims.Of(_rsa.Values.Concat(_spare).Select(id => new DomainClaim(id, DomainOperations.All))).Value
         );
         _client = grid.Connect(Identity, retries: 2);
     }
@@ -94,6 +101,10 @@ internal sealed class AgentSite : IAsyncDisposable
 
     public TimeSpan AgentTime() => Usage.Time(_agent!.Id);
 
+    /// <summary>Has an enclave draw an RSA key for all three nodes, and the grid store it.</summary>
+    public Task GenerateRsaAsync(int bits, CancellationToken cancellationToken) =>
+        CreateRsaAsync(_spare.Dequeue(), bits, cancellationToken);
+
     /// <summary>Adds copied keys until there are so many on secp256k1, and starts the agent anew with all keys.</summary>
     public async Task OfferAsync(int keys, CancellationToken cancellationToken)
     {
@@ -148,19 +159,21 @@ internal sealed class AgentSite : IAsyncDisposable
     {
         using var first = Grid.Ceremony.Operator(1);
         using var second = Grid.Ceremony.Operator(2);
-        var chain = LocalTrusts.NewChain();
-        var hsms = await Task.WhenAll(Grid.Nodes.Select(node => Grid.Trusts.HsmAsync(chain, node.Id, cancellationToken)));
+        var hsms = await Task.WhenAll(Grid.Nodes.Select(node => Grid.Trusts.HsmAsync(_chain, node.Id, cancellationToken)));
         var trust = await Grid.Trusts.MakeAsync(
-            LocalTrusts.Write(null, chain, hsms, [first, second], Quorum),
+            LocalTrusts.Write(null, _chain, hsms, [first, second], Quorum),
             [first, second],
             cancellationToken
         );
-        GridPins.Open(Grid.Ceremony.PinsFile).Value.Update(pins => pins.WithChain(chain, trust.Hash));
+        GridPins.Open(Grid.Ceremony.PinsFile).Value.Update(pins => pins.WithChain(_chain, trust.Hash));
         foreach (var (bits, id) in _rsa)
-        {
-            var kind = bits == 2048 ? MasterKeyKind.Rsa2048 : MasterKeyKind.Rsa3072;
-            _ = (await Grid.Domains(_client, Identity).CreateAsync(id, kind, "", chain, cancellationToken)).Value;
-        }
+            await CreateRsaAsync(id, bits, cancellationToken);
+    }
+
+    private async Task CreateRsaAsync(DomainId id, int bits, CancellationToken cancellationToken)
+    {
+        var kind = bits == 2048 ? MasterKeyKind.Rsa2048 : MasterKeyKind.Rsa3072;
+        _ = (await Grid.Domains(_client, Identity).CreateAsync(id, kind, "", _chain, cancellationToken)).Value;
     }
 
     private async Task StartAgentAsync(string[] offers, CancellationToken cancellationToken)

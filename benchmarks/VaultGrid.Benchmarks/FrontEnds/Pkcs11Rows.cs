@@ -2,7 +2,7 @@ using System.Diagnostics;
 
 namespace VaultGrid.Benchmarks;
 
-/// <summary>One caller of the PKCS#11 module beside one of SoftHSM2: signatures, and a listing of many keys.</summary>
+/// <summary>One caller of the PKCS#11 module beside one of SoftHSM2: signatures, new RSA keys, and a listing of many keys.</summary>
 internal static class Pkcs11Rows
 {
     public const string CurveToken = "vaultgrid-secp256k1";
@@ -24,8 +24,12 @@ internal static class Pkcs11Rows
                 Sign($"RSA {bits}", "vaultgrid", AgentSite.RsaName(bits), bits);
             Sign("ECDSA", CurveToken, AgentSite.Digests, null);
 
+            var generations = effort.Count(AgentSite.RsaGenerations);
+            foreach (var bits in AgentSite.RsaSizes)
+                await MeasureGenerationAsync(report, site, peer, (bits, generations), cancellationToken);
+
             Progress.Say($"making {keys} keys in SoftHSM2 and in the vault");
-            for (var made = AgentSite.RsaSizes.Length + 1; made < keys; made++)
+            for (var made = (AgentSite.RsaSizes.Length * (1 + generations)) + 1; made < keys; made++)
                 peer.Generate($"key-{made}");
 
             void Sign(string name, string token, string label, int? rsaBits)
@@ -49,6 +53,30 @@ internal static class Pkcs11Rows
             "SoftHSM2's listing",
             Listing(Pkcs11.Module, SoftHsm.Label)
         );
+    }
+
+    // The search for primes takes a random time, so both take turns, and each key is a sample.
+    private static async Task MeasureGenerationAsync(
+        Report report,
+        AgentSite site,
+        Pkcs11Token peer,
+        (int Bits, int Count) keys,
+        CancellationToken cancellationToken
+    )
+    {
+        var (own, theirs) = (new List<double>(), new List<double>());
+        for (var made = 0; made < keys.Count; made++)
+        {
+            var started = Stopwatch.GetTimestamp();
+            await site.GenerateRsaAsync(keys.Bits, cancellationToken);
+            own.Add(Stopwatch.GetElapsedTime(started).TotalMilliseconds);
+            started = Stopwatch.GetTimestamp();
+            peer.Generate($"rsa-{keys.Bits}-{made}", keys.Bits);
+            theirs.Add(Stopwatch.GetElapsedTime(started).TotalMilliseconds);
+        }
+
+        var name = $"RSA {keys.Bits} key generation";
+        report.Add($"{name} in a Domain", "ms", Sample.Of([.. own]), $"SoftHSM2 {name}", Sample.Of([.. theirs]));
     }
 
     // From C_Initialize to C_Finalize, so that no cache of an earlier listing helps.
