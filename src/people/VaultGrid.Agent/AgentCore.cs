@@ -10,11 +10,10 @@ namespace VaultGrid.Agent;
 /// </summary>
 public sealed class AgentCore : IAsyncDisposable
 {
-    private readonly TlsIdentity _identity;
     private readonly FileStream _stateLock;
 
-    /// <summary>Takes the state directory, and begins to list keys. The grid may be down.</summary>
-    /// <exception cref="AgentStartException">Another agent uses the state directory.</exception>
+    /// <summary>Takes the state directory, and begins to list a grid's keys. The grid may be down.</summary>
+    /// <exception cref="AgentStartException">Another agent uses the state directory, or that is damaged.</exception>
     public AgentCore(
         IVaultGrid grid,
         TlsIdentity identity,
@@ -24,23 +23,54 @@ public sealed class AgentCore : IAsyncDisposable
         TimeProvider time,
         Action<string> log
     )
+        : this(
+            new KeyDirectory(grid, identity, authorities, time, pins).WithSharedKeys(),
+            grid,
+            identity.Certificate.Identity,
+            settings,
+            time,
+            log
+        ) { }
+
+    /// <summary>The same for keys that need no grid, and have no approvers.</summary>
+    public AgentCore(KeyDirectory keys, AgentSettings settings, TimeProvider time, Action<string> log)
+        : this(keys, null, null, settings, time, log) { }
+
+    private AgentCore(
+        KeyDirectory directory,
+        IVaultGrid? grid,
+        CertificateIdentity? client,
+        AgentSettings settings,
+        TimeProvider time,
+        Action<string> log
+    )
     {
-        (Grid, _identity, StateDirectory, Time, Log) = (grid, identity, settings.StateDirectory, time, log);
+        (Grid, Client, Verifier, StateDirectory, Time, Log) = (grid, client, directory.Verifier, settings.StateDirectory, time, log);
         _stateLock = LockState(StateDirectory);
-        var directory = new KeyDirectory(grid, identity, authorities, time, pins).WithSharedKeys();
-        Verifier = directory.Verifier;
-        var store = new RequestStore(Path.Combine(StateDirectory, "requests"), settings.RequestLimit, time, log);
-        Requests = new AttendedRequests(grid, store, Client.Identity.Uri, log);
-        Keys = new KeyCatalogue(directory, settings, time, log);
+        var requests = Path.Combine(StateDirectory, "requests");
+        try
+        {
+            Memory = new KeyMemory(Path.Combine(StateDirectory, "pairs.json"), wasUsed: Directory.Exists(requests));
+            Requests = new AttendedRequests(grid, new RequestStore(requests, settings.RequestLimit, time, log), client?.Uri ?? "", log);
+        }
+        catch
+        {
+            _stateLock.Dispose();
+            throw;
+        }
+
+        Waits = new ApprovalWaits(grid, settings.Wait, time);
+        Keys = new KeyCatalogue(directory, Memory, settings, time, log);
     }
 
-    public IVaultGrid Grid { get; }
+    /// <summary>The grid; null for keys that need none.</summary>
+    public IVaultGrid? Grid { get; }
 
     /// <summary>Verifies the grid's other answers; null without pins.</summary>
     public GridVerifier? Verifier { get; }
 
-    /// <summary>The client's certificate; it changes when it is renewed.</summary>
-    public RoleCertificate Client => _identity.Certificate;
+    /// <summary>The grid's client; null without a grid.</summary>
+    public CertificateIdentity? Client { get; }
 
     public TimeProvider Time { get; }
 
@@ -53,9 +83,13 @@ public sealed class AgentCore : IAsyncDisposable
 
     public AttendedRequests Requests { get; }
 
+    public ApprovalWaits Waits { get; }
+
+    internal KeyMemory Memory { get; }
+
     /// <summary>
-    /// Signs by the client's own call if the key permits it. Otherwise the first call files a request, and the same call after its approval
-    /// gets the signature.
+    /// Signs by the client's own call if the key permits it. Otherwise the call files a request and waits as long as it may, and the same
+    /// call resumes it.
     /// </summary>
     /// <param name="key">The key.</param>
     /// <param name="input">The data to sign.</param>
@@ -74,15 +108,51 @@ public sealed class AgentCore : IAsyncDisposable
         }
 
         var call = FiledRequest.Write(new WireWriter(), input).ToArray();
-        var attended = await Requests.SignAsync(key, call, _ => Task.FromResult<Outcome<SignInput>>(input), purpose, cancellationToken);
+        var attended = await SignAttendedAsync(key, call, input, purpose, cancellationToken);
 
         // Where approvers can't help either, the enclave's reason says more.
         return attended.Refusal?.Code == RefusalCode.PolicyRules && ownCall is not null ? ownCall : attended;
     }
 
+    /// <summary>
+    /// Decrypts with a pair. Agents without <see cref="KeyMemory"/> gave a Domain's first id to each of its RSA keys in turn, so what was
+    /// encrypted under that id may need any of them.
+    /// </summary>
+    public async Task<Outcome<SecretBytes>> DecryptAsync(AgentKey key, ReadOnlyMemory<byte> ciphertext, CancellationToken cancellationToken)
+    {
+        var opened = await key.Handle.DecryptAsync(ciphertext, default, cancellationToken);
+        if (key.Id != KeyIds.OfDomain(key.Description) || !(await Keys.ListAsync(cancellationToken)).Is(out var list, out _))
+            return opened;
+        foreach (var other in list.PairsOf(key).Where(pair => pair.Place != key.Place))
+        {
+            if (opened.Refusal?.Code == RefusalCode.InputMalformed)
+                opened = await other.Handle.DecryptAsync(ciphertext, default, cancellationToken);
+        }
+
+        return opened;
+    }
+
+    /// <summary>Has <see cref="Requests"/> file or resume a call's request, and waits for it.</summary>
+    internal Task<Outcome<SignResult>> SignAttendedAsync(
+        AgentKey key,
+        ReadOnlyMemory<byte> call,
+        SignInput input,
+        string purpose,
+        CancellationToken cancellationToken
+    ) =>
+        Waits.RepeatAsync(
+            () => Requests.SignAsync(Keys.Current(key), call, _ => Task.FromResult<Outcome<SignInput>>(input), purpose, cancellationToken),
+            outcome =>
+                outcome.Is(out var result, out var refusal)
+                    ? new(result as SignResult.AwaitingApproval, IsPassing: false)
+                    : new(null, refusal.Code.IsRetriable()),
+            cancellationToken
+        );
+
     public async ValueTask DisposeAsync()
     {
         await Keys.DisposeAsync();
+        Waits.Dispose();
         await _stateLock.DisposeAsync();
     }
 

@@ -152,4 +152,19 @@ public sealed class JsonRpcTests(AgentGrid grid)
         Assert.Contains("--chain-node", await agent.RefusesAsync(RefusalCode.InputUnsupported, complete), StringComparison.Ordinal);
         Assert.Equal(0, agent.Node.CountOf("eth_chainId"));
     }
+
+    [Fact]
+    public async Task Filters_and_what_development_tools_ask_are_the_nodes()
+    {
+        var account = await TestAccount.RuledAsync(grid);
+        await using var agent = await RpcAgent.StartAsync(account);
+        var filter = await agent.ResultAsync("eth_newBlockFilter");
+
+        var mined = await agent.PayAsync(account.Payment(1));
+
+        Assert.Contains((string)mined["blockHash"]!, await agent.ResultAsync("eth_getFilterChanges", filter), StringComparison.Ordinal);
+        Assert.Equal("true", await agent.ResultAsync("eth_uninstallFilter", filter));
+        Assert.Equal((await account.Chain.CallAsync("eth_coinbase")).GetString(), await agent.ResultAsync("eth_coinbase"));
+        Assert.Contains("instanceId", await agent.ResultAsync("hardhat_metadata"), StringComparison.Ordinal);
+    }
 }

@@ -22,8 +22,15 @@ internal sealed class RpcAgent : IAsyncDisposable
     private AgentHost? _host;
     private Uri? _url;
 
-    private RpcAgent(TestAccount account, NodeProxy node, IVaultGrid? through) =>
+    private RpcAgent(TestAccount account, NodeProxy node, IVaultGrid? through)
+    {
         (_account, Node, _through, State) = (account, node, through, account.Grid.NewFolder());
+        Filed = new FiledRequests(() => string.Join('\n', Log));
+    }
+
+    public FiledRequests Filed { get; }
+
+    private TimeSpan Patience { get; init; }
 
     public NodeProxy Node { get; }
 
@@ -34,10 +41,11 @@ internal sealed class RpcAgent : IAsyncDisposable
     public static async Task<RpcAgent> StartAsync(
         TestAccount account,
         Func<EthereumOptions, EthereumOptions>? change = null,
-        IVaultGrid? through = null
+        IVaultGrid? through = null,
+        TimeSpan wait = default
     )
     {
-        var agent = new RpcAgent(account, await NodeProxy.StartAsync(account.Chain.Url), through);
+        var agent = new RpcAgent(account, await NodeProxy.StartAsync(account.Chain.Url), through) { Patience = wait };
         await agent.RestartAsync(change);
         return agent;
     }
@@ -57,7 +65,7 @@ internal sealed class RpcAgent : IAsyncDisposable
         await StopAsync();
         var grid = _account.Grid;
         _core = grid.NewCore(
-            settings => settings with { StateDirectory = State, Offers = [new KeyOffer(_account.Key, null)] },
+            settings => settings with { StateDirectory = State, Offers = [new KeyOffer(_account.Key, null)], Wait = Patience },
             _through,
             log: Log.Enqueue
         );
@@ -87,6 +95,19 @@ internal sealed class RpcAgent : IAsyncDisposable
     }
 
     public Task<JsonNode> AskAsync(string method, params JsonNode?[] parameters) => PostAsync(Call(method, parameters).ToJsonString());
+
+    /// <summary>Begins a send, and hangs up once it has filed its request.</summary>
+    public async Task<string> AbandonAsync(JsonObject transaction)
+    {
+        using var hangUp = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
+        var sending = PostAsync(Encoding.UTF8.GetBytes(Call("eth_sendTransaction", transaction).ToJsonString()), hangUp.Token);
+        var request = await Filed.NextAsync();
+        await hangUp.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => sending);
+        return request;
+    }
+
+    public Task<string> PendingCountAsync() => ResultAsync("eth_getTransactionCount", _account.Address.ToString(), "pending");
 
     /// <summary>The result of a call that must succeed.</summary>
     public async Task<string> ResultAsync(string method, params JsonNode?[] parameters)

@@ -38,6 +38,15 @@ internal sealed record TestAccount(AgentGrid Grid, KeyReference Key, EthereumAdd
         return inWallet ? await account.OpenInWalletAsync() : account;
     }
 
+    /// <summary>A shared ECDSA key under rules that let the quorum have anything signed, and nobody else.</summary>
+    public static async Task<TestAccount> SharedAsync(AgentGrid grid, bool inWallet)
+    {
+        var policy = grid.Permitting(NewName(), Algorithms, "m/44/60/0/0/*", "permit any fee 1 ETH") with { Permissions = [] };
+        _ = await grid.ShareAsync(policy, KeyKind.Ecdsa);
+        var account = await FundAsync(grid, new KeyReference.Named(policy.KeyId, new ClusterId(1)), "m/44/60/0/0/0", NewAddress());
+        return inWallet ? await account.OpenInWalletAsync() : account;
+    }
+
     /// <summary>A key that signs anything for the desk.</summary>
     public static async Task<TestAccount> OfCustodyAsync(AgentGrid grid, KeyCustody custody)
     {

@@ -1,4 +1,5 @@
 using System.Net.Http.Json;
+using System.Net.Sockets;
 using System.Text.Json.Nodes;
 using VaultGrid.Model.Certificates;
 
@@ -16,6 +17,8 @@ public sealed class AgentCommandTests(AgentGrid grid)
     [InlineData("--ethereum 0.0.0.0:0 --key any --chain-id 1", "is not on loopback, so it needs TLS")]
     [InlineData("--ethereum 8550", "takes localhost or an IP address, and a port")]
     [InlineData("--offer a=1/one --offer a=1/two", "gives the name 'a' twice")]
+    [InlineData("--wait 2d", "--wait is at most 24h")]
+    [InlineData("--offer 1/one@0", "--offer")]
     [InlineData("--token-file /dev/null", "a token is one word")]
     public async Task Wrong_options_end_it_as_wrong_usage(string arguments, string reason)
     {
@@ -152,5 +155,44 @@ public sealed class AgentCommandTests(AgentGrid grid)
             }
         );
         return JsonNode.Parse(await answer.Content.ReadAsStringAsync())!;
+    }
+
+    [Fact]
+    public async Task Systemd_hears_that_it_is_ready_once_its_socket_listens()
+    {
+        var (manager, socket) = (Path.Combine(grid.NewFolder(), "notify"), Path.Combine(grid.NewFolder(), "agent.sock"));
+        using var systemd = new Socket(AddressFamily.Unix, SocketType.Dgram, ProtocolType.Unspecified);
+        systemd.Bind(new UnixDomainSocketEndPoint(manager));
+        await using var agent = grid.NewAgent(
+            new Dictionary<string, string> { ["NOTIFY_SOCKET"] = manager },
+            "--socket",
+            socket,
+            "--offer",
+            "1/none"
+        );
+
+        var (starting, said) = (agent.RestartAsync(), new byte[64]);
+        var length = await systemd.ReceiveAsync(said, Cancel).AsTask().WaitAsync(TimeSpan.FromMinutes(2), Cancel);
+
+        Assert.True(Path.Exists(socket));
+        Assert.Equal("READY=1"u8, said.AsSpan(0, length));
+        Assert.Contains(
+            "Type=notify",
+            await File.ReadAllLinesAsync(Repository.PathOf("silo-config", "systemd", "vaultgrid-agent@.service"), Cancel)
+        );
+        await starting;
+    }
+
+    [Fact]
+    public async Task Stopping_agent_answers_a_waiting_call_with_its_request()
+    {
+        var key = await grid.CopyAsync(grid.Attended("command-stop", Messages, "m/0"));
+        await using var agent = await grid.StartAgentAsync([.. Serving(key), "--wait", "1h"]);
+        var waiting = FileAsync(agent, Message);
+        var request = await new FiledRequests(() => agent.Log).NextAsync();
+
+        Assert.Equal(0, await agent.StopAsync());
+
+        Assert.Equal(request, await waiting);
     }
 }

@@ -38,6 +38,17 @@ public sealed class FrozenFormatTests(AgentGrid grid)
     }
 
     [Fact]
+    public void Call_to_decrypt_PKCS1_has_frozen_bytes()
+    {
+        var frozen = $"010e{Ones}0000000300000002aabb";
+
+        var parameters = new DomainParameters.DecryptPkcs1(new Hash256(Convert.FromHexString(Ones)), 3, Convert.FromHexString("aabb"));
+
+        Assert.Equal(frozen, Convert.ToHexStringLower(parameters.ToBytes()));
+        Assert.Equal(parameters.ToBytes(), DomainParameters.Parse(Convert.FromHexString(frozen)).Value.ToBytes());
+    }
+
+    [Fact]
     public async Task Key_id_and_name_of_a_filed_request_are_frozen_hashes()
     {
         var reference = await grid.CopyAsync(grid.Attended("frozen", [SigningAlgorithm.EcdsaSecp256k1], "m/0"));

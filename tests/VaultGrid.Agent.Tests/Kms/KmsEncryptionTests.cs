@@ -213,4 +213,16 @@ public sealed class KmsEncryptionTests(AgentGrid grid)
 
     private static DecryptRequest Decrypting(byte[] blob, Dictionary<string, string>? context = null) =>
         new() { CiphertextBlob = new MemoryStream(blob), EncryptionContext = context };
+
+    [Fact]
+    public async Task Random_bytes_need_a_length_and_no_key()
+    {
+        using var kms = await _desk.ClientAsync();
+
+        var (one, other) = (await kms.GenerateRandomAsync(24, Cancel), await kms.GenerateRandomAsync(24, Cancel));
+
+        Assert.Equal(24, one.Plaintext.Length);
+        Assert.NotEqual(one.Plaintext.ToArray(), other.Plaintext.ToArray());
+        Assert.Equal((400, "ValidationException"), (await new KmsCall("GenerateRandom", "{}").SendAsync(await _desk.AgentAsync())).Error);
+    }
 }

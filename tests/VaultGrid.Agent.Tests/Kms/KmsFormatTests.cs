@@ -39,7 +39,7 @@ public sealed class KmsFormatTests(AgentGrid grid)
     {
         var key = Symmetric(new KeyReference.OfDomain(new DomainId(Key)), KeyCustody.Domain);
 
-        Assert.Equal(new Guid("c1df9642-2b1c-827f-801a-4e563c6548f9"), KeyOpener.IdOf(key));
+        Assert.Equal(new Guid("c1df9642-2b1c-827f-801a-4e563c6548f9"), KeyIds.Of(key, KeyPlace.UsualOf(key)[0]));
     }
 
     [Theory]
@@ -54,7 +54,7 @@ public sealed class KmsFormatTests(AgentGrid grid)
             Policy = grid.Attended("any", [SigningAlgorithm.Ed25519], path),
         };
 
-        Assert.Equal(new Guid("00c5a545-f87e-833e-a5d0-3cb29a8bd7bf"), KeyOpener.IdOf(key));
+        Assert.Equal(new Guid("00c5a545-f87e-833e-a5d0-3cb29a8bd7bf"), KeyIds.Of(key, KeyPlace.UsualOf(key)[0]));
     }
 
     [Fact]

@@ -23,6 +23,8 @@ public sealed partial class KmsSigningTests(AgentGrid grid)
     [InlineData("domain ecdsa-p256", "ECC_NIST_P256", Ecdsa)]
     [InlineData("domain ed25519", "ECC_NIST_EDWARDS25519", "ED25519_SHA_512")]
     [InlineData("domain rsa-2048", "RSA_2048", "RSASSA_PSS_SHA_256")]
+    [InlineData("domain rsa-2048", "RSA_2048", "RSASSA_PSS_SHA_384")]
+    [InlineData("domain rsa-2048", "RSA_2048", "RSASSA_PSS_SHA_512")]
     [InlineData("domain rsa-2048", "RSA_2048", "RSASSA_PKCS1_V1_5_SHA_256")]
     [InlineData("domain rsa-2048", "RSA_2048", "RSASSA_PKCS1_V1_5_SHA_384")]
     [InlineData("domain rsa-2048", "RSA_2048", "RSASSA_PKCS1_V1_5_SHA_512")]

@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using Net.Pkcs11Interop.Common;
+using VaultGrid.Pkcs11;
 using static VaultGrid.Agent.Tests.Pkcs11.LoadedModule;
 
 namespace VaultGrid.Agent.Tests.Pkcs11;
@@ -22,12 +23,36 @@ public sealed class KeyLifeTests(AgentGrid grid)
         var key = Pair(session, attended.Name).Private;
 
         AssertFails(CKR.CKR_FUNCTION_REJECTED, () => session.Sign(Mechanism(CKM.CKM_ECDSA), key, Digest));
-        var logged = await site.Agent.WaitForLogAsync($"for {attended.Name}: repeat the call");
+        var logged = await site.Agent.WaitForLogAsync($"for {attended.Name}: it awaits approval");
         await grid.ApproveAsync(logged.Split("filed request ")[1].Split(' ')[0]);
         var signature = session.Sign(Mechanism(CKM.CKM_ECDSA), key, Digest);
 
         Assert.True(PublicKey.Parse(attended.PublicKey!.Bytes.Span).Value.Verify(Digest, EcdsaSignature.FromCompact(signature).Value));
         AssertFails(CKR.CKR_FUNCTION_REJECTED, () => session.Sign(Mechanism(CKM.CKM_ECDSA), key, new byte[32]));
+    }
+
+    [Fact]
+    public async Task A_call_waits_for_its_approval_or_its_rejection()
+    {
+        var reference = await grid.CopyAsync(grid.Attended("p11-waits", [SigningAlgorithm.EcdsaSecp256k1], "m"));
+        var socket = Path.Combine(grid.NewFolder(), "agent.sock");
+        await using var agent = await grid.StartAgentAsync("--socket", socket, "--offer", reference.ToString(), "--wait", "90s");
+        using var module = new LoadedModule(socket);
+        using var session = module.Open("vaultgrid-secp256k1");
+        var (key, filed) = (Pair(session, "p11-waits").Private, new FiledRequests(() => agent.Log));
+        Assert.Equal(2UL, session.GetAttributeValue(key, [(ulong)AttributeType.WaitMinutes])[0].GetValueAsUlong());
+
+        var signing = Task.Run(() => session.Sign(Mechanism(CKM.CKM_ECDSA), key, Digest), Cancel);
+        await grid.ApproveAsync(await filed.NextAsync());
+        Assert.Equal(64, (await signing).Length);
+
+        var failing = Task.Run(
+            () => AssertFails(CKR.CKR_FUNCTION_REJECTED, () => session.Sign(Mechanism(CKM.CKM_ECDSA), key, new byte[32])),
+            Cancel
+        );
+        await grid.RejectAsync(await filed.NextAsync(), "not this release");
+        await failing;
+        _ = await agent.WaitForLogAsync("not this release");
     }
 
     [Fact]

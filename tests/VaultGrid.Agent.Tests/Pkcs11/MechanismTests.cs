@@ -84,6 +84,13 @@ public sealed class MechanismTests(AgentGrid grid) : IAsyncLifetime
     }
 
     [Fact]
+    public void An_object_has_a_size()
+    {
+        using var session = _module.Open();
+        Assert.InRange(session.GetObjectSize(Pair(session, _site.Rsa.Name).Public), 256UL, 4096UL);
+    }
+
+    [Fact]
     public void A_document_beyond_the_sockets_limit_is_signed_in_parts()
     {
         var document = RandomNumberGenerator.GetBytes(300_000);
@@ -99,14 +106,17 @@ public sealed class MechanismTests(AgentGrid grid) : IAsyncLifetime
         Assert.True(ecdsa.VerifyData(document, signature, HashAlgorithmName.SHA256));
     }
 
-    [Fact]
-    public void Digests_equal_OpenSSLs_at_every_length_of_three_blocks()
+    [Theory]
+    [InlineData(CKM.CKM_SHA256, "SHA256")]
+    [InlineData(CKM.CKM_SHA384, "SHA384")]
+    [InlineData(CKM.CKM_SHA512, "SHA512")]
+    public void Digests_equal_OpenSSLs_at_every_length_of_three_blocks(CKM type, string name)
     {
         using var session = _module.Open();
-        for (var length = 0; length <= 192; length++)
+        for (var length = 0; length <= 384; length++)
         {
             var data = RandomNumberGenerator.GetBytes(length);
-            Assert.Equal(SHA256.HashData(data), session.Digest(Mechanism(CKM.CKM_SHA256), new MemoryStream(data), 7));
+            Assert.Equal(CryptographicOperations.HashData(new(name), data), session.Digest(Mechanism(type), new MemoryStream(data), 7));
         }
     }
 
@@ -129,7 +139,7 @@ public sealed class MechanismTests(AgentGrid grid) : IAsyncLifetime
         var key = Pair(session, _site.Rsa.Name);
         var oldPadding = rsa.Encrypt(Message, RSAEncryptionPadding.Pkcs1);
 
-        AssertFails(CKR.CKR_MECHANISM_INVALID, () => session.Decrypt(Mechanism(CKM.CKM_RSA_PKCS), key.Private, oldPadding));
+        AssertFails(CKR.CKR_MECHANISM_INVALID, () => session.Decrypt(Mechanism(CKM.CKM_RSA_X_509), key.Private, oldPadding));
         AssertFails(CKR.CKR_ENCRYPTED_DATA_INVALID, () => session.Decrypt(Oaep(), key.Private, oldPadding));
         AssertFails(CKR.CKR_ENCRYPTED_DATA_LEN_RANGE, () => session.Decrypt(Oaep(), key.Private, Message));
         AssertFails(CKR.CKR_DATA_LEN_RANGE, () => session.Encrypt(Oaep(), key.Public, new byte[191]));
@@ -140,10 +150,11 @@ public sealed class MechanismTests(AgentGrid grid) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Sixty_four_threads_each_get_the_signature_of_their_own_digest()
+    public async Task More_threads_than_the_relay_takes_calls_each_get_the_signature_of_their_own_digest()
     {
+        using var start = new Barrier(500);
         var signed = Enumerable
-            .Range(0, 64)
+            .Range(0, 500)
             .Select(number => Task.Factory.StartNew(() => SignOwn(number), TaskCreationOptions.LongRunning));
 
         using var ecdsa = ECDsa.Create();
@@ -153,8 +164,10 @@ public sealed class MechanismTests(AgentGrid grid) : IAsyncLifetime
         (byte[] Digest, byte[] Signature) SignOwn(int number)
         {
             using var session = _module.Open();
-            var digest = SHA256.HashData([(byte)number]);
-            return (digest, session.Sign(Mechanism(CKM.CKM_ECDSA), Pair(session, _site.P256.Name).Private, digest));
+            var digest = SHA256.HashData(BitConverter.GetBytes(number));
+            var key = Pair(session, _site.P256.Name).Private;
+            start.SignalAndWait(Cancel);
+            return (digest, session.Sign(Mechanism(CKM.CKM_ECDSA), key, digest));
         }
     }
 

@@ -23,7 +23,7 @@ public sealed class ModuleCacheTests(AgentGrid grid)
     {
         var key = (await TokenSite.OfAsync(grid)).P256;
         var contents = new TokenContents([
-            .. Enumerable.Range(0, 1000).Select(n => key with { Name = $"key-{n}", Id = new Guid(n, 0, 0, new byte[8]) }),
+            .. Enumerable.Range(0, 1000).Select(n => key with { Label = $"key-{n}", Id = new Guid(n, 0, 0, new byte[8]) }),
         ]);
         using var agent = new ScriptedAgent(grid, request => ScriptedAgent.Ok(request.DataLength == 0 ? contents.List.Span : []));
         using var module = new LoadedModule(agent.Path);

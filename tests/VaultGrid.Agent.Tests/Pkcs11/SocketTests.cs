@@ -53,7 +53,7 @@ public sealed class SocketTests(AgentGrid grid)
             (Frame(RequestKind.Sign, certificate.ObjectId, MechanismType.RsaPkcsPss, 32), ReturnValue.KeyHandleInvalid),
             (Frame(RequestKind.Sign, rsa.Private.ObjectId, MechanismType.Ecdsa, 32), ReturnValue.MechanismInvalid),
             (Frame(RequestKind.Sign, rsa.Private.ObjectId, MechanismType.RsaPkcsOaep, 32), ReturnValue.MechanismInvalid),
-            (Frame(RequestKind.Decrypt, rsa.Private.ObjectId, MechanismType.RsaPkcs, 256), ReturnValue.MechanismInvalid),
+            (Frame(RequestKind.Decrypt, rsa.Private.ObjectId, MechanismType.RsaPkcsPss, 256), ReturnValue.MechanismInvalid),
             (Frame(RequestKind.Sign, rsa.Private.ObjectId, MechanismType.Sha256RsaPkcs, 31), ReturnValue.DataLenRange),
             (Frame(RequestKind.Verify, rsa.Public.ObjectId, MechanismType.RsaPkcsPss, 32), ReturnValue.SignatureInvalid),
         ];

@@ -61,6 +61,32 @@ public sealed partial class AgentGrid
             _ = await Local.Client.ApproveAsync(id, approval, Cancel).Must();
     }
 
+    /// <summary>Has administrators reject a filed request until it is closed.</summary>
+    public async Task RejectAsync(string requestId, string reason)
+    {
+        var filed = await Client.GetRequestAsync(RequestId.Parse(requestId), Cancel).Must();
+        for (var admin = 0; filed.State == "open"; admin++)
+        {
+            var no = Local.Ceremony.Admins[admin].Reject(RequestDocument.Parse(filed.Request!.Value.Span).Value, reason);
+            filed = await Local
+                .Client.RejectAsync(filed.RequestId, new RequestRejection(no.Certificate, no.Signature, reason), Cancel)
+                .Must();
+        }
+    }
+
+    /// <summary>What approvers read as the purpose of a filed request.</summary>
+    public async Task<string> PurposeAsync(string requestId)
+    {
+        var filed = await Client.GetRequestAsync(RequestId.Parse(requestId), Cancel).Must();
+        return RequestDocument.Parse(filed.Request!.Value.Span).Value.Request.Purpose;
+    }
+
+    /// <summary>Draws a new master key, and drops those below a version.</summary>
+    public async Task RotateAsync(KeyReference domain, uint oldest = 0) =>
+        await Domains
+            .RotateAsync(await Domains.GetAsync(((KeyReference.OfDomain)domain).Id, Cancel).Must(), newMaster: true, oldest, Cancel)
+            .Must();
+
     public async Task DeleteAsync(KeyReference reference)
     {
         if (reference is KeyReference.OfDomain { Id: var id })

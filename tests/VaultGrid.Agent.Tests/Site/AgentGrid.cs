@@ -107,7 +107,10 @@ public sealed partial class AgentGrid : IAsyncLifetime
     /// <summary>
     /// An agent that isn't started. It gets the grid, pins, token, certificates and state, unless the arguments name others.
     /// </summary>
-    public AgentProcess NewAgent(params string[] arguments)
+    public AgentProcess NewAgent(params string[] arguments) => NewAgent([], arguments);
+
+    /// <summary>The same with further variables.</summary>
+    public AgentProcess NewAgent(Dictionary<string, string> variables, params string[] arguments)
     {
         var folder = NewFolder();
         string[][] defaults =
@@ -117,7 +120,7 @@ public sealed partial class AgentGrid : IAsyncLifetime
             ["--state", folder],
             ["--refresh", "2s"],
         ];
-        var environment = new Dictionary<string, string>
+        var environment = new Dictionary<string, string>(variables)
         {
             ["VAULTGRID_CONTEXT"] = Path.Combine(folder, "context.json"),
             ["VAULTGRID_GRID"] = Local.Address.ToString(),

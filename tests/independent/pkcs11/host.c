@@ -93,7 +93,7 @@ static void check_slots(void) {
     TRUE_THAT(token.info.flags == (CKF_RNG | CKF_USER_PIN_INITIALIZED | CKF_TOKEN_INITIALIZED));
     TRUE_THAT(token.info.firmwareVersion.major == 1 && token.info.utcTime[15] == ' ' && token.guard == 7);
     OK(p11->C_GetMechanismInfo(slots[0], CKM_RSA_PKCS, &mechanism));
-    TRUE_THAT(mechanism.flags == (CKF_HW | CKF_SIGN | CKF_VERIFY));
+    TRUE_THAT(mechanism.flags == (CKF_HW | CKF_SIGN | CKF_VERIFY | CKF_ENCRYPT | CKF_DECRYPT));
     OK(p11->C_GetMechanismInfo(slots[0], CKM_ECDSA, &mechanism));
     TRUE_THAT(mechanism.flags == (CKF_HW | CKF_SIGN | CKF_VERIFY | CKF_EC_F_P | CKF_EC_NAMEDCURVE | CKF_EC_UNCOMPRESS));
     EXPECT(CKR_MECHANISM_INVALID, p11->C_GetMechanismInfo(slots[0], CKM_EDDSA, &mechanism));

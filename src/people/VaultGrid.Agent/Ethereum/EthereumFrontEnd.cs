@@ -14,20 +14,21 @@ public static class EthereumFrontEnd
         ArgumentNullException.ThrowIfNull(options);
 
         var directory = Path.Combine(core.StateDirectory, "ethereum");
-        var accounts = new EthereumAccounts(core.Keys, options.Accounts);
+        var accounts = new EthereumAccounts(core, options.Accounts);
         var chain = new ChainPin(options, directory, core.Time, core.Log);
-        var senders = new AccountSenders(core, directory);
+        var recent = new RecentPayments(directory, core.Time, core.Log);
+        var senders = new AccountSenders(core, recent, directory);
         var methods = new EthereumMethods(
             accounts,
             chain,
             new MessageSigner(core, accounts),
-            new TransactionSigner(core, senders),
+            new TransactionSigner(core, senders, recent),
             senders
         );
 
-        host.ServeHttp(
-            new HttpFrontEnd("ethereum", options.Address, new JsonRpcEndpoint(methods.AnswerAsync).AnswerAsync) { BodyLimit = BodyLimit }
-        );
+        var wait = core.Waits.Patience;
+        var endpoint = new JsonRpcEndpoint(methods.AnswerAsync, core.Time) { KeepsAlive = wait > TimeSpan.Zero };
+        host.ServeHttp(new HttpFrontEnd("ethereum", options.Address, endpoint.AnswerAsync) { BodyLimit = BodyLimit, Wait = wait });
         host.Own(new SendFollower(core, accounts, chain, senders));
         host.Own(chain);
     }

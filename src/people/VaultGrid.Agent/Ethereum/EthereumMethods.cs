@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Agent.Ethereum;
 
@@ -28,6 +29,7 @@ internal sealed class EthereumMethods(
             "eth_signTransaction" => WithTransactionAsync(call, signer.SignAsync),
             "eth_sendTransaction" => WithTransactionAsync(call, senders.SendAsync),
             "eth_sendRawTransaction" => WithChainAsync(call, chain => NodeMethods.SendRawAsync(chain, call)),
+            "eth_getTransactionCount" => WithChainAsync(call, chain => CountAsync(chain, call)),
             var method when NodeMethods.IsReading(method) => WithChainAsync(call, chain => NodeMethods.ForwardAsync(chain, call)),
 
             var method => Task.FromResult<RpcResult<JsonNode?>>(RpcError.NoMethod(method)),
@@ -42,6 +44,21 @@ internal sealed class EthereumMethods(
         if (all.Select(account => account.Refusal).FirstOrDefault(refusal => refusal is not null) is { } unopened)
             return unopened;
         return RpcResult.Json(new JsonArray([.. all.Select(account => JsonValue.Create(account.Value.Address.ToString()))]));
+    }
+
+    // Clients take the pending count for their next nonce, and the node doesn't know the sends that wait.
+    private async Task<RpcResult<JsonNode?>> CountAsync(AgentChain chain, RpcCall call)
+    {
+        var isPending = call[1].ValueKind == JsonValueKind.String && call[1].ValueEquals("pending");
+        if (
+            !isPending
+            || !WrittenAddress.ReadEthereum(call[0].ToString()).Is(out var address, out _)
+            || (await accounts.FindAsync(address, call.Aborted)).Refusal is not null
+        )
+            return await NodeMethods.ForwardAsync(chain, call);
+        if (!senders.Of(chain, address).Is(out var sender, out var refusal))
+            return refusal;
+        return (await sender.CountPendingAsync()).Is(out var count, out refusal) ? RpcResult.Text(HexQuantity.Of(count)) : refusal;
     }
 
     private async Task<RpcResult<JsonNode?>> WithChainAsync(RpcCall call, Func<AgentChain, Task<RpcResult<JsonNode?>>> answer) =>

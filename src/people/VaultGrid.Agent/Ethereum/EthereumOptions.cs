@@ -24,5 +24,5 @@ public sealed record EthereumOptions(IPEndPoint Address, IReadOnlyList<OfferedAc
 
 /// <summary>An account by its key.</summary>
 /// <param name="Key">The key's name or reference.</param>
-/// <param name="Path">Its path; null for the one that the wallet would take.</param>
-public sealed record OfferedAccount(string Key, DerivationPath? Path = null);
+/// <param name="Place">Its path or master key; null for the one that it had when the agent first saw the key.</param>
+public sealed record OfferedAccount(string Key, KeyPlace? Place = null);

@@ -12,6 +12,9 @@ public sealed record HttpFrontEnd(string Name, IPEndPoint Address, Func<HttpCont
     /// <summary>The longest body, in bytes.</summary>
     public int BodyLimit { get; init; } = 1024 * 1024;
 
+    /// <summary>How long a call may wait for people, beyond the usual time for an answer.</summary>
+    public TimeSpan Wait { get; init; }
+
     /// <summary>True if it authenticates every request itself, so that the agent's token isn't asked for.</summary>
     public bool ChecksCredentials { get; init; }
 }

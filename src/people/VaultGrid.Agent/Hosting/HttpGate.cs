@@ -17,7 +17,7 @@ internal sealed class HttpGate(HttpFrontEnd frontEnd, AccessToken? token, TimePr
             return;
         }
 
-        using var timeout = new CancellationTokenSource(Timeout, time);
+        using var timeout = new CancellationTokenSource(Timeout + frontEnd.Wait, time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(http.RequestAborted, timeout.Token);
         http.RequestAborted = either.Token;
         try
@@ -35,7 +35,11 @@ internal sealed class HttpGate(HttpFrontEnd frontEnd, AccessToken? token, TimePr
         }
         catch (Exception) when (either.IsCancellationRequested)
         {
-            await RefuseAsync(http.Response, StatusCodes.Status504GatewayTimeout, $"no answer within {Timeout.TotalSeconds} seconds");
+            await RefuseAsync(
+                http.Response,
+                StatusCodes.Status504GatewayTimeout,
+                $"no answer within {(Timeout + frontEnd.Wait).TotalSeconds} seconds"
+            );
         }
         catch (Exception fault)
         {

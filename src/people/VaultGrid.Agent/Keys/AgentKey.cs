@@ -1,22 +1,31 @@
 namespace VaultGrid.Agent;
 
-/// <summary>A key that the agent has opened, verified and offers.</summary>
+/// <summary>A key pair, or a symmetric key, that the agent has opened, verified and offers.</summary>
 public sealed record AgentKey
 {
-    /// <summary>Its label, which no other offered key has.</summary>
-    public required string Name { get; init; }
+    /// <summary>The label of its key.</summary>
+    public required string Label { get; init; }
 
-    /// <summary>A hash of its birth or its Domain's id, and its path. It outlives restarts, and nobody can choose it.</summary>
+    /// <summary>Its own name, which no other offered pair has: the label, or <c>LABEL@PLACE</c> if that means another pair.</summary>
+    public string Name => Place == Meant ? Label : $"{Label}@{Place}";
+
+    /// <summary>One of <see cref="KeyIds"/>.</summary>
     public required Guid Id { get; init; }
 
     public required IKey Handle { get; init; }
 
     public KeyDescription Description => Handle.Description;
 
-    /// <summary>
-    /// Where front ends without paths sign: <c>m</c> if the policy allows it, else its first path with 0 for each <c>*</c>.
-    /// </summary>
-    public required DerivationPath Path { get; init; }
+    public required KeyPlace Place { get; init; }
+
+    /// <summary>The pair that the label means. The key may no longer have it.</summary>
+    public required KeyPlace Meant { get; init; }
+
+    /// <summary>True if an offer names this pair, and no other of its key.</summary>
+    public bool IsChosen { get; init; }
+
+    /// <summary>Where front ends without paths sign.</summary>
+    public DerivationPath Path => Place.Path;
 
     /// <summary>The public key at <see cref="Path"/>; null for a symmetric key.</summary>
     public PublicKeyInfo? PublicKey { get; init; }

@@ -11,12 +11,12 @@ namespace VaultGrid.Agent;
 public sealed class AttendedRequests
 {
     private readonly ConcurrentDictionary<Hash256, Task> _turns = new();
-    private readonly IVaultGrid _grid;
+    private readonly IVaultGrid? _grid;
     private readonly RequestStore _store;
     private readonly string _client;
     private readonly Action<string> _log;
 
-    internal AttendedRequests(IVaultGrid grid, RequestStore store, string client, Action<string> log) =>
+    internal AttendedRequests(IVaultGrid? grid, RequestStore store, string client, Action<string> log) =>
         (_grid, _store, _client, _log) = (grid, store, client, log);
 
     /// <summary>True if approvers might permit what was refused to an own call.</summary>
@@ -70,7 +70,7 @@ public sealed class AttendedRequests
     )
     {
         var resumed = await key.Handle.ResumeAsync(request, cancellationToken);
-        if (resumed.Refusal?.Code != RefusalCode.RequestUnknown)
+        if (resumed.Refusal?.Code != RefusalCode.RequestUnknown || _grid is null)
             return resumed;
 
         var parsed = FiledRequest.RequestIn(request);
@@ -141,7 +141,7 @@ public sealed class AttendedRequests
             // It goes on if the caller hangs up, so that the log names the request.
             var outcome = await key.Handle.SignAsync(input, terms, CancellationToken.None);
             if (outcome.Is(out var result, out _) && result is SignResult.AwaitingApproval pending)
-                _log($"filed request {pending.Id} for {key.Name}: repeat the call once it is approved");
+                _log($"filed request {pending.Id} for {key.Name}: it awaits approval");
             return outcome;
         }
         finally
@@ -150,7 +150,7 @@ public sealed class AttendedRequests
         }
     }
 
-    private static string Shorten(string purpose) =>
+    internal static string Shorten(string purpose) =>
         PlainText.Tidy(purpose.Length > Request.PurposeLimit ? purpose[..Request.PurposeLimit] : purpose);
 
     private Hash256 HashOf(AgentKey key, ReadOnlySpan<byte> call) =>

@@ -6,14 +6,16 @@ namespace VaultGrid.Agent;
 /// <param name="Listed">The grid's word for it.</param>
 /// <param name="Opened">The key as it last opened; null if it never did.</param>
 /// <param name="Failure">Why the last try to open it failed; null if it didn't.</param>
-internal sealed record CachedKey(KeyDescription Listed, AgentKey? Opened, Refusal? Failure);
+internal sealed record CachedKey(KeyDescription Listed, OpenedKey? Opened, Refusal? Failure);
 
 /// <summary>Keeps handles for the keys that the grid lists, and opens only those that are new or changed. One caller at a time.</summary>
-internal sealed class KeyCache(KeyDirectory directory, KeyNames names, TimeProvider time)
+internal sealed class KeyCache(KeyDirectory directory, KeyNames names, KeyMemory memory, TimeProvider time)
 {
     private const int OpenedAtOnce = 8;
 
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(1);
+
+    private readonly KeyOpener _opener = new(directory, names, memory);
 
     // Outlives a key's absence from the list: else the grid could hide it once, and then show an older version.
     private readonly ConcurrentDictionary<(KeyReference, Hash256? Birth), ulong> _newest = new();
@@ -27,6 +29,11 @@ internal sealed class KeyCache(KeyDirectory directory, KeyNames names, TimeProvi
         var updated = new CachedKey[listed.Count];
         var options = new ParallelOptions { MaxDegreeOfParallelism = OpenedAtOnce, CancellationToken = stopping };
         await Parallel.ForAsync(0, listed.Count, options, async (at, cancel) => updated[at] = await UpdateAsync(listed[at], cancel));
+
+        if (!updated.Any(key => key.Failure?.Code.IsRetriable() == true))
+            memory.EndInheritance();
+        if (Remember() is { } unsaved)
+            return unsaved;
 
         // The home site's own keys are not gone because other sites alone have answered.
         if (directory.Sites.Standings is [var home, ..] && home.AvoidedUntil > time.GetUtcNow())
@@ -42,6 +49,20 @@ internal sealed class KeyCache(KeyDirectory directory, KeyNames names, TimeProvi
 
     private static bool IsUnchanged(KeyDescription before, KeyDescription now) =>
         before.Birth == now.Birth && VersionOf(before) == VersionOf(now) && before.Clusters.SequenceEqual(now.Clusters);
+
+    // A pair is offered only once a restart would offer the same.
+    private Refusal? Remember()
+    {
+        try
+        {
+            memory.Save();
+            return null;
+        }
+        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+        {
+            return new Refusal(RefusalCode.GridUnavailable, $"the agent can't keep its state: {fault.Message}");
+        }
+    }
 
     private async Task<CachedKey> UpdateAsync(KeyDescription listed, CancellationToken stopping)
     {
@@ -59,12 +80,7 @@ internal sealed class KeyCache(KeyDirectory directory, KeyNames names, TimeProvi
 
         // A handle that was verified serves until a newer one is: enclaves go by the newest policy anyway.
         var held = before?.Opened?.Description.Birth == listed.Birth ? before?.Opened : null;
-        if (
-            !(await AskAsync(cancel => KeyOpener.OpenAsync(directory, listed.Reference, cancel), stopping)).Is(
-                out var opened,
-                out var refusal
-            )
-        )
+        if (!(await AskAsync(cancel => _opener.OpenAsync(listed.Reference, cancel), stopping)).Is(out var opened, out var refusal))
             return new CachedKey(listed, refusal.Code == RefusalCode.KeyUnknown ? null : held, refusal);
         var version = VersionOf(opened.Description);
         return version < _newest.AddOrUpdate((listed.Reference, opened.Description.Birth), version, (_, seen) => Math.Max(seen, version))

@@ -22,10 +22,10 @@ public sealed class KeyCatalogue : IAsyncDisposable
     private volatile IReadOnlyList<CachedKey>? _cached;
     private RefusalCode? _outage;
 
-    internal KeyCatalogue(KeyDirectory directory, AgentSettings settings, TimeProvider time, Action<string> log)
+    internal KeyCatalogue(KeyDirectory directory, KeyMemory memory, AgentSettings settings, TimeProvider time, Action<string> log)
     {
         _names = new KeyNames(settings.Offers, directory.Verifier) { Sites = directory.Sites };
-        _cache = new KeyCache(directory, _names, time);
+        _cache = new KeyCache(directory, _names, memory, time);
         _builder = new KeyListBuilder(_names, new CertificateFolder(settings.CertificatesDirectory), log);
         _log = log;
         _running = Task.Run(() => RunAsync(settings.RefreshEvery, time, _stopping.Token));
@@ -43,33 +43,65 @@ public sealed class KeyCatalogue : IAsyncDisposable
         return next.Result.Task.WaitAsync(cancellationToken);
     }
 
-    /// <summary>Finds a key by its label or by a <see cref="KeyReference"/>. A miss lists again first.</summary>
-    /// <returns>The key; <c>key.unknown</c>, or the reason why the key or the grid can't be read.</returns>
-    public Task<Outcome<AgentKey>> FindAsync(string nameOrReference, CancellationToken cancellationToken)
+    /// <summary>A pair as the last list has it; as it was if that doesn't have it.</summary>
+    public AgentKey Current(AgentKey key) => _list?.WithId(key.Id) ?? key;
+
+    /// <summary>Finds a pair by its name, or by a <see cref="KeyReference"/> with or without a place. A miss lists again first.</summary>
+    /// <returns>The pair; <c>key.unknown</c>, or the reason why the key or the grid can't be read.</returns>
+    public async Task<Outcome<AgentKey>> FindAsync(string name, CancellationToken cancellationToken)
     {
-        var reference = KeyReference.Parse(nameOrReference).Is(out var parsed, out _) ? parsed : null;
+        if (_list?.Named(name) is { } known)
+            return known;
+        if (!KeyPlace.Split(name).Is(out var asked, out var refusal))
+            return refusal;
+        if (!(await FindAnyAsync(asked.Key, asked.Place, cancellationToken)).Is(out var key, out refusal))
+            return refusal;
+        var wanted = asked.Place ?? key.Meant;
+        return key.Place == wanted ? key : KeyList.Gone(name, wanted, key.Description);
+    }
+
+    /// <summary>The same by an id, which may be that of a path that only another agent lists.</summary>
+    public async Task<Outcome<AgentKey>> FindAsync(Guid id, CancellationToken cancellationToken)
+    {
+        bool Has(AgentKey key) =>
+            KeyIds.PlaceWith(id, key.Description) is { } place && (place == key.Place || (place.Master == 0 && !key.IsChosen));
+        var found = await FindAsync(
+            id.ToString(),
+            list => (list.WithId(id) ?? list.All.FirstOrDefault(Has)) is { } key ? [key] : [],
+            listed => KeyIds.PlaceWith(id, listed) is not null,
+            cancellationToken
+        );
+        return found.Is(out var near, out _) && near.Id != id
+            ? await KeyOpener.AtAsync(near, KeyIds.PlaceWith(id, near.Description)!, cancellationToken)
+            : found;
+    }
+
+    /// <summary>Finds a key by its label or reference, for callers that choose the path.</summary>
+    /// <returns>Its pair at the place, or without one the pair that it means; any other where it has no such pair.</returns>
+    internal Task<Outcome<AgentKey>> FindAnyAsync(string labelOrReference, KeyPlace? place, CancellationToken cancellationToken)
+    {
+        var reference = KeyReference.Parse(labelOrReference).Is(out var parsed, out _) ? parsed : null;
         bool IsMeant(KeyDescription key) => reference is not null && _names.Means(reference, key);
         bool Fits(KeyDescription listed) =>
-            _names.IsOfferedAs(nameOrReference, listed) || (reference is not null && _names.Fits(reference, listed));
+            _names.IsOfferedAs(labelOrReference, listed) || (reference is not null && _names.Fits(reference, listed));
         List<AgentKey> Search(KeyList list)
         {
-            if (list.Named(nameOrReference) is { } key)
-                return [key];
-            var namesakes = list.All.Where(each => each.Description.Name == nameOrReference).ToList();
-            return namesakes.Count > 1 ? namesakes : [.. list.All.Where(each => IsMeant(each.Description))];
+            List<AgentKey> Where(Func<AgentKey, bool> fits) =>
+                [
+                    .. list
+                        .All.Where(fits)
+                        .OrderBy(key => key.Place != (place ?? key.Meant))
+                        .DistinctBy(key => KeyIds.IdentityOf(key.Description)),
+                ];
+            if (Where(key => key.Label == labelOrReference) is [_] labelled)
+                return labelled;
+            return Where(key => key.Description.Name == labelOrReference) is [_, _, ..] namesakes
+                ? namesakes
+                : Where(key => IsMeant(key.Description));
         }
 
         return FindAsync(reference?.ToString() ?? "of that name", Search, Fits, cancellationToken);
     }
-
-    /// <summary>The same by <see cref="AgentKey.Id"/>.</summary>
-    public Task<Outcome<AgentKey>> FindAsync(Guid id, CancellationToken cancellationToken) =>
-        FindAsync(
-            id.ToString(),
-            list => list.WithId(id) is { } key ? [key] : [],
-            listed => KeyOpener.IdOf(listed) == id,
-            cancellationToken
-        );
 
     public async ValueTask DisposeAsync()
     {

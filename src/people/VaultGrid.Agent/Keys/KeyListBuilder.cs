@@ -13,24 +13,20 @@ internal sealed class KeyListBuilder(KeyNames names, CertificateFolder certifica
         var labels = names.Label([.. cached.Select(key => key.Opened?.Description ?? key.Listed)], warning => warnings.Add(warning));
         foreach (var failed in cached.Where(key => key.Failure is not null))
             warnings.Add($"can't open {failed.Listed.Reference}: {failed.Failure}");
+        var opened = cached.Select(key => key.Opened).OfType<OpenedKey>().ToDictionary(key => key.Description.Reference);
+        var pairs = labels
+            .SelectMany(label => PairsOf(label, opened.GetValueOrDefault(label.Key), warning => warnings.Add(warning)))
+            .ToList();
         foreach (var warning in warnings.Except(_warned))
             log($"warning: {warning}");
         _warned = warnings;
 
-        var keys = cached
-            .Select(key => key.Opened)
-            .OfType<AgentKey>()
-            .Where(key => labels.ContainsKey(key.Description.Reference))
-            .Select(key =>
-                key with
-                {
-                    Name = labels[key.Description.Reference],
-                    Certificates = certificates.Of(key.SubjectPublicKeyInfo),
-                    OwnCalls = key.Handle.OwnCalls,
-                }
-            )
+        var keys = pairs
+            .Select(key => key with { Certificates = certificates.Of(key.SubjectPublicKeyInfo), OwnCalls = key.Handle.OwnCalls })
             .Where(IsUsable)
+            .OrderBy(key => key.Place != key.Meant)
             .DistinctBy(key => key.Id)
+            .DistinctBy(key => key.Name)
             .OrderBy(key => key.Name, StringComparer.Ordinal)
             .ToList();
         if (!keys.SequenceEqual(_list.All))
@@ -53,6 +49,18 @@ internal sealed class KeyListBuilder(KeyNames names, CertificateFolder certifica
             if (key.Certificates is [var leaf, ..] && !(old?.Certificates is [var oldLeaf, ..] && oldLeaf.Span.SequenceEqual(leaf.Span)))
                 log($"certificate for {key.Name}");
         }
+    }
+
+    private static List<AgentKey> PairsOf(KeyLabel label, OpenedKey? key, Action<string> warn)
+    {
+        if (key is null)
+            return [];
+        var pairs = key.Pairs.Select(pair => pair with { Label = label.Text }).ToList();
+        if (label.Chosen is { } chosen)
+            pairs = [.. pairs.Where(pair => pair.Place == chosen).Select(pair => pair with { Meant = chosen, IsChosen = true })];
+        if (!pairs.Exists(pair => pair.Place == pair.Meant))
+            warn(KeyList.Gone(label.Text, label.Chosen ?? pairs[0].Meant, key.Description).Detail);
+        return pairs;
     }
 
     // Approvers can only let a client sign, and Domains have none.

@@ -1,5 +1,8 @@
 namespace VaultGrid.Agent;
 
+/// <summary>The label of a key, or of one chosen pair.</summary>
+internal sealed record KeyLabel(KeyReference Key, string Text, KeyPlace? Chosen);
+
 /// <summary>Decides which keys a reference means, and which label a key gets.</summary>
 internal sealed class KeyNames(IReadOnlyList<KeyOffer> offers, GridVerifier? verifier)
 {
@@ -17,11 +20,15 @@ internal sealed class KeyNames(IReadOnlyList<KeyOffer> offers, GridVerifier? ver
                 && key.Name == named.Name.ToString()
                 && (named.Cluster is not { } cluster || key.Clusters.Contains(cluster))
                 && verifier?.CheckName(named, birth, null).Refusal is null
-            : key.Reference == reference;
+            : KeyIds.WholeOf(key.Reference) == reference;
 
     /// <summary>True if an offer would give the key this label.</summary>
     public bool IsOfferedAs(string label, KeyDescription key) =>
         offers.Any(offer => offer.Name?.ToString() == label && Fits(offer.Reference, key));
+
+    /// <summary>The pairs of a key that offers name.</summary>
+    public IEnumerable<KeyPlace> ChosenOf(KeyDescription key) =>
+        offers.Where(offer => Fits(offer.Reference, key)).Select(offer => offer.Place).OfType<KeyPlace>();
 
     public bool IsWanted(KeyDescription key) => offers.Count == 0 || offers.Any(offer => Fits(offer.Reference, key));
 
@@ -51,31 +58,34 @@ internal sealed class KeyNames(IReadOnlyList<KeyOffer> offers, GridVerifier? ver
     /// <summary>The labels of the keys to offer. A name that could mean two keys goes to neither.</summary>
     /// <param name="keys">The wanted keys, each once.</param>
     /// <param name="warn">Is told of offers that can't be kept.</param>
-    public Dictionary<KeyReference, string> Label(IReadOnlyList<KeyDescription> keys, Action<string> warn)
+    public List<KeyLabel> Label(IReadOnlyList<KeyDescription> keys, Action<string> warn)
     {
-        var labels = new Dictionary<KeyReference, string>();
-        var unnamed = offers.Count == 0 ? [.. keys] : new List<KeyDescription>();
+        var labels = new List<KeyLabel>();
+        List<(KeyDescription Key, KeyPlace? Place)> unnamed = offers.Count == 0 ? [.. keys.Select(key => (key, (KeyPlace?)null))] : [];
         foreach (var offer in offers)
         {
             var meant = keys.Where(key => Means(offer.Reference, key)).ToList();
             if (meant is not [var only])
                 warn($"--offer {offer.Reference} means {meant.Count} keys that this client can see and its pins allow, and must mean one");
             else if (offer.Name is { } name)
-                labels[only.Reference] = name.ToString();
+                labels.Add(new(only.Reference, name.ToString(), offer.Place));
             else
-                unnamed.Add(only);
+                unnamed.Add((only, offer.Place));
         }
 
-        var chosen = labels.Values.ToHashSet(StringComparer.Ordinal);
-        var byName = unnamed.DistinctBy(key => key.Reference).ToLookup(key => key.Name, StringComparer.Ordinal);
-        foreach (var key in unnamed)
+        // Of two names for the same pairs, the last counts.
+        labels.Reverse();
+        var chosen = labels.Select(label => label.Text).ToHashSet(StringComparer.Ordinal);
+        var byName = unnamed.Select(each => each.Key).DistinctBy(key => key.Reference).ToLookup(key => key.Name, StringComparer.Ordinal);
+        foreach (var (key, place) in unnamed)
         {
             var isOwn =
                 byName[key.Name].Count() == 1
                 && !chosen.Contains(key.Name)
                 && KeyReference.Parse(key.Name).Is(out var bare, out _)
                 && Means(bare, key);
-            labels.TryAdd(key.Reference, isOwn ? key.Name : key.Reference.ToString());
+            var text = isOwn ? key.Name : key.Reference.ToString();
+            labels.Add(new(key.Reference, place is null ? text : $"{text}@{place}", place));
         }
 
         return labels;

@@ -20,7 +20,7 @@ public sealed class KmsFrontEnd
         var keys = new KmsKeys(core.Keys);
         var catalogue = new CatalogueOperations(keys);
         var signing = new SigningOperations(core, keys);
-        var encryption = new EncryptionOperations(keys);
+        var encryption = new EncryptionOperations(core, keys);
         _signatures = new SignatureV4(accessKeys, core.Time);
         _operations = new Dictionary<string, Operation>
         {
@@ -32,6 +32,7 @@ public sealed class KmsFrontEnd
             ["Verify"] = signing.VerifyAsync,
             ["Encrypt"] = encryption.EncryptAsync,
             ["Decrypt"] = encryption.DecryptAsync,
+            ["GenerateRandom"] = (request, _, _) => Task.FromResult(EncryptionOperations.GenerateRandom(request)),
             ["GenerateDataKey"] = (request, caller, token) => encryption.GenerateDataKeyAsync(request, caller, withPlaintext: true, token),
             ["GenerateDataKeyWithoutPlaintext"] = (request, caller, token) =>
                 encryption.GenerateDataKeyAsync(request, caller, withPlaintext: false, token),
@@ -47,6 +48,7 @@ public sealed class KmsFrontEnd
         return new HttpFrontEnd("kms", address, new KmsFrontEnd(core, accessKeys).AnswerAsync)
         {
             BodyLimit = BodyLimit,
+            Wait = core.Waits.Patience,
             ChecksCredentials = true,
         };
     }

@@ -15,8 +15,9 @@ internal static class ObjectAttributes
     private const ulong TokenUser = 1; // CK_CERTIFICATE_CATEGORY_TOKEN_USER
     private const ulong Authority = 2; // CK_CERTIFICATE_CATEGORY_AUTHORITY
 
-    public static ObjectBuilder OfPrivateKey(TokenKey key) =>
+    public static ObjectBuilder OfPrivateKey(TokenKey key, TimeSpan wait) =>
         OfKey(ObjectClass.PrivateKey, key)
+            .Numbers(WaitMinutes, key.Source.Description.Policy is null ? 0 : (ulong)Math.Ceiling(wait.TotalMinutes))
             .Flags(key.Mechanisms.Any(mechanism => mechanism != MechanismType.RsaPkcsOaep), Sign)
             .Flags(key.Family == KeyFamily.Rsa && key.Source.OwnCalls.HasFlag(KeyOperations.Decrypt), Decrypt)
             .Flags(true, Sensitive, AlwaysSensitive)

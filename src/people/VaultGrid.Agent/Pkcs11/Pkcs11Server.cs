@@ -8,7 +8,7 @@ public sealed class Pkcs11Server(AgentCore core)
 {
     private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(10);
 
-    // Less than the minute for which the module waits.
+    // Less than the minute for which the module waits, beside the wait for approvals that the key tells it.
     private static readonly TimeSpan OperationTimeout = TimeSpan.FromSeconds(50);
 
     private readonly TokenOperations _operations = new(core);
@@ -42,13 +42,26 @@ public sealed class Pkcs11Server(AgentCore core)
         try
         {
             await stream.ReadExactlyAsync(body, deadline.Token);
-            deadline.CancelAfter(OperationTimeout);
-            return await RunAsync(request, body, deadline.Token);
+            var wait = request.Kind == RequestKind.Sign ? core.Waits.Patience : TimeSpan.Zero;
+            deadline.CancelAfter(OperationTimeout + wait);
+            var running = RunAsync(request, body, deadline.Token);
+            if (wait > TimeSpan.Zero)
+                await CancelOnHangUpAsync(stream, running, deadline);
+            return await running;
         }
         finally
         {
             CryptographicOperations.ZeroMemory(body);
         }
+    }
+
+    // The module sends nothing while it waits for an answer, so a read of no bytes ends only when the module has gone.
+    private static async Task CancelOnHangUpAsync(Stream stream, Task running, CancellationTokenSource deadline)
+    {
+        using var answered = new CancellationTokenSource();
+        var gone = stream.ReadAsync(Memory<byte>.Empty, answered.Token).AsTask();
+        await (await Task.WhenAny(running, gone) == gone ? deadline : answered).CancelAsync();
+        await ((Task)gone).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     private async Task<Answer> RunAsync(RequestHeader request, byte[] body, CancellationToken deadline)
@@ -59,7 +72,7 @@ public sealed class Pkcs11Server(AgentCore core)
         }
         catch (OperationCanceledException) when (deadline.IsCancellationRequested)
         {
-            core.Log("pkcs11: gave up a call that the grid hasn't answered");
+            core.Log("pkcs11: gave up a call that the grid hasn't answered, or whose program has gone");
             return ReturnValue.DeviceError;
         }
     }

@@ -15,6 +15,9 @@ internal static class SignatureForms
         {
             MechanismType.Eddsa or MechanismType.RsaPkcs => data.ToArray(),
             MechanismType.Ecdsa => data.IsEmpty ? null : ToScalar(data),
+            MechanismType.RsaPkcsPss => PssDigest.HashOf(data.Length).Refusal is null ? data.ToArray() : null,
+            MechanismType.Sha384RsaPkcsPss => data.Length == SHA384.HashSizeInBytes ? data.ToArray() : null,
+            MechanismType.Sha512RsaPkcsPss => data.Length == SHA512.HashSizeInBytes ? data.ToArray() : null,
             _ when data.Length != SHA256.HashSizeInBytes => null,
             MechanismType.Sha256RsaPkcs => DigestInfo.Encode(HashAlgorithmName.SHA256, data),
             _ => data.ToArray(),
@@ -52,8 +55,8 @@ internal static class SignatureForms
             default:
                 using (var rsa = RsaOf(key))
                 {
-                    return mechanism is MechanismType.RsaPkcsPss or MechanismType.Sha256RsaPkcsPss
-                        ? rsa.VerifyHash(input, signature, HashAlgorithmName.SHA256, RSASignaturePadding.Pss)
+                    return TokenKey.AlgorithmOf(key.Source.Description.Type, mechanism) == KeyAlgorithm.RsaPss
+                        ? rsa.VerifyHash(input, signature, PssDigest.HashOf(input.Length).Value, RSASignaturePadding.Pss)
                         : DigestInfo.Split(input).Is(out var named, out _)
                             && rsa.VerifyHash(named.Digest, signature, named.Hash, RSASignaturePadding.Pkcs1);
                 }

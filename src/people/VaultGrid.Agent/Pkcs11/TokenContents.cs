@@ -10,7 +10,7 @@ internal sealed class TokenContents
 {
     private readonly Dictionary<ulong, (TokenKey Key, ObjectClass Half)> _keys = [];
 
-    public TokenContents(IReadOnlyList<AgentKey> keys)
+    public TokenContents(IReadOnlyList<AgentKey> keys, TimeSpan wait = default)
     {
         Keys = keys;
         var objects = new ArrayBufferWriter<byte>();
@@ -18,7 +18,7 @@ internal sealed class TokenContents
         foreach (var key in keys.Select(TokenKey.Of).OfType<TokenKey>())
         {
             byte[] identity = [.. key.Source.Id.ToByteArray(bigEndian: true), .. key.Source.SubjectPublicKeyInfo.Span];
-            AddKey(ObjectClass.PrivateKey, ObjectAttributes.OfPrivateKey(key));
+            AddKey(ObjectClass.PrivateKey, ObjectAttributes.OfPrivateKey(key, wait));
             AddKey(ObjectClass.PublicKey, ObjectAttributes.OfPublicKey(key));
 
             foreach (var leaf in key.Source.Certificates.Take(1))

@@ -20,6 +20,8 @@ internal sealed record TokenKey(AgentKey Source, Slot Slot, KeyFamily Family, IR
                 MechanismType.Sha256RsaPkcs,
                 MechanismType.RsaPkcsPss,
                 MechanismType.Sha256RsaPkcsPss,
+                MechanismType.Sha384RsaPkcsPss,
+                MechanismType.Sha512RsaPkcsPss,
                 MechanismType.RsaPkcsOaep
             ),
             _ => null,
@@ -33,7 +35,10 @@ internal sealed record TokenKey(AgentKey Source, Slot Slot, KeyFamily Family, IR
             MechanismType.Ecdsa or MechanismType.EcdsaSha256 => KeyAlgorithm.Of(SigningAlgorithm.EcdsaSecp256k1),
             MechanismType.Eddsa => KeyAlgorithm.Of(SigningAlgorithm.Ed25519),
             MechanismType.RsaPkcs or MechanismType.Sha256RsaPkcs => KeyAlgorithm.RsaPkcs1,
-            MechanismType.RsaPkcsPss or MechanismType.Sha256RsaPkcsPss => KeyAlgorithm.RsaPss,
+            MechanismType.RsaPkcsPss
+            or MechanismType.Sha256RsaPkcsPss
+            or MechanismType.Sha384RsaPkcsPss
+            or MechanismType.Sha512RsaPkcsPss => KeyAlgorithm.RsaPss,
             _ => null,
         };
 

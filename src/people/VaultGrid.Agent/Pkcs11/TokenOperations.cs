@@ -9,7 +9,6 @@ namespace VaultGrid.Agent.Pkcs11;
 internal sealed class TokenOperations(AgentCore core)
 {
     private const string Purpose = "asked for through PKCS#11";
-    private const int OaepOverhead = (2 * SHA256.HashSizeInBytes) + 2;
 
     private readonly Lock _lock = new();
     private TokenContents? _contents;
@@ -28,11 +27,14 @@ internal sealed class TokenOperations(AgentCore core)
         if (contents.Find(request.Key, half) is not { } key)
             return ReturnValue.KeyHandleInvalid;
         var isCipher = request.Kind is RequestKind.Encrypt or RequestKind.Decrypt;
-        if (!key.Mechanisms.Contains(request.Mechanism) || isCipher != (request.Mechanism == MechanismType.RsaPkcsOaep))
+        var serves = request.Mechanism == MechanismType.RsaPkcs || isCipher == (request.Mechanism == MechanismType.RsaPkcsOaep);
+        if (!key.Mechanisms.Contains(request.Mechanism) || !serves)
             return ReturnValue.MechanismInvalid;
 
         if (isCipher)
-            return request.Kind == RequestKind.Encrypt ? Encrypt(key, data.Span) : await DecryptAsync(key, data, cancellationToken);
+            return request.Kind == RequestKind.Encrypt
+                ? Encrypt(key, request.Mechanism, data.Span)
+                : await DecryptAsync(key, request.Mechanism, data, cancellationToken);
         if (SignatureForms.InputOf(request.Mechanism, data.Span) is not { } input)
             return ReturnValue.DataLenRange;
         if (request.Kind == RequestKind.Sign)
@@ -42,12 +44,13 @@ internal sealed class TokenOperations(AgentCore core)
             : ReturnValue.SignatureInvalid;
     }
 
-    private static Answer Encrypt(TokenKey key, ReadOnlySpan<byte> plaintext)
+    private static Answer Encrypt(TokenKey key, MechanismType mechanism, ReadOnlySpan<byte> plaintext)
     {
         using var rsa = SignatureForms.RsaOf(key);
-        return plaintext.Length > (rsa.KeySize / 8) - OaepOverhead
+        var padding = mechanism == MechanismType.RsaPkcsOaep ? RSAEncryptionPadding.OaepSHA256 : RSAEncryptionPadding.Pkcs1;
+        return plaintext.Length > (rsa.KeySize / 8) - mechanism.PaddingLength()
             ? ReturnValue.DataLenRange
-            : new Answer(ReturnValue.Ok, rsa.Encrypt(plaintext, RSAEncryptionPadding.OaepSHA256));
+            : new Answer(ReturnValue.Ok, rsa.Encrypt(plaintext, padding));
     }
 
     private TokenContents ContentsOf(KeyList keys)
@@ -55,7 +58,7 @@ internal sealed class TokenOperations(AgentCore core)
         lock (_lock)
         {
             if (!ReferenceEquals(_contents?.Keys, keys.All))
-                _contents = new TokenContents(keys.All);
+                _contents = new TokenContents(keys.All, core.Waits.Patience);
             return _contents;
         }
     }
@@ -71,10 +74,22 @@ internal sealed class TokenOperations(AgentCore core)
             : ReturnValue.FunctionRejected;
     }
 
-    private async Task<Answer> DecryptAsync(TokenKey key, ReadOnlyMemory<byte> ciphertext, CancellationToken cancellationToken) =>
-        (await key.Source.Handle.DecryptAsync(ciphertext, default, cancellationToken)).Is(out var plaintext, out var refusal)
+    private async Task<Answer> DecryptAsync(
+        TokenKey key,
+        MechanismType mechanism,
+        ReadOnlyMemory<byte> ciphertext,
+        CancellationToken cancellationToken
+    )
+    {
+        var opened = await (
+            mechanism == MechanismType.RsaPkcsOaep
+                ? core.DecryptAsync(key.Source, ciphertext, cancellationToken)
+                : key.Source.Handle.DecryptPkcs1Async(ciphertext, cancellationToken)
+        );
+        return opened.Is(out var plaintext, out var refusal)
             ? new Answer(ReturnValue.Ok, Plaintext: plaintext)
             : Refuse(key, refusal, ReturnValue.EncryptedDataInvalid);
+    }
 
     // A return value has no room for the reason, so that goes to the log.
     private ReturnValue Refuse(TokenKey key, Refusal refusal, ReturnValue badInput)
@@ -83,6 +98,7 @@ internal sealed class TokenOperations(AgentCore core)
         return refusal.Code switch
         {
             RefusalCode.InputMalformed or RefusalCode.InputUnsupported => badInput,
+            RefusalCode.RequestRejected => ReturnValue.FunctionRejected,
             RefusalCode.InputTooLarge => ReturnValue.DataLenRange,
             RefusalCode.GridOverloaded or RefusalCode.CallerRate => ReturnValue.DeviceError,
             var code when code.Cause() == RefusalCause.NodeUnavailable => ReturnValue.DeviceError,

@@ -14,8 +14,8 @@ internal sealed class JsonRpcOptions : FrontEndOptions
 
     private readonly Option<IPEndPoint?> _address = ListenOption.Create("--ethereum", "Serve Ethereum's JSON-RPC here");
     private readonly Option<string[]> _keys = Inputs.Optional<string[]>(
-        "--key KEY[@PATH]",
-        "An account of --ethereum: its key, and its path unless that is the wallet's default; may be given again"
+        "--key KEY[@PAIR]",
+        "An account of --ethereum: its key, and its path or master key's version unless that is the usual one; may be given again"
     );
     private readonly Option<string?> _node = Inputs.Optional(
         "--chain-node URL",
@@ -63,8 +63,8 @@ internal sealed class JsonRpcOptions : FrontEndOptions
 
     private OfferedAccount AccountOf(string text)
     {
-        var parts = text.Split('@', 2);
-        _ = Client.KeyReference.Parse(parts[0]).OrUsage(_keys);
-        return new OfferedAccount(parts[0], parts is [_, var path] ? DerivationPath.Parse(path).OrUsage(_keys) : null);
+        var (key, place) = KeyPlace.Split(text).OrUsage(_keys);
+        _ = Client.KeyReference.Parse(key).OrUsage(_keys);
+        return new OfferedAccount(key, place);
     }
 }

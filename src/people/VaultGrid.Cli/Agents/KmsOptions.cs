@@ -28,7 +28,7 @@ internal sealed class KmsOptions : FrontEndOptions
 
     private static AccessKeys LoadKeys(Invocation run, string path)
     {
-        using var stream = AgentOptions.OpenCredentials(run, path);
+        using var stream = HostOptions.OpenCredentials(run, path);
         var file = GC.AllocateArray<byte>(AccessKeys.FileLimit + 1, pinned: true);
         try
         {

@@ -11,6 +11,7 @@ namespace VaultGrid.Cli.Domains;
 internal static class DomainInput
 {
     public const string Description = "The Domain: its id, or the file of its document";
+    public const string DescriptionOfMaster = $"{Description}; ID@VERSION for an earlier master key";
 
     public static async Task<Domain> ReadAsync(Invocation run, string text)
     {
@@ -23,6 +24,14 @@ internal static class DomainInput
         var domain = TrustFile.ReadDomain(text);
         _ = DomainAssurance.Check(domain, run.Authorities.Current).OrEnd(text);
         return domain;
+    }
+
+    /// <summary>The same for <c>ID@VERSION</c> too, with the master key of that version, or else the newest.</summary>
+    public static async Task<(Domain Domain, DomainMaster Master)> ReadMasterAsync(Invocation run, string text)
+    {
+        var named = KeyReference.Parse(text).Is(out var reference, out _) ? reference as KeyReference.OfDomain : null;
+        var domain = await ReadAsync(run, named?.Id.ToString() ?? text);
+        return (domain, named is { Master: > 0 } ? domain.Keys.Master(named.Master).OrEnd() : domain.Keys.Current);
     }
 
     /// <summary>Has a Domain's key pair sign a statement, in the form that certificates' keys sign it.</summary>

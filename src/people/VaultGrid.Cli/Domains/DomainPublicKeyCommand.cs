@@ -8,15 +8,14 @@ namespace VaultGrid.Cli.Domains;
 internal sealed class DomainPublicKeyCommand()
     : LeafCommand("public-key", "Show the public key of a key-pair Domain", "vaultgrid domain public-key 7d9b1c4e-… --out operator-1.pub")
 {
-    private readonly Argument<string> _domain = Inputs.Argument("DOMAIN", DomainInput.Description);
+    private readonly Argument<string> _domain = Inputs.Argument("DOMAIN", DomainInput.DescriptionOfMaster);
     private readonly Option<string?> _out = Inputs.Optional("--out FILE", "Where it goes (PEM), for 'ca issue --public-key' and openssl");
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
         if (run.Get(_out) is { } path)
             _ = OutputFiles.Check(path);
-        var domain = await DomainInput.ReadAsync(run, run.Get(_domain));
-        var master = domain.Keys.Current;
+        var (domain, master) = await DomainInput.ReadMasterAsync(run, run.Get(_domain));
         if (master.Kind == MasterKeyKind.Aes256)
             throw CommandEndedException.Refused(
                 new Refusal(RefusalCode.DomainUse, "the Domain's master key is AES: it has no public half")

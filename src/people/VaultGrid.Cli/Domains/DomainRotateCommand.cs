@@ -20,6 +20,7 @@ internal sealed class DomainRotateCommand()
         "--drop-below VERSION",
         "Drop master keys below this version: the files under them were re-wrapped"
     );
+    private readonly Option<bool> _yes = Inputs.Flag("--yes", "Drop key pairs without asking");
     private readonly Option<string[]> _users = UserOption.Option();
     private readonly Option<string?> _out = Inputs.Optional("--out FILE", "Where the next revision goes; the grid keeps it in any case");
 
@@ -31,10 +32,14 @@ internal sealed class DomainRotateCommand()
         if (run.Get(_out) is { } target)
             DomainInput.Write(target, next);
         var report = DomainText.Report(next, $"Domain {next.Keys.Id} is at revision {next.Keys.Revision}");
-        return run.Get(_newMaster)
-            ? report.Line($"new data use master key {next.Keys.Current.Version}; 'vaultgrid domain rewrap-file' moves old files to it")
-            : report;
+        return run.Get(_newMaster) ? report.Line(WhatFollows(next.Keys)) : report;
     }
+
+    private static string WhatFollows(DomainKeys keys) =>
+        keys.Current.Kind == MasterKeyKind.Aes256
+            ? $"new data use master key {keys.Current.Version}; 'vaultgrid domain rewrap-file' moves old files to it"
+            : $"master key {keys.Current.Version} is a new key pair. Agents keep each name and address with its earlier pair: "
+                + $"programs take the new one as {keys.Id}@{keys.Current.Version}";
 
     // The grid re-wraps Domains by itself when a Trust was signed: a revision that went by in between is read again. A file is of one
     // revision.
@@ -44,6 +49,8 @@ internal sealed class DomainRotateCommand()
         for (var attempt = 1; ; attempt++)
         {
             var domain = await DomainInput.ReadAsync(run, text);
+            var kept = Math.Min(run.Get(_oldest), domain.Keys.Current.Version);
+            LostKeyPairs.Confirm(run, domain.Keys.Masters.Where(master => master.Version < kept), run.Get(_yes));
             var outcome = await run.Domains.RotateAsync(domain, run.Get(_newMaster), run.Get(_oldest), users, run.Cancellation);
             if (outcome.Refusal is null && !run.Get(_newMaster) && TakesFromSomebody(domain.Keys.Users, users))
                 run.Screen.Progress("warning: earlier revisions keep their users: only --new-master shuts a user out of new data");

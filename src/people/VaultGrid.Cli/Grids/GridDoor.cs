@@ -35,10 +35,10 @@ internal sealed class GridDoor : IDisposable
     /// <summary>Where lists and the sites' failures are kept for the next command.</summary>
     public static string LearnedDirectory => Path.Combine(Path.GetDirectoryName(Path.GetFullPath(GridSettings.ContextPath))!, "learned");
 
-    public static GridDoor Open(Invocation run)
+    public static GridDoor Open(Invocation run, TimeSpan queueFor = default)
     {
         var settings = GridSettings.Of(run);
-        var options = OptionsOf(run, settings);
+        var options = OptionsOf(run, settings) with { QueueFor = queueFor };
 
         // The files are those that were named at the start: 'grid use' may since have named another grid's.
         var bundleFile = settings.Authorities ?? throw Missing("the CA bundle", "--grid-authorities or VAULTGRID_AUTHORITIES");

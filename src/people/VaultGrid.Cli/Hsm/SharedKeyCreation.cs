@@ -21,12 +21,6 @@ internal sealed class SharedKeyCreation : OptionGroup
             ?? Enum.GetValues<KeyKind>().FirstOrDefault(each => each.Algorithm() is { } raw && algorithms.Contains(raw), KeyKind.Ecdsa);
         var holders = _holders.Read(run);
         var policy = options.Policy.First(run, name, kind, kind == KeyKind.Ecdsa ? "m/44/60/*/0/*" : "m");
-        if (
-            kind == KeyKind.Ecdsa
-            && policy is { Permissions.IsEmpty: false, Rules: null }
-            && !policy.Allows(SigningAlgorithm.EcdsaSecp256k1)
-        )
-            run.Screen.Progress("note: --permit has no effect until the key has rules, or signs raw digests (--algorithm ecdsa-secp256k1)");
         var (cluster, clusters) = HolderOptions.Scope(holders.Clusters);
         var terms = await options.Request.ReadAsync(run);
         var request = new GenerateKeyRequest

@@ -42,6 +42,8 @@ internal sealed class KeyPolicyCommand : ExistingKeyVerb
         _ = next.CheckFollows(key.Policy).OrEnd();
         NewRules.Check(run, next, run.Get(_policy.Rules), key.Policy);
         NoteLost(run, key.Policy, next);
+        if (run.IsGiven(_policy.Clients) && IdlePermits.Find(next, key.Kind) is var (why, hint))
+            run.Screen.Progress($"warning: {why}; {hint}");
         return await _request.WriteChangeAsync(run, located.Cluster, key, next);
     }
 

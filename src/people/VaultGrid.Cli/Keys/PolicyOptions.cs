@@ -55,7 +55,7 @@ internal sealed class PolicyOptions(bool isFirst) : OptionGroup
         given = WithUsableAlgorithms(run, given, kind);
         var policy = PolicyInputs.Checked(kind.Algorithms().IsEmpty ? given with { Algorithms = [], Paths = [] } : given);
         NewRules.Check(run, policy, run.Get(Rules));
-        return policy;
+        return IdlePermits.Find(policy, kind) is var (why, hint) ? throw CommandEndedException.Usage(why, hint) : policy;
     }
 
     /// <summary>A policy with what the options give in the place of its own.</summary>

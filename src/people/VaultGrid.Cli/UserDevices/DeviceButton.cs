@@ -15,23 +15,26 @@ internal static class DeviceButton
     /// <summary>The file that names the button's line.</summary>
     public static string SettingIn(string directory) => Path.Combine(directory, "button");
 
-    public static async Task AskAsync(Invocation run, string directory, Report what, bool yes)
+    /// <summary>Ends the command unless the user approves. <paramref name="yes"/> is null for a command without that option.</summary>
+    public static async Task AskAsync(Invocation run, string directory, Report what, bool? yes)
     {
         new Screen(Console.Error, Console.Error, json: false, terminal: false).Show(what);
         if (File.Exists(SettingIn(directory)))
         {
-            if (yes)
+            if (yes is true)
                 throw CommandEndedException.Usage("this device approves with its button alone", "leave out --yes");
             run.Screen.Progress("press the button to approve");
             if (!await IsPressedAsync(new GpioLine(File.ReadAllText(SettingIn(directory)).Trim()), Patience, run.Cancellation))
                 throw NotApproved();
         }
-        else if (!yes)
+        else if (yes is not true)
         {
             if (Console.IsInputRedirected)
                 throw CommandEndedException.Usage(
                     "an approval is confirmed on a terminal",
-                    "a script that has checked what it asks for gives --yes"
+                    yes is null
+                        ? "or with the button of 'vaultgrid device init --button'"
+                        : "a script that has checked what it asks for gives --yes"
                 );
 
             // An Enter that was typed while the device waited for a node has seen nothing.

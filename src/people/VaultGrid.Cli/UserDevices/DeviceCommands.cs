@@ -17,6 +17,8 @@ internal static class DeviceCommands
             new DeviceAddressCommand(),
             new DeviceSignCommand(),
             new DeviceRecordCommand(),
+            new DeviceServeCommand(),
+            new DeviceBridgeCommand(),
             new DeviceRulesCommand(),
             new DeviceCopyCommand(),
             new DeviceCopiesCommand(),

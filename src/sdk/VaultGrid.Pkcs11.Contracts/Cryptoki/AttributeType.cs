@@ -50,4 +50,7 @@ public enum AttributeType : ulong
     AlwaysAuthenticate = 0x202,
     WrapWithTrusted = 0x210,
     AllowedMechanisms = 0x40000600,
+
+    /// <summary>CKA_VENDOR_DEFINED + "VG": for how many minutes the agent may wait for approvals before it answers.</summary>
+    WaitMinutes = 0x80005647,
 }

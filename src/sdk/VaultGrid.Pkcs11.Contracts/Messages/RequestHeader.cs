@@ -3,7 +3,7 @@ using System.Buffers.Binary;
 namespace VaultGrid.Pkcs11;
 
 /// <summary>
-/// Begins a request; the data and the signature follow it. For a mechanism that hashes, the data is the SHA-256 digest. The layout is in
+/// Begins a request; the data and the signature follow it. For a mechanism that hashes, the data is the digest. The layout is in
 /// Pkcs11/README.md, "Messages".
 /// </summary>
 public readonly record struct RequestHeader(RequestKind Kind, ulong Key, MechanismType Mechanism, int DataLength, int SignatureLength)

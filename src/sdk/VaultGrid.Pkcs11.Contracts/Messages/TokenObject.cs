@@ -52,6 +52,10 @@ public readonly ref struct TokenObject(ReadOnlySpan<byte> bytes)
         return false;
     }
 
+    /// <summary>This CK_ULONG; 0 if it has none.</summary>
+    public ulong Number(AttributeType type) =>
+        TryGet(type, out var value) && value.Length == sizeof(ulong) ? BinaryPrimitives.ReadUInt64LittleEndian(value) : 0;
+
     internal static bool IsWellFormed(ReadOnlySpan<byte> bytes)
     {
         if (!TryTake(ref bytes, HeaderLength, out var attributes))

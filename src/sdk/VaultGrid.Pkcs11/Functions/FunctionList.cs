@@ -63,7 +63,7 @@ internal unsafe struct FunctionList
             notSupported, // C_CreateObject
             notSupported, // C_CopyObject
             notSupported, // C_DestroyObject
-            notSupported, // C_GetObjectSize
+            (nint)(delegate* unmanaged<ulong, ulong, ulong*, ReturnValue>)&ObjectFunctions.GetObjectSize,
             (nint)(delegate* unmanaged<ulong, ulong, TemplateEntry*, ulong, ReturnValue>)&ObjectFunctions.GetAttributeValue,
             notSupported, // C_SetAttributeValue
             (nint)(delegate* unmanaged<ulong, TemplateEntry*, ulong, ReturnValue>)&ObjectFunctions.FindObjectsInit,

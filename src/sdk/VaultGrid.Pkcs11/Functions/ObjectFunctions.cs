@@ -4,6 +4,23 @@ namespace VaultGrid.Pkcs11;
 
 internal static unsafe class ObjectFunctions
 {
+    /// <summary>The size of the object's public attributes.</summary>
+    [UnmanagedCallersOnly]
+    public static ReturnValue GetObjectSize(ulong handle, ulong objectHandle, ulong* size)
+    {
+        using var gate = Gate.Enter();
+        var session = Sessions.Find(handle);
+        if (session is null)
+            return Sessions.Missing;
+        if (size is null)
+            return ReturnValue.ArgumentsBad;
+        if (!ObjectCache.TryFind(session->Slot, objectHandle, out var found))
+            return ReturnValue.ObjectHandleInvalid;
+
+        *size = (ulong)found.Length;
+        return ReturnValue.Ok;
+    }
+
     /// <summary>Answers every entry of the template, also after one that fails.</summary>
     [UnmanagedCallersOnly]
     public static ReturnValue GetAttributeValue(ulong handle, ulong objectHandle, TemplateEntry* template, ulong count)

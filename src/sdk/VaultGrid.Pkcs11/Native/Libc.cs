@@ -20,10 +20,14 @@ internal static unsafe partial class Libc
 
     private const string Library = "libc";
     private const int Interrupted = 4; // EINTR
+    private const int TimedOut = 11; // EAGAIN
 
     /// <summary>True if a signal ended the call that just failed.</summary>
     /// <remarks>It reads errno itself. SetLastError keeps it in a thread-static field, for which each thread allocates an object.</remarks>
     public static bool WasInterrupted => Marshal.GetLastSystemError() == Interrupted;
+
+    /// <summary>True if the socket's timeout ended the call that just failed.</summary>
+    public static bool HasTimedOut => Marshal.GetLastSystemError() == TimedOut;
 
     [LibraryImport(Library, EntryPoint = "socket")]
     public static partial int Socket(int domain, int type, int protocol);

@@ -4,13 +4,15 @@ namespace VaultGrid.Pkcs11;
 internal unsafe struct Operation
 {
     private const int CurveSignatureLength = 64;
-    private const int OaepOverhead = (2 * Sha256.Length) + 2;
 
     private OperationKind _kind;
     private MechanismType _mechanism;
     private ulong _key;
     private int _signatureLength;
-    private Sha256 _hash;
+    private int _pssLength;
+    private ulong _waitMinutes;
+    private Sha256 _sha256;
+    private Sha512 _sha512;
     private NativeList<byte> _input;
 
     public bool IsActive { get; private set; }
@@ -22,10 +24,12 @@ internal unsafe struct Operation
     public readonly int OutputLength =>
         _kind switch
         {
-            OperationKind.Digest => Sha256.Length,
-            OperationKind.Decrypt => Math.Max(0, _signatureLength - OaepOverhead),
+            OperationKind.Digest => HashLength,
+            OperationKind.Decrypt => Math.Max(0, _signatureLength - _mechanism.PaddingLength()),
             _ => _signatureLength,
         };
+
+    private readonly int HashLength => Mechanisms.HashLength(_mechanism);
 
     /// <summary>Checks mechanism and key, and begins. Needs the gate.</summary>
     public ReturnValue Begin(OperationKind kind, Slot slot, Mechanism mechanism, ulong key)
@@ -48,10 +52,13 @@ internal unsafe struct Operation
             if (!found.Has(AttributeType.AllowedMechanisms, (ulong)mechanism.Type))
                 return ReturnValue.MechanismInvalid;
             _signatureLength = found.TryGet(AttributeType.Modulus, out var modulus) ? modulus.Length : CurveSignatureLength;
+            _waitMinutes = found.Number(AttributeType.WaitMinutes);
         }
 
         (_kind, _mechanism, _key) = (kind, mechanism.Type, key);
-        _hash = Sha256.Begin();
+        _pssLength = _mechanism == MechanismType.RsaPkcsPss ? Mechanisms.PssLength(mechanism) : 0;
+        _sha256 = Sha256.Begin();
+        _sha512 = Sha512.Begin(HashLength);
         IsActive = true;
         return ReturnValue.Ok;
     }
@@ -60,9 +67,12 @@ internal unsafe struct Operation
     {
         if (data is null && length > 0)
             return ReturnValue.ArgumentsBad;
-        if (Mechanisms.Hashes(_mechanism))
+        if (HashLength > 0)
         {
-            _hash.Add(data, length);
+            if (HashLength == Sha256.Length)
+                _sha256.Add(data, length);
+            else
+                _sha512.Add(data, length);
             return ReturnValue.Ok;
         }
 
@@ -76,17 +86,19 @@ internal unsafe struct Operation
     /// <summary>Computes the output, which the caller disposes. Call it outside the gate: all but digests ask the agent.</summary>
     public ReturnValue Run(ReadOnlySpan<byte> signature, out NativeList<byte> output)
     {
-        scoped var input = _input.Items;
-        Span<byte> digest = stackalloc byte[Sha256.Length];
-        if (Mechanisms.Hashes(_mechanism))
-        {
-            _hash.Finish(digest);
-            input = digest;
-        }
-
-        if (_kind != OperationKind.Digest)
-            return AgentClient.Call(Request(_kind), _key, _mechanism, input, signature, out output);
         output = default;
+        Span<byte> digest = stackalloc byte[HashLength];
+        if (HashLength == Sha256.Length)
+            _sha256.Finish(digest);
+        else if (HashLength > 0)
+            _sha512.Finish(digest);
+        scoped var input = HashLength > 0 ? digest : _input.Items;
+
+        // The agent tells the hash by the digest's length.
+        if (_pssLength > 0 && input.Length != _pssLength)
+            return ReturnValue.DataLenRange;
+        if (_kind != OperationKind.Digest)
+            return AgentClient.Call(Request(_kind), _key, _mechanism, input, signature, out output, _waitMinutes);
         return output.TryAdd(digest) ? ReturnValue.Ok : ReturnValue.HostMemory;
     }
 

@@ -38,7 +38,7 @@ internal sealed record EthereumAccount(EthereumAddress Address, AgentKey Key, De
 }
 
 /// <summary>The accounts that the front end offers. Their addresses come from verified public keys. Thread-safe.</summary>
-internal sealed class EthereumAccounts(KeyCatalogue keys, IReadOnlyList<OfferedAccount> offered)
+internal sealed class EthereumAccounts(AgentCore core, IReadOnlyList<OfferedAccount> offered)
 {
     private static readonly SigningAlgorithm[] Algorithms =
     [
@@ -48,47 +48,68 @@ internal sealed class EthereumAccounts(KeyCatalogue keys, IReadOnlyList<OfferedA
     ];
 
     private readonly ConcurrentDictionary<OfferedAccount, Opened> _known = new();
+    private readonly ConcurrentDictionary<EthereumAddress, bool> _logged = new();
 
-    /// <summary>Each account in the order given, or why its key doesn't open.</summary>
-    public Task<Outcome<EthereumAccount>[]> OpenAllAsync(CancellationToken cancellationToken) =>
-        Task.WhenAll(offered.Select(offer => OpenAsync(offer, cancellationToken)));
+    /// <summary>Each account in the order given, or why its key doesn't open; then the other master keys of Domains.</summary>
+    public async Task<Outcome<EthereumAccount>[]> OpenAllAsync(CancellationToken cancellationToken)
+    {
+        var all = await Task.WhenAll(offered.Select(offer => OpenAsync(offer, cancellationToken)));
+        var opened = all.Where(each => each.Refusal is null).Select(each => each.Value).ToList();
+        var others = opened
+            .SelectMany(each => each.OtherMasters)
+            .ExceptBy(opened.Select(each => each.Account.Address), account => account.Address)
+            .OrderBy(account => account.Key.Place.Master);
+        return
+        [
+            .. all.Select(each => each.Then<EthereumAccount>(key => key.Account)),
+            .. others.Select(account => (Outcome<EthereumAccount>)account),
+        ];
+    }
 
     public async Task<Outcome<EthereumAccount>> FindAsync(EthereumAddress address, CancellationToken cancellationToken)
     {
         // The known one first, so that a key which is missing doesn't slow the others down.
         Refusal? unopened = null;
-        foreach (var offer in offered.OrderBy(offer => _known.GetValueOrDefault(offer)?.Account.Address != address))
+        foreach (var offer in offered.OrderBy(offer => _known.GetValueOrDefault(offer)?.With(address) is null))
         {
-            if (!(await OpenAsync(offer, cancellationToken)).Is(out var account, out var refusal))
+            if (!(await OpenAsync(offer, cancellationToken)).Is(out var opened, out var refusal))
                 unopened ??= refusal;
-            else if (account.Address == address)
+            else if (opened.With(address) is { } account)
                 return account;
         }
 
         return unopened ?? new Refusal(RefusalCode.KeyUnknown, $"unknown account {address}: eth_accounts lists the agent's");
     }
 
-    private async Task<Outcome<EthereumAccount>> OpenAsync(OfferedAccount offer, CancellationToken cancellationToken)
+    private static EthereumAccount AccountOf(AgentKey key, DerivationPath path, PublicKeyInfo publicKey) =>
+        new(EthereumAddress.Of(PublicKey.Parse(publicKey.Bytes.Span).Value), key, path);
+
+    private async Task<Outcome<Opened>> OpenAsync(OfferedAccount offer, CancellationToken cancellationToken)
     {
         // The catalogue gives the same list for as long as no key has changed.
-        _ = (await keys.ListAsync(cancellationToken)).Is(out var list, out _);
+        _ = (await core.Keys.ListAsync(cancellationToken)).Is(out var list, out _);
         if (_known.TryGetValue(offer, out var known) && list is not null && ReferenceEquals(known.List, list))
-            return known.Account;
-        if (!(await keys.FindAsync(offer.Key, cancellationToken)).Is(out var key, out var refusal))
+            return known;
+        if (!(await core.Keys.FindAnyAsync(offer.Key, offer.Place, cancellationToken)).Is(out var key, out var refusal))
             return refusal;
 
         var isSameKey = ReferenceEquals(known?.Account.Key.Handle, key.Handle);
-        var opened = isSameKey ? known!.Account with { Key = key } : await DeriveAsync(key, offer.Path, cancellationToken);
-        if (opened.Is(out var account, out _))
-            _known[offer] = new Opened(account, list);
-        return opened;
+        if (
+            !(isSameKey ? known!.Account with { Key = key } : await DeriveAsync(offer, key, cancellationToken)).Is(
+                out var account,
+                out refusal
+            )
+        )
+            return refusal;
+        if (_logged.TryAdd(account.Address, true))
+            core.Log($"ethereum: {offer.Key} is the account {account.Address}, at {key.Place with { Path = account.Path }}");
+
+        // Coins may lie at the address of any master key.
+        var masters = offer.Place?.Master > 0 ? [] : list?.PairsOf(key).Where(pair => pair.Place.Master > 0) ?? [];
+        return _known[offer] = new Opened(account, [.. masters.Select(pair => AccountOf(pair, pair.Path, pair.PublicKey!))], list);
     }
 
-    private static async Task<Outcome<EthereumAccount>> DeriveAsync(
-        AgentKey key,
-        DerivationPath? given,
-        CancellationToken cancellationToken
-    )
+    private async Task<Outcome<EthereumAccount>> DeriveAsync(OfferedAccount offer, AgentKey key, CancellationToken cancellationToken)
     {
         // Coins that are sent to the address of such a key would be stuck.
         var signed = Array.FindAll(Algorithms, algorithm => key.Description.Algorithms.Contains(algorithm));
@@ -98,10 +119,23 @@ internal sealed class EthereumAccounts(KeyCatalogue keys, IReadOnlyList<OfferedA
                 $"'{key.Name}' signs none of {string.Join(", ", Algorithms.Select(algorithm => algorithm.Name()))}"
             );
 
-        var path = given ?? FirstPathOf(key, signed[0]);
-        if (!(await key.Handle.GetPublicKeyAsync(path, cancellationToken)).Is(out var derived, out var refusal))
-            return refusal;
-        return new EthereumAccount(EthereumAddress.Of(PublicKey.Parse(derived.Bytes.Span).Value), key, path);
+        var place = offer.Place ?? PlaceOf(key, signed[0]);
+        var master = offer.Place?.Master > 0 ? offer.Place : key.Meant;
+        if (master.Master > 0 && master != key.Place)
+            return KeyList.Gone(offer.Key, master, key.Description);
+        if (offer.Place is null && !place.IsOf(key.Description))
+            return KeyList.Gone(offer.Key, place, key.Description);
+        var derived = await key.Handle.GetPublicKeyAsync(place.Path, cancellationToken);
+        return derived.Then<EthereumAccount>(publicKey => AccountOf(key, place.Path, publicKey));
+    }
+
+    private KeyPlace PlaceOf(AgentKey key, SigningAlgorithm algorithm)
+    {
+        if (key.IsChosen || key.Description.Policy is null)
+            return key.Place;
+        var place = core.Memory.Settle("ethereum", key.Description, new KeyPlace(FirstPathOf(key, algorithm)));
+        core.Memory.Save();
+        return place;
     }
 
     // The wallet's default, so that both show the same address.
@@ -114,5 +148,9 @@ internal sealed class EthereumAccounts(KeyCatalogue keys, IReadOnlyList<OfferedA
         return isAllowed ? usual : key.Path;
     }
 
-    private sealed record Opened(EthereumAccount Account, KeyList? List);
+    private sealed record Opened(EthereumAccount Account, IReadOnlyList<EthereumAccount> OtherMasters, KeyList? List)
+    {
+        public EthereumAccount? With(EthereumAddress address) =>
+            OtherMasters.Prepend(Account).FirstOrDefault(account => account.Address == address);
+    }
 }

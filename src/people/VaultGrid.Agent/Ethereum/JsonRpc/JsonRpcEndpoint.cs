@@ -8,32 +8,60 @@ using Microsoft.AspNetCore.Http;
 namespace VaultGrid.Agent.Ethereum;
 
 /// <summary>JSON-RPC 2.0 over HTTP: calls, notifications and batches. Errors are answered with HTTP 200, as nodes do.</summary>
-internal sealed class JsonRpcEndpoint(Func<RpcCall, Task<RpcResult<JsonNode?>>> answer)
+internal sealed class JsonRpcEndpoint(Func<RpcCall, Task<RpcResult<JsonNode?>>> answer, TimeProvider time)
 {
     // The size of viem's batches.
     private const int LongestBatch = 1000;
     private const int CallsAtOnce = 64;
+    private const string Json = "application/json";
     private const int BatchAnswerLimit = 32 * 1024 * 1024;
 
     private static readonly JsonDocumentOptions Strict = new() { AllowDuplicateProperties = false };
+
+    // viem gives up after 10 seconds without headers.
+    private static readonly TimeSpan Heartbeat = TimeSpan.FromSeconds(3);
+
+    /// <summary>True begins a slow answer with spaces, which JSON ignores, so that clients and proxies go on waiting for it.</summary>
+    public bool KeepsAlive { get; init; }
 
     public async Task AnswerAsync(HttpContext http, ReadOnlyMemory<byte> body)
     {
         var delivery = new Delivery(http.RequestAborted);
         try
         {
-            using var request = DocumentOf(body);
-            var answers = request?.RootElement switch
-            {
-                null => Envelope(default, new RpcError(RpcError.ParseError, "the body is not JSON in UTF-8 that names each member once")),
-                { ValueKind: JsonValueKind.Array } batch => await AnswerBatchAsync(batch, delivery),
-                { } call => await AnswerCallAsync(call, delivery, answer),
-            };
+            var answering = AnswerBodyAsync(body, delivery);
+            if (KeepsAlive)
+                await KeepAliveAsync(http.Response, answering);
+            var answers = await answering;
             await delivery.SendAsync(() => WriteAsync(http.Response, answers));
         }
         finally
         {
             delivery.End();
+        }
+    }
+
+    private async Task<ReadOnlyMemory<byte>> AnswerBodyAsync(ReadOnlyMemory<byte> body, Delivery delivery)
+    {
+        using var request = DocumentOf(body);
+        return request?.RootElement switch
+        {
+            null => Envelope(default, new RpcError(RpcError.ParseError, "the body is not JSON in UTF-8 that names each member once")),
+            { ValueKind: JsonValueKind.Array } batch => await AnswerBatchAsync(batch, delivery),
+            { } call => await AnswerCallAsync(call, delivery, answer),
+        };
+    }
+
+    private async Task KeepAliveAsync(HttpResponse response, Task answering)
+    {
+        while (true)
+        {
+            await answering.WaitAsync(Heartbeat, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (answering.IsCompleted)
+                return;
+            if (!response.HasStarted)
+                response.ContentType = Json;
+            await response.WriteAsync(" ", CancellationToken.None);
         }
     }
 
@@ -165,14 +193,14 @@ internal sealed class JsonRpcEndpoint(Func<RpcCall, Task<RpcResult<JsonNode?>>> 
 
     private static async Task WriteAsync(HttpResponse response, ReadOnlyMemory<byte> answers)
     {
-        if (answers.IsEmpty)
+        if (answers.IsEmpty && !response.HasStarted)
         {
             response.StatusCode = StatusCodes.Status204NoContent;
             return;
         }
 
-        response.ContentType = "application/json";
-        response.ContentLength = answers.Length;
+        if (!response.HasStarted)
+            (response.ContentType, response.ContentLength) = (Json, answers.Length);
         await response.BodyWriter.WriteAsync(answers, CancellationToken.None);
     }
 }

@@ -19,6 +19,12 @@ internal sealed record RpcError(long Code, string Message, JsonNode? Data = null
         Unauthorized = 4100,
         ChainDisconnected = 4901;
 
+    /// <summary>The request that the call waits for, if that is why it failed.</summary>
+    public SignResult.AwaitingApproval? Request { get; private init; }
+
+    /// <summary>True if the same call may succeed later.</summary>
+    public bool IsPassing => Code is ResourceUnavailable or LimitExceeded;
+
     public static RpcError BadParameters(string message) => new(InvalidParams, message);
 
     // ethers knows geth's words, and then does without the method.
@@ -48,7 +54,7 @@ internal sealed record RpcError(long Code, string Message, JsonNode? Data = null
             ["approvals"] = request.Approvals,
             ["expires"] = UtcTime.Format(request.Expires),
         };
-        return new(Unauthorized, $"request {request.Id} {state}", data);
+        return new(Unauthorized, $"request {request.Id} {state}", data) { Request = request };
     }
 
     private static int CodeOf(RefusalCode code) =>

@@ -16,6 +16,7 @@ internal static class NodeMethods
         "eth_blobBaseFee",
         "eth_blockNumber",
         "eth_call",
+        "eth_coinbase",
         "eth_createAccessList",
         "eth_estimateGas",
         "eth_feeHistory",
@@ -27,6 +28,8 @@ internal static class NodeMethods
         "eth_getBlockTransactionCountByHash",
         "eth_getBlockTransactionCountByNumber",
         "eth_getCode",
+        "eth_getFilterChanges",
+        "eth_getFilterLogs",
         "eth_getLogs",
         "eth_getProof",
         "eth_getStorageAt",
@@ -36,8 +39,13 @@ internal static class NodeMethods
         "eth_getTransactionCount",
         "eth_getTransactionReceipt",
         "eth_maxPriorityFeePerGas",
+        "eth_newBlockFilter",
+        "eth_newFilter",
+        "eth_newPendingTransactionFilter",
         "eth_simulateV1",
         "eth_syncing",
+        "eth_uninstallFilter",
+        "hardhat_metadata",
         "net_listening"
     );
 

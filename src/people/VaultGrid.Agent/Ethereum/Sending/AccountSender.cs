@@ -14,9 +14,16 @@ internal sealed class AccountSender
     /// <summary>The most sends that may hold nonces, and the most unconfirmed ones that are remembered.</summary>
     private const int RecordLimit = 1024;
 
+    // The sends with the lowest nonces hold up the others.
+    private const int WatchedForRejection = 16;
+
+    private static readonly TimeSpan BetweenWatches = TimeSpan.FromSeconds(10);
+
     private readonly AgentCore _core;
     private readonly EthereumAddress _address;
     private readonly SendJournal _journal;
+    private readonly SendCallers _callers;
+    private readonly RecentPayments _recent;
     private readonly NodeLedger _ownLedger;
     private readonly SharedAnswer<Outcome<string>> _walletAccount;
 
@@ -24,12 +31,16 @@ internal sealed class AccountSender
     private readonly Channel<bool> _turn = Channel.CreateBounded<bool>(1);
     private volatile WalletLedger? _walletLedger;
     private string? _hindrance;
+    private long _watched;
 
-    public AccountSender(AgentCore core, EvmChain node, EthereumAddress address, SendJournal journal)
+    public AccountSender(AgentCore core, EvmChain node, EthereumAddress address, SendJournal journal, RecentPayments recent)
     {
-        (_core, _address, _journal) = (core, address, journal);
+        (_core, _address, _journal, _callers, _recent) = (core, address, journal, new SendCallers(journal), recent);
         _ownLedger = new NodeLedger(node, address, journal, core.Time);
-        _walletAccount = new(() => WalletLedger.FindAccountAsync(core.Grid.Wallet, node.ChainId, address), core.Time);
+        _walletAccount = new(
+            async () => core.Grid is { } grid ? await WalletLedger.FindAccountAsync(grid.Wallet, node.ChainId, address) : "",
+            core.Time
+        );
     }
 
     public async Task<Outcome<ulong>> NextNonceAsync(EthereumTransaction transaction)
@@ -38,49 +49,52 @@ internal sealed class AccountSender
         return (await FindLedgerAsync(since)).Is(out var ledger, out var refusal) ? await ledger.NextAsync(transaction, since) : refusal;
     }
 
+    /// <summary>
+    /// The nonce for the next send. While the grid is away it leaves out the wallet's payments, which refuses a taken one.
+    /// </summary>
+    public async Task<Outcome<ulong>> CountPendingAsync()
+    {
+        _ = await FindLedgerAsync(_core.Time.GetTimestamp());
+        var inWallet = _walletLedger is { } wallet && (await wallet.HeldNoncesAsync()).Is(out var held, out _) ? held : [];
+        var free = await _ownLedger.FirstFreeAsync(inWallet, _core.Time.GetTimestamp());
+        if (free.Is(out var count, out _))
+            _callers.Tell(count);
+        return free;
+    }
+
+    /// <summary>Sends, and waits for approval as long as the agent may. A send has its turn only while it is tried.</summary>
     public async Task<RpcResult<Hash256>> SendAsync(AccountCall call)
     {
-        var (since, intent) = (_core.Time.GetTimestamp(), call.Transaction.Intent);
-
-        // A repetition isn't priced: what its first try has paid may make the estimate fail.
-        if (_journal.Find(intent, call.Transaction.Nonce) is null)
-            await call.PriceAsync();
-
-        await _turn.Writer.WriteAsync(true, call.Rpc.Aborted);
         try
         {
-            if (_journal.Find(intent, call.Transaction.Nonce) is { } earlier)
-            {
-                INonceLedger first = earlier.Wallet is { } name ? new WalletLedger(_core.Grid.Wallet, name, _address) : _ownLedger;
-                if (await new SendAttempt(_core, _journal, first, call, since).RepeatAsync(earlier) is { } repeated)
-                    return repeated;
-            }
-
-            // All of them may wait for the nonce that is due, so that one is always taken.
-            if (
-                _journal.All.Count(record => record.HoldsNonce) >= RecordLimit
-                && !await _ownLedger.IsDueAsync(call.Transaction.Nonce, since)
-            )
-                return new Refusal(
-                    RefusalCode.WalletLimit,
-                    $"{_address} has {RecordLimit} sends under way: repeat this when some are mined, or give the 'nonce' that is due"
-                );
-            return (await FindLedgerAsync(since)).Is(out var ledger, out var refusal)
-                ? await new SendAttempt(_core, _journal, ledger, call, since).BeginAsync()
-                : refusal;
+            return await _core.Waits.RepeatAsync(
+                () => TryAsync(call),
+                result => result.Is(out _, out var error) ? default : new(error.Request, error.IsPassing),
+                call.Rpc.Aborted
+            );
         }
         finally
         {
-            _turn.Reader.TryRead(out _);
+            _callers.Leave(call);
         }
     }
 
-    /// <summary>Forgets what is settled or has expired, and offers again what the node has lost.</summary>
+    /// <summary>
+    /// Frees the nonces of rejected sends, forgets what is settled or has expired, and offers again what the node has lost.
+    /// </summary>
     public async Task FollowAsync(CancellationToken cancellationToken)
     {
+        var rejected = await FindRejectedAsync(cancellationToken);
         await _turn.Writer.WriteAsync(true, cancellationToken);
         try
         {
+            foreach (var record in _journal.All.Where(rejected.Contains))
+            {
+                _journal.Store(record.RejectedAt(_core.Time.GetUtcNow()));
+                await LedgerOf(record).ReleaseAsync(record.Id);
+                _core.Log($"ethereum: request {record.Filed.Id} is rejected, and nonce {record.Nonce} of {_address} is free");
+            }
+
             var (all, now) = (_journal.All, _core.Time.GetUtcNow());
             var expired = all.Where(record => record.State != SendState.Answered && record.Expires < now);
             var surplus = all.Where(record => !record.HoldsNonce).OrderByDescending(record => record.Expires).Skip(RecordLimit);
@@ -98,6 +112,71 @@ internal sealed class AccountSender
         }
     }
 
+    private async Task<RpcResult<Hash256>> TryAsync(AccountCall call)
+    {
+        var since = _core.Time.GetTimestamp();
+        call.Follow(_core.Keys);
+
+        // A repetition isn't priced: what its first try has paid may make the estimate fail.
+        if (call.AwaitedNonce is null && _callers.Find(call) is null)
+            await call.PriceAsync();
+
+        await _turn.Writer.WriteAsync(true, call.Rpc.Aborted);
+        try
+        {
+            var result = await TryInTurnAsync(call, since);
+            if (!result.Is(out _, out var error) && error.Request is { } request)
+                _callers.Enter(call, _journal.All.First(record => PublicBytes.Equal(record.Request.Span, request.Request.Span)).Nonce);
+            return result;
+        }
+        finally
+        {
+            _turn.Reader.TryRead(out _);
+        }
+    }
+
+    private async Task<RpcResult<Hash256>> TryInTurnAsync(AccountCall call, long since)
+    {
+        SendAttempt AttemptWith(INonceLedger ledger) => new(_core, _journal, _recent, ledger, call, since);
+        if (_callers.Find(call) is { } earlier && await AttemptWith(LedgerOf(earlier)).RepeatAsync(earlier) is { } repeated)
+            return repeated;
+
+        // Nobody may be listening any more, so a call that has waited never becomes a second payment.
+        if (call.AwaitedNonce is { } nonce)
+            return new Refusal(
+                RefusalCode.StateConflict,
+                $"this call no longer waits for the send with nonce {nonce}: the same call was made again, or its request has expired"
+            );
+
+        // All of them may wait for the nonce that is due, so that one is always taken.
+        if (_journal.All.Count(record => record.HoldsNonce) >= RecordLimit && !await _ownLedger.IsDueAsync(call.Transaction.Nonce, since))
+            return new Refusal(
+                RefusalCode.WalletLimit,
+                $"{_address} has {RecordLimit} sends under way: repeat this when some are mined, or give the 'nonce' that is due"
+            );
+        return (await FindLedgerAsync(since)).Is(out var ledger, out var refusal) ? await AttemptWith(ledger).BeginAsync() : refusal;
+    }
+
+    // Nobody may ever repeat a rejected call.
+    private async Task<HashSet<SendRecord>> FindRejectedAsync(CancellationToken cancellationToken)
+    {
+        var rejected = new HashSet<SendRecord>(ReferenceEqualityComparer.Instance);
+        if (_core.Time.GetElapsedTime(_watched) < BetweenWatches)
+            return rejected;
+        _watched = _core.Time.GetTimestamp();
+        foreach (var record in _journal.All.Where(record => record.State == SendState.Filed).Take(WatchedForRejection))
+        {
+            if ((await _core.Waits.LookAsync(record.Filed.Id, cancellationToken))?.Refusal?.Code == RefusalCode.RequestRejected.Name())
+                rejected.Add(record);
+        }
+
+        return rejected;
+    }
+
+    private INonceLedger LedgerOf(SendRecord record) => record.Wallet is { } name ? WalletOf(name) : _ownLedger;
+
+    private WalletLedger WalletOf(string name) => new(_core.Grid!.Wallet, name, _address);
+
     // An account may be opened at any time, and is never closed.
     private async Task<Outcome<INonceLedger>> FindLedgerAsync(long since)
     {
@@ -107,7 +186,7 @@ internal sealed class AccountSender
                 return refusal;
             if (name.Length == 0)
                 return _ownLedger;
-            _walletLedger = new WalletLedger(_core.Grid.Wallet, name, _address);
+            _walletLedger = WalletOf(name);
         }
 
         return _walletLedger;

@@ -4,7 +4,7 @@ using VaultGrid.Crypto.Ethereum;
 namespace VaultGrid.Agent.Ethereum;
 
 /// <summary>One sender for each address, opened at its first use. Thread-safe.</summary>
-internal sealed class AccountSenders(AgentCore core, string directory)
+internal sealed class AccountSenders(AgentCore core, RecentPayments recent, string directory)
 {
     private readonly Lock _lock = new();
     private readonly Dictionary<EthereumAddress, AccountSender> _senders = [];
@@ -28,7 +28,7 @@ internal sealed class AccountSenders(AgentCore core, string directory)
                 return refusal;
             return SendJournal
                 .Open(Path.Combine(directory, $"{chain.Id}-{address}"))
-                .Then<AccountSender>(journal => _senders[address] = new AccountSender(core, node, address, journal));
+                .Then<AccountSender>(journal => _senders[address] = new AccountSender(core, node, address, journal, recent));
         }
     }
 }

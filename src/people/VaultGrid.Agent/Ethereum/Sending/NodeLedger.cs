@@ -23,10 +23,13 @@ internal sealed class NodeLedger : INonceLedger
 
     public string? Wallet => null;
 
-    public async Task<Outcome<ulong>> NextAsync(EthereumTransaction transaction, long since)
+    public Task<Outcome<ulong>> NextAsync(EthereumTransaction transaction, long since) => FirstFreeAsync([], since);
+
+    /// <summary>The lowest nonce that neither the node, nor a record, nor somebody else holds.</summary>
+    public async Task<Outcome<ulong>> FirstFreeAsync(IEnumerable<ulong> others, long since)
     {
         // Before the counts: a record that goes in between is mined, and in them.
-        var held = _journal.All.Where(record => record.HoldsNonce).SelectMany(NoncesOf).ToHashSet();
+        var held = _journal.All.Where(record => record.HoldsNonce).SelectMany(NoncesOf).Concat(others).ToHashSet();
         if (!(await _counts.GetAsync(since)).Is(out var counts, out var refusal))
             return refusal;
         var nonce = counts.Pending;

@@ -12,7 +12,14 @@ namespace VaultGrid.Agent.Ethereum;
 /// The relay sees a signature first, and can keep it whatever it answers. So a send is stored before the grid is asked, and gets another
 /// nonce only once the node shows that a different transaction has used the first.
 /// </remarks>
-internal sealed class SendAttempt(AgentCore core, SendJournal journal, INonceLedger ledger, AccountCall call, long since)
+internal sealed class SendAttempt(
+    AgentCore core,
+    SendJournal journal,
+    RecentPayments recent,
+    INonceLedger ledger,
+    AccountCall call,
+    long since
+)
 {
     // How long the wallet keeps the nonce of an agent that dies between reserving and signing.
     private static readonly TimeSpan OwnCallLife = TimeSpan.FromMinutes(10);
@@ -22,6 +29,9 @@ internal sealed class SendAttempt(AgentCore core, SendJournal journal, INonceLed
 
     // Clocks of agent, silos and enclaves differ a little.
     private static readonly TimeSpan LongestLife = Request.LongestLife - TimeSpan.FromMinutes(5);
+
+    // Clients repeat a failed call by themselves, which must not put it before the approvers again.
+    private static readonly TimeSpan RejectionStands = TimeSpan.FromMinutes(10);
 
     private AgentKey Key => call.Account.Key;
 
@@ -44,9 +54,12 @@ internal sealed class SendAttempt(AgentCore core, SendJournal journal, INonceLed
 
         var signed = record.Signed;
         RpcError? notSigned = null;
-        if (signed is null && record.State == SendState.Filed)
+        if (signed is null && (record.State == SendState.Filed || Now < record.Rejected + RejectionStands))
         {
-            if (!(await ResumeAsync(record)).Is(out var result, out var refused))
+            var resumed = await ResumeAsync(record);
+            if (resumed.Refusal is { Code: RefusalCode.RequestRejected } rejection)
+                return await GiveUpAsync(record.RejectedAt(record.Rejected ?? Now), rejection);
+            if (!resumed.Is(out var result, out var refused))
                 notSigned = RpcError.Of(refused);
             else if (result is SignResult.AwaitingApproval request)
                 notSigned = RpcError.Of(request);
@@ -58,14 +71,24 @@ internal sealed class SendAttempt(AgentCore core, SendJournal journal, INonceLed
                 return await OfferAsync(record, signed);
         }
 
+        // A node that fails to read has refused no payment.
         if (!(await FindAsync(record)).Is(out var standing, out var refusal))
-            return refusal;
+            return refusal.Code == RefusalCode.ChainRefused ? refusal with { Code = RefusalCode.ChainUnavailable } : refusal;
         switch (standing)
         {
             case Standing.Taken taken:
                 return Accept(record, taken.Hash);
             case Standing.Contested:
                 return Contested(record);
+            // Somebody has called the payment off, and only the caller may ask for it again.
+            case Standing.Released or Standing.Void when call.AwaitedNonce is not null:
+                return await GiveUpAsync(
+                    record with
+                    {
+                        State = SendState.Unconfirmed,
+                    },
+                    new Refusal(RefusalCode.StateConflict, $"the payment was cancelled, or another has taken its nonce {record.Nonce}")
+                );
             case Standing.Released:
                 return await SignAnewAsync(record);
             case Standing.Void:
@@ -76,7 +99,7 @@ internal sealed class SendAttempt(AgentCore core, SendJournal journal, INonceLed
         }
 
         if (notSigned is not null)
-            return RequestOf(record).Policy == Key.Description.Policy?.Hash() ? notSigned : await SignAnewAsync(record);
+            return record.Filed.Policy == Key.Description.Policy?.Hash() ? notSigned : await SignAnewAsync(record);
 
         // What people approved and what the wallet has reserved is frozen. Anything else may have failed for its gas or fees.
         var isFrozen = !record.Request.IsEmpty || record.Wallet is not null;
@@ -92,9 +115,16 @@ internal sealed class SendAttempt(AgentCore core, SendJournal journal, INonceLed
             $"an earlier try of this call has nonce {record.Nonce}, as has another transaction now: repeat the call when that is mined"
         );
 
+    private async Task<RpcResult<Hash256>> GiveUpAsync(SendRecord record, Refusal why)
+    {
+        journal.Store(record);
+        await ledger.ReleaseAsync(record.Id);
+        return why;
+    }
+
     private async Task<Outcome<Standing>> FindAsync(SendRecord record)
     {
-        var (address, isNonceGiven) = (call.Account.Address, call.Transaction.Nonce is not null);
+        var (address, isNonceGiven) = (call.Account.Address, call.Transaction.Nonce == record.Nonce);
         if (!(await call.Chain.Node.Value.NonceAsync(address)).Is(out var mined, out var refusal))
             return refusal;
         if (record.Nonce >= mined)
@@ -125,7 +155,7 @@ internal sealed class SendAttempt(AgentCore core, SendJournal journal, INonceLed
         NameInPurpose(earlier);
 
         // A hopeless call would leave a send in doubt for nothing.
-        if (!call.Account.MayTakeOwnCall(priced, new RuleClaim { Caller = core.Client.Identity.Name, Now = Now }))
+        if (!call.Account.MayTakeOwnCall(priced, new RuleClaim { Caller = core.Client?.Name, Now = Now }))
             return await FileAsync(priced, earlier);
 
         if (!(await ReserveAsync(priced, earlier, OwnCallLife)).Is(out var record, out var refusal))
@@ -151,7 +181,7 @@ internal sealed class SendAttempt(AgentCore core, SendJournal journal, INonceLed
         // A filing that fails may reach the approvers all the same.
         if (call.Account.MaySign(priced))
             Store(record, earlier);
-        var terms = new Authorisation.Approvals(call.Purpose, life);
+        var terms = new Authorisation.Approvals(AttendedRequests.Shorten(PurposeOf(record)), life);
         var filed = await Key.Handle.SignAsync(call.Account.InputOf(record.Transaction), terms, CancellationToken.None);
         if (!filed.Is(out var result, out refusal))
         {
@@ -172,7 +202,7 @@ internal sealed class SendAttempt(AgentCore core, SendJournal journal, INonceLed
             await ledger.ReleaseAsync(earlier.Id);
         var id = earlier is { Wallet: null } ? earlier.Id : SendRecord.NewId();
         var reserved = await ledger.ReserveAsync(id, priced, earlier?.Nonce ?? call.Transaction.Nonce, Now + life, since);
-        if (earlier is not null && call.Transaction.Nonce is null && reserved.Refusal?.Code == RefusalCode.WalletConflict)
+        if (earlier is not null && call.Transaction.Nonce != earlier.Nonce && reserved.Refusal?.Code == RefusalCode.WalletConflict)
             return Contested(earlier);
         return reserved.Then<SendRecord>(nonce => new SendRecord
         {
@@ -210,6 +240,7 @@ internal sealed class SendAttempt(AgentCore core, SendJournal journal, INonceLed
     private RpcResult<Hash256> Accept(SendRecord record, Hash256 hash)
     {
         journal.Note(record with { State = SendState.Accepted, Hash = hash, Rival = null, Delivery = call.Rpc.Delivery });
+        recent.Note(record.Intent, hash, wasApproved: !record.Request.IsEmpty);
         foreach (var replaced in journal.All.Where(other => other.Nonce == record.Nonce && other.Id != record.Id))
         {
             journal.Change(replaced.Id, other =>
@@ -244,8 +275,12 @@ internal sealed class SendAttempt(AgentCore core, SendJournal journal, INonceLed
     private void NameInPurpose(SendRecord? replaced)
     {
         if (replaced is { Request.IsEmpty: false })
-            call.Purpose += $"; replaces request {RequestOf(replaced).Id} with nonce {replaced.Nonce}";
+            call.Purpose += $"; replaces request {replaced.Filed.Id} with nonce {replaced.Nonce}";
     }
 
-    private static Request RequestOf(SendRecord record) => RequestDocument.Parse(record.Request.Span).Value.Request;
+    private string PurposeOf(SendRecord record) =>
+        journal.All.Find(other => other.State == SendState.Filed && other.Intent == record.Intent && other.Nonce != record.Nonce)
+            is { } twin
+            ? $"repeats request {twin.Filed.Id}, which still waits; {call.Purpose}"
+            : recent.PurposeOf(call);
 }

@@ -58,10 +58,16 @@ internal sealed record SendRecord
     /// <summary>Another send with the same nonce that the node has accepted since.</summary>
     public Hash256? Rival { get; init; }
 
+    /// <summary>When the grid first said that its request is rejected.</summary>
+    public DateTimeOffset? Rejected { get; init; }
+
     /// <summary>The answer that carries its hash. Not stored: after a restart that answer is lost.</summary>
     public Delivery? Delivery { get; init; }
 
     public ulong Nonce => Transaction.Nonce;
+
+    /// <summary>The parsed <see cref="Request"/>, which must not be empty.</summary>
+    public Request Filed => RequestDocument.Parse(Request.Span).Value.Request;
 
     public bool HoldsNonce => State != SendState.Unconfirmed;
 
@@ -81,8 +87,12 @@ internal sealed record SendRecord
             Offered = [.. Offered.Where(other => other.Hash != signed.Hash).TakeLast(OfferedLimit - 1), signed],
         };
 
-    public string ToJson() =>
-        new JsonObject
+    /// <summary>A rejected send leaves its nonce to others. It is remembered, since the rejection is only the grid's word.</summary>
+    public SendRecord RejectedAt(DateTimeOffset now) => this with { State = SendState.Unconfirmed, Rejected = now };
+
+    public string ToJson()
+    {
+        var json = new JsonObject
         {
             ["version"] = Version,
             ["id"] = Id,
@@ -95,7 +105,11 @@ internal sealed record SendRecord
             ["offered"] = new JsonArray([.. Offered.Select(signed => JsonValue.Create(Hex.Encode(signed.Encoded.Span)))]),
             ["hash"] = Hash?.ToString(),
             ["rival"] = Rival?.ToString(),
-        }.ToJsonString();
+        };
+        if (Rejected is { } rejected)
+            json["rejected"] = rejected.ToUnixTimeSeconds();
+        return json.ToJsonString();
+    }
 
     /// <summary>The record of a file; null if it is damaged or of another version.</summary>
     public static SendRecord? FromJson(string text)
@@ -120,6 +134,9 @@ internal sealed record SendRecord
                     ],
                     Hash = HashOf(json.GetProperty("hash")),
                     Rival = HashOf(json.GetProperty("rival")),
+                    Rejected = json.TryGetProperty("rejected", out var rejected)
+                        ? DateTimeOffset.FromUnixTimeSeconds(rejected.GetInt64())
+                        : null,
                 };
         }
         catch (Exception failure)

@@ -33,6 +33,24 @@ internal sealed class WalletLedger(IWallet wallet, string account, EthereumAddre
         return claimed;
     }
 
+    /// <summary>The nonces of the payments that are in no block.</summary>
+    public async Task<Outcome<List<ulong>>> HeldNoncesAsync()
+    {
+        var held = new List<ulong>();
+
+        // In the order in which payments go through them, so that none slips by.
+        foreach (var state in (string[])[PaymentStates.Unsigned, PaymentStates.Signed, PaymentStates.Sent])
+        {
+            var query = new PaymentQuery { State = state, Limit = PageQuery.LimitMax };
+            var listed = await Listing.AllAsync(page => wallet.ListPaymentsAsync(account, page, CancellationToken.None), query);
+            if (!listed.Is(out var payments, out var refusal))
+                return refusal;
+            held.AddRange(payments.Where(payment => payment.Nonce >= 0).Select(payment => (ulong)payment.Nonce!.Value));
+        }
+
+        return held;
+    }
+
     public async Task<Outcome<ulong>> NextAsync(EthereumTransaction transaction, long since) =>
         (await wallet.PreviewAsync(account, OrderOf(SendRecord.NewId(), transaction), CancellationToken.None)).Then(payment =>
             NonceOf(payment, transaction, null)

@@ -9,7 +9,7 @@ namespace VaultGrid.Agent.Ethereum;
 /// <c>eth_signTransaction</c>. It reserves no nonce, since nobody knows whether the transaction will be sent. A call that is complete asks
 /// no node and writes no file. Thread-safe.
 /// </summary>
-internal sealed class TransactionSigner(AgentCore core, AccountSenders senders)
+internal sealed class TransactionSigner(AgentCore core, AccountSenders senders, RecentPayments recent)
 {
     private const int RememberedLimit = 4096;
 
@@ -56,18 +56,14 @@ internal sealed class TransactionSigner(AgentCore core, AccountSenders senders)
                 return own;
         }
 
-        var attended = await core.Requests.SignAsync(
-            key,
-            name.ToArray(),
-            _ => Task.FromResult<Outcome<SignInput>>(input),
-            call.Purpose,
-            aborted
-        );
+        var attended = await core.SignAttendedAsync(key, name.ToArray(), input, recent.PurposeOf(call), aborted);
         if (attended.Is(out var result, out _) && result is SignResult.Signed { Transaction: { } raw })
         {
             if (_handedOut.Count >= RememberedLimit)
                 _handedOut.Clear();
-            _handedOut[name] = EthereumTransaction.DecodeSigned(raw.Span).Value.Transaction;
+            var signed = EthereumTransaction.DecodeSigned(raw.Span).Value;
+            _handedOut[name] = signed.Transaction;
+            recent.Note(call.Transaction.Intent, signed.Hash, wasApproved: true);
         }
 
         return attended;

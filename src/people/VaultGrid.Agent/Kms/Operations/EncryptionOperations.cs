@@ -3,8 +3,14 @@ using System.Security.Cryptography;
 namespace VaultGrid.Agent.Kms;
 
 /// <summary><c>Encrypt</c>, <c>Decrypt</c> and data keys. Plaintexts stay in this process: the grid only sees sealed keys.</summary>
-internal sealed class EncryptionOperations(KmsKeys keys)
+internal sealed class EncryptionOperations(AgentCore core, KmsKeys keys)
 {
+    /// <summary>Random bytes of this machine, so that no part of the grid sees or chooses them.</summary>
+    public static KmsResult<KmsResponse> GenerateRandom(KmsRequest request) =>
+        request.NumberOfBytes is { } length
+            ? new KmsResponse(_ => { }) { Plaintext = SecretBytes.Random(length) }
+            : KmsError.Validation("NumberOfBytes is required");
+
     public async Task<KmsResult<KmsResponse>> EncryptAsync(KmsRequest request, KmsCaller caller, CancellationToken cancellationToken)
     {
         if (request.Plaintext is null)
@@ -39,7 +45,7 @@ internal sealed class EncryptionOperations(KmsKeys keys)
 
         var opened = await (
             blob is null
-                ? key.Key.Handle.DecryptAsync(request.CiphertextBlob, default, cancellationToken)
+                ? core.DecryptAsync(key.Key, request.CiphertextBlob, cancellationToken)
                 : key.Key.Handle.DecryptAsync(
                     blob.Ciphertext,
                     KmsBlob.AssociatedData(blob.Key, request.EncryptionContext),

@@ -17,6 +17,8 @@ internal sealed record KmsAlgorithm(string Name, KeyAlgorithm Algorithm, HashAlg
         new("RSASSA_PKCS1_V1_5_SHA_384", KeyAlgorithm.RsaPkcs1, HashAlgorithmName.SHA384),
         new("RSASSA_PKCS1_V1_5_SHA_512", KeyAlgorithm.RsaPkcs1, HashAlgorithmName.SHA512),
         new("RSASSA_PSS_SHA_256", KeyAlgorithm.RsaPss, HashAlgorithmName.SHA256),
+        new("RSASSA_PSS_SHA_384", KeyAlgorithm.RsaPss, HashAlgorithmName.SHA384),
+        new("RSASSA_PSS_SHA_512", KeyAlgorithm.RsaPss, HashAlgorithmName.SHA512),
     ];
 
     /// <summary>The algorithms of a key. Some clients take the first.</summary>

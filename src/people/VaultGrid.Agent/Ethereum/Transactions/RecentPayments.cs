@@ -1,0 +1,83 @@
+using System.Globalization;
+using VaultGrid.Model.Json;
+
+namespace VaultGrid.Agent.Ethereum;
+
+/// <summary>
+/// The last day's transactions by their <see cref="TransactionCall.Intent"/>, so that approvers hear when a program asks for one again.
+/// It decides nothing, so a damaged line is only left out. Thread-safe.
+/// </summary>
+internal sealed class RecentPayments
+{
+    private const int Limit = 1024;
+
+    private static readonly TimeSpan Kept = TimeSpan.FromDays(1);
+
+    private readonly Lock _lock = new();
+    private readonly List<Payment> _payments = [];
+    private readonly string _directory;
+    private readonly TimeProvider _time;
+    private readonly Action<string> _log;
+
+    public RecentPayments(string directory, TimeProvider time, Action<string> log)
+    {
+        (_directory, _time, _log) = (directory, time, log);
+        _payments.AddRange((File.Exists(FilePath) ? File.ReadAllLines(FilePath) : []).Select(Payment.Parse).OfType<Payment>());
+    }
+
+    private string FilePath => Path.Combine(_directory, "recent");
+
+    /// <summary>Notes a transaction that has left the agent. Only an approved one costs a write, which keeps the others too.</summary>
+    public void Note(Hash256 intent, Hash256 transaction, bool wasApproved)
+    {
+        lock (_lock)
+        {
+            if (_payments.Exists(payment => payment.Transaction == transaction))
+                return;
+            if (_payments.Count >= Limit)
+                _payments.RemoveAt(Math.Max(0, _payments.FindIndex(payment => !payment.WasApproved)));
+            _payments.Add(new Payment(intent, transaction, _time.GetUtcNow(), wasApproved));
+            if (wasApproved)
+                Save();
+        }
+    }
+
+    /// <summary>The purpose of a call's request, which begins with a warning if the call repeats a transaction.</summary>
+    public string PurposeOf(AccountCall call)
+    {
+        var (intent, since) = (call.Transaction.Intent, _time.GetUtcNow() - Kept);
+        lock (_lock)
+        {
+            return _payments.FindLast(payment => payment.Intent == intent && payment.Time > since) is { } same
+                ? $"repeats what was paid or signed at {UtcTime.Format(same.Time)} ({same.Transaction}); {call.Purpose}"
+                : call.Purpose;
+        }
+    }
+
+    // The payment is made, and its caller must get the hash.
+    private void Save()
+    {
+        try
+        {
+            DurableFile.CreateDirectory(_directory);
+            DurableFile.Write(FilePath, string.Concat(_payments.Select(payment => payment.ToLine())));
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            _log($"warning: ethereum: can't write {FilePath}: {failure.Message}");
+        }
+    }
+
+    private sealed record Payment(Hash256 Intent, Hash256 Transaction, DateTimeOffset Time, bool WasApproved)
+    {
+        public static Payment? Parse(string line) =>
+            line.Split(' ') is [var first, var second, var third]
+            && Hash256.TryParse(first, out var intent)
+            && Hash256.TryParse(second, out var transaction)
+            && uint.TryParse(third, CultureInfo.InvariantCulture, out var seconds)
+                ? new Payment(intent, transaction, DateTimeOffset.FromUnixTimeSeconds(seconds), WasApproved: true)
+                : null;
+
+        public string ToLine() => $"{Intent} {Transaction} {Time.ToUnixTimeSeconds()}\n";
+    }
+}

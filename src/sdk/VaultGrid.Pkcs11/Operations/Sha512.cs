@@ -1,0 +1,116 @@
+using System.Buffers.Binary;
+using System.Numerics;
+
+namespace VaultGrid.Pkcs11;
+
+/// <summary>SHA-512 and SHA-384 (FIPS 180-4), for the reason of <see cref="Sha256"/>.</summary>
+internal unsafe struct Sha512
+{
+    public const int Length = 64,
+        Sha384Length = 48;
+
+    private const int BlockLength = 128;
+
+    private fixed ulong _state[8];
+    private fixed byte _block[BlockLength];
+    private ulong _hashed;
+
+    // Of SHA-512, and then of SHA-384.
+    // csharpier-ignore
+    private static ReadOnlySpan<ulong> InitialStates =>
+    [
+        0x6a09e667f3bcc908, 0xbb67ae8584caa73b, 0x3c6ef372fe94f82b, 0xa54ff53a5f1d36f1,
+        0x510e527fade682d1, 0x9b05688c2b3e6c1f, 0x1f83d9abfb41bd6b, 0x5be0cd19137e2179,
+        0xcbbb9d5dc1059ed8, 0x629a292a367cd507, 0x9159015a3070dd17, 0x152fecd8f70e5939,
+        0x67332667ffc00b31, 0x8eb44a8768581511, 0xdb0c2e0d64f98fa7, 0x47b5481dbefa4fa4,
+    ];
+
+    // csharpier-ignore
+    private static ReadOnlySpan<ulong> RoundConstants =>
+    [
+        0x428a2f98d728ae22, 0x7137449123ef65cd, 0xb5c0fbcfec4d3b2f, 0xe9b5dba58189dbbc,
+        0x3956c25bf348b538, 0x59f111f1b605d019, 0x923f82a4af194f9b, 0xab1c5ed5da6d8118,
+        0xd807aa98a3030242, 0x12835b0145706fbe, 0x243185be4ee4b28c, 0x550c7dc3d5ffb4e2,
+        0x72be5d74f27b896f, 0x80deb1fe3b1696b1, 0x9bdc06a725c71235, 0xc19bf174cf692694,
+        0xe49b69c19ef14ad2, 0xefbe4786384f25e3, 0x0fc19dc68b8cd5b5, 0x240ca1cc77ac9c65,
+        0x2de92c6f592b0275, 0x4a7484aa6ea6e483, 0x5cb0a9dcbd41fbd4, 0x76f988da831153b5,
+        0x983e5152ee66dfab, 0xa831c66d2db43210, 0xb00327c898fb213f, 0xbf597fc7beef0ee4,
+        0xc6e00bf33da88fc2, 0xd5a79147930aa725, 0x06ca6351e003826f, 0x142929670a0e6e70,
+        0x27b70a8546d22ffc, 0x2e1b21385c26c926, 0x4d2c6dfc5ac42aed, 0x53380d139d95b3df,
+        0x650a73548baf63de, 0x766a0abb3c77b2a8, 0x81c2c92e47edaee6, 0x92722c851482353b,
+        0xa2bfe8a14cf10364, 0xa81a664bbc423001, 0xc24b8b70d0f89791, 0xc76c51a30654be30,
+        0xd192e819d6ef5218, 0xd69906245565a910, 0xf40e35855771202a, 0x106aa07032bbd1b8,
+        0x19a4c116b8d2d0c8, 0x1e376c085141ab53, 0x2748774cdf8eeb99, 0x34b0bcb5e19b48a8,
+        0x391c0cb3c5c95a63, 0x4ed8aa4ae3418acb, 0x5b9cca4f7763e373, 0x682e6ff3d6b2b8a3,
+        0x748f82ee5defb2fc, 0x78a5636f43172f60, 0x84c87814a1f0ab72, 0x8cc702081a6439ec,
+        0x90befffa23631e28, 0xa4506cebde82bde9, 0xbef9a3f7b2c67915, 0xc67178f2e372532b,
+        0xca273eceea26619c, 0xd186b8c721c0c207, 0xeada7dd6cde0eb1e, 0xf57d4f7fee6ed178,
+        0x06f067aa72176fba, 0x0a637dc5a2c898a6, 0x113f9804bef90dae, 0x1b710b35131c471b,
+        0x28db77f523047d84, 0x32caab7b40c72493, 0x3c9ebe0a15c9bebc, 0x431d67c49c100d4c,
+        0x4cc5d4becb3e42b6, 0x597f299cfc657e2a, 0x5fcb6fab3ad6faec, 0x6c44198c4a475817,
+    ];
+
+    public static Sha512 Begin(int length)
+    {
+        var hash = default(Sha512);
+        InitialStates.Slice(length == Length ? 0 : 8, 8).CopyTo(new Span<ulong>(hash._state, 8));
+        return hash;
+    }
+
+    public void Add(byte* data, ulong length)
+    {
+        for (ulong index = 0; index < length; index++)
+            Add(data[index]);
+    }
+
+    public void Finish(scoped Span<byte> digest)
+    {
+        // 5.1.2: a one bit, zeros, and the length in 128 bits.
+        var bits = _hashed * 8;
+        Add(0x80);
+        while (_hashed % BlockLength != BlockLength - (2 * sizeof(ulong)))
+            Add(0);
+        for (var shift = 120; shift >= 0; shift -= 8)
+            Add(shift < 64 ? (byte)(bits >> shift) : (byte)0);
+
+        for (var word = 0; word < digest.Length / sizeof(ulong); word++)
+            BinaryPrimitives.WriteUInt64BigEndian(digest[(8 * word)..], _state[word]);
+    }
+
+    private static ulong Rotate(ulong word, int bits) => BitOperations.RotateRight(word, bits);
+
+    private void Add(byte value)
+    {
+        _block[_hashed++ % BlockLength] = value;
+        if (_hashed % BlockLength == 0)
+            Compress();
+    }
+
+    // 6.4.2
+    private void Compress()
+    {
+        Span<ulong> w = stackalloc ulong[80];
+        for (var at = 0; at < BlockLength; at++)
+            w[at / 8] = (w[at / 8] << 8) | _block[at];
+        for (var t = 16; t < 80; t++)
+        {
+            var sigma0 = Rotate(w[t - 15], 1) ^ Rotate(w[t - 15], 8) ^ (w[t - 15] >> 7);
+            var sigma1 = Rotate(w[t - 2], 19) ^ Rotate(w[t - 2], 61) ^ (w[t - 2] >> 6);
+            w[t] = sigma1 + w[t - 7] + sigma0 + w[t - 16];
+        }
+
+        var (a, b, c, d) = (_state[0], _state[1], _state[2], _state[3]);
+        var (e, f, g, h) = (_state[4], _state[5], _state[6], _state[7]);
+        for (var t = 0; t < 80; t++)
+        {
+            var t1 = h + (Rotate(e, 14) ^ Rotate(e, 18) ^ Rotate(e, 41)) + ((e & f) ^ (~e & g)) + RoundConstants[t] + w[t];
+            var t2 = (Rotate(a, 28) ^ Rotate(a, 34) ^ Rotate(a, 39)) + ((a & b) ^ (a & c) ^ (b & c));
+            (h, g, f, e) = (g, f, e, d + t1);
+            (d, c, b, a) = (c, b, a, t1 + t2);
+        }
+
+        ReadOnlySpan<ulong> result = [a, b, c, d, e, f, g, h];
+        for (var word = 0; word < 8; word++)
+            _state[word] += result[word];
+    }
+}
