@@ -29,7 +29,7 @@ public sealed class SendRecordTests
     {
         using var hangUp = new CancellationTokenSource();
         var record = SendRecord.FromJson(Version1)! with { State = SendState.Accepted };
-        var (sent, unsent) = (record with { Delivery = new(hangUp.Token) }, record with { Delivery = new(hangUp.Token) });
+        var (sent, unsent) = (record with { Delivery = new(null, hangUp.Token) }, record with { Delivery = new(null, hangUp.Token) });
         await sent.Delivery!.SendAsync(() => Task.CompletedTask);
         Assert.False(unsent.IsRepeatedBy(record.Intent, null));
 

@@ -109,6 +109,9 @@ public sealed class KeyPairTests(AgentGrid grid)
         var state = grid.NewFolder();
         Directory.CreateDirectory(Path.Combine(state, "requests"));
 
+        // The first listing lacks the Domain.
+        await using (var before = CoreOf(await grid.DomainAsync(MasterKeyKind.Aes256), state))
+            await before.Keys.RefreshAsync(Cancel).Must();
         await using var upgraded = CoreOf(reference, state);
         await using var fresh = CoreOf(reference, grid.NewFolder());
 
@@ -123,7 +126,7 @@ public sealed class KeyPairTests(AgentGrid grid)
             Assert.Equal(3, opened.Length);
         }
 
-        var frozen = $$$"""{"version":1,"inherits":false,"pairs":{"id {{{reference}}}":"2","name {{{reference}}}":"2"}}""";
+        var frozen = $$$"""{"version":1,"inherits":true,"pairs":{"id {{{reference}}}":"2","name {{{reference}}}":"2"}}""";
         Assert.Equal(frozen, await File.ReadAllTextAsync(Path.Combine(state, "pairs.json"), Cancel));
     }
 

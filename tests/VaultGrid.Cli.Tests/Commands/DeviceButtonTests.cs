@@ -1,3 +1,5 @@
+using System.Text.Json.Nodes;
+using VaultGrid.Cli.Running;
 using VaultGrid.Cli.UserDevices;
 using VaultGrid.Tunnels;
 
@@ -21,5 +23,24 @@ public sealed class DeviceButtonTests
 
         Assert.True(await pressed);
         File.Delete(line.Path);
+    }
+
+    [Fact]
+    public async Task Press_for_a_question_that_has_lapsed_approves_no_other()
+    {
+        var (shown, presses) = (new List<Report>(), new Queue<bool>([false, true, false, false, true, true, true]));
+        var questions = new ButtonQuestions(report =>
+        {
+            shown.Add(report);
+            return Task.FromResult(presses.Dequeue());
+        });
+        var question = new Report(new JsonObject());
+
+        var answers = new List<bool>();
+        while (presses.Count > 0)
+            answers.Add(await questions.AskAsync(question));
+
+        Assert.Equal([false, false, false, true, true], answers);
+        Assert.Equal([true, false, true, false, false, true, true], shown.Select(report => report == question));
     }
 }

@@ -46,20 +46,23 @@ internal sealed class EthereumMethods(
         return RpcResult.Json(new JsonArray([.. all.Select(account => JsonValue.Create(account.Value.Address.ToString()))]));
     }
 
-    // Clients take the pending count for their next nonce, and the node doesn't know the sends that wait.
+    // Clients take a count for their next nonce, and the node doesn't know the sends that wait.
     private async Task<RpcResult<JsonNode?>> CountAsync(AgentChain chain, RpcCall call)
     {
-        var isPending = call[1].ValueKind == JsonValueKind.String && call[1].ValueEquals("pending");
-        if (
-            !isPending
-            || !WrittenAddress.ReadEthereum(call[0].ToString()).Is(out var address, out _)
-            || (await accounts.FindAsync(address, call.Aborted)).Refusal is not null
-        )
+        var block = call[1].ToString();
+        if (block is not ("pending" or "latest") || !WrittenAddress.ReadEthereum(call[0].ToString()).Is(out var address, out _))
             return await NodeMethods.ForwardAsync(chain, call);
-        if (!senders.Of(chain, address).Is(out var sender, out var refusal))
-            return refusal;
-        return (await sender.CountPendingAsync()).Is(out var count, out refusal) ? RpcResult.Text(HexQuantity.Of(count)) : refusal;
+        var isOwn = block == "pending" && (await accounts.FindAsync(address, call.Aborted)).Refusal is null;
+        var answer = isOwn ? await CountPendingAsync(chain, address) : await NodeMethods.ForwardAsync(chain, call);
+        if (answer.Is(out var json, out _) && HexQuantity.ValueOf(JsonElement.Parse(json?.ToJsonString() ?? "null")) is { } count)
+            senders.Told.Add(address, count);
+        return answer;
     }
+
+    private async Task<RpcResult<JsonNode?>> CountPendingAsync(AgentChain chain, EthereumAddress address) =>
+        senders.Of(chain, address).Is(out var sender, out var refusal) && (await sender.FirstFreeAsync()).Is(out var count, out refusal)
+            ? RpcResult.Text(HexQuantity.Of(count))
+            : refusal;
 
     private async Task<RpcResult<JsonNode?>> WithChainAsync(RpcCall call, Func<AgentChain, Task<RpcResult<JsonNode?>>> answer) =>
         (await pin.GetAsync(call.Aborted)).Is(out var chain, out var refusal) ? await answer(chain) : refusal;

@@ -75,12 +75,15 @@ public sealed class ApprovalWaits : IDisposable
     }
 
     /// <summary>The grid's word on a request; null if it gives none. It costs no enclave anything.</summary>
-    internal async Task<RequestStatus?> LookAsync(RequestId id, CancellationToken cancellationToken)
+    internal async Task<RequestStatus?> LookAsync(RequestId id, CancellationToken cancellationToken) =>
+        _grid is not null && (await _grid.GetRequestAsync(id, cancellationToken)).Is(out var status, out _) ? status : null;
+
+    private async Task<RequestStatus?> LookInTurnAsync(RequestId id, CancellationToken cancellationToken)
     {
         await _looking.WaitAsync(cancellationToken);
         try
         {
-            return _grid is not null && (await _grid.GetRequestAsync(id, cancellationToken)).Is(out var status, out _) ? status : null;
+            return await LookAsync(id, cancellationToken);
         }
         finally
         {
@@ -100,7 +103,8 @@ public sealed class ApprovalWaits : IDisposable
         {
             var pause = Math.Clamp(_time.GetElapsedTime(began).Ticks / 20, ShortestPause.Ticks, LongestPause.Ticks);
             await Task.Delay(TimeSpan.FromTicks(pause), _time, cancellationToken);
-            if (await LookAsync(RequestId.Parse(request.Id), cancellationToken) is { } status && (status.Approvals, status.State) != seen)
+            var status = await LookInTurnAsync(RequestId.Parse(request.Id), cancellationToken);
+            if (status is not null && (status.Approvals, status.State) != seen)
                 return (status.Approvals, status.State);
         }
 

@@ -30,8 +30,6 @@ internal sealed class KeyCache(KeyDirectory directory, KeyNames names, KeyMemory
         var options = new ParallelOptions { MaxDegreeOfParallelism = OpenedAtOnce, CancellationToken = stopping };
         await Parallel.ForAsync(0, listed.Count, options, async (at, cancel) => updated[at] = await UpdateAsync(listed[at], cancel));
 
-        if (!updated.Any(key => key.Failure?.Code.IsRetriable() == true))
-            memory.EndInheritance();
         if (Remember() is { } unsaved)
             return unsaved;
 

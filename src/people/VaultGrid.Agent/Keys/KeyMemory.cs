@@ -30,9 +30,7 @@ internal sealed class KeyMemory
         Save();
     }
 
-    /// <summary>
-    /// True until the keys of an agent that had no such file are taken over. Its names meant a Domain's newest master key.
-    /// </summary>
+    /// <summary>True if an agent without such a file has used the directory. Its names meant a Domain's newest master key.</summary>
     public bool Inherits { get; private set; }
 
     /// <summary>The pair that a key has meant in some use. <see cref="Save"/> before anybody sees it.</summary>
@@ -50,12 +48,6 @@ internal sealed class KeyMemory
             _isSaved &= !_places.TryAdd(name, first);
             return _places[name];
         }
-    }
-
-    public void EndInheritance()
-    {
-        lock (_lock)
-            (_isSaved, Inherits) = (_isSaved && !Inherits, false);
     }
 
     public void Save()

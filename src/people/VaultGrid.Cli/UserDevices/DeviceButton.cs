@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using VaultGrid.Tunnels;
 
 namespace VaultGrid.Cli.UserDevices;
@@ -51,12 +52,12 @@ internal static class DeviceButton
     /// <summary>Released first, then pressed: a button that is stuck, or a spike on its line, approves nothing.</summary>
     public static async Task<bool> IsPressedAsync(GpioLine line, TimeSpan patience, CancellationToken cancellationToken)
     {
-        var left = patience / Poll;
+        var began = Stopwatch.GetTimestamp();
         foreach (var level in (bool[])[false, true])
         {
             for (var steady = 0; steady < SteadyReadings; steady = line.IsHigh == level ? steady + 1 : 0)
             {
-                if (left-- <= 0)
+                if (Stopwatch.GetElapsedTime(began) > patience)
                     return false;
                 await Task.Delay(Poll, cancellationToken);
             }

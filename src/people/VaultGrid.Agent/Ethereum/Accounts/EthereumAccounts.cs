@@ -102,7 +102,10 @@ internal sealed class EthereumAccounts(AgentCore core, IReadOnlyList<OfferedAcco
         )
             return refusal;
         if (_logged.TryAdd(account.Address, true))
-            core.Log($"ethereum: {offer.Key} is the account {account.Address}, at {key.Place with { Path = account.Path }}");
+        {
+            var where = key.Place.Master > 0 ? $"master key {key.Place.Master}" : account.Path.ToString();
+            core.Log($"ethereum: {offer.Key} is the account {account.Address}, at {where}");
+        }
 
         // Coins may lie at the address of any master key.
         var masters = offer.Place?.Master > 0 ? [] : list?.PairsOf(key).Where(pair => pair.Place.Master > 0) ?? [];

@@ -49,12 +49,9 @@ internal sealed class MessageSigner(AgentCore core, EthereumAccounts accounts)
             return RpcError.BadParameters($"the account of {call.Method}: {refusal.Detail}");
         if (!(await accounts.FindAsync(address, call.Aborted)).Is(out var account, out refusal))
             return refusal;
-        if (
-            !(await core.SignAsync(account.Key, account.InputOf(algorithm, data), call.Purpose, call.Aborted)).Is(
-                out var result,
-                out refusal
-            )
-        )
+        call.Delivery.HoldUp();
+        var signed = await core.SignAsync(account.Key, account.InputOf(algorithm, data), call.Purpose, call.Aborted);
+        if (!signed.Is(out var result, out refusal))
             return refusal;
         if (result is SignResult.AwaitingApproval request)
             return RpcError.Of(request);

@@ -4,11 +4,14 @@ namespace VaultGrid.Agent.Ethereum;
 /// Whether the answers of an HTTP request reach its caller. A caller that didn't get a payment's hash may repeat the call, and one that
 /// did means another payment. Thread-safe.
 /// </summary>
-internal sealed class Delivery(CancellationToken aborted)
+/// <param name="hangUp">Ends the connection; null where no call waits for people.</param>
+/// <param name="aborted">Cancelled when the connection ends.</param>
+internal sealed class Delivery(Action? hangUp, CancellationToken aborted)
 {
     private readonly Lock _lock = new();
     private readonly List<Action> _afterwards = [];
     private bool? _isSent;
+    private bool _isHeldUp;
 
     public CancellationToken Aborted => aborted;
 
@@ -19,6 +22,25 @@ internal sealed class Delivery(CancellationToken aborted)
         {
             lock (_lock)
                 return _isSent is { } isSent ? !isSent : aborted.IsCancellationRequested;
+        }
+    }
+
+    /// <summary>One of the request's calls waits for people, and the answers of the others with it.</summary>
+    public void HoldUp()
+    {
+        lock (_lock)
+            _isHeldUp = true;
+    }
+
+    /// <summary>Loses answers that are held up, since their caller has made one of the calls again.</summary>
+    public void GiveWay()
+    {
+        lock (_lock)
+        {
+            if (hangUp is null || !_isHeldUp || _isSent is not null)
+                return;
+            _isSent = false;
+            hangUp();
         }
     }
 
@@ -33,7 +55,7 @@ internal sealed class Delivery(CancellationToken aborted)
     {
         lock (_lock)
         {
-            _isSent = !aborted.IsCancellationRequested;
+            _isSent ??= !aborted.IsCancellationRequested;
             if (_isSent is false)
                 throw new OperationCanceledException(aborted);
         }

@@ -26,7 +26,7 @@ internal sealed class JsonRpcEndpoint(Func<RpcCall, Task<RpcResult<JsonNode?>>> 
 
     public async Task AnswerAsync(HttpContext http, ReadOnlyMemory<byte> body)
     {
-        var delivery = new Delivery(http.RequestAborted);
+        var delivery = new Delivery(KeepsAlive ? http.Abort : null, http.RequestAborted);
         try
         {
             var answering = AnswerBodyAsync(body, delivery);

@@ -23,6 +23,8 @@ internal sealed class AccountSender
     private readonly EthereumAddress _address;
     private readonly SendJournal _journal;
     private readonly SendCallers _callers;
+    private readonly ToldCounts _told;
+    private readonly GivenNonces _given;
     private readonly RecentPayments _recent;
     private readonly NodeLedger _ownLedger;
     private readonly SharedAnswer<Outcome<string>> _walletAccount;
@@ -33,9 +35,17 @@ internal sealed class AccountSender
     private string? _hindrance;
     private long _watched;
 
-    public AccountSender(AgentCore core, EvmChain node, EthereumAddress address, SendJournal journal, RecentPayments recent)
+    public AccountSender(
+        AgentCore core,
+        EvmChain node,
+        EthereumAddress address,
+        SendJournal journal,
+        RecentPayments recent,
+        ToldCounts told
+    )
     {
         (_core, _address, _journal, _callers, _recent) = (core, address, journal, new SendCallers(journal), recent);
+        (_told, _given) = (told, new GivenNonces(recent, core.Waits.Patience > TimeSpan.Zero, IsAwaitingApprovalAsync, FirstFreeAsync));
         _ownLedger = new NodeLedger(node, address, journal, core.Time);
         _walletAccount = new(
             async () => core.Grid is { } grid ? await WalletLedger.FindAccountAsync(grid.Wallet, node.ChainId, address) : "",
@@ -49,17 +59,12 @@ internal sealed class AccountSender
         return (await FindLedgerAsync(since)).Is(out var ledger, out var refusal) ? await ledger.NextAsync(transaction, since) : refusal;
     }
 
-    /// <summary>
-    /// The nonce for the next send. While the grid is away it leaves out the wallet's payments, which refuses a taken one.
-    /// </summary>
-    public async Task<Outcome<ulong>> CountPendingAsync()
+    /// <summary>The pending count. While the grid is away it leaves out the wallet's payments, whose nonces the wallet refuses.</summary>
+    public async Task<Outcome<ulong>> FirstFreeAsync()
     {
         _ = await FindLedgerAsync(_core.Time.GetTimestamp());
         var inWallet = _walletLedger is { } wallet && (await wallet.HeldNoncesAsync()).Is(out var held, out _) ? held : [];
-        var free = await _ownLedger.FirstFreeAsync(inWallet, _core.Time.GetTimestamp());
-        if (free.Is(out var count, out _))
-            _callers.Tell(count);
-        return free;
+        return await _ownLedger.FirstFreeAsync(inWallet, _core.Time.GetTimestamp());
     }
 
     /// <summary>Sends, and waits for approval as long as the agent may. A send has its turn only while it is tried.</summary>
@@ -118,7 +123,7 @@ internal sealed class AccountSender
         call.Follow(_core.Keys);
 
         // A repetition isn't priced: what its first try has paid may make the estimate fail.
-        if (call.AwaitedNonce is null && _callers.Find(call) is null)
+        if (call.AwaitedNonce is null && _callers.Find(call, _told.Has(call.Transaction)) is null)
             await call.PriceAsync();
 
         await _turn.Writer.WriteAsync(true, call.Rpc.Aborted);
@@ -138,8 +143,18 @@ internal sealed class AccountSender
     private async Task<RpcResult<Hash256>> TryInTurnAsync(AccountCall call, long since)
     {
         SendAttempt AttemptWith(INonceLedger ledger) => new(_core, _journal, _recent, ledger, call, since);
-        if (_callers.Find(call) is { } earlier && await AttemptWith(LedgerOf(earlier)).RepeatAsync(earlier) is { } repeated)
-            return repeated;
+        var isNonceTold = call.AwaitedNonce is null && _told.Take(call.Transaction);
+        if (_callers.Find(call, isNonceTold) is { } earlier)
+        {
+            if (call.Transaction.Nonce is { } given && given != earlier.Nonce && call.AwaitedNonce is null)
+            {
+                earlier = _journal.Store(earlier with { GivenNonce = given });
+                _given.NoteRepetition(given, earlier.Nonce);
+            }
+
+            if (await AttemptWith(LedgerOf(earlier)).RepeatAsync(earlier) is { } repeated)
+                return repeated;
+        }
 
         // Nobody may be listening any more, so a call that has waited never becomes a second payment.
         if (call.AwaitedNonce is { } nonce)
@@ -148,6 +163,9 @@ internal sealed class AccountSender
                 $"this call no longer waits for the send with nonce {nonce}: the same call was made again, or its request has expired"
             );
 
+        if (await _given.CheckAsync(call, isNonceTold) is { } wrong)
+            return wrong;
+
         // All of them may wait for the nonce that is due, so that one is always taken.
         if (_journal.All.Count(record => record.HoldsNonce) >= RecordLimit && !await _ownLedger.IsDueAsync(call.Transaction.Nonce, since))
             return new Refusal(
@@ -155,6 +173,14 @@ internal sealed class AccountSender
                 $"{_address} has {RecordLimit} sends under way: repeat this when some are mined, or give the 'nonce' that is due"
             );
         return (await FindLedgerAsync(since)).Is(out var ledger, out var refusal) ? await AttemptWith(ledger).BeginAsync() : refusal;
+    }
+
+    private async Task<bool> IsAwaitingApprovalAsync(ulong nonce)
+    {
+        _ = await FindLedgerAsync(_core.Time.GetTimestamp());
+        return _walletLedger is { } wallet
+            ? (await wallet.NoncesAsync(PaymentStates.Unsigned)).Is(out var unsigned, out _) && unsigned.Contains(nonce)
+            : _journal.All.Exists(record => record.State == SendState.Filed && record.Nonce == nonce);
     }
 
     // Nobody may ever repeat a rejected call.

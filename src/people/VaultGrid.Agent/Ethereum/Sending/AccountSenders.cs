@@ -9,6 +9,8 @@ internal sealed class AccountSenders(AgentCore core, RecentPayments recent, stri
     private readonly Lock _lock = new();
     private readonly Dictionary<EthereumAddress, AccountSender> _senders = [];
 
+    public ToldCounts Told { get; } = new(core.Time);
+
     public async Task<RpcResult<JsonNode?>> SendAsync(AccountCall call)
     {
         if (call.Transaction is { Draft: Eip4844Transaction, Blobs: null })
@@ -28,7 +30,7 @@ internal sealed class AccountSenders(AgentCore core, RecentPayments recent, stri
                 return refusal;
             return SendJournal
                 .Open(Path.Combine(directory, $"{chain.Id}-{address}"))
-                .Then<AccountSender>(journal => _senders[address] = new AccountSender(core, node, address, journal, recent));
+                .Then<AccountSender>(journal => _senders[address] = new AccountSender(core, node, address, journal, recent, Told));
         }
     }
 }

@@ -58,7 +58,7 @@ internal sealed class SendAttempt(
         {
             var resumed = await ResumeAsync(record);
             if (resumed.Refusal is { Code: RefusalCode.RequestRejected } rejection)
-                return await GiveUpAsync(record.RejectedAt(record.Rejected ?? Now), rejection);
+                return await EndRejectedAsync(record, rejection);
             if (!resumed.Is(out var result, out var refused))
                 notSigned = RpcError.Of(refused);
             else if (result is SignResult.AwaitingApproval request)
@@ -115,6 +115,12 @@ internal sealed class SendAttempt(
             $"an earlier try of this call has nonce {record.Nonce}, as has another transaction now: repeat the call when that is mined"
         );
 
+    // The rejection is only the relay's word, which may have sent the approved transaction itself.
+    private async Task<RpcResult<Hash256>> EndRejectedAsync(SendRecord record, Refusal rejection) =>
+        (await FindAsync(record)).Is(out var standing, out _) && standing is Standing.Taken taken
+            ? Accept(record, taken.Hash)
+            : await GiveUpAsync(record.RejectedAt(record.Rejected ?? Now), rejection);
+
     private async Task<RpcResult<Hash256>> GiveUpAsync(SendRecord record, Refusal why)
     {
         journal.Store(record);
@@ -136,7 +142,7 @@ internal sealed class SendAttempt(
             ?? await history.SearchAsync();
         if (user is not null && user.Intent == record.Intent)
             return new Standing.Taken(user.Hash);
-        if (user is not null || isNonceGiven)
+        if (user is not null || call.Transaction.Nonce is not null)
             return new Standing.Void();
         return new Refusal(
             RefusalCode.ChainUnknown,
@@ -201,7 +207,8 @@ internal sealed class SendAttempt(
         if (earlier is not null)
             await ledger.ReleaseAsync(earlier.Id);
         var id = earlier is { Wallet: null } ? earlier.Id : SendRecord.NewId();
-        var reserved = await ledger.ReserveAsync(id, priced, earlier?.Nonce ?? call.Transaction.Nonce, Now + life, since);
+        var (wanted, given) = call.TakesFreeNonce ? (null, call.Transaction.Nonce) : (call.Transaction.Nonce, earlier?.GivenNonce);
+        var reserved = await ledger.ReserveAsync(id, priced, earlier?.Nonce ?? wanted, Now + life, since);
         if (earlier is not null && call.Transaction.Nonce != earlier.Nonce && reserved.Refusal?.Code == RefusalCode.WalletConflict)
             return Contested(earlier);
         return reserved.Then<SendRecord>(nonce => new SendRecord
@@ -213,6 +220,7 @@ internal sealed class SendAttempt(
             Expires = Now + Day,
             Wallet = ledger.Wallet,
             Offered = earlier?.Offered ?? [],
+            GivenNonce = given,
         });
     }
 
@@ -240,7 +248,7 @@ internal sealed class SendAttempt(
     private RpcResult<Hash256> Accept(SendRecord record, Hash256 hash)
     {
         journal.Note(record with { State = SendState.Accepted, Hash = hash, Rival = null, Delivery = call.Rpc.Delivery });
-        recent.Note(record.Intent, hash, wasApproved: !record.Request.IsEmpty);
+        recent.Note(record.Intent, hash, isLasting: !record.Request.IsEmpty || record.GivenNonce is not null);
         foreach (var replaced in journal.All.Where(other => other.Nonce == record.Nonce && other.Id != record.Id))
         {
             journal.Change(replaced.Id, other =>
@@ -279,8 +287,10 @@ internal sealed class SendAttempt(
     }
 
     private string PurposeOf(SendRecord record) =>
-        journal.All.Find(other => other.State == SendState.Filed && other.Intent == record.Intent && other.Nonce != record.Nonce)
-            is { } twin
-            ? $"repeats request {twin.Filed.Id}, which still waits; {call.Purpose}"
-            : recent.PurposeOf(call);
+        journal.All.Find(other => other.Intent == record.Intent && other.Nonce != record.Nonce && !other.Request.IsEmpty) switch
+        {
+            { State: SendState.Filed } twin => $"repeats request {twin.Filed.Id}, which still waits; {call.Purpose}",
+            { State: SendState.Unconfirmed } twin => $"repeats request {twin.Filed.Id}, which may have been paid; {call.Purpose}",
+            _ => recent.PurposeOf(call),
+        };
 }

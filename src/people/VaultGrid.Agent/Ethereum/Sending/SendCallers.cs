@@ -3,33 +3,20 @@ namespace VaultGrid.Agent.Ethereum;
 /// <summary>Decides which of an address's sends a call means, and knows the call that waits for each. Thread-safe.</summary>
 internal sealed class SendCallers(SendJournal journal)
 {
-    private const int CountsLimit = 1024;
-
     private readonly Lock _lock = new();
     private readonly Dictionary<(Hash256 Intent, ulong Nonce), AccountCall> _waiting = [];
-    private readonly Queue<ulong> _toldCounts = [];
 
     /// <summary>The send that a call repeats or waits for; null for a new payment, or if a later call has taken the send over.</summary>
-    public SendRecord? Find(AccountCall call)
+    /// <param name="call">The call.</param>
+    /// <param name="isNonceTold">True if its nonce is a count that the agent has just told.</param>
+    public SendRecord? Find(AccountCall call, bool isNonceTold)
     {
         var (intent, given) = (call.Transaction.Intent, call.Transaction.Nonce);
         lock (_lock)
         {
             if (call.AwaitedNonce is { } awaited)
                 return (WaiterOf(intent, awaited) ?? call) == call ? journal.Find(intent, awaited) : null;
-            return journal.Find(intent, given) ?? (given is { } nonce && _toldCounts.Contains(nonce) ? Abandoned(intent, nonce) : null);
-        }
-    }
-
-    /// <summary>Notes a pending count that a client was told, and may give as its nonce.</summary>
-    public void Tell(ulong count)
-    {
-        lock (_lock)
-        {
-            if (!_toldCounts.Contains(count))
-                _toldCounts.Enqueue(count);
-            if (_toldCounts.Count > CountsLimit)
-                _toldCounts.Dequeue();
+            return journal.Find(intent, given) ?? HeldUp(call) ?? Abandoned(intent, given, isNonceTold);
         }
     }
 
@@ -37,6 +24,7 @@ internal sealed class SendCallers(SendJournal journal)
     public void Enter(AccountCall call, ulong nonce)
     {
         call.Await(nonce);
+        call.Rpc.Delivery.HoldUp();
         lock (_lock)
             _waiting[(call.Transaction.Intent, nonce)] = call;
     }
@@ -53,16 +41,26 @@ internal sealed class SendCallers(SendJournal journal)
     private AccountCall? WaiterOf(Hash256 intent, ulong nonce) =>
         _waiting.GetValueOrDefault((intent, nonce)) is { Rpc.Delivery.IsLost: false } call ? call : null;
 
-    // A client that starts again asks for the pending count, which is beyond the nonce of its own first try by then.
-    private SendRecord? Abandoned(Hash256 intent, ulong given)
+    // A client that has given up on a batch may have left its connection open, where the hash still waits for the batch's other calls.
+    private SendRecord? HeldUp(AccountCall call)
     {
-        var holding = journal.All.FindAll(record => record.HoldsNonce);
-        return holding.Exists(record => record.Nonce == given)
-            ? null
-            : holding.Find(record =>
-                record.Nonce < given
-                && !record.Request.IsEmpty
-                && record.IsRepeatedBy(intent, null)
+        var (intent, given) = (call.Transaction.Intent, call.Transaction.Nonce);
+        foreach (var record in journal.All.Where(record => record.Is(intent, given) && record.Delivery != call.Rpc.Delivery))
+            record.Delivery?.GiveWay();
+        return journal.Find(intent, given);
+    }
+
+    // A client that starts again reads the count anew. That is beyond its first try's nonce by then, or the nonce of another send.
+    private SendRecord? Abandoned(Hash256 intent, ulong? given, bool isNonceTold)
+    {
+        var all = journal.All;
+        var same = all.FindAll(record => record.IsRepeatedBy(intent, null));
+        var isTaken = all.Exists(record => record.HoldsNonce && record.Nonce == given);
+        return same.Find(record => record.GivenNonce == given)
+            ?? same.Find(record =>
+                isNonceTold
+                && (record.Nonce < given || isTaken)
+                && (record.HoldsNonce || record.Signed is not null)
                 && WaiterOf(intent, record.Nonce) is null
             );
     }

@@ -61,6 +61,9 @@ internal sealed record SendRecord
     /// <summary>When the grid first said that its request is rejected.</summary>
     public DateTimeOffset? Rejected { get; init; }
 
+    /// <summary>The other nonce that its caller has given, having read it as a count.</summary>
+    public ulong? GivenNonce { get; init; }
+
     /// <summary>The answer that carries its hash. Not stored: after a restart that answer is lost.</summary>
     public Delivery? Delivery { get; init; }
 
@@ -76,9 +79,11 @@ internal sealed record SendRecord
 
     public static string NewId() => "rpc-" + RandomNumberGenerator.GetHexString(24, lowercase: true);
 
+    public bool Is(Hash256 intent, ulong? nonce) => Intent == intent && (nonce ?? Nonce) == Nonce;
+
     /// <summary>True if a call repeats this send: it does the same, and nobody has got or is getting this one's hash.</summary>
     public bool IsRepeatedBy(Hash256 intent, ulong? nonce) =>
-        Intent == intent && (nonce ?? Nonce) == Nonce && State != SendState.Answered && Delivery is null or { IsLost: true };
+        Is(intent, nonce) && State != SendState.Answered && Delivery is null or { IsLost: true };
 
     public SendRecord WithOffer(SignedEthereumTransaction signed) =>
         this with
@@ -108,6 +113,8 @@ internal sealed record SendRecord
         };
         if (Rejected is { } rejected)
             json["rejected"] = rejected.ToUnixTimeSeconds();
+        if (GivenNonce is { } givenNonce)
+            json["givenNonce"] = givenNonce;
         return json.ToJsonString();
     }
 
@@ -137,6 +144,7 @@ internal sealed record SendRecord
                     Rejected = json.TryGetProperty("rejected", out var rejected)
                         ? DateTimeOffset.FromUnixTimeSeconds(rejected.GetInt64())
                         : null,
+                    GivenNonce = json.TryGetProperty("givenNonce", out var givenNonce) ? givenNonce.GetUInt64() : null,
                 };
         }
         catch (Exception failure)

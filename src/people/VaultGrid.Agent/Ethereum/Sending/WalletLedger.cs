@@ -34,12 +34,14 @@ internal sealed class WalletLedger(IWallet wallet, string account, EthereumAddre
     }
 
     /// <summary>The nonces of the payments that are in no block.</summary>
-    public async Task<Outcome<List<ulong>>> HeldNoncesAsync()
+    /// <remarks>The states are read in the order in which payments go through them, so that none slips by.</remarks>
+    public Task<Outcome<List<ulong>>> HeldNoncesAsync() => NoncesAsync(PaymentStates.Unsigned, PaymentStates.Signed, PaymentStates.Sent);
+
+    /// <summary>The nonces of the account's payments in some states.</summary>
+    public async Task<Outcome<List<ulong>>> NoncesAsync(params string[] states)
     {
         var held = new List<ulong>();
-
-        // In the order in which payments go through them, so that none slips by.
-        foreach (var state in (string[])[PaymentStates.Unsigned, PaymentStates.Signed, PaymentStates.Sent])
+        foreach (var state in states)
         {
             var query = new PaymentQuery { State = state, Limit = PageQuery.LimitMax };
             var listed = await Listing.AllAsync(page => wallet.ListPaymentsAsync(account, page, CancellationToken.None), query);

@@ -21,6 +21,9 @@ internal sealed class AccountCall(RpcCall rpc, AgentChain chain, EthereumAccount
     /// <summary>The nonce of the send whose approval the call waits for; null at its first try.</summary>
     public ulong? AwaitedNonce { get; private set; }
 
+    /// <summary>True if the nonce that it gives is a count that a waiting payment has taken.</summary>
+    public bool TakesFreeNonce { get; set; }
+
     /// <summary>Readies the call for another try, which is priced anew if it needs a price.</summary>
     public void Await(ulong nonce) => (AwaitedNonce, Purpose, _priced) = (nonce, Rpc.Purpose, null);
 

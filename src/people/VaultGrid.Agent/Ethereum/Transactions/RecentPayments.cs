@@ -5,7 +5,7 @@ namespace VaultGrid.Agent.Ethereum;
 
 /// <summary>
 /// The last day's transactions by their <see cref="TransactionCall.Intent"/>, so that approvers hear when a program asks for one again.
-/// It decides nothing, so a damaged line is only left out. Thread-safe.
+/// It permits nothing, so a damaged line is only left out. Thread-safe.
 /// </summary>
 internal sealed class RecentPayments
 {
@@ -27,31 +27,34 @@ internal sealed class RecentPayments
 
     private string FilePath => Path.Combine(_directory, "recent");
 
-    /// <summary>Notes a transaction that has left the agent. Only an approved one costs a write, which keeps the others too.</summary>
-    public void Note(Hash256 intent, Hash256 transaction, bool wasApproved)
+    /// <summary>Notes a transaction that has left the agent. Only a lasting one costs a write, which keeps the others too.</summary>
+    public void Note(Hash256 intent, Hash256 transaction, bool isLasting)
     {
         lock (_lock)
         {
             if (_payments.Exists(payment => payment.Transaction == transaction))
                 return;
             if (_payments.Count >= Limit)
-                _payments.RemoveAt(Math.Max(0, _payments.FindIndex(payment => !payment.WasApproved)));
-            _payments.Add(new Payment(intent, transaction, _time.GetUtcNow(), wasApproved));
-            if (wasApproved)
+                _payments.RemoveAt(Math.Max(0, _payments.FindIndex(payment => !payment.IsLasting)));
+            _payments.Add(new Payment(intent, transaction, _time.GetUtcNow(), isLasting));
+            if (isLasting)
                 Save();
         }
     }
 
+    public bool Has(Hash256 intent) => LastOf(intent) is not null;
+
     /// <summary>The purpose of a call's request, which begins with a warning if the call repeats a transaction.</summary>
-    public string PurposeOf(AccountCall call)
+    public string PurposeOf(AccountCall call) =>
+        LastOf(call.Transaction.Intent) is { } same
+            ? $"repeats what was paid or signed at {UtcTime.Format(same.Time)} ({same.Transaction}); {call.Purpose}"
+            : call.Purpose;
+
+    private Payment? LastOf(Hash256 intent)
     {
-        var (intent, since) = (call.Transaction.Intent, _time.GetUtcNow() - Kept);
+        var since = _time.GetUtcNow() - Kept;
         lock (_lock)
-        {
-            return _payments.FindLast(payment => payment.Intent == intent && payment.Time > since) is { } same
-                ? $"repeats what was paid or signed at {UtcTime.Format(same.Time)} ({same.Transaction}); {call.Purpose}"
-                : call.Purpose;
-        }
+            return _payments.FindLast(payment => payment.Intent == intent && payment.Time > since);
     }
 
     // The payment is made, and its caller must get the hash.
@@ -68,14 +71,14 @@ internal sealed class RecentPayments
         }
     }
 
-    private sealed record Payment(Hash256 Intent, Hash256 Transaction, DateTimeOffset Time, bool WasApproved)
+    private sealed record Payment(Hash256 Intent, Hash256 Transaction, DateTimeOffset Time, bool IsLasting)
     {
         public static Payment? Parse(string line) =>
             line.Split(' ') is [var first, var second, var third]
             && Hash256.TryParse(first, out var intent)
             && Hash256.TryParse(second, out var transaction)
             && uint.TryParse(third, CultureInfo.InvariantCulture, out var seconds)
-                ? new Payment(intent, transaction, DateTimeOffset.FromUnixTimeSeconds(seconds), WasApproved: true)
+                ? new Payment(intent, transaction, DateTimeOffset.FromUnixTimeSeconds(seconds), IsLasting: true)
                 : null;
 
         public string ToLine() => $"{Intent} {Transaction} {Time.ToUnixTimeSeconds()}\n";

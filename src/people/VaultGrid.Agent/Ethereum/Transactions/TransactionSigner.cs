@@ -56,6 +56,7 @@ internal sealed class TransactionSigner(AgentCore core, AccountSenders senders, 
                 return own;
         }
 
+        call.Rpc.Delivery.HoldUp();
         var attended = await core.SignAttendedAsync(key, name.ToArray(), input, recent.PurposeOf(call), aborted);
         if (attended.Is(out var result, out _) && result is SignResult.Signed { Transaction: { } raw })
         {
@@ -63,7 +64,7 @@ internal sealed class TransactionSigner(AgentCore core, AccountSenders senders, 
                 _handedOut.Clear();
             var signed = EthereumTransaction.DecodeSigned(raw.Span).Value;
             _handedOut[name] = signed.Transaction;
-            recent.Note(call.Transaction.Intent, signed.Hash, wasApproved: true);
+            recent.Note(call.Transaction.Intent, signed.Hash, isLasting: true);
         }
 
         return attended;

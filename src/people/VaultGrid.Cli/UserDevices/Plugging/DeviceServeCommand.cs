@@ -33,22 +33,20 @@ internal sealed class DeviceServeCommand()
             shown.Field($"{account.Name}", $"{EthereumAddress.Of(account.PublicKey)} ({account.Key.View.Name} at {account.Path})");
         await DeviceButton.AskAsync(run, DirectoryOf(run), shown, yes: null);
 
-        var plugged = new PluggedDevice(device, accounts, instruction => ConfirmAsync(run, device, instruction));
+        Func<Report, Task<bool>> ask = question => ConfirmAsync(run, question);
+        if (File.Exists(DeviceButton.SettingIn(DirectoryOf(run))))
+            ask = new ButtonQuestions(ask).AskAsync;
+        var plugged = new PluggedDevice(device, accounts, asked => ask(DeviceDisplay.Of(device, asked).Field("asked by", "the PC")));
         var answerer = new SerialAnswerer(line, question => plugged.AnswerAsync(question, run.Cancellation), run.Screen.Progress, run.Time);
         run.Screen.Show(new Report(new JsonObject { ["line"] = line.Device }).Line("ready; Ctrl-C stops it"));
         return await AgentRun.UntilStoppedAsync(run, () => answerer.ListenAsync(run.Cancellation));
     }
 
-    private async Task<bool> ConfirmAsync(Invocation run, UserDevice device, Instruction instruction)
+    private async Task<bool> ConfirmAsync(Invocation run, Report question)
     {
         try
         {
-            await DeviceButton.AskAsync(
-                run,
-                DirectoryOf(run),
-                DeviceDisplay.Of(device, instruction).Field("asked by", "the PC"),
-                yes: null
-            );
+            await DeviceButton.AskAsync(run, DirectoryOf(run), question, yes: null);
             run.Screen.Progress("approved");
             return true;
         }
