@@ -2,10 +2,10 @@
 // Each deploys a contract, and pays the payee 7 wei through it twice. Neither knows of approvals, and nothing here calls out.
 import { execFileSync } from "node:child_process";
 import { copyFileSync, readFileSync } from "node:fs";
-import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { buildModule, deploy } from "@nomicfoundation/ignition-core";
+import { foundry } from "./foundry.mjs";
 
 const { tool, url, token, account, payee } = JSON.parse(readFileSync(process.argv[2], "utf8"));
 const folder = dirname(process.argv[2]);
@@ -13,13 +13,9 @@ const source = fileURLToPath(new URL("deploy/Deploy.sol", import.meta.url));
 const solc = fileURLToPath(new URL("deploy/solc.mjs", import.meta.url));
 
 function withForge() {
-  const platform = `${process.platform}-${{ x64: "amd64", arm64: "arm64" }[process.arch]}`;
-  const forge = join(dirname(createRequire(import.meta.url).resolve(`@foundry-rs/forge-${platform}/package.json`)), "bin", "forge");
   copyFileSync(source, join(folder, "Deploy.sol"));
-  const node = Object.assign(new URL(url), { username: "desk", password: token }).href;
-  const options = ["--offline", "--use", solc, "--rpc-url", node, "--broadcast", "--unlocked", "--sender", account];
-  const env = { PATH: process.env.PATH, HOME: folder, PAYEE: payee, FOUNDRY_OFFLINE: "true", ETH_RPC_TIMEOUT: "600" };
-  execFileSync(forge, ["script", "Deploy.sol:Deploy", ...options], { cwd: folder, env, stdio: "inherit" });
+  const options = ["script", "Deploy.sol:Deploy", "--offline", "--use", solc, "--broadcast", "--sender", account];
+  foundry("forge", options, { url, token, folder, env: { PAYEE: payee } });
 }
 
 async function request({ method, params }) {

@@ -16,20 +16,8 @@ public sealed class WaitingTests(AgentGrid grid)
     public async Task Deployment_of_several_transactions_runs_once_while_administrators_approve(string tool, bool inWallet)
     {
         var account = await TestAccount.SharedAsync(grid, inWallet);
-        var (key, file) = (account.Key.ToString(), Path.Combine(grid.NewFolder(), "case.json"));
-        string[] options = ["--key", key, "--offer", key, "--chain-node", account.Chain.Url.ToString(), "--wait", "5m"];
-        await using var agent = await grid.StartAgentAsync(["--ethereum", "127.0.0.1:0", .. options]);
-        var json = new JsonObject
-        {
-            ["tool"] = tool,
-            ["url"] = agent.Address("ethereum").ToString(),
-            ["token"] = grid.Token,
-            ["account"] = account.Address.ToString(),
-            ["payee"] = account.Payee.ToString(),
-        };
-        await File.WriteAllTextAsync(file, json.ToJsonString(), Cancel);
-
-        var (running, filed) = (NodeScripts.RunAsync("deploy.mjs", file), new FiledRequests(() => agent.Log));
+        await using var agent = await StartAgentAsync(account);
+        var (running, filed) = (RunAsync("deploy.mjs", agent, account, ("tool", tool)), new FiledRequests(() => agent.Log));
         await Wait.UntilAsync(() => $"{tool} ends:\n{agent.Log}", ApproveUntilEndAsync, Long);
 
         var result = await running;
@@ -42,6 +30,23 @@ public sealed class WaitingTests(AgentGrid grid)
                 await grid.ApproveAsync(await filed.NextAsync());
             return running.IsCompleted;
         }
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Two_runs_of_cast_get_two_nonces(bool inWallet)
+    {
+        var account = await TestAccount.SharedAsync(grid, inWallet);
+        await using var agent = await StartAgentAsync(account);
+        var filed = new FiledRequests(() => agent.Log);
+        var running = Task.WhenAll(((string[])["1", "2"]).Select(value => RunAsync("cast-send.mjs", agent, account, ("value", value))));
+
+        foreach (var request in (string[])[await filed.NextAsync(), await filed.NextAsync()])
+            await grid.ApproveAsync(request);
+
+        Assert.All(await running, result => Assert.True(result.ExitCode == 0, $"{result.Error}\n{agent.Log}"));
+        Assert.Equal((3UL, 2UL), (await account.PaidAsync(), await account.NonceAsync()));
     }
 
     [Theory]
@@ -185,5 +190,26 @@ public sealed class WaitingTests(AgentGrid grid)
 
         Assert.StartsWith(" ", text, StringComparison.Ordinal);
         Assert.Equal(await agent.Filed.NextAsync(), (string?)JsonNode.Parse(text)!["error"]!["data"]!["request"]);
+    }
+
+    private Task<AgentProcess> StartAgentAsync(TestAccount account)
+    {
+        var (key, node) = (account.Key.ToString(), account.Chain.Url.ToString());
+        return grid.StartAgentAsync(["--ethereum", "127.0.0.1:0", "--key", key, "--offer", key, "--chain-node", node, "--wait", "5m"]);
+    }
+
+    private async Task<CommandResult> RunAsync(string script, AgentProcess agent, TestAccount account, (string Name, string Value) more)
+    {
+        var file = Path.Combine(grid.NewFolder(), "case.json");
+        var json = new JsonObject
+        {
+            ["url"] = agent.Address("ethereum").ToString(),
+            ["token"] = grid.Token,
+            ["account"] = account.Address.ToString(),
+            ["payee"] = account.Payee.ToString(),
+            [more.Name] = more.Value,
+        };
+        await File.WriteAllTextAsync(file, json.ToJsonString(), Cancel);
+        return await NodeScripts.RunAsync(script, file);
     }
 }

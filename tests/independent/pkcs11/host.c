@@ -148,7 +148,8 @@ static void check_operations(void) {
     EXPECT(CKR_KEY_FUNCTION_NOT_PERMITTED, p11->C_SignInit(session, &ecdsa, public_key));
     EXPECT(CKR_KEY_TYPE_INCONSISTENT, p11->C_SignInit(session, &rsa, key));
     EXPECT(CKR_MECHANISM_INVALID, p11->C_SignInit(session, &sha256, key));
-    EXPECT(CKR_MECHANISM_INVALID, p11->C_DecryptInit(session, &rsa, key));
+    EXPECT(CKR_MECHANISM_INVALID, p11->C_DecryptInit(session, &ecdsa, key));
+    EXPECT(CKR_KEY_TYPE_INCONSISTENT, p11->C_DecryptInit(session, &rsa, key));
     EXPECT(CKR_MECHANISM_PARAM_INVALID, p11->C_SignInit(session, &with_parameter, key));
 
     /* Only a query for the length and a short buffer let an operation go on. */
