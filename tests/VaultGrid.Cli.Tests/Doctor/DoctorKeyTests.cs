@@ -45,6 +45,20 @@ public sealed class DoctorKeyTests(DoctorGrid grid) : DoctorTest(grid)
     }
 
     [Fact]
+    public async Task Old_prices_are_warned_of_until_they_are_renewed()
+    {
+        const string Rules = "printf '%s\\n' 'token eip155:1/coin ETH 18' 'permit transfer total 5 USD in 1d'";
+        await User.RunAsync($"{Rules} 'price ETH 3000 USD 2020-01-01' > priced.txt");
+        await User.EnactAsync($"vaultgrid key create priced --cluster 2 --quorum 2 {Three} --rules priced.txt");
+        await User.FindsAsync("prices", "warning key 2/priced: prices older than 30 days (ETH)");
+
+        await User.RunAsync($"{Rules} \"price ETH 2000 USD $(date -u +%F)\" > priced.txt");
+        await User.EnactAsync("vaultgrid key policy 2/priced --rules priced.txt");
+
+        await User.FindsAsync("prices", "ok key 2/priced:");
+    }
+
+    [Fact]
     public async Task Pins_must_be_there_readable_and_current()
     {
         var before = await File.ReadAllTextAsync(User.PathOf("pins.json"), Cancel);

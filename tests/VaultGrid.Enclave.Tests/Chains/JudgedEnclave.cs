@@ -45,11 +45,13 @@ internal sealed class JudgedEnclave : IDisposable
     public void Dispose() => _store.Dispose();
 
     private static Outcome<PolicyRules> RulesOf(NewKey key) =>
-        PolicyRules.Create(
+        PolicyRules.CreateWithPrices(
             key.Rules.Select(rule => PolicyRule.Understand(rule).Value),
             key.Tokens.Select(text => PolicyToken.TryParse(text, out var token) ? token : throw new FormatException(text)),
             key.Lists.Select(text => NamedAddress.TryParse(text, out var address) ? address : throw new FormatException(text)),
-            [ApproverGroup.TryParse("desk 1", out var desk) ? desk : throw new FormatException()]
+            [ApproverGroup.TryParse("desk 1", out var desk) ? desk : throw new FormatException()],
+            [],
+            (key.Prices ?? []).Select(price => PolicyPrice.Understand(price).Value)
         );
 
     private static SigningAlgorithm AlgorithmOf(string name) =>
@@ -123,7 +125,15 @@ internal sealed class JudgedEnclave : IDisposable
 
     private sealed record Question(NewKey? Create, Asked? Sign);
 
-    private sealed record NewKey(string[] Tokens, string[] Lists, string[] Rules, string[] Algorithms, string[] Paths, string[] Accounts);
+    private sealed record NewKey(
+        string[] Tokens,
+        string[] Lists,
+        string[] Rules,
+        string[] Algorithms,
+        string[] Paths,
+        string[] Accounts,
+        string[]? Prices
+    );
 
     private sealed record Asked(
         string Asker,

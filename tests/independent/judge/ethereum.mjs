@@ -8,7 +8,7 @@ import { observe } from "./evm-changes.mjs";
 import { Safe, Token } from "./evm-contracts.mjs";
 import { assets, drawCalls, drawMessages, drawReplacements, drawTransaction, feeCeiling, safeTxHash } from "./evm-requests.mjs";
 import { World, blocked, chainId, clients, multiSend, multiSendCallOnly, nodeOptions, stranger } from "./evm-world.mjs";
-import { Books, askers, drawRules, openRules, writeRules } from "./rules.mjs";
+import { Books, askers, drawRules, moneyUnits, openRules, writeRules } from "./rules.mjs";
 import { chance, count, demand, note, pick, playRounds, several } from "./run.mjs";
 
 const path = "m/44'/60'/0'/0/0";
@@ -19,9 +19,13 @@ const ownPayees = `${branches[0]}/*`;
 const unlimited = 2n ** 128n;
 const agreed = ["speed-up", "cancellation"];
 
+// One drawn unit of either asset is worth about as much as one of the limits' units.
+const priceOf = (symbol, tenths) => (tenths * 10n * moneyUnits * 10n ** BigInt(assets[symbol].decimals)) / assets[symbol].unit;
+const money = { symbol: "EUR", unit: 100n * moneyUnits, prices: { ETH: priceOf("ETH", 13n), USD: priceOf("USD", 7n) } };
 const termsOf = (world) => ({
   assets,
   coin: "ETH",
+  money,
   kinds: [["transfer"], ["transfer"], ["transfer", "allowance", "revocation"], ["transfer", "ownership"], ["readable"], ["any"]],
   fees: [parseEther("0.005"), parseEther("0.1")],
   defaultFee: parseEther("0.1"),
@@ -176,6 +180,7 @@ async function play(world, number) {
   note("rules", writeRules(rules, terms));
   const accounts = await createKey({
     tokens: [`eip155:${chainId}/coin ETH 18`, `eip155:${chainId}/${world.usd} USD 6`],
+    prices: Object.entries(money.prices).map(([symbol, price]) => `${symbol} ${formatUnits(price, 18)} EUR 2026-12-01`),
     lists: Object.entries(terms.lists).flatMap(([name, addresses]) => addresses.map((address) => `${name} ${address}`)),
     rules: writeRules(rules, terms),
     algorithms: ["ethereum-transaction", "ethereum-typed-data"],
@@ -208,7 +213,7 @@ async function play(world, number) {
 
 const expected = [
   "mined", "refused", "Safe", "signed Safe transaction", "multicall", "permitted by its function", "permitted by its payee's path",
-  "counted by a total on fees", ...agreed,
+  "counted by a total on fees", "counted in money", ...agreed,
 ];
 await withNode(chainId, async (node) => {
   const world = await World.start(node);

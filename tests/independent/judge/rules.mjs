@@ -6,6 +6,8 @@ import { chance, count, demand, pick, several, sum } from "./run.mjs";
 
 export const askers = ["client", "desk", "quorum"];
 
+export const moneyUnits = 10n ** 18n;
+
 const named = { client: " by payouts", desk: " with 1 of desk", quorum: "" };
 const readable = ["transfer", "allowance", "revocation", "delegation", "ownership"];
 
@@ -15,6 +17,7 @@ export const openRules = { permits: [{ asker: "quorum", kinds: ["any"], each: {}
 // `chain` has the `assets` by symbol, each with `decimals` and a `unit` of which amounts are small multiples; the symbol of its `coin`;
 // the `kinds`, `fees`, `contracts` and `forbids` to draw from; its `lists`; the `batchers` that need no listing;
 // and the `defaultFee` of permits with a limit. With `drawCalling`, every permit has the clauses that it draws.
+// Where it has `money`, that is a unit's `symbol`, a `unit` of which limits are multiples, and the `prices` of whole assets in it.
 // Where it has `ownPayees`, that is a path of the key, and the name of the list of the addresses there.
 export function drawRules(chain, drawCalling) {
   const symbols = Object.keys(chain.assets);
@@ -22,6 +25,7 @@ export function drawRules(chain, drawCalling) {
   const plain = (asker) => {
     const of = chance(25) ? [pick(symbols)] : undefined;
     const limited = of ?? symbols;
+    const inMoney = (units) => (chain.money && chance(25) ? chain.money.unit * pick(units) : undefined);
     return {
       asker,
       kinds: pick(chain.kinds),
@@ -30,13 +34,15 @@ export function drawRules(chain, drawCalling) {
       at: chain.contracts.length > 0 && chance(15) ? several(1, 3, () => pick(chain.contracts)) : undefined,
       each: chance(65) ? limits(limited, [3n, 5n, 10n]) : {},
       total: chance(30) ? limits(limited, [6n, 12n]) : {},
+      eachWorth: inMoney([3n, 6n]),
+      totalWorth: inMoney([6n, 12n]),
       fee: chance(asker === "client" ? 85 : 25) ? pick(chain.fees) : undefined,
       feeTotal: chance(20) ? 2n * pick(chain.fees) : undefined,
     };
   };
 
   // Most of these rely on their function and its arguments alone.
-  const bare = { of: undefined, to: undefined, each: {}, total: {} };
+  const bare = { of: undefined, to: undefined, each: {}, total: {}, eachWorth: undefined, totalWorth: undefined };
   const calling = (asker) => ({ ...plain(asker), ...(chance(80) && bare), ...drawCalling() });
   const permit = drawCalling ? calling : plain;
 
@@ -47,12 +53,13 @@ export function drawRules(chain, drawCalling) {
 
 export function writeRules(rules, chain) {
   const amount = (symbol, units) => `${formatUnits(units, chain.assets[symbol].decimals).replace(/\.0$/, "")} ${symbol}`;
-  const amounts = (limits, period = "") => Object.entries(limits).map(([symbol, units]) => amount(symbol, units) + period);
+  const amounts = (limits, worth, period = "") => Object.entries(limits).map(([symbol, units]) => amount(symbol, units))
+    .concat(worth ? [`${worth / moneyUnits} ${chain.money.symbol}`] : []).map((text) => text + period);
   const clause = (word, values) => (values?.length > 0 ? ` ${word} ${[...new Set(values)].join(", ")}` : "");
   const test = ({ argument, most, in: list }) => `arg${argument} ${list ? `in ${list}` : `<= ${most}`}`;
   const scope = (rule) => rule.kinds.join(", ") + clause("of", rule.of) + clause("to", rule.to && [rule.to]) + clause("at", rule.at)
     + clause("calling", rule.calling) + clause("where", rule.where?.map(test));
-  const limits = (permit) => clause("each", amounts(permit.each)) + clause("total", amounts(permit.total, " in 1d"))
+  const limits = (permit) => clause("each", amounts(permit.each, permit.eachWorth)) + clause("total", amounts(permit.total, permit.totalWorth, " in 1d"))
     + clause("fee", permit.fee && [amount(chain.coin, permit.fee)])
     + clause("fee-total", permit.feeTotal && [`${amount(chain.coin, permit.feeTotal)} in 1d`]);
   return [...new Set([
@@ -61,7 +68,8 @@ export function writeRules(rules, chain) {
   ])];
 }
 
-const isLimited = (permit) => Object.keys(permit.each).length + Object.keys(permit.total).length > 0;
+const isInMoney = (permit) => Boolean(permit.eachWorth ?? permit.totalWorth);
+const isLimited = (permit) => Object.keys(permit.each).length + Object.keys(permit.total).length > 0 || isInMoney(permit);
 const hasKind = (rule, kind) =>
   rule.kinds.some((name) => name === kind || name === "any" || (name === "readable" && readable.includes(kind)));
 
@@ -94,6 +102,25 @@ export class Books {
     if (taken.some((change) => change.permits.every((permit) => permit.to?.startsWith("m/")))) count("permitted by its payee's path");
     if (taken.some((change) => change.permits.every((permit) => permit.feeTotal))) this.#judgeFees(asker, permits, feeLimit);
     for (const symbol of Object.keys(this.#chain.assets)) this.#judgeLimits(asker, permits, taken, symbol, fee);
+    if (this.#chain.money) this.#judgeMoney(asker, permits, taken.filter((change) => change.asset !== undefined), fee);
+  }
+
+  // Rounded down, so that the enclave alone has to err on the safe side.
+  #worthOf(symbol, amount) {
+    return (amount * this.#chain.money.prices[symbol]) / 10n ** BigInt(this.#chain.assets[symbol].decimals);
+  }
+
+  #judgeMoney(asker, permits, taken, fee) {
+    const under = (limit) => taken.filter((change) => change.permits.every((permit) => permit[limit]));
+    const worth = (limit) => sum(under(limit).map((change) => this.#worthOf(change.asset, change.amount)));
+    const allowed = (limit) => sum(permits.map((permit) => permit[limit] ?? 0n));
+    demand(worth("eachWorth") <= allowed("eachWorth"), "one signature moves no more money than 'each' allows");
+    if (under("totalWorth").length === 0) return;
+
+    const account = `${asker} money`;
+    this.#counted.set(account, (this.#counted.get(account) ?? 0n) + worth("totalWorth") + this.#worthOf(this.#chain.coin, fee));
+    demand(this.#counted.get(account) <= allowed("totalWorth"), "all signatures together move no more money than 'total' allows");
+    count("counted in money");
   }
 
   #judgeFees(asker, permits, fee) {
@@ -152,7 +179,9 @@ export class Books {
     if (!isLimited(permit)) return true;
     if (change.asset === undefined) return permit.kinds.includes(change.kind);
     const most = permit.each[change.asset] ?? permit.total[change.asset];
-    return most !== undefined && change.amount <= most;
+    if (!isInMoney(permit)) return most !== undefined && change.amount <= most;
+    const isPriced = change.asset in this.#chain.money.prices;
+    return isPriced && !(change.amount > most) && this.#worthOf(change.asset, change.amount) <= (permit.eachWorth ?? permit.totalWorth);
   }
 
   // Which permit took a change can't be seen from outside. So all that only limited permits fit is held against the sum of their limits.

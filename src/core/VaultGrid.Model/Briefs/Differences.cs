@@ -24,6 +24,7 @@ public static class Differences
         ["passkeysBeside"] = "own keys beside passkeys",
         ["paths"] = "path",
         ["permissions"] = "use without approvals",
+        ["prices"] = "price",
         ["r"] = "read witnesses",
         ["refresh"] = "seconds between refreshes",
         ["rights"] = "right",

@@ -40,6 +40,9 @@ public sealed record KeyPolicy
     /// </summary>
     public const uint VersionWithSweeps = 5;
 
+    /// <summary>The version for policies with prices: <c>prices</c>, and the members of version 5.</summary>
+    public const uint VersionWithPrices = 6;
+
     /// <summary>The most clients that a policy may list.</summary>
     public const int PermissionLimit = 64;
 
@@ -107,6 +110,8 @@ public sealed record KeyPolicy
     public NamedAdmin Named(string identity) =>
         new(identity, Names.Where(named => named.Identity == identity).Select(named => named.Name).FirstOrDefault());
 
+    private bool NeedsPriceVersion => Rules is { Prices.IsEmpty: false };
+
     private bool NeedsSweepVersion => Rules is { NeedsSweepVersion: true } || !Names.IsEmpty || !TokenNames.IsEmpty;
 
     private bool NeedsPermissions => Permissions.Length > 0 || Refresh is not null;
@@ -118,7 +123,8 @@ public sealed record KeyPolicy
     public byte[] ToUtf8()
     {
         var version =
-            NeedsSweepVersion ? VersionWithSweeps
+            NeedsPriceVersion ? VersionWithPrices
+            : NeedsSweepVersion ? VersionWithSweeps
             : Passkeys is not null ? VersionWithPasskeys
             : Rules is not null ? VersionWithRules
             : NeedsPermissions ? VersionWithPermissions
@@ -141,6 +147,8 @@ public sealed record KeyPolicy
                 .AddAll("groups", rules.Groups);
         if (Rules is { Descriptors: { IsEmpty: false } descriptors })
             writer.AddAll("descriptors", descriptors);
+        if (Rules is { Prices: { IsEmpty: false } prices })
+            writer.AddAll("prices", prices);
         Passkeys?.AddTo(writer);
         PolicyNames.AddTo(writer, this);
         return writer.ToUtf8();
@@ -158,7 +166,7 @@ public sealed record KeyPolicy
         if (!CanonicalObject.Parse(utf8, RefusalCode.PolicyMalformed, What).Is(out var document, out var refusal))
             return refusal;
 
-        var reader = new DocumentReader(document, RefusalCode.PolicyMalformed, What, Version, VersionWithSweeps);
+        var reader = new DocumentReader(document, RefusalCode.PolicyMalformed, What, Version, VersionWithPrices);
         var policy = new KeyPolicy
         {
             KeyId = reader.Parsed<KeyId>("keyId", KeyId.TryParse),
@@ -179,7 +187,7 @@ public sealed record KeyPolicy
                     ? PolicyRules.Take(reader)
                     : null,
             Passkeys =
-                reader.Version == VersionWithPasskeys || (reader.Version == VersionWithSweeps && reader.Has("passkeys"))
+                reader.Version == VersionWithPasskeys || (reader.Version >= VersionWithSweeps && reader.Has("passkeys"))
                     ? PasskeyRules.Take(reader)
                     : null,
             Names = PolicyNames.TakePeople(reader),
@@ -187,7 +195,9 @@ public sealed record KeyPolicy
         };
         if (reader.Version == VersionWithPermissions && !policy.NeedsPermissions)
             reader.Fail("a policy without permissions and refresh is written in version 1");
-        if ((reader.Version == VersionWithSweeps) != policy.NeedsSweepVersion)
+        if (reader.Version == VersionWithPrices && !policy.NeedsPriceVersion)
+            reader.Fail($"version {VersionWithPrices} is for the policies that have prices");
+        if (reader.Version < VersionWithPrices && (reader.Version == VersionWithSweeps) != policy.NeedsSweepVersion)
             reader.Fail(
                 $"version {VersionWithSweeps} is for the policies that have names, a path behind 'to' or a 'fee-total', and for no others"
             );

@@ -65,7 +65,7 @@ internal static class PolicyNames
 
     private static ImmutableArray<T> Take<T>(DocumentReader reader, string member, DocumentReader.Parser<T> parser, int limit)
     {
-        if (reader.Version != KeyPolicy.VersionWithSweeps || !reader.Has(member))
+        if (reader.Version < KeyPolicy.VersionWithSweeps || !reader.Has(member))
             return [];
         var items = reader.All(member, parser, limit);
         if (items.IsEmpty)

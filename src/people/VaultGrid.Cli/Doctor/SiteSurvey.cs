@@ -90,6 +90,19 @@ internal sealed class SiteSurvey
     public IEnumerable<Finding> EachSharedKey(Func<SharedKeyStatus, IEnumerable<Finding>> judge) =>
         Finding.Of("shared keys", SharedKeys, keys => keys.SelectMany(judge));
 
+    /// <summary>Judges the policy of each key, of every custody.</summary>
+    public IEnumerable<Finding> EachKeyPolicy(Func<string, KeyPolicy, IEnumerable<Finding>> judge)
+    {
+        return
+        [
+            .. Clusters.SelectMany(cluster => cluster.EachKey(key => Judge(ClusterSurvey.NameOf(key), key.PolicyDocument))),
+            .. EachSharedKey(key => Judge(NameOf(key), key.PolicyDocument)),
+        ];
+
+        IEnumerable<Finding> Judge(string subject, ReadOnlyMemory<byte> document) =>
+            Finding.Of(subject, KeyPolicy.Parse(document.Span), policy => judge(subject, policy));
+    }
+
     /// <summary>Judges the safety of each key, of every custody.</summary>
     public IEnumerable<Finding> EachKeySafety(Func<string, KeySafetyStatus, Finding?> judge) =>
         Finding.Of("the keys", Safety, keys => keys.Select(key => judge($"key {key.Name}", key)).OfType<Finding>());

@@ -5,12 +5,13 @@ using VaultGrid.Model.Rules;
 namespace VaultGrid.Cli.Policies;
 
 /// <summary>
-/// Rules as people write them: one a line, in any order, with what they name (<c>token</c>, <c>list</c>, <c>group</c>, <c>descriptor</c>)
-/// and comments behind <c>#</c>. A policy has the same in its one spelling.
+/// Rules as people write them: one a line, in any order, with what they name (<c>token</c>, <c>price</c>, <c>list</c>, <c>group</c>,
+/// <c>descriptor</c>) and comments behind <c>#</c>. A policy has the same in its one spelling.
 /// </summary>
 internal static class RuleFile
 {
     private const string Token = "token",
+        Price = "price",
         List = "list",
         Group = "group",
         Descriptor = "descriptor";
@@ -27,7 +28,7 @@ internal static class RuleFile
             new List<NamedAddress>(),
             new List<ApproverGroup>()
         );
-        var descriptors = new List<Hash256>();
+        var (descriptors, prices) = (new List<Hash256>(), new List<PolicyPrice>());
         foreach (var (where, words) in CommentedLines.Of(text, path, RefusalCode.PolicyMalformed))
         {
             var end = words.IndexOf(' ', StringComparison.Ordinal);
@@ -36,6 +37,9 @@ internal static class RuleFile
             {
                 case Token:
                     tokens.Add(PolicyToken.Understand(rest).OrEnd(where));
+                    break;
+                case Price:
+                    prices.Add(PolicyPrice.Understand(rest).OrEnd(where));
                     break;
                 case List:
                     addresses.Add(NamedAddress.Understand(rest).OrEnd(where));
@@ -60,7 +64,7 @@ internal static class RuleFile
             }
         }
 
-        return PolicyRules.Create(rules, tokens, addresses, groups, descriptors).OrEnd(path);
+        return PolicyRules.CreateWithPrices(rules, tokens, addresses, groups, descriptors, prices).OrEnd(path);
     }
 
     /// <summary>Writes what <see cref="Parse"/> reads.</summary>
@@ -69,6 +73,8 @@ internal static class RuleFile
         var text = new StringBuilder();
         foreach (var token in rules.Tokens)
             text.Append($"{Token} {token}\n");
+        foreach (var price in rules.Prices)
+            text.Append($"{Price} {price}\n");
         foreach (var address in rules.Addresses)
             text.Append($"{List} {address}\n");
         foreach (var group in rules.Groups)

@@ -179,6 +179,5 @@ internal static class VerdictText
         };
 
     private static string Amount(UInt256 amount, RuleLimit limit, PolicyRules rules) =>
-        $"{EtherAmount.Scale(amount, rules.Tokens.First(token => token.Symbol == limit.Symbol).Decimals)} {limit.Symbol}"
-        + (limit.IsOnFees ? " of fees" : "");
+        $"{EtherAmount.Scale(amount, rules.DecimalsOf(limit.Symbol)!.Value)} {limit.Symbol}" + (limit.IsOnFees ? " of fees" : "");
 }

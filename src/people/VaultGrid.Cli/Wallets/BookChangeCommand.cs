@@ -64,7 +64,9 @@ internal sealed class BookChangeCommand : LeafCommand
                 run.Screen.Progress($"note: no rule of the key names the list '{Book}', so enclaves don't enforce it; '{FirstRule}' would");
             return inForce with
             {
-                Rules = PolicyRules.Create(rules.Rules, rules.Tokens, addresses, rules.Groups, rules.Descriptors).OrEnd(),
+                Rules = PolicyRules
+                    .CreateWithPrices(rules.Rules, rules.Tokens, addresses, rules.Groups, rules.Descriptors, rules.Prices)
+                    .OrEnd(),
             };
         }
 

@@ -53,6 +53,7 @@ internal static class BatchSummary
         [
             ("batch", BriefText.Count(items.Count, "transaction")),
             .. Totals(items.SelectMany(item => item.Reading.Effects), names.Book),
+            .. names.Worth(items.SelectMany(item => item.Reading.Effects)),
             .. items.GroupBy(item => item.Reading.Chain).SelectMany(chain => Terms(chain.Key, [.. chain], names.Book)),
             .. items.SelectMany(item =>
                 item.Reading.Effects.Select(effect => (effect.Kind.Name(), $"{names.Told(effect)} (nonce {item.Nonce})"))

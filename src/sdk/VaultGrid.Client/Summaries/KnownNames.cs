@@ -31,6 +31,10 @@ public sealed record KnownNames(TokenBook Book, IReadOnlyCollection<Model.Rules.
             _ => effect.Text,
         };
 
+    /// <summary>The line that says what effects are worth, under a policy with prices.</summary>
+    internal IEnumerable<(string Label, string Value)> Worth(IEnumerable<Effect> effects) =>
+        MoneyText.Of(effects, Rules) is { } worth ? [("worth", worth)] : [];
+
     /// <summary>Reads what is signed, and looks whether somebody is taken for a known one.</summary>
     internal Outcome<SigningReading> Read(SignRequest request, byte[]? document) =>
         SigningReader

@@ -41,6 +41,7 @@ public static class PolicySummary
             }
 
             lines.AddRange(rules.Tokens.Select(token => new SummaryLine("token", token.ToString())));
+            lines.AddRange(rules.Prices.Select(price => new SummaryLine("price", price.ToString())));
             lines.AddRange(
                 rules
                     .Addresses.GroupBy(named => named.List)

@@ -46,6 +46,7 @@ public static class SubjectText
         return
         [
             .. BatchSummary.Totals(isBatch ? reading.Effects : [], names.Book),
+            .. names.Worth(reading.Effects),
             .. reading.Effects.Select(effect => (effect.Kind.Name(), isBatch ? names.Told(effect) : effect.Text)),
             .. Carriers(reading).Select(contract => ("by way of", contract)),
             .. Terms(request, document, reading),

@@ -31,10 +31,12 @@ public sealed class PolicyRules
         ImmutableArray<NamedAddress> addresses,
         ImmutableArray<ApproverGroup> groups,
         ImmutableArray<Hash256> descriptors,
+        ImmutableArray<PolicyPrice> prices,
         RuleLookups lookups
     )
     {
-        (Rules, Tokens, Addresses, Groups, Descriptors, Lookups) = (rules, tokens, addresses, groups, descriptors, lookups);
+        (Rules, Tokens, Addresses, Groups) = (rules, tokens, addresses, groups);
+        (Descriptors, Prices, Lookups) = (descriptors, prices, lookups);
         RuleMatcher[] matchers = [.. rules.Select(rule => new RuleMatcher(rule, lookups))];
         _forbids = [.. matchers.Where(matcher => matcher.Rule.Forbids)];
 
@@ -66,6 +68,9 @@ public sealed class PolicyRules
     /// </summary>
     public ImmutableArray<Hash256> Descriptors { get; }
 
+    /// <summary>What its tokens are worth in one unit of money, in ordinal order.</summary>
+    public ImmutableArray<PolicyPrice> Prices { get; }
+
     /// <summary>The policy's tokens and the well-known ones, for readings.</summary>
     public TokenBook Book { get; }
 
@@ -90,6 +95,8 @@ public sealed class PolicyRules
         if (!rule.HasDefaultFeeCeiling)
             return [];
         var limited = rule.Each.Concat(rule.Totals.Select(total => total.Amount)).Select(amount => amount.Symbol).ToList();
+        if (limited.Contains(Lookups.Money!))
+            limited.AddRange(Prices.Select(price => price.Symbol));
         var chains = rule.Chains.IsEmpty ? Tokens.Where(token => limited.Contains(token.Symbol)).Select(token => token.Chain) : rule.Chains;
         return
         [
@@ -109,20 +116,33 @@ public sealed class PolicyRules
         IEnumerable<NamedAddress> addresses,
         IEnumerable<ApproverGroup> groups,
         IEnumerable<Hash256>? descriptors = null
+    ) => CreateWithPrices(rules, tokens, addresses, groups, descriptors ?? [], []);
+
+    /// <summary>The same for rules with limits in money.</summary>
+    public static Outcome<PolicyRules> CreateWithPrices(
+        IEnumerable<PolicyRule> rules,
+        IEnumerable<PolicyToken> tokens,
+        IEnumerable<NamedAddress> addresses,
+        IEnumerable<ApproverGroup> groups,
+        IEnumerable<Hash256> descriptors,
+        IEnumerable<PolicyPrice> prices
     )
     {
         var all = Ordered(rules);
-        var described = Ordered((descriptors ?? []).Distinct());
+        var described = Ordered(descriptors.Distinct());
         if (described.Length > NameLimit)
             return new Refusal(RefusalCode.PolicyMalformed, $"a policy has at most {NameLimit} descriptors");
-        var (named, listed, asked) = (Ordered(tokens), Ordered(addresses), Ordered(groups));
-        if (Fault(all, named, listed, asked) is { } fault)
+        var (named, listed, asked, priced) = (Ordered(tokens), Ordered(addresses), Ordered(groups), Ordered(prices));
+        if ((Fault(all, named, listed, asked) ?? PriceList.Fault(priced, named)) is { } fault)
             return new Refusal(RefusalCode.PolicyMalformed, fault);
-        var lookups = new RuleLookups(named, listed);
+        var lookups = new RuleLookups(named, listed, priced);
         return all.Select(rule => Fault(rule, lookups, asked)).FirstOrDefault(unknown => unknown is not null) is { } wrong
             ? new Refusal(RefusalCode.PolicyMalformed, wrong)
-            : new PolicyRules(all, named, listed, asked, described, lookups);
+            : new PolicyRules(all, named, listed, asked, described, priced, lookups);
     }
+
+    /// <summary>How many decimals an amount in a rule has: those of a token, or of the money. Null for any other symbol.</summary>
+    public int? DecimalsOf(string symbol) => Lookups.DecimalsOf(symbol);
 
     /// <summary>Reads the members of a policy of version 3; null where they don't fit, which the reader then tells.</summary>
     internal static PolicyRules? Take(DocumentReader reader)
@@ -143,9 +163,11 @@ public sealed class PolicyRules
         var descriptors = reader.Has("descriptors") ? reader.All<Hash256>("descriptors", Hash256.TryParse, NameLimit) : [];
         if (reader.Has("descriptors") && descriptors.IsEmpty)
             reader.Fail("an empty list of descriptors is written out");
+        var prices =
+            reader.Version >= KeyPolicy.VersionWithPrices ? reader.All<PolicyPrice>("prices", PolicyPrice.TryParse, NameLimit) : [];
         if (reader.Failed)
             return null;
-        if (!Create(rules, tokens, addresses, groups, descriptors).Is(out var made, out var refused))
+        if (!CreateWithPrices(rules, tokens, addresses, groups, descriptors, prices).Is(out var made, out var refused))
         {
             reader.Fail(refused.Detail);
             return null;
@@ -158,8 +180,9 @@ public sealed class PolicyRules
             || !made.Addresses.SequenceEqual(addresses)
             || !made.Groups.SequenceEqual(groups)
             || !made.Descriptors.SequenceEqual(descriptors)
+            || !made.Prices.SequenceEqual(prices)
         )
-            reader.Fail("rules, tokens, addresses, groups and descriptors stand in ordinal order, each once");
+            reader.Fail("rules, tokens, addresses, groups, descriptors and prices stand in ordinal order, each once");
         return made;
     }
 
@@ -276,10 +299,12 @@ public sealed class PolicyRules
         {
             var way = lookups.SpellingOf(symbol) is { } declared
                 ? $"write {declared}, as it is declared"
-                : $"declare it, as in {RuleHints.TokenLines}";
+                : $"declare it, as in {RuleHints.TokenLines}; a unit of money needs prices, as in 'price ETH 3000 USD 2026-12-29'";
             return $"no token has the symbol {symbol}, which a rule names: {way}";
         }
 
+        if (PriceList.Fault(rule, lookups.Money) is { } misplaced)
+            return misplaced;
         if (amounts.FirstOrDefault(amount => !amount.TryCount(lookups.DecimalsOf(amount.Symbol)!.Value, out _)) is { } amount)
             return $"{amount} is no amount: it has more decimals than the token, or is too large";
         var lists = rule

@@ -11,13 +11,17 @@ internal sealed class RuleLookups
     private readonly Dictionary<string, int> _decimals;
     private readonly Dictionary<(string Chain, string Contract), string> _symbols = [];
     private readonly HashSet<string> _coins;
+    private readonly Dictionary<string, PolicyPrice> _prices;
 
-    public RuleLookups(ImmutableArray<PolicyToken> tokens, ImmutableArray<NamedAddress> addresses)
+    public RuleLookups(ImmutableArray<PolicyToken> tokens, ImmutableArray<NamedAddress> addresses, ImmutableArray<PolicyPrice> prices)
     {
+        _prices = prices.ToDictionary(price => price.Symbol, StringComparer.Ordinal);
         _lists = addresses.ToLookup(named => named.List, named => named.Address, StringComparer.Ordinal);
         _decimals = tokens
             .GroupBy(token => token.Symbol, StringComparer.Ordinal)
             .ToDictionary(group => group.Key, group => group.First().Decimals, StringComparer.Ordinal);
+        if (prices is [var any, ..])
+            _decimals[Money = any.Worth.Symbol] = PolicyPrice.MoneyDecimals;
         _coins = tokens.Where(token => token.Contract == Effect.Coin).Select(token => token.Symbol).ToHashSet(StringComparer.Ordinal);
 
         // A stored policy may name the coins of both regtest and testnet. Testnet stands later, and wins.
@@ -25,10 +29,13 @@ internal sealed class RuleLookups
             _symbols[(RuleNames.ChainKeyOf(token.Chain), RuleNames.KeyOf(token.Contract))] = token.Symbol;
     }
 
+    /// <summary>The unit of the policy's prices; null where it has none.</summary>
+    public string? Money { get; }
+
     /// <summary>True for the name of a list that has addresses, and for an address.</summary>
     public bool Knows(string nameOrAddress) => !RuleNames.IsName(nameOrAddress) || _lists.Contains(nameOrAddress);
 
-    /// <summary>The decimals of a symbol; null where no token has it.</summary>
+    /// <summary>The decimals of a symbol; null where it is neither a token nor the money.</summary>
     public int? DecimalsOf(string symbol) => _decimals.TryGetValue(symbol, out var decimals) ? decimals : null;
 
     /// <summary>The symbol of an asset there; null where the policy doesn't name it.</summary>
@@ -57,6 +64,16 @@ internal sealed class RuleLookups
         DecimalsOf(amount.Symbol) is { } decimals && amount.TryCount(decimals, out var smallest)
             ? smallest
             : throw new InvalidOperationException("The policy was not checked.");
+
+    public PolicyPrice? PriceOf(string symbol) => _prices.GetValueOrDefault(symbol);
+
+    /// <summary>
+    /// An asset's amount as a limit in some unit counts it: itself, or its worth in money. Null where it doesn't count there.
+    /// </summary>
+    public UInt256? In(string unit, string? symbol, UInt256 amount) =>
+        symbol == unit ? amount
+        : symbol is not null && unit == Money ? PriceOf(symbol)?.ValueOf(amount, _decimals[symbol])
+        : default(UInt256?);
 
     /// <summary>The symbol that a reading's fee is paid in; null where the policy doesn't name it.</summary>
     public string? CoinOf(SigningReading reading) => SymbolOf(reading.Chain, Effect.Coin);

@@ -41,6 +41,10 @@ internal sealed class RuleMatcher
     /// <summary>Its limits over time.</summary>
     public ImmutableArray<RuleLimit> Limits { get; }
 
+    private bool IsEachInMoney => _lookups.Money is { } money && _each.ContainsKey(money);
+
+    private bool IsTotalInMoney => _totals.Any(limit => limit.Symbol == _lookups.Money);
+
     /// <summary>How far an effect fits; and the first clause that it doesn't fit well enough.</summary>
     public Fit Match(Effect effect, RuleCase judged, out string? misfit)
     {
@@ -64,16 +68,34 @@ internal sealed class RuleMatcher
     /// <summary>The symbol that a reading's fee is paid in; null where the policy doesn't name it.</summary>
     public string? CoinOf(SigningReading reading) => _lookups.CoinOf(reading);
 
-    /// <summary>The most of an asset that one signature lets out by this permit; null for any amount.</summary>
-    public UInt256? MostOf(string symbol) => _each.TryGetValue(symbol, out var most) ? most : null;
+    /// <inheritdoc cref="RuleLookups.In"/>
+    public UInt256? In(string unit, string? symbol, UInt256 amount) => _lookups.In(unit, symbol, amount);
+
+    /// <summary>The most that one signature lets out by this permit, of an asset or in money; null for any amount.</summary>
+    public UInt256? MostOf(string unit) => _each.TryGetValue(unit, out var most) ? most : null;
+
+    /// <summary>
+    /// The units in which one signature's amounts of an asset are added up: its own, and the money if <c>each</c> has it.
+    /// </summary>
+    public IEnumerable<string> UnitsOf(string symbol) => IsEachInMoney ? [symbol, _lookups.Money!] : [symbol];
+
+    /// <summary>True for an asset without a price under a limit in money, which could not bound it.</summary>
+    public bool LacksPrice(string symbol) => (IsEachInMoney || IsTotalInMoney) && _lookups.PriceOf(symbol) is null;
+
+    /// <summary>True where <c>each</c> has an amount for an asset.</summary>
+    public bool EachLimits(string symbol) => !LacksPrice(symbol) && (IsEachInMoney || _each.ContainsKey(symbol));
 
     /// <summary>
     /// True where <c>total</c> lets an asset pass. Totals in coins alone are a budget for fees, and leave a token to <c>each</c>.
     /// </summary>
     public bool TotalsAllow(string symbol, bool isCoin) =>
-        _totals.IsEmpty
-        || _totals.Any(limit => limit.Symbol == symbol)
-        || (!isCoin && _each.ContainsKey(symbol) && _totals.All(limit => _lookups.IsCoin(limit.Symbol)));
+        !LacksPrice(symbol)
+        && (
+            _totals.IsEmpty
+            || IsTotalInMoney
+            || _totals.Any(limit => limit.Symbol == symbol)
+            || (!isCoin && EachLimits(symbol) && _totals.All(limit => _lookups.IsCoin(limit.Symbol)))
+        );
 
     /// <summary>
     /// True where a permit with amounts allows an effect without an asset. A call needs its function named, so that the permit's author
@@ -200,7 +222,7 @@ internal sealed class RuleMatcher
     private void AddAmounts()
     {
         if (_each.Count > 0)
-            _clauses.Add(("each", (effect, _) => Counted(effect, symbol => effect.Amount <= MostOf(symbol))));
+            _clauses.Add(("each", (effect, _) => Counted(effect, symbol => effect.Amount is { } amount && FitsEach(symbol, amount))));
         if (_totals.Length > 0)
         {
             _clauses.Add(
@@ -216,6 +238,9 @@ internal sealed class RuleMatcher
         if (Rule.FeeTotals.Length > 0)
             _clauses.Add(("fee-total", (_, judged) => Is(judged.Reading.Fee.IsZero || CountsFee(judged.Reading))));
     }
+
+    private bool FitsEach(string symbol, UInt256 amount) =>
+        EachLimits(symbol) && !UnitsOf(symbol).Any(unit => In(unit, symbol, amount) > MostOf(unit));
 
     private bool CountsFee(SigningReading reading) => Limits.Any(limit => limit.IsOnFees && limit.Symbol == CoinOf(reading));
 

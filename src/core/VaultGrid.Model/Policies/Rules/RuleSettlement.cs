@@ -127,9 +127,15 @@ public sealed class RuleSettlement
         var symbol = effect.Asset is { } asset ? permit.SymbolOf(effect.Chain, asset) : null;
         if (symbol is not null && effect.Amount is { } amount)
         {
-            if (!after.Out.GetValueOrDefault(symbol).TryAdd(amount, out var sum) || sum > permit.MostOf(symbol))
-                return RuleLack.Each;
-            after.Out[symbol] = sum;
+            foreach (var unit in permit.UnitsOf(symbol))
+            {
+                if (
+                    !after.Out.GetValueOrDefault(unit).TryAdd(permit.In(unit, symbol, amount)!.Value, out var sum)
+                    || sum > permit.MostOf(unit)
+                )
+                    return RuleLack.Each;
+                after.Out[unit] = sum;
+            }
         }
 
         // A filler needs its payment's permits, but only its own fee leaves.
@@ -137,12 +143,8 @@ public sealed class RuleSettlement
         foreach (var limit in permit.Limits)
         {
             // The fee leaves once, whatever else does.
-            var use = before is null
-                ? limit.Symbol == permit.CoinOf(_reading)
-                    ? _reading.Fee
-                    : UInt256.Zero
-                : before.Limits[limit].Amount;
-            if (!limit.IsOnFees && limit.Symbol == leaving && !use.TryAdd(effect.Amount!.Value, out use))
+            var use = before?.Limits[limit].Amount ?? permit.In(limit.Symbol, permit.CoinOf(_reading), _reading.Fee) ?? UInt256.Zero;
+            if (!limit.IsOnFees && permit.In(limit.Symbol, leaving, effect.Amount ?? default) is { } paid && !use.TryAdd(paid, out use))
                 return RuleLack.Total;
             after.Limits[limit] = new LimitUse(limit, use);
             if (!use.IsZero && !hasRoom(after.Limits[limit]))
@@ -153,6 +155,6 @@ public sealed class RuleSettlement
         return null;
     }
 
-    // What one signature takes of one permit: what leaves, by symbol, and what that is of its limits over time.
+    // What one signature takes of one permit: what leaves, by unit, and what that is of its limits over time.
     private sealed record Taking(Dictionary<string, UInt256> Out, Dictionary<RuleLimit, LimitUse> Limits);
 }

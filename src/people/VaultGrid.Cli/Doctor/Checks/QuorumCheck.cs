@@ -8,11 +8,7 @@ internal static class QuorumCheck
     private const string OfKey = "add an administrator with 'vaultgrid key policy'";
 
     public static IEnumerable<Finding> Examine(SiteSurvey site) =>
-        [
-            .. site.Clusters.SelectMany(OfCluster),
-            .. site.Clusters.SelectMany(cluster => cluster.EachKey(key => OfDocument(ClusterSurvey.NameOf(key), key.PolicyDocument))),
-            .. site.EachSharedKey(key => OfDocument(SiteSurvey.NameOf(key), key.PolicyDocument)),
-        ];
+        [.. site.Clusters.SelectMany(OfCluster), .. site.EachKeyPolicy((subject, policy) => [Judge(subject, policy, OfKey)])];
 
     private static IEnumerable<Finding> OfCluster(ClusterSurvey cluster)
     {
@@ -31,9 +27,6 @@ internal static class QuorumCheck
             is { } newest
             ? newest
             : new Refusal(RefusalCode.PhaseRefused, "no node is provisioned");
-
-    private static IEnumerable<Finding> OfDocument(string subject, ReadOnlyMemory<byte> document) =>
-        Finding.Of(subject, KeyPolicy.Parse(document.Span), policy => [Judge(subject, policy, OfKey)]);
 
     private static Finding Judge(string subject, KeyPolicy policy, string wayOut) =>
         policy.Admins.Length > policy.Quorum

@@ -71,11 +71,14 @@ internal sealed class RuleReach(PolicyRule rule, PolicyRules rules)
             ? rule.Assets
             : rule
                 .Each.Select(amount => amount.Symbol)
-                .Concat(rule.Totals.Select(total => total.Amount.Symbol).Where(symbol => !rules.Lookups.IsCoin(symbol)));
+                .Concat(rule.Totals.Select(total => total.Amount.Symbol).Where(symbol => !rules.Lookups.IsCoin(symbol)))
+                .Where(symbol => symbol != rules.Lookups.Money);
 
     private string? WhyUnlimited(string symbol)
     {
-        if (rule.Each.Length > 0 && _matcher.MostOf(symbol) is null)
+        if (_matcher.LacksPrice(symbol))
+            return $"{symbol}, which has no price for its limit in {rules.Lookups.Money}; add a 'price' line";
+        if (rule.Each.Length > 0 && !_matcher.EachLimits(symbol))
             return $"{symbol}, for which its 'each' has no amount; add one";
         return rules.Tokens.Any(token => token.Symbol == symbol && _matcher.TotalsAllow(symbol, token.Contract == Effect.Coin))
             ? null
@@ -124,7 +127,7 @@ internal sealed class RuleReach(PolicyRule rule, PolicyRules rules)
             .. from token in rules.Tokens
             where RuleNames.ChainKeyOf(token.Chain) == RuleNames.ChainKeyOf(chain)
             where rule.Assets.IsEmpty || rule.Assets.Contains(token.Symbol)
-            where rule.Each.IsEmpty || _matcher.MostOf(token.Symbol) is not null
+            where rule.Each.IsEmpty || _matcher.EachLimits(token.Symbol)
             where _matcher.TotalsAllow(token.Symbol, token.Contract == Effect.Coin)
             select token,
         ];

@@ -12,7 +12,12 @@ public static class RuleReview
     public static IReadOnlyList<string> Mistakes(PolicyRules rules, DateTimeOffset now)
     {
         ArgumentNullException.ThrowIfNull(rules);
-        return [.. SymbolClashes.Of(rules.Tokens), .. Told(rules, rule => new RuleReach(rule, rules).WhyNever(now))];
+        return
+        [
+            .. SymbolClashes.Of(rules.Tokens),
+            .. Postdated(rules, now),
+            .. Told(rules, rule => new RuleReach(rule, rules).WhyNever(now)),
+        ];
     }
 
     /// <summary>The same for a policy's rules, with those that its algorithms and paths leave nothing to match.</summary>
@@ -25,6 +30,12 @@ public static class RuleReview
             ? [.. Mistakes(rules, now), .. Told(rules, rule => new RuleReach(rule, rules).WhyNever(policy))]
             : [];
     }
+
+    // Such a price would never look old. One day's grace is for time zones.
+    private static IEnumerable<string> Postdated(PolicyRules rules, DateTimeOffset now) =>
+        from price in rules.Prices
+        where price.Day.DayNumber > DateOnly.FromDateTime(now.UtcDateTime).DayNumber + 1
+        select $"the price '{price}' is of a day that has not come; give the day when it was taken";
 
     private static IEnumerable<string> Told(PolicyRules rules, Func<PolicyRule, string?> whyNever) =>
         from rule in rules.Rules
