@@ -24,7 +24,7 @@ internal static class Pkcs11Rows
                 Sign($"RSA {bits}", "vaultgrid", AgentSite.RsaName(bits), bits);
             Sign("ECDSA", CurveToken, AgentSite.Digests, null);
 
-            var generations = effort.Count(AgentSite.RsaGenerations);
+            var generations = effort.IsQuick ? 2 : AgentSite.RsaGenerations;
             foreach (var bits in AgentSite.RsaSizes)
                 await MeasureGenerationAsync(report, site, peer, (bits, generations), cancellationToken);
 
