@@ -38,6 +38,9 @@ public sealed class CrowdedTableTests
     {
         var now = DateTimeOffset.UtcNow;
         var waiting = WaitingRequests.None.With(Quiet, now, "quiet").With(Crowded, now, "crowded");
+
+        // As into a step that waits for its witnesses.
+        waiting = UnversionedPart.Copy(StoreLayout.Fresh.With(waiting), StoreLayout.Fresh).Waiting;
         for (var number = 0; number < WaitingRequests.Capacity; number++)
             waiting = waiting.With(Hash256.Sha256(BitConverter.GetBytes(number)), now, "crowded");
         Assert.Equal((now, null), (waiting.Since(Quiet), waiting.Since(Crowded)));

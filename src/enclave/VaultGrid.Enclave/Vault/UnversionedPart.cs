@@ -22,10 +22,11 @@ internal static class UnversionedPart
     }
 
     /// <summary>
-    /// One state's unversioned part in another. Alarms stay about the devices of the first, which the other may have replaced.
+    /// One state's unversioned part in another. Alarms stay about the devices of the first, which the other may have replaced, and
+    /// waiting requests keep their keys, which aren't stored.
     /// </summary>
     public static VaultState Copy(VaultState from, VaultState to) =>
-        Read(Write(from), StoreFormat.For(from), to).Value with
+        Read(Write(from), StoreFormat.For(from), to).Value.With(from.Waiting) with
         {
             Alarms = from.Alarms,
         };
