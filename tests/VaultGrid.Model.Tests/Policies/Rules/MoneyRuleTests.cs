@@ -106,6 +106,12 @@ public sealed class MoneyRuleTests
     }
 
     [Fact]
+    public void Total_in_coins_lets_no_token_pass_that_only_has_a_price() =>
+        Assert.IsType<Judgement.Unpermitted>(
+            Priced("permit transfer each 5000 USD total 20 ETH in 1d").Rules!.Judge(Reading(Pay(1)), Self, 1)
+        );
+
+    [Fact]
     public void Smallest_amount_is_rounded_up()
     {
         var policy = Of() with { Rules = TryPriced("permit transfer total 1 USD in 1d by payouts", "ETH 0.001 USD 2026-12-01").Value };

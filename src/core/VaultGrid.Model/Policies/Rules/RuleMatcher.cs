@@ -94,7 +94,7 @@ internal sealed class RuleMatcher
             _totals.IsEmpty
             || IsTotalInMoney
             || _totals.Any(limit => limit.Symbol == symbol)
-            || (!isCoin && EachLimits(symbol) && _totals.All(limit => _lookups.IsCoin(limit.Symbol)))
+            || (!isCoin && _each.ContainsKey(symbol) && _totals.All(limit => _lookups.IsCoin(limit.Symbol)))
         );
 
     /// <summary>

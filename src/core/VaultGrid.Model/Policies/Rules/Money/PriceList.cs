@@ -9,7 +9,7 @@ internal static class PriceList
     public static string? Fault(ImmutableArray<PolicyPrice> prices, ImmutableArray<PolicyToken> tokens)
     {
         if (prices.FirstOrDefault(price => !tokens.Any(token => token.Symbol == price.Symbol)) is { } unknown)
-            return $"no token has the symbol {unknown.Symbol}, which a price names: declare it, as in {RuleHints.TokenLines}";
+            return $"no token has the symbol {unknown.Symbol}, which a price names: declare it, and spell it as its 'token' line does";
         if (prices.DistinctBy(price => price.Symbol).Count() != prices.Length)
             return "a token has two prices";
         if (prices.DistinctBy(price => price.Worth.Symbol).Skip(1).Any())
@@ -21,6 +21,6 @@ internal static class PriceList
 
     public static string? Fault(PolicyRule rule, string? money) =>
         rule.Assets.Concat(rule.Fees.Concat(rule.FeeTotals.Select(total => total.Amount)).Select(fee => fee.Symbol)).Contains(money)
-            ? $"{money} is money, which stands only behind 'each' and 'total'; a total in {money} counts fees too"
+            ? $"{money} is money, which stands only behind 'each' and 'total'; a total in {money} counts fees too if the chain's coin has a price"
             : null;
 }
