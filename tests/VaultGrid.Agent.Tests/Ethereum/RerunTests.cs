@@ -109,9 +109,14 @@ public sealed class RerunTests(AgentGrid grid)
     {
         var account = await TestAccount.RuledAsync(grid, inWallet);
         await using var agent = await RpcAgent.StartAsync(account, wait: Long);
-        await agent.AbandonAsync(account.Payment(Large));
+        var request = await agent.AbandonAsync(account.Payment(Large));
         await agent.SendAsync(await CountedAsync(agent, account, 7, "latest"));
+        var countedOn = await agent.RefusesAsync(RefusalCode.StateConflict, account.Payment(7, ("nonce", "0x1")));
+        Assert.Contains("the next nonce is 2", countedOn, StringComparison.Ordinal);
+
+        await grid.RejectAsync(request, "no");
         await agent.RestartAsync();
+        await agent.RefusesAsync(RefusalCode.RequestRejected, account.Payment(Large));
 
         await agent.RefusesAsync(RefusalCode.StateConflict, account.Payment(7, ("nonce", "0x0")));
         await agent.RefusesAsync(RefusalCode.StateConflict, await CountedAsync(agent, account, 7, "latest"));

@@ -44,8 +44,11 @@ internal sealed class AccountSender
         ToldCounts told
     )
     {
-        (_core, _address, _journal, _callers, _recent) = (core, address, journal, new SendCallers(journal), recent);
-        (_told, _given) = (told, new GivenNonces(recent, core.Waits.Patience > TimeSpan.Zero, IsAwaitingApprovalAsync, FirstFreeAsync));
+        (_core, _address, _journal, _recent) = (core, address, journal, recent);
+
+        // Without a grid the keys are a device's, whose user confirms each call.
+        _callers = new SendCallers(journal, callsWait: core.Waits.Patience > TimeSpan.Zero || core.Grid is null);
+        (_told, _given) = (told, new GivenNonces(core, recent, IsAwaitingApprovalAsync, FirstFreeAsync));
         _ownLedger = new NodeLedger(node, address, journal, core.Time);
         _walletAccount = new(
             async () => core.Grid is { } grid ? await WalletLedger.FindAccountAsync(grid.Wallet, node.ChainId, address) : "",
@@ -130,6 +133,11 @@ internal sealed class AccountSender
         try
         {
             var result = await TryInTurnAsync(call, since);
+            if (
+                call.Transaction is { Nonce: { } given, Intent: var intent }
+                && _journal.All.Exists(own => own.Intent == intent && own.GivenNonce == given)
+            )
+                _given.NoteMistaken(given);
             if (!result.Is(out _, out var error) && error.Request is { } request)
                 _callers.Enter(call, _journal.All.First(record => PublicBytes.Equal(record.Request.Span, request.Request.Span)).Nonce);
             return result;
@@ -143,15 +151,12 @@ internal sealed class AccountSender
     private async Task<RpcResult<Hash256>> TryInTurnAsync(AccountCall call, long since)
     {
         SendAttempt AttemptWith(INonceLedger ledger) => new(_core, _journal, _recent, ledger, call, since);
+        _callers.Displace(call);
         var isNonceTold = call.AwaitedNonce is null && _told.Take(call.Transaction);
         if (_callers.Find(call, isNonceTold) is { } earlier)
         {
             if (call.Transaction.Nonce is { } given && given != earlier.Nonce && call.AwaitedNonce is null)
-            {
                 earlier = _journal.Store(earlier with { GivenNonce = given });
-                _given.NoteRepetition(given, earlier.Nonce);
-            }
-
             if (await AttemptWith(LedgerOf(earlier)).RepeatAsync(earlier) is { } repeated)
                 return repeated;
         }

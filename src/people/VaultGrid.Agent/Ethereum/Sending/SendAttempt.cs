@@ -248,7 +248,7 @@ internal sealed class SendAttempt(
     private RpcResult<Hash256> Accept(SendRecord record, Hash256 hash)
     {
         journal.Note(record with { State = SendState.Accepted, Hash = hash, Rival = null, Delivery = call.Rpc.Delivery });
-        recent.Note(record.Intent, hash, isLasting: !record.Request.IsEmpty || record.GivenNonce is not null);
+        recent.Note(record.Intent, hash, wasApproved: !record.Request.IsEmpty, record.GivenNonce < record.Nonce ? record.GivenNonce : null);
         foreach (var replaced in journal.All.Where(other => other.Nonce == record.Nonce && other.Id != record.Id))
         {
             journal.Change(replaced.Id, other =>

@@ -1,7 +1,9 @@
 namespace VaultGrid.Agent.Ethereum;
 
 /// <summary>Decides which of an address's sends a call means, and knows the call that waits for each. Thread-safe.</summary>
-internal sealed class SendCallers(SendJournal journal)
+/// <param name="journal">The sends.</param>
+/// <param name="callsWait">True if calls wait for people, so that callers give up on them.</param>
+internal sealed class SendCallers(SendJournal journal, bool callsWait)
 {
     private readonly Lock _lock = new();
     private readonly Dictionary<(Hash256 Intent, ulong Nonce), AccountCall> _waiting = [];
@@ -16,8 +18,21 @@ internal sealed class SendCallers(SendJournal journal)
         {
             if (call.AwaitedNonce is { } awaited)
                 return (WaiterOf(intent, awaited) ?? call) == call ? journal.Find(intent, awaited) : null;
-            return journal.Find(intent, given) ?? HeldUp(call) ?? Abandoned(intent, given, isNonceTold);
+            return journal.Find(intent, given) ?? Abandoned(intent, given, isNonceTold);
         }
+    }
+
+    /// <summary>
+    /// Ends the requests that hold back the hash of a send which a new call repeats. A client that has given up on a batch may have left
+    /// its connection open.
+    /// </summary>
+    public void Displace(AccountCall call)
+    {
+        var (intent, given) = (call.Transaction.Intent, call.Transaction.Nonce);
+        if (call.AwaitedNonce is not null || journal.Find(intent, given) is not null)
+            return;
+        foreach (var record in journal.All.Where(record => record.Is(intent, given) && record.Delivery != call.Rpc.Delivery))
+            record.Delivery?.GiveWay();
     }
 
     /// <summary>Gives a send to the call that came last: a client that timed out may have left its earlier connection open.</summary>
@@ -41,15 +56,6 @@ internal sealed class SendCallers(SendJournal journal)
     private AccountCall? WaiterOf(Hash256 intent, ulong nonce) =>
         _waiting.GetValueOrDefault((intent, nonce)) is { Rpc.Delivery.IsLost: false } call ? call : null;
 
-    // A client that has given up on a batch may have left its connection open, where the hash still waits for the batch's other calls.
-    private SendRecord? HeldUp(AccountCall call)
-    {
-        var (intent, given) = (call.Transaction.Intent, call.Transaction.Nonce);
-        foreach (var record in journal.All.Where(record => record.Is(intent, given) && record.Delivery != call.Rpc.Delivery))
-            record.Delivery?.GiveWay();
-        return journal.Find(intent, given);
-    }
-
     // A client that starts again reads the count anew. That is beyond its first try's nonce by then, or the nonce of another send.
     private SendRecord? Abandoned(Hash256 intent, ulong? given, bool isNonceTold)
     {
@@ -60,6 +66,7 @@ internal sealed class SendCallers(SendJournal journal)
             ?? same.Find(record =>
                 isNonceTold
                 && (record.Nonce < given || isTaken)
+                && (callsWait || !record.Request.IsEmpty)
                 && (record.HoldsNonce || record.Signed is not null)
                 && WaiterOf(intent, record.Nonce) is null
             );

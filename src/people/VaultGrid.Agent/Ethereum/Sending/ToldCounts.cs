@@ -7,7 +7,8 @@ internal sealed class ToldCounts(TimeProvider time)
 {
     private const int Limit = 1024;
 
-    private static readonly TimeSpan Fresh = TimeSpan.FromMinutes(1);
+    /// <summary>How long a client takes at most from learning a nonce to its next send.</summary>
+    public static readonly TimeSpan Fresh = TimeSpan.FromMinutes(1);
 
     private readonly Lock _lock = new();
     private readonly List<(EthereumAddress Address, ulong Count, long Told)> _counts = [];

@@ -27,8 +27,8 @@ internal sealed class RecentPayments
 
     private string FilePath => Path.Combine(_directory, "recent");
 
-    /// <summary>Notes a transaction that has left the agent. Only a lasting one costs a write, which keeps the others too.</summary>
-    public void Note(Hash256 intent, Hash256 transaction, bool isLasting)
+    /// <summary>Notes a transaction that has left the agent. Only an approved or moved one costs a write.</summary>
+    public void Note(Hash256 intent, Hash256 transaction, bool wasApproved, ulong? movedFrom = null)
     {
         lock (_lock)
         {
@@ -36,25 +36,28 @@ internal sealed class RecentPayments
                 return;
             if (_payments.Count >= Limit)
                 _payments.RemoveAt(Math.Max(0, _payments.FindIndex(payment => !payment.IsLasting)));
-            _payments.Add(new Payment(intent, transaction, _time.GetUtcNow(), isLasting));
-            if (isLasting)
+            var noted = new Payment(intent, transaction, _time.GetUtcNow(), wasApproved || movedFrom is not null, movedFrom);
+            _payments.Add(noted);
+            if (noted.IsLasting)
                 Save();
         }
     }
 
-    public bool Has(Hash256 intent) => LastOf(intent) is not null;
+    /// <summary>The transaction that got a later nonce than its call gave; null if there is none.</summary>
+    public Hash256? FindMoved(Hash256 intent, ulong given) =>
+        LastOf(payment => payment.Intent == intent && payment.MovedFrom == given)?.Transaction;
 
     /// <summary>The purpose of a call's request, which begins with a warning if the call repeats a transaction.</summary>
     public string PurposeOf(AccountCall call) =>
-        LastOf(call.Transaction.Intent) is { } same
+        call.Transaction.Intent is var intent && LastOf(payment => payment.Intent == intent) is { } same
             ? $"repeats what was paid or signed at {UtcTime.Format(same.Time)} ({same.Transaction}); {call.Purpose}"
             : call.Purpose;
 
-    private Payment? LastOf(Hash256 intent)
+    private Payment? LastOf(Predicate<Payment> fits)
     {
         var since = _time.GetUtcNow() - Kept;
         lock (_lock)
-            return _payments.FindLast(payment => payment.Intent == intent && payment.Time > since);
+            return _payments.FindLast(payment => payment.Time > since && fits(payment));
     }
 
     // The payment is made, and its caller must get the hash.
@@ -71,16 +74,19 @@ internal sealed class RecentPayments
         }
     }
 
-    private sealed record Payment(Hash256 Intent, Hash256 Transaction, DateTimeOffset Time, bool IsLasting)
+    private sealed record Payment(Hash256 Intent, Hash256 Transaction, DateTimeOffset Time, bool IsLasting, ulong? MovedFrom)
     {
         public static Payment? Parse(string line) =>
-            line.Split(' ') is [var first, var second, var third]
+            line.Split(' ') is [var first, var second, var third, .. var rest]
             && Hash256.TryParse(first, out var intent)
             && Hash256.TryParse(second, out var transaction)
             && uint.TryParse(third, CultureInfo.InvariantCulture, out var seconds)
-                ? new Payment(intent, transaction, DateTimeOffset.FromUnixTimeSeconds(seconds), IsLasting: true)
+                ? new Payment(intent, transaction, DateTimeOffset.FromUnixTimeSeconds(seconds), IsLasting: true, NonceOf(rest))
                 : null;
 
-        public string ToLine() => $"{Intent} {Transaction} {Time.ToUnixTimeSeconds()}\n";
+        public string ToLine() => $"{Intent} {Transaction} {Time.ToUnixTimeSeconds()} {MovedFrom}".TrimEnd() + "\n";
+
+        private static ulong? NonceOf(string[] words) =>
+            words is [var word] && ulong.TryParse(word, CultureInfo.InvariantCulture, out var nonce) ? nonce : null;
     }
 }

@@ -64,7 +64,7 @@ internal sealed class TransactionSigner(AgentCore core, AccountSenders senders, 
                 _handedOut.Clear();
             var signed = EthereumTransaction.DecodeSigned(raw.Span).Value;
             _handedOut[name] = signed.Transaction;
-            recent.Note(call.Transaction.Intent, signed.Hash, isLasting: true);
+            recent.Note(call.Transaction.Intent, signed.Hash, wasApproved: true);
         }
 
         return attended;

@@ -4,7 +4,6 @@ using VaultGrid.Cli.Agents;
 using VaultGrid.Cli.Dpk;
 using VaultGrid.Client.Device;
 using VaultGrid.Crypto.Ethereum;
-using VaultGrid.Tunnels;
 
 namespace VaultGrid.Cli.UserDevices;
 
