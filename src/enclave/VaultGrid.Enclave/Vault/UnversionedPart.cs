@@ -22,13 +22,15 @@ internal static class UnversionedPart
     }
 
     /// <summary>
-    /// One state's unversioned part in another. Alarms stay about the devices of the first, which the other may have replaced, and
-    /// waiting requests keep their keys, which aren't stored.
+    /// One state's unversioned part in another, with what isn't stored of it. Alarms stay about the devices of the first, which the other
+    /// may have replaced.
     /// </summary>
     public static VaultState Copy(VaultState from, VaultState to) =>
-        Read(Write(from), StoreFormat.For(from), to).Value.With(from.Waiting) with
+        to with
         {
             Alarms = from.Alarms,
+            Audit = from.Audit,
+            Unversioned = from.Unversioned,
         };
 
     /// <summary>Reads it into a state that has its versioned part.</summary>
