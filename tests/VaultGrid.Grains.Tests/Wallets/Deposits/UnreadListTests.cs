@@ -62,4 +62,16 @@ public sealed class UnreadListTests
         Assert.True(list.Failed(refusal, times, start.AddMinutes(1))[0].IsAwaited());
         Assert.False(list.Failed(refusal, times, start.AddMinutes(5))[0].IsAwaited());
     }
+
+    [Fact]
+    public void A_try_that_only_ends_late_leaves_the_alarm_about_balances_to_the_next()
+    {
+        var (doubt, times) = (new UnreadBlocks(7, 7, UnreadCause.Balances, "differs"), new RetryTimes(TimeSpan.FromSeconds(2)));
+        var late = DateTimeOffset.UnixEpoch.AddMinutes(1);
+
+        var list = ImmutableList<UnreadBlocks>.Empty.Failed(doubt, times, DateTimeOffset.UnixEpoch).Failed(doubt, times, late);
+
+        Assert.Equal((false, true), (list[0].IsOverdue, times.IsOverdue(list[0], late)));
+        Assert.True(list.Failed(doubt with { IsOverdue = true }, times, late).Failed(doubt, times, late)[0].IsOverdue);
+    }
 }

@@ -51,7 +51,9 @@ internal sealed partial class ChainWatcher
             var isKnown = findings.Unread is not null && _state.Unread.EntryOf(block.Number, visit.Account) is { IsOverdue: true };
             if (!isKnown || findings.Movements.Exists(one => TransferPlaces.Is(one.Position, TransferPlaces.Balance)))
                 change.Contradict(findings.Differences);
-            if (findings.Unread is { } unread)
+            if (findings.Unread is { Cause: UnreadCause.Balances } doubted)
+                ListFailure(change, doubted with { Account = visit.Account, IsOverdue = visit.IsOverdue });
+            else if (findings.Unread is { } unread)
                 ListFailure(change, unread with { Account = visit.Account });
             else
                 change.List(

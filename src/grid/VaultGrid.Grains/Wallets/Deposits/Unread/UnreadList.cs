@@ -48,6 +48,9 @@ internal static class UnreadList
         if (before is not null && (before.Cause == failure.Cause || failure.Cause == UnreadCause.Blocks))
         {
             var isSame = before.Cause == failure.Cause;
+
+            // Balances are overdue only by a try that began so. One that merely ends late has raised no alarm, and no later one would.
+            var isLate = failure.Cause != UnreadCause.Balances && times.IsOverdue(before with { Cause = failure.Cause }, now);
             var again = before with
             {
                 Detail = failure.Detail,
@@ -57,7 +60,7 @@ internal static class UnreadList
                 Since = before.Since ?? now,
                 Tried = now,
                 Next = failure.From > before.From ? failure.From - 1 : null,
-                IsOverdue = failure.IsOverdue || times.IsOverdue(before with { Cause = failure.Cause }, now),
+                IsOverdue = failure.IsOverdue || before.IsOverdue || isLate,
             };
             return Tidy(list.Replace(before, again));
         }
