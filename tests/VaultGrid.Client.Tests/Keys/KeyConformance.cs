@@ -50,7 +50,7 @@ public abstract class KeyConformance(KeyGrid grid, Specimen specimen)
 
         Assert.Equal(opened.Algorithms, listed.Algorithms);
         Assert.Equal(opened.Clusters, listed.Clusters);
-        Assert.Equal(opened.Masters, listed.Masters);
+        Assert.Empty(listed.Masters);
         Assert.Equal(opened, listed with { Algorithms = opened.Algorithms, Clusters = opened.Clusters, Masters = opened.Masters });
         Assert.All(await Owner.ListAsync(specimen.Custody, Cancel).Must(), key => Assert.Equal(specimen.Custody, key.Custody));
     }

@@ -159,6 +159,8 @@ public sealed class DomainUseTests : IAsyncLifetime
         await _grid[1]
             .RefusesAsync(RefusalCode.DomainUse, _grid.Call(new DomainParameters.DecryptData(aes.Keys.Hash, 0, new byte[384])).Use(aes));
         await _grid[1]
+            .RefusesAsync(RefusalCode.DomainUse, _grid.Call(new DomainParameters.DecryptPkcs1(aes.Keys.Hash, 0, new byte[384])).Use(aes));
+        await _grid[1]
             .RefusesAsync(
                 RefusalCode.DomainUse,
                 _grid.Call(new DomainParameters.DecryptData(pair.Keys.Hash, 0, new byte[384]), _grid.Other).Use(pair)
