@@ -12,6 +12,8 @@ internal sealed class JudgedEnclave : IDisposable
     private readonly TestStore _store;
     private readonly TestNode _node;
     private readonly SharedClient _client;
+    private readonly SharedClient _screen;
+    private Hash256 _lastSheet;
     private int _keys;
     private Hash256 _key;
     private KeyPolicy _policy;
@@ -22,6 +24,7 @@ internal sealed class JudgedEnclave : IDisposable
         _store = new TestStore(time);
         _node = _store.Start(_grid);
         _client = new SharedClient(_grid, "payouts");
+        _screen = new SharedClient(_grid, "screen");
         _policy = _grid.KeyPolicy();
     }
 
@@ -66,7 +69,7 @@ internal sealed class JudgedEnclave : IDisposable
         _policy = TestGrid.Policy(KeyId.Parse($"judged-{++_keys}"), 2, _grid.Admins, null, key.Paths) with
         {
             Algorithms = [.. key.Algorithms.Select(AlgorithmOf)],
-            Permissions = [_client.May(KeyOperations.Sign)],
+            Permissions = [_client.May(KeyOperations.Sign), _screen.May(KeyOperations.Sign)],
             Rules = rules,
         };
         _key = await Ruled.CreateAsync(_node, _policy);
@@ -86,12 +89,19 @@ internal sealed class JudgedEnclave : IDisposable
             asked.Asker == "client"
                 ? new PerformCall(_client.Sign(_key, subject, asked.Path).ToBytes(), [], document)
                 : Approved(asked, subject, document);
+
+        // Approvers and screeners see the request, never its replacement.
+        var read = SigningReader.Read(subject, path, document, _policy.Rules!.Book);
+        var replaced = asked.Replacement is { } next ? SigningReader.Read(subject, path, BytesOf(next), _policy.Rules.Book) : read;
+        var sheet = read.Then(one =>
+            replaced.Then<ScreeningSheet>(other => ScreeningSheet.Of(_key, other with { Effects = one.Effects }, null))
+        );
+        if (sheet.Refusal is null && !_policy.Rules.Screeners.IsEmpty)
+            call = call with { Approvals = [.. call.Approvals, .. VerdictsOn(sheet.Value.Hash(), asked.Verdict)] };
         if (!(await _node.TryAsync(call)).Is(out var performed, out var refusal))
             return refusal;
 
-        // Approvers see the request, never its replacement.
-        var shown = SigningReader.Read(subject, path, document, _policy.Rules!.Book).Value;
-        var signed = asked.Replacement is { } next ? SigningReader.Read(subject, path, BytesOf(next), _policy.Rules.Book).Value : shown;
+        var (shown, signed) = (read.Value, replaced.Value);
         IEnumerable<byte[]> signatures = performed is Performed.Signed { Signature: var one }
             ?
             [
@@ -103,6 +113,20 @@ internal sealed class JudgedEnclave : IDisposable
             Signatures = [.. signed.Parts.Zip(signatures, (part, bytes) => new Signature(part.Digest.ToString(), Hex.Encode(bytes)))],
             Effects = [.. shown.Effects.Select(ShownEffect.Of)],
             Fee = shown.Fee.ToString(),
+            Parties = sheet.Value.HasUnknownParty ? null : [.. sheet.Value.Parties],
+        };
+    }
+
+    private Approval[] VerdictsOn(Hash256 sheet, string? verdict)
+    {
+        (var earlier, _lastSheet) = (_lastSheet, sheet);
+        return verdict switch
+        {
+            "cleared" => [_screen.Judge(sheet, _grid.Now)],
+            "refused" => [_screen.Judge(sheet, _grid.Now, clears: false)],
+            "forged" => [_client.Judge(sheet, _grid.Now)],
+            "reused" when earlier != sheet => [_screen.Judge(earlier, _grid.Now)],
+            _ => [],
         };
     }
 
@@ -142,7 +166,8 @@ internal sealed class JudgedEnclave : IDisposable
         string Document,
         string? FeeCeiling,
         string? Replacement,
-        string? PayeePath
+        string? PayeePath,
+        string? Verdict
     );
 
     private sealed record Signature(string Digest, string Bytes);
@@ -171,5 +196,7 @@ internal sealed class JudgedEnclave : IDisposable
         public ShownEffect[] Effects { get; init; } = [];
 
         public string? Fee { get; init; }
+
+        public string[]? Parties { get; init; }
     }
 }

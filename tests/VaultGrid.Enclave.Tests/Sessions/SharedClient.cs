@@ -30,12 +30,7 @@ internal sealed class SharedClient(TestGrid grid, string name = "ops")
             AnswerKey = AnswerKey.PublicKey.Bytes.ToArray(),
         };
         var bytes = (change?.Invoke(body) ?? body).ToBytes();
-        var signature = ((ECDsa)_certificate.Key).SignData(
-            CallBody.Statement(bytes),
-            HashAlgorithmName.SHA256,
-            DSASignatureFormat.Rfc3279DerSequence
-        );
-        return new SignedCall(bytes, _certificate.Der, signature);
+        return new SignedCall(bytes, _certificate.Der, SignatureOf(CallBody.Statement(bytes)));
     }
 
     public CallDocument Sign(Hash256 key, SigningSubject.Message message, string path = "m", Func<CallBody, CallBody>? change = null)
@@ -50,4 +45,14 @@ internal sealed class SharedClient(TestGrid grid, string name = "ops")
         var parameters = new SubjectParameters(subject, DerivationPath.Parse(path).Value).ToBytes();
         return new CallDocument(Call(SignParameters.Action, key, parameters, change), parameters);
     }
+
+    /// <summary>A verdict as a silo brings it: as a clearance, whatever was signed.</summary>
+    public Approval Judge(Hash256 sheet, DateTimeOffset time, bool clears = true)
+    {
+        var statement = VerdictStatement.For(sheet, clears, time, "case 17");
+        return statement.ToApproval(_certificate.Der, SignatureOf(statement.ToBytes()));
+    }
+
+    private byte[] SignatureOf(byte[] statement) =>
+        ((ECDsa)_certificate.Key).SignData(statement, HashAlgorithmName.SHA256, DSASignatureFormat.Rfc3279DerSequence);
 }

@@ -3,7 +3,7 @@
 import { drawCoins, drawLie, drawPsbt, drawReplacements, drawSpend, feeOf, transactionOf, unit } from "./bitcoin-requests.mjs";
 import { World, accountPaths, addressOf, blocked, clients, foreign, placesOf, stranger } from "./bitcoin-world.mjs";
 import { createKey, sign } from "./enclave.mjs";
-import { Books, askers, drawRules, openRules, writeRules } from "./rules.mjs";
+import { Books, askers, drawRules, drawVerdict, openRules, writeRules } from "./rules.mjs";
 import { chance, count, demand, note, pick, playRounds, several } from "./run.mjs";
 
 const agreed = ["speed-up", "cancellation"];
@@ -68,7 +68,7 @@ class Round {
       const asked = spend === approved
         ? { document: drawPsbt(spend, coin, lie) }
         : { document: drawPsbt(approved, coin), feeCeiling: String(ceiling), replacement: drawPsbt(spend, coin, lie) };
-      const answer = await sign({ asker, algorithm: "bitcoin-transaction", path: account, ...asked });
+      const answer = await sign({ asker, algorithm: "bitcoin-transaction", path: account, verdict: drawVerdict(), ...asked });
       note("answer", answer.refused);
       if (answer.refused) count(lie ? "refused lie" : "refused");
 
@@ -126,14 +126,14 @@ class Round {
     }
   }
 
-  async #mine(asker, { spend, transaction }) {
+  async #mine(asker, { spend, transaction, requests }) {
     await this.world.mine(transaction);
     count("mined");
     note("mined", describe(spend));
     const changes = spend.outputs
       .filter((output) => !output.place)
       .map((output) => ({ kind: "transfer", asset: "BTC", amount: BigInt(output.amount), to: addressOf(output.script), way: [] }));
-    this.books.judge(asker, changes, BigInt(feeOf(spend)));
+    this.books.judge(asker, [...requests].map((request) => request.shown), changes, BigInt(feeOf(spend)));
   }
 }
 
@@ -159,5 +159,5 @@ async function play(world, number) {
 }
 
 const world = await World.start(...process.argv.slice(4));
-await playRounds((number) => play(world, number), ["mined", "refused", "refused lie", ...agreed]);
+await playRounds((number) => play(world, number), ["mined", "refused", "refused lie", "permitted by a verdict", ...agreed]);
 process.stdin.destroy();

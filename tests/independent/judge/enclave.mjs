@@ -18,10 +18,10 @@ export async function createKey(key) {
   return answer.refused ? null : answer.accounts;
 }
 
-// Answers the signatures, with the effects and the fee that approvers are shown; or `refused`.
+// Answers the signatures, with the effects and the fee that approvers are shown, and a screener's `parties`; or `refused`.
 export async function sign(request) {
   const answer = await ask({ sign: request });
   if (answer.refused) return answer;
   const effects = answer.effects.map((effect) => ({ ...effect, amount: effect.amount === null ? null : BigInt(effect.amount) }));
-  return { signatures: answer.signatures, effects, fee: BigInt(answer.fee) };
+  return { signatures: answer.signatures, effects, fee: BigInt(answer.fee), parties: answer.parties, isCleared: request.verdict === "cleared" };
 }

@@ -8,7 +8,7 @@ import { observe } from "./evm-changes.mjs";
 import { Safe, Token } from "./evm-contracts.mjs";
 import { assets, drawCalls, drawMessages, drawReplacements, drawTransaction, feeCeiling, safeTxHash } from "./evm-requests.mjs";
 import { World, blocked, chainId, clients, multiSend, multiSendCallOnly, nodeOptions, stranger } from "./evm-world.mjs";
-import { Books, askers, drawRules, moneyUnits, openRules, writeRules } from "./rules.mjs";
+import { Books, askers, drawRules, drawVerdict, moneyUnits, openRules, writeRules } from "./rules.mjs";
 import { chance, count, demand, note, pick, playRounds, several } from "./run.mjs";
 
 const path = "m/44'/60'/0'/0/0";
@@ -119,11 +119,11 @@ class Round {
     for (const { authority } of Transaction.from(next).authorizationList ?? [])
       demand(await this.world.node.getCode(authority) === "0x", "a replacement gives no account code");
     const isCancelled = real.changes.length === 0 && next.to === this.world.account;
-    this.#judge(request.asker, isCancelled ? { effects: [] } : shown, ceiling, real);
+    this.#judge(request.asker, isCancelled ? { ...shown, effects: [] } : shown, ceiling, real);
   }
 
   async #sign(name, request, isHonest = true) {
-    const answer = await sign(request);
+    const answer = await sign({ ...request, verdict: drawVerdict() });
     note("answer", answer.refused ?? answer.effects.map((effect) => effect.text));
     count(answer.refused ? "refused" : name);
     demand(!(answer.refused && this.isOpen && isHonest), "an honest request is signed where the rules allow everything");
@@ -144,7 +144,7 @@ class Round {
     if (unread.length === 0) this.#compare(shown.effects, real);
     const symbols = { coin: "ETH", [this.world.usd]: "USD" };
     const changes = real.changes.map((change) => ({ ...change, asset: symbols[change.asset] ?? change.asset }));
-    this.books.judge(asker, changes, real.fee, unread, feeLimit);
+    this.books.judge(asker, [shown], changes, real.fee, unread, feeLimit);
   }
 
   // Each change was shown as an effect of its own, and where no call failed, each effect happened.
@@ -213,7 +213,7 @@ async function play(world, number) {
 
 const expected = [
   "mined", "refused", "Safe", "signed Safe transaction", "multicall", "permitted by its function", "permitted by its payee's path",
-  "counted by a total on fees", "counted in money", ...agreed,
+  "counted by a total on fees", "counted in money", "permitted by a verdict", ...agreed,
 ];
 await withNode(chainId, async (node) => {
   const world = await World.start(node);

@@ -6,6 +6,9 @@ import { chance, count, demand, pick, several, sum } from "./run.mjs";
 
 export const askers = ["client", "desk", "quorum"];
 
+// What a silo brings along as the screener's word.
+export const drawVerdict = () => (chance(80) ? "cleared" : pick(["none", "none", "none", "refused", "forged", "reused"]));
+
 export const moneyUnits = 10n ** 18n;
 
 const named = { client: " by payouts", desk: " with 1 of desk", quorum: "" };
@@ -38,6 +41,7 @@ export function drawRules(chain, drawCalling) {
       totalWorth: inMoney([6n, 12n]),
       fee: chance(asker === "client" ? 85 : 25) ? pick(chain.fees) : undefined,
       feeTotal: chance(20) ? 2n * pick(chain.fees) : undefined,
+      isScreened: chance(30),
     };
   };
 
@@ -62,8 +66,9 @@ export function writeRules(rules, chain) {
   const limits = (permit) => clause("each", amounts(permit.each, permit.eachWorth)) + clause("total", amounts(permit.total, permit.totalWorth, " in 1d"))
     + clause("fee", permit.fee && [amount(chain.coin, permit.fee)])
     + clause("fee-total", permit.feeTotal && [`${amount(chain.coin, permit.feeTotal)} in 1d`]);
+  const screened = (permit) => (permit.isScreened ? " screened by screen" : "");
   return [...new Set([
-    ...rules.permits.map((permit) => `permit ${scope(permit)}${limits(permit)}${named[permit.asker]}`),
+    ...rules.permits.map((permit) => `permit ${scope(permit)}${limits(permit)}${named[permit.asker]}${screened(permit)}`),
     ...rules.forbids.map((forbid) => `forbid ${scope(forbid)}`),
   ])];
 }
@@ -85,11 +90,12 @@ export class Books {
   }
 
   // `unread` are the kinds of effects that approvers were told nobody can read. Behind those, only forbids promise anything.
-  // `feeLimit` is the most that the chain could have taken.
-  judge(asker, changes, fee, unread = [], feeLimit = fee) {
+  // `feeLimit` is the most that the chain could have taken. `answers` are the enclave's. What changes nothing may be a cancellation.
+  judge(asker, answers, changes, fee, unread = [], feeLimit = fee) {
     const permits = this.#rules.permits.filter((permit) => permit.asker === asker);
-    const paying = permits.filter((permit) => fee <= this.#mostFee(permit));
-    demand(paying.length > 0, "a permit allows the fee");
+    const isCleared = answers.every((answer) => answer.isCleared) || changes.length + unread.length === 0;
+    const paying = permits.filter((permit) => fee <= this.#mostFee(permit) && (isCleared || !permit.isScreened));
+    demand(paying.length > 0, "a permit allows the fee, with the verdict that came");
     for (const change of changes) this.#judgeForbids(unread.length > 0 ? { ...change, way: change.way.slice(0, 1) } : change, unread);
     for (const kind of unread) demand(paying.some((permit) => hasKind(permit, kind)), `a permit allows a ${kind}`);
     if (unread.length > 0) return;
@@ -98,6 +104,10 @@ export class Books {
       .filter((change) => change.kind !== "revocation")
       .map((change) => ({ ...change, permits: paying.filter((permit) => this.#fits(permit, change)) }));
     for (const change of taken) demand(change.permits.length > 0, `a permit allows the ${change.kind} to ${change.to}, with its fee`);
+    for (const change of taken.filter((one) => one.permits.every((permit) => permit.isScreened))) {
+      demand(answers.every(({ parties }) => parties?.includes(change.to) ?? true), `the screener was shown ${change.to}`);
+      count("permitted by a verdict");
+    }
     if (taken.some((change) => change.permits.every((permit) => permit.calling))) count("permitted by its function");
     if (taken.some((change) => change.permits.every((permit) => permit.to?.startsWith("m/")))) count("permitted by its payee's path");
     if (taken.some((change) => change.permits.every((permit) => permit.feeTotal))) this.#judgeFees(asker, permits, feeLimit);

@@ -404,4 +404,10 @@ public enum RefusalCode
 
     /// <summary>Administrators have rejected the request. No approval makes up for that.</summary>
     RequestRejected,
+
+    /// <summary>The rules permit it once a screener has cleared it.</summary>
+    ScreeningWaits,
+
+    /// <summary>A screener has refused it.</summary>
+    ScreeningRefused,
 }

@@ -116,6 +116,8 @@ public static class RefusalCodes
             RefusalCode.KeyLimit => "key.limit",
             RefusalCode.PolicyRules => "policy.rules",
             RefusalCode.PolicyWaiting => "policy.waiting",
+            RefusalCode.ScreeningWaits => "screening.waits",
+            RefusalCode.ScreeningRefused => "screening.refused",
             RefusalCode.ChainUnavailable => "chain.unavailable",
             RefusalCode.ChainDisputed => "chain.disputed",
             RefusalCode.ChainMismatch => "chain.mismatch",
@@ -160,6 +162,7 @@ public static class RefusalCodes
             or RefusalCode.RequestAction
             or RefusalCode.RequestCluster
             or RefusalCode.RequestRejected
+            or RefusalCode.ScreeningRefused
             or RefusalCode.PolicySuperseded
             or RefusalCode.PolicyMalformed
             or RefusalCode.PolicyPath
@@ -193,7 +196,8 @@ public static class RefusalCodes
 
             RefusalCode.StateConflict or RefusalCode.KeyExists or RefusalCode.WalletConflict => RefusalCause.Conflict,
 
-            RefusalCode.PolicyRules or RefusalCode.PolicyWaiting or RefusalCode.AuditRate => RefusalCause.Limit,
+            RefusalCode.PolicyRules or RefusalCode.PolicyWaiting or RefusalCode.ScreeningWaits or RefusalCode.AuditRate =>
+                RefusalCause.Limit,
 
             RefusalCode.EnclaveDetached
             or RefusalCode.EnclaveBusy

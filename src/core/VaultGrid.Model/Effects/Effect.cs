@@ -57,6 +57,9 @@ public sealed record Effect
     /// <summary>The calls and signed messages that carry this effect, outermost first. Empty where nothing carries it.</summary>
     public ImmutableArray<CallFrame> Via { get; init; } = [];
 
+    /// <summary>All of the call's data, or the code of a creation; empty for typed data.</summary>
+    internal ReadOnlyMemory<byte> Data { get; init; }
+
     /// <summary>True for a call that is known to carry others, which were not read.</summary>
     internal bool HidesCalls { get; init; }
 

@@ -49,6 +49,9 @@ public abstract partial class ChainFamily
     /// <summary>One of its addresses as it is matched on chains with one <see cref="ChainKeyOf"/>. Any other text stays as it is.</summary>
     internal virtual string MatchKeyOf(string address) => address;
 
+    /// <summary>An effect's address, and the others that have its <see cref="MatchKeyOf"/>.</summary>
+    internal virtual IEnumerable<string> SpellingsOf(string address) => [address];
+
     /// <summary>True where an address or site of a policy can be paid on one of its chains.</summary>
     internal abstract bool IsAddressOn(string address, string chain);
 

@@ -40,8 +40,11 @@ public sealed record KeyPolicy
     /// </summary>
     public const uint VersionWithSweeps = 5;
 
-    /// <summary>The version for policies with prices: <c>prices</c>, and the members of version 5.</summary>
-    public const uint VersionWithPrices = 6;
+    /// <summary>
+    /// The version for policies with prices or screeners: <c>prices</c>, <c>depositScreener</c> where it has one, and the members of
+    /// version 5.
+    /// </summary>
+    public const uint VersionWithScreening = 6;
 
     /// <summary>The most clients that a policy may list.</summary>
     public const int PermissionLimit = 64;
@@ -110,7 +113,7 @@ public sealed record KeyPolicy
     public NamedAdmin Named(string identity) =>
         new(identity, Names.Where(named => named.Identity == identity).Select(named => named.Name).FirstOrDefault());
 
-    private bool NeedsPriceVersion => Rules is { Prices.IsEmpty: false };
+    private bool NeedsScreeningVersion => Rules is { Prices.IsEmpty: false } or { Screeners.IsEmpty: false };
 
     private bool NeedsSweepVersion => Rules is { NeedsSweepVersion: true } || !Names.IsEmpty || !TokenNames.IsEmpty;
 
@@ -123,7 +126,7 @@ public sealed record KeyPolicy
     public byte[] ToUtf8()
     {
         var version =
-            NeedsPriceVersion ? VersionWithPrices
+            NeedsScreeningVersion ? VersionWithScreening
             : NeedsSweepVersion ? VersionWithSweeps
             : Passkeys is not null ? VersionWithPasskeys
             : Rules is not null ? VersionWithRules
@@ -147,8 +150,10 @@ public sealed record KeyPolicy
                 .AddAll("groups", rules.Groups);
         if (Rules is { Descriptors: { IsEmpty: false } descriptors })
             writer.AddAll("descriptors", descriptors);
-        if (Rules is { Prices: { IsEmpty: false } prices })
-            writer.AddAll("prices", prices);
+        if (NeedsScreeningVersion)
+            writer.AddAll("prices", Rules!.Prices);
+        if (Rules?.DepositScreener is { } screener)
+            writer.Add("depositScreener", (object)screener);
         Passkeys?.AddTo(writer);
         PolicyNames.AddTo(writer, this);
         return writer.ToUtf8();
@@ -166,7 +171,7 @@ public sealed record KeyPolicy
         if (!CanonicalObject.Parse(utf8, RefusalCode.PolicyMalformed, What).Is(out var document, out var refusal))
             return refusal;
 
-        var reader = new DocumentReader(document, RefusalCode.PolicyMalformed, What, Version, VersionWithPrices);
+        var reader = new DocumentReader(document, RefusalCode.PolicyMalformed, What, Version, VersionWithScreening);
         var policy = new KeyPolicy
         {
             KeyId = reader.Parsed<KeyId>("keyId", KeyId.TryParse),
@@ -195,9 +200,9 @@ public sealed record KeyPolicy
         };
         if (reader.Version == VersionWithPermissions && !policy.NeedsPermissions)
             reader.Fail("a policy without permissions and refresh is written in version 1");
-        if (reader.Version == VersionWithPrices && !policy.NeedsPriceVersion)
-            reader.Fail($"version {VersionWithPrices} is for the policies that have prices");
-        if (reader.Version < VersionWithPrices && (reader.Version == VersionWithSweeps) != policy.NeedsSweepVersion)
+        if ((reader.Version == VersionWithScreening) != policy.NeedsScreeningVersion)
+            reader.Fail($"version {VersionWithScreening} is for the policies that have prices or screeners, and for no others");
+        if (reader.Version < VersionWithScreening && (reader.Version == VersionWithSweeps) != policy.NeedsSweepVersion)
             reader.Fail(
                 $"version {VersionWithSweeps} is for the policies that have names, a path behind 'to' or a 'fee-total', and for no others"
             );

@@ -6,4 +6,11 @@ namespace VaultGrid.Enclave;
 /// <param name="Document">The hash of the request or call.</param>
 /// <param name="Approvers">The administrators who approved the request; their number is up to the rules.</param>
 /// <param name="Caller">The client whose call it is; null for a request.</param>
-internal sealed record RuleAsker(Hash256 Document, ImmutableArray<PolicyAdmin> Approvers, RoleCertificate? Caller = null);
+internal sealed record RuleAsker(Hash256 Document, ImmutableArray<PolicyAdmin> Approvers, RoleCertificate? Caller = null)
+{
+    /// <summary>The screeners whose clearances count, by name.</summary>
+    public ImmutableArray<string> ClearedBy { get; init; } = [];
+
+    /// <summary>The hash of the sheet that they have cleared.</summary>
+    public Hash256 Sheet { get; init; }
+}

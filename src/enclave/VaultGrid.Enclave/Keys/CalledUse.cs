@@ -22,8 +22,6 @@ internal sealed class CalledUse(Standing standing, CallGate calls, KeySigner sig
     private Outcome<Performed> Sign(CallDocument document, ApprovedRequest? filler, PerformCall call, CallContext context)
     {
         var state = context.State;
-        if (call.Approvals.Count > 0)
-            return new Refusal(RefusalCode.CallInvalid, "a client's call comes without approvals");
         if (!CallBody.Parse(document.Call.Body.Span).Is(out var body, out var refusal))
             return refusal;
         if (!SubjectParameters.Parse(document.Parameters.Span).Is(out var asked, out refusal))
@@ -36,11 +34,15 @@ internal sealed class CalledUse(Standing standing, CallGate calls, KeySigner sig
             return refusal;
         if (key.Material is not Seed)
             return KeyUse.InSessions(key);
+        if (Clearances.Without(call.Approvals, key).Count > 0)
+            return new Refusal(RefusalCode.CallInvalid, "a client's call comes without approvals");
         if (!calls.Asker(document, key, state, fillsGap: filler is not null).Is(out var asker, out refusal))
             return refusal;
         var read = filler?.Read(call.Document, key, AccountAt)
             ?? SubjectReading.Of(asked.Subject, asked.Path, call.Document, key, AccountAt);
         if (!read.Is(out var reading, out refusal))
+            return refusal;
+        if (!rules.Clearances.Add(asker, call.Approvals, key, request: null, () => reading, state).Is(out asker, out refusal))
             return refusal;
         if (!rules.Admit(key, reading, asker, context).Is(out _, out refusal))
             return refusal;
@@ -48,6 +50,7 @@ internal sealed class CalledUse(Standing standing, CallGate calls, KeySigner sig
         {
             Key = key.Hash,
             Request = document.Hash(),
+            Approvals = AuditNote.Fingerprints(call.Approvals),
             Subject = asker.Caller!.Identity.Uri,
         };
         var subject = (SigningSubject.Document?)filler?.Subject ?? asked.Subject;

@@ -14,7 +14,12 @@ internal sealed class KeyModule : IEnclaveModule
     public KeyModule(EnclaveServices services)
     {
         var signer = new KeySigner(_nodes);
-        Rules = new RuleGate(new LimitKeeper(services.Clock), signer, new NonceKeeper(services.Clock));
+        Rules = new RuleGate(
+            new LimitKeeper(services.Clock),
+            signer,
+            new NonceKeeper(services.Clock),
+            new Clearances(services.Clock, services.Certificates)
+        );
         Use = new KeyUse(services.Standing, services.Requests, signer, Rules, services.Audits);
         Calls = new CalledUse(services.Standing, services.Calls, signer, Rules);
         Imports = new DealImport(services.Clock, services.Standing, services.Requests, services.Maker);

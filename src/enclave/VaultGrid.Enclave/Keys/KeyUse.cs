@@ -94,11 +94,12 @@ internal sealed class KeyUse(Standing standing, RequestCheck requests, KeySigner
     private Outcome<Permission> Permitted(ApprovedRequest approved, PerformCall call, VaultKey key, CallContext context)
     {
         var (document, request, policy) = (approved.Document, (SignRequest)approved.Document.Request, key.Policies.Current);
+        var approvals = Clearances.Without(call.Approvals, key);
         ImmutableArray<PolicyAdmin> approvers = [];
         if (
             policy.Rules is null
-                ? !requests.Approved(document, call.Approvals, key.Policies, context.State).Is(out _, out var refusal)
-                : !requests.Approvers(document, call.Approvals, key.Policies, context.State).Is(out approvers, out refusal)
+                ? !requests.Approved(document, approvals, key.Policies, context.State).Is(out _, out var refusal)
+                : !requests.Approvers(document, approvals, key.Policies, context.State).Is(out approvers, out refusal)
         )
             return refusal;
 
@@ -121,7 +122,10 @@ internal sealed class KeyUse(Standing standing, RequestCheck requests, KeySigner
             && !SigningReader.Read(request.Subject, request.Path, default, policy.Rules.Book).Is(out reading, out refusal)
         )
             return refusal;
-        return rules.Pass(key, document, Reading, new RuleAsker(document.Hash, approvers), [context.State.Node], context) is { } unpermitted
+        var asker = new RuleAsker(document.Hash, approvers);
+        if (!rules.Clearances.Add(asker, call.Approvals, key, document, Reading, context.State).Is(out asker, out refusal))
+            return refusal;
+        return rules.Pass(key, document, Reading, asker, [context.State.Node], context) is { } unpermitted
             ? unpermitted
             : new Permission(reading);
 

@@ -11,8 +11,12 @@ namespace VaultGrid.Enclave;
 /// <param name="limits">Counts.</param>
 /// <param name="signer">Tells accounts' public keys.</param>
 /// <param name="nonces">Keeps nonces.</param>
-internal sealed class RuleGate(LimitKeeper limits, KeySigner signer, NonceKeeper nonces)
+/// <param name="clearances">Verifies screeners' verdicts.</param>
+internal sealed class RuleGate(LimitKeeper limits, KeySigner signer, NonceKeeper nonces, Clearances clearances)
 {
+    /// <summary>Completes an asker before the rules are asked.</summary>
+    public Clearances Clearances => clearances;
+
     /// <summary>The last check of any key before it signs: its rules, if it has any, and the keepers, if its request names any.</summary>
     /// <param name="key">The key.</param>
     /// <param name="request">The approved request; null for an own call.</param>
@@ -38,8 +42,8 @@ internal sealed class RuleGate(LimitKeeper limits, KeySigner signer, NonceKeeper
 
     /// <summary>
     /// Admits a signature under the policy in force, and counts it under its limits: <c>policy.rules</c>; <c>policy.waiting</c> for an
-    /// approved request that is too early. Only for policies with rules; algorithm, approvals' signatures and the caller's permission were
-    /// checked before.
+    /// approved request that is too early; <c>screening.waits</c> where only a verdict is lacking. Only for policies with rules; algorithm,
+    /// approvals' signatures and the caller's permission were checked before.
     /// </summary>
     /// <param name="key">The key.</param>
     /// <param name="reading">What the signature lets happen.</param>
@@ -52,7 +56,10 @@ internal sealed class RuleGate(LimitKeeper limits, KeySigner signer, NonceKeeper
 
         // An own payee must be an address from which the key may pay again.
         var used = reading.Parts.Select(part => part.Path).Append(reading.PayeePath).OfType<DerivationPath>();
-        return used.All(one => paths.Any(path => path.Allows(one))) ? Admit(ruled, reading, asker) : Refused(ruled);
+        var admitted = used.All(one => paths.Any(path => path.Allows(one))) ? Admit(ruled, reading, asker) : Refused(ruled);
+        if (admitted.Refusal is null)
+            clearances.Admitted(asker);
+        return admitted;
     }
 
     /// <summary>The same for any key with rules, whose paths are not looked at.</summary>
@@ -71,6 +78,7 @@ internal sealed class RuleGate(LimitKeeper limits, KeySigner signer, NonceKeeper
         {
             Approvers = asker.Approvers,
             Caller = asker.Caller?.Identity.Name,
+            ClearedBy = asker.ClearedBy,
             Now = default,
             Since = permit => key.Waiting.Since(NameOf(asker, permit)),
         };
@@ -80,6 +88,7 @@ internal sealed class RuleGate(LimitKeeper limits, KeySigner signer, NonceKeeper
         {
             RuleVerdict.Admitted => default(Done),
             RuleVerdict.Waiting waiting => Wait(key, asker, waiting),
+            RuleVerdict.Unscreened unscreened => ScreeningRefusals.Waits(unscreened.Screeners),
             _ => Refused(key),
         };
     }

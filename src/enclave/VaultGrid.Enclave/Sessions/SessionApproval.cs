@@ -47,16 +47,9 @@ internal sealed class SessionApproval(RequestCheck requests, CallGate calls, Rul
         if (!Check(header, bytes, approvals, key, context.State, _verified.Verifies).Is(out var check, out var refusal))
             return refusal;
         var signers = header.Participants.Select(one => new NodeId(new ClusterId(one.Cluster), one.Node));
-        return rules.Pass(key, check.Wish.Request?.Document, Meaning, check.Asker, signers, context) is { } unpermitted
+        return rules.Pass(key, check.Wish.Request?.Document, check.Meaning, check.Asker, signers, context) is { } unpermitted
             ? unpermitted
             : check.Message;
-
-        // What came without a document was decoded to find its digest.
-        SigningReading Meaning() =>
-            check.Meaning
-            ?? SigningReader
-                .Read(check.Wish.Subject, check.Wish.Path, default, key.Policies.Current.Rules?.Book ?? TokenBook.BuiltIn)
-                .Value;
     }
 
     /// <summary>
@@ -90,11 +83,12 @@ internal sealed class SessionApproval(RequestCheck requests, CallGate calls, Rul
     {
         if (!SessionWish.Parse(bytes).Is(out var wish, out var refusal))
             return refusal;
+        var ofPeople = Clearances.Without(approvals, key);
         if (
             !(
                 wish.Call is { } call
-                    ? Call(call, wish, approvals, key, state)
-                    : Approved(header, wish.Request!.Document, approvals, key, state, signatures)
+                    ? Call(call, wish, ofPeople, key, state)
+                    : Approved(header, wish.Request!.Document, ofPeople, key, state, signatures)
             ).Is(out var asker, out refusal)
         )
             return refusal;
@@ -104,7 +98,14 @@ internal sealed class SessionApproval(RequestCheck requests, CallGate calls, Rul
             return refusal;
         if (wish.Request?.CheckNotRejected(reading.Meaning, state).Refusal is { } rejected)
             return rejected;
-        return new CheckedWish(wish, reading.Message, reading.Meaning, asker);
+        return rules
+            .Clearances.Add(asker, approvals, key, wish.Request?.Document, Meaning, state)
+            .Then<CheckedWish>(cleared => new CheckedWish(wish, reading.Message, Meaning, cleared));
+
+        // What came without a document was decoded to find its digest.
+        SigningReading Meaning() =>
+            reading.Meaning
+            ?? SigningReader.Read(wish.Subject, wish.Path, default, key.Policies.Current.Rules?.Book ?? TokenBook.BuiltIn).Value;
     }
 
     private Outcome<RuleAsker> Approved(
@@ -139,5 +140,5 @@ internal sealed class SessionApproval(RequestCheck requests, CallGate calls, Rul
             .Then<RuleAsker>(_ => new RuleAsker(wish.Hash, []));
     }
 
-    private readonly record struct CheckedWish(SessionWish Wish, ApprovedMessage Message, SigningReading? Meaning, RuleAsker Asker);
+    private readonly record struct CheckedWish(SessionWish Wish, ApprovedMessage Message, Func<SigningReading> Meaning, RuleAsker Asker);
 }

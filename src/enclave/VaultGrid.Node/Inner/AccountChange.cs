@@ -35,6 +35,7 @@ internal sealed class AccountChange(NodeVault vault, AdmittedOrder order)
             : algorithm == SigningAlgorithm.Ed25519 ? "an ed25519 key signs raw messages, which rules can't read"
             : rules.Rules.Rules.Any(rule => rule.Callers.Length > 0)
                 ? "a user's key has no callers: ask for 1 of a group of devices in place of 'by'"
+            : !rules.Rules.Screeners.IsEmpty ? "a user's key has no screeners"
             : rules.Rules.Groups.SelectMany(group => group.Members).Except(devices.Members.Select(member => member.Number)).Any()
                 ? "a group names a number that none of your devices has"
             : null;

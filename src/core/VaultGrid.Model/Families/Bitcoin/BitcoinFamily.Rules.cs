@@ -38,6 +38,11 @@ public sealed partial class BitcoinFamily
             ? BitcoinAddress.Of(regtest.Script, BitcoinNetwork.Testnet)!.ToString()
             : address;
 
+    internal override IEnumerable<string> SpellingsOf(string address) =>
+        BitcoinAddress.Parse(address).Is(out var read, out _) && read.Network == BitcoinNetwork.Testnet
+            ? [address, BitcoinAddress.Of(read.Script, BitcoinNetwork.Regtest)!.ToString()]
+            : [address];
+
     internal override bool IsAddressOn(string address, string chain) =>
         BitcoinAddress.Parse(address).Is(out var read, out _) && (read.Network == BitcoinNetwork.Mainnet) == (chain == Mainnet);
 

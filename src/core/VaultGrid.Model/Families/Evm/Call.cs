@@ -170,6 +170,7 @@ internal sealed record Call(EffectList List, EthereumAddress? Contract, Ethereum
             Contract = Contract?.ToString(),
             Function = Function,
             Arguments = Arguments,
+            Data = Data,
             Via = Via,
         };
 }

@@ -36,7 +36,7 @@ public static class EthereumReading
 
     private static void Creation(EffectList list, EthereumTransaction transaction)
     {
-        var call = new Call(list, null, null) { Value = transaction.Value };
+        var call = new Call(list, null, null) { Value = transaction.Value, Data = transaction.Data };
         call.Tell(
             EffectKind.Deployment,
             $"creates a contract from {transaction.Data.Length} bytes of code with Keccak-256 {Hex.Encode(Keccak256.Hash(transaction.Data.Span))}"

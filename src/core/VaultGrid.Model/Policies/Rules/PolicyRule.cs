@@ -33,12 +33,14 @@ public sealed class PolicyRule : IEquatable<PolicyRule>
         FeeTotals = text.All<RuleTotal>("fee-total", RuleTotal.TryParse, total => total.ToString());
         Approvals = text.All<RuleQuorum>("with", RuleQuorum.TryParse, quorum => quorum.ToString());
         Callers = text.All<string>("by", Checked(IsClient), Same);
+        var screeners = text.All<string>("screened", TryScreener, name => $"by {name}");
+        Screener = screeners.FirstOrDefault();
         var delays = text.All<TimeSpan>("after", RuleSpan.TryParse, RuleSpan.Name);
         var ends = text.All<DateTimeOffset>("until", UtcTime.TryParse, UtcTime.Format);
         (Delay, Ends) = (delays is [var delay] ? delay : null, ends is [var end] ? end : null);
         _text = text.ToString();
         Scope = text.Without("each", "total", "fee", "fee-total", "after", "until");
-        Fault = text.Fault ?? Misfit(delays.Length, ends.Length);
+        Fault = text.Fault ?? Misfit(delays.Length, ends.Length, screeners.Length);
     }
 
     /// <summary>True for a rule that forbids: whatever it fits, and whatever it can't be said not to fit.</summary>
@@ -85,6 +87,9 @@ public sealed class PolicyRule : IEquatable<PolicyRule>
 
     /// <summary>The clients, by name, whose own calls it permits without approvals, behind <c>by</c>.</summary>
     public ImmutableArray<string> Callers { get; }
+
+    /// <summary>The client, by name, who must clear each signature, behind <c>screened by</c>.</summary>
+    public string? Screener { get; }
 
     /// <summary>How long an approved request waits, behind <c>after</c>.</summary>
     public TimeSpan? Delay { get; }
@@ -191,15 +196,25 @@ public sealed class PolicyRule : IEquatable<PolicyRule>
 
     private static bool IsClient(string text) => Certificates.CertificateIdentity.Client(text).Refusal is null;
 
+    private static bool TryScreener(string text, [NotNullWhen(true)] out string? name)
+    {
+        name = text.Split(' ') is ["by", var client] && IsClient(client) ? client : null;
+        return name is not null;
+    }
+
     private static bool HasTwins(ImmutableArray<RuleTotal> totals) =>
         totals.DistinctBy(total => (total.Amount.Symbol, total.Window)).Count() != totals.Length;
 
-    private string? Misfit(int delays, int ends)
+    private string? Misfit(int delays, int ends, int screeners)
     {
         if (Kinds is null)
             return $"it names its kinds of effects: {RuleKinds.Any}, {RuleKinds.Readable}, or some of {string.Join(", ", Enum.GetValues<Effects.EffectKind>().Select(Effects.EffectKinds.Name))}";
         if (delays > 1 || ends > 1)
             return "there is one delay and one end";
+        if (screeners > 1)
+            return "a permit has one screener";
+        if (Screener is not null && Callers.Contains(Screener))
+            return "a client doesn't screen its own calls: give the screener a certificate of its own";
         if (Tests.Length > 0 && Functions.IsEmpty)
             return "'where' tests the arguments of functions that 'calling' names";
         if (
@@ -211,11 +226,12 @@ public sealed class PolicyRule : IEquatable<PolicyRule>
                 || FeeTotals.Length > 0
                 || Approvals.Length > 0
                 || Callers.Length > 0
+                || Screener is not null
                 || Delay is not null
                 || Ends is not null
             )
         )
-            return "a rule that forbids says only what: amounts, approvals, callers and times belong to permits";
+            return "a rule that forbids says only what: amounts, approvals, callers, screeners and times belong to permits";
         if (Forbids && PayeePaths.Length > 0)
             return "a path behind 'to' belongs to permits: nobody can tell that an address is none of the key's";
         if (Callers.Length > 0 && (Approvals.Length > 0 || Delay is not null))

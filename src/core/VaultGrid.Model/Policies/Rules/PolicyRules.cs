@@ -32,11 +32,14 @@ public sealed class PolicyRules
         ImmutableArray<ApproverGroup> groups,
         ImmutableArray<Hash256> descriptors,
         ImmutableArray<PolicyPrice> prices,
+        string? depositScreener,
         RuleLookups lookups
     )
     {
         (Rules, Tokens, Addresses, Groups) = (rules, tokens, addresses, groups);
         (Descriptors, Prices, Lookups) = (descriptors, prices, lookups);
+        DepositScreener = depositScreener;
+        Screeners = Ordered(rules.Select(rule => rule.Screener).Append(depositScreener).OfType<string>().Distinct());
         RuleMatcher[] matchers = [.. rules.Select(rule => new RuleMatcher(rule, lookups))];
         _forbids = [.. matchers.Where(matcher => matcher.Rule.Forbids)];
 
@@ -70,6 +73,15 @@ public sealed class PolicyRules
 
     /// <summary>What its tokens are worth in one unit of money, in ordinal order.</summary>
     public ImmutableArray<PolicyPrice> Prices { get; }
+
+    /// <summary>The client, by name, who must clear each deposit of the key's accounts. Enclaves don't read it.</summary>
+    public string? DepositScreener { get; }
+
+    /// <summary>The clients who screen payments or deposits, by name, in ordinal order.</summary>
+    public ImmutableArray<string> Screeners { get; }
+
+    /// <summary>All clients that the rules name, as callers or screeners. The policy has to permit each.</summary>
+    public IEnumerable<string> Clients => Rules.SelectMany(rule => rule.Callers).Union(Screeners);
 
     /// <summary>The policy's tokens and the well-known ones, for readings.</summary>
     public TokenBook Book { get; }
@@ -138,8 +150,14 @@ public sealed class PolicyRules
         var lookups = new RuleLookups(named, listed, priced);
         return all.Select(rule => Fault(rule, lookups, asked)).FirstOrDefault(unknown => unknown is not null) is { } wrong
             ? new Refusal(RefusalCode.PolicyMalformed, wrong)
-            : new PolicyRules(all, named, listed, asked, described, priced, lookups);
+            : new PolicyRules(all, named, listed, asked, described, priced, depositScreener: null, lookups);
     }
+
+    /// <summary>The same rules with this <see cref="DepositScreener"/>; <c>policy.malformed</c> where it is no client's name.</summary>
+    public Outcome<PolicyRules> WithDepositScreener(string? name) =>
+        name is not null && CertificateIdentity.Client(name).Refusal is not null
+            ? new Refusal(RefusalCode.PolicyMalformed, "a screener is named as in its certificate: screen for vaultgrid://client/screen")
+            : new PolicyRules(Rules, Tokens, Addresses, Groups, Descriptors, Prices, name, Lookups);
 
     /// <summary>How many decimals an amount in a rule has: those of a token, or of the money. Null for any other symbol.</summary>
     public int? DecimalsOf(string symbol) => Lookups.DecimalsOf(symbol);
@@ -163,11 +181,13 @@ public sealed class PolicyRules
         var descriptors = reader.Has("descriptors") ? reader.All<Hash256>("descriptors", Hash256.TryParse, NameLimit) : [];
         if (reader.Has("descriptors") && descriptors.IsEmpty)
             reader.Fail("an empty list of descriptors is written out");
-        var prices =
-            reader.Version >= KeyPolicy.VersionWithPrices ? reader.All<PolicyPrice>("prices", PolicyPrice.TryParse, NameLimit) : [];
+        var isNewest = reader.Version >= KeyPolicy.VersionWithScreening;
+        var prices = isNewest ? reader.All<PolicyPrice>("prices", PolicyPrice.TryParse, NameLimit) : [];
+        var screener = isNewest && reader.Has("depositScreener") ? reader.Text("depositScreener") : null;
         if (reader.Failed)
             return null;
-        if (!CreateWithPrices(rules, tokens, addresses, groups, descriptors, prices).Is(out var made, out var refused))
+        var read = CreateWithPrices(rules, tokens, addresses, groups, descriptors, prices);
+        if (!(screener is null ? read : read.Then(all => all.WithDepositScreener(screener))).Is(out var made, out var refused))
         {
             reader.Fail(refused.Detail);
             return null;
@@ -196,14 +216,16 @@ public sealed class PolicyRules
         var admins = policy.Admins.Select(admin => admin.Identity).ToHashSet(StringComparer.Ordinal);
         if (Groups.FirstOrDefault(group => !group.Identities.All(admins.Contains)) is { } group)
             return $"the group '{group.Name}' has a member that is no administrator of the key";
-        var clients = policy
+        var keys = policy
             .Permissions.Where(permission => permission.Operations.HasFlag(KeyOperations.Sign))
-            .Select(permission => permission.Identity)
-            .ToHashSet(StringComparer.Ordinal);
-        return
-            Rules.SelectMany(rule => rule.Callers).FirstOrDefault(caller => !clients.Contains(CertificateIdentity.Client(caller).Value.Uri))
-                is { } unknown
-            ? $"a rule names the caller '{unknown}', whom the permissions don't let sign: give its certificate too (--permit)"
+            .DistinctBy(permission => permission.Identity)
+            .ToDictionary(permission => CertificateIdentity.Parse(permission.Identity).Value.Name, permission => permission.Key);
+        if (Rules.SelectMany(rule => rule.Callers).FirstOrDefault(caller => !keys.ContainsKey(caller)) is { } unknown)
+            return $"a rule names the caller '{unknown}', whom the permissions don't let sign: give its certificate too (--permit)";
+        if (Screeners.FirstOrDefault(screener => !keys.ContainsKey(screener)) is { } absent)
+            return $"the rules name the screener '{absent}', whom the permissions don't list: give its certificate too (--permit)";
+        return Rules.FirstOrDefault(rule => rule.Screener is { } name && rule.Callers.Any(caller => keys[caller] == keys[name])) is { } own
+            ? $"the screener '{own.Screener}' has the same key as a caller whom it screens: give it a key of its own"
             : null;
     }
 

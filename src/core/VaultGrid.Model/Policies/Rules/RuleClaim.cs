@@ -11,6 +11,9 @@ public sealed record RuleClaim
     /// <summary>The name of the client whose own call it is; null for an approved request.</summary>
     public string? Caller { get; init; }
 
+    /// <summary>The names of the screeners who have cleared the signature.</summary>
+    public ImmutableArray<string> ClearedBy { get; init; } = [];
+
     /// <summary>Now.</summary>
     public required DateTimeOffset Now { get; init; }
 

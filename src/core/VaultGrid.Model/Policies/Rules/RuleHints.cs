@@ -39,6 +39,7 @@ internal static class RuleHints
             "total" or "fee-total" => Amount(item) ?? "a total is like '5 ETH in 1d', with a period from 1h to 31d",
             "with" => "approvals are like '2 of desk'",
             "by" => "a client is named as in its certificate, such as payouts for vaultgrid://client/payouts",
+            "screened" => "a screener is named like 'screened by screen', for vaultgrid://client/screen",
             "after" => "a delay is like 30m, 12h or 1d",
             _ => "a time is like 2027-12-31T00:00:00Z",
         };

@@ -37,6 +37,30 @@ public sealed class RuleSettlement
     {
         ArgumentNullException.ThrowIfNull(claim);
         ArgumentNullException.ThrowIfNull(hasRoom);
+        var verdict = Decide(claim, hasRoom, _ => true);
+        if (verdict is not RuleVerdict.Admitted admitted)
+            return verdict;
+        var unscreened = admitted.Permits.Select(one => one.Permit).Where(permit => !IsCleared(permit, claim)).ToList();
+        if (unscreened.Count == 0)
+            return verdict;
+
+        // Another permit may need no verdict: at once, or after a delay that has to begin now.
+        return
+            Decide(claim, hasRoom, permit => IsCleared(permit, claim))
+                is var other
+                    and (RuleVerdict.Admitted or RuleVerdict.Waiting { Begun.IsEmpty: false })
+            ? other
+            : new RuleVerdict.Unscreened([.. unscreened.Select(permit => permit.Screener!).Distinct().Order(StringComparer.Ordinal)]);
+    }
+
+    // A cancellation and a filler are judged by their payment's effects, and pay nobody.
+    private bool IsCleared(PolicyRule permit, RuleClaim claim) =>
+        permit.Screener is not { } screener
+        || claim.ClearedBy.Contains(screener)
+        || _reading is { IsCancellation: true } or { FeeWithGaps: not null };
+
+    private RuleVerdict Decide(RuleClaim claim, Func<LimitUse, bool> hasRoom, Func<PolicyRule, bool> isOpen)
+    {
         var taken = new Dictionary<RuleMatcher, Taking>();
         var chosen = ImmutableArray.CreateBuilder<(Effect, PolicyRule)>(_effects.Length);
         (PolicyRule Permit, DateTimeOffset Until)? waiting = null;
@@ -46,7 +70,7 @@ public sealed class RuleSettlement
             var lacks = new List<(PolicyRule Permit, RuleLack Lack)>();
             (PolicyRule Permit, DateTimeOffset Until)? soonest = null;
             var found = false;
-            foreach (var permit in permits)
+            foreach (var permit in permits.Where(permit => isOpen(permit.Rule)))
             {
                 if (Lacks(permit.Rule, claim) is { } lack)
                 {

@@ -32,6 +32,7 @@ internal sealed class RuleText
         ("fee-total", 4),
         ("with", 3),
         ("by", 1),
+        ("screened", 2),
         ("after", 1),
         ("until", 1),
     ];

@@ -22,6 +22,9 @@ public abstract record RuleVerdict
     public sealed record Waiting(PolicyRule Permit, DateTimeOffset Until, ImmutableArray<PolicyRule> Begun, DateTimeOffset Now)
         : RuleVerdict;
 
+    /// <summary>Yes, once these screeners have cleared it too. Nothing else is lacking.</summary>
+    public sealed record Unscreened(ImmutableArray<string> Screeners) : RuleVerdict;
+
     /// <summary>No: every permit that fits an effect lacks something; the nearest first.</summary>
     public sealed record Lacking(Effect Effect, ImmutableArray<(PolicyRule Permit, RuleLack Lack)> Permits) : RuleVerdict;
 }
