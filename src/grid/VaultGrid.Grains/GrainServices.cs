@@ -33,6 +33,7 @@ public static class GrainServices
         services.AddSingleton<PolicyView>();
         services.AddSingleton<ApprovalScreen>();
         services.AddSingleton<RequestRecords>();
+        services.AddSingleton<Screenings.ScreeningDesk>();
         services.AddSingleton<RequestDesk>();
         services.AddSingleton<BridgeAdmission>();
         services.AddSingleton<EnclaveInstruments>();

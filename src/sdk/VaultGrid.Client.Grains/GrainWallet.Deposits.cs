@@ -27,8 +27,12 @@ internal sealed partial class GrainWallet
         CancellationToken cancellationToken
     )
     {
-        var filter = new DepositFilter(query.After, query.Limit, query.Reference) { State = DepositMapping.StateOf(query.State) };
-        if (query.State is not null && filter.State is null)
+        var filter = new DepositFilter(query.After, query.Limit, query.Reference)
+        {
+            State = DepositMapping.StateOf(query.State),
+            IsHeld = query.State is DepositStates.Held or DepositStates.Returned ? query.State == DepositStates.Held : null,
+        };
+        if (query.State is not null && !DepositStates.All.Contains(query.State))
             return new Refusal(RefusalCode.PageInvalid, $"state is one of {string.Join(", ", DepositStates.All)}");
         return await PageAsync(query, () => Deposits.ListDepositsAsync(account, filter, cancellationToken), DepositMapping.ToStatus)
             .ConfigureAwait(false);

@@ -48,10 +48,9 @@ public sealed partial class AgentGrid : IAsyncLifetime
         Local = await LocalVaultGrid.BringUpAsync(options, null, TimeProvider.System, Cancel);
         Desk = Local.Ceremony.Client("desk", ClientClaims.Of(_claimed.Select(id => new DomainClaim(id, DomainOperations.All))).Value);
         _client = Local.Connect(Desk, retries: 2);
-        await GrantAsync(
-            "requester to client/desk on cluster 1",
-            "requester to client/desk on cluster 2",
-            "see,execute to client/desk on domains"
+        await Local.Requests.GrantAsync(
+            ["requester to client/desk on cluster 1", "requester to client/desk on cluster 2", "see,execute to client/desk on domains"],
+            Cancel
         );
 
         using LocalOperator first = Local.Ceremony.Operator(1),
@@ -155,26 +154,5 @@ public sealed partial class AgentGrid : IAsyncLifetime
         var copy = Path.Combine(folder, "pins.json");
         File.Copy(Local.Ceremony.PinsFile, copy);
         return copy;
-    }
-
-    private async Task GrantAsync(params string[] grants)
-    {
-        var inForce = await Local.Client.GetRightsAsync(Cancel).Must();
-        var lines = GridRights.Parse(inForce.Document!.Value.Span).Value.Lines;
-        var next = GridRights
-            .Create(inForce.Number + 1, [.. lines, .. grants.Select(grant => RightsLine.Understand($"grant {grant}").Value)])
-            .Value;
-        var request = new ChangeRightsRequest
-        {
-            Id = LocalRequests.NewId(),
-            Cluster = inForce.Cluster!.Value,
-            Policy = Local.Ceremony.AdminsPolicy.Hash(),
-            Revocations = Local.Requests.Revocations,
-            Expires = Local.Requests.Expires,
-            Purpose = "a desk",
-            Rights = next.Hash(),
-            Replaces = inForce.Rights,
-        };
-        _ = await Local.Requests.DoAsync(RequestDocument.Of(request), next.ToUtf8(), Quorum, Cancel);
     }
 }

@@ -234,7 +234,8 @@ public sealed class PaymentFaultTests(WalletSite site) : WalletTests(site)
                 silo.Service<WalletChains>().Find("local").Value,
                 ledger,
                 silo.Service<RequestDesk>(),
-                silo.Service<AuthoritiesView>()
+                silo.Service<AuthoritiesView>(),
+                silo.Service<IDepositStore>()
             ),
             ledger
         );

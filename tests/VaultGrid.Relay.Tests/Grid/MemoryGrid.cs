@@ -356,6 +356,20 @@ internal sealed class MemoryGrid(string authorities) : IVaultGridProvider
         public Task<Outcome<Page<SweepStatus>>> ListSweepsAsync(string account, PageQuery page, CancellationToken cancellationToken) =>
             grid.ReplyAsync<Page<SweepStatus>>(caller, [account, page], cancellationToken);
 
+        public Task<Outcome<Page<ScreeningStatus>>> ListScreeningsAsync(
+            ClusterId cluster,
+            Hash256 key,
+            ScreeningQuery query,
+            CancellationToken cancellationToken
+        ) => grid.ReplyAsync<Page<ScreeningStatus>>(caller, [cluster, key, query], cancellationToken);
+
+        public Task<Outcome<ScreeningStatus>> AddVerdictAsync(
+            ClusterId cluster,
+            Hash256 key,
+            ScreeningVerdict verdict,
+            CancellationToken cancellationToken
+        ) => grid.ReplyAsync<ScreeningStatus>(caller, [cluster, key, verdict], cancellationToken);
+
         public Task<Outcome<Page<BookEntry>>> GetAddressBookAsync(string account, CancellationToken cancellationToken) =>
             grid.ReplyAsync<Page<BookEntry>>(caller, [account], cancellationToken);
 

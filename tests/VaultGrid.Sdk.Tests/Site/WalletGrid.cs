@@ -62,11 +62,16 @@ public sealed class WalletGrid : IAsyncLifetime
     }
 
     /// <summary>An account with 100 ETH and a million USDC, of a new key with <see cref="RulesFor"/>.</summary>
-    public async Task<WalletAccountStatus> OpenAsync()
+    /// <param name="screener">Who must clear all its payments, if somebody must.</param>
+    public async Task<WalletAccountStatus> OpenAsync(TlsIdentity? screener = null)
     {
         var name = KeyId.Parse(NewName());
         string[] tokens = ["eip155:31337/coin ETH 18", $"eip155:31337/{Usdc} USDC 6"];
-        var policy = Policy(name, SigningAlgorithm.EthereumTransaction, "m/44'/60'/0'/0/*", RulesFor(ClientName), tokens);
+        var rules = RulesFor(ClientName)
+            .Select(rule => screener is null ? rule : $"{rule} screened by {screener.Certificate.Identity.Name}");
+        var policy = Policy(name, SigningAlgorithm.EthereumTransaction, "m/44'/60'/0'/0/*", [.. rules], tokens);
+        if (screener is not null)
+            policy = policy with { Permissions = [.. policy.Permissions, KeyGrant.For(screener.Certificate, KeyOperations.Sign)] };
         await Local.CreateKeyAsync(Cluster, policy, Cancel);
         return await Local.OpenFundedAccountAsync(Cluster, name, Cancel);
     }

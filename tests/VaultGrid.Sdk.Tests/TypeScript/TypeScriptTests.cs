@@ -39,6 +39,14 @@ public sealed class TypeScriptTests(WalletGrid grid, InstalledPackage package) :
         await NodeAsync("bitcoin.test.js", $"ACCOUNT={(await grid.OpenBitcoinAsync(kind)).Name}");
 
     [Fact]
+    public async Task It_screens_payments()
+    {
+        using var screener = await ListScreener.AdmitAsync(grid.Local, ListScreener.Name, Cancel);
+        var files = Path.Combine(grid.Local.Ceremony.Directory, ListScreener.Name);
+        await NodeAsync("screening.test.js", $"ACCOUNT={(await grid.OpenAsync(screener)).Name}", $"SCREENER={files}");
+    }
+
+    [Fact]
     public async Task TypeScript_refuses_what_a_lying_relay_says() =>
         await NodeAsync("lies.test.js", $"ACCOUNT={(await grid.OpenAsync()).Name}");
 

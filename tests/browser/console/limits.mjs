@@ -59,6 +59,30 @@ step('a key without a backup needs somebody, and its pages say what it can lose'
   await sees(holdersSummary);
 });
 
+step('what screening holds is shown with its reason as text, and with the ways out', async () => {
+  await open('wallet/treasury/waiting');
+  await sees('Nothing of this key waits for a screener');
+
+  // The key of this grid has no screener, so the answer is made up.
+  const { key } = await rest(ACCOUNT);
+  const refused = {
+    state: 'refused',
+    account: 'treasury',
+    screeners: ['screen'],
+    effects: ['3 ETH came to an address'],
+    asked: new Date().toISOString(),
+    deposit: { id: 'f00d', reference: 'mallory' },
+    verdicts: [{ by: 'client/screen', clears: false, reason: MARKUP }],
+  };
+  await answering({ [`GET /v1/clusters/1/screenings/${key}?state=refused&limit=25`]: { items: [refused] } }, async () => {
+    await open('wallet/treasury/refused');
+    await sees(MARKUP);
+    await sees('vaultgrid wallet screening release treasury f00d');
+    assert.equal(await main.locator('img, b').count(), 0);
+    await inspect('refused');
+  });
+});
+
 // An honest grid refuses such names, purposes and reasons, so here its answers are changed on their way.
 step('hostile names, purposes and reasons stay text', async () => {
   const hostile = `${MARKUP}\u202e\u0007\u200f`;

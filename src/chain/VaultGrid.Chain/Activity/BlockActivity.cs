@@ -28,6 +28,9 @@ public sealed record BlockActivity(
     /// <summary>Bitcoin: the coins that it spends.</summary>
     public IReadOnlyList<CoinSpend> Spends { get; init; } = [];
 
+    /// <summary>Bitcoin: the addresses that the inputs of one of its transactions show. Worked out only for who asks.</summary>
+    public Func<string, IEnumerable<string>> SendersOf { get; init; } = _ => [];
+
     /// <summary>Bitcoin: its transactions by id, without witnesses.</summary>
     public IReadOnlyDictionary<string, byte[]> Transactions { get; init; } = ReadOnlyDictionary<string, byte[]>.Empty;
 }

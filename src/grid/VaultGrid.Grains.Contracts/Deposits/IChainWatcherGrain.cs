@@ -19,4 +19,12 @@ public interface IChainWatcherGrain : IGrainWithStringKey
     /// <summary>Takes the overdue blocks up to a final one off the list of unread ones.</summary>
     [Alias("give-up")]
     Task<Answer<WatchReport>> GiveUpAsync(ulong through, CancellationToken cancellationToken);
+
+    /// <summary>Holds final deposits that lack a clearance under their key's policy, and has them screened.</summary>
+    [Alias("hold")]
+    Task<Answer<WatchReport>> HoldAsync(ImmutableArray<string> deposits, CancellationToken cancellationToken);
+
+    /// <summary>Adds a verified verdict to a held deposit.</summary>
+    [Alias("judge")]
+    Task<Answer<WatchReport>> JudgeAsync(string deposit, GivenVerdict verdict, CancellationToken cancellationToken);
 }

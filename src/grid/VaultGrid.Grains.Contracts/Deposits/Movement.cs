@@ -121,6 +121,25 @@ public sealed record Movement
     [Id(26), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public BlockRange? Span { get; init; }
 
+    /// <summary>Bitcoin: the addresses that the inputs of a deposit's transaction show; else null.</summary>
+    [Id(27), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableList<string>? Senders { get; init; }
+
+    /// <summary>Of a deposit whose key's rules have deposits screened; else null.</summary>
+    [Id(28), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Screening? Screening { get; init; }
+
+    /// <summary>True for a deposit that has been held ever since it was final, so that nobody was told to credit it. Else null.</summary>
+    [Id(29), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? IsUncredited { get; init; }
+
+    /// <summary>Who paid a deposit, as far as the chain tells.</summary>
+    public IReadOnlyList<string> AllSenders() => Senders ?? (Party is null ? [] : [Party]);
+
+    /// <summary>The account that pays from its address: a hidden one, unless that is the account's own or its chain has coins.</summary>
+    public string Payer() =>
+        Reference is null || Coin is not null ? Account : WalletNames.OfDepositAddress(Account, DerivationPath.Parse(Path).Value.Steps[^1]);
+
     /// <summary>True where it adds to the balance.</summary>
     public bool IsIncoming() => Kind is MovementKind.Deposit or MovementKind.Internal;
 

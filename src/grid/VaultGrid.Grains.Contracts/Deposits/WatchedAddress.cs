@@ -42,4 +42,10 @@ public sealed record DepositFilter([property: Id(0)] string? After, [property: I
     /// <summary>Only deposits in this state.</summary>
     [Id(4)]
     public MovementState? State { get; init; }
+
+    /// <summary>
+    /// In the place of <see cref="State"/>: only the final deposits that screening holds (true), or that were returned (false).
+    /// </summary>
+    [Id(5)]
+    public bool? IsHeld { get; init; }
 }

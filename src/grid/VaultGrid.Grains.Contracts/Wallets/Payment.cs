@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Grains;
@@ -70,7 +71,7 @@ public sealed record Payment
     [Id(15)]
     public ulong? Nonce { get; init; }
 
-    /// <summary>True while it waits for approvals without a nonce. Its request names keepers, so any will do then.</summary>
+    /// <summary>True while it waits without a nonce: for approvals, with keepers in its request, or for an own call's screening.</summary>
     [Id(65)]
     public bool GivesWay { get; init; }
 
@@ -157,6 +158,13 @@ public sealed record Payment
     /// <summary>The batch that it is a payout of.</summary>
     [Id(40)]
     public BatchPlace? Batch { get; init; }
+
+    /// <summary>The screening of its first transaction, as it was last read, without the verdicts' bytes.</summary>
+    [Id(67), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Screening? Screening { get; init; }
+
+    /// <summary>True where its caller is to sign it, and must wait for screening first.</summary>
+    public bool KeepsCallerWaiting() => Versions is [{ RequestId: null, Hash: null }] && (GivesWay || Screening?.Holds() is true);
 
     /// <summary>True where it changes no more, unless the chain loses a final block.</summary>
     public bool HasEnded() => State is PaymentState.Final or PaymentState.Reverted or PaymentState.Cancelled or PaymentState.Dropped;

@@ -133,6 +133,10 @@ public sealed record AssetAccounting
     [Id(9)]
     public string? Problem { get; init; }
 
+    /// <summary>The part of <see cref="Closing"/> that screening held when it finished; null where it held nothing.</summary>
+    [Id(10), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public UInt256? Held { get; init; }
+
     /// <summary>True where the books and the chain differ.</summary>
     public bool HasDifference() => !Surplus.IsZero || !Shortfall.IsZero;
 }

@@ -18,7 +18,12 @@ public sealed record LeastSweep([property: Id(0)] string Asset, [property: Id(1)
 
 /// <summary>A sweep with its payments, as far as they are ordered.</summary>
 [GenerateSerializer, Immutable, Alias("vg.wallet.sweep-report.v1")]
-public sealed record SweepReport([property: Id(0)] Sweep Sweep, [property: Id(1)] Payment? TopUp, [property: Id(2)] Payment? Transfer);
+public sealed record SweepReport([property: Id(0)] Sweep Sweep, [property: Id(1)] Payment? TopUp, [property: Id(2)] Payment? Transfer)
+{
+    /// <summary>The cases of its deposits, where its transfer waits for a sweeper who must check them.</summary>
+    [Id(3)]
+    public ImmutableList<ScreeningCase>? Clearances { get; init; }
+}
 
 /// <summary>What makes an order a sweep's top-up or transfer.</summary>
 /// <param name="Sweep">The sweep's id.</param>

@@ -33,6 +33,22 @@ internal sealed class PolicyView(SharedKeyDesk shared)
             : null;
     }
 
+    /// <summary>A key's policy in force, as far as the grid knows; null where it can't be had now.</summary>
+    public async Task<KeyPolicy?> InForceAsync(
+        IGrainFactory grains,
+        Hash256 key,
+        IEnumerable<ClusterId> clusters,
+        CancellationToken cancellationToken
+    )
+    {
+        var document = (await grains.GetGrain<ISharedKeyGrain>(key.ToString()).GetPolicyAsync(cancellationToken)).Value?.Document
+            ?? default;
+        foreach (var cluster in clusters.Where(cluster => document.IsEmpty && shared.Sites.Of(cluster) is null))
+            document = await OfClusterKeyAsync(grains, cluster, key, cancellationToken);
+        var hash = Hash256.Of("policy", document.Span);
+        return _known.GetValueOrDefault(hash) ?? Take(hash, document);
+    }
+
     /// <summary>The sites of a request, each with its administrators' policy; null for one that can't be had now.</summary>
     public async Task<IReadOnlyList<(RequestSite Site, KeyPolicy? Policy)>> OfSitesAsync(
         IGrainFactory grains,
@@ -133,11 +149,20 @@ internal sealed class PolicyView(SharedKeyDesk shared)
         CancellationToken cancellationToken
     )
     {
-        var cluster = grains.GetGrain<IClusterGrain>(id.ToString());
-        if (KeyOf(request) is not { } hash)
-            return (await cluster.GetAdminsAsync(request.Policy, cancellationToken)).Value?.Document ?? default;
+        return KeyOf(request) is { } hash
+            ? await OfClusterKeyAsync(grains, id, hash, cancellationToken)
+            : (await grains.GetGrain<IClusterGrain>(id.ToString()).GetAdminsAsync(request.Policy, cancellationToken)).Value?.Document
+                ?? default;
+    }
 
-        var found = await cluster.FindKeyAsync(hash, cancellationToken);
+    private static async Task<ReadOnlyMemory<byte>> OfClusterKeyAsync(
+        IGrainFactory grains,
+        ClusterId id,
+        Hash256 key,
+        CancellationToken cancellationToken
+    )
+    {
+        var found = await grains.GetGrain<IClusterGrain>(id.ToString()).FindKeyAsync(key, cancellationToken);
         if (found.Value is not { } named)
             return default;
         var report = await grains.GetGrain<IKeyGrain>($"{id}/{named.KeyId}").GetAsync(cancellationToken);

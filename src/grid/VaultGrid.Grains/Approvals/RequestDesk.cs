@@ -2,6 +2,7 @@ using Microsoft.Extensions.Options;
 using Orleans.Storage;
 using VaultGrid.Grains.Clusters;
 using VaultGrid.Grains.Customers;
+using VaultGrid.Grains.Screenings;
 using VaultGrid.Grains.SharedKeys;
 
 namespace VaultGrid.Grains.Approvals;
@@ -19,6 +20,7 @@ internal sealed class RequestDesk(
     RejectionSpread rejections,
     HolderBook holders,
     SharedKeyDesk sharedKeys,
+    ScreeningDesk screenings,
     RightsView rights,
     IOptions<GridGrainOptions> options,
     TimeProvider time,
@@ -44,6 +46,8 @@ internal sealed class RequestDesk(
     public HolderBook Holders => holders;
 
     public SharedKeyDesk SharedKeys => sharedKeys;
+
+    public ScreeningDesk Screenings => screenings;
 
     public UnsharedKeys Unshared { get; } = new();
 

@@ -20,7 +20,7 @@ internal sealed partial class RequestHandling
         return await AttemptAsync(report, _record.Approvals, cancellationToken);
     }
 
-    private async Task<Attempt> AttemptAsync(
+    private async Task<Attempt> BringAsync(
         RequestReport report,
         ImmutableArray<GivenApproval> approvals,
         CancellationToken cancellationToken

@@ -55,13 +55,11 @@ internal sealed class DepositBridgeGrain(BridgeAdmission admission, IDepositStor
             {
                 if (!Paging.Below(filter.After).Is(out var below, out var refusal))
                     return refusal;
-                var listed = await store.ListDepositsAsync(
-                    account,
-                    filter.State,
-                    filter.Reference,
-                    below,
-                    filter.Limit + 1,
-                    cancellationToken
+                var (reference, limit) = (filter.Reference, filter.Limit + 1);
+                var listed = await (
+                    filter.IsHeld is { } isHeld
+                        ? store.ListScreenedAsync(account, isHeld, reference, below, limit, cancellationToken)
+                        : store.ListDepositsAsync(account, filter.State, reference, below, limit, cancellationToken)
                 );
                 return WalletPages.Cut(listed, filter.Limit, deposit => Paging.CursorOf(deposit.Number));
             },

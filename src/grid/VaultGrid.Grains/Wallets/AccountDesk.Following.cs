@@ -29,7 +29,7 @@ internal sealed partial class AccountDesk
         if (await _ledger.FindAsync(id) is { Nonce: not null } waiting && waiting.AwaitsApprovals())
             _ = await _looking.LookForAsync([waiting], cancellationToken);
         if (await _ledger.FindAsync(id) is { } payment)
-            await GoOnAsync(payment, isNews: true, cancellationToken);
+            await GoOnAsync(await ScreenAsync(payment, cancellationToken), isNews: true, cancellationToken);
         await _batches.AdvanceAsync(cancellationToken);
     }
 
@@ -47,6 +47,7 @@ internal sealed partial class AccountDesk
         await _sending.ResendAsync();
         if (isRound)
             await CheckKeyAsync(cancellationToken);
+        await FollowScreeningAsync(isRound, cancellationToken);
         foreach (var some in _signing.Due().Chunk(WalletLimits.Questions))
             await Task.WhenAll(some.Select(payment => GoOnAsync(payment, isNews: false, cancellationToken)));
         await _batches.AdvanceAsync(cancellationToken);

@@ -15,6 +15,8 @@ internal sealed partial class AccountDesk
     private readonly AccountLedger _ledger;
     private readonly IChainAccount _onChain;
     private readonly PaymentWriter _writer;
+    private readonly HeldFunds _held;
+    private readonly PaymentScreening _screening;
     private readonly PaymentSigning _signing;
     private readonly PaymentSending _sending;
     private readonly BatchSigning _batches;
@@ -24,12 +26,14 @@ internal sealed partial class AccountDesk
     private readonly SharedAnswer<Nothing> _finalBlock;
     private readonly Turns _drafts = new();
 
-    public AccountDesk(ChainLink chain, AccountLedger ledger, RequestDesk requests, AuthoritiesView authorities)
+    public AccountDesk(ChainLink chain, AccountLedger ledger, RequestDesk requests, AuthoritiesView authorities, IDepositStore deposits)
     {
-        (_chain, _ledger, _onChain, _time) = (chain, ledger, chain.Open(ledger), requests.Time);
+        _held = new HeldFunds(chain, ledger, deposits);
+        (_chain, _ledger, _onChain, _time) = (chain, ledger, chain.Open(ledger, _held), requests.Time);
         _grains = requests.Grains;
-        _writer = new PaymentWriter(requests.Grains, authorities, chain, _onChain, ledger, _time);
-        _signing = new PaymentSigning(requests, _onChain, ledger);
+        _writer = new PaymentWriter(requests.Grains, authorities, chain, _onChain, ledger, _held, _time);
+        _screening = new PaymentScreening(requests.Screenings, _onChain, ledger, _writer, _time);
+        _signing = new PaymentSigning(requests, _onChain, ledger, _screening);
         _sending = new PaymentSending(_grains, _onChain, ledger, chain.PollInterval, _time);
         _batches = new BatchSigning(requests, ledger, _signing, _sending);
         _finality = new FinalityCheck(chain, ledger, _time);
@@ -48,6 +52,7 @@ internal sealed partial class AccountDesk
         var tokens = (await _writer.TermsAsync(cancellationToken)).Is(out var terms, out _) ? terms.Tokens : TokenBook.BuiltIn;
         var assets = _chain.Assets(tokens);
         await CatchUpAsync();
+        await _held.RefreshAsync(terms, cancellationToken);
         if (!(await _onChain.BalancesAsync(assets.All, cancellationToken)).Is(out var balances, out var refusal))
             return refusal;
         return new WalletPage<BalanceReport>([
@@ -80,9 +85,12 @@ internal sealed partial class AccountDesk
             payment = stored;
         }
 
-        return await _writer.RepeatsAsync(order, payment, cancellationToken)
-            ? await GoOnAsync(payment, isNews: false, cancellationToken)
-            : Taken(payment);
+        if (!await _writer.RepeatsAsync(order, payment, cancellationToken))
+            return Taken(payment);
+        payment = await ScreenAsync(payment, cancellationToken);
+        return (await PlaceClearedAsync(payment, order, cancellationToken)).Is(out var placed, out var unplaced)
+            ? await GoOnAsync(placed, isNews: false, cancellationToken)
+            : unplaced;
     }
 
     public async Task<Outcome<Payment>> SubmitAsync(SubmitSignature command, CancellationToken cancellationToken)
@@ -246,20 +254,20 @@ internal sealed partial class AccountDesk
     {
         if (await CatchUpAsync() is { } doubt && !_chain.RemembersSpends)
             return doubt;
-        if (!(await _writer.PrepareAsync(order, cancellationToken)).Is(out var make, out var refusal))
+        if (!(await _writer.PrepareAsync(order, cancellationToken)).Is(out var write, out var refusal))
             return refusal;
 
         // A real payment closes a gap as well, and saves its fee.
         await _signing.MakeRoomAsync(
             order.Id,
-            filler => order.Nonce is { } wanted ? filler.Nonce == (ulong)wanted : make().Is(out var payment, out _) && !payment.GivesWay,
+            filler => order.Nonce is { } wanted ? filler.Nonce == (ulong)wanted : Make().Is(out var payment, out _) && !payment.GivesWay,
             cancellationToken
         );
 
         Payment? made = null;
         var added = await _ledger.AddAsync(order.Id, () =>
             _ledger.Room > 0
-                ? make().Then<Payment>(payment => made = payment)
+                ? Make().Then<Payment>(payment => made = payment)
                 : new Refusal(
                     RefusalCode.WalletLimit,
                     _ledger.Open.Count < WalletLimits.Open
@@ -270,6 +278,13 @@ internal sealed partial class AccountDesk
         return added.Is(out var stored, out _) && ReferenceEquals(stored, made)
             ? await YieldToSiblingsAsync(stored, cancellationToken)
             : added;
+
+        // Whoever has built a transaction signs it at once, and its call waits for the verdict.
+        Outcome<Payment> Make() =>
+            write()
+                .Then<Payment>(payment =>
+                    order.Transaction.IsEmpty ? _screening.Begin(payment, mayMove: order is { Sweep: null, Amount: not null }) : payment
+                );
     }
 
     private async Task<Outcome<Payment>> YieldToSiblingsAsync(Payment payment, CancellationToken cancellationToken)

@@ -50,7 +50,7 @@ internal sealed class PaymentLooking(
     public Task<Refusal?> LookForAsync(IReadOnlyList<Payment> payments, CancellationToken cancellationToken) =>
         RecordAsync(payments, null, cancellationToken);
 
-    private List<Payment> Followed() => [.. ledger.UnderWay.Where(payment => !payment.AwaitsApprovals())];
+    private List<Payment> Followed() => [.. ledger.UnderWay.Where(payment => !payment.AwaitsApprovals() && !payment.GivesWay)];
 
     private async Task<Refusal?> LookAsync(bool isRound, CancellationToken cancellationToken)
     {

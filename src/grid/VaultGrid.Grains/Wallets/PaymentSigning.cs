@@ -1,5 +1,6 @@
 using VaultGrid.Crypto.Bitcoin;
 using VaultGrid.Grains.Approvals;
+using VaultGrid.Grains.Screenings;
 using VaultGrid.Model.Effects;
 using VaultGrid.Model.Json;
 using VaultGrid.Model.Rules;
@@ -10,7 +11,7 @@ namespace VaultGrid.Grains.Wallets;
 /// Brings an account's transactions to their signatures. Each step starts from what is stored of payment and request, so any may be
 /// repeated after a crash.
 /// </summary>
-internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onChain, AccountLedger ledger)
+internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onChain, AccountLedger ledger, PaymentScreening screening)
 {
     // What only time cures: a delay of the rules, a limit that is used up. Each try is a line of the audit log.
     private static readonly TimeSpan RefusedPause = TimeSpan.FromMinutes(1);
@@ -62,7 +63,7 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
                 : Waits(payment, id);
         if (record is { Approvals.IsEmpty: true, HasLapsed: false })
             return Waits(payment, id);
-        var (lack, delay) = await LackAsync(version, record.Approvals, cancellationToken);
+        var (lack, delay) = await LackAsync(payment, version, record.Approvals, cancellationToken);
         if (lack is not null)
             return Waits(await NoteAsync(payment, version, lack), id);
 
@@ -108,7 +109,7 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
     {
         if (payment.AwaitsApprovals() && IsAcrossSites(payment.Versions[0]))
             payment = await MarkLostAnswerAsync(payment, payment.Versions[0], cancellationToken);
-        if (!payment.AwaitsCaller() && !MayBeSentElsewhere(payment))
+        if (payment.AwaitsCaller() ? payment.GivesWay : !MayBeSentElsewhere(payment))
             return payment;
         if (!(await onChain.LookAsync(cancellationToken)).Is(out var find, out var refusal))
             return refusal;
@@ -161,6 +162,8 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
     {
         if (payment.Batch?.Carrier is not null)
             return new Refusal(RefusalCode.WalletSignature, "a batch's transaction is signed under its approvals, and not brought");
+        if (payment.GivesWay && payment.AwaitsCaller())
+            return new Refusal(RefusalCode.WalletSignature, "the payment has no nonce until it is cleared, and its order is repeated");
         if (payment.Pending() is { } version && onChain.Verify(version, bytes.Span) is { } signed)
         {
             if (await ledger.Siblings.AdmitAsync(payment, signed.Hash!) is { } taken)
@@ -221,7 +224,7 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
         )
             return await CloseAsync(payment, version, done);
         return await (
-            refusal.Code.IsRetriable() || refusal.Code == RefusalCode.PolicyWaiting
+            refusal.Code.IsRetriable() || refusal.Code is RefusalCode.PolicyWaiting or RefusalCode.ScreeningWaits
                 ? NoteAsync(payment, version, refusal.Detail)
                 : WithdrawAsync(payment, refusal.Detail, cancellationToken)
         );
@@ -229,6 +232,7 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
 
     // No lack where an enclave is worth asking. The delay is that of its permit, as if it began now.
     private async Task<(string? Lack, TimeSpan Delay)> LackAsync(
+        Payment payment,
         PaymentVersion version,
         ImmutableArray<GivenApproval> approvals,
         CancellationToken cancellationToken
@@ -239,6 +243,8 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
         var approvers = desk.Screen.Recall(approvals).Admins;
         var counted = ApprovalCheck.WhoCounts(approvers, policy);
         var (lack, delay) = LackOf(policy, version, counted);
+        if (lack is null && PaymentScreening.IsOpen(payment) && payment.Screening!.Hindrance() is { } unscreened)
+            return (unscreened.Detail, delay);
         return (lack is not null && counted.Length < approvers.Length ? $"{lack}; {policy.Passkeys!.Condition}" : lack, delay);
     }
 

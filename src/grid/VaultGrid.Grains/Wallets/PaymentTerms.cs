@@ -66,6 +66,28 @@ internal sealed record PaymentTerms(WalletAccount Account, WalletKey? Key, Addre
         return new Refusal(RefusalCode.PolicyRules, $"the rules of '{Account.KeyId}' don't permit this transaction{why}");
     }
 
+    /// <summary>The screeners without whom a transaction is not signed for this caller, or with these approvers.</summary>
+    public ImmutableArray<string> ScreenersOf(
+        SigningReading reading,
+        string? caller,
+        ImmutableArray<PolicyAdmin> approvers,
+        DateTimeOffset now
+    )
+    {
+        var claim = new RuleClaim
+        {
+            Caller = caller,
+            Approvers = approvers,
+            Now = now,
+            Since = _ => DateTimeOffset.UnixEpoch,
+        };
+        return
+            Rules?.Judge(reading, Account.Address, Key!.Policy.Quorum, reading.ClaimedPayee()) is Judgement.Permitted permitted
+            && permitted.Settlement.Decide(claim, use => use.Amount <= use.Limit.Most) is RuleVerdict.Unscreened unscreened
+            ? unscreened.Screeners
+            : [];
+    }
+
     /// <summary>How many permits fit a transaction's effects; 0 without rules.</summary>
     public int CountPermits(SigningReading reading) =>
         Rules?.Judge(reading, Account.Address, Key!.Policy.Quorum) is Judgement.Permitted permitted

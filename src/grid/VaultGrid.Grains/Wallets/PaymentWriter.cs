@@ -16,6 +16,7 @@ internal sealed partial class PaymentWriter(
     ChainLink chain,
     IChainAccount onChain,
     AccountLedger ledger,
+    HeldFunds held,
     TimeProvider time
 )
 {
@@ -57,6 +58,9 @@ internal sealed partial class PaymentWriter(
                 .ToArray()
         );
 
+    /// <summary>The terms as they were last looked up.</summary>
+    public PaymentTerms? Terms => _terms;
+
     /// <summary>The hash of the key's policy when the terms were last looked up.</summary>
     public Hash256? Policy => _terms?.Key?.PolicyHash;
 
@@ -96,13 +100,11 @@ internal sealed partial class PaymentWriter(
             return new Refusal(RefusalCode.InputMalformed, "a nonce is given only with a transaction");
         if (!order.Transaction.IsEmpty && !chain.WithBuilt(transfer, order, ledger.Account).Is(out transfer, out refusal))
             return refusal;
-        if (
-            !(await onChain.DraftAsync(transfer with { Caller = order.Caller, Coins = order.Sweep?.Coins ?? [] }, cancellationToken)).Is(
-                out var place,
-                out refusal
-            )
-        )
+        transfer = transfer with { Caller = order.Caller, Coins = order.Sweep?.Coins ?? [] };
+        if (!(await held.AdmitAsync(order, transfer, terms, cancellationToken)).Is(out transfer, out refusal))
             return refusal;
+        if (!(await onChain.DraftAsync(transfer, cancellationToken)).Is(out var place, out refusal))
+            return held.Explain(refusal);
         if (!(await FillerFeeAsync(order.FillGaps, terms, cancellationToken)).Is(out var fillerFee, out refusal))
             return refusal;
         var keepers = MayGiveWay(order, terms)
@@ -159,11 +161,17 @@ internal sealed partial class PaymentWriter(
             : terms.WithRequest(next, subject, $"{(cancels ? "cancels" : "speeds up")} payment {payment.Id} of {payment.Account}", now);
     }
 
-    // Only where a payment could come that needs no people: its keepers must all be there to sign it, and any nodes sign another.
+    private static Payment Offering(Payment payment, NonceGaps? gaps) =>
+        payment with
+        {
+            OfferedGaps = gaps is null ? null : new OfferedGaps(gaps.Nonces, gaps.Fee, gaps.Until),
+        };
+
+    // Only where another payment could be ready first: its keepers must all be there to sign it, and any nodes sign another.
     private bool MayGiveWay(OrderPayment order, PaymentTerms terms) =>
         order is { GivesWay: true, CallerSigns: false, Amount: not null }
         && onChain is INonceAccount
-        && terms.Rules?.Rules.Any(rule => !rule.Callers.IsEmpty) is true;
+        && terms.Rules?.Rules.Any(rule => !rule.Callers.IsEmpty || rule.Screener is not null) is true;
 
     // The newest transaction that people have approved. One that was signed with another nonce has their request inside its own.
     private static PaymentVersion? ApprovedOf(Payment payment) =>
@@ -301,7 +309,7 @@ internal sealed partial class PaymentWriter(
         };
         var gaps = GapsFor([payment], fillerFee, terms);
         if (callerSigns)
-            return payment with { OfferedGaps = gaps is null ? null : new OfferedGaps(gaps.Nonces, gaps.Fee, gaps.Until) };
+            return Offering(payment, gaps);
         payment = payment with
         {
             Versions = [terms.WithRequest(version, subject, purpose, now, gaps, keepers)],

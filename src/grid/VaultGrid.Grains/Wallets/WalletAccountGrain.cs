@@ -11,6 +11,7 @@ namespace VaultGrid.Grains.Wallets;
 [Reentrant]
 internal sealed partial class WalletAccountGrain(
     IWalletStore store,
+    IDepositStore deposits,
     WalletChains chains,
     RequestDesk requests,
     AuthoritiesView authorities,
@@ -123,7 +124,7 @@ internal sealed partial class WalletAccountGrain(
             return refusal;
         var ledger = new AccountLedger(store, account, requests.Time);
         await ledger.RefreshAsync();
-        return _desk ??= new AccountDesk(chain, ledger, requests, authorities);
+        return _desk ??= new AccountDesk(chain, ledger, requests, authorities, deposits);
     }
 
     private async Task FollowAsync(CancellationToken cancellationToken)

@@ -52,6 +52,8 @@ internal static class WalletEvents
             yield return "payment.lost";
         if (before is null || Progress(before) != Progress(after))
             yield return $"payment.{after.State.Name()}";
+        if (before?.Screening?.State == ScreeningState.Waiting && after.Screening?.State == ScreeningState.Cleared)
+            yield return "payment.cleared";
     }
 
     // A change of what it waits for is no event.

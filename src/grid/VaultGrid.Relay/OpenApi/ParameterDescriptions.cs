@@ -73,6 +73,7 @@ internal static class ParameterDescriptions
 
     private static bool NamesKeysByHash(IOperation operation) =>
         operation.Route.QueryNames.Contains("key")
+        || ScreeningOperations.Group.Operations.Contains(operation)
         || operation.Route.Template.Split('/').Any(segment => segment is "shared-keys" or "door");
 
     private static OpenApiSchema Text(string? example) =>

@@ -67,6 +67,8 @@ internal static class ProblemStatus
             or RefusalCode.ApprovalDuplicate
             or RefusalCode.PolicySuperseded
             or RefusalCode.PolicyWaiting
+            or RefusalCode.ScreeningWaits
+            or RefusalCode.ScreeningRefused
             or RefusalCode.StateStale
             or RefusalCode.StateConflict
             or RefusalCode.PhaseRefused

@@ -26,6 +26,12 @@ internal interface ISqlTables
 
 internal static class SqlTables
 {
+    // Lists of keys always have this length, so that each query is one prepared statement.
+    private const int KeysAtOnce = 64;
+
+    private static readonly string[] KeyNames = [.. Enumerable.Range(0, KeysAtOnce).Select(at => $"@k{at}")];
+    private static readonly string Keys = $"({string.Join(", ", KeyNames)})";
+
     /// <summary>Reads all rows of a query.</summary>
     public static async Task<List<T>> ListAsync<T>(
         this ISqlTables tables,
@@ -46,4 +52,23 @@ internal static class SqlTables
     }
 
     public static byte[] GetBlob(this DbDataReader row, int column) => row.GetFieldValue<byte[]>(column);
+
+    /// <summary>The rows of a query that ends in IN. A short list is filled up with its first key.</summary>
+    public static async Task<IReadOnlyList<T>> ByKeysAsync<T>(
+        this ISqlTables tables,
+        SqlStatement query,
+        IEnumerable<string> keys,
+        Func<DbDataReader, T> read,
+        CancellationToken cancellationToken
+    )
+    {
+        var (rows, sql) = (new List<T>(), $"{query.Sql} {Keys}");
+        foreach (var some in keys.Distinct().Chunk(KeysAtOnce).ToList())
+        {
+            var values = KeyNames.Select((name, at) => (name, (object?)some[at < some.Length ? at : 0]));
+            rows.AddRange(await tables.ListAsync(new SqlStatement(sql, [.. query.Parameters, .. values]), read, cancellationToken));
+        }
+
+        return rows;
+    }
 }

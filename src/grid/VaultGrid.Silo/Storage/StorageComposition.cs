@@ -2,6 +2,7 @@ using Npgsql;
 using VaultGrid.Grains.Approvals;
 using VaultGrid.Grains.Audit;
 using VaultGrid.Grains.Events;
+using VaultGrid.Grains.Screenings;
 using VaultGrid.Grains.Trusts;
 using VaultGrid.Grains.Wallets;
 using VaultGrid.Relay;
@@ -54,6 +55,7 @@ internal static class StorageComposition
         services.AddStore<DeliveryQueue, DeliveryQueue>(provider => new PostgresTables(Source(provider), prepares: true));
         services.AddStore<IAuditStore, AuditStore>(provider => new PostgresTables(Source(provider)));
         services.AddStore<ISweepStore, SweepStore>(provider => new PostgresTables(Source(provider), prepares: true));
+        services.AddStore<IScreeningStore, ScreeningStore>(provider => new PostgresTables(Source(provider), prepares: true));
         services.AddStore<IWalletStore, WalletStore>(provider => new PostgresTables(Source(provider), prepares: true));
         services.AddStore<IDepositStore, DepositStore>(provider => new PostgresTables(Source(provider), prepares: true));
         services.AddStore<IReconciliationStore, ReconciliationStore>(provider => new PostgresTables(Source(provider)));
@@ -82,6 +84,7 @@ internal static class StorageComposition
         services.AddStore<DeliveryQueue, DeliveryQueue>(provider => provider.GetRequiredService<SqliteWebhookTables>());
         services.AddStore<IAuditStore, AuditStore>(provider => provider.GetRequiredService<SqliteAuditTables>());
         services.AddStore<ISweepStore, SweepStore>(provider => provider.GetRequiredService<SqliteWalletTables>());
+        services.AddStore<IScreeningStore, ScreeningStore>(provider => provider.GetRequiredService<SqliteWalletTables>());
         services.AddStore<IWalletStore, WalletStore>(provider => provider.GetRequiredService<SqliteWalletTables>());
         services.AddStore<IDepositStore, DepositStore>(provider => provider.GetRequiredService<SqliteWalletTables>());
         services.AddStore<IReconciliationStore, ReconciliationStore>(provider => provider.GetRequiredService<SqliteWalletTables>());

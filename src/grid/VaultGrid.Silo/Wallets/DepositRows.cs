@@ -37,6 +37,10 @@ internal sealed class DepositRows(IGrainStorageSerializer serializer)
             .. BlocksOf(change.State),
             .. change.Addresses.Select(Of),
             .. change.Movements.Select(Of),
+            .. change.Cases.Select(deposit => ScreeningStore.Put(deposit, serializer)),
+            .. from lost in change.Movements
+            where lost is { State: MovementState.Lost, Finalised: not null } && lost.Screening?.Holds() is true
+            select ScreeningStore.Withdraw(lost.Screening!),
             .. change.Sources.Select(source => SourceOf(change.State.Chain, source.Key, source.Value)),
             .. change.Events.Select(news => EventRows.Insert(news, serializer)),
         ];
@@ -106,18 +110,27 @@ internal sealed class DepositRows(IGrainStorageSerializer serializer)
             _ => "fee",
         };
 
+    private static string NameOf(Screening? screening) =>
+        screening?.State switch
+        {
+            ScreeningState.Waiting or ScreeningState.Refused => "held",
+            ScreeningState.Returned => "returned",
+            _ => "",
+        };
+
     // A null parameter has no type, which PostgreSQL needs to prepare a statement: NULLIF makes the nulls.
     private SqlStatement Of(Movement movement) =>
         new(
             """
             INSERT INTO wallet_movement
-                (id, chain, account, number, sequence, kind, state, address, reference, asset, block, due, coin, spent_in, span, record)
+                (id, chain, account, number, sequence, kind, state, address, reference, asset, block, due, coin, spent_in, span,
+                screening, record)
             VALUES
                 (@id, @chain, @account, @number, @sequence, @kind, @state, @address, NULLIF(@reference, ''), @asset, @block,
-                NULLIF(@due, -1), NULLIF(@coin, ''), NULLIF(@spent_in, -1), NULLIF(@span, -1), @record)
+                NULLIF(@due, -1), NULLIF(@coin, ''), NULLIF(@spent_in, -1), NULLIF(@span, -1), NULLIF(@screening, ''), @record)
             ON CONFLICT (id) DO UPDATE SET
                 sequence = excluded.sequence, kind = excluded.kind, state = excluded.state, block = excluded.block, due = excluded.due,
-                spent_in = excluded.spent_in, span = excluded.span, record = excluded.record
+                spent_in = excluded.spent_in, span = excluded.span, screening = excluded.screening, record = excluded.record
             """,
             ("@id", movement.Id),
             ("@chain", movement.Chain),
@@ -134,6 +147,7 @@ internal sealed class DepositRows(IGrainStorageSerializer serializer)
             ("@coin", movement.Output is null ? "" : movement.Coin),
             ("@spent_in", (long?)movement.SpentIn ?? -1),
             ("@span", (long?)movement.Span?.Through ?? -1),
+            ("@screening", NameOf(movement.Screening)),
             Record(movement)
         );
 

@@ -9,11 +9,7 @@ namespace VaultGrid.Silo.Wallets;
 /// <summary>Watchers, addresses and movements as rows: each is its record, beside the columns that it is found by.</summary>
 internal sealed class DepositStore(ISqlTables tables, IGrainStorageSerializer serializer) : IDepositStore
 {
-    // Lists of keys always have this length, so that each query is one prepared statement.
-    private const int KeysAtOnce = 64;
-
-    private static readonly string[] KeyNames = [.. Enumerable.Range(0, KeysAtOnce).Select(at => $"@k{at}")];
-    private static readonly string Keys = $"({string.Join(", ", KeyNames)})";
+    private const string Held = "account = @account AND screening = 'held' AND state <> 'lost'";
 
     private readonly DepositRows _rows = new(serializer);
 
@@ -76,14 +72,19 @@ internal sealed class DepositStore(ISqlTables tables, IGrainStorageSerializer se
     }
 
     public Task<IReadOnlyList<WatchedAddress>> FindAddressesAsync(IEnumerable<string> addresses, CancellationToken cancellationToken) =>
-        ByKeysAsync(new("SELECT record FROM wallet_address WHERE address IN"), addresses, RecordOf<WatchedAddress>, cancellationToken);
+        tables.ByKeysAsync(
+            new("SELECT record FROM wallet_address WHERE address IN"),
+            addresses,
+            RecordOf<WatchedAddress>,
+            cancellationToken
+        );
 
     public Task<IReadOnlyList<WatchedAddress>> FindIssuedAsync(
         string account,
         IEnumerable<string> references,
         CancellationToken cancellationToken
     ) =>
-        ByKeysAsync(
+        tables.ByKeysAsync(
             new("SELECT record FROM wallet_address WHERE account = @account AND reference IN", ("@account", account)),
             references,
             RecordOf<WatchedAddress>,
@@ -126,12 +127,12 @@ internal sealed class DepositStore(ISqlTables tables, IGrainStorageSerializer se
     }
 
     public Task<IReadOnlyList<Movement>> FindMovementsAsync(IEnumerable<string> ids, CancellationToken cancellationToken) =>
-        ByKeysAsync(new("SELECT record FROM wallet_movement WHERE id IN"), ids, RecordOf<Movement>, cancellationToken);
+        tables.ByKeysAsync(new("SELECT record FROM wallet_movement WHERE id IN"), ids, RecordOf<Movement>, cancellationToken);
 
     // The chain is compared here: in the query it would let a planner without statistics walk all of the chain's movements.
     public async Task<IReadOnlyList<Movement>> FindCoinsAsync(string chain, IEnumerable<string> coins, CancellationToken cancellationToken)
     {
-        var found = await ByKeysAsync(
+        var found = await tables.ByKeysAsync(
             new("SELECT record FROM wallet_movement WHERE coin IN"),
             coins,
             RecordOf<Movement>,
@@ -182,25 +183,46 @@ internal sealed class DepositStore(ISqlTables tables, IGrainStorageSerializer se
         long below,
         int limit,
         CancellationToken cancellationToken
-    )
-    {
-        var filter = "account = @account AND kind = 'deposit' AND number < @below";
-        List<(string, object?)> values = [("@account", account), ("@below", below), ("@limit", limit)];
-        if (state is { } wanted)
-        {
-            filter += " AND state = @state";
-            values.Add(("@state", DepositRows.NameOf(wanted)));
-        }
+    ) =>
+        PageAsync(account, state, state == MovementState.Final ? " AND screening IS NULL" : "", reference, below, limit, cancellationToken);
 
-        if (reference is not null)
-        {
-            filter += " AND reference = @reference";
-            values.Add(("@reference", reference));
-        }
+    public Task<IReadOnlyList<Movement>> ListScreenedAsync(
+        string account,
+        bool isHeld,
+        string? reference,
+        long below,
+        int limit,
+        CancellationToken cancellationToken
+    ) =>
+        PageAsync(
+            account,
+            MovementState.Final,
+            isHeld ? " AND screening = 'held'" : " AND screening = 'returned'",
+            reference,
+            below,
+            limit,
+            cancellationToken
+        );
 
-        var query = new SqlStatement($"SELECT record FROM wallet_movement WHERE {filter} ORDER BY number DESC LIMIT @limit", [.. values]);
-        return AllAsync<Movement>(query, cancellationToken);
-    }
+    public Task<IReadOnlyList<Movement>> ListUnclearedAsync(string account, string? depositAddress, CancellationToken cancellationToken) =>
+        depositAddress is null
+            ? AllAsync<Movement>(
+                new($"SELECT record FROM wallet_movement WHERE {Held} AND reference IS NULL", ("@account", account)),
+                cancellationToken
+            )
+            : ListUnclearedAtAsync(account, [depositAddress], cancellationToken);
+
+    public Task<IReadOnlyList<Movement>> ListUnclearedAtAsync(
+        string account,
+        IEnumerable<string> addresses,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ByKeysAsync(
+            new($"SELECT record FROM wallet_movement WHERE {Held} AND address IN", ("@account", account)),
+            addresses,
+            RecordOf<Movement>,
+            cancellationToken
+        );
 
     public Task<IReadOnlyList<Movement>> ListChangesAsync(
         string account,
@@ -239,7 +261,7 @@ internal sealed class DepositStore(ISqlTables tables, IGrainStorageSerializer se
         BlockRange blocks,
         CancellationToken cancellationToken
     ) =>
-        ByKeysAsync(
+        tables.ByKeysAsync(
             new(
                 "SELECT record FROM wallet_movement WHERE block BETWEEN @from AND @through AND address IN",
                 ("@from", (long)blocks.From),
@@ -265,7 +287,7 @@ internal sealed class DepositStore(ISqlTables tables, IGrainStorageSerializer se
         IEnumerable<string> hashes,
         CancellationToken cancellationToken
     ) =>
-        ByKeysAsync(
+        tables.ByKeysAsync(
             new("SELECT hash, account, internal FROM wallet_transaction WHERE chain = @chain AND hash IN", ("@chain", chain)),
             hashes,
             row => new SentTransaction(row.GetString(0), row.GetString(1), row.GetBoolean(2)),
@@ -282,27 +304,37 @@ internal sealed class DepositStore(ISqlTables tables, IGrainStorageSerializer se
         return (await tables.ListAsync(query, row => row.GetBlob(0), cancellationToken)).SingleOrDefault();
     }
 
+    private Task<IReadOnlyList<Movement>> PageAsync(
+        string account,
+        MovementState? state,
+        string screening,
+        string? reference,
+        long below,
+        int limit,
+        CancellationToken cancellationToken
+    )
+    {
+        var filter = $"account = @account AND kind = 'deposit' AND number < @below{screening}";
+        List<(string, object?)> values = [("@account", account), ("@below", below), ("@limit", limit)];
+        if (state is { } wanted)
+        {
+            filter += " AND state = @state";
+            values.Add(("@state", DepositRows.NameOf(wanted)));
+        }
+
+        if (reference is not null)
+        {
+            filter += " AND reference = @reference";
+            values.Add(("@reference", reference));
+        }
+
+        var query = new SqlStatement($"SELECT record FROM wallet_movement WHERE {filter} ORDER BY number DESC LIMIT @limit", [.. values]);
+        return AllAsync<Movement>(query, cancellationToken);
+    }
+
     private T RecordOf<T>(DbDataReader row) =>
         serializer.Deserialize<T>(new BinaryData(row.GetBlob(0))) ?? throw new InvalidOperationException("A row of the wallet is empty.");
 
     private async Task<IReadOnlyList<T>> AllAsync<T>(SqlStatement query, CancellationToken cancellationToken) =>
         await tables.ListAsync(query, RecordOf<T>, cancellationToken);
-
-    // The query ends in IN. A short list is filled up with its first key.
-    private async Task<IReadOnlyList<T>> ByKeysAsync<T>(
-        SqlStatement query,
-        IEnumerable<string> keys,
-        Func<DbDataReader, T> read,
-        CancellationToken cancellationToken
-    )
-    {
-        var (rows, sql) = (new List<T>(), $"{query.Sql} {Keys}");
-        foreach (var some in keys.Distinct().Chunk(KeysAtOnce).ToList())
-        {
-            var values = KeyNames.Select((name, at) => (name, (object?)some[at < some.Length ? at : 0]));
-            rows.AddRange(await tables.ListAsync(new SqlStatement(sql, [.. query.Parameters, .. values]), read, cancellationToken));
-        }
-
-        return rows;
-    }
 }

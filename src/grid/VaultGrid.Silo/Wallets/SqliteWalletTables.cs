@@ -146,5 +146,19 @@ internal sealed class SqliteWalletTables(string file) : SqliteTablesWithFeed(fil
             CREATE INDEX wallet_deposit_by_pile ON wallet_movement (account, asset, pile, address)
                 WHERE sweep IS NULL AND kind = 'deposit' AND state = 'final' AND reference IS NOT NULL AND spent_in IS NULL;
             """,
+        """
+            CREATE TABLE screening_case (
+                sheet TEXT PRIMARY KEY,
+                key TEXT NOT NULL,
+                state TEXT NOT NULL,
+                place TEXT NOT NULL,
+                expires INTEGER NOT NULL,
+                version INTEGER NOT NULL,
+                record BLOB NOT NULL
+            ) STRICT;
+            CREATE INDEX screening_case_listed ON screening_case (key, state, place);
+            ALTER TABLE wallet_movement ADD COLUMN screening TEXT;
+            CREATE INDEX wallet_deposit_screened ON wallet_movement (account, screening, address) WHERE screening IS NOT NULL;
+            """,
     ];
 }

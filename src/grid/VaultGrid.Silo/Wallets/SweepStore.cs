@@ -9,7 +9,12 @@ namespace VaultGrid.Silo.Wallets;
 /// <summary>Sweeps as rows. A deposit's row names its sweep by number, so the queue is an index of those that name none.</summary>
 internal sealed class SweepStore(ISqlTables tables, IGrainStorageSerializer serializer) : ISweepStore
 {
-    private const string Queued = "sweep IS NULL AND kind = 'deposit' AND state = 'final' AND reference IS NOT NULL AND spent_in IS NULL";
+    // A held coin stays where it is. A held deposit without a coin of its own keeps its whole address.
+    private const string Queued = """
+        sweep IS NULL AND kind = 'deposit' AND state = 'final' AND reference IS NOT NULL AND spent_in IS NULL AND screening IS NULL
+        AND address NOT IN (
+            SELECT address FROM wallet_movement WHERE account = @account AND screening = 'held' AND state = 'final' AND coin IS NULL)
+        """;
 
     public Task<bool> AddAsync(Sweep sweep) =>
         tables.TryWriteAsync(

@@ -98,7 +98,7 @@ internal sealed class TokenOperations(AgentCore core)
         return refusal.Code switch
         {
             RefusalCode.InputMalformed or RefusalCode.InputUnsupported => badInput,
-            RefusalCode.RequestRejected => ReturnValue.FunctionRejected,
+            RefusalCode.RequestRejected or RefusalCode.ScreeningRefused => ReturnValue.FunctionRejected,
             RefusalCode.InputTooLarge => ReturnValue.DataLenRange,
             RefusalCode.GridOverloaded or RefusalCode.CallerRate => ReturnValue.DeviceError,
             var code when code.Cause() == RefusalCause.NodeUnavailable => ReturnValue.DeviceError,

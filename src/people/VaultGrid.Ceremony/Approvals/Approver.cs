@@ -34,6 +34,13 @@ public static class Approver
             .Then<Rejection>(signature => new Rejection(certificate.Der, signature, reason));
     }
 
+    /// <summary>Signs the release of a held deposit.</summary>
+    public static Outcome<byte[]> Release(VerdictStatement statement, RoleCertificate certificate, SigningKey key)
+    {
+        ArgumentNullException.ThrowIfNull(statement);
+        return Sign(statement.ToBytes(), certificate, key);
+    }
+
     private static Outcome<byte[]> Sign(byte[] statement, RoleCertificate certificate, SigningKey key)
     {
         ArgumentNullException.ThrowIfNull(certificate);

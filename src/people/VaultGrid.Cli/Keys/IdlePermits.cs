@@ -11,7 +11,7 @@ internal static class IdlePermits
         // Only a shared key signs raw bytes for an own call. All else takes a rule.
         if (kind.IsShared() && policy.Algorithms.Any(SigningAlgorithms.IsRaw))
             return null;
-        var named = policy.Rules?.Rules.SelectMany(rule => rule.Callers) ?? [];
+        var named = policy.Rules?.Clients ?? [];
         var idle = policy
             .Permissions.Where(permit => permit.Operations.HasFlag(KeyOperations.Sign))
             .Select(permit => CertificateIdentity.Parse(permit.Identity).Value.Name)

@@ -35,7 +35,7 @@ internal static class NewRules
         var members = rules.Groups.SelectMany(group => group.Members).Distinct().ToList();
         var others = Enumerable.Range(1, UsualAdmins).Select(number => (uint)number);
         var admins = members.Union(others).Take(Math.Max(members.Count, UsualAdmins));
-        var callers = rules.Rules.SelectMany(rule => rule.Callers).Distinct().Select(name => CertificateIdentity.Client(name).Value);
+        var callers = rules.Clients.Select(name => CertificateIdentity.Client(name).Value);
         var policy = new KeyPolicy
         {
             KeyId = KeyId.Parse(new string('k', LongestKeyName)),

@@ -40,6 +40,11 @@ internal sealed class PolicyTestCommand()
         []
     );
     private readonly Option<string?> _caller = Inputs.Optional("--caller NAME", "Name of a client who calls without people");
+    private readonly Option<string[]> _screeners = Inputs.Optional<string[]>(
+        "--cleared-by NAME",
+        "Name of a screener who has cleared it; may be given again",
+        []
+    );
     private readonly Option<TimeSpan?> _waited = Inputs.Span("--waited", "How long the approved request has waited");
 
     protected override Task<Report> RunAsync(Invocation run)
@@ -109,6 +114,7 @@ internal sealed class PolicyTestCommand()
                     .Select(number => new PolicyAdmin(Model.Certificates.CertificateIdentity.Admin(Math.Max(1, number)).Uri, default)),
             ],
             Caller = run.Get(_caller),
+            ClearedBy = [.. run.Get(_screeners)],
             Now = run.Now,
             Since = _ => run.Now - run.Get(_waited),
         };

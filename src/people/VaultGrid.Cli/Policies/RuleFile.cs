@@ -6,7 +6,7 @@ namespace VaultGrid.Cli.Policies;
 
 /// <summary>
 /// Rules as people write them: one a line, in any order, with what they name (<c>token</c>, <c>price</c>, <c>list</c>, <c>group</c>,
-/// <c>descriptor</c>) and comments behind <c>#</c>. A policy has the same in its one spelling.
+/// <c>descriptor</c>), who screens deposits, and comments behind <c>#</c>. A policy has the same in its one spelling.
 /// </summary>
 internal static class RuleFile
 {
@@ -14,7 +14,8 @@ internal static class RuleFile
         Price = "price",
         List = "list",
         Group = "group",
-        Descriptor = "descriptor";
+        Descriptor = "descriptor",
+        Deposits = "deposits";
 
     /// <summary>Reads a file; whatever is wrong is told with its line.</summary>
     public static PolicyRules Read(string path) => Parse(InputFile.Text(path), path);
@@ -29,6 +30,7 @@ internal static class RuleFile
             new List<ApproverGroup>()
         );
         var (descriptors, prices) = (new List<Hash256>(), new List<PolicyPrice>());
+        string? screener = null;
         foreach (var (where, words) in CommentedLines.Of(text, path, RefusalCode.PolicyMalformed))
         {
             var end = words.IndexOf(' ', StringComparison.Ordinal);
@@ -58,13 +60,22 @@ internal static class RuleFile
                             : throw Wrong(where, "a descriptor is SHA-256 of its file: descriptor 0x… ('sha256sum FILE')")
                     );
                     break;
+                case Deposits:
+                    screener =
+                        screener is null && rest.Split(' ', StringSplitOptions.RemoveEmptyEntries) is ["screened", "by", var name]
+                            ? name
+                            : throw Wrong(where, "one line names who screens deposits: deposits screened by screen");
+                    break;
                 default:
                     rules.Add(PolicyRule.Understand(words).OrEnd(where));
                     break;
             }
         }
 
-        return PolicyRules.CreateWithPrices(rules, tokens, addresses, groups, descriptors, prices).OrEnd(path);
+        return PolicyRules
+            .CreateWithPrices(rules, tokens, addresses, groups, descriptors, prices)
+            .Then(all => all.WithDepositScreener(screener))
+            .OrEnd(path);
     }
 
     /// <summary>Writes what <see cref="Parse"/> reads.</summary>
@@ -81,6 +92,8 @@ internal static class RuleFile
             text.Append($"{Group} {group}\n");
         foreach (var descriptor in rules.Descriptors)
             text.Append($"{Descriptor} {descriptor}\n");
+        if (rules.DepositScreener is { } screener)
+            text.Append($"{Deposits} screened by {screener}\n");
         foreach (var rule in rules.Rules)
             text.Append($"{rule}\n");
         return text.ToString();

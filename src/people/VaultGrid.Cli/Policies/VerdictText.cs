@@ -127,6 +127,10 @@ internal static class VerdictText
                     )
                     .Field("waits until", UtcTime.Format(waiting.Until))
                     .Field("rule", waiting.Permit);
+            case RuleVerdict.Unscreened unscreened:
+                var screeners = new JsonObject { ["screeners"] = new JsonArray([.. unscreened.Screeners.Select(name => (JsonNode)name)]) };
+                return Report("unscreened", reading, null, ExitCode.Refused, screeners)
+                    .Field("waits for", $"screening by {string.Join(" and ", unscreened.Screeners)}");
             case RuleVerdict.Lacking lacking:
                 return Report(
                         "lacking",
@@ -164,6 +168,8 @@ internal static class VerdictText
             permit.Callers.Length > 0 ? $"a call of {string.Join(" or ", permit.Callers)}"
             : permit.Approvals.Length > 0 ? string.Join(" and ", permit.Approvals)
             : $"the quorum ({quorum.ToString(CultureInfo.InvariantCulture)})";
+        if (permit.Screener is { } screener)
+            who += $", cleared by {screener}";
         return permit.Delay is { } delay ? $"{who}, {RuleSpan.Name(delay)} later" : who;
     }
 

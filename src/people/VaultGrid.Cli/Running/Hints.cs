@@ -146,6 +146,9 @@ internal static class Hints
             RefusalCode.ChainUnknown => "check the name against the chains and tokens in the settings (docs/chains.md)",
             RefusalCode.PolicyWaiting =>
                 "have it carried out again then: the approvals stay good until the request expires ('vaultgrid request show'); one that expires before has to be made anew, with a longer --expires",
+            RefusalCode.ScreeningWaits =>
+                "check that the screener runs ('vaultgrid wallet screening list' shows what waits), then ask again",
+            RefusalCode.ScreeningRefused => "settle it with whoever runs the screener; a new request is screened anew",
             RefusalCode.StateStale => "bring the cluster up to date with 'vaultgrid cluster sync', then try again",
             RefusalCode.StateConflict =>
                 "look at the state in force with 'vaultgrid cluster status' (or 'key show', 'rights show') and make the request anew",

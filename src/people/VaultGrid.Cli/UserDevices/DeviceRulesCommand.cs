@@ -21,9 +21,9 @@ internal sealed class DeviceRulesCommand()
         var rules = RuleFile.Read(file);
         if (isLifted)
             throw CommandEndedException.Usage($"give {option} or --lift, not both");
-        return rules.Descriptors.IsEmpty && rules.Prices.IsEmpty
+        return rules.Descriptors.IsEmpty && rules.Prices.IsEmpty && rules.Screeners.IsEmpty
             ? new KeyRules(rules)
-            : throw CommandEndedException.Usage("the rules of a user's key have no descriptors and no prices");
+            : throw CommandEndedException.Usage("the rules of a user's key have no descriptors, prices or screeners");
     }
 
     protected override async Task<Report> WorkAsync(Invocation run, UserDevice device)

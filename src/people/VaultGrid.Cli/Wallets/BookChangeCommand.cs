@@ -66,6 +66,7 @@ internal sealed class BookChangeCommand : LeafCommand
             {
                 Rules = PolicyRules
                     .CreateWithPrices(rules.Rules, rules.Tokens, addresses, rules.Groups, rules.Descriptors, rules.Prices)
+                    .Then(all => all.WithDepositScreener(rules.DepositScreener))
                     .OrEnd(),
             };
         }

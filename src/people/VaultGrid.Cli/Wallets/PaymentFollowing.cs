@@ -38,6 +38,29 @@ internal sealed class PaymentFollowing(string wait) : OptionGroup
             _ = OutputFiles.Check(path);
     }
 
+    /// <summary>Pays, and repeats the order for as long as it is to wait: only that signs a payment once it is cleared.</summary>
+    public async Task<PaymentStatus> PayByOwnCallAsync(Invocation run, string account, PaymentOrder order)
+    {
+        var payer = await OwnCallPayer.OpenAsync(run.Grid, run.Identity, account, run.Cancellation).OrEnd();
+        var (end, isTold) = (run.Now + run.Get(_waitFor), false);
+        while (true)
+        {
+            var payment = await payer.PayAsync(order, run.Cancellation).OrEnd();
+            if (payment is not { State: PaymentStates.Unsigned, RequestId: null, Screening: not null } || run.Get(_wait) == NoWait)
+                return payment;
+            if (run.Now > end)
+                throw new CommandEndedException(
+                    ExitCode.Refused,
+                    RefusalCode.ScreeningWaits.Name(),
+                    $"payment {payment.Id} {payment.Detail}",
+                    $"repeat this command with --id {payment.Id}"
+                );
+            if (!isTold)
+                run.Screen.Progress(WalletText.StateOf(payment));
+            isTold = true;
+        }
+    }
+
     /// <summary>Follows a payment that was ordered earlier. What is written out must do what the grid shows of the payment.</summary>
     public async Task<Report> FollowAsync(Invocation run, PaymentStatus payment, params string[] hoped) =>
         await FollowAsync(

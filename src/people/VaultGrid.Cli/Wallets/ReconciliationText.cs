@@ -31,6 +31,8 @@ internal static class ReconciliationText
     {
         foreach (var asset in reconciliation.Assets)
         {
+            if (asset.Held is { } held)
+                yield return ("held", $"{held} {asset.Asset} of the closing balance, which no screener has cleared");
             foreach (var named in asset.Addresses ?? [])
                 yield return (
                     "differs",

@@ -27,6 +27,7 @@ internal static class WalletCommands
             ),
             new WalletCollectCommand(),
             new WalletSweepsCommand(),
+            ScreeningCommands.Group(),
             BatchCommands.Group(),
             new WalletStatusCommand(),
             new WalletSubmitCommand(),

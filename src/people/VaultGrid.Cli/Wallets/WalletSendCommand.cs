@@ -71,7 +71,7 @@ internal sealed class WalletSendCommand : LeafCommand
                 {
                     CallerSigns = true,
                 },
-                await run.Grid.PayByOwnCallAsync(run.Identity, account, order, run.Cancellation).OrEnd(),
+                await _following.PayByOwnCallAsync(run, account, order),
                 run.Cancellation
             )
             : run.Orders.SendAsync(account, order, run.Cancellation);

@@ -30,6 +30,9 @@ public sealed class LocalAdmin : IDisposable
     /// <summary>Rejects a request.</summary>
     public Rejection Reject(RequestDocument request, string reason) => Approver.Reject(request, reason, Certificate, _key).Value;
 
+    /// <summary>The signature that releases a held deposit.</summary>
+    public ReadOnlyMemory<byte> Release(VerdictStatement statement) => Approver.Release(statement, Certificate, _key).Value;
+
     /// <inheritdoc/>
     public void Dispose() => _key.Dispose();
 }

@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using VaultGrid.Model.Certificates;
+using VaultGrid.Model.Rights;
 
 namespace VaultGrid.LocalGrid;
 
@@ -141,6 +142,29 @@ public sealed class LocalRequests
             .. Approve(RequestDocument.Parse(filed.Request!.Value.Span).Value, count)
                 .Select(approval => new RequestApproval(approval.Certificate, approval.Signature)),
         ];
+    }
+
+    /// <summary>Adds lines to the rights in force, each as it stands behind <c>grant</c>.</summary>
+    public async Task GrantAsync(IEnumerable<string> grants, CancellationToken cancellationToken)
+    {
+        var inForce = Steps.Done(await _grid.GetRightsAsync(cancellationToken).ConfigureAwait(false), "the rights");
+        var lines = GridRights.Parse(inForce.Document!.Value.Span).Value.Lines;
+        var next = GridRights
+            .Create(inForce.Number + 1, [.. lines, .. grants.Select(grant => RightsLine.Understand($"grant {grant}").Value)])
+            .Value;
+        var request = new ChangeRightsRequest
+        {
+            Id = NewId(),
+            Cluster = inForce.Cluster!.Value,
+            Policy = _ceremony.AdminsPolicy.Hash(),
+            Revocations = Revocations,
+            Expires = Expires,
+            Purpose = "more rights",
+            Rights = next.Hash(),
+            Replaces = inForce.Rights,
+        };
+        _ = await DoAsync(RequestDocument.Of(request), next.ToUtf8(), _ceremony.AdminsPolicy.Quorum, cancellationToken)
+            .ConfigureAwait(false);
     }
 
     /// <summary>Files and executes a request under approvals.</summary>

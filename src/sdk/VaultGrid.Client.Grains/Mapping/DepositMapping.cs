@@ -30,7 +30,7 @@ internal static class DepositMapping
             Id = deposit.Id,
             Account = deposit.Account,
             Chain = deposit.Chain,
-            State = DepositStates.All.Single(name => StateOf(name) == deposit.State),
+            State = NameOf(deposit),
             Reference = deposit.Reference,
             Address = deposit.Address,
             Asset = deposit.Asset.Symbol,
@@ -39,6 +39,8 @@ internal static class DepositMapping
             Units = deposit.Amount.ToString(),
             Decimals = deposit.Asset.Decimals,
             Sender = deposit.Party,
+            Senders = deposit.AllSenders() is [_, ..] senders ? senders : null,
+            Screening = deposit.Finalised is null ? null : ScreeningMapping.SummaryOf(deposit.Screening),
             Hash = deposit.Transaction,
             Position = deposit.Position,
             Block = (long)deposit.Block.Number,
@@ -47,7 +49,7 @@ internal static class DepositMapping
             Seen = deposit.Seen,
             Changed = deposit.Changed,
             Finalised = deposit.Finalised,
-            WasFinal = deposit is { State: MovementState.Lost, Finalised: not null } ? true : null,
+            WasFinal = deposit is { State: MovementState.Lost, Finalised: not null, IsUncredited: null } ? true : null,
         };
 
     public static WatchStatus ToStatus(string account, WatchReport report) =>
@@ -69,6 +71,14 @@ internal static class DepositMapping
             Alarm = report.State?.Alarm,
             IsOnlyClaimed = report.IsOnlyClaimed ? true : null,
             Warning = report.Warning,
+        };
+
+    private static string NameOf(Movement deposit) =>
+        (deposit.State, deposit.Screening?.State) switch
+        {
+            (MovementState.Final, ScreeningState.Waiting or ScreeningState.Refused) => DepositStates.Held,
+            (MovementState.Final, ScreeningState.Returned) => DepositStates.Returned,
+            _ => DepositStates.All.Single(name => StateOf(name) == deposit.State),
         };
 
     private static UnreadStatus ToStatus(UnreadBlocks entry) =>

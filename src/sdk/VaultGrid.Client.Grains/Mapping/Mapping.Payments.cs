@@ -26,7 +26,7 @@ internal static partial class Mapping
             feeCeiling: Whole(payment.Versions[^1].FeeCeiling, payment.Coin),
             nonce: (long?)payment.Nonce,
             requestId: RequestOf(payment),
-            unsigned: NullIfEmpty(payment.Pending()?.Transaction ?? default),
+            unsigned: payment.KeepsCallerWaiting() ? null : NullIfEmpty(payment.Pending()?.Transaction ?? default),
             hash: payment.Receipt?.Hash ?? payment.LastSigned()?.Hash,
             block: payment.Receipt is { } receipt ? BlockOf(receipt) : null,
             transactions: [.. payment.Versions.Select(version => TransactionOf(version, payment.Coin))],
@@ -49,6 +49,7 @@ internal static partial class Mapping
     [MapProperty(nameof(@Payment.Coin.Symbol), nameof(PaymentStatus.Coin))]
     [MapProperty(nameof(@Payment.Batch.Id), nameof(PaymentStatus.Batch))]
     [MapProperty(nameof(Payment.Moves), nameof(PaymentStatus.Moves), Use = nameof(MovesOf))]
+    [MapProperty(nameof(Payment.Screening), nameof(PaymentStatus.Screening), Use = nameof(ScreeningOf))]
     private static partial PaymentStatus ToStatus(
         Payment payment,
         string? detail,
@@ -94,6 +95,8 @@ internal static partial class Mapping
                     _ => null,
                 },
         };
+
+    private static ScreeningSummary? ScreeningOf(Screening? screening) => ScreeningMapping.SummaryOf(screening);
 
     private static PaymentGaps GapsOf(OfferedGaps gaps, AssetUnit coin) =>
         new([.. gaps.Nonces.Select(nonce => (long)nonce)], Whole(gaps.Fee, coin), gaps.Until);

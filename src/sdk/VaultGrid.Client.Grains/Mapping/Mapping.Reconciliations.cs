@@ -35,6 +35,7 @@ internal static partial class Mapping
             Fees = Whole(figures.Fees, figures.Asset),
             Unexplained = Signed(figures.Surplus, figures.Shortfall, figures.Asset),
             Closing = Whole(figures.Closing, figures.Asset),
+            Held = figures.Held is { } held ? Whole(held, figures.Asset) : null,
             Problem = figures.Problem,
             Addresses = differences.FindAll(named => named.Contract == figures.Asset.Contract) is [_, ..] own
                 ? [.. own.Select(named => ToStatus(named, figures.Asset))]

@@ -30,6 +30,7 @@ internal static partial class Mapping
             Path = sweep.Path,
             TopUp = topUp is null ? null : ToStatus(topUp),
             Transfer = transfer is null ? null : ToStatus(transfer),
+            Clearances = report.Clearances?.ConvertAll(ScreeningMapping.ToStatus),
             Begun = sweep.Begun,
         };
     }

@@ -16,6 +16,7 @@ internal static class RequirementCheck
             AnyCaller => default,
             OnScope(var right, var scope) => new(rights.Check(right, scope)),
             OnSharedKey(var right, var key) => access.KeyAsync(right, key, [], call.Cancellation),
+            OnKey(var right, var cluster, var key) => access.KeyAsync(right, key, [cluster], call.Cancellation),
             OnRequest(var right, var document, _) => access.RequestAsync(right, document, call.Cancellation),
             OnFiledRequest(var right, var id) => FiledRequestAsync(call, right, id),
             OnAccount(var right, var account) => AccountCheck.RefusalAsync(call, right, account),

@@ -12,6 +12,18 @@ public static class EventTypes
     /// <summary>The chain has lost a deposit's block.</summary>
     public const string DepositLost = "deposit.lost";
 
+    /// <summary>A deposit is in a final block, and waits for its screener. <see cref="DepositFinal"/> follows once it is cleared.</summary>
+    public const string DepositHeld = "deposit.held";
+
+    /// <summary>The screener has refused a deposit. It stays held.</summary>
+    public const string DepositRefused = "deposit.refused";
+
+    /// <summary>An approved payment has paid a refused deposit back.</summary>
+    public const string DepositReturned = "deposit.returned";
+
+    /// <summary>A payment's screeners have cleared it. A caller who signs it repeats the order now.</summary>
+    public const string PaymentCleared = "payment.cleared";
+
     /// <summary>A payment was ordered, and waits for its signature.</summary>
     public const string PaymentUnsigned = "payment.unsigned";
 
@@ -111,6 +123,10 @@ public static class EventTypes
         DepositSeen,
         DepositFinal,
         DepositLost,
+        DepositHeld,
+        DepositRefused,
+        DepositReturned,
+        PaymentCleared,
         PaymentUnsigned,
         PaymentSigned,
         PaymentSent,

@@ -26,6 +26,7 @@ internal static class OperationTable
         WalletOperations.Group,
         DepositOperations.Group,
         SweepOperations.Group,
+        ScreeningOperations.Group,
         BatchOperations.Group,
         ReconciliationOperations.Group,
         ExpiryOperations.Group,

@@ -40,6 +40,9 @@ internal abstract record Requirement
     /// <summary>A right on a shared key, in any cluster that holds a share of it.</summary>
     public sealed record OnSharedKey(Right Right, Hash256 Key) : Requirement;
 
+    /// <summary>A right on a key of any custody by its hash; one that isn't shared is looked for in the cluster.</summary>
+    public sealed record OnKey(Right Right, ClusterId Cluster, Hash256 Key) : Requirement;
+
     /// <summary>A right on a request's key, and on the other clusters that the request gives work to.</summary>
     /// <param name="Right">The right.</param>
     /// <param name="Document">The request's bytes.</param>

@@ -1,5 +1,7 @@
 using System.Globalization;
 using VaultGrid.Crypto.Ethereum;
+using VaultGrid.Model.Certificates;
+using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Client;
 
@@ -26,7 +28,7 @@ public static class PolicySummary
             )
         );
         lines.Add(new SummaryLine("at paths", policy.Paths.IsEmpty ? "none" : string.Join(", ", policy.Paths)));
-        lines.AddRange(policy.Permissions.Select(permission => new SummaryLine("without approvals", permission.ToString())));
+        lines.AddRange(policy.Permissions.Select(permission => new SummaryLine(RoleOf(permission, policy.Rules), permission.ToString())));
         if (policy.Refresh is { } refresh)
             lines.Add(new SummaryLine("refreshed every", refresh.ToString("c", CultureInfo.InvariantCulture)));
         if (policy.Rules is { } rules)
@@ -40,6 +42,8 @@ public static class PolicySummary
                     lines.Add(new SummaryLine("fee ceiling", $"{string.Join(", ", ceilings)}, since the rule above names no fee"));
             }
 
+            if (rules.DepositScreener is { } screener)
+                lines.Add(new SummaryLine("deposits", $"held until {screener} has cleared them"));
             lines.AddRange(rules.Tokens.Select(token => new SummaryLine("token", token.ToString())));
             lines.AddRange(rules.Prices.Select(price => new SummaryLine("price", price.ToString())));
             lines.AddRange(
@@ -76,4 +80,12 @@ public static class PolicySummary
 
         string Described(PolicyAdmin admin) => policy.Named(admin.Identity).Name is { } name ? $"{admin} {name}" : admin.ToString();
     }
+
+    // A screener is listed as a caller is, and has nothing signed unless a permit names it as one too.
+    private static string RoleOf(KeyGrant permission, PolicyRules? rules) =>
+        CertificateIdentity.Parse(permission.Identity).Is(out var client, out _)
+        && permission.Operations == KeyOperations.Sign
+        && rules?.Screeners.Except(rules.Rules.SelectMany(rule => rule.Callers)).Contains(client.Name) is true
+            ? "screener"
+            : "without approvals";
 }

@@ -7,7 +7,10 @@ namespace VaultGrid.Client;
 internal sealed record DepositRow(DepositStatus Deposit, DateTimeOffset Booked, bool Reverses)
 {
     // Not "final", which programs take for a payment that was paid.
-    public string State => Reverses ? "lost" : "deposit";
+    public string State =>
+        Reverses ? "lost"
+        : Deposit.State is DepositStates.Held or DepositStates.Returned ? Deposit.State
+        : "deposit";
 
     /// <summary>A deposit's lines, newest first. One that has never been final has none.</summary>
     public static IEnumerable<DepositRow> Of(DepositStatus deposit)

@@ -13,6 +13,10 @@ public sealed class OwnCallPayer
     // By so short a life the wallet knows an order that is to be signed at once. It frees one that holds later payments up.
     private static readonly TimeSpan Life = TimeSpan.FromMinutes(10);
 
+    // Enough for a screener that answers by itself.
+    private static readonly TimeSpan ScreenersPatience = TimeSpan.FromSeconds(5),
+        ScreeningPoll = TimeSpan.FromMilliseconds(100);
+
     private readonly IVaultGrid _grid;
     private readonly TlsIdentity _identity;
     private readonly WalletAccountStatus _account;
@@ -26,6 +30,8 @@ public sealed class OwnCallPayer
 
     /// <summary>The family of the account's chain: an account of an unknown one doesn't open.</summary>
     internal ChainFamily Family => ChainFamilies.Of(_account.Chain).Value;
+
+    internal KeyPolicy Policy => _policy;
 
     internal TokenBook Tokens => _policy.Rules?.Book ?? TokenBook.BuiltIn;
 
@@ -92,34 +98,35 @@ public sealed class OwnCallPayer
         var claim = new RuleClaim { Caller = _identity.Certificate.Identity.Name, Now = _time.GetUtcNow() };
         return
             rules.Judge(reading, _account.Address, _policy.Quorum) is Judgement.Permitted permitted
-            && permitted.Settlement.Decide(claim, use => use.Amount <= use.Limit.Most) is RuleVerdict.Admitted
+            && permitted.Settlement.Decide(claim, use => use.Amount <= use.Limit.Most) is RuleVerdict.Admitted or RuleVerdict.Unscreened
             ? payment
             : new Refusal(RefusalCode.PolicyRules, $"no permit of '{_account.KeyId}' lets '{claim.Caller}' sign this by its own call");
     }
 
     /// <summary>
     /// Orders a payment and signs it. After any failure, repeat it with the same order. One that the rules refuse gives its nonce and its
-    /// id back.
+    /// id back. One that still waits for screening after five seconds is answered <c>unsigned</c>: repeat it once it is cleared.
     /// </summary>
     public async Task<Outcome<PaymentStatus>> PayAsync(PaymentOrder order, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(order);
         order = order with { FillGaps = order.FillGaps ?? true };
-        var ordered = await _grid
-            .Wallet.SendAsync(
-                _account.Name,
-                order with
-                {
-                    CallerSigns = true,
-                    Expires = order.Expires ?? _time.GetUtcNow() + Life,
-                },
-                cancellationToken
-            )
-            .ConfigureAwait(false);
-        if (!ordered.Is(out var payment, out _) || payment.State != PaymentStates.Unsigned)
-            return ordered;
 
-        return await SignOrFreeAsync(_account, payment, order, payeePath: null, cancellationToken).ConfigureAwait(false);
+        // A person may have to look at a screened one, which holds no nonce meanwhile.
+        var isScreened =
+            _policy.Rules?.Rules.Any(rule => rule.Screener is not null && rule.Callers.Contains(_identity.Certificate.Identity.Name))
+            is true;
+        var placed = order with { CallerSigns = true, Expires = order.Expires ?? (isScreened ? null : _time.GetUtcNow() + Life) };
+        for (var begun = _time.GetTimestamp(); ; await Task.Delay(ScreeningPoll, _time, cancellationToken).ConfigureAwait(false))
+        {
+            var ordered = await _grid.Wallet.SendAsync(_account.Name, placed, cancellationToken).ConfigureAwait(false);
+            if (!ordered.Is(out var payment, out _) || payment.State != PaymentStates.Unsigned)
+                return ordered;
+            if (payment is not { Unsigned: null, RequestId: null, Screening: not null })
+                return await SignOrFreeAsync(_account, payment, order, payeePath: null, cancellationToken).ConfigureAwait(false);
+            if (_time.GetElapsedTime(begun) > ScreenersPatience)
+                return payment;
+        }
     }
 
     /// <summary>
@@ -143,7 +150,11 @@ public sealed class OwnCallPayer
     {
         var signed = await SignAsync(from, payment, order, payeePath, cancellationToken).ConfigureAwait(false);
         if (
-            signed.Refusal?.Code is RefusalCode.PolicyRules or RefusalCode.CallDenied or RefusalCode.WalletSignature
+            signed.Refusal?.Code
+                is RefusalCode.PolicyRules
+                    or RefusalCode.ScreeningRefused
+                    or RefusalCode.CallDenied
+                    or RefusalCode.WalletSignature
             && payment is { RequestId: null, State: PaymentStates.Unsigned }
         )
             _ = await _grid

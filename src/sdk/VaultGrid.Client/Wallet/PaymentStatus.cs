@@ -75,7 +75,9 @@ public sealed record PaymentStatus
     /// <summary>The request that administrators approve; left out where the caller signs.</summary>
     public RequestId? RequestId { get; init; }
 
-    /// <summary>The transaction or PSBT that waits for its signature, if one does; left out in listings.</summary>
+    /// <summary>
+    /// The transaction or PSBT that waits for its signature, if one does; left out in listings, and while a caller waits for screening.
+    /// </summary>
     public ReadOnlyMemory<byte>? Unsigned { get; init; }
 
     /// <summary>The hash of the transaction that is in a block, else of the newest that is signed, as explorers write it.</summary>
@@ -101,6 +103,9 @@ public sealed record PaymentStatus
 
     /// <summary>True where it is <c>dropped</c> because an administrator rejected it; <see cref="Detail"/> says who and why.</summary>
     public bool? Rejected { get; init; }
+
+    /// <summary>Its screening, where the rules ask for one. A payment that was refused is <c>dropped</c>.</summary>
+    public ScreeningSummary? Screening { get; init; }
 
     /// <summary>True where it is <c>dropped</c> although it may have been paid. Don't refund it before a person has looked.</summary>
     public bool? Abandoned { get; init; }

@@ -40,6 +40,9 @@ public sealed record SweepStatus
     /// <summary>The payment that moves the deposits, once it is ordered.</summary>
     public PaymentStatus? Transfer { get; init; }
 
+    /// <summary>The screenings of its deposits, while its transfer waits for a signature. The sweeper verifies them.</summary>
+    public IReadOnlyList<ScreeningStatus>? Clearances { get; init; }
+
     /// <summary>When it began.</summary>
     public required DateTimeOffset Begun { get; init; }
 }

@@ -3,7 +3,7 @@ namespace VaultGrid.Client;
 /// <summary>
 /// Sweeps an account's final deposits, where the rules of its key have permits for the caller (docs/sweeps.md). The wallet builds, sends
 /// and follows each transaction. It is signed here, by the caller's own call, if it goes from a deposit address to the order's payee, or
-/// from the gas account to a deposit address. Thread-safe; it knows the tokens that the policy had when it was opened.
+/// from the gas account to a deposit address. Thread-safe; it knows the tokens and the screener that the policy had when it was opened.
 /// </summary>
 public sealed class Sweeper
 {
@@ -128,6 +128,9 @@ public sealed class Sweeper
                 payeePath = DerivationPath.Parse(Account.Path).Value;
         }
 
+        if (transfer.Transactions is not [.., { Cancels: true }] && !IsCleared(sweep, from, transfer.Unsigned!.Value.Span))
+            return Unsigned(sweep, "it moves more than the key's screener has cleared");
+
         var signed = await SignAsync(from, transfer, to, transfer.Contract, payeePath, cancellationToken).ConfigureAwait(false);
         return signed.Is(out var payment, out var refusal) ? sweep with { Transfer = payment } : Unsigned(sweep, refusal.Detail);
     }
@@ -156,6 +159,13 @@ public sealed class Sweeper
         };
         return _payer.SignOrFreeAsync(from, payment, order, payeePath, cancellationToken);
     }
+
+    private bool IsCleared(SweepStatus sweep, WalletAccountStatus from, ReadOnlySpan<byte> transaction) =>
+        _payer.Policy.Rules?.DepositScreener is null
+        || (
+            PaymentCheck.Read(from, transaction, _payer.Tokens).Is(out var read, out _)
+            && SweepClearance.Covers(_payer.Policy, Account.Key!.Value, sweep, read.Reading, spendsCoins: Family.SweepsWithinAccount)
+        );
 
     private DerivationPath? DepositPathOf(SweepStatus sweep) =>
         DerivationPath.Parse(sweep.Path).Is(out var path, out _) && IsDeposit(path) ? path : null;

@@ -15,6 +15,8 @@ public sealed class SweepSite : IAsyncLifetime
 
     public Asset Gold { get; private set; } = null!;
 
+    public string Database { get; private set; } = "";
+
     public LocalChain Chain => Grid.Chain!;
 
     public IWallet Wallet => Grid.Client.Wallet;
@@ -26,11 +28,12 @@ public sealed class SweepSite : IAsyncLifetime
         await Faucet.InitializeAsync();
         var bitcoin = Faucet.Settings();
         (bitcoin.Confirmations, bitcoin.FallbackFeeRate, bitcoin.PollInterval) = (2, 20, TimeSpan.FromMilliseconds(100));
+        Database = await SharedPostgres.CreateDatabaseAsync();
         var options = new LocalGridOptions
         {
             Clusters = 2,
             Nodes = 2,
-            Database = await SharedPostgres.CreateDatabaseAsync(),
+            Database = Database,
             OneCallerForMany = true,
             Chain = new(),
             StepTimeout = TimeSpan.FromMinutes(3),
@@ -44,9 +47,12 @@ public sealed class SweepSite : IAsyncLifetime
     /// <summary>
     /// A new key, on which the grid's client may call within these rules. In them <c>'</c> is dropped for keys of several holders.
     /// </summary>
-    public async Task<KeyId> MakeKeyAsync(KeyCustody custody, params string[] rules)
+    public Task<KeyId> MakeKeyAsync(KeyCustody custody, params string[] rules) =>
+        MakeKeyAsync(custody, PolicyOf(custody, rules.Select(rule => $"{rule} by {Grid.Identity.Certificate.Identity.Name}")));
+
+    /// <summary>The first policy of a key for both chains, which lists the grid's client.</summary>
+    public KeyPolicy PolicyOf(KeyCustody custody, IEnumerable<string> rules)
     {
-        var client = Grid.Identity.Certificate;
         string[] paths = ["m/44'/60'/*'/0/*", "m/84'/1'/0'/*/*"];
         PolicyToken[] tokens =
         [
@@ -54,17 +60,21 @@ public sealed class SweepSite : IAsyncLifetime
             new("eip155:31337", Gold.Contract!.Value.ToString(), "GOLD", 6),
             new("bitcoin:regtest", "coin", "BTC", 8),
         ];
-        var written = rules.Select(rule => PolicyRule.Understand($"{PathsOf(custody, rule)} by {client.Identity.Name}").Value);
-        var policy = Grid.DefaultPolicy(KeyId.Parse($"swept-{++_keys}")) with
+        var written = rules.Select(rule => PolicyRule.Understand(PathsOf(custody, rule)).Value);
+        return Grid.DefaultPolicy(KeyId.Parse($"swept-{++_keys}")) with
         {
             Algorithms = [SigningAlgorithm.EthereumTransaction, SigningAlgorithm.BitcoinTransaction],
             Paths =
             [
                 .. paths.Select(path => PathPattern.TryParse(PathsOf(custody, path), out var one) ? one : throw new FormatException(path)),
             ],
-            Permissions = [KeyGrant.For(client, KeyOperations.Sign)],
+            Permissions = [KeyGrant.For(Grid.Identity.Certificate, KeyOperations.Sign)],
             Rules = PolicyRules.Create(written, tokens, [], []).Value,
         };
+    }
+
+    public async Task<KeyId> MakeKeyAsync(KeyCustody custody, KeyPolicy policy)
+    {
         await (
             custody switch
             {

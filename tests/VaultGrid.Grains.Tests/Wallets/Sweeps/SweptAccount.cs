@@ -19,9 +19,11 @@ internal sealed class SweptAccount(SweepSite site, WalletAccountStatus status, W
 
     private static CancellationToken Cancellation => VaultSite.Cancellation;
 
-    public static async Task<SweptAccount> OpenAsync(SweepSite site, KeyCustody custody, params string[] rules)
+    public static async Task<SweptAccount> OpenAsync(SweepSite site, KeyCustody custody, params string[] rules) =>
+        await OpenAsync(site, custody, await site.MakeKeyAsync(custody, rules));
+
+    public static async Task<SweptAccount> OpenAsync(SweepSite site, KeyCustody custody, KeyId key)
     {
-        var key = await site.MakeKeyAsync(custody, rules);
         var main = await site.OpenAsync(key, "main", LocalVaultGrid.ChainName, SweepSite.PathsOf(custody, "m/44'/60'/0'/0/0"));
         var gas = await site.OpenAsync(key, "gas", LocalVaultGrid.ChainName, SweepSite.PathsOf(custody, "m/44'/60'/1'/0/0"));
         await site.Chain.FundAsync(AddressOf(gas.Address), EtherAmount.WeiPerEther, Cancellation);
@@ -80,6 +82,8 @@ internal sealed class SweptAccount(SweepSite site, WalletAccountStatus status, W
     public async Task<string> BalanceAsync(string address, Asset? token = null) =>
         EtherAmount.Scale((await site.Chain.Client.BalanceAsync(AddressOf(address), token)).Value, token?.Decimals ?? 18);
 
+    public Task MineAsync() => gas is null ? site.Faucet.MineAsync() : site.Chain.MineAsync(2, Cancellation);
+
     public async Task UntilAsync(string what, Func<Task<bool>> isSo)
     {
         try
@@ -95,7 +99,7 @@ internal sealed class SweptAccount(SweepSite site, WalletAccountStatus status, W
         {
             if (await isSo())
                 return true;
-            await (gas is null ? site.Faucet.MineAsync() : site.Chain.MineAsync(2, Cancellation));
+            await MineAsync();
             return false;
         }
 

@@ -44,8 +44,13 @@ public sealed partial class BitcoinChain
     private BlockActivity ActivityOf(Block block, ulong height)
     {
         var (transfers, spends, bare) = (new List<ValueTransfer>(), new List<CoinSpend>(), new Dictionary<string, byte[]>());
+        var unlocks = new Dictionary<string, List<(Script Script, WitScript Witness)>>();
         foreach (var transaction in block.Transactions)
         {
+            var unlocking = transaction
+                .Inputs.Where(_ => !transaction.IsCoinBase)
+                .Select(input => (input.ScriptSig, input.WitScript))
+                .ToList();
             foreach (var input in transaction.Inputs)
                 input.WitScript = WitScript.Empty;
 
@@ -53,6 +58,7 @@ public sealed partial class BitcoinChain
             var id = transaction.GetHash().ToString();
             if (!bare.TryAdd(id, transaction.ToBytes()))
                 continue;
+            unlocks[id] = unlocking;
             transfers.AddRange(OutputsOf(transaction, id));
             if (!transaction.IsCoinBase)
                 spends.AddRange(transaction.Inputs.Select((input, at) => new CoinSpend(id, at, $"{input.PrevOut.Hash}:{input.PrevOut.N}")));
@@ -62,6 +68,8 @@ public sealed partial class BitcoinChain
         {
             Spends = spends,
             Transactions = bare,
+            SendersOf = id =>
+                unlocks[id].Select(input => InputAddress.Of(input.Script, input.Witness, Network)).OfType<string>().Distinct(),
         };
     }
 

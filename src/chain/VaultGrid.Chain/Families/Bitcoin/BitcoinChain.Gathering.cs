@@ -9,11 +9,28 @@ public sealed partial class BitcoinChain
     /// A PSBT that spends all the given coins to one change address, from which its fee can be raised; <c>chain.funds</c> where one of them
     /// isn't worth its fee or doesn't fit.
     /// </summary>
-    public async Task<Outcome<PreparedPsbt>> PrepareGatheringAsync(
+    public Task<Outcome<PreparedPsbt>> PrepareGatheringAsync(
         BitcoinAccount account,
         IReadOnlyList<ReceivedOutput> outputs,
         SpendingTerms terms,
         CancellationToken cancellationToken = default
+    ) => SpendReceivedAsync(account, outputs, to: null, terms, cancellationToken);
+
+    /// <summary>The same for one coin, which is paid on to an address, less the fee.</summary>
+    public Task<Outcome<PreparedPsbt>> PreparePayingOnAsync(
+        BitcoinAccount account,
+        ReceivedOutput output,
+        LockingScript to,
+        SpendingTerms terms,
+        CancellationToken cancellationToken = default
+    ) => SpendReceivedAsync(account, [output], to, terms, cancellationToken);
+
+    private async Task<Outcome<PreparedPsbt>> SpendReceivedAsync(
+        BitcoinAccount account,
+        IReadOnlyList<ReceivedOutput> outputs,
+        LockingScript? to,
+        SpendingTerms terms,
+        CancellationToken cancellationToken
     )
     {
         ArgumentNullException.ThrowIfNull(outputs);
@@ -37,7 +54,7 @@ public sealed partial class BitcoinChain
 
         var change = NextChange(watchedCoins);
         var selection = new CoinSelection(watched.Scripts, previous, terms, coins, change);
-        var payee = new PlannedOutput(watched.Scripts.ScriptAt(change), 0, change);
+        var payee = to is null ? new PlannedOutput(watched.Scripts.ScriptAt(change), 0, change) : Plan(account, new Payee(to, 0));
         var prepared = await Task.Run(() => selection.SweepAsync(payee), cancellationToken);
         return prepared.Is(out var built, out _) && built.Psbt.Inputs.Length < coins.Count
             ? new Refusal(RefusalCode.ChainFunds, $"only {built.Psbt.Inputs.Length} of {coins.Count} coins fit and are worth their fee")

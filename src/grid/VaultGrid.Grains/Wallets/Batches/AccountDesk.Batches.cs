@@ -38,6 +38,7 @@ internal sealed partial class AccountDesk
                 $"'{order.Id}' is another batch, of {report.Batch.Count} payouts; order only what that one doesn't pay, under a new id"
             );
 
+        await ScreenAsync([.. Carrying(report.Batch)], cancellationToken);
         if (Carrying(report.Batch).FirstOrDefault(payout => payout.AwaitsApprovals()) is not { } unsigned)
             return report;
         if (!unsigned.AwaitsBatch())
@@ -102,7 +103,7 @@ internal sealed partial class AccountDesk
         {
             var room = _ledger.Room;
             if (made.Payouts.Count(payout => !payout.IsCarried()) <= room)
-                return written = made;
+                return written = made with { Payouts = [.. made.Payouts.Select(payout => _screening.Begin(payout))] };
             return new Refusal(
                 RefusalCode.WalletLimit,
                 $"the account has room for {room} more payments under way; order this batch when some are in blocks, or split it"

@@ -59,6 +59,14 @@ internal sealed partial class AccountLedger
             .Where(payment => payment.IsCarried() && carriers.ContainsKey(payment.Batch!))
             .DistinctBy(payment => payment.Id)
             .OrderBy(payment => payment.Number);
-        return [.. changed.Where(payment => !payment.IsCarried()), .. carried.Select(payout => payout.Mirroring(carriers[payout.Batch!]))];
+
+        // A refused payee's id stays taken, or it would spoil the next batch too.
+        return
+        [
+            .. changed
+                .Where(payment => !payment.IsCarried())
+                .Concat(carried.Select(payout => payout.Mirroring(carriers[payout.Batch!])))
+                .Select(payout => payout.IsBlamedBy(payout.Screening) ? payout with { FreesId = false } : payout),
+        ];
     }
 }

@@ -16,6 +16,8 @@ internal sealed class BatchSigning(RequestDesk desk, AccountLedger ledger, Payme
     // The batches whose requests are open, each with the version of its request's row at the last whole try.
     private readonly Dictionary<BatchPlace, (long Version, DateTimeOffset At)?> _open = [];
 
+    private long _verdicts;
+
     /// <summary>Takes every batch as far as it can go.</summary>
     public Task AdvanceAsync(CancellationToken cancellationToken) =>
         _turns.TakeAsync(async () =>
@@ -37,6 +39,14 @@ internal sealed class BatchSigning(RequestDesk desk, AccountLedger ledger, Payme
 
     /// <summary>Has a batch's request closed once none of its payouts waits, though they have ended without this.</summary>
     public void Follow(BatchPlace batch) => _open.TryAdd(batch, null);
+
+    /// <summary>Has every batch tried again at once: verdicts have come.</summary>
+    public void Reconsider()
+    {
+        foreach (var batch in _open.Keys.ToList())
+            _open[batch] = null;
+        _verdicts++;
+    }
 
     /// <summary>Files a batch's request, unless it is filed. Answers why it could not be, if it could not.</summary>
     public async Task<Refusal?> FileAsync(string id, CancellationToken cancellationToken)
@@ -69,7 +79,7 @@ internal sealed class BatchSigning(RequestDesk desk, AccountLedger ledger, Payme
             return;
         }
 
-        var now = desk.Time.GetUtcNow();
+        var (now, verdicts) = (desk.Time.GetUtcNow(), _verdicts);
         if (
             record is { Approvals.IsEmpty: true, HasLapsed: false }
             || (_open[batch] is { } last && last.Version == record.Version && now.IsWithin(Pause, last.At))
@@ -94,6 +104,6 @@ internal sealed class BatchSigning(RequestDesk desk, AccountLedger ledger, Payme
                 return;
         }
 
-        _open[batch] = (record.Version, now);
+        _open[batch] = verdicts == _verdicts ? (record.Version, now) : null;
     }
 }

@@ -47,6 +47,7 @@ internal sealed class LimitRoom(KeyPolicy policy, int enclaves, int signers, Fun
         var claim = new RuleClaim
         {
             Approvers = policy.Admins,
+            ClearedBy = policy.Rules.Screeners,
             Now = now,
             Since = _ => DateTimeOffset.UnixEpoch,
         };

@@ -3,9 +3,9 @@ namespace VaultGrid.Grains.Wallets;
 /// <content>Payouts that are items of a batch's request.</content>
 internal sealed partial class PaymentSigning
 {
-    /// <summary>What a payout lacks of its batch's approvals; null where an enclave is worth asking.</summary>
+    /// <summary>What a payout lacks of its batch's approvals, or of its screening; null where an enclave is worth asking.</summary>
     public async Task<string?> LackAsync(Payment payout, ImmutableArray<GivenApproval> approvals, CancellationToken cancellationToken) =>
-        (await LackAsync(payout.Versions[0], approvals, cancellationToken)).Lack;
+        (await LackAsync(payout, payout.Versions[0], approvals, cancellationToken)).Lack;
 
     /// <summary>
     /// Has a payout signed under its batch's approvals. Its item is filed under an id of its own, so one that was withdrawn stays unsigned.

@@ -39,6 +39,7 @@ internal sealed partial class PaymentWriter
             lines.Add(line);
         }
 
+        await held.RefreshAsync(terms, cancellationToken);
         var drafted = await (
             onChain is INonceAccount account
                 ? DraftEachAsync(account, batch, terms, lines, cancellationToken)

@@ -22,10 +22,15 @@ internal static class Payouts
             Versions = [.. carrier.WithoutBytes().Versions.Select(version => version with { MaxFee = 0, FeeCeiling = 0 })],
             Receipt = carrier.Receipt is { } receipt ? receipt with { Fee = 0 } : null,
             FreesId = carrier.FreesId,
+            Screening = carrier.Screening,
             IsRejected = carrier.IsRejected,
             IsAbandoned = carrier.IsAbandoned,
             Changed = carrier.Changed,
         };
+
+    /// <summary>True where a screener has refused a transaction with words that name this payout's address.</summary>
+    public static bool IsBlamedBy(this Payment payout, Screening? screening) =>
+        screening?.Refuser()?.Reason.Contains(payout.To, StringComparison.OrdinalIgnoreCase) is true;
 
     /// <summary>A refusal that names the payout at fault.</summary>
     public static Refusal Of(this Refusal refusal, string payout) => refusal with { Detail = $"payout '{payout}': {refusal.Detail}" };

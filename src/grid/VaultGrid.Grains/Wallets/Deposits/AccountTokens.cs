@@ -8,17 +8,25 @@ internal sealed class AccountTokens(ChainLink chain, IWalletStore accounts, IGra
     private readonly Dictionary<string, WalletKey> _keys = [];
 
     /// <summary>Refused only where the account's key is away and its rules were never read: going on could lose a deposit.</summary>
-    public async Task<Outcome<ChainAssets>> OfAsync(string name, CancellationToken cancellationToken)
-    {
-        var known = _keys.GetValueOrDefault(name);
-        if (await accounts.FindAccountAsync(name, cancellationToken) is { Key: not null } account)
-        {
-            if ((await WalletKey.FindAsync(grains, account, known, cancellationToken)).Is(out var key, out var refusal))
-                known = _keys[name] = key;
-            else if (known is null && refusal.Code.IsRetriable())
-                return refusal with { Detail = $"the tokens in the rules of an account's key can't be read ({refusal.Code.Name()})" };
-        }
+    public async Task<Outcome<ChainAssets>> OfAsync(string name, CancellationToken cancellationToken) =>
+        await ReadAsync(name, cancellationToken) is { } refusal
+            ? refusal with
+            {
+                Detail = $"the tokens in the rules of an account's key can't be read ({refusal.Code.Name()})",
+            }
+            : chain.Assets(KeyOf(name)?.Policy.Rules?.Book ?? TokenBook.BuiltIn);
 
-        return chain.Assets(known?.Policy.Rules?.Book ?? TokenBook.BuiltIn);
+    /// <summary>Reads an account's key anew. Answers why nothing is known of it, if that passes.</summary>
+    public async Task<Refusal?> ReadAsync(string name, CancellationToken cancellationToken)
+    {
+        if (await accounts.FindAccountAsync(name, cancellationToken) is not { Key: not null } account)
+            return null;
+        if (!(await WalletKey.FindAsync(grains, account, KeyOf(name), cancellationToken)).Is(out var key, out var refusal))
+            return KeyOf(name) is null && refusal.Code.IsRetriable() ? refusal : null;
+        _keys[name] = key;
+        return null;
     }
+
+    /// <summary>An account's key as it was last read; null for a user's own, and for one that is gone.</summary>
+    public WalletKey? KeyOf(string name) => _keys.GetValueOrDefault(name);
 }

@@ -24,6 +24,7 @@ internal sealed partial class ChainWatcher(
     private readonly MovementFinder _finder = new(chain, store, accounts, tokens);
     private readonly AddressBooks _books = new(store, reconciliations);
     private readonly DecimalsCheck _decimals = new(chain);
+    private readonly DepositScreening _screening = new(store, accounts, tokens);
     private bool _isAtHead;
 
     /// <summary>The height of the nodes' newest block at the last step.</summary>
@@ -32,7 +33,7 @@ internal sealed partial class ChainWatcher(
     /// <summary>When a step last left no block of the chain unread or unsettled.</summary>
     public DateTimeOffset CaughtUp { get; private set; } = time.GetUtcNow();
 
-    private MovementBook Book => field ??= new(chain.Id, store, _decimals, new AddressClaims(chain.Id, store, accounts));
+    private MovementBook Book => field ??= new(chain.Id, store, _decimals, new AddressClaims(chain.Id, store, accounts), _screening);
 
     /// <summary>Reads a few of the newest blocks, and settles what is final. True where there is more to do at once.</summary>
     public async Task<Outcome<bool>> StepAsync(CancellationToken cancellationToken)
@@ -49,6 +50,7 @@ internal sealed partial class ChainWatcher(
         var tip = _state.Tip;
         Head = head.Block.Number;
         _decimals.BeginStep();
+        _screening.BeginStep();
         var unread = await EndRescansAsync() ?? await FollowAsync(head.Block, cancellationToken);
         if (_state.Alarm is not null)
             return false;

@@ -24,7 +24,7 @@ internal sealed partial class ChainWatcherGrain(
 
     private string Chain => this.GetPrimaryKeyString();
 
-    public Task<Answer<WatchReport>> WakeAsync(CancellationToken cancellationToken) => RunAsync(null, cancellationToken);
+    public Task<Answer<WatchReport>> WakeAsync(CancellationToken cancellationToken) => RunBesideAsync(null, cancellationToken);
 
     public Task<Answer<WatchReport>> WatchAsync(WalletAccount account, ulong? rescanFrom, CancellationToken cancellationToken) =>
         RunAsync(watcher => watcher.WatchAsync(account, rescanFrom, cancellationToken), cancellationToken);
@@ -35,7 +35,16 @@ internal sealed partial class ChainWatcherGrain(
     public Task<Answer<WatchReport>> GiveUpAsync(ulong through, CancellationToken cancellationToken) =>
         RunAsync(watcher => watcher.GiveUpAsync(through, cancellationToken), cancellationToken);
 
-    private async Task<Answer<WatchReport>> RunAsync(Func<ChainWatcher, Task<Refusal?>>? command, CancellationToken cancellationToken)
+    public Task<Answer<WatchReport>> HoldAsync(ImmutableArray<string> deposits, CancellationToken cancellationToken) =>
+        RunBesideAsync(watcher => watcher.HoldAsync(deposits, cancellationToken), cancellationToken);
+
+    public Task<Answer<WatchReport>> JudgeAsync(string deposit, GivenVerdict verdict, CancellationToken cancellationToken) =>
+        RunBesideAsync(watcher => watcher.JudgeAsync(deposit, verdict, cancellationToken), cancellationToken);
+
+    private Task<Answer<WatchReport>> RunAsync(Func<ChainWatcher, Task<Refusal?>> command, CancellationToken cancellationToken) =>
+        RunBesideAsync(watcher => _turns.TakeAsync(() => command(watcher)), cancellationToken);
+
+    private async Task<Answer<WatchReport>> RunBesideAsync(Func<ChainWatcher, Task<Refusal?>>? command, CancellationToken cancellationToken)
     {
         cancellationToken.ThrowIfCancellationRequested();
         if (!chains.Find(Chain).Is(out var chain, out var refusal))
@@ -52,7 +61,7 @@ internal sealed partial class ChainWatcherGrain(
             new AccountTokens(chain, accounts, GrainFactory),
             time
         );
-        if (command is not null && await _turns.TakeAsync(() => command(watcher)) is { } refused)
+        if (command is not null && await command(watcher) is { } refused)
             return refused;
         var state = await store.FindWatchAsync(Chain, cancellationToken);
         if (state is not null && _following.Timer is null)

@@ -66,7 +66,10 @@ public interface IDepositStore
     /// <summary>An account's held deposits of a token, except lost ones, the oldest first.</summary>
     Task<IReadOnlyList<Movement>> ListHeldAsync(string account, string contract, int limit, CancellationToken cancellationToken);
 
-    /// <summary>An account's deposits below a number, except held ones, newest first; of one state and reference, where given.</summary>
+    /// <summary>
+    /// An account's deposits below a number, except held ones, newest first; of one state and reference, where given. The state
+    /// <c>final</c> leaves out those that screening holds, or that were returned.
+    /// </summary>
     Task<IReadOnlyList<Movement>> ListDepositsAsync(
         string account,
         MovementState? state,
@@ -75,6 +78,22 @@ public interface IDepositStore
         int limit,
         CancellationToken cancellationToken
     );
+
+    /// <summary>The same for the final deposits that screening holds, or else for those that were returned.</summary>
+    Task<IReadOnlyList<Movement>> ListScreenedAsync(
+        string account,
+        bool isHeld,
+        string? reference,
+        long below,
+        int limit,
+        CancellationToken cancellationToken
+    );
+
+    /// <summary>The seen and final deposits that no screener has cleared: on one deposit address, or else on the account's own.</summary>
+    Task<IReadOnlyList<Movement>> ListUnclearedAsync(string account, string? depositAddress, CancellationToken cancellationToken);
+
+    /// <summary>The same on any of these addresses.</summary>
+    Task<IReadOnlyList<Movement>> ListUnclearedAtAsync(string account, IEnumerable<string> addresses, CancellationToken cancellationToken);
 
     /// <summary>An account's movements in the order of their last changes.</summary>
     Task<IReadOnlyList<Movement>> ListChangesAsync(string account, long afterSequence, int limit, CancellationToken cancellationToken);

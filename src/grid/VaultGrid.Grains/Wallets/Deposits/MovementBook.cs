@@ -3,7 +3,13 @@ using VaultGrid.Chain;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>The life of a chain's movements: what a new block, a lost block and a final block do to those that are stored.</summary>
-internal sealed class MovementBook(string chain, IDepositStore store, DecimalsCheck decimals, AddressClaims claims)
+internal sealed class MovementBook(
+    string chain,
+    IDepositStore store,
+    DecimalsCheck decimals,
+    AddressClaims claims,
+    DepositScreening screening
+)
 {
     private const int SettledAtOnce = 500;
 
@@ -38,6 +44,7 @@ internal sealed class MovementBook(string chain, IDepositStore store, DecimalsCh
                 change.KeepSource(coin.Transaction!, source);
         }
 
+        await screening.NoticeReturnsAsync(change, entered.Where(one => one.State == MovementState.Final), cancellationToken);
         await MarkSpentAsync(change, entered, block.Number, cancellationToken);
     }
 
@@ -71,6 +78,7 @@ internal sealed class MovementBook(string chain, IDepositStore store, DecimalsCh
                 change.Move(movement, MovementState.Lost);
         }
 
+        await screening.NoticeReturnsAsync(change, due.Where(one => one.State == MovementState.Seen), cancellationToken);
         return due.Count == SettledAtOnce;
     }
 
@@ -98,7 +106,7 @@ internal sealed class MovementBook(string chain, IDepositStore store, DecimalsCh
         movement = movement with { IsOnlyClaimed = isClaim ? true : null };
         return await decimals.HoldsAsync(change, movement, cancellationToken)
             ? change.Move(movement with { IsHeld = true, Due = null }, MovementState.Seen)
-            : change.Move(movement, state);
+            : await screening.MoveAsync(change, movement, state, cancellationToken);
     }
 
     // A movement that was final and is lost has been credited and taken back, so its return is a new one.

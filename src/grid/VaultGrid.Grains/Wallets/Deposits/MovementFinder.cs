@@ -13,6 +13,10 @@ internal sealed class MovementFinder(ChainLink chain, IDepositStore store, IWall
     /// <summary>The id of the movement that takes the place of one which was lost after it was final.</summary>
     public static string IdAfter(string lost) => IdOf($"after {lost}");
 
+    /// <summary>The id of the movement in which an input spends a coin.</summary>
+    public static string IdOfSpend(Movement coin, string transaction, long input) =>
+        IdOf(coin.Account, transaction, $"input {input}", coin.Address, coin.Asset, coin.Amount);
+
     /// <summary>The movements in the block's order, spent coins last. None has a state yet.</summary>
     public async Task<Outcome<List<Movement>>> FindAsync(BlockActivity block, BlockVisit visit, CancellationToken cancellationToken)
     {
@@ -68,6 +72,7 @@ internal sealed class MovementFinder(ChainLink chain, IDepositStore store, IWall
             Asset = asset,
             Amount = transfer.Amount,
             Party = isIncoming ? transfer.From : transfer.To,
+            Senders = transfer.Output is null ? null : [.. block.SendersOf(transfer.Transaction!)],
             Transaction = transfer.Transaction,
             Position = transfer.Position,
             Output = transfer.Output,
@@ -81,7 +86,7 @@ internal sealed class MovementFinder(ChainLink chain, IDepositStore store, IWall
     private static Movement SpendOf(BlockActivity block, CoinSpend spend, Movement coin) =>
         new()
         {
-            Id = IdOf(coin.Account, spend.Transaction, $"input {spend.Input}", coin.Address, coin.Asset, coin.Amount),
+            Id = IdOfSpend(coin, spend.Transaction, spend.Input),
             Account = coin.Account,
             Chain = coin.Chain,
             Kind = MovementKind.Outgoing,

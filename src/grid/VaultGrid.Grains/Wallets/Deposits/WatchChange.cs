@@ -12,10 +12,12 @@ public sealed class WatchChange(ChainWatchState before, DateTimeOffset now)
 
     private const string DecimalsAlarm = "decimals",
         UnreadAlarm = "untraced",
-        BalanceAlarm = "balance";
+        BalanceAlarm = "balance",
+        FinalEvent = "deposit.final";
 
     private readonly List<Movement> _movements = [];
     private readonly List<ChainBlock> _blocks = [];
+    private readonly List<ScreeningCase> _cases = [];
     private readonly List<NewEvent> _events = [];
     private readonly Dictionary<string, byte[]> _sources = [];
 
@@ -33,6 +35,11 @@ public sealed class WatchChange(ChainWatchState before, DateTimeOffset now)
 
     /// <summary>The Bitcoin transactions that made coins on deposit addresses, by id.</summary>
     public IReadOnlyDictionary<string, byte[]> Sources => _sources;
+
+    /// <summary>The cases of held deposits. Of two for one sheet, the later counts.</summary>
+    public IReadOnlyList<ScreeningCase> Cases => _cases;
+
+    internal DateTimeOffset Now => now;
 
     /// <summary>What the feed gets.</summary>
     public IReadOnlyList<NewEvent> Events => _events;
@@ -58,19 +65,18 @@ public sealed class WatchChange(ChainWatchState before, DateTimeOffset now)
                 Finalised = state == MovementState.Final ? now : movement.Finalised,
             }
         );
-        if (moved is not { Kind: MovementKind.Deposit, IsHeld: null, IsOnlyClaimed: null })
-            return moved;
-
-        var type = state switch
-        {
-            MovementState.Seen => "deposit.seen",
-            MovementState.Final => "deposit.final",
-            _ => "deposit.lost",
-        };
-        var onceFor = state == MovementState.Final ? moved.Id : null;
-        _events.Add(new NewEvent(type, moved.Account, moved.Sequence, now, new EventBody { Deposit = moved }) { OnceFor = onceFor });
-        return moved;
+        return Announce(moved);
     }
+
+    /// <summary>Records a final deposit whose screening has moved on, with its event.</summary>
+    internal Movement Screen(Movement deposit)
+    {
+        var isCleared = deposit.Screening!.State is ScreeningState.Cleared or ScreeningState.Released;
+        return Announce(Amend(deposit with { Changed = now, IsUncredited = isCleared ? null : deposit.IsUncredited }));
+    }
+
+    /// <summary>Stores a deposit's case as it is now.</summary>
+    internal void List(ScreeningCase deposit) => _cases.Add(deposit);
 
     internal void KeepSource(string hash, byte[] transaction) => _sources[hash] = transaction;
 
@@ -129,6 +135,28 @@ public sealed class WatchChange(ChainWatchState before, DateTimeOffset now)
     /// <summary>Tells an account that the balances and the books of its addresses disagree.</summary>
     internal void Withhold(string account, string detail) =>
         _events.Add(NewEvent.AlarmRaised(account, State.Version, now, new(BalanceAlarm, detail) { Chain = State.Chain }));
+
+    // Programs credit on deposit.final, so a held deposit has that only once it is cleared.
+    private Movement Announce(Movement movement)
+    {
+        if (movement is not { Kind: MovementKind.Deposit, IsHeld: null, IsOnlyClaimed: null })
+            return movement;
+
+        var type = (movement.State, movement.Screening?.State) switch
+        {
+            (MovementState.Seen, _) => "deposit.seen",
+            (MovementState.Lost, _) => "deposit.lost",
+            (_, ScreeningState.Waiting) => "deposit.held",
+            (_, ScreeningState.Refused) => "deposit.refused",
+            (_, ScreeningState.Returned) => "deposit.returned",
+            _ => FinalEvent,
+        };
+        var onceFor = type == FinalEvent ? movement.Id : null;
+        _events.Add(
+            new NewEvent(type, movement.Account, movement.Sequence, now, new EventBody { Deposit = movement }) { OnceFor = onceFor }
+        );
+        return movement;
+    }
 
     private ImmutableList<TokenHold> HoldsBeside(TokenHold hold) =>
         State.Holds?.RemoveAll(other => (other.Account, other.Token.Contract) == (hold.Account, hold.Token.Contract)) ?? [];

@@ -115,7 +115,7 @@ internal abstract class ChainLink : IDisposable
         CancellationToken cancellationToken
     );
 
-    public abstract IChainAccount Open(AccountLedger ledger);
+    public abstract IChainAccount Open(AccountLedger ledger, HeldFunds screened);
 
     /// <summary>Adds the transaction that the caller built to its transfer. They must agree: statements show the transfer.</summary>
     public virtual Outcome<Transfer> WithBuilt(Transfer transfer, OrderPayment order, WalletAccount account) =>

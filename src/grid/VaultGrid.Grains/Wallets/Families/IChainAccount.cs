@@ -70,6 +70,9 @@ internal sealed partial record Transfer(string To, Asset Asset, UInt256? Amount,
     /// <summary>The deposits that a Bitcoin sweep gathers.</summary>
     public ImmutableArray<DepositCoin> Coins { get; init; } = [];
 
+    /// <summary>The refused deposit that it pays out, less a fee in the same asset.</summary>
+    public Movement? Returns { get; init; }
+
     /// <summary>In Bitcoin, the exact amounts that the same transaction pays besides.</summary>
     public IReadOnlyList<Transfer> Others { get; init; } = [];
 }

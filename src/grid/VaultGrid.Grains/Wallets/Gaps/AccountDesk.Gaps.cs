@@ -72,7 +72,7 @@ internal sealed partial class AccountDesk
     {
         if (
             payment is not { IsPrompt: true, State: PaymentState.AwaitsSignature }
-            || _time.GetUtcNow() < payment.Ordered + CallersPatience
+            || _time.GetUtcNow() < (payment.Screening?.Asked ?? payment.Ordered) + CallersPatience
             || await ((INonceAccount)_onChain).MayBePooledAsync(payment.Nonce!.Value, cancellationToken)
         )
             return false;

@@ -59,6 +59,9 @@ internal sealed partial class PaymentSigning
                 $"it is approved, and its permit has it wait until {UtcTime.Format(payment.DelayEnds.Value)}"
             );
 
+        if (await screening.HindranceAsync(payment, desk.Screen.Recall(approvals).Admins, cancellationToken) is { } unscreened)
+            return unscreened;
+
         await ledger.Siblings.RefreshAsync();
         if (!(await Nonces.PlaceAsync(payment, cancellationToken)).Is(out var place, out var refusal))
             return refusal;

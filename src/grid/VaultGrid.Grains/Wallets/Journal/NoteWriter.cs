@@ -16,13 +16,20 @@ internal sealed class NoteWriter(IGrainFactory grains, TimeProvider time)
     {
         foreach (var some in notes.Chunk(NotesAtOnce))
         {
-            var call = new WalletNotesCall([.. some.SelectMany(JournalLines.Of)]);
-            var answers = nodes.ConvertAll(node => AskAsync(node, call));
-            if (await UntakenAsync(answers) is { } refusal)
-                return new Refusal(RefusalCode.GridUnavailable, $"no enclave takes the wallet's note ({refusal.Detail})");
-            await Task.WhenAll(answers).EndsWithinAsync(OthersPatience, time, CancellationToken.None);
+            if (await WriteAsync(nodes, new WalletNotesCall([.. some.SelectMany(JournalLines.Of)])) is { } refusal)
+                return refusal;
         }
 
+        return null;
+    }
+
+    /// <summary>The same for the lines of one call.</summary>
+    public async Task<Refusal?> WriteAsync(List<NodeId> nodes, WalletNotesCall call)
+    {
+        var answers = nodes.ConvertAll(node => AskAsync(node, call));
+        if (await UntakenAsync(answers) is { } refusal)
+            return new Refusal(RefusalCode.GridUnavailable, $"no enclave takes the wallet's note ({refusal.Detail})");
+        await Task.WhenAll(answers).EndsWithinAsync(OthersPatience, time, CancellationToken.None);
         return null;
     }
 

@@ -73,9 +73,16 @@ internal sealed class Reconciler(
         );
         if (books.Unsettled is { } payment)
             return current with { Detail = $"waits until the wallet has recorded the end of payment {payment.Id}" };
+        var screened = await deposits.ListScreenedAsync(account.Name, isHeld: true, null, long.MaxValue, int.MaxValue, cancellationToken);
+        var uncleared = new HeldDeposits([.. screened.Where(deposit => deposit.Block.Number <= through)], through);
         ImmutableArray<AssetAccounting> assets =
         [
-            .. holdings.Assets.Select(held => books.Close(held, OpeningOf(held.Asset, carried), SurplusOf(held.Asset, holdings))),
+            .. holdings.Assets.Select(held =>
+                books.Close(held, OpeningOf(held.Asset, carried), SurplusOf(held.Asset, holdings)) with
+                {
+                    Held = uncleared.Of(held.Asset.Contract) is { IsZero: false } sum ? sum : default(UInt256?),
+                }
+            ),
         ];
         var robbed = assets
             .Where(figures => !figures.Shortfall.IsZero)

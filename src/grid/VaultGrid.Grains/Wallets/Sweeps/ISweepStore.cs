@@ -13,7 +13,7 @@ public interface ISweepStore
 
     /// <summary>
     /// The queue's deposits after a place, in order of address and then of number. It leaves out an address that has only dust and other
-    /// assets.
+    /// assets, and what screening holds: a coin, or else its whole address.
     /// </summary>
     /// <param name="account">The account.</param>
     /// <param name="bars">By the contract of each swept asset, the least that is no dust. The coin's contract is the empty text.</param>

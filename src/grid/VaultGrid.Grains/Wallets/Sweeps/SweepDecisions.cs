@@ -22,6 +22,8 @@ internal static class SweepDecisions
         (topUp, transfer) switch
         {
             (_, { } moved) when HasLeft(moved) => sweep with { State = SweepState.Final, Detail = moved.Detail },
+            (_, { Screening.State: ScreeningState.Refused }) => sweep.Held($"its transfer was {transfer.Detail}", topUp),
+            ({ Screening.State: ScreeningState.Refused }, null) => sweep.Held($"its top-up was {topUp.Detail}", topUp),
             (_, { State: PaymentState.Dropped }) => sweep.Failed($"its transfer was dropped ({transfer.Detail})", topUp),
             (_, { State: PaymentState.Reverted }) => sweep.Held("its transfer reverted", topUp),
             (_, { State: PaymentState.Cancelled }) => sweep.Held("its transfer was cancelled", topUp),

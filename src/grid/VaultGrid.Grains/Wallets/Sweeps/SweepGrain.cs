@@ -47,6 +47,6 @@ internal sealed class SweepGrain(IWalletStore wallet, ISweepStore store, IDeposi
 
         var payments = new SweepPayments(GrainFactory, wallet);
         var sweeps = chain.OpenSweeps(terms, payments, new SweepStores(wallet, store, deposits), time);
-        return new SweepPass(terms, sweeps, payments, store, time);
+        return new SweepPass(terms, sweeps, payments, new SweepClearances(GrainFactory, account, key.Policy, store), store, time);
     }
 }

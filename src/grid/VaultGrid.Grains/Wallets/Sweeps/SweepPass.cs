@@ -6,7 +6,14 @@ namespace VaultGrid.Grains.Wallets;
 /// One step of a pass over an account's deposits. A sweep is stored before its payments are ordered, and their ids follow from its own, so
 /// a step that is cut short anywhere is simply taken again.
 /// </summary>
-internal sealed class SweepPass(SweepTerms terms, ISweepChain chain, SweepPayments payments, ISweepStore store, TimeProvider time)
+internal sealed class SweepPass(
+    SweepTerms terms,
+    ISweepChain chain,
+    SweepPayments payments,
+    SweepClearances clearances,
+    ISweepStore store,
+    TimeProvider time
+)
 {
     private const int MostUnderWay = 256,
         MostBegun = 32,
@@ -37,7 +44,9 @@ internal sealed class SweepPass(SweepTerms terms, ISweepChain chain, SweepPaymen
             return new WalletPage<SweepReport>([]);
         if (priced.Refusal is { } refusal)
             return refusal;
-        var candidates = await chain.GroupAsync(await WithoutDustAsync(queued, bars), cancellationToken);
+        if (!(await clearances.KeepClearedAsync(queued, cancellationToken)).Is(out var cleared, out var unheld))
+            return unheld;
+        var candidates = await chain.GroupAsync(await WithoutDustAsync(cleared, bars), cancellationToken);
 
         var begun = new List<Sweep>();
         foreach (var candidate in candidates)
@@ -129,7 +138,7 @@ internal sealed class SweepPass(SweepTerms terms, ISweepChain chain, SweepPaymen
             : await payments.ReportAsync(await chain.OrderAsync(sweep, report.TopUp, cancellationToken), cancellationToken);
         if (report.Sweep != sweep)
             await store.ChangeAsync(report.Sweep);
-        return report;
+        return await clearances.AddToAsync(report, cancellationToken);
     }
 
     private async Task<Sweep?> PausedAsync(Sweep sweep, CancellationToken cancellationToken)

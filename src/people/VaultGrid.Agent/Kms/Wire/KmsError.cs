@@ -35,6 +35,8 @@ internal sealed record KmsError(string Type, string Message, int Status = 400)
             or RefusalCode.CallerUnauthenticated
             or RefusalCode.PolicyRules
             or RefusalCode.PolicyWaiting
+            or RefusalCode.ScreeningWaits
+            or RefusalCode.ScreeningRefused
             or RefusalCode.RequestRejected
             or RefusalCode.PolicyPath
             or RefusalCode.CertificateExpired

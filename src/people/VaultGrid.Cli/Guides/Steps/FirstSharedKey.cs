@@ -32,13 +32,10 @@ internal sealed class FirstSharedKey : FirstKey
             : throw GridFile.Wrong($"a shared key needs 'faulty' of at least 1, and 2 × faulty + 1 nodes in cluster {Cluster}");
         _callers =
         [
-            .. _rules
-                .Rules.SelectMany(rule => rule.Callers)
-                .Distinct()
-                .Select(name =>
-                    grid.ClientKeys.Append(grid.OperatorKey).FirstOrDefault(client => client.Files == name)
-                    ?? throw GridFile.Wrong($"'rules' name the caller '{name}', who is not among the 'clients'")
-                ),
+            .. _rules.Clients.Select(name =>
+                grid.ClientKeys.Append(grid.OperatorKey).FirstOrDefault(client => client.Files == name)
+                ?? throw GridFile.Wrong($"'rules' name the caller '{name}', who is not among the 'clients'")
+            ),
         ];
     }
 

@@ -8,7 +8,7 @@ internal sealed class WalletDepositsCommand()
     : LeafCommand("deposits", "List an account's deposits by page, newest first", "vaultgrid wallet deposits treasury --state final")
 {
     private readonly Argument<string> _account = WalletCommands.Account();
-    private readonly Option<string?> _state = Inputs.Optional("--state STATE", "Only those that are seen, final or lost");
+    private readonly Option<string?> _state = Inputs.Optional("--state STATE", "Only those that are seen, final, lost, held or returned");
     private readonly Option<string?> _for = Inputs.Optional("--for REFERENCE", "Only those of this customer");
     private readonly PageOptions _page = new();
 
@@ -30,7 +30,7 @@ internal sealed class WalletDepositsCommand()
                 {
                     UtcTime.Format(deposit.Seen),
                     deposit.Reference ?? "-",
-                    deposit.State,
+                    deposit.Screening is { State: ScreeningStates.Refused } ? $"{deposit.State}, refused" : deposit.State,
                     $"{deposit.Amount} {deposit.Asset}",
                     deposit.Hash ?? deposit.Position,
                 }

@@ -162,7 +162,12 @@ internal abstract class PolicyKey(GridCaller caller, PolicyKeyState opened) : Ke
         var executed = filed.State == "done" ? filed : await Sites.AtAsync(copy.Site, ExecuteAsync).ConfigureAwait(false);
 
         // Rules don't say what they miss. They were judged before filing, so it is approvers, or room in a limit.
-        if (executed.Refusal is { Code: RefusalCode.ApprovalQuorum or RefusalCode.PolicyWaiting or RefusalCode.PolicyRules } reason)
+        if (
+            executed.Refusal is
+            {
+                Code: RefusalCode.ApprovalQuorum or RefusalCode.PolicyWaiting or RefusalCode.PolicyRules or RefusalCode.ScreeningWaits
+            } reason
+        )
             return Awaiting(document, filed.Approvals, reason);
         return executed.Then(status => Verify(expected, status));
 

@@ -1,6 +1,6 @@
 namespace VaultGrid.Client;
 
-/// <summary>Something that was paid to an account. Only its state and its block ever change.</summary>
+/// <summary>Something that was paid to an account. Only its state, its screening and its block ever change.</summary>
 public sealed record DepositStatus
 {
     /// <summary>32 hex digits, unique in the grid. It is the same in any block, and after a rescan or a restore.</summary>
@@ -38,6 +38,12 @@ public sealed record DepositStatus
 
     /// <summary>Who paid, where the chain names one. Never pay back to it: it may be a contract, an exchange or a look-alike.</summary>
     public string? Sender { get; init; }
+
+    /// <summary>Everybody who paid, as far as the chain tells: in Bitcoin the addresses that the inputs show. Left out for none.</summary>
+    public IReadOnlyList<string>? Senders { get; init; }
+
+    /// <summary>Its screening, once it is in a final block on a screened account.</summary>
+    public ScreeningSummary? Screening { get; init; }
 
     /// <summary>Its transaction's hash; left out for what a block itself pays.</summary>
     public string? Hash { get; init; }
@@ -79,8 +85,14 @@ public static class DepositStates
     /// <summary>The chain has lost its block. Unless it had been final, it is seen again if another block takes it.</summary>
     public const string Lost = "lost";
 
+    /// <summary>It is in a final block, and no screener has cleared it. Don't credit it yet.</summary>
+    public const string Held = "held";
+
+    /// <summary>It was refused, and an approved payment has paid it back.</summary>
+    public const string Returned = "returned";
+
     /// <summary>All of them.</summary>
-    public static IReadOnlyList<string> All { get; } = [Seen, Final, Lost];
+    public static IReadOnlyList<string> All { get; } = [Seen, Final, Lost, Held, Returned];
 }
 
 /// <summary>Which deposits are wanted.</summary>

@@ -71,6 +71,9 @@ public sealed record AssetReconciliation
     /// <summary>The chain's balance; with a <see cref="Problem"/> that of the books.</summary>
     public required string Closing { get; init; }
 
+    /// <summary>The part of <see cref="Closing"/> that screening held; left out where it held nothing.</summary>
+    public string? Held { get; init; }
+
     /// <summary>Why the token doesn't tell its balances. It is compared again in the next period.</summary>
     public string? Problem { get; init; }
 

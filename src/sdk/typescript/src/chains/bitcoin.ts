@@ -37,6 +37,10 @@ function addressesOf(chain: string): ReturnType<typeof Address> {
 export const bitcoinAddressOf = (type: ScriptType, publicKey: Buffer, chain: string): string =>
     addressesOf(chain).encode(OutScript.decode(scriptOf(type, publicKey)) as never);
 
+/** The address of regtest that has a testnet address's script. */
+export const regtestAddressOf = (testnet: string): string =>
+    addressesOf('bitcoin:regtest').encode(addressesOf('bitcoin:testnet').decode(testnet) as never);
+
 /** The script that an address stands for, if the text is an address of any network. */
 export function scriptIn(text: string): string | undefined {
     for (const chain of networks.keys()) {

@@ -27,3 +27,6 @@ export async function openIdentity(certificateFile: string, keyFile: string, pas
         throw new VaultGridError('certificate.key', `${keyFile} is not the key of ${certificateFile}`);
     return identity;
 }
+
+/** The name that rules know a client by: `payouts` for `vaultgrid://client/payouts`. */
+export const nameOf = ({ certificate }: Identity): string => /vaultgrid:\/\/client\/([a-z0-9-]+)/.exec(certificate.subjectAltName ?? '')?.[1] ?? '';

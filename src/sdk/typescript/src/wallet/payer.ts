@@ -4,7 +4,7 @@ import { type Token, tokensOf } from '../chains/tokens.js';
 import { fromHex, toHex } from '../encoding/bytes.js';
 import { hasCode } from '../errors.js';
 import { type Rest, route } from '../rest.js';
-import type { Identity } from '../tls/identity.js';
+import { type Identity, nameOf } from '../tls/identity.js';
 import type { StatedAccount } from '../verification/accounts.js';
 import { type Gaps, ownCall } from './own-call.js';
 import { checkPayment, gapsOf } from './payment-check.js';
@@ -13,6 +13,9 @@ import { policyOf } from './policy.js';
 // By so short a life the wallet knows an order that is to be signed at once. It frees one that holds later payments up.
 const life = 10 * 60_000;
 
+// Enough for a screener that answers by itself.
+const [screenersPatience, screeningPoll] = [5000, 100];
+
 /** Pays from one account without people. It knows the tokens that the key's policy had when it was opened. */
 export class Payer {
     private constructor(
@@ -20,32 +23,37 @@ export class Payer {
         private readonly identity: Identity,
         private readonly account: StatedAccount,
         private readonly tokens: Token[],
+        private readonly isScreened: boolean,
     ) {}
 
     /** @internal */
     static async open(rest: Rest, identity: Identity, account: StatedAccount): Promise<Payer> {
-        return new Payer(rest, identity, account, tokensOf((await policyOf(rest, account)).tokens));
+        const { tokens, rules = [] } = await policyOf(rest, account);
+        const isScreened = rules.some((rule) => new RegExp(` by (\\S+, )*${nameOf(identity)}(, \\S+)* screened by `).test(rule));
+        return new Payer(rest, identity, account, tokensOf(tokens), isScreened);
     }
 
     /**
      * Orders a payment, compares its transaction with the order, and signs it. After any failure, repeat it with the same order. One that
-     * the rules refuse gives its nonce and its id back.
+     * the rules refuse gives its nonce and its id back. One that still waits for screening after five seconds is answered `unsigned`:
+     * repeat it once it is cleared.
      */
     async pay(order: PaymentOrder): Promise<PaymentStatus> {
         const { name } = this.account.status;
         order = { ...order, fillGaps: order.fillGaps ?? true };
-        const expires = order.expires ?? new Date(Date.now() + life).toISOString();
-        const payment = await this.rest.post<PaymentStatus>(route`/wallet/accounts/${name}/payments`, {
-            ...order,
-            expires,
-            callerSigns: true,
-        });
+
+        // A person may have to look at a screened one, which holds no nonce meanwhile.
+        const expires = order.expires ?? (this.isScreened ? undefined : new Date(Date.now() + life).toISOString());
+        const place = () => this.rest.post<PaymentStatus>(route`/wallet/accounts/${name}/payments`, { ...order, expires, callerSigns: true });
+        let payment = await place();
+        for (const end = Date.now() + screenersPatience; awaitsScreening(payment) && Date.now() < end; payment = await place())
+            await sleep(screeningPoll);
         if (payment.state !== 'unsigned') return payment;
         try {
             return await this.checkAndSign(payment, order);
         } catch (error) {
             // If this fails too, the payment is dropped when it expires.
-            if (hasCode(error, 'policy.rules', 'call.denied', 'wallet.signature') && !payment.requestId)
+            if (hasCode(error, 'policy.rules', 'screening.refused', 'call.denied', 'wallet.signature') && !payment.requestId)
                 await this.rest.post(route`/wallet/accounts/${name}/payments/${order.id}/cancel`, { freeId: true }).catch(() => undefined);
             throw error;
         }
@@ -76,3 +84,6 @@ export class Payer {
         return { request, signed: await this.rest.post('/requests/execute-approved', { request, document, approvals: [] }) };
     }
 }
+
+const awaitsScreening = ({ state, screening, unsigned, requestId }: PaymentStatus): boolean =>
+    state === 'unsigned' && Boolean(screening) && !unsigned && !requestId;

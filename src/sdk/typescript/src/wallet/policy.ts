@@ -6,6 +6,7 @@ import type { StatedAccount } from '../verification/accounts.js';
 
 /** The members of a key's policy that say what an order means (docs/formats.md). */
 export interface Policy {
+    rules?: string[];
     tokens?: string[];
     tokenNames?: string[];
     /** `LIST ADDRESS` */

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type * as api from '../api.js';
 import { isRetriable, unverified } from '../errors.js';
 import { type Rest, route } from '../rest.js';
+import { Screener } from '../screening/screener.js';
 import type { Identity } from '../tls/identity.js';
 import type { Accounts, StatedAccount } from '../verification/accounts.js';
 import { type Compared, Orders } from './orders.js';
@@ -110,6 +111,12 @@ export class Wallet {
     /** A payer without people, for an account whose key's rules have a permit for this client. Keep it until the policy changes. */
     async payer(account: string): Promise<Payer> {
         return Payer.open(this.rest, this.identity, await this.state(account));
+    }
+
+    /** A screener for the key of an account, and so for all accounts of that key, whose rules name this client behind `screened by`. */
+    async screener(account: string): Promise<Screener> {
+        const { key } = await this.state(account);
+        return new Screener(this.rest, this.identity, key.clusters[0]!, key.hash);
     }
 
     async getPayment(account: string, id: string): Promise<api.PaymentStatus> {

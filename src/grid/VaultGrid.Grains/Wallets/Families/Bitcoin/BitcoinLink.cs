@@ -116,8 +116,8 @@ internal sealed class BitcoinLink(string name, ChainSettings settings, TimeProvi
         ));
     }
 
-    public override IChainAccount Open(AccountLedger ledger) =>
-        new UtxoAccount(_client, AccountOf(ledger.Account), ledger, Confirmations, _time);
+    public override IChainAccount Open(AccountLedger ledger, HeldFunds screened) =>
+        new UtxoAccount(_client, AccountOf(ledger.Account), ledger, screened, Confirmations, _time);
 
     public override string? SweepFault(OrderSweeps order) =>
         order is { To: null, GasAccount: null }

@@ -11,6 +11,7 @@ internal sealed partial class UtxoAccount(
     BitcoinChain chain,
     BitcoinAccount account,
     AccountLedger ledger,
+    HeldFunds screened,
     ulong confirmations,
     TimeProvider time
 ) : IChainAccount
@@ -32,7 +33,9 @@ internal sealed partial class UtxoAccount(
     {
         if (!(await chain.UnspentAsync(Account, cancellationToken)).Is(out var coins, out var refusal))
             return refusal;
-        var reserved = Reserved(caller: null);
+        if (!(await HeldAsync(coins, returned: null, cancellationToken)).Is(out var reserved, out refusal))
+            return refusal;
+        reserved.UnionWith(Reserved(caller: null));
         var unreserved = coins.Where(coin => !reserved.Contains(coin.Outpoint)).ToList();
         var change = WaitingParent.SpendableChange(Chains.Parents(rate: default), unreserved).Select(one => one.Coin);
         var free = unreserved.Where(coin => coin.Confirmations > 0).Concat(change);
@@ -65,17 +68,23 @@ internal sealed partial class UtxoAccount(
         if (!(await chain.QuoteAsync(cancellationToken: cancellationToken)).Is(out var fees, out var refusal))
             return refusal;
 
+        if (!(await UnspendableAsync(transfer, cancellationToken)).Is(out var held, out refusal))
+            return refusal;
+
         // A replacement's request carries the approved PSBT, which bounds its size.
         var to = BitcoinAddress.Parse(transfer.To).Value.Script;
         var terms = new SpendingTerms(fees.Rate)
         {
-            Reserved = Reserved(transfer.Caller),
+            Reserved = Reserved(transfer.Caller).Union(held.Coins).ToHashSet(),
             Parents = Chains.Parents(fees.Rate),
             Increment = fees.Increment,
             MaxPsbtLength = ReplacementDocument.ApprovedLimit,
         };
         var built = await (
-            transfer.Coins.Length > 0 ? chain.PrepareGatheringAsync(Account, [.. transfer.Coins.Select(OutputOf)], terms, cancellationToken)
+            transfer is { Returns: not null, Coins: [var coin] }
+                ? chain.PreparePayingOnAsync(Account, OutputOf(coin), to, terms, cancellationToken)
+            : transfer.Coins.Length > 0
+                ? chain.PrepareGatheringAsync(Account, [.. transfer.Coins.Select(OutputOf)], terms, cancellationToken)
             : transfer.Amount is { } amount
                 ? chain.PrepareAsync(
                     Account,
@@ -94,14 +103,15 @@ internal sealed partial class UtxoAccount(
         var draft = new Draft(prepared.Psbt.ToBytes(), prepared.Fee, transfer.Amount ?? transaction.Outputs[0].Amount)
         {
             CancelFee = cancelFee,
-            To = transfer.Coins.IsEmpty
-                ? null
-                : BitcoinAddress.Of(LockingScript.Of(transaction.Outputs[0].Script), Account.Network)!.ToString(),
+            To =
+                transfer.Coins.IsEmpty || transfer.Returns is not null
+                    ? null
+                    : BitcoinAddress.Of(LockingScript.Of(transaction.Outputs[0].Script), Account.Network)!.ToString(),
             Warnings = prepared.Left.Count > 0 ? [LeftBehind(prepared.Left)] : [],
         };
         var inputs = transaction.Inputs.Select(input => input.Spends).ToList();
         return new Func<Outcome<Draft>>(() =>
-            Reserved(transfer.Caller).Overlaps(inputs) || HasLostParent(inputs, terms.Parents)
+            Reserved(transfer.Caller).Overlaps(inputs) || held.Seen?.IsSupersetOf(inputs) is false || HasLostParent(inputs, terms.Parents)
                 ? new Refusal(RefusalCode.GridUnavailable, "another payment has just taken the same coins; the order may be repeated")
                 : draft
         );
@@ -114,6 +124,11 @@ internal sealed partial class UtxoAccount(
         CancellationToken cancellationToken
     )
     {
+        if (cancels && ledger.Open.Any(payment => ReturnedBy(payment) is not null && payment.LastSigned()?.Hash == last.Hash))
+            return new Refusal(
+                RefusalCode.WalletConflict,
+                "a signed return can't be cancelled: that would move a refused coin to the account"
+            );
         if (!(await chain.QuoteReplacementAsync(IdOf(last), cancellationToken)).Is(out var fees, out var refusal))
             return refusal;
         fees = fees with { Rate = RateFor(last, fees.Rate) };
@@ -161,6 +176,8 @@ internal sealed partial class UtxoAccount(
     {
         if (payment.LastSigned() is null && !payment.AwaitsCaller())
             return new Sighting.Nowhere();
+        if (await FindReturnAsync(payment, rate, cancellationToken) is { } returned)
+            return returned;
         var sighting = await AskAsync(payment, rate, cancellationToken);
 
         // Its own transaction may have spent them, between two of the questions.

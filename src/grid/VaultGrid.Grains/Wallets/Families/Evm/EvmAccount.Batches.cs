@@ -23,7 +23,7 @@ internal sealed partial class EvmAccount
             var paid = transfers
                 .Where(transfer => transfer.Asset.ContractAddress == asset.ContractAddress)
                 .Select(transfer => transfer.Amount!.Value);
-            funds.Add((asset, paid.Total(), held));
+            funds.Add((asset, paid.Total(), held.Minus(screened.Held.Of(asset.ContractAddress))));
         }
 
         if (LackOfFunds(fees: 0) is { } lack)

@@ -9,7 +9,8 @@ namespace VaultGrid.Grains.Wallets;
 /// An address on an EVM chain. There is no counter that could run ahead: a payment takes the lowest nonce that neither the chain nor a
 /// payment under way has.
 /// </summary>
-internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLedger ledger, TimeProvider time) : INonceAccount
+internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLedger ledger, HeldFunds screened, TimeProvider time)
+    : INonceAccount
 {
     private readonly EthereumAddress _address = EthereumAddress.Parse(ledger.Account.Address).Value;
 
@@ -41,7 +42,11 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
         return assets
             .Zip(held, (asset, balance) =>
                 balance.Is(out var amount, out var refusal)
-                    ? new BalanceReport(asset.Unit(), amount, amount.Minus(Promised(asset, Unmined(mined, null))))
+                    ? new BalanceReport(
+                        asset.Unit(),
+                        amount,
+                        amount.Minus(Promised(asset, Unmined(mined, null))).Minus(screened.Held.Of(asset.ContractAddress))
+                    )
                     : new BalanceReport(asset.Unit(), 0, 0) { Problem = refusal.Detail }
             )
             .ToImmutableArray();
@@ -55,7 +60,12 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
         if (!(await FundsAsync(asset, cancellationToken)).Is(out var funds, out var refusal))
             return refusal;
 
-        var (mined, coins, held) = funds;
+        var mined = funds.Mined;
+        var coins = funds.Coins.Minus(screened.Held.Of(contract: null, transfer.Returns));
+        var held = funds.Held.Minus(screened.Held.Of(asset.ContractAddress, transfer.Returns));
+        var part = transfer.Returns?.Amount ?? (transfer.Amount is null && !isToken && coins != funds.Coins ? coins : default(UInt256?));
+        if (part is { } sum && !(await AllOfAsync(sum, transfer, cancellationToken)).Is(out transfer!, out refusal))
+            return refusal;
         var before = Unmined(mined, transfer.Caller);
         var amount = transfer.Amount ?? (isToken ? held.Minus(Promised(asset, before)) : default(UInt256?));
         if (transfer.Amount is null && amount is { IsZero: true })
@@ -214,6 +224,22 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
         if (isUnexplained && !(await chain.VerifyNonceAsync(_address, count, cancellationToken)).Is(out count, out refusal))
             return refusal;
         return _mined = Math.Max(count, ledger.Account.FinalNonces);
+    }
+
+    // All of a part of the balance. Coin pays its own fee, with room for a raise: what else the address has belongs to somebody.
+    private async Task<Outcome<Transfer>> AllOfAsync(UInt256 amount, Transfer transfer, CancellationToken cancellationToken)
+    {
+        var to = EthereumAddress.Parse(transfer.To).Value;
+        if (transfer.Asset.Contract is not null)
+            return transfer with { Amount = amount };
+        return (await chain.MostFeeOfTransferAsync(_address, to, Coin, amount, cancellationToken)).Then<Transfer>(fee =>
+            amount.Minus(SweepTerms.CeilingOf(fee)) is { IsZero: false } rest
+                ? transfer with
+                {
+                    Amount = rest,
+                }
+                : new Refusal(RefusalCode.ChainFunds, $"{Coin.Words(amount)} is not worth its fee")
+        );
     }
 
     private Task<Outcome<PreparedTransaction>> PrepareAsync(

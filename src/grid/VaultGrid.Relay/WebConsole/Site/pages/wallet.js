@@ -32,6 +32,7 @@ import {
 import { balanceTiles } from '../wallet/balances.js';
 import { depositTable, watcherState } from '../wallet/deposits.js';
 import { paymentTable } from '../wallet/payments.js';
+import { screeningCard, screeningsOf } from '../wallet/screenings.js';
 
 const BALANCES_EVERY_MS = 15_000;
 const ROWS = 25;
@@ -84,13 +85,31 @@ function deposits(account, { query, live }) {
   return live(() => Promise.all([watchOf(account), page()]), draw);
 }
 
+const screenings =
+  (state, name, none) =>
+  (account, { query, live }) =>
+    live(
+      () => screeningsOf(account, state, query.get('after'), ROWS),
+      ({ items, next }) =>
+        screeningCard(name, items, none, pager(`wallet/${account.name}/${state}`, query, next, ['Oldest', 'Newer'])),
+    );
+
+// Screeners judge all accounts of a key together.
+const TABS = {
+  '': ['Payments', payments],
+  deposits: ['Deposits', deposits],
+  waiting: ['In screening', screenings('waiting', 'In screening', 'Nothing of this key waits for a screener.')],
+  refused: ['Refused', screenings('refused', 'Refused by screening', 'No screener has refused anything of this key.')],
+};
+
 const alarm = account =>
   stack(notice('bad', sentence(account.alarm)), command(`vaultgrid wallet repair ${account.name}`));
 
 async function one(visit) {
-  const [name, tab] = visit.args;
-  const showsDeposits = tab === 'deposits';
+  const [name, wanted] = visit.args;
   const [account, chainName] = await Promise.all([accountOf(name), chainNames()]);
+  const offered = account.key ? Object.keys(TABS) : ['', 'deposits'];
+  const shown = offered.includes(wanted) ? wanted : '';
   return [
     spread(heading(said(name), about(account, chainName)), payButton(account, visit.rights, 'primary')),
     account.alarm && alarm(account),
@@ -99,11 +118,11 @@ async function one(visit) {
       later(visit.live(() => balancesOf(account), balanceTiles, BALANCES_EVERY_MS)),
       ownAddress(account),
     ),
-    tabs('History', [
-      ['Payments', `wallet/${name}`, !showsDeposits],
-      ['Deposits', `wallet/${name}/deposits`, showsDeposits],
-    ]),
-    await (showsDeposits ? deposits : payments)(account, visit),
+    tabs(
+      'History',
+      offered.map(tab => [TABS[tab][0], `wallet/${name}${tab && `/${tab}`}`, tab === shown]),
+    ),
+    await TABS[shown][1](account, visit),
   ];
 }
 

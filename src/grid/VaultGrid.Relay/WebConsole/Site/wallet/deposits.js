@@ -3,7 +3,7 @@ import { amount } from '../ui/amounts.js';
 import { command, hash } from '../ui/copy.js';
 import { aside, badge, notice } from '../ui/layout.js';
 import { right, table } from '../ui/table.js';
-import { said, sentence } from '../ui/text.js';
+import { quoted, said, sentence } from '../ui/text.js';
 import { time } from '../ui/time.js';
 
 export function watcherState(watch) {
@@ -23,6 +23,9 @@ export function watcherState(watch) {
   return aside('Credit a deposit once it is final.');
 }
 
+const whyHeld = ({ reason, screeners }) =>
+  reason ? aside('Refused: ', quoted(reason)) : aside('Waits for screening by ', said(screeners.join(' and ')));
+
 // The sender is left out: people copy addresses from such lists, and look-alikes pay dust to get into them.
 export const depositTable = deposits =>
   table(
@@ -31,7 +34,11 @@ export const depositTable = deposits =>
     {
       Customer: deposit => said(deposit.reference) ?? 'The account itself',
       Amount: right(deposit => amount(deposit.amount, deposit.asset)),
-      State: deposit => [badge(deposit.state), deposit.wasFinal && aside('It had been final: take its credit back.')],
+      State: deposit => [
+        badge(deposit.state),
+        deposit.wasFinal && aside('It had been final: take its credit back.'),
+        deposit.state === 'held' && whyHeld(deposit.screening),
+      ],
       Transaction: deposit => hash(deposit.hash),
       Seen: deposit => time(deposit.seen),
     },

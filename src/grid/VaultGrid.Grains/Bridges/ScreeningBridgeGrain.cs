@@ -1,0 +1,36 @@
+using Orleans.Concurrency;
+using VaultGrid.Grains.Approvals;
+using VaultGrid.Grains.Screenings;
+
+namespace VaultGrid.Grains.Bridges;
+
+/// <summary>Lets screeners' calls in, as many as the grid can take. On every silo as often as needed.</summary>
+[StatelessWorker, Reentrant]
+internal sealed class ScreeningBridgeGrain(BridgeAdmission admission, RequestDesk desk) : Grain, IScreeningBridgeGrain
+{
+    private const string Door = "wallet";
+
+    public Task<Answer<WalletPage<ScreeningCase>>> ListAsync(
+        Hash256 key,
+        ScreeningState state,
+        string? after,
+        int limit,
+        CancellationToken cancellationToken
+    ) => admission.RunAsync<WalletPage<ScreeningCase>>(Door, async () =>
+        {
+            var listed = await desk.Screenings.Store.ListAsync(
+                key,
+                state,
+                after ?? "",
+                limit + 1,
+                desk.Time.GetUtcNow(),
+                cancellationToken
+            );
+            return WalletPages.Cut(listed, limit, one => one.Place());
+        });
+
+    public Task<Answer<ScreeningCase>> AnswerAsync(Hash256 key, Hash256 sheet, GivenVerdict verdict, CancellationToken cancellationToken) =>
+        admission.RunAsync<ScreeningCase>(Door, async () =>
+            await new VerdictIntake(desk).TakeAsync(key, sheet, verdict, cancellationToken)
+        );
+}

@@ -1,0 +1,61 @@
+namespace VaultGrid.Grains.Screenings;
+
+/// <summary>How a screening moves. Pure.</summary>
+internal static class ScreeningDecisions
+{
+    // Clocks differ, and a signature takes a moment: nothing takes a nonce on a clearance that is about to be old.
+    private static readonly TimeSpan Freshness = VerdictStatement.Life - 2 * VerdictStatement.Skew;
+
+    /// <summary>A verdict answers whoever asks this soon after it, so that a caller who repeats a call hears it.</summary>
+    public static TimeSpan Standing { get; } = TimeSpan.FromMinutes(1);
+
+    /// <summary>True where all its screeners have cleared it lately.</summary>
+    public static bool IsFresh(this Screening screening, DateTimeOffset now) =>
+        screening.State == ScreeningState.Cleared && screening.Verdicts.All(verdict => now - verdict.Time < Freshness);
+
+    /// <summary>True where it was decided, and too long before somebody asked.</summary>
+    public static bool IsFromBefore(this Screening screening, DateTimeOffset asked) =>
+        screening.State != ScreeningState.Waiting && screening.Verdicts[^1].Time < asked - Standing;
+
+    /// <summary>True where this signer's verdict is still wanted. Only administrators take a refusal back, and only a deposit's.</summary>
+    public static bool Awaits(this Screening screening, GivenVerdict verdict) =>
+        IsOfAdmin(verdict)
+            ? screening.Holds()
+            : screening.State == ScreeningState.Waiting && screening.Verdicts.All(other => other.By != verdict.By);
+
+    /// <summary>A payment's screening with one more verdict.</summary>
+    public static Screening With(this Screening screening, GivenVerdict verdict)
+    {
+        var verdicts = screening.Verdicts.Add(verdict);
+        var isWhole = screening.Screeners.All(name => verdicts.Any(one => one.By == $"client/{name}"));
+        return screening with
+        {
+            Verdicts = verdicts,
+            State =
+                !verdict.Clears ? ScreeningState.Refused
+                : isWhole ? ScreeningState.Cleared
+                : ScreeningState.Waiting,
+        };
+    }
+
+    /// <summary>A deposit's screening with one more verdict.</summary>
+    public static Screening With(this Screening screening, GivenVerdict verdict, KeyPolicy policy)
+    {
+        var next = screening with { Verdicts = screening.Verdicts.RemoveAll(other => other.By == verdict.By).Add(verdict) };
+        if (!IsOfAdmin(verdict))
+            return next with { State = verdict.Clears ? ScreeningState.Cleared : ScreeningState.Refused };
+        return next.Clears(policy) ? next with { State = ScreeningState.Released } : next;
+    }
+
+    /// <summary>True where a sweeper will take its verdicts for a deposit's clearance.</summary>
+    public static bool Clears(this Screening screening, KeyPolicy policy) =>
+        DepositClearance.Holds(policy, screening.Verdicts.Select(one => (one.StatementOn(screening.Id), one.Certificate, one.Signature)));
+
+    /// <summary>Why nothing is signed; null where it is cleared.</summary>
+    public static Refusal? Hindrance(this Screening screening) =>
+        screening.State == ScreeningState.Waiting ? ScreeningRefusals.Waits(screening.Screeners)
+        : screening.Refuser() is { } refuser ? new Refusal(RefusalCode.ScreeningRefused, $"refused by {refuser.By}: {refuser.Reason}")
+        : null;
+
+    private static bool IsOfAdmin(GivenVerdict verdict) => verdict.By.StartsWith("admin/", StringComparison.Ordinal);
+}

@@ -1,0 +1,118 @@
+using System.Text;
+using VaultGrid.Enclave.Contracts;
+using VaultGrid.Grains.Approvals;
+using VaultGrid.Grains.Wallets;
+using VaultGrid.Model.Certificates;
+using VaultGrid.Model.Json;
+
+namespace VaultGrid.Grains.Screenings;
+
+/// <summary>
+/// Takes a verdict. Enclaves and sweepers verify it again; the check here keeps a false one from taking a true one's place.
+/// </summary>
+internal sealed class VerdictIntake(RequestDesk desk)
+{
+    public async Task<Outcome<ScreeningCase>> TakeAsync(Hash256 key, Hash256 sheet, GivenVerdict given, CancellationToken cancellationToken)
+    {
+        var unknown = new Refusal(RefusalCode.ResourceUnknown, $"nothing of this key waits for a verdict on {sheet}");
+        if (await desk.Screenings.FindAsync(sheet, cancellationToken) is not { } found || found.Key != key)
+            return unknown;
+        if (!(await VerifyAsync(found, given, cancellationToken)).Is(out var verdict, out var refusal))
+            return refusal;
+        if (!found.Screening.Awaits(verdict))
+            return found;
+
+        // Noted first: no verdict has an effect that the audit log lacks.
+        if (await NoteAsync(found, verdict, cancellationToken) is { } unnoted)
+            return unnoted;
+        if (found.Deposit is not { } deposit)
+            return await AddAsync(sheet, verdict, cancellationToken) is { } decided ? decided : unknown;
+
+        var watcher = desk.Grains.GetGrain<IChainWatcherGrain>(deposit.Chain);
+        if ((await watcher.JudgeAsync(deposit.Id, verdict, cancellationToken)).Refusal is { } unjudged)
+            return unjudged.ToRefusal();
+        return await desk.Screenings.FindAsync(sheet, cancellationToken) is { } judged ? judged : unknown;
+    }
+
+    private static Refusal? CheckReason(GivenVerdict verdict)
+    {
+        if (verdict.Reason.Length > Rejection.ReasonLimit || (!verdict.Clears && string.IsNullOrWhiteSpace(verdict.Reason)))
+            return new Refusal(
+                RefusalCode.ApprovalMalformed,
+                $"a reason has at most {Rejection.ReasonLimit} characters, and a refusal needs one"
+            );
+        return PlainText.FirstUnseen(verdict.Reason) is { } unseen
+            ? new Refusal(RefusalCode.ApprovalMalformed, $"a verdict's reason must be one line of visible text: {unseen}")
+            : null;
+    }
+
+    private static string Cut(string subject)
+    {
+        while (Encoding.UTF8.GetByteCount(subject) > AuditEntry.SubjectLimit || char.IsHighSurrogate(subject[^1]))
+            subject = subject[..^1];
+        return subject.TrimEnd();
+    }
+
+    private async Task<Outcome<GivenVerdict>> VerifyAsync(ScreeningCase found, GivenVerdict verdict, CancellationToken cancellationToken)
+    {
+        var now = desk.Time.GetUtcNow();
+        if (CheckReason(verdict) is { } unfit)
+            return unfit;
+        var statement = verdict.StatementOn(found.Screening.Id);
+        if (!statement.IsFresh(now) || verdict.Time < found.Screening.Asked - VerdictStatement.Skew)
+            return new Refusal(
+                RefusalCode.CallExpired,
+                "the verdict is older than the question, or dated ahead: compare the clocks, and sign it anew"
+            );
+        if (
+            await desk.Policies.InForceAsync(desk.Grains, found.Key, found.Clusters, cancellationToken) is not { } policy
+            || await desk.SharedKeys.Authorities.GetAsync(desk.Grains, fresh: true, cancellationToken) is not { } trusted
+        )
+            return new Refusal(RefusalCode.GridUnavailable, "the key's policy can't be read now; repeat the call");
+        if (!desk.SharedKeys.Authorities.Certificates.Parse(verdict.Certificate.Span).Is(out var signer, out var refusal))
+            return refusal;
+
+        var releases = found.Deposit is not null && verdict.Clears && signer.Role == CertificateRole.Admin;
+        var role = releases ? CertificateRole.Admin : CertificateRole.Client;
+        refusal = ChainVerifier.Verify(signer, role, trusted, now.NotBefore(trusted.HighestSignedTime)).Refusal
+            ?? (releases ? VerdictCheck.OfAdmin(policy, signer, statement, verdict.Signature.Span).Refusal : OfScreener());
+        return refusal is null ? verdict with { By = signer.Identity.Uri["vaultgrid://".Length..] } : refusal;
+
+        // Held deposits outlast a policy, so the one in force says who screens them.
+        Refusal? OfScreener()
+        {
+            if (!VerdictCheck.OfScreener(policy, signer, statement, verdict.Signature.Span).Is(out var name, out var stranger))
+                return stranger;
+            return (found.Deposit is null ? found.Screening.Screeners.Contains(name) : name == policy.Rules!.DepositScreener)
+                ? null
+                : new Refusal(RefusalCode.ApprovalStranger, $"'{name}' is not asked for this verdict");
+        }
+    }
+
+    private async Task<Refusal?> NoteAsync(ScreeningCase found, GivenVerdict verdict, CancellationToken cancellationToken)
+    {
+        var about = (found.Deposit?.Id ?? found.Payment) is { } id ? $"{found.Account} {id}" : $"- {found.Request}";
+        var action = JournalLine.Area + (verdict.Clears ? "cleared" : "refused");
+        var grid = await desk.Grains.GetGrain<IGridGrain>(IGridGrain.Key).GetNodesAsync(cancellationToken);
+        return await new NoteWriter(desk.Grains, desk.Time).WriteAsync(
+            ComparedLogs.KeepersOf(found.Clusters, grid, absent: []),
+            new WalletNotesCall([new(action, Cut($"{verdict.By} {about} {verdict.Reason}"), found.Screening.Id)])
+        );
+    }
+
+    private async Task<ScreeningCase?> AddAsync(Hash256 sheet, GivenVerdict verdict, CancellationToken cancellationToken)
+    {
+        var decided = await desk.Screenings.ChangeAsync(
+            sheet,
+            stored => stored?.Screening.Awaits(verdict) is true ? stored with { Screening = stored.Screening.With(verdict) } : stored,
+            cancellationToken
+        );
+
+        // The screener doesn't wait for the signature. An account also finds a verdict at its next round.
+        if (decided is { Account: { } account, Payment: { } payment })
+            desk.Grains.GetGrain<IWalletAccountGrain>(account).WakeAsync(payment, CancellationToken.None).Ignore();
+        else if (decided?.Request is { } request)
+            desk.Grains.GetGrain<IWalletBridgeGrain>(IGridGrain.Key).NoticeApprovalAsync(request, CancellationToken.None).Ignore();
+        return decided;
+    }
+}

@@ -1,0 +1,65 @@
+using VaultGrid.Chain.Bitcoin;
+using VaultGrid.Crypto.Bitcoin;
+
+namespace VaultGrid.Grains.Wallets;
+
+/// <content>The coins that screening keeps from coin selection.</content>
+internal sealed partial class UtxoAccount
+{
+    private static string? ReturnedBy(Payment payment) => payment.LastSigned() is null ? null : DepositReturns.DepositOf(payment.Id);
+
+    // The node's wallet has no deposit addresses, and a return has no change: only the watcher sees it in a block.
+    private async Task<Sighting?> FindReturnAsync(Payment payment, Lazy<Task<Outcome<FeeRate>>> rate, CancellationToken cancellationToken)
+    {
+        if (ReturnedBy(payment) is not { } deposit)
+            return null;
+        return await screened.FindReturnAsync(payment, deposit, cancellationToken)
+            ?? (
+                await AskAsync(payment, rate, cancellationToken) is var asked and not Sighting.Spent
+                    ? asked
+                    : new Sighting.Unanswered(
+                        new(RefusalCode.GridUnavailable, "its coin is spent; waits until the watcher has read that block")
+                    )
+            );
+    }
+
+    // Seen is null where any coin will do. Otherwise one that arrives while the payment is built must not be taken.
+    private async Task<Outcome<(HashSet<Outpoint> Coins, HashSet<Outpoint>? Seen)>> UnspendableAsync(
+        Transfer transfer,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!transfer.Coins.IsEmpty || (screened.Held.ReadThrough is null && transfer.Returns is null))
+            return ([], null);
+        if (!(await chain.UnspentAsync(Account, cancellationToken)).Is(out var coins, out var refusal))
+            return refusal;
+        return (await HeldAsync(coins, transfer.Returns, cancellationToken)).Then<(HashSet<Outpoint>, HashSet<Outpoint>?)>(held =>
+            (held, [.. coins.Select(coin => coin.Outpoint)])
+        );
+    }
+
+    // A return spends its deposit and nothing else. A coin whose block the watcher has not read may be a deposit, unless it is change.
+    private async Task<Outcome<HashSet<Outpoint>>> HeldAsync(
+        IReadOnlyList<Coin> coins,
+        Movement? returned,
+        CancellationToken cancellationToken
+    )
+    {
+        var held = screened.Held;
+        if (returned is not null)
+            return Where(coin => coin.Outpoint.ToString() != returned.Coin);
+        if (held.ReadThrough is not { } read)
+            return Where(_ => false);
+        if (!(await chain.HeightAsync(cancellationToken)).Is(out var height, out var refusal))
+            return refusal;
+
+        var deposits = held.Deposits.Select(deposit => deposit.Coin).ToHashSet();
+        var own = ledger.UnderWay.SelectMany(payment => payment.Versions).Select(version => version.Hash).ToHashSet();
+        return Where(coin =>
+            deposits.Contains(coin.Outpoint.ToString())
+            || (read + coin.Confirmations <= height && !own.Contains(coin.Outpoint.Transaction.ToString()))
+        );
+
+        HashSet<Outpoint> Where(Func<Coin, bool> isHeld) => [.. coins.Where(isHeld).Select(coin => coin.Outpoint)];
+    }
+}

@@ -1,0 +1,79 @@
+using VaultGrid.Grains.Screenings;
+
+namespace VaultGrid.Grains.Wallets;
+
+/// <content>What verdicts do to the account's payments.</content>
+internal sealed partial class AccountDesk
+{
+    // A batch is gone through once in a poll, however many of its payouts were cleared meanwhile.
+    private bool _hasVerdicts;
+
+    private async Task<Payment> ScreenAsync(Payment payment, CancellationToken cancellationToken)
+    {
+        if (!PaymentScreening.IsOpen(payment))
+            return payment;
+        await ScreenAsync([payment], cancellationToken);
+        return (await _ledger.FindAsync(payment.Id))!;
+    }
+
+    private async Task ScreenAsync(List<Payment> payments, CancellationToken cancellationToken)
+    {
+        _hasVerdicts |= await _screening.ReadAsync(payments, cancellationToken);
+        foreach (var id in payments.Where(PaymentScreening.IsOpen).Select(payment => payment.Id))
+        {
+            if (await _ledger.FindAsync(id) is not { Screening.State: ScreeningState.Refused } refused || !PaymentScreening.IsOpen(refused))
+                continue;
+
+            // One transaction pays a whole Bitcoin batch. Where the reason says who is at fault, the others may be ordered again.
+            var sparesOthers =
+                refused.Batch?.Carrier is not null && _ledger.WithPayouts(refused).Any(one => one.IsBlamedBy(refused.Screening));
+            await _signing.WithdrawAsync(refused, refused.Screening.Hindrance()!.Detail, freesId: sparesOthers, cancellationToken);
+        }
+    }
+
+    private async Task FollowScreeningAsync(bool isRound, CancellationToken cancellationToken)
+    {
+        if (isRound)
+            await ScreenAsync([.. _ledger.Open.Where(payment => payment.Screening?.Holds() is true)], cancellationToken);
+        if (_hasVerdicts)
+            _batches.Reconsider();
+        _hasVerdicts = false;
+    }
+
+    // Only while its caller is here to sign: later payments wait for it from now on.
+    private async Task<Outcome<Payment>> PlaceClearedAsync(Payment payment, OrderPayment order, CancellationToken cancellationToken)
+    {
+        if (!order.CallerSigns || !IsInquiry(payment) || !(await _writer.TermsAsync(cancellationToken)).Is(out var terms, out _))
+            return payment;
+
+        // A new policy may name another screener, or none.
+        var asked = _screening.Begin(payment with { Screening = null }).Screening;
+        if (
+            asked is not null
+            && (
+                asked.Id != payment.Screening!.Id
+                || !asked.Screeners.SequenceEqual(payment.Screening.Screeners)
+                || !(payment.Screening.Holds() || payment.Screening.IsFresh(_time.GetUtcNow()))
+            )
+        )
+            return await ScreenAsync(
+                await _ledger.ChangeAsync(payment.Id, current =>
+                    IsInquiry(current) ? _screening.Asking(current, asked.Screeners, terms) : current
+                ),
+                cancellationToken
+            );
+        if (asked is not null && payment.Screening!.Holds())
+            return payment;
+
+        await _ledger.Siblings.RefreshAsync();
+        if (!(await _writer.PreparePlaceAsync(payment, order, terms, cancellationToken)).Is(out var place, out var refusal))
+            return refusal;
+        await _signing.MakeRoomAsync(payment.Id, _ => true, cancellationToken);
+        payment = await _ledger.ChangeAsync(payment.Id, current => IsInquiry(current) ? _screening.Begin(place(current)) : current);
+        return (await YieldToSiblingsAsync(payment, cancellationToken)).Is(out payment!, out refusal)
+            ? await ScreenAsync(payment, cancellationToken)
+            : refusal;
+
+        static bool IsInquiry(Payment one) => one.GivesWay && one.AwaitsCaller();
+    }
+}

@@ -1,0 +1,48 @@
+using VaultGrid.Model.Effects;
+
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>A deposit as screeners see it. Pure.</summary>
+internal static class DepositCases
+{
+    /// <summary>The deposit, waiting for its key's screener.</summary>
+    public static Movement Held(this Movement deposit, WalletKey key, DateTimeOffset now) =>
+        deposit with
+        {
+            Screening = new Screening(SheetOf(deposit, key.Key).Hash(), [key.Policy.Rules!.DepositScreener!], now),
+        };
+
+    /// <summary>The case of a deposit that has a screening.</summary>
+    public static ScreeningCase CaseOf(this Movement deposit, WalletAccount account) =>
+        new()
+        {
+            Screening = deposit.Screening!,
+            Sheet = SheetOf(deposit, account.Key!.Value).ToBytes(),
+            Key = account.Key.Value,
+            Clusters = account.Clusters,
+            Effects = [$"{WrittenAmount.Format(deposit.Amount, deposit.Asset.Decimals)} {deposit.Asset.Symbol} came to {deposit.Address}"],
+            Account = deposit.Account,
+            Deposit = deposit,
+        };
+
+    private static ScreeningSheet SheetOf(Movement deposit, Hash256 key) =>
+        new()
+        {
+            Kind = SheetKind.Deposit,
+            Key = key,
+            Paths = [deposit.Path],
+            Uses = [DepositClearance.UseOf(deposit.Id), deposit.Coin ?? $"{deposit.Transaction}/{deposit.Position}"],
+            Lines =
+            [
+                new SheetLine
+                {
+                    Kind = EffectKind.Transfer,
+                    Chain = deposit.Chain,
+                    Beneficiary = deposit.Address,
+                    Asset = deposit.Asset.Contract ?? Effect.Coin,
+                    Amount = deposit.Amount,
+                },
+            ],
+            Senders = [.. deposit.AllSenders()],
+        };
+}

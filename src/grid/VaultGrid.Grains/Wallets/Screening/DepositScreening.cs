@@ -1,0 +1,139 @@
+using System.Runtime.CompilerServices;
+using VaultGrid.Grains.Screenings;
+
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>
+/// Holds the deposits of screened accounts, for one chain's watcher. A deposit, its case and its event change in one commit.
+/// </summary>
+internal sealed class DepositScreening(IDepositStore store, IWalletStore accounts, AccountTokens keys)
+{
+    private readonly Dictionary<string, Refusal?> _read = [];
+
+    /// <summary>Forgets which keys were read. A step reads each once.</summary>
+    public void BeginStep() => _read.Clear();
+
+    /// <summary>Records a deposit as seen or final, and held where its key's rules say so. While nobody can tell, it stays seen.</summary>
+    public async Task<Movement> MoveAsync(WatchChange change, Movement deposit, MovementState state, CancellationToken cancellationToken)
+    {
+        if (!_read.TryGetValue(deposit.Account, out var unread))
+            unread = _read[deposit.Account] = await keys.ReadAsync(deposit.Account, cancellationToken);
+        if (unread is not null && state == MovementState.Final)
+            return change.Amend(deposit with { Due = change.State.Final + 1 });
+        if (keys.KeyOf(deposit.Account) is not { Policy.Rules.DepositScreener: not null } key)
+            return change.Move(deposit with { Screening = null }, state);
+        deposit = deposit.Held(key, change.Now);
+        if (state == MovementState.Seen)
+            return change.Move(deposit, state);
+
+        // After a restore of the database, its return may be known before it is.
+        deposit = change.Move(deposit with { IsUncredited = true }, state);
+        return await IsReturnedAsync(deposit, by: null, cancellationToken)
+            ? await ReturnedAsync(change, deposit, cancellationToken)
+            : await ListAsync(change, deposit, cancellationToken);
+    }
+
+    /// <summary>Holds final deposits again whose clearances don't count under their key's policy, or that never had one.</summary>
+    public async Task<Refusal?> HoldAsync(WatchChange change, IEnumerable<string> deposits, CancellationToken cancellationToken)
+    {
+        foreach (var ofAccount in (await store.FindMovementsAsync(deposits, cancellationToken)).GroupBy(deposit => deposit.Account))
+        {
+            if (await keys.ReadAsync(ofAccount.Key, cancellationToken) is { } unread)
+                return unread;
+            if (keys.KeyOf(ofAccount.Key) is not { } key)
+                continue;
+            foreach (var deposit in ofAccount.Where(deposit => deposit.State == MovementState.Final && NeedsHold(deposit, key.Policy)))
+                await ListAsync(change, change.Screen(deposit.Held(key, change.Now)), cancellationToken);
+        }
+
+        return null;
+    }
+
+    /// <summary>True for a deposit that is not held, and that no sweeper would take under this policy.</summary>
+    public static bool NeedsHold(Movement deposit, KeyPolicy policy) =>
+        policy.Rules?.DepositScreener is not null
+        && (
+            deposit.Screening is not { } screening
+            || (screening.State is ScreeningState.Cleared or ScreeningState.Released && !screening.Clears(policy))
+        );
+
+    /// <summary>Adds a verified verdict, where it is still wanted.</summary>
+    public async Task<Refusal?> JudgeAsync(WatchChange change, string id, GivenVerdict verdict, CancellationToken cancellationToken)
+    {
+        if (
+            await store.FindMovementsAsync([id], cancellationToken)
+                is not [{ State: MovementState.Final, Screening: { } screening } deposit]
+            || !screening.Awaits(verdict)
+        )
+            return null;
+        var unread = await keys.ReadAsync(deposit.Account, cancellationToken);
+        if (keys.KeyOf(deposit.Account) is not { } key)
+            return unread ?? new Refusal(RefusalCode.KeyUnknown, $"the key of '{deposit.Account}' is gone");
+        var next = screening.With(verdict, key.Policy);
+        if (next.State == ScreeningState.Released && await UnderWayAsync(deposit, cancellationToken) is { } returning)
+            return new Refusal(RefusalCode.WalletConflict, $"payment {returning.Id} returns the deposit: cancel it first");
+
+        // Its return is ordered from there.
+        if (!verdict.Clears && deposit.Payer() != deposit.Account)
+            await accounts.AddPayerAsync(
+                (await accounts.FindAccountAsync(deposit.Account, cancellationToken))!,
+                deposit.Address,
+                deposit.Path
+            );
+        deposit = deposit with { Screening = next };
+        await ListAsync(change, next.State == screening.State ? change.Amend(deposit) : change.Screen(deposit), cancellationToken);
+        return null;
+    }
+
+    /// <summary>Ends the holds of the deposits that these final movements have returned.</summary>
+    public async Task NoticeReturnsAsync(WatchChange change, IEnumerable<Movement> final, CancellationToken cancellationToken)
+    {
+        foreach (var ofAccount in final.Where(one => one.Kind == MovementKind.Outgoing).GroupBy(one => one.Account))
+        {
+            var left = ofAccount.ToLookup(one => one.Address, one => one.Transaction);
+            foreach (var deposit in await store.ListUnclearedAtAsync(ofAccount.Key, left.Select(one => one.Key), cancellationToken))
+            {
+                if (deposit.State == MovementState.Final && await IsReturnedAsync(deposit, left[deposit.Address], cancellationToken))
+                    await ReturnedAsync(change, deposit, cancellationToken);
+            }
+        }
+    }
+
+    private async Task<Movement> ListAsync(WatchChange change, Movement deposit, CancellationToken cancellationToken)
+    {
+        change.List(deposit.CaseOf((await accounts.FindAccountAsync(deposit.Account, cancellationToken))!));
+        return deposit;
+    }
+
+    private Task<Movement> ReturnedAsync(WatchChange change, Movement deposit, CancellationToken cancellationToken) =>
+        ListAsync(
+            change,
+            change.Screen(deposit with { Screening = deposit.Screening! with { State = ScreeningState.Returned } }),
+            cancellationToken
+        );
+
+    // The watcher may see a block become final before the account does.
+    private async Task<bool> IsReturnedAsync(Movement deposit, IEnumerable<string?>? by, CancellationToken cancellationToken) =>
+        await ReturnsAsync(deposit, cancellationToken)
+            .AnyAsync(
+                payment =>
+                    payment.State == PaymentState.Final
+                    || payment.Versions.Any(version => version is { Cancels: false, Hash: { } hash } && by?.Contains(hash) is true),
+                cancellationToken
+            );
+
+    private async Task<Payment?> UnderWayAsync(Movement deposit, CancellationToken cancellationToken) =>
+        await ReturnsAsync(deposit, cancellationToken)
+            .FirstOrDefaultAsync(payment => !payment.HasEnded() || payment.State == PaymentState.Final, cancellationToken);
+
+    // Ids are taken in their order.
+    private async IAsyncEnumerable<Payment> ReturnsAsync(Movement deposit, [EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        foreach (var id in DepositReturns.IdsOf(deposit.Id))
+        {
+            if (await accounts.FindPaymentAsync(deposit.Payer(), id, cancellationToken) is not { } payment)
+                yield break;
+            yield return payment;
+        }
+    }
+}

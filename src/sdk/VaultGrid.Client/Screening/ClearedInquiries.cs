@@ -1,0 +1,46 @@
+namespace VaultGrid.Client;
+
+/// <summary>
+/// The inquiries that a screener has cleared lately. Each clears one payment that does the same, so a provider is asked once, and a silo
+/// gets no second signature out of one answer. Any thread may call.
+/// </summary>
+internal sealed class ClearedInquiries
+{
+    // The payment's own verdict is dated anew, so this adds to its life.
+    private static readonly TimeSpan Life = TimeSpan.FromMinutes(10);
+
+    private readonly Lock _gate = new();
+    private readonly List<(Hash256 Inquiry, Hash256 Does, ScreeningAnswer Answer, DateTimeOffset At)> _cleared = [];
+
+    /// <summary>Notes a clearance, if it is an inquiry's.</summary>
+    public void Add(ScreeningSheet sheet, ScreeningAnswer verdict, DateTimeOffset now)
+    {
+        if (sheet.Kind != SheetKind.Inquiry)
+            return;
+        var inquiry = sheet.Hash();
+        lock (_gate)
+        {
+            _cleared.RemoveAll(one => one.Inquiry == inquiry || now - one.At > Life);
+            _cleared.Add((inquiry, DoesOf(sheet), verdict, now));
+        }
+    }
+
+    /// <summary>Uses up the clearance of a payment's inquiry; null where there is none.</summary>
+    public ScreeningAnswer? Take(ScreeningSheet sheet, DateTimeOffset now)
+    {
+        var does = DoesOf(sheet);
+        lock (_gate)
+        {
+            if (
+                sheet.Kind != SheetKind.Payment
+                || _cleared.FindIndex(one => one.Does == does && now - one.At <= Life) is not (>= 0 and var place)
+            )
+                return null;
+            var verdict = _cleared[place].Answer;
+            _cleared.RemoveAt(place);
+            return verdict;
+        }
+    }
+
+    private static Hash256 DoesOf(ScreeningSheet sheet) => (sheet with { Kind = SheetKind.Inquiry, Uses = [] }).Hash();
+}

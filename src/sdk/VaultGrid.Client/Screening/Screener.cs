@@ -1,0 +1,175 @@
+namespace VaultGrid.Client;
+
+/// <summary>
+/// Follows what waits for this client's verdict on one key, and signs what a function of yours answers (docs/screening.md). It stores
+/// nothing, and several may run at once.
+/// </summary>
+public sealed class Screener
+{
+    private const int AtOnce = 32;
+
+    private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(200),
+        Pause = TimeSpan.FromSeconds(5);
+
+    private readonly IWallet _wallet;
+    private readonly TlsIdentity _identity;
+    private readonly ClusterId _cluster;
+    private readonly Hash256 _key;
+    private readonly TimeProvider _time = TimeProvider.System;
+    private readonly ClearedInquiries _inquiries = new();
+
+    /// <summary>For a key by its hash, in a cluster that holds it.</summary>
+    public Screener(IVaultGrid grid, TlsIdentity identity, ClusterId cluster, Hash256 key)
+    {
+        ArgumentNullException.ThrowIfNull(grid);
+        (_wallet, _identity, _cluster, _key) = (grid.Wallet, identity, cluster, key);
+    }
+
+    /// <summary>For the key of an account, and so for all accounts of that key.</summary>
+    public static async Task<Outcome<Screener>> OpenAsync(
+        IVaultGrid grid,
+        TlsIdentity identity,
+        string account,
+        CancellationToken cancellationToken
+    )
+    {
+        ArgumentNullException.ThrowIfNull(grid);
+        ArgumentNullException.ThrowIfNull(identity);
+        if (!(await grid.Wallet.GetAccountAsync(account, cancellationToken).ConfigureAwait(false)).Is(out var found, out var refusal))
+            return refusal;
+        return (await AccountPolicy.FindAsync(grid, found, cancellationToken).ConfigureAwait(false)).Then<Screener>(
+            screened => new Screener(grid, identity, screened.Account.Clusters[0], found.Key!.Value)
+        );
+    }
+
+    /// <summary>Answers until it is cancelled. It outlasts a grid that is away, and a function that throws.</summary>
+    /// <param name="judge">Runs for up to 32 sheets at a time. It may be asked about a payment again.</param>
+    /// <param name="onTrouble">
+    /// Hears why a verdict was not given, or the grid was not read. That is tried again after a few seconds.
+    /// </param>
+    /// <param name="cancellationToken">Ends it.</param>
+    public async Task RunAsync(
+        Func<ScreeningItem, CancellationToken, Task<ScreeningAnswer>> judge,
+        Action<Refusal> onTrouble,
+        CancellationToken cancellationToken
+    )
+    {
+        ArgumentNullException.ThrowIfNull(judge);
+        ArgumentNullException.ThrowIfNull(onTrouble);
+        using var room = new SemaphoreSlim(AtOnce);
+        var begun = new Dictionary<Hash256, Task>();
+        try
+        {
+            while (true)
+            {
+                // Before the listing, which may still have a sheet whose verdict is on its way.
+                begun = begun.Where(one => !one.Value.IsCompleted).ToDictionary();
+                var pause = Poll;
+                await foreach (var listed in Listing.PagesAsync(ListAsync, new ScreeningQuery()).ConfigureAwait(false))
+                {
+                    if (!listed.Is(out var page, out var refusal))
+                    {
+                        onTrouble(refusal);
+                        pause = Pause;
+                        break;
+                    }
+
+                    foreach (var status in page.Items.Where(status => IsAsked(status) && !begun.ContainsKey(status.Id)))
+                        begun[status.Id] = Task.Run(
+                            () => AnswerAsync(status, judge, onTrouble, room, cancellationToken),
+                            cancellationToken
+                        );
+                }
+
+                await Task.Delay(pause, _time, cancellationToken).ConfigureAwait(false);
+            }
+        }
+        finally
+        {
+            await Task.WhenAll(begun.Values).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+
+        Task<Outcome<Page<ScreeningStatus>>> ListAsync(ScreeningQuery query) =>
+            _wallet.ListScreeningsAsync(_cluster, _key, query, cancellationToken);
+    }
+
+    // A deposit may have been held under an earlier policy, for another screener.
+    private bool IsAsked(ScreeningStatus status)
+    {
+        var name = _identity.Certificate.Identity.Name;
+        return (status.Deposit is not null || status.Screeners.Contains(name))
+            && status.Verdicts.All(verdict => verdict.By != $"client/{name}");
+    }
+
+    private async Task AnswerAsync(
+        ScreeningStatus status,
+        Func<ScreeningItem, CancellationToken, Task<ScreeningAnswer>> judge,
+        Action<Refusal> onTrouble,
+        SemaphoreSlim room,
+        CancellationToken cancellationToken
+    )
+    {
+        var answered = await ReadAsync().ConfigureAwait(false);
+        if (answered.Refusal is { } refusal)
+            onTrouble(
+                refusal with
+                {
+                    Detail = $"no verdict on {status.Payment ?? status.Deposit?.Id ?? status.Id.ToString()}: {refusal.Detail}",
+                }
+            );
+        if (answered is not { Refusal: null, Value: true })
+            await Task.Delay(Pause, _time, cancellationToken).ConfigureAwait(false);
+
+        async Task<Outcome<bool>> ReadAsync()
+        {
+            if (!ScreeningSheet.Parse(status.Sheet.Span).Is(out var sheet, out var unread))
+                return unread;
+            if (sheet.Key != _key)
+                return new Refusal(RefusalCode.GridUnverified, "its sheet is of another key");
+            var verdict = _inquiries.Take(sheet, _time.GetUtcNow());
+            if (
+                verdict is null
+                && !(await JudgeAsync(new(sheet, status), judge, room, cancellationToken).ConfigureAwait(false)).Is(out verdict, out unread)
+            )
+                return unread;
+            return verdict.Clears is { } clears ? await SignAsync(sheet, clears, verdict, cancellationToken).ConfigureAwait(false) : false;
+        }
+    }
+
+    private static async Task<Outcome<ScreeningAnswer>> JudgeAsync(
+        ScreeningItem item,
+        Func<ScreeningItem, CancellationToken, Task<ScreeningAnswer>> judge,
+        SemaphoreSlim room,
+        CancellationToken cancellationToken
+    )
+    {
+        await room.WaitAsync(cancellationToken).ConfigureAwait(false);
+        try
+        {
+            return await judge(item, cancellationToken).ConfigureAwait(false);
+        }
+        catch (Exception failure) when (!cancellationToken.IsCancellationRequested)
+        {
+            return new Refusal(RefusalCode.ScreeningWaits, $"{failure.GetType().Name}: {failure.Message}");
+        }
+        finally
+        {
+            room.Release();
+        }
+    }
+
+    private async Task<Outcome<bool>> SignAsync(
+        ScreeningSheet sheet,
+        bool clears,
+        ScreeningAnswer verdict,
+        CancellationToken cancellationToken
+    )
+    {
+        var statement = VerdictStatement.For(sheet.Hash(), clears, _time.GetUtcNow(), verdict.Reason);
+        if (clears)
+            _inquiries.Add(sheet, verdict, statement.Time);
+        var signature = _identity.SignStatement(statement.ToBytes(), out var signer);
+        var signed = ScreeningVerdict.Of(statement, verdict.Reason, signer.Der, signature);
+        return (await _wallet.AddVerdictAsync(_cluster, _key, signed, cancellationToken).ConfigureAwait(false)).Then<bool>(_ => true);
+    }
+}

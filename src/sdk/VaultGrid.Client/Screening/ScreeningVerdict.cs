@@ -1,0 +1,46 @@
+namespace VaultGrid.Client;
+
+/// <summary>A screener's signed verdict on a sheet, or an administrator's release of a deposit.</summary>
+public sealed record ScreeningVerdict
+{
+    /// <summary>The hash of the sheet.</summary>
+    public required Hash256 Sheet { get; init; }
+
+    /// <summary>False for a refusal.</summary>
+    public required bool Clears { get; init; }
+
+    /// <summary>When it was given, in whole seconds.</summary>
+    public required DateTimeOffset Time { get; init; }
+
+    /// <summary>Why: one line of at most 200 visible characters. A clearance may leave it empty.</summary>
+    public required string Reason { get; init; }
+
+    /// <summary>The signer's certificate, DER.</summary>
+    public required ReadOnlyMemory<byte> Certificate { get; init; }
+
+    /// <summary>ECDSA P-256/SHA-256 (DER) or RSA-PSS/SHA-256, over the verdict's statement (docs/formats.md, "Screening").</summary>
+    public required ReadOnlyMemory<byte> Signature { get; init; }
+
+    /// <summary>In answers: who gave it, as in <c>client/screen</c>.</summary>
+    public string? By { get; init; }
+
+    /// <summary>A verdict of a statement that was signed elsewhere.</summary>
+    public static ScreeningVerdict Of(
+        VerdictStatement statement,
+        string reason,
+        ReadOnlyMemory<byte> certificate,
+        ReadOnlyMemory<byte> signature
+    )
+    {
+        ArgumentNullException.ThrowIfNull(statement);
+        return new ScreeningVerdict
+        {
+            Sheet = statement.Sheet,
+            Clears = statement.Clears,
+            Time = DateTimeOffset.FromUnixTimeSeconds(statement.Time.ToUnixTimeSeconds()),
+            Reason = reason,
+            Certificate = certificate,
+            Signature = signature,
+        };
+    }
+}

@@ -1,0 +1,198 @@
+using System.Text.Json.Nodes;
+using VaultGrid.Crypto.Bitcoin;
+
+namespace VaultGrid.Grains.Tests.Wallets;
+
+public sealed partial class ScreeningTests
+{
+    // The second of anvil's accounts.
+    private const string Sanctioned = "0x70997970C51812dc3A010C7d01b50e0d17dc79C8";
+
+    [Theory, InlineData(KeyCustody.Copied), InlineData(KeyCustody.Shared)]
+    public async Task Refused_deposit_keeps_its_whole_address_until_a_quorum_releases_it(KeyCustody custody)
+    {
+        await using var account = await ScreenedAccount.OpenAsync(screening, custody, holdsDeposits: true);
+        var swept = account.Swept;
+        await swept.DepositAsync("alice", "1", isToken: false);
+        var tainted = await swept.DepositAsync("mallory", "20", isToken: true);
+        await PayFromSanctionedAsync(tainted);
+        await UntilDepositsAsync(account, DepositStates.Held, DepositStates.Held, DepositStates.Held);
+        Assert.Empty(await swept.PassAsync());
+
+        account.Screener.List(Sanctioned);
+        account.StartScreener();
+        await UntilDepositsAsync(account, DepositStates.Final, DepositStates.Final, DepositStates.Held);
+        Assert.NotEqual(tainted, Assert.Single(await swept.SweepUntilAsync(SweepStates.Final)).From);
+        var refused = await RefusedAsync(account);
+        Assert.Equal([Sanctioned], refused.Deposit!.Senders!);
+        Assert.Equal(["deposit.held", "deposit.refused"], await EventsOfAsync(account, refused.Deposit.Id));
+        Assert.Equal("2", (await ReconcileAsync(account)).Assets.Single(asset => asset.Asset == "ETH").Held);
+        Assert.Single(await StatementAsync(account), line => line.Contains(",\"held\",", StringComparison.Ordinal));
+
+        await account.ReleaseAsync(refused.Id, admin: 0);
+        Assert.Equal(ScreeningStates.Refused, (await account.ReleaseAsync(refused.Id, admin: 0)).Value.State);
+        Assert.Equal(ScreeningStates.Refused, (await account.AddAsync(VerdictOn(refused.Id, screening.Screener))).Value.State);
+        Assert.Empty(await swept.PassAsync());
+        Assert.Equal(ScreeningStates.Released, (await account.ReleaseAsync(refused.Id, admin: 1)).Value.State);
+
+        await swept.SweepUntilAsync(SweepStates.Final, SweepStates.Final, SweepStates.Final);
+        Assert.Equal("20", await swept.BalanceAsync(account.Status.Address, Site.Gold));
+        Assert.Equal(["deposit.held", "deposit.refused", "deposit.final"], await EventsOfAsync(account, refused.Deposit.Id));
+    }
+
+    [Theory, InlineData(false), InlineData(true)]
+    public async Task Refused_deposit_is_returned_under_approvals_and_the_cleared_one_beside_it_is_swept(bool isBitcoin)
+    {
+        await using var account = await ScreenedAccount.OpenAsync(screening, isBitcoin: isBitcoin, holdsDeposits: true);
+        var address = await account.Swept.AddressOfAsync("mallory");
+        await DepositAsync(account, address);
+        await DepositAsync(account, address);
+        await UntilDepositsAsync(account, DepositStates.Held, DepositStates.Held);
+        var held = await account.ScreeningsAsync(ScreeningStates.Waiting);
+        Assert.All(held, one => Assert.Single(one.Deposit!.Senders!));
+        await account.AddAsync(VerdictOn(held[0].Id, screening.Screener));
+        await account.AddAsync(VerdictOn(held[1].Id, screening.Screener, clears: false));
+        account.StartScreener();
+        if (isBitcoin)
+            Assert.Equal([held[0].Deposit!.Id], Assert.Single(await account.Swept.SweepUntilAsync(SweepStates.Final)).Deposits);
+
+        var refused = await RefusedAsync(account);
+        var order = account.Order(DepositReturns.IdsOf(refused.Deposit!.Id).First(), amount: PaymentOrder.All);
+        var byItself = await Site.Wallet.SendAsync(refused.Payer!, order with { CallerSigns = true }, Cancellation);
+        Assert.Equal(RefusalCode.WalletConflict, byItself.Refusal?.Code);
+        var returning = await account.ApproveAsync(order, refused.Payer);
+
+        Assert.StartsWith("1.9", returning.Amount, StringComparison.Ordinal);
+        await UntilDepositsAsync(account, DepositStates.Final, DepositStates.Returned);
+        Assert.StartsWith(
+            "1.9",
+            Assert.Single(await account.Swept.SweepUntilAsync(SweepStates.Final)).Transfer!.Amount,
+            StringComparison.Ordinal
+        );
+        Assert.Equal(["deposit.held", "deposit.refused", "deposit.returned"], await EventsOfAsync(account, refused.Deposit.Id));
+        await account.Swept.UntilAsync("the return is final", async () =>
+            (await Site.Wallet.GetPaymentAsync(refused.Payer!, order.Id, Cancellation)).Value.State == PaymentStates.Final
+        );
+        var books = await ReconcileAsync(account);
+        Assert.True(books.State == ReconciliationStates.Balanced, $"{books}: {string.Join(", ", books.Assets)}");
+        Assert.All(books.Assets, asset => Assert.Null(asset.Held));
+    }
+
+    [Theory, InlineData(false), InlineData(true)]
+    public async Task Payments_leave_what_is_held_on_the_accounts_own_address(bool isBitcoin)
+    {
+        await using var account = await ScreenedAccount.OpenAsync(screening, isBitcoin: isBitcoin, holdsDeposits: true);
+        await Site.Wallet.WatchAsync(account.Name, new WatchOrder(), Cancellation);
+        await DepositAsync(account, account.Status.Address);
+        await DepositAsync(account, account.Status.Address);
+        await UntilDepositsAsync(account, DepositStates.Held, DepositStates.Held);
+        var held = await account.ScreeningsAsync(ScreeningStates.Waiting);
+        await account.AddAsync(VerdictOn(held[0].Id, screening.Screener, clears: false));
+        await account.AddAsync(VerdictOn(held[1].Id, screening.Screener));
+        account.StartScreener();
+
+        var tooMuch = await account.Payer.PayAsync(account.Order("much", amount: "2.5"), Cancellation);
+        Assert.Equal(RefusalCode.ChainFunds, tooMuch.Refusal?.Code);
+        Assert.StartsWith(
+            "1.9",
+            (await account.PayAsync(account.Order("rest", amount: PaymentOrder.All))).Amount,
+            StringComparison.Ordinal
+        );
+        Assert.Equal(PaymentStates.Final, (await account.EndOfAsync("rest")).State);
+    }
+
+    [Theory, InlineData(false), InlineData(true)]
+    public async Task Sweeper_signs_only_for_clearances_that_it_has_verified(bool isBitcoin)
+    {
+        await using var account = await ScreenedAccount.OpenAsync(screening, isBitcoin: isBitcoin, holdsDeposits: true);
+        account.StartScreener();
+        await DepositAsync(account, await account.Swept.AddressOfAsync("alice"));
+        await account.Swept.UntilFinalAsync(1);
+        var sweep = await Wait.ForAsync("its transfer is ordered", async () =>
+            (await Site.Wallet.SweepAsync(account.Name, account.Swept.Order, Cancellation)).Value.Items is [{ Transfer: not null } one]
+                ? one
+                : null
+        );
+        var clearance = Assert.Single(sweep.Clearances!);
+        var sheet = ScreeningSheet.Parse(clearance.Sheet.Span).Value;
+        var smaller = sheet with { Uses = [sheet.Uses[0], "another coin"], Lines = [sheet.Lines[0] with { Amount = 1 }] };
+        ScreeningStatus[][] lies =
+        [
+            [],
+            [clearance with { Verdicts = [VerdictOn(clearance.Id, Site.Grid.Identity)] }],
+            [clearance with { Verdicts = [VerdictOn(clearance.Id, screening.Screener, clears: false)] }],
+            [clearance with { Sheet = smaller.ToBytes(), Verdicts = [VerdictOn(smaller.Hash(), screening.Screener)] }],
+        ];
+
+        foreach (var lie in lies)
+        {
+            var page = Task.FromResult<Outcome<Page<SweepStatus>>>(new Page<SweepStatus>([sweep with { Clearances = lie }], null));
+            var wallet = Liar.Of(Site.Wallet, nameof(IWallet.SweepAsync), page);
+            var grid = Liar.Of<IVaultGrid>(Site.Grid.Client, $"get_{nameof(IVaultGrid.Wallet)}", wallet);
+            var sweeper = (await Sweeper.OpenAsync(grid, Site.Grid.Identity, account.Name, Cancellation)).Value;
+            var answered = Assert.Single((await sweeper.SweepAsync(account.Swept.Order, Cancellation)).Value);
+            Assert.Contains("more than the key's screener has cleared", answered.Detail, StringComparison.Ordinal);
+        }
+
+        await account.Swept.SweepUntilAsync(SweepStates.Final);
+    }
+
+    private static Task UntilDepositsAsync(ScreenedAccount account, params string[] states) =>
+        account.Swept.UntilAsync($"the deposits are {string.Join(", ", states)}", async () =>
+            (await account.Swept.DepositsAsync()).Select(deposit => deposit.State).Order().SequenceEqual(states.Order())
+        );
+
+    private static Task<ScreeningStatus> RefusedAsync(ScreenedAccount account) =>
+        Wait.ForAsync("the refusal", async () => (await account.ScreeningsAsync(ScreeningStates.Refused)).SingleOrDefault());
+
+    // Two whole coins.
+    private Task DepositAsync(ScreenedAccount account, string address) =>
+        account.Status.ExtendedPublicKey is null
+            ? PayFromSanctionedAsync(address)
+            : Site.Faucet.FundAsync(BitcoinAddress.Parse(address).Value.Script, 200_000_000);
+
+    private async Task PayFromSanctionedAsync(string address) =>
+        await Site.Chain.CallAsync(
+            "eth_sendTransaction",
+            new JsonObject
+            {
+                ["from"] = Sanctioned,
+                ["to"] = address,
+                ["value"] = "0x1bc16d674ec80000",
+            }
+        );
+
+    // Without the one that says that it was seen, which a quick chain skips.
+    private async Task<IEnumerable<string>> EventsOfAsync(ScreenedAccount account, string deposit)
+    {
+        var page = await Site.Grid.Client.Events.ListAsync(
+            new EventQuery { Account = account.Name, Limit = PageQuery.LimitMax },
+            Cancellation
+        );
+        return page
+            .Value.Items.Where(news => news.Data.Deposit?.Id == deposit)
+            .Select(news => news.Type)
+            .Where(type => type != EventTypes.DepositSeen);
+    }
+
+    private async Task<string[]> StatementAsync(ScreenedAccount account)
+    {
+        using var csv = new StringWriter();
+        Assert.Null((await Site.Wallet.WriteStatementAsync(account.Name, csv, since: null, before: null, Cancellation)).Refusal);
+        return csv.ToString().Split('\n');
+    }
+
+    // One that ends after all deposits and sweeps so far.
+    private async Task<ReconciliationStatus> ReconcileAsync(ScreenedAccount account)
+    {
+        var height = (await Site.Wallet.GetWatchAsync(account.Name, Cancellation)).Value.Block;
+        ReconciliationStatus? newest = null;
+        await account.Swept.UntilAsync("the books are reconciled", async () =>
+        {
+            await Site.Wallet.ReconcileAsync(account.Name, Cancellation);
+            var all = (await Site.Wallet.ListReconciliationsAsync(account.Name, new PageQuery(), Cancellation)).Value.Items;
+            return (newest = all.FirstOrDefault(one => one.Finished is not null))?.Block >= height;
+        });
+        return newest!;
+    }
+}

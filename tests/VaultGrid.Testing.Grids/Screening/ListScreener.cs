@@ -1,0 +1,71 @@
+using System.Collections.Concurrent;
+using VaultGrid.Client;
+using VaultGrid.LocalGrid;
+
+namespace VaultGrid.Testing;
+
+/// <summary>The SDK's screener with a list in memory, and a connection of its own.</summary>
+public sealed class ListScreener(LocalVaultGrid grid, TlsIdentity identity) : IAsyncDisposable
+{
+    public const string Name = "screen";
+
+    private readonly ConcurrentDictionary<string, ScreeningAnswer> _answers = new(StringComparer.OrdinalIgnoreCase);
+    private (CancellationTokenSource Stop, Task Ended)? _running;
+
+    public VaultGridClient Client { get; } = grid.Connect(identity, retries: 2);
+
+    /// <summary>All that it was asked, in order.</summary>
+    public ConcurrentQueue<ScreeningItem> Asked { get; } = [];
+
+    /// <summary>A certificate for a screener, with the right to see the first cluster.</summary>
+    public static async Task<TlsIdentity> AdmitAsync(LocalVaultGrid grid, string name, CancellationToken cancellationToken)
+    {
+        await grid.Requests.GrantAsync([$"see to client/{name} on cluster 1"], cancellationToken);
+        return grid.Ceremony.Client(name, claims: null);
+    }
+
+    public static string ReasonFor(string address) => $"<b>{address}</b> is listed";
+
+    /// <summary>Answers the address, which it refuses from now on.</summary>
+    public string List(string address) => Set(address, ScreeningAnswer.Refuse(ReasonFor(address)));
+
+    /// <summary>Answers the address, on which it gives no verdict from now on.</summary>
+    public string Ponder(string address) => Set(address, ScreeningAnswer.Later);
+
+    public void Forget(string address) => _answers.TryRemove(address, out _);
+
+    public void Start(WalletAccountStatus account)
+    {
+        var (screener, stop) = (new Screener(Client, identity, account.Clusters[0], account.Key!.Value), new CancellationTokenSource());
+        _running = (stop, screener.RunAsync(JudgeAsync, _ => { }, stop.Token));
+    }
+
+    public async Task StopAsync()
+    {
+        if (_running is not var (stop, ended))
+            return;
+        _running = null;
+        await stop.CancelAsync();
+        await Xunit.Assert.ThrowsAnyAsync<OperationCanceledException>(() => ended);
+        stop.Dispose();
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await StopAsync();
+        Client.Dispose();
+    }
+
+    private string Set(string address, ScreeningAnswer answer)
+    {
+        _answers[address] = answer;
+        return address;
+    }
+
+    private Task<ScreeningAnswer> JudgeAsync(ScreeningItem item, CancellationToken cancellationToken)
+    {
+        Asked.Enqueue(item);
+        var answers = item.Sheet.Parties.Select(party => _answers.GetValueOrDefault(party)).OfType<ScreeningAnswer>();
+        return Task.FromResult(answers.FirstOrDefault() ?? ScreeningAnswer.Clear());
+    }
+}
