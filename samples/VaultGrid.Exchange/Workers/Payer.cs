@@ -34,12 +34,26 @@ internal sealed class Payer(IVaultGrid grid, GridVerifier verifier, IOwnCallWall
     private async ValueTask PayAsync(Withdrawal withdrawal, CancellationToken cancellationToken)
     {
         if ((await ownCalls.PayAsync(withdrawal.Payer, withdrawal.ToOrder(), cancellationToken)).Is(out var payment, out var refusal))
-            withdrawals.Answered([withdrawal with { State = Withdrawal.Ordered, Nonce = payment.Nonce, Detail = null }]);
+            withdrawals.Answered([Placed(withdrawal, payment)]);
         else if (refusal.Code == RefusalCode.PolicyRules)
             withdrawals.Answered([withdrawal with { State = Withdrawal.Queued, Detail = refusal.ToString() }]);
         else
             await RefusedAsync([withdrawal], refusal, cancellationToken);
     }
+
+    // One that waits for screening stays due: only a repeated order signs it.
+    private static Withdrawal Placed(Withdrawal withdrawal, PaymentStatus payment) =>
+        payment is { State: PaymentStates.Unsigned, RequestId: null }
+            ? withdrawal with
+            {
+                Detail = payment.Detail,
+            }
+            : withdrawal with
+            {
+                State = Withdrawal.Ordered,
+                Nonce = payment.Nonce,
+                Detail = null,
+            };
 
     private async Task OrderAsync(List<Withdrawal> batch, CancellationToken cancellationToken)
     {

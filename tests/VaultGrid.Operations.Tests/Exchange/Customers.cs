@@ -14,6 +14,9 @@ internal sealed class Customers(ExchangeSite site, Random random)
     /// <summary>Those who have deposited, or seemed to.</summary>
     public List<string> Active { get; } = [];
 
+    /// <summary>Those whom only a listed address has paid.</summary>
+    public List<string> Tainted { get; } = [];
+
     /// <summary>Those who withdraw all day, one for each asset.</summary>
     public List<Regular> Regulars { get; } = [];
 
@@ -43,8 +46,7 @@ internal sealed class Customers(ExchangeSite site, Random random)
     /// <summary>Half of the deposits go to an address that has had one.</summary>
     public async Task<string> DepositAsync(IDayChain chain, int kind)
     {
-        var customer =
-            Active.Count > 0 && random.Next(2) == 0 ? Active[random.Next(Active.Count)] : $"customer-{random.Next(_addresses.Count)}";
+        var customer = Active.Count > 0 && random.Next(2) == 0 ? Active[random.Next(Active.Count)] : Anybody();
         if (!Active.Contains(customer))
             Active.Add(customer);
         await chain.DepositAsync(customer, AddressOf(customer, chain), kind);
@@ -61,6 +63,15 @@ internal sealed class Customers(ExchangeSite site, Random random)
             await chain.DepositAsync(customer, AddressOf(customer, chain), kind: 0);
     }
 
+    /// <summary>A listed address pays a new customer on each chain.</summary>
+    public async Task TaintAsync()
+    {
+        Tainted.Add($"customer-{_addresses.Count}");
+        await SignUpAsync(1);
+        foreach (var chain in site.Chains)
+            await chain.DepositListedAsync(Tainted[^1], AddressOf(Tainted[^1], chain));
+    }
+
     public async Task<decimal> BalanceAsync(string customer, string asset) =>
         (await site.Sample.GetAsync($"customers/{customer}"))["balances"]!
             .AsArray()
@@ -68,10 +79,12 @@ internal sealed class Customers(ExchangeSite site, Random random)
             .Sum(balance => Number(balance!["amount"]));
 
     /// <summary>False where the exchange refuses.</summary>
-    public async Task<bool> WithdrawAsync(Regular regular, decimal amount, bool inBatch)
+    public async Task<bool> WithdrawAsync(Regular regular, decimal amount, bool inBatch, bool isListed = false)
     {
         var (customer, chain, asset) = regular;
-        var withdrawal = new Withdrawal($"WD-{++_orders}", customer, chain, asset, amount, chain.NewPayee(), inBatch);
+        var withdrawal = new Withdrawal($"WD-{++_orders}", customer, chain, asset, amount, chain.NewPayee(), inBatch, isListed);
+        if (isListed)
+            site.Screener.List(withdrawal.To);
         if (!await AskAsync(withdrawal))
             return false;
         Withdrawals.Add(withdrawal);
@@ -79,10 +92,10 @@ internal sealed class Customers(ExchangeSite site, Random random)
     }
 
     /// <summary>A small part of the balance.</summary>
-    public async Task<Withdrawal> WithdrawSomeAsync(Regular regular, bool inBatch)
+    public async Task<Withdrawal> WithdrawSomeAsync(Regular regular, bool inBatch, bool isListed = false)
     {
         var amount = decimal.Round(await BalanceAsync(regular.Customer, regular.Asset) * random.Next(10, 30) / 1000, 6);
-        Assert.True(await WithdrawAsync(regular, amount, inBatch), $"{regular.Customer} can't withdraw {amount} {regular.Asset}");
+        Assert.True(await WithdrawAsync(regular, amount, inBatch, isListed), $"{regular.Customer} can't withdraw {amount} {regular.Asset}");
         return Withdrawals[^1];
     }
 
@@ -115,7 +128,7 @@ internal sealed class Customers(ExchangeSite site, Random random)
             await site.Sample.PostAsync($"batches/{chain.Name}");
         await site.Staff.ApproveInboxAsync();
         string? open = null;
-        foreach (var (id, _, chain, _, _, _, _) in Withdrawals.Where(withdrawal => !HasEnded(withdrawal)))
+        foreach (var (id, _, chain, _, _, _, _, _) in Withdrawals.Where(withdrawal => !HasEnded(withdrawal)))
         {
             var withdrawal = await site.Sample.GetAsync($"withdrawals/{id}");
             if ((string?)withdrawal["state"] is "paid" or "refunded")
@@ -127,6 +140,8 @@ internal sealed class Customers(ExchangeSite site, Random random)
         return open;
     }
 
+    private string Anybody() => $"customer-{random.Next(_addresses.Count)}" is var drawn && !Tainted.Contains(drawn) ? drawn : Anybody();
+
     private async Task<string> PaymentAsync(string account, string id) =>
         (await site.Wallet.GetPaymentAsync(account, id, Token)).Is(out var payment, out var refusal)
             ? $"{payment.State}, {payment.Detail}"
@@ -135,4 +150,13 @@ internal sealed class Customers(ExchangeSite site, Random random)
 
 internal sealed record Regular(string Customer, IDayChain Chain, string Asset);
 
-internal sealed record Withdrawal(string Id, string Customer, IDayChain Chain, string Asset, decimal Amount, string To, bool InBatch);
+internal sealed record Withdrawal(
+    string Id,
+    string Customer,
+    IDayChain Chain,
+    string Asset,
+    decimal Amount,
+    string To,
+    bool InBatch,
+    bool IsListed
+);

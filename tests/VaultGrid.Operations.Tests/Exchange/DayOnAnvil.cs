@@ -29,6 +29,9 @@ internal sealed class DayOnAnvil(LocalChain chain, Random random) : IDayChain
 
     public int Kinds => 9;
 
+    // The last of anvil's accounts.
+    public string ListedSender => "0xa0Ee7A142d267C1f36714E4a8F75612F20a79720";
+
     public static async Task<DayOnAnvil> StartAsync(string folder, Random random)
     {
         var day = new DayOnAnvil(await LocalChain.StartAsync(folder), random);
@@ -65,6 +68,12 @@ internal sealed class DayOnAnvil(LocalChain chain, Random random) : IDayChain
         var hash = await SendAsync(deposit.Call);
         if (deposit.Asset is { } asset)
             _sent.Add((hash, new Credit(customer, asset.Symbol, Whole(deposit.Amount, asset))));
+    }
+
+    public async Task DepositListedAsync(string customer, string address)
+    {
+        var call = new EvmCall(EthereumAddress.Parse(address).Value) { Value = EtherAmount.WeiPerEther };
+        _sent.Add((await SendAsync(call, ListedSender), new Credit(customer, Ether.Symbol, 1)));
     }
 
     public async Task<long> MineAsync()
@@ -127,10 +136,12 @@ internal sealed class DayOnAnvil(LocalChain chain, Random random) : IDayChain
     }
 
     // With a gas limit of its own, a transaction that reverts is mined too.
-    private async Task<Hash256> SendAsync(EvmCall call)
+    private async Task<Hash256> SendAsync(EvmCall call, string? from = null)
     {
         var transaction = call.ToJson();
         transaction["gas"] = "0x30000";
+        if (from is not null)
+            transaction["from"] = from;
         return Hash256.Parse((await chain.CallAsync("eth_sendTransaction", transaction)).ToString());
     }
 }

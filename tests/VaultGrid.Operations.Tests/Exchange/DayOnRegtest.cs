@@ -15,6 +15,10 @@ internal sealed class DayOnRegtest(RegtestNode node, Random random) : IDayChain
 
     private static readonly LockingScript Anybody = LockingScript.P2wsh([0x51]);
 
+    // OP_DROP OP_TRUE: unlike the other script it takes an argument, so its spends show its address.
+    private static readonly byte[] ListedScript = [0x75, 0x51];
+
+    private readonly List<(TransactionOutput Output, Credit Credit)> _nextListed = [];
     private readonly List<(TransactionOutput Output, Credit? Credit)> _next = [];
     private readonly List<(long Height, BitcoinTransaction Transaction, List<Credit> Credits)> _mined = [];
     private int _reorganisations;
@@ -34,6 +38,8 @@ internal sealed class DayOnRegtest(RegtestNode node, Random random) : IDayChain
     public IReadOnlyList<string> Withdrawn => ["BTC"];
 
     public int Kinds => 2;
+
+    public string ListedSender => BitcoinAddress.Of(LockingScript.P2wsh(ListedScript), BitcoinNetwork.Regtest)!.ToString();
 
     public static async Task<DayOnRegtest> StartAsync(Random random)
     {
@@ -68,15 +74,34 @@ internal sealed class DayOnRegtest(RegtestNode node, Random random) : IDayChain
         return Task.CompletedTask;
     }
 
+    public Task DepositListedAsync(string customer, string address)
+    {
+        _nextListed.Add((new TransactionOutput(2_000_000, ScriptOf(address).Bytes), new Credit(customer, "BTC", 0.02m)));
+        return Task.CompletedTask;
+    }
+
     public async Task<long> MineAsync()
     {
-        if (_next.Count > 0)
+        foreach (var (output, credit) in _nextListed)
         {
-            var transaction = Spend(_next.Select(next => next.Output));
-            await node.CallAsync("", "sendrawtransaction", Convert.ToHexString(transaction.ToBytes()), 0);
-            _mined.Add((await HeightAsync() + 1, transaction, [.. _next.Select(next => next.Credit).OfType<Credit>()]));
-            _next.Clear();
+            var funding = Spend([new TransactionOutput(output.Amount + Fee, ScriptOf(ListedSender).Bytes)]);
+            var input = new TransactionInput(new Outpoint(funding.Id, 1), TransactionInput.Final)
+            {
+                Witness = [new byte[] { 1 }, ListedScript],
+            };
+            await SendAsync(funding, [credit]);
+            await node.CallAsync(
+                "",
+                "sendrawtransaction",
+                Convert.ToHexString(new BitcoinTransaction { Inputs = [input], Outputs = [output] }.ToBytes()),
+                0
+            );
         }
+
+        _nextListed.Clear();
+        if (_next.Count > 0)
+            await SendAsync(Spend(_next.Select(next => next.Output)), [.. _next.Select(next => next.Credit).OfType<Credit>()]);
+        _next.Clear();
 
         // Another payee each time, or a block that replaces one could be that very block.
         await node.MineAsync(1, ScriptOf(NewPayee()).Bytes);
@@ -131,6 +156,12 @@ internal sealed class DayOnRegtest(RegtestNode node, Random random) : IDayChain
     private static LockingScript ScriptOf(string address) => BitcoinAddress.Parse(address).Value.Script;
 
     private async Task<long> HeightAsync() => (await node.CallAsync("", "getblockcount")).GetInt64();
+
+    private async Task SendAsync(BitcoinTransaction transaction, List<Credit> credits)
+    {
+        await node.CallAsync("", "sendrawtransaction", Convert.ToHexString(transaction.ToBytes()), 0);
+        _mined.Add((await HeightAsync() + 1, transaction, credits));
+    }
 
     private BitcoinTransaction Spend(IEnumerable<TransactionOutput> outputs)
     {

@@ -16,7 +16,9 @@ internal sealed class EveningAudit(ExchangeSite site, Customers customers)
             if (sweeps.Find(sweep => sweep.State is not ("final" or "failed")) is { } underWay)
                 return $"sweep {underWay.Id} is {underWay.State}: {underWay.Detail}; {underWay.TopUp?.Detail}; {underWay.Transfer?.Detail}";
             var swept = sweeps.Where(sweep => sweep.State == "final").SelectMany(sweep => sweep.Deposits).ToHashSet();
-            var deposits = (await DepositsAsync(chain)).Where(deposit => deposit is { State: not DepositStates.Lost, Reference: not null });
+            var deposits = (await DepositsAsync(chain)).Where(deposit =>
+                deposit is { State: not DepositStates.Lost, Reference: { } customer } && !customers.Tainted.Contains(customer)
+            );
             foreach (var waiting in deposits.Where(deposit => chain.Withdrawn.Contains(deposit.Asset) && !swept.Contains(deposit.Id)))
             {
                 // A sweep that a restore has forgotten is not listed again, so only the chain shows it.
@@ -45,6 +47,23 @@ internal sealed class EveningAudit(ExchangeSite site, Customers customers)
         }
     }
 
+    public async Task WhatListedAddressesPaidIsHeldWhereItCameAsync()
+    {
+        foreach (var chain in site.Chains)
+        {
+            var paid = (await chain.CreditsAsync()).Where(credit => customers.Tainted.Contains(credit.Customer)).ToList();
+            var deposits = await DepositsAsync(chain);
+            Assert.NotEmpty(paid);
+            foreach (var (customer, asset, amount) in paid)
+            {
+                Assert.Equal(amount, await chain.HeldAsync([customers.AddressOf(customer, chain)], asset));
+                Assert.Equal(0, await customers.BalanceAsync(customer, asset));
+                var deposit = Assert.Single(deposits, one => one.Reference == customer && one.State != DepositStates.Lost);
+                Assert.Equal((DepositStates.Held, ScreeningStates.Refused), (deposit.State, deposit.Screening!.State));
+            }
+        }
+    }
+
     /// <summary>Holds at any time of the day.</summary>
     public async Task NothingIsPaidTwiceOrPaidAndRefundedAsync()
     {
@@ -53,6 +72,7 @@ internal sealed class EveningAudit(ExchangeSite site, Customers customers)
             var (state, held) = await LookAsync(withdrawal);
             var isRight = state switch
             {
+                _ when withdrawal.IsListed => held == 0,
                 "paid" => held == withdrawal.Amount,
                 "refunded" => held == 0,
                 _ => held == 0 || held == withdrawal.Amount,
@@ -131,7 +151,7 @@ internal sealed class EveningAudit(ExchangeSite site, Customers customers)
             var figures = closing.Where(figure => figure.Asset == (string?)total!["asset"]);
             Assert.Equal(
                 Customers.Number(total!["customers"]) + Customers.Number(total["house"]),
-                figures.Sum(figure => decimal.Parse(figure.Closing, CultureInfo.InvariantCulture))
+                figures.Sum(figure => Customers.Number(figure.Closing) - Customers.Number(figure.Held ?? "0"))
             );
         }
 
@@ -171,11 +191,13 @@ internal sealed class EveningAudit(ExchangeSite site, Customers customers)
     private async Task<(string State, decimal Held)> LookAsync(Withdrawal withdrawal) =>
         (await customers.StateOfAsync(withdrawal.Id), await withdrawal.Chain.HeldAsync([withdrawal.To], withdrawal.Asset));
 
-    // Those that the customers remember, and those of the load test, which only the grid knows.
+    // Those that the customers remember, and those of the load test, which only the grid knows. What is held is in no ledger.
     private async Task<HashSet<string>> AddressesAsync(IDayChain chain) =>
         [
             .. site.Accounts.Values.Where(account => account.Chain == site.Accounts[chain.Name].Chain).SelectMany(chain.OwnAddresses),
             .. customers.Active.Select(customer => customers.AddressOf(customer, chain)),
-            .. (await DepositsAsync(chain)).Select(deposit => deposit.Address),
+            .. (await DepositsAsync(chain))
+                .Where(deposit => !customers.Tainted.Contains(deposit.Reference ?? ""))
+                .Select(deposit => deposit.Address),
         ];
 }

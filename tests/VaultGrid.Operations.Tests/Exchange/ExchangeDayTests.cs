@@ -47,6 +47,7 @@ public sealed class ExchangeDayTests(ITestOutputHelper output) : IAsyncLifetime
         await CloseAsync(audit);
         var paid = await audit.EachPayeeWasPaidOnceOrRefundedAsync();
         await audit.EachCustomerHasWhatWasDepositedAndNotWithdrawnAsync(paid);
+        await audit.WhatListedAddressesPaidIsHeldWhereItCameAsync();
         var reconciliations = await audit.TheGridsBooksBalanceAsync();
         await _site.UntilAsync(audit.UnnoticedAsync);
         await NoteLostDepositsAsync(audit);
@@ -86,11 +87,13 @@ public sealed class ExchangeDayTests(ITestOutputHelper output) : IAsyncLifetime
         {
             foreach (var inBatch in new[] { false, true, true })
                 await _customers.WithdrawSomeAsync(regular, inBatch);
+            await _customers.WithdrawSomeAsync(regular, inBatch: regular.Asset == "USDC" || hour % 2 == 1, isListed: true);
         }
 
         await _customers.ApproveAsync();
         await _mishaps.MaybeBackUpAsync("while withdrawals are ordered");
         await _customers.WelcomeAsync();
+        await _customers.TaintAsync();
         await DepositAsync(Size.Deposits);
         await NoteLostDepositsAsync(audit);
         await BreakAsync(hour);

@@ -2,7 +2,9 @@ using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Operations.Tests.Exchange;
 
-/// <summary>Three silos on PostgreSQL, a shared key, anvil, litecoind and the sample backend, set up as in docs/exchange.md.</summary>
+/// <summary>
+/// Three silos on PostgreSQL, a shared key, anvil, litecoind, a screener and the sample backend, set up as in docs/exchange.md.
+/// </summary>
 internal sealed class ExchangeSite : IAsyncDisposable
 {
     public const string Gas = "gas";
@@ -16,6 +18,8 @@ internal sealed class ExchangeSite : IAsyncDisposable
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("vg-exchange-");
     private readonly List<IAsyncDisposable> _parts = [];
+
+    private TlsIdentity? _screening;
 
     public DayOnAnvil Anvil { get; private set; } = null!;
 
@@ -31,6 +35,8 @@ internal sealed class ExchangeSite : IAsyncDisposable
 
     /// <summary>The key's policy in force.</summary>
     public KeyPolicy Policy { get; set; } = null!;
+
+    public ListScreener Screener { get; private set; } = null!;
 
     public SampleExchange Sample { get; private set; } = null!;
 
@@ -73,6 +79,8 @@ internal sealed class ExchangeSite : IAsyncDisposable
         Sample = new SampleExchange(Folder);
         Database = Own(await DayDatabase.StartAsync(Folder));
         Grid = Own(await LocalVaultGrid.BringUpAsync(Options() with { Admins = admins }, null, TimeProvider.System, Token));
+        _screening = await ListScreener.AdmitAsync(Grid, ListScreener.Name, Token);
+        Screener = Own(new ListScreener(Grid, _screening));
         (Relay, Staff, Policy) = (Own(new DayRelay(Grid, random.Next())), new Staff(this), FirstPolicy());
         await Relay.StartAsync();
         Own(Sample);
@@ -82,6 +90,10 @@ internal sealed class ExchangeSite : IAsyncDisposable
         await OpenAsync(Anvil.Name, Anvil, "m/44/60/0/0/0");
         await OpenAsync(Gas, Anvil, "m/44/60/1/0/0");
         await OpenAsync(regtest.Name, regtest, "m/84/1/0");
+        foreach (var chain in Chains)
+            Screener.List(chain.ListedSender);
+        Screener.Start(Accounts[Gas]);
+
         var webhook = new NewWebhook
         {
             Name = Webhook,
@@ -161,6 +173,7 @@ internal sealed class ExchangeSite : IAsyncDisposable
     {
         foreach (var part in Enumerable.Reverse(_parts))
             await part.DisposeAsync();
+        _screening?.Dispose();
         _folder.Delete(recursive: true);
     }
 
@@ -208,22 +221,30 @@ internal sealed class ExchangeSite : IAsyncDisposable
             $"eip155:31337/{Anvil.Settings.Tokens["USDC"].Address} USDC 6",
             "bitcoin:regtest/coin BTC 8",
         ];
+
+        // Small withdrawals of USDC aren't screened, so that the day has both kinds of own calls.
         const string Permits = """
             permit transfer to m/44/60/0/0/0 from m/44/60/0/0/* fee-total 30 ETH in 1d by local
             permit transfer of ETH to m/44/60/0/0/* from m/44/60/1/0/0 each 0.01 ETH total 30 ETH in 1d fee 0.01 ETH by local
             permit transfer to self on bitcoin:regtest fee-total 3 BTC in 1d by local
-            permit transfer from m/44/60/0/0/0 each 1 ETH, 500 USDC total 3000 ETH in 1d, 3000000 USDC in 1d fee 0.01 ETH by local
-            permit transfer on bitcoin:regtest each 0.1 BTC total 300 BTC in 1d fee 0.01 BTC by local
-            permit transfer
+            permit transfer of USDC from m/44/60/0/0/0 each 500 USDC total 3000000 USDC in 1d fee 0.01 ETH by local
+            permit transfer from m/44/60/0/0/0 each 1 ETH total 3000 ETH in 1d fee 0.01 ETH by local screened by screen
+            permit transfer on bitcoin:regtest each 0.1 BTC total 300 BTC in 1d fee 0.01 BTC by local screened by screen
+            permit transfer screened by screen
             """;
         static PolicyToken Named(string text) => PolicyToken.TryParse(text, out var token) ? token : throw new FormatException(text);
         static PathPattern Pattern(string text) => PathPattern.TryParse(text, out var pattern) ? pattern : throw new FormatException(text);
         SigningAlgorithm[] algorithms = [SigningAlgorithm.EthereumTransaction, SigningAlgorithm.BitcoinTransaction];
         return Grid.Ceremony.Policy(Key, 2, algorithms, [Pattern("m/44/60/*/0/*"), Pattern("m/84/1/0/*/*")]) with
         {
-            Permissions = [KeyGrant.For(Grid.Identity.Certificate, KeyOperations.Sign)],
+            Permissions =
+            [
+                KeyGrant.For(Grid.Identity.Certificate, KeyOperations.Sign),
+                KeyGrant.For(_screening!.Certificate, KeyOperations.Sign),
+            ],
             Rules = PolicyRules
                 .Create(Permits.Split('\n').Select(rule => PolicyRule.Understand(rule).Value), tokens.Select(Named), [], [])
+                .Then(rules => rules.WithDepositScreener(ListScreener.Name))
                 .Value,
         };
     }

@@ -16,6 +16,12 @@ internal interface IDayChain : IAsyncDisposable
     /// <summary>How many kinds of deposits there are. The first ones are plain, one for each of <see cref="Withdrawn"/>.</summary>
     int Kinds { get; }
 
+    /// <summary>An address on the screener's list.</summary>
+    string ListedSender { get; }
+
+    /// <summary>A deposit of the coin by <see cref="ListedSender"/>, with the next block.</summary>
+    Task DepositListedAsync(string customer, string address);
+
     /// <summary>The exchange's own money, with the next block.</summary>
     Task FundAsync(string address);
 
