@@ -23,6 +23,10 @@ internal sealed partial class AddressList(string path)
     [GeneratedRegex("[0-9A-Za-z]{26,}")]
     private static partial Regex Address();
 
+    // Neither the 40 digits of an address nor the 64 of a hash.
+    [GeneratedRegex(@"\b0x(?![0-9a-f]{40}\b|[0-9a-f]{64}\b)\w{20,}", RegexOptions.IgnoreCase)]
+    private static partial Regex DamagedAddress();
+
     // A list that is missing or empty clears nothing: it may be about to be written.
     private HashSet<string> Current()
     {
@@ -31,7 +35,10 @@ internal sealed partial class AddressList(string path)
             var file = File.ResolveLinkTarget(path, returnFinalTarget: true) as FileInfo ?? new FileInfo(path);
             if (_version != (file.LastWriteTimeUtc, file.Length))
             {
-                _addresses = [.. Address().Matches(File.ReadAllText(path)).Select(match => KeyOf(match.Value))];
+                var text = File.ReadAllText(path);
+                _addresses = [.. Address().Matches(text).Select(match => KeyOf(match.Value))];
+                foreach (Match damaged in DamagedAddress().Matches(text))
+                    Console.Error.WriteLine($"warning: {path} has {damaged.Value}, which is no whole address");
                 _version = (file.LastWriteTimeUtc, file.Length);
             }
 

@@ -28,7 +28,9 @@ public sealed record BlockActivity(
     /// <summary>Bitcoin: the coins that it spends.</summary>
     public IReadOnlyList<CoinSpend> Spends { get; init; } = [];
 
-    /// <summary>Bitcoin: the addresses that the inputs of one of its transactions show. Worked out only for who asks.</summary>
+    /// <summary>
+    /// Bitcoin: the addresses that the inputs of one of its transactions show. An empty one stands for those that aren't told.
+    /// </summary>
     public Func<string, IEnumerable<string>> SendersOf { get; init; } = _ => [];
 
     /// <summary>Bitcoin: its transactions by id, without witnesses.</summary>

@@ -14,6 +14,7 @@ public static class Differences
         ["addresses"] = "listed address",
         ["admins"] = "administrator",
         ["algorithms"] = "algorithm",
+        ["depositScreener"] = "screener of deposits",
         ["descriptors"] = "descriptor",
         ["devices"] = "device",
         ["groups"] = "group",
@@ -41,7 +42,7 @@ public static class Differences
     {
         ArgumentNullException.ThrowIfNull(before);
         ArgumentNullException.ThrowIfNull(after);
-        var differences = Between(Members(before.ToUtf8()), Members(after.ToUtf8())).Select(Named);
+        var differences = Between(Members(before.ToUtf8()), Members(after.ToUtf8())).Select(Named).Select(WithRole);
 
         // An empty list of rules forbids everything, and no list allows everything.
         return (before.Rules, after.Rules) switch
@@ -50,6 +51,12 @@ public static class Differences
             (not null, null) => [new(Difference.Removed, "rules", "the key signs whatever its quorum approves"), .. differences],
             _ => [.. differences],
         };
+
+        Difference WithRole(Difference difference) =>
+            (difference.Kind == Difference.Added ? after : before) is var policy
+            && policy.Permissions.Any(permission => permission.ToString() == difference.Value && policy.OnlyScreens(permission))
+                ? new(difference.Kind, "screener", difference.Value)
+                : difference;
 
         Difference Named(Difference difference) =>
             PolicyAdmin.TryParse(difference.Value, out var admin)

@@ -113,6 +113,12 @@ public sealed record KeyPolicy
     public NamedAdmin Named(string identity) =>
         new(identity, Names.Where(named => named.Identity == identity).Select(named => named.Name).FirstOrDefault());
 
+    /// <summary>True for a client that is listed as a screener, and so has nothing signed: no permit names it as a caller.</summary>
+    public bool OnlyScreens(KeyGrant permission) =>
+        permission.Operations == KeyOperations.Sign
+        && CertificateIdentity.Parse(permission.Identity).Is(out var client, out _)
+        && Rules?.Screeners.Except(Rules.Rules.SelectMany(rule => rule.Callers)).Contains(client.Name) is true;
+
     private bool NeedsScreeningVersion => Rules is { Prices.IsEmpty: false } or { Screeners.IsEmpty: false };
 
     private bool NeedsSweepVersion => Rules is { NeedsSweepVersion: true } || !Names.IsEmpty || !TokenNames.IsEmpty;

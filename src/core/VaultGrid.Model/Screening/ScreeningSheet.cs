@@ -33,17 +33,19 @@ public sealed record ScreeningSheet
     /// <summary>All that it lets happen.</summary>
     public required ImmutableArray<SheetLine> Lines { get; init; }
 
-    /// <summary>Who paid a deposit, as far as the chain tells.</summary>
+    /// <summary>Who paid a deposit, as far as the chain tells. An empty text stands for further ones.</summary>
     public ImmutableArray<string> Senders { get; init; } = [];
 
     /// <summary>
     /// The addresses to check: a deposit's senders, and every address that a payment names. Signatures don't tell Bitcoin's test networks
     /// apart, so there a payee has both spellings.
     /// </summary>
-    public IEnumerable<string> Parties => Kind == SheetKind.Deposit ? Senders : Lines.SelectMany(line => line.Parties).Distinct();
+    public IEnumerable<string> Parties =>
+        Kind == SheetKind.Deposit ? Senders.Remove("") : Lines.SelectMany(line => line.Parties).Distinct();
 
     /// <summary>True where somebody may gain, or have paid, who is not among the <see cref="Parties"/>.</summary>
-    public bool HasUnknownParty => Kind == SheetKind.Deposit ? Senders.IsEmpty : Lines.Any(line => line.HasUnknownParty);
+    public bool HasUnknownParty =>
+        Kind == SheetKind.Deposit ? Senders.IsEmpty || Senders.Contains("") : Lines.Any(line => line.HasUnknownParty);
 
     /// <summary>The sheet of a signature.</summary>
     /// <param name="key">The key that signs.</param>

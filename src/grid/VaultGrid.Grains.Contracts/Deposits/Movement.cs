@@ -134,7 +134,7 @@ public sealed record Movement
     public bool? IsUncredited { get; init; }
 
     /// <summary>Who paid a deposit, as far as the chain tells.</summary>
-    public IReadOnlyList<string> AllSenders() => Senders ?? (Party is null ? [] : [Party]);
+    public IReadOnlyList<string> AllSenders() => Senders?.Where(sender => sender != "").ToList() ?? (Party is null ? [] : [Party]);
 
     /// <summary>The account that pays from its address: a hidden one, unless that is the account's own or its chain has coins.</summary>
     public string Payer() =>

@@ -242,13 +242,16 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
             return default;
         var approvers = desk.Screen.Recall(approvals).Admins;
         var counted = ApprovalCheck.WhoCounts(approvers, policy);
-        var (lack, delay) = LackOf(policy, version, counted);
-        if (lack is null && PaymentScreening.IsOpen(payment) && payment.Screening!.Hindrance() is { } unscreened)
-            return (unscreened.Detail, delay);
+        var (lack, delay) = LackOf(policy, payment, version, counted);
         return (lack is not null && counted.Length < approvers.Length ? $"{lack}; {policy.Passkeys!.Condition}" : lack, delay);
     }
 
-    private (string? Lack, TimeSpan Delay) LackOf(KeyPolicy policy, PaymentVersion version, ImmutableArray<PolicyAdmin> approvers)
+    private (string? Lack, TimeSpan Delay) LackOf(
+        KeyPolicy policy,
+        Payment payment,
+        PaymentVersion version,
+        ImmutableArray<PolicyAdmin> approvers
+    )
     {
         if (policy.Rules is not { } rules)
             return (approvers.Length < policy.Quorum ? $"has {approvers.Length} of {policy.Quorum} approvals" : null, default);
@@ -266,6 +269,7 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
             ),
             RuleVerdict.Lacking => ($"has {approvers.Length} of the approvals that the rules ask for", default),
             RuleVerdict.Waiting waiting => (null, waiting.Until - waiting.Now),
+            RuleVerdict.Unscreened when PaymentScreening.IsOpen(payment) => (payment.Screening!.Hindrance()?.Detail, default),
             _ => default,
         };
     }

@@ -299,7 +299,7 @@ internal sealed partial class PaymentWriter(
             IsPrompt =
                 order is { CallerSigns: true, Transaction.IsEmpty: true, Sweep: null }
                 && terms.Key is not null
-                && order.Expires <= now + PromptLife,
+                && (order.Expires <= now + PromptLife || (order.Expires is null && PaymentScreening.IsScreenedCaller(order.Caller, terms))),
             Sweep = order.Sweep?.Sweep,
             PayeePath = order.Sweep?.PayeePath,
             Versions = [version],

@@ -1,7 +1,7 @@
 namespace VaultGrid.Client;
 
 /// <summary>
-/// The inquiries that a screener has cleared lately. Each clears one payment that does the same, so a provider is asked once, and a silo
+/// The inquiries that a screener has cleared lately. Each clears its own payment once, so a provider is asked once, and a silo
 /// gets no second signature out of one answer. Any thread may call.
 /// </summary>
 internal sealed class ClearedInquiries
@@ -10,29 +10,29 @@ internal sealed class ClearedInquiries
     private static readonly TimeSpan Life = TimeSpan.FromMinutes(10);
 
     private readonly Lock _gate = new();
-    private readonly List<(Hash256 Inquiry, Hash256 Does, ScreeningAnswer Answer, DateTimeOffset At)> _cleared = [];
+    private readonly List<(Hash256 Inquiry, (string?, string?, Hash256) Does, ScreeningAnswer Answer, DateTimeOffset At)> _cleared = [];
 
     /// <summary>Notes a clearance, if it is an inquiry's.</summary>
-    public void Add(ScreeningSheet sheet, ScreeningAnswer verdict, DateTimeOffset now)
+    public void Add(ScreeningItem item, ScreeningAnswer verdict, DateTimeOffset now)
     {
-        if (sheet.Kind != SheetKind.Inquiry)
+        if (item.Sheet.Kind != SheetKind.Inquiry)
             return;
-        var inquiry = sheet.Hash();
+        var inquiry = item.Sheet.Hash();
         lock (_gate)
         {
             _cleared.RemoveAll(one => one.Inquiry == inquiry || now - one.At > Life);
-            _cleared.Add((inquiry, DoesOf(sheet), verdict, now));
+            _cleared.Add((inquiry, DoesOf(item), verdict, now));
         }
     }
 
     /// <summary>Uses up the clearance of a payment's inquiry; null where there is none.</summary>
-    public ScreeningAnswer? Take(ScreeningSheet sheet, DateTimeOffset now)
+    public ScreeningAnswer? Take(ScreeningItem item, DateTimeOffset now)
     {
-        var does = DoesOf(sheet);
+        var does = DoesOf(item);
         lock (_gate)
         {
             if (
-                sheet.Kind != SheetKind.Payment
+                item.Sheet.Kind != SheetKind.Payment
                 || _cleared.FindIndex(one => one.Does == does && now - one.At <= Life) is not (>= 0 and var place)
             )
                 return null;
@@ -42,5 +42,6 @@ internal sealed class ClearedInquiries
         }
     }
 
-    private static Hash256 DoesOf(ScreeningSheet sheet) => (sheet with { Kind = SheetKind.Inquiry, Uses = [] }).Hash();
+    private static (string? Account, string? Payment, Hash256 Effects) DoesOf(ScreeningItem item) =>
+        (item.Status.Account, item.Status.Payment, (item.Sheet with { Kind = SheetKind.Inquiry, Uses = [] }).Hash());
 }

@@ -126,13 +126,14 @@ public sealed class Screener
                 return unread;
             if (sheet.Key != _key)
                 return new Refusal(RefusalCode.GridUnverified, "its sheet is of another key");
-            var verdict = _inquiries.Take(sheet, _time.GetUtcNow());
+            var item = new ScreeningItem(sheet, status);
+            var verdict = _inquiries.Take(item, _time.GetUtcNow());
             if (
                 verdict is null
-                && !(await JudgeAsync(new(sheet, status), judge, room, cancellationToken).ConfigureAwait(false)).Is(out verdict, out unread)
+                && !(await JudgeAsync(item, judge, room, cancellationToken).ConfigureAwait(false)).Is(out verdict, out unread)
             )
                 return unread;
-            return verdict.Clears is { } clears ? await SignAsync(sheet, clears, verdict, cancellationToken).ConfigureAwait(false) : false;
+            return verdict.Clears is { } clears ? await SignAsync(item, clears, verdict, cancellationToken).ConfigureAwait(false) : false;
         }
     }
 
@@ -159,15 +160,15 @@ public sealed class Screener
     }
 
     private async Task<Outcome<bool>> SignAsync(
-        ScreeningSheet sheet,
+        ScreeningItem item,
         bool clears,
         ScreeningAnswer verdict,
         CancellationToken cancellationToken
     )
     {
-        var statement = VerdictStatement.For(sheet.Hash(), clears, _time.GetUtcNow(), verdict.Reason);
+        var statement = VerdictStatement.For(item.Sheet.Hash(), clears, _time.GetUtcNow(), verdict.Reason);
         if (clears)
-            _inquiries.Add(sheet, verdict, statement.Time);
+            _inquiries.Add(item, verdict, statement.Time);
         var signature = _identity.SignStatement(statement.ToBytes(), out var signer);
         var signed = ScreeningVerdict.Of(statement, verdict.Reason, signer.Der, signature);
         return (await _wallet.AddVerdictAsync(_cluster, _key, signed, cancellationToken).ConfigureAwait(false)).Then<bool>(_ => true);

@@ -1,7 +1,5 @@
 using System.Globalization;
 using VaultGrid.Crypto.Ethereum;
-using VaultGrid.Model.Certificates;
-using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Client;
 
@@ -28,7 +26,12 @@ public static class PolicySummary
             )
         );
         lines.Add(new SummaryLine("at paths", policy.Paths.IsEmpty ? "none" : string.Join(", ", policy.Paths)));
-        lines.AddRange(policy.Permissions.Select(permission => new SummaryLine(RoleOf(permission, policy.Rules), permission.ToString())));
+        lines.AddRange(
+            policy.Permissions.Select(permission => new SummaryLine(
+                policy.OnlyScreens(permission) ? "screener" : "without approvals",
+                permission.ToString()
+            ))
+        );
         if (policy.Refresh is { } refresh)
             lines.Add(new SummaryLine("refreshed every", refresh.ToString("c", CultureInfo.InvariantCulture)));
         if (policy.Rules is { } rules)
@@ -80,12 +83,4 @@ public static class PolicySummary
 
         string Described(PolicyAdmin admin) => policy.Named(admin.Identity).Name is { } name ? $"{admin} {name}" : admin.ToString();
     }
-
-    // A screener is listed as a caller is, and has nothing signed unless a permit names it as one too.
-    private static string RoleOf(KeyGrant permission, PolicyRules? rules) =>
-        CertificateIdentity.Parse(permission.Identity).Is(out var client, out _)
-        && permission.Operations == KeyOperations.Sign
-        && rules?.Screeners.Except(rules.Rules.SelectMany(rule => rule.Callers)).Contains(client.Name) is true
-            ? "screener"
-            : "without approvals";
 }

@@ -128,7 +128,9 @@ public sealed class Sweeper
                 payeePath = DerivationPath.Parse(Account.Path).Value;
         }
 
-        if (transfer.Transactions is not [.., { Cancels: true }] && !IsCleared(sweep, from, transfer.Unsigned!.Value.Span))
+        // With coins, a cancellation moves the deposits just as their sweep does.
+        var movesNothing = !Family.SweepsWithinAccount && transfer.Transactions is [.., { Cancels: true }];
+        if (!movesNothing && !IsCleared(sweep, from, transfer.Unsigned!.Value.Span))
             return Unsigned(sweep, "it moves more than the key's screener has cleared");
 
         var signed = await SignAsync(from, transfer, to, transfer.Contract, payeePath, cancellationToken).ConfigureAwait(false);

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using VaultGrid.Crypto.Bitcoin;
 using VaultGrid.Crypto.Ethereum;
+using VaultGrid.LocalGrid;
 
 namespace VaultGrid.Grains.Tests.Wallets;
 
@@ -34,11 +35,12 @@ internal sealed class ScreenedAccount(SweepSite site, SweptAccount swept, OwnCal
         ScreeningSite screening,
         KeyCustody custody = KeyCustody.Shared,
         bool isBitcoin = false,
-        bool holdsDeposits = false
+        bool holdsDeposits = false,
+        string[]? rules = null
     )
     {
         var site = screening.Sweeps;
-        var policy = site.PolicyOf(custody, Rules);
+        var policy = site.PolicyOf(custody, rules ?? Rules);
         policy = policy with
         {
             Permissions = [.. policy.Permissions, KeyGrant.For(screening.Screener.Certificate, KeyOperations.Sign)],
@@ -89,12 +91,12 @@ internal sealed class ScreenedAccount(SweepSite site, SweptAccount swept, OwnCal
     }
 
     // A refusal may close the request at any moment.
-    public async Task ApproveAsync(RequestId request)
+    public async Task ApproveAsync(RequestId request, Range? admins = null)
     {
         var filed = (await site.Grid.Client.GetRequestAsync(request, Cancellation)).Value;
         if (filed.State != "open")
             return;
-        foreach (var yes in site.Grid.Requests.Approve(RequestDocument.Parse(filed.Request!.Value.Span).Value, 2))
+        foreach (var yes in site.Grid.Requests.Approve(RequestDocument.Parse(filed.Request!.Value.Span).Value, 2).Take(admins ?? ..))
             _ = await site.Grid.Client.ApproveAsync(request, new(yes.Certificate, yes.Signature), Cancellation);
     }
 
@@ -133,6 +135,30 @@ internal sealed class ScreenedAccount(SweepSite site, SweptAccount swept, OwnCal
             VerdictStatement.For(sheet, true, DateTimeOffset.UtcNow, "a namesake")
         );
         return AddAsync(ScreeningVerdict.Of(statement, "a namesake", signer.Certificate.Der, signer.Release(statement)));
+    }
+
+    public Task ScreenDepositsByAsync(string? name) =>
+        ChangePolicyAsync(policy => policy with { Rules = policy.Rules!.WithDepositScreener(name).Value });
+
+    public async Task ChangePolicyAsync(Func<KeyPolicy, KeyPolicy> change)
+    {
+        var key = (await site.Grid.Client.GetKeyAsync(VaultSite.Cluster, Status.KeyId!.Value, Cancellation)).Value;
+        var policy = KeyPolicy.Parse(key.PolicyDocument.Span).Value;
+        var next = change(policy) with { Number = policy.Number + 1, Predecessor = key.Policy };
+        var request = new ChangePolicyRequest
+        {
+            Id = LocalRequests.NewId(),
+            Cluster = VaultSite.Cluster,
+            Policy = key.Policy,
+            Revocations = site.Grid.Requests.Revocations,
+            Expires = site.Grid.Requests.Expires,
+            Purpose = "another screener",
+            Key = key.Key,
+            NextPolicy = next.Hash(),
+            Replaces = key.Policy,
+        };
+        await site.Grid.Requests.DoAsync(RequestDocument.Of(request), next.ToUtf8(), 2, Cancellation);
+        await site.Grid.SynchroniseAsync(VaultSite.Cluster, Cancellation);
     }
 
     public ValueTask DisposeAsync() => screener.DisposeAsync();

@@ -93,6 +93,22 @@ public sealed partial class ScreeningTests
 
         var tooMuch = await account.Payer.PayAsync(account.Order("much", amount: "2.5"), Cancellation);
         Assert.Equal(RefusalCode.ChainFunds, tooMuch.Refusal?.Code);
+        var disguised = new Payout
+        {
+            Id = DepositReturns.IdsOf(held[0].Deposit!.Id).First(),
+            To = account.NewPayee(),
+            Amount = "0.001",
+        };
+        var batch = new BatchOrder
+        {
+            Id = "disguise",
+            Payouts = [disguised],
+            Unlisted = true,
+        };
+        Assert.Equal(RefusalCode.WalletConflict, (await Site.Wallet.SendBatchAsync(account.Name, batch, Cancellation)).Refusal?.Code);
+        var unknown = account.Order(DepositReturns.IdsOf(new string('0', 32)).First());
+        Assert.Equal(RefusalCode.WalletConflict, (await account.Payer.PayAsync(unknown, Cancellation)).Refusal?.Code);
+
         Assert.StartsWith(
             "1.9",
             (await account.PayAsync(account.Order("rest", amount: PaymentOrder.All))).Amount,
@@ -124,9 +140,13 @@ public sealed partial class ScreeningTests
             [clearance with { Sheet = smaller.ToBytes(), Verdicts = [VerdictOn(smaller.Hash(), screening.Screener)] }],
         ];
 
+        // In Bitcoin a cancellation is the same transaction.
+        var transfer = sweep.Transfer! with { Transactions = [sweep.Transfer.Transactions[0] with { Cancels = isBitcoin }] };
         foreach (var lie in lies)
         {
-            var page = Task.FromResult<Outcome<Page<SweepStatus>>>(new Page<SweepStatus>([sweep with { Clearances = lie }], null));
+            var page = Task.FromResult<Outcome<Page<SweepStatus>>>(
+                new Page<SweepStatus>([sweep with { Clearances = lie, Transfer = transfer }], null)
+            );
             var wallet = Liar.Of(Site.Wallet, nameof(IWallet.SweepAsync), page);
             var grid = Liar.Of<IVaultGrid>(Site.Grid.Client, $"get_{nameof(IVaultGrid.Wallet)}", wallet);
             var sweeper = (await Sweeper.OpenAsync(grid, Site.Grid.Identity, account.Name, Cancellation)).Value;
@@ -135,6 +155,68 @@ public sealed partial class ScreeningTests
         }
 
         await account.Swept.SweepUntilAsync(SweepStates.Final);
+    }
+
+    [Fact]
+    public async Task Deposit_that_the_watcher_has_not_read_is_not_paid_out()
+    {
+        await using var account = await ScreenedAccount.OpenAsync(screening, holdsDeposits: true);
+        await Site.Wallet.WatchAsync(account.Name, new WatchOrder(), Cancellation);
+
+        // Each order races the watcher, and mostly wins.
+        for (var tries = 0; tries < 3; tries++)
+        {
+            await PayFromSanctionedAsync(account.Status.Address);
+            var order = account.Order("out", amount: "1.5") with { CallerSigns = true };
+            Assert.Equal(RefusalCode.ChainFunds, (await Site.Wallet.SendAsync(account.Name, order, Cancellation)).Refusal?.Code);
+        }
+    }
+
+    [Fact]
+    public async Task Deposit_from_before_the_rule_is_held_from_its_sweep_and_not_credited_again()
+    {
+        await using var account = await ScreenedAccount.OpenAsync(screening, KeyCustody.Copied);
+        await account.Swept.DepositAsync("alice", "1", isToken: false);
+        await account.Swept.UntilFinalAsync(1);
+
+        await account.ScreenDepositsByAsync(ListScreener.Name);
+        Assert.Empty(await account.Swept.PassAsync());
+        await UntilDepositsAsync(account, DepositStates.Held);
+        account.StartScreener();
+
+        var sweep = Assert.Single(await account.Swept.SweepUntilAsync(SweepStates.Final));
+        Assert.Equal(["deposit.final", "deposit.held"], await EventsOfAsync(account, sweep.Deposits[0]));
+    }
+
+    [Fact]
+    public async Task Held_token_leaves_neither_by_call_data_nor_through_a_second_account()
+    {
+        await using var account = await ScreenedAccount.OpenAsync(screening, KeyCustody.Copied, holdsDeposits: true);
+        await account.Swept.DepositAsync("mallory", "20", isToken: true);
+        await Site.Chain.MintAsync(Site.Gold, SweptAccount.AddressOf(account.Status.Address), 20_000_000, Cancellation);
+        await UntilDepositsAsync(account, DepositStates.Held, DepositStates.Held);
+
+        var data = Convert.FromHexString($"a9059cbb{Sanctioned[2..].PadLeft(64, '0')}{20_000_000:x64}");
+        var call = account.Order("call", $"{Site.Gold.Contract}", "0") with { Data = data };
+        Assert.Equal(RefusalCode.WalletConflict, (await account.Payer.PayAsync(call, Cancellation)).Refusal?.Code);
+
+        var path = (await Site.Wallet.GetAddressAsync(account.Name, "mallory", null, Cancellation)).Value.Path;
+        var second = await Site.OpenAsync(account.Status.KeyId!.Value, "second", VaultGrid.LocalGrid.LocalVaultGrid.ChainName, path);
+        var gold = (await Site.Wallet.GetBalancesAsync(second.Name, Cancellation)).Value.Items.Single(one => one.Asset == "GOLD");
+        Assert.Equal(("20", "0"), (gold.Amount, gold.Available));
+    }
+
+    [Fact]
+    public async Task Refused_deposit_stays_held_when_its_rule_is_gone()
+    {
+        await using var account = await ScreenedAccount.OpenAsync(screening, KeyCustody.Copied, holdsDeposits: true);
+        await Site.Wallet.WatchAsync(account.Name, new WatchOrder(), Cancellation);
+        await DepositAsync(account, account.Status.Address);
+        await UntilDepositsAsync(account, DepositStates.Held);
+
+        await account.ScreenDepositsByAsync(null);
+
+        Assert.Equal(RefusalCode.ChainFunds, (await account.Payer.PayAsync(account.Order("out"), Cancellation)).Refusal?.Code);
     }
 
     private static Task UntilDepositsAsync(ScreenedAccount account, params string[] states) =>

@@ -138,6 +138,56 @@ public sealed partial class ScreeningTests(ScreeningSite screening) : IClassFixt
     }
 
     [Fact]
+    public async Task Cleared_order_clears_no_other_that_pays_the_same()
+    {
+        await using var account = await ScreenedAccount.OpenAsync(screening);
+        var order = account.Order("first") with { CallerSigns = true };
+        account.StartScreener();
+        await Site.Wallet.SendAsync(account.Name, order, Cancellation);
+        await VaultSite.UntilAsync("it is cleared", async () => (await account.ScreeningsAsync(ScreeningStates.Cleared)).Count == 1);
+
+        account.Screener.List(order.To);
+        await account.ApproveAsync(account.Order("second", order.To));
+
+        Assert.Equal(Dropped, (await account.EndOfAsync("second")).State);
+    }
+
+    [Fact]
+    public async Task Quorum_with_a_permit_of_its_own_pays_while_the_screener_is_away()
+    {
+        string[] rules = ["permit transfer with 1 of desk screened by screen", "permit transfer"];
+        await using var account = await ScreenedAccount.OpenAsync(screening, rules: rules);
+        var payment = (await Site.Wallet.SendAsync(account.Name, account.Order("urgent") with { GivesWay = true }, Cancellation)).Value;
+
+        await account.ApproveAsync(payment.RequestId!.Value, admins: ..1);
+        await VaultSite.UntilAsync("it waits", async () => (await account.GetAsync("urgent")).Screening is not null);
+        await account.ApproveAsync(payment.RequestId.Value, admins: 1..);
+
+        Assert.Equal(Final, (await account.EndOfAsync("urgent")).State);
+    }
+
+    [Fact]
+    public async Task Own_call_that_waits_goes_to_the_screener_of_a_new_policy()
+    {
+        await using var account = await ScreenedAccount.OpenAsync(screening, KeyCustody.Copied);
+        var order = account.Order("waits");
+        await Site.Wallet.SendAsync(account.Name, order with { CallerSigns = true }, Cancellation);
+        using var identity = await ListScreener.AdmitAsync(Site.Grid, "second", Cancellation);
+        await using var second = new ListScreener(Site.Grid, identity);
+
+        await account.ChangePolicyAsync(policy =>
+            policy with
+            {
+                Permissions = [policy.Permissions[0], KeyGrant.For(identity.Certificate, KeyOperations.Sign)],
+                Rules = Site.PolicyOf(KeyCustody.Copied, ["permit transfer fee 0.01 ETH by local screened by second"]).Rules,
+            }
+        );
+        second.Start(account.Status);
+
+        Assert.NotNull((await account.PayAsync(order)).Hash);
+    }
+
+    [Fact]
     public async Task Neither_the_payer_nor_administrators_clear_a_payment()
     {
         await using var account = await ScreenedAccount.OpenAsync(screening);

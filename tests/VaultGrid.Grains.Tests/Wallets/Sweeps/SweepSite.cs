@@ -69,7 +69,9 @@ public sealed class SweepSite : IAsyncLifetime
                 .. paths.Select(path => PathPattern.TryParse(PathsOf(custody, path), out var one) ? one : throw new FormatException(path)),
             ],
             Permissions = [KeyGrant.For(Grid.Identity.Certificate, KeyOperations.Sign)],
-            Rules = PolicyRules.Create(written, tokens, [], []).Value,
+            Rules = PolicyRules
+                .Create(written, tokens, [], [ApproverGroup.TryParse("desk 1", out var desk) ? desk : throw new FormatException()])
+                .Value,
         };
     }
 

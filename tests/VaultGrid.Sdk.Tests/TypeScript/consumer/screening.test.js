@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
-import { after, test } from 'node:test';
+import { test } from 'node:test';
 import { connect } from '@vaultgrid/client';
 
 const { ACCOUNT: account, SCREENER: files } = process.env;
@@ -19,13 +19,11 @@ function judge(sheet, status) {
 }
 
 const running = (await wallet.screener(account)).run(judge, { signal: stop.signal, onTrouble: (error) => troubles.push(error) });
-after(() => (stop.abort(), running));
 
 async function settle(order) {
-    for (;;) {
-        const payment = await payer.pay(order);
-        if (payment.state !== 'unsigned') return payment;
-    }
+    let payment;
+    for (let tries = 0; tries < 10 && (payment?.state ?? 'unsigned') === 'unsigned'; tries++) payment = await payer.pay(order);
+    return payment;
 }
 
 test('a cleared payment is signed after one question', async () => {
@@ -45,3 +43,5 @@ test('an exception is no verdict, and the screener is asked again', async () => 
     isProviderDown = false;
     assert.ok((await settle(order)).hash);
 });
+
+test('a signal ends the screener', () => (stop.abort(), running));

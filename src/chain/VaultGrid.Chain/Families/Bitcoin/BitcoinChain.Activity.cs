@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using NBitcoin;
 
 namespace VaultGrid.Chain.Bitcoin;
@@ -45,6 +46,7 @@ public sealed partial class BitcoinChain
     {
         var (transfers, spends, bare) = (new List<ValueTransfer>(), new List<CoinSpend>(), new Dictionary<string, byte[]>());
         var unlocks = new Dictionary<string, List<(Script Script, WitScript Witness)>>();
+        var senders = new ConcurrentDictionary<string, string[]>();
         foreach (var transaction in block.Transactions)
         {
             var unlocking = transaction
@@ -69,7 +71,7 @@ public sealed partial class BitcoinChain
             Spends = spends,
             Transactions = bare,
             SendersOf = id =>
-                unlocks[id].Select(input => InputAddress.Of(input.Script, input.Witness, Network)).OfType<string>().Distinct(),
+                senders.GetOrAdd(id, _ => InputAddress.AllOf(unlocks[id].Select(input => (input.Script, input.Witness)), Network)),
         };
     }
 

@@ -9,6 +9,17 @@ internal static class InputAddress
     private const byte LeafVersion = 0xc0,
         Annex = 0x50;
 
+    // Each deposit of a transaction stores them.
+    private const int MostSenders = 100;
+
+    /// <summary>The addresses that inputs show, with an empty one at the end where that is not all of them.</summary>
+    public static string[] AllOf(IEnumerable<(Script Script, WitScript Witness)> inputs, BitcoinNetwork network)
+    {
+        var all = inputs.Select(input => Of(input.Script, input.Witness, network)).Distinct().ToList();
+        string[] shown = [.. all.OfType<string>().Take(MostSenders)];
+        return shown.Length < all.Count ? [.. shown, ""] : shown;
+    }
+
     public static string? Of(Script script, WitScript witness, BitcoinNetwork network) =>
         LockOf(script, witness) is { } spent
             ? Crypto.Bitcoin.BitcoinAddress.Of(LockingScript.Of(spent.ToBytes()), network)?.ToString()

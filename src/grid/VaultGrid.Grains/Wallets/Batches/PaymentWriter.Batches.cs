@@ -36,6 +36,8 @@ internal sealed partial class PaymentWriter
         {
             if (!LineOf(OrderOf(batch, payout), terms).Is(out var line, out refusal))
                 return refusal.Of(payout.Id);
+            if (await held.CheckOrdinaryAsync(payout.Id, terms, cancellationToken) is { } kept)
+                return kept;
             lines.Add(line);
         }
 

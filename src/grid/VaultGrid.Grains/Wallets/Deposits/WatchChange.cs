@@ -72,7 +72,10 @@ public sealed class WatchChange(ChainWatchState before, DateTimeOffset now)
     internal Movement Screen(Movement deposit)
     {
         var isCleared = deposit.Screening!.State is ScreeningState.Cleared or ScreeningState.Released;
-        return Announce(Amend(deposit with { Changed = now, IsUncredited = isCleared ? null : deposit.IsUncredited }));
+        var screened = Amend(deposit with { Changed = now, IsUncredited = isCleared ? null : deposit.IsUncredited });
+
+        // One that was held only after it had been credited must not be credited again.
+        return isCleared && deposit.IsUncredited is null ? screened : Announce(screened);
     }
 
     /// <summary>Stores a deposit's case as it is now.</summary>

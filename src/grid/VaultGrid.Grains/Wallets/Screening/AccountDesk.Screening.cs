@@ -24,6 +24,10 @@ internal sealed partial class AccountDesk
             if (await _ledger.FindAsync(id) is not { Screening.State: ScreeningState.Refused } refused || !PaymentScreening.IsOpen(refused))
                 continue;
 
+            // Its caller may have had it signed under an earlier verdict.
+            if (!(await _signing.LookLastAsync(refused, cancellationToken)).Is(out var seen, out _) || !PaymentScreening.IsOpen(seen))
+                continue;
+
             // One transaction pays a whole Bitcoin batch. Where the reason says who is at fault, the others may be ordered again.
             var sparesOthers =
                 refused.Batch?.Carrier is not null && _ledger.WithPayouts(refused).Any(one => one.IsBlamedBy(refused.Screening));

@@ -43,6 +43,6 @@ internal static class DepositCases
                     Amount = deposit.Amount,
                 },
             ],
-            Senders = [.. deposit.AllSenders()],
+            Senders = [.. deposit.Senders ?? deposit.AllSenders()],
         };
 }

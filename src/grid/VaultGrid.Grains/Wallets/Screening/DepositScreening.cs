@@ -66,6 +66,11 @@ internal sealed class DepositScreening(IDepositStore store, IWalletStore account
             || !screening.Awaits(verdict)
         )
             return null;
+        if (verdict.Clears && (change.State.Alarm is not null || !deposit.IsOnChain()))
+            return new Refusal(
+                RefusalCode.GridUnavailable,
+                "the watcher doubts whether the chain still has the deposit's block: see 'vaultgrid wallet watch'"
+            );
         var unread = await keys.ReadAsync(deposit.Account, cancellationToken);
         if (keys.KeyOf(deposit.Account) is not { } key)
             return unread ?? new Refusal(RefusalCode.KeyUnknown, $"the key of '{deposit.Account}' is gone");

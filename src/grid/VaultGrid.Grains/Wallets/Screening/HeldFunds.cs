@@ -6,6 +6,8 @@ namespace VaultGrid.Grains.Wallets;
 /// </summary>
 internal sealed class HeldFunds(ChainLink chain, AccountLedger ledger, IDepositStore store)
 {
+    private Hash256? _holdsNothing;
+
     /// <summary>As of the last <see cref="RefreshAsync"/>.</summary>
     public HeldDeposits Held { get; private set; } = HeldDeposits.None;
 
@@ -16,29 +18,54 @@ internal sealed class HeldFunds(ChainLink chain, AccountLedger ledger, IDepositS
         refusal.Code == RefusalCode.ChainFunds && Held.Deposits.Count > 0
             ? refusal with
             {
-                Detail = $"{refusal.Detail}; deposits that no screener has cleared don't count",
+                Detail = $"{refusal.Detail}; what no screener has cleared at {Account.Address} doesn't count",
             }
             : refusal;
 
-    /// <summary>Reads what is held. Only an account whose key's rules have deposits screened asks the store.</summary>
+    /// <summary>
+    /// Reads what is held. Holds outlast the rule that made them, so only who has none and can get none spares the store.
+    /// </summary>
     public async Task RefreshAsync(PaymentTerms? terms, CancellationToken cancellationToken)
     {
-        if (terms?.Rules?.DepositScreener is null)
-        {
-            Held = HeldDeposits.None;
+        if (terms?.Key is not { } key || key.PolicyHash == _holdsNothing)
             return;
-        }
 
-        // The watcher first: what it records after this is above its block.
-        var isWatched = await store.FindAddressAsync(Account.Chain, Account.Address, Account.Name, cancellationToken) is not null;
-        var watch = isWatched ? await store.FindWatchAsync(Account.Chain, cancellationToken) : null;
-        var held = await store.ListUnclearedAsync(
-            Account.Parent ?? Account.Name,
-            Account.Parent is null ? null : Account.Address,
-            cancellationToken
-        );
-        Held = new HeldDeposits(held, watch?.Tip.Number);
+        // The watcher first: what it records after this is above its block. A hidden account's sweeps are the sweeper's to check.
+        var isScreened = terms.Rules?.DepositScreener is not null;
+        var watchers = (await store.FindAddressesAsync([Account.Address], cancellationToken))
+            .Where(one => one.Chain == Account.Chain)
+            .ToList();
+        var watch =
+            isScreened && Account.Parent is null && watchers.Count > 0
+                ? await store.FindWatchAsync(Account.Chain, cancellationToken)
+                : null;
+
+        // Another account may have this address too, or have given it to a customer.
+        var held = new List<Movement>();
+        foreach (var watcher in watchers)
+            held.AddRange(
+                await store.ListUnclearedAsync(watcher.Account, watcher.Reference is null ? null : watcher.Address, cancellationToken)
+            );
+        Held = new HeldDeposits([.. held.DistinctBy(one => (one.Transaction, one.Position, one.Address))], watch?.ReadThrough());
+        _holdsNothing = !isScreened && held.Count == 0 ? key.PolicyHash : null;
     }
+
+    /// <summary>Why an id that names a deposit can't be that of any other payment than its return.</summary>
+    public async Task<Refusal?> CheckOrdinaryAsync(string id, PaymentTerms terms, CancellationToken cancellationToken) =>
+        DepositReturns.DepositOf(id) is not null
+        && (terms.Rules?.DepositScreener is not null || await ReturnedByAsync(id, cancellationToken) is not null)
+            ? new Refusal(
+                RefusalCode.WalletConflict,
+                $"the id {id} is kept for the return of a refused deposit, which is a payment of its own"
+            )
+            : null;
+
+    /// <summary>The screened deposit that a payment's id names, if there is one.</summary>
+    public async Task<Movement?> ReturnedByAsync(string id, CancellationToken cancellationToken) =>
+        DepositReturns.DepositOf(id) is { } deposit
+        && await store.FindMovementsAsync([deposit], cancellationToken) is [{ Screening: not null } found]
+            ? found
+            : null;
 
     /// <summary>An order's transfer, with the deposit that it returns; or why a held deposit forbids it.</summary>
     public async Task<Outcome<Transfer>> AdmitAsync(
@@ -49,30 +76,37 @@ internal sealed class HeldFunds(ChainLink chain, AccountLedger ledger, IDepositS
     )
     {
         await RefreshAsync(terms, cancellationToken);
-        if (DepositReturns.DepositOf(order.Id) is { } id && await store.FindMovementsAsync([id], cancellationToken) is [var deposit])
+        if (await ReturnedByAsync(order.Id, cancellationToken) is { } deposit)
             return await ReturnAsync(order, transfer, deposit, cancellationToken);
-        return
-            Account.Parent is not null
-            && order.CallerSigns
-            && Held.Deposits.FirstOrDefault(one => one.State == MovementState.Final) is { } held
-            ? new Refusal(
-                RefusalCode.WalletConflict,
-                $"deposit {held.Id} at {Account.Address} is held, so nothing leaves that address without approvals"
-            )
+        if (await CheckOrdinaryAsync(order.Id, terms, cancellationToken) is { } kept)
+            return kept;
+        return Held.Deposits.Select(held => Forbids(held, order, transfer)).FirstOrDefault(why => why is not null) is { } forbidden
+            ? new Refusal(RefusalCode.WalletConflict, forbidden)
             : transfer;
     }
 
     /// <summary>Where the watcher has seen a return spend its coin; null where it hasn't.</summary>
-    public async Task<Sighting?> FindReturnAsync(Payment payment, string deposit, CancellationToken cancellationToken)
+    public async Task<Sighting?> FindReturnAsync(Payment payment, Movement coin, CancellationToken cancellationToken)
     {
-        if (await store.FindMovementsAsync([deposit], cancellationToken) is not [var coin])
-            return null;
         var signed = payment.Versions.Where(version => version.Hash is not null).ToDictionary(version => version.Hash!);
         var spends = await store.FindMovementsAsync(signed.Keys.Select(hash => MovementFinder.IdOfSpend(coin, hash, 0)), cancellationToken);
         if (spends.FirstOrDefault(one => one.State != MovementState.Lost) is not { Transaction: { } mined } spend)
             return null;
         var receipt = new PaymentReceipt(mined, spend.Block.Number, spend.Block.Hash, signed[mined].MaxFee);
         return new Sighting.InBlock(signed[mined], receipt, spend.State == MovementState.Final);
+    }
+
+    private static string? Forbids(Movement held, OrderPayment order, Transfer transfer)
+    {
+        if (held is { Reference: not null, State: MovementState.Final } && order.CallerSigns)
+            return $"deposit {held.Id} at {held.Address} is held, so nothing leaves that address without approvals";
+
+        // Only a plain transfer tells how much it takes.
+        return
+            (!transfer.Data.IsEmpty || transfer.Built is not null)
+            && string.Equals(transfer.To, held.Asset.Contract, StringComparison.OrdinalIgnoreCase)
+            ? $"deposit {held.Id} of {held.Asset.Symbol} is held, so that token is paid only as an asset, without call data"
+            : null;
     }
 
     private async Task<Outcome<Transfer>> ReturnAsync(

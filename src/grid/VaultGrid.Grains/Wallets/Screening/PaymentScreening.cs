@@ -21,6 +21,12 @@ internal sealed class PaymentScreening(
         payment is { Screening: not null, State: PaymentState.AwaitsSignature, Versions.Length: 1 } && !payment.IsCarried();
 
     /// <summary>
+    /// True for a caller with a screened permit. It signs at once like others, but can't give its orders their short life.
+    /// </summary>
+    public static bool IsScreenedCaller(string caller, PaymentTerms terms) =>
+        terms.Rules?.Rules.Any(rule => rule.Screener is not null && rule.Callers.Contains(NameOf(caller))) is true;
+
+    /// <summary>
     /// A new payment with its screening, where no permit does without one. A verdict names the nonce, and an own call has no keepers. So
     /// one that the wallet may move waits without a nonce, under an inquiry.
     /// </summary>
@@ -43,7 +49,7 @@ internal sealed class PaymentScreening(
     /// <summary>Why an approved payment must not take a nonce yet. Asks where a verdict is lacking, or old.</summary>
     public async Task<Refusal?> HindranceAsync(Payment payment, ImmutableArray<PolicyAdmin> approvers, CancellationToken cancellationToken)
     {
-        if (payment.Screening?.Holds() is true)
+        if (payment.Screening?.State == ScreeningState.Refused)
             return payment.Screening.Hindrance();
         if (payment.Screening?.IsFresh(time.GetUtcNow()) is true || !(await writer.TermsAsync(cancellationToken)).Is(out var terms, out _))
             return null;
@@ -52,6 +58,8 @@ internal sealed class PaymentScreening(
             || ScreenersOf(payment, terms, caller: null, approvers) is not [_, ..] screeners
         )
             return null;
+        if (payment.Screening?.Holds() is true)
+            return payment.Screening.Hindrance();
         payment = await ledger.ChangeAsync(payment.Id, current => current.GivesWay ? Asking(current, screeners, terms) : current);
         await ReadAsync([payment], cancellationToken);
         return (await ledger.FindAsync(payment.Id))!.Screening?.Hindrance();
@@ -140,6 +148,7 @@ internal sealed class PaymentScreening(
             && (stored.Account, stored.Payment) == (payment.Account, payment.Id)
             && stored.Expires >= payment.Versions[0].Expires
             && !stored.Screening.IsFromBefore(asked.Asked)
+            && !asked.Screeners.Except(stored.Screening.Screeners).Any()
         )
             return stored.Screening;
         if (

@@ -35,7 +35,10 @@ internal sealed class ScreeningReleaseCommand : LeafCommand
 
         var shown = new Report(new JsonObject())
             .Field("deposit", $"{line.Amount} smallest units of {line.Asset} to {line.Beneficiary} on {line.Chain}")
-            .Field("senders", sheet.Senders.IsEmpty ? "the chain doesn't tell" : string.Join(", ", sheet.Senders))
+            .Field(
+                "senders",
+                string.Join(", ", sheet.HasUnknownParty ? sheet.Parties.Append("somebody whom the chain doesn't tell") : sheet.Parties)
+            )
             .Field("says the grid", $"{string.Concat(held.Effects)}; {held.Deposit!.Screening?.Reason ?? held.State}")
             .Field("your reason", reason);
         Confirmation.Ask(run, shown, run.Get(_yes), $"release as {sitting.Signer.Identity}?");

@@ -31,7 +31,7 @@ export class Screener {
     private readonly path: string;
     private readonly name: string;
 
-    // Each cleared inquiry clears one payment that does the same: a provider is asked once, and one answer gets no second signature.
+    // Each cleared inquiry clears its own payment once: a provider is asked once, and one answer gets no second signature.
     private inquiries: { hash: string; does: string; answer: ScreeningAnswer; at: number }[] = [];
     private judging = 0;
 
@@ -94,28 +94,30 @@ export class Screener {
         } catch (error) {
             return Promise.reject(error);
         }
-        const earlier = this.takeInquiry(sheet);
-        if (earlier) return this.sign(sheet, earlier);
+        const earlier = this.takeInquiry(sheet, status);
+        if (earlier) return this.sign(sheet, status, earlier);
         if (this.judging >= atOnce) return undefined;
         this.judging++;
         return (async () => judge(sheet, status))()
             .finally(() => this.judging--)
-            .then((answer) => this.sign(sheet, answer));
+            .then((answer) => this.sign(sheet, status, answer));
     }
 
-    private takeInquiry(sheet: Sheet): ScreeningAnswer | undefined {
+    private takeInquiry(sheet: Sheet, status: ScreeningStatus): ScreeningAnswer | undefined {
         this.inquiries = this.inquiries.filter((one) => Date.now() - one.at <= inquiryLife);
-        const does = doesOf(sheet);
+        const does = doesOf(sheet, status);
         const place = sheet.kind === 'payment' ? this.inquiries.findIndex((one) => one.does === does) : -1;
         return place < 0 ? undefined : this.inquiries.splice(place, 1)[0]!.answer;
     }
 
-    private async sign(sheet: Sheet, answer: ScreeningAnswer): Promise<boolean> {
+    private async sign(sheet: Sheet, status: ScreeningStatus, answer: ScreeningAnswer): Promise<boolean> {
         if (answer?.verdict === 'later') return false;
         if (answer?.verdict !== 'clear' && answer?.verdict !== 'refuse') throw new TypeError("a verdict is 'clear', 'refuse' or 'later'");
         const clears = answer.verdict === 'clear';
         if (clears && sheet.kind === 'inquiry')
-            this.inquiries = [...this.inquiries.filter((one) => one.hash !== sheet.hash), { hash: sheet.hash, does: doesOf(sheet), answer, at: Date.now() }];
+            this.inquiries = this.inquiries
+                .filter((one) => one.hash !== sheet.hash)
+                .concat({ hash: sheet.hash, does: doesOf(sheet, status), answer, at: Date.now() });
 
         const reason = plain(answer.reason ?? '') || (clears ? '' : 'no reason was given');
         const seconds = Math.floor(Date.now() / 1000);
@@ -132,7 +134,8 @@ export class Screener {
     }
 }
 
-const doesOf = ({ paths, lines }: Sheet): string => JSON.stringify([paths, lines.map((line) => ({ ...line, amount: `${line.amount}` }))]);
+const doesOf = ({ paths, lines }: Sheet, { account, payment }: ScreeningStatus): string =>
+    JSON.stringify([account, payment, paths, lines.map((line) => ({ ...line, amount: `${line.amount}` }))]);
 
 // A provider's words must not keep a refusal from counting.
 const plain = (reason: string): string =>

@@ -72,7 +72,7 @@ export function readSheet(bytes: Buffer): Sheet {
         paths,
         uses,
         lines,
-        parties: kind === 'deposit' ? senders : [...new Set(lines.flatMap(partiesOf))],
-        hasUnknownParty: kind === 'deposit' ? senders.length === 0 : lines.some(hasUnknownParty),
+        parties: kind === 'deposit' ? senders.filter(Boolean) : [...new Set(lines.flatMap(partiesOf))],
+        hasUnknownParty: kind === 'deposit' ? senders.length === 0 || senders.includes('') : lines.some(hasUnknownParty),
     };
 }

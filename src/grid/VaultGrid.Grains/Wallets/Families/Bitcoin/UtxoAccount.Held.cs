@@ -6,12 +6,14 @@ namespace VaultGrid.Grains.Wallets;
 /// <content>The coins that screening keeps from coin selection.</content>
 internal sealed partial class UtxoAccount
 {
-    private static string? ReturnedBy(Payment payment) => payment.LastSigned() is null ? null : DepositReturns.DepositOf(payment.Id);
+    private async Task<bool> IsOfReturnAsync(PaymentVersion signed, CancellationToken cancellationToken) =>
+        ledger.Open.FirstOrDefault(payment => payment.LastSigned()?.Hash == signed.Hash) is { } payment
+        && await screened.ReturnedByAsync(payment.Id, cancellationToken) is not null;
 
     // The node's wallet has no deposit addresses, and a return has no change: only the watcher sees it in a block.
     private async Task<Sighting?> FindReturnAsync(Payment payment, Lazy<Task<Outcome<FeeRate>>> rate, CancellationToken cancellationToken)
     {
-        if (ReturnedBy(payment) is not { } deposit)
+        if (payment.LastSigned() is null || await screened.ReturnedByAsync(payment.Id, cancellationToken) is not { } deposit)
             return null;
         return await screened.FindReturnAsync(payment, deposit, cancellationToken)
             ?? (

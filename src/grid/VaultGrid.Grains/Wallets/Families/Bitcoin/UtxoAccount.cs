@@ -124,7 +124,7 @@ internal sealed partial class UtxoAccount(
         CancellationToken cancellationToken
     )
     {
-        if (cancels && ledger.Open.Any(payment => ReturnedBy(payment) is not null && payment.LastSigned()?.Hash == last.Hash))
+        if (cancels && await IsOfReturnAsync(last, cancellationToken))
             return new Refusal(
                 RefusalCode.WalletConflict,
                 "a signed return can't be cancelled: that would move a refused coin to the account"

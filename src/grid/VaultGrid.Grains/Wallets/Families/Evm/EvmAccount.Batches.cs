@@ -20,10 +20,12 @@ internal sealed partial class EvmAccount
         {
             if (!(await chain.BalanceAsync(_address, asset, cancellationToken: cancellationToken)).Is(out var held, out refusal))
                 return refusal with { Detail = $"the balance of {asset.Symbol} can't be read: {refusal.Detail}" };
+            if (!(await SpendableAsync(asset, held, mined, returned: null, cancellationToken)).Is(out held, out refusal))
+                return refusal;
             var paid = transfers
                 .Where(transfer => transfer.Asset.ContractAddress == asset.ContractAddress)
                 .Select(transfer => transfer.Amount!.Value);
-            funds.Add((asset, paid.Total(), held.Minus(screened.Held.Of(asset.ContractAddress))));
+            funds.Add((asset, paid.Total(), held));
         }
 
         if (LackOfFunds(fees: 0) is { } lack)

@@ -61,8 +61,11 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
             return refusal;
 
         var mined = funds.Mined;
-        var coins = funds.Coins.Minus(screened.Held.Of(contract: null, transfer.Returns));
-        var held = funds.Held.Minus(screened.Held.Of(asset.ContractAddress, transfer.Returns));
+        if (!(await SpendableAsync(Coin, funds.Coins, mined, transfer.Returns, cancellationToken)).Is(out var coins, out refusal))
+            return refusal;
+        var held = coins;
+        if (isToken && !(await SpendableAsync(asset, funds.Held, mined, transfer.Returns, cancellationToken)).Is(out held, out refusal))
+            return refusal;
         var part = transfer.Returns?.Amount ?? (transfer.Amount is null && !isToken && coins != funds.Coins ? coins : default(UInt256?));
         if (part is { } sum && !(await AllOfAsync(sum, transfer, cancellationToken)).Is(out transfer!, out refusal))
             return refusal;
@@ -224,22 +227,6 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
         if (isUnexplained && !(await chain.VerifyNonceAsync(_address, count, cancellationToken)).Is(out count, out refusal))
             return refusal;
         return _mined = Math.Max(count, ledger.Account.FinalNonces);
-    }
-
-    // All of a part of the balance. Coin pays its own fee, with room for a raise: what else the address has belongs to somebody.
-    private async Task<Outcome<Transfer>> AllOfAsync(UInt256 amount, Transfer transfer, CancellationToken cancellationToken)
-    {
-        var to = EthereumAddress.Parse(transfer.To).Value;
-        if (transfer.Asset.Contract is not null)
-            return transfer with { Amount = amount };
-        return (await chain.MostFeeOfTransferAsync(_address, to, Coin, amount, cancellationToken)).Then<Transfer>(fee =>
-            amount.Minus(SweepTerms.CeilingOf(fee)) is { IsZero: false } rest
-                ? transfer with
-                {
-                    Amount = rest,
-                }
-                : new Refusal(RefusalCode.ChainFunds, $"{Coin.Words(amount)} is not worth its fee")
-        );
     }
 
     private Task<Outcome<PreparedTransaction>> PrepareAsync(

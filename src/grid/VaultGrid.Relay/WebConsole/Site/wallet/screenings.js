@@ -11,7 +11,7 @@ const EFFECTS_SHOWN = 3;
 
 /** A page of the screenings of an account's key, oldest first. */
 export const screeningsOf = (account, state, after, limit) =>
-  get(`/clusters/${account.clusters[0]}/screenings/${account.key}`, { state, after, limit });
+  get(`/v1/clusters/${account.clusters[0]}/screenings/${account.key}`, { state, after, limit });
 
 function subjectOf({ account, payment, deposit, requestId, purpose }) {
   if (deposit) return [`Deposit to `, said(deposit.reference ?? account), aside(said(deposit.id))];
