@@ -164,6 +164,7 @@ public sealed partial class ScreeningTests(ScreeningSite screening) : IClassFixt
         await account.ApproveAsync(payment.RequestId.Value, admins: 1..);
 
         Assert.Equal(Final, (await account.EndOfAsync("urgent")).State);
+        Assert.Empty(await account.ScreeningsAsync(ScreeningStates.Waiting));
     }
 
     [Fact]
@@ -185,6 +186,18 @@ public sealed partial class ScreeningTests(ScreeningSite screening) : IClassFixt
         second.Start(account.Status);
 
         Assert.NotNull((await account.PayAsync(order)).Hash);
+    }
+
+    [Fact]
+    public async Task Cancelled_payment_leaves_the_screeners_list()
+    {
+        await using var account = await ScreenedAccount.OpenAsync(screening, KeyCustody.Copied);
+        await Site.Wallet.SendAsync(account.Name, account.Order("mistake") with { CallerSigns = true }, Cancellation);
+        Assert.Single(await account.ScreeningsAsync(ScreeningStates.Waiting));
+
+        Assert.Equal(Dropped, (await Site.Wallet.CancelAsync(account.Name, "mistake", new(), Cancellation)).Value.State);
+
+        Assert.Empty(await account.ScreeningsAsync(ScreeningStates.Waiting));
     }
 
     [Fact]

@@ -29,4 +29,5 @@ export async function openIdentity(certificateFile: string, keyFile: string, pas
 }
 
 /** The name that rules know a client by: `payouts` for `vaultgrid://client/payouts`. */
-export const nameOf = ({ certificate }: Identity): string => /vaultgrid:\/\/client\/([a-z0-9-]+)/.exec(certificate.subjectAltName ?? '')?.[1] ?? '';
+export const nameOf = ({ certificate }: Identity): string =>
+    /URI:vaultgrid:\/\/(?:[^/]+\/)?client\/([^,]+)/.exec(certificate.subjectAltName ?? '')?.[1] ?? '';
