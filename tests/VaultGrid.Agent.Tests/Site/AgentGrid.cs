@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using VaultGrid.Model.Certificates;
-using VaultGrid.Model.Rights;
 
 namespace VaultGrid.Agent.Tests;
 

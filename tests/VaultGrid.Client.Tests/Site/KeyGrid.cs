@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using VaultGrid.Client.Secrets;
 using VaultGrid.Model.Certificates;
-using VaultGrid.Model.Rights;
 using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Client.Tests;

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using VaultGrid.Client;
 using VaultGrid.LocalGrid;
 
 namespace VaultGrid.Testing;
