@@ -69,7 +69,7 @@ public sealed partial class ParameterGuardTests(RelayFixture fixture) : IClassFi
     private static bool IsCheckedByGrid(string name, bool isQuery, string path) =>
         isQuery
             ? name is "type" or "account" or "reference" or "address"
-                || (name == "state" && path.Contains("/wallet/", StringComparison.Ordinal))
+                || (name == "state" && path.Split('/').Any(step => step is "wallet" or "screenings"))
             : name is "batch" or "cursor" or "webhook";
 
     private static string Good(string name, string path) =>
@@ -79,8 +79,7 @@ public sealed partial class ParameterGuardTests(RelayFixture fixture) : IClassFi
             "path" => "m",
             "account" or "payment" => "main",
             "request" or "chain" or "domain" => "0b5f3c1e-9a67-4c58-8e7f-1d2c3b4a5968",
-            "key" when !path.Contains("/door/", StringComparison.Ordinal) && !path.Contains("/shared-keys/", StringComparison.Ordinal) =>
-                "main",
+            "key" when !path.Split('/').Any(step => step is "door" or "shared-keys" or "screenings") => "main",
             _ => Hash256.Sha256([1]).ToString(),
         };
 

@@ -117,46 +117,6 @@ public sealed partial class ScreeningTests
         Assert.Equal(PaymentStates.Final, (await account.EndOfAsync("rest")).State);
     }
 
-    [Theory, InlineData(false), InlineData(true)]
-    public async Task Sweeper_signs_only_for_clearances_that_it_has_verified(bool isBitcoin)
-    {
-        await using var account = await ScreenedAccount.OpenAsync(screening, isBitcoin: isBitcoin, holdsDeposits: true);
-        account.StartScreener();
-        await DepositAsync(account, await account.Swept.AddressOfAsync("alice"));
-        await account.Swept.UntilFinalAsync(1);
-        var sweep = await Wait.ForAsync("its transfer is ordered", async () =>
-            (await Site.Wallet.SweepAsync(account.Name, account.Swept.Order, Cancellation)).Value.Items is [{ Transfer: not null } one]
-                ? one
-                : null
-        );
-        var clearance = Assert.Single(sweep.Clearances!);
-        var sheet = ScreeningSheet.Parse(clearance.Sheet.Span).Value;
-        var smaller = sheet with { Uses = [sheet.Uses[0], "another coin"], Lines = [sheet.Lines[0] with { Amount = 1 }] };
-        ScreeningStatus[][] lies =
-        [
-            [],
-            [clearance with { Verdicts = [VerdictOn(clearance.Id, Site.Grid.Identity)] }],
-            [clearance with { Verdicts = [VerdictOn(clearance.Id, screening.Screener, clears: false)] }],
-            [clearance with { Sheet = smaller.ToBytes(), Verdicts = [VerdictOn(smaller.Hash(), screening.Screener)] }],
-        ];
-
-        // In Bitcoin a cancellation is the same transaction.
-        var transfer = sweep.Transfer! with { Transactions = [sweep.Transfer.Transactions[0] with { Cancels = isBitcoin }] };
-        foreach (var lie in lies)
-        {
-            var page = Task.FromResult<Outcome<Page<SweepStatus>>>(
-                new Page<SweepStatus>([sweep with { Clearances = lie, Transfer = transfer }], null)
-            );
-            var wallet = Liar.Of(Site.Wallet, nameof(IWallet.SweepAsync), page);
-            var grid = Liar.Of<IVaultGrid>(Site.Grid.Client, $"get_{nameof(IVaultGrid.Wallet)}", wallet);
-            var sweeper = (await Sweeper.OpenAsync(grid, Site.Grid.Identity, account.Name, Cancellation)).Value;
-            var answered = Assert.Single((await sweeper.SweepAsync(account.Swept.Order, Cancellation)).Value);
-            Assert.Contains("more than the key's screener has cleared", answered.Detail, StringComparison.Ordinal);
-        }
-
-        await account.Swept.SweepUntilAsync(SweepStates.Final);
-    }
-
     [Fact]
     public async Task Deposit_that_the_watcher_has_not_read_is_not_paid_out()
     {

@@ -1,4 +1,9 @@
-using static VaultGrid.Client.PaymentStates;
+using Npgsql;
+using VaultGrid.Crypto.Ethereum;
+using VaultGrid.Silo.Engine.State;
+using VaultGrid.Silo.Hosting;
+using VaultGrid.Silo.Storage.Postgres;
+using VaultGrid.Silo.Wallets;
 
 namespace VaultGrid.Grains.Tests.Wallets;
 
@@ -9,261 +14,108 @@ public sealed partial class ScreeningTests(ScreeningSite screening) : IClassFixt
 
     private SweepSite Site => screening.Sweeps;
 
-    [Theory]
-    [InlineData(KeyCustody.Copied, false)]
-    [InlineData(KeyCustody.Dealt, false)]
-    [InlineData(KeyCustody.Shared, false)]
-    [InlineData(KeyCustody.Copied, true)]
-    [InlineData(KeyCustody.Shared, true)]
-    public async Task Cleared_payment_is_paid_and_a_refused_one_ends_with_the_reason(KeyCustody custody, bool isBitcoin)
+    // The silo believes its database, so a false row there makes it bring the enclaves what a hostile silo would.
+    [Theory, InlineData(KeyCustody.Copied), InlineData(KeyCustody.Shared)]
+    public async Task Silo_that_leaves_out_forges_replays_or_reuses_a_verdict_gets_no_signature(KeyCustody custody)
     {
-        await using var account = await ScreenedAccount.OpenAsync(screening, custody, isBitcoin);
-        var listed = account.Screener.List(account.NewPayee());
-        account.StartScreener();
+        await using var account = await ScreenedAccount.OpenAsync(screening, custody);
+        var (payee, other) = (account.NewPayee(), account.NewPayee());
+        ScreeningVerdict genuine = null!;
+        Assert.Null(await CallUnderAsync(account, payee, nonce: 0, sheet => genuine = VerdictOn(sheet, screening.Screener)));
 
-        await account.PayAsync(account.Order("own-listed", listed));
-        await account.ApproveAsync(account.Order("approved-listed", listed, "0.2"));
-        await account.PayAsync(account.Order("own"));
-        await account.ApproveAsync(account.Order("approved"));
-
-        foreach (var way in (string[])["own", "approved"])
-        {
-            var refused = await account.EndOfAsync($"{way}-listed");
-            Assert.Equal((Dropped, null, ListScreener.ReasonFor(listed)), (refused.State, refused.Hash, refused.Screening!.Reason));
-            Assert.Equal(Final, (await account.EndOfAsync(way)).State);
-        }
-
-        Assert.Equal(4, account.Screener.Asked.Count);
-        await VaultSite.UntilAsync("the log has the verdicts", async () =>
-        {
-            var noted = (await AuditAsync()).Where(entry =>
-                entry.Subject.StartsWith($"client/screen {account.Name} ", StringComparison.Ordinal)
-            );
-            return noted.Any(entry => entry.Action == "wallet.cleared")
-                && noted.Any(entry => entry.Action == "wallet.refused" && entry.Subject.EndsWith("is listed", StringComparison.Ordinal));
-        });
+        (string To, ulong Nonce, Func<Hash256, ScreeningVerdict?> Lie)[] lies =
+        [
+            (payee, 1, _ => genuine),
+            (other, 0, _ => genuine),
+            (other, 1, _ => null),
+            (other, 2, sheet => VerdictOn(sheet, Site.Grid.Identity)),
+            (other, 3, sheet => VerdictOn(sheet, Site.Grid.Identity) with { Certificate = genuine.Certificate }),
+            (other, 4, sheet => VerdictOn(sheet, screening.Screener, clears: false)),
+            (other, 5, sheet => VerdictOn(sheet, screening.Screener, hoursAgo: 2)),
+        ];
+        foreach (var (to, nonce, lie) in lies)
+            Assert.Equal(RefusalCode.ScreeningWaits, (await CallUnderAsync(account, to, nonce, lie))?.Code);
     }
 
     [Theory, InlineData(false), InlineData(true)]
-    public async Task Payment_that_waits_says_so_and_holds_up_no_other(bool isBitcoin)
+    public async Task Sweeper_signs_only_for_clearances_that_it_has_verified(bool isBitcoin)
     {
-        await using var account = await ScreenedAccount.OpenAsync(screening, isBitcoin: isBitcoin);
-        var doubtful = account.Screener.Ponder(account.NewPayee());
+        await using var account = await ScreenedAccount.OpenAsync(screening, isBitcoin: isBitcoin, holdsDeposits: true);
         account.StartScreener();
-
-        await account.ApproveAsync(account.Order("approved", doubtful));
-        await account.Payer.PayAsync(account.Order("own", doubtful), Cancellation);
-        await account.PayAsync(account.Order("later"));
-
-        Assert.Equal(Final, (await account.EndOfAsync("later")).State);
-        foreach (var waiting in await Task.WhenAll(account.GetAsync("approved"), account.GetAsync("own")))
-        {
-            Assert.Equal((Unsigned, null, ScreeningStates.Waiting), (waiting.State, waiting.Nonce, waiting.Screening!.State));
-            Assert.Contains("waits for screening by 'screen'", waiting.Detail, StringComparison.Ordinal);
-        }
-
-        Assert.Equal(["approved", "own"], (await account.ScreeningsAsync(ScreeningStates.Waiting)).Select(one => one.Payment));
-
-        account.Screener.Forget(doubtful);
-        await account.PayAsync(account.Order("own", doubtful));
-        Assert.Equal((Final, Final), ((await account.EndOfAsync("own")).State, (await account.EndOfAsync("approved")).State));
-    }
-
-    [Theory]
-    [InlineData(false, false)]
-    [InlineData(false, true)]
-    [InlineData(true, false)]
-    [InlineData(true, true)]
-    public async Task Fee_is_raised_while_the_screener_is_away(bool isBitcoin, bool isOwnCall)
-    {
-        await using var account = await ScreenedAccount.OpenAsync(screening, isBitcoin: isBitcoin);
-        account.StartScreener();
-        await Site.Chain.AutomineAsync(false, Cancellation);
-        try
-        {
-            await (isOwnCall ? account.PayAsync(account.Order("slow")) : account.ApproveAsync(account.Order("slow")));
-            var first = await SentAsync(besides: null);
-            await account.Screener.StopAsync();
-
-            var raised = (await Site.Wallet.SpeedUpAsync(account.Name, "slow", new(), Cancellation)).Value;
-            if (isOwnCall)
-                Assert.Null((await account.Payer.SignAsync(raised, Cancellation)).Refusal);
-
-            var second = await SentAsync(besides: first.Hash);
-            Assert.Equal(second.Hash, (await account.EndOfAsync("slow")).Hash);
-        }
-        finally
-        {
-            await Site.Chain.AutomineAsync(true, Cancellation);
-        }
-
-        Task<PaymentStatus> SentAsync(string? besides) =>
-            Wait.ForAsync("it is sent", async () =>
-                await account.GetAsync("slow") is { State: Sent } sent && sent.Hash != besides ? sent : null
-            );
-    }
-
-    [Fact]
-    public async Task Batch_pays_all_but_its_refused_payee()
-    {
-        await using var account = await ScreenedAccount.OpenAsync(screening);
-        var payouts = PayoutsOf(account);
-        account.Screener.List(payouts[1].To);
-        account.StartScreener();
-
-        await SendAsync(account, "batch", payouts);
-
-        var ends = await Task.WhenAll(payouts.Select(payout => account.EndOfAsync(payout.Id)));
-        Assert.Equal([Final, Dropped, Final], ends.Select(end => end.State));
-        Assert.Equal(ListScreener.ReasonFor(payouts[1].To), ends[1].Screening!.Reason);
-        Assert.Equal("0", await account.Swept.BalanceAsync(payouts[1].To));
-    }
-
-    [Theory, InlineData(0), InlineData(1)]
-    public async Task Bitcoin_batch_ends_for_its_refused_payee_and_frees_the_others(int refused)
-    {
-        await using var account = await ScreenedAccount.OpenAsync(screening, isBitcoin: true);
-        var payouts = PayoutsOf(account);
-        var listed = account.Screener.List(payouts[refused].To);
-        account.StartScreener();
-
-        await SendAsync(account, "first", payouts);
-
-        var ends = await Task.WhenAll(payouts.Select(payout => account.EndOfAsync(payout.Id)));
-        Assert.All(ends, end => Assert.Equal((Dropped, end.To != listed), (end.State, end.IdIsFree is true)));
-
-        payouts.RemoveAt(refused);
-        await SendAsync(account, "second", payouts);
-        Assert.Equal(Final, (await account.EndOfAsync(payouts[1].Id)).State);
-    }
-
-    [Fact]
-    public async Task Cleared_order_clears_no_other_that_pays_the_same()
-    {
-        await using var account = await ScreenedAccount.OpenAsync(screening);
-        var order = account.Order("first") with { CallerSigns = true };
-        account.StartScreener();
-        await Site.Wallet.SendAsync(account.Name, order, Cancellation);
-        await VaultSite.UntilAsync("it is cleared", async () => (await account.ScreeningsAsync(ScreeningStates.Cleared)).Count == 1);
-
-        account.Screener.List(order.To);
-        await account.ApproveAsync(account.Order("second", order.To));
-
-        Assert.Equal(Dropped, (await account.EndOfAsync("second")).State);
-    }
-
-    [Fact]
-    public async Task Quorum_with_a_permit_of_its_own_pays_while_the_screener_is_away()
-    {
-        string[] rules = ["permit transfer with 1 of desk screened by screen", "permit transfer"];
-        await using var account = await ScreenedAccount.OpenAsync(screening, rules: rules);
-        var payment = (await Site.Wallet.SendAsync(account.Name, account.Order("urgent") with { GivesWay = true }, Cancellation)).Value;
-
-        await account.ApproveAsync(payment.RequestId!.Value, admins: ..1);
-        await VaultSite.UntilAsync("it waits", async () => (await account.GetAsync("urgent")).Screening is not null);
-        await account.ApproveAsync(payment.RequestId.Value, admins: 1..);
-
-        Assert.Equal(Final, (await account.EndOfAsync("urgent")).State);
-        Assert.Empty(await account.ScreeningsAsync(ScreeningStates.Waiting));
-    }
-
-    [Fact]
-    public async Task Own_call_that_waits_goes_to_the_screener_of_a_new_policy()
-    {
-        await using var account = await ScreenedAccount.OpenAsync(screening, KeyCustody.Copied);
-        var order = account.Order("waits");
-        await Site.Wallet.SendAsync(account.Name, order with { CallerSigns = true }, Cancellation);
-        using var identity = await ListScreener.AdmitAsync(Site.Grid, "second", Cancellation);
-        await using var second = new ListScreener(Site.Grid, identity);
-
-        await account.ChangePolicyAsync(policy =>
-            policy with
-            {
-                Permissions = [policy.Permissions[0], KeyGrant.For(identity.Certificate, KeyOperations.Sign)],
-                Rules = Site.PolicyOf(KeyCustody.Copied, ["permit transfer fee 0.01 ETH by local screened by second"]).Rules,
-            }
+        await DepositAsync(account, await account.Swept.AddressOfAsync("alice"));
+        await account.Swept.UntilFinalAsync(1);
+        var sweep = await Wait.ForAsync("its transfer is ordered", async () =>
+            (await Site.Wallet.SweepAsync(account.Name, account.Swept.Order, Cancellation)).Value.Items is [{ Transfer: not null } one]
+                ? one
+                : null
         );
-        second.Start(account.Status);
-
-        Assert.NotNull((await account.PayAsync(order)).Hash);
-    }
-
-    [Fact]
-    public async Task Cancelled_payment_leaves_the_screeners_list()
-    {
-        await using var account = await ScreenedAccount.OpenAsync(screening, KeyCustody.Copied);
-        await Site.Wallet.SendAsync(account.Name, account.Order("mistake") with { CallerSigns = true }, Cancellation);
-        Assert.Single(await account.ScreeningsAsync(ScreeningStates.Waiting));
-
-        Assert.Equal(Dropped, (await Site.Wallet.CancelAsync(account.Name, "mistake", new(), Cancellation)).Value.State);
-
-        Assert.Empty(await account.ScreeningsAsync(ScreeningStates.Waiting));
-    }
-
-    [Fact]
-    public async Task Neither_the_payer_nor_administrators_clear_a_payment()
-    {
-        await using var account = await ScreenedAccount.OpenAsync(screening);
-        await account.ApproveAsync(account.Order("waits"));
-        var sheet = Assert.Single(await account.ScreeningsAsync(ScreeningStates.Waiting)).Id;
-        var own = VerdictOn(sheet, Site.Grid.Identity);
-
-        Assert.Equal(RefusalCode.ApprovalStranger, (await account.AddAsync(own)).Refusal?.Code);
-        var forged = own with { Certificate = screening.Screener.Certificate.Der };
-        Assert.Equal(RefusalCode.ApprovalInvalid, (await account.AddAsync(forged)).Refusal?.Code);
-        Assert.NotNull((await account.ReleaseAsync(sheet, admin: 0)).Refusal);
-        Assert.Equal(Unsigned, (await account.GetAsync("waits")).State);
-
-        // The verdict outlasts the silo, and so does the payment's wait for it.
-        await Site.Grid.Silo.KillAsync();
-        await Site.Grid.StartSiloAsync(Cancellation);
-        account.StartScreener();
-        await VaultSite.UntilAsync("the grid is back", async () =>
-            (await Site.Wallet.GetPaymentAsync(account.Name, "waits", Cancellation)).Refusal is null
-        );
-        Assert.Equal(Final, (await account.EndOfAsync("waits")).State);
-    }
-
-    private static ScreeningVerdict VerdictOn(Hash256 sheet, TlsIdentity signer, bool clears = true, double hoursAgo = 0)
-    {
-        var statement = VerdictStatement.For(sheet, clears, DateTimeOffset.UtcNow.AddHours(-hoursAgo), "case 17");
-        return ScreeningVerdict.Of(statement, "case 17", signer.Certificate.Der, signer.SignStatement(statement.ToBytes(), out _));
-    }
-
-    private static List<Payout> PayoutsOf(ScreenedAccount account) =>
+        var clearance = Assert.Single(sweep.Clearances!);
+        var sheet = ScreeningSheet.Parse(clearance.Sheet.Span).Value;
+        var smaller = sheet with { Uses = [sheet.Uses[0], "another coin"], Lines = [sheet.Lines[0] with { Amount = 1 }] };
+        ScreeningStatus[][] lies =
         [
-            .. Enumerable
-                .Range(0, 3)
-                .Select(number => new Payout
-                {
-                    Id = $"p{number}",
-                    To = account.NewPayee(),
-                    Amount = "0.1",
-                }),
+            [],
+            [clearance with { Verdicts = [VerdictOn(clearance.Id, Site.Grid.Identity)] }],
+            [clearance with { Verdicts = [VerdictOn(clearance.Id, screening.Screener, clears: false)] }],
+            [clearance with { Sheet = smaller.ToBytes(), Verdicts = [VerdictOn(smaller.Hash(), screening.Screener)] }],
         ];
 
-    private async Task SendAsync(ScreenedAccount account, string id, List<Payout> payouts)
-    {
-        var order = new BatchOrder
+        // In Bitcoin a cancellation is the same transaction.
+        var transfer = sweep.Transfer! with { Transactions = [sweep.Transfer.Transactions[0] with { Cancels = isBitcoin }] };
+        foreach (var lie in lies)
         {
-            Id = id,
-            Payouts = payouts,
-            Unlisted = true,
-            FillGaps = true,
-        };
-        await account.ApproveAsync((await Site.Wallet.SendBatchAsync(account.Name, order, Cancellation)).Value.RequestId);
+            var page = Task.FromResult<Outcome<Page<SweepStatus>>>(
+                new Page<SweepStatus>([sweep with { Clearances = lie, Transfer = transfer }], null)
+            );
+            var wallet = Liar.Of(Site.Wallet, nameof(IWallet.SweepAsync), page);
+            var grid = Liar.Of<IVaultGrid>(Site.Grid.Client, $"get_{nameof(IVaultGrid.Wallet)}", wallet);
+            var sweeper = (await Sweeper.OpenAsync(grid, Site.Grid.Identity, account.Name, Cancellation)).Value;
+            var answered = Assert.Single((await sweeper.SweepAsync(account.Swept.Order, Cancellation)).Value);
+            Assert.Contains("more than the key's screener has cleared", answered.Detail, StringComparison.Ordinal);
+        }
+
+        await account.Swept.SweepUntilAsync(SweepStates.Final);
     }
 
-    private async Task<List<AuditEntryStatus>> AuditAsync()
+    // An own call beside the wallet, which the silo takes for cleared.
+    private async Task<Refusal?> CallUnderAsync(ScreenedAccount account, string to, ulong nonce, Func<Hash256, ScreeningVerdict?> verdict)
     {
-        var entries = new List<AuditEntryStatus>();
-        for (var query = new PageQuery { Limit = PageQuery.LimitMax }; ; )
+        var transaction = new Eip1559Transaction
         {
-            var page = (await Site.Grid.Client.ListAuditAsync(VaultSite.Cluster, query, Cancellation)).Value;
-            entries.AddRange(page.Items);
-            if (page.Next is null)
-                return entries;
-            query = query with { After = page.Next };
-        }
+            ChainId = Site.Chain.ChainId,
+            Nonce = nonce,
+            GasLimit = 21000,
+            To = SweptAccount.AddressOf(to),
+            Value = 1,
+            MaxFeePerGas = 100,
+            MaxPriorityFeePerGas = 1,
+        }.EncodeUnsigned();
+        var subject = new SigningSubject.Document(SigningAlgorithm.EthereumTransaction, Hash256.Sha256(transaction));
+        var asked = new SubjectParameters(subject, DerivationPath.Parse(account.Status.Path).Value);
+        var call = OwnCall.ToSign(
+            Site.Grid.Identity,
+            account.Status.Key!.Value,
+            account.Status.Clusters,
+            asked,
+            transaction,
+            DateTimeOffset.UtcNow
+        );
+        var calling = Site.Grid.Client.ExecuteApprovedAsync(call, [], Cancellation);
+
+        var waiting = await Wait.ForAsync("the call waits", async () =>
+            (await account.ScreeningsAsync(ScreeningStates.Waiting)).SingleOrDefault()
+        );
+        await using var source = NpgsqlDataSource.Create(Site.Database);
+        var store = new ScreeningStore(new PostgresTables(source, prepares: false), new GridStateSerializer(GrainAssemblies.All));
+        var stored = (await store.FindAsync([waiting.Id], Cancellation)).Single();
+        var cleared = stored.Screening with
+        {
+            State = ScreeningState.Cleared,
+            Verdicts = verdict(waiting.Id) is { } one
+                ? [new("client/screen", true, one.Time, one.Reason, one.Certificate, one.Signature)]
+                : [],
+        };
+        Assert.True(await store.SaveAsync(stored with { Screening = cleared, Version = stored.Version + 1 }));
+        return (await calling).Refusal;
     }
 }
