@@ -17,6 +17,7 @@ internal static class ClosedSets
         [(typeof(ProblemDetails), "code")] = Enum.GetValues<RefusalCode>().Select(RefusalCodes.Name).Order(StringComparer.Ordinal),
         [(typeof(GridEvent), "type")] = EventTypes.All,
         [(typeof(PayoutStatus), "state")] = ConstantsOf(typeof(PaymentStates)),
+        [(typeof(ScreeningSummary), "state")] = ConstantsOf(typeof(ScreeningStates)),
         [(typeof(LostPaymentEnd), "state")] = ConstantsOf(typeof(PaymentStates)).Where(PaymentStates.IsEnd),
         [(typeof(RequestStatus), "state")] = Enum.GetValues<RequestState>().Select(state => state.Name()),
         [(typeof(TrustStatus), "state")] = Enum.GetValues<TrustState>().Select(state => state.Name()),

@@ -39,7 +39,9 @@ internal static class DepositMapping
             Units = deposit.Amount.ToString(),
             Decimals = deposit.Asset.Decimals,
             Sender = deposit.Party,
-            Senders = deposit.AllSenders() is [_, ..] senders ? senders : null,
+
+            // A list is compared by reference, so only screened deposits have one: programs compare the others by value.
+            Senders = deposit.Screening is not null && deposit.AllSenders() is [_, ..] senders ? senders : null,
             Screening = deposit.Finalised is null ? null : ScreeningMapping.SummaryOf(deposit.Screening),
             Hash = deposit.Transaction,
             Position = deposit.Position,

@@ -39,7 +39,7 @@ public sealed record DepositStatus
     /// <summary>Who paid, where the chain names one. Never pay back to it: it may be a contract, an exchange or a look-alike.</summary>
     public string? Sender { get; init; }
 
-    /// <summary>Everybody who paid, as far as the chain tells: in Bitcoin the addresses that the inputs show. Left out for none.</summary>
+    /// <summary>Who paid a screened deposit, as far as the chain tells: in Bitcoin the addresses that the inputs show.</summary>
     public IReadOnlyList<string>? Senders { get; init; }
 
     /// <summary>Its screening, once it is in a final block on a screened account.</summary>
