@@ -37,9 +37,6 @@ internal static class PaymentDecisions
                 State = payment.State == PaymentState.Included ? payment.State : PaymentState.AwaitsNode,
                 Detail = null,
                 Hindrance = null,
-
-                // A permit without a screener may have let it through.
-                Screening = payment.Screening?.State == ScreeningState.Waiting ? null : payment.Screening,
             };
 
     /// <summary>

@@ -141,7 +141,6 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
             && EndedByItself(ended)
         )
             return await CloseAsync(payment, version, ended);
-        await screening.CloseAsync(payment);
         return await CloseApprovedAsync(
             await ledger.ChangeAsync(payment.Id, current => current.Without(version, why, freesId)),
             cancellationToken
@@ -169,7 +168,6 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
         {
             if (await ledger.Siblings.AdmitAsync(payment, signed.Hash!) is { } taken)
                 return taken;
-            await screening.CloseAsync(payment);
             payment = await ledger.ChangeAsync(payment.Id, current => current.WithSignature(signed));
             if (payment.LastSigned()?.Hash == signed.Hash)
                 return payment;
@@ -290,13 +288,7 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
     private Task<Payment> NoteAsync(Payment payment, PaymentVersion version, string detail) =>
         ledger.ChangeAsync(payment.Id, current => current.Awaits(version) ? current with { Detail = detail } : current);
 
-    private async Task<Payment> CloseAsync(Payment payment, PaymentVersion version, RequestReport report)
-    {
-        await screening.CloseAsync(payment);
-        return await TakeEndAsync(payment, version, report);
-    }
-
-    private Task<Payment> TakeEndAsync(Payment payment, PaymentVersion version, RequestReport report)
+    private Task<Payment> CloseAsync(Payment payment, PaymentVersion version, RequestReport report)
     {
         if (report.State == RequestState.Refused && report.Refusal!.ToRefusal().Code == RefusalCode.PolicySuperseded)
             return ledger.ChangeAsync(payment.Id, current =>

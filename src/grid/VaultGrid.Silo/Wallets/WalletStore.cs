@@ -234,7 +234,8 @@ internal sealed class WalletStore(ISqlTables tables, IGrainStorageSerializer ser
                 );
         }
 
-        if (payment is { State: PaymentState.Dropped, Screening: { State: ScreeningState.Waiting } unanswered })
+        // It has ended, or a permit without a screener has let it through.
+        if (payment is { State: PaymentState.Dropped or PaymentState.AwaitsNode, Screening: { State: ScreeningState.Waiting } unanswered })
             yield return ScreeningStore.Withdraw(unanswered);
         if (payment.Pending()?.RequestId is not { } request)
             yield break;

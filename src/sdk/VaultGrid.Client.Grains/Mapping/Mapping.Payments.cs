@@ -49,7 +49,7 @@ internal static partial class Mapping
     [MapProperty(nameof(@Payment.Coin.Symbol), nameof(PaymentStatus.Coin))]
     [MapProperty(nameof(@Payment.Batch.Id), nameof(PaymentStatus.Batch))]
     [MapProperty(nameof(Payment.Moves), nameof(PaymentStatus.Moves), Use = nameof(MovesOf))]
-    [MapProperty(nameof(Payment.Screening), nameof(PaymentStatus.Screening), Use = nameof(ScreeningOf))]
+    [MapPropertyFromSource(nameof(PaymentStatus.Screening), Use = nameof(ScreeningOf))]
     private static partial PaymentStatus ToStatus(
         Payment payment,
         string? detail,
@@ -96,7 +96,9 @@ internal static partial class Mapping
                 },
         };
 
-    private static ScreeningSummary? ScreeningOf(Screening? screening) => ScreeningMapping.SummaryOf(screening);
+    // A permit without a screener may have let it through.
+    private static ScreeningSummary? ScreeningOf(Payment payment) =>
+        payment.Screening?.Holds() is true && payment.LastSigned() is not null ? null : ScreeningMapping.SummaryOf(payment.Screening);
 
     private static PaymentGaps GapsOf(OfferedGaps gaps, AssetUnit coin) =>
         new([.. gaps.Nonces.Select(nonce => (long)nonce)], Whole(gaps.Fee, coin), gaps.Until);

@@ -159,6 +159,7 @@ public sealed partial class ScreeningTests
         await account.ApproveAsync(payment.RequestId.Value, admins: 1..);
 
         Assert.Equal(Final, (await account.EndOfAsync("urgent")).State);
+        Assert.Null((await account.GetAsync("urgent")).Screening);
         Assert.Empty(await account.ScreeningsAsync(ScreeningStates.Waiting));
     }
 

@@ -95,24 +95,6 @@ internal sealed class PaymentScreening(
             (screening.State, screening.Verdicts.LastOrDefault()?.Time);
     }
 
-    /// <summary>Takes a payment that no longer needs its verdict off the screeners' list.</summary>
-    public async Task CloseAsync(Payment payment)
-    {
-        if (payment.Screening is not { State: ScreeningState.Waiting } asked)
-            return;
-        await desk.ChangeAsync(
-            asked.Id,
-            stored =>
-                stored?.Account == payment.Account && stored.Payment == payment.Id
-                    ? stored with
-                    {
-                        Expires = DateTimeOffset.UnixEpoch,
-                    }
-                    : stored,
-            CancellationToken.None
-        );
-    }
-
     // The request history names a forwarded caller "CLIENT via RELAY".
     private static string NameOf(string caller) =>
         CertificateIdentity.Parse(caller.Split(' ')[0]).Is(out var client, out _) ? client.Name : caller;
