@@ -166,10 +166,10 @@ public sealed partial class ScreeningTests
         Assert.Equal(("20", "0"), (gold.Amount, gold.Available));
     }
 
-    [Fact]
-    public async Task Refused_deposit_stays_held_when_its_rule_is_gone()
+    [Theory, InlineData(false), InlineData(true)]
+    public async Task Refused_deposit_stays_held_when_its_rule_is_gone(bool isBitcoin)
     {
-        await using var account = await ScreenedAccount.OpenAsync(screening, KeyCustody.Copied, holdsDeposits: true);
+        await using var account = await ScreenedAccount.OpenAsync(screening, KeyCustody.Copied, isBitcoin, holdsDeposits: true);
         await Site.Wallet.WatchAsync(account.Name, new WatchOrder(), Cancellation);
         await DepositAsync(account, account.Status.Address);
         await UntilDepositsAsync(account, DepositStates.Held);

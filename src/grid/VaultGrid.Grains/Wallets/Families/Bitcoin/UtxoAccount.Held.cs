@@ -31,7 +31,7 @@ internal sealed partial class UtxoAccount
         CancellationToken cancellationToken
     )
     {
-        if (!transfer.Coins.IsEmpty || (screened.Held.ReadThrough is null && transfer.Returns is null))
+        if (!transfer.Coins.IsEmpty || (screened.Held is { ReadThrough: null, Deposits: [] } && transfer.Returns is null))
             return ([], null);
         if (!(await chain.UnspentAsync(Account, cancellationToken)).Is(out var coins, out var refusal))
             return refusal;
@@ -50,12 +50,12 @@ internal sealed partial class UtxoAccount
         var held = screened.Held;
         if (returned is not null)
             return Where(coin => coin.Outpoint.ToString() != returned.Coin);
+        var deposits = held.Deposits.Select(deposit => deposit.Coin).ToHashSet();
         if (held.ReadThrough is not { } read)
-            return Where(_ => false);
+            return Where(coin => deposits.Contains(coin.Outpoint.ToString()));
         if (!(await chain.HeightAsync(cancellationToken)).Is(out var height, out var refusal))
             return refusal;
 
-        var deposits = held.Deposits.Select(deposit => deposit.Coin).ToHashSet();
         var own = ledger.UnderWay.SelectMany(payment => payment.Versions).Select(version => version.Hash).ToHashSet();
         return Where(coin =>
             deposits.Contains(coin.Outpoint.ToString())
