@@ -10,6 +10,7 @@ internal sealed class Customers(ExchangeSite site, Random random)
     private readonly Dictionary<string, JsonNode> _addresses = [];
     private readonly HashSet<string> _ended = [];
     private int _orders;
+    private JsonNode? _lastAnswer;
 
     /// <summary>Those who have deposited, or seemed to.</summary>
     public List<string> Active { get; } = [];
@@ -95,7 +96,16 @@ internal sealed class Customers(ExchangeSite site, Random random)
     public async Task<Withdrawal> WithdrawSomeAsync(Regular regular, bool inBatch, bool isListed = false)
     {
         var amount = decimal.Round(await BalanceAsync(regular.Customer, regular.Asset) * random.Next(10, 30) / 1000, 6);
-        Assert.True(await WithdrawAsync(regular, amount, inBatch, isListed), $"{regular.Customer} can't withdraw {amount} {regular.Asset}");
+
+        // A restored database has forgotten verdicts: the exchange's funds are held until they are read and cleared again.
+        await site.UntilAsync(async () =>
+        {
+            if (await WithdrawAsync(regular, amount, inBatch, isListed))
+                return null;
+            var fault = $"{regular.Customer} can't withdraw {amount} {regular.Asset}: {_lastAnswer}";
+            Assert.True((string?)_lastAnswer?["title"] == RefusalCode.ChainFunds.Name(), fault);
+            return fault;
+        });
         return Withdrawals[^1];
     }
 
@@ -113,6 +123,7 @@ internal sealed class Customers(ExchangeSite site, Random random)
             withdrawal.InBatch,
         };
         var answers = await Task.WhenAll(site.Sample.PostAsync("withdrawals", form), site.Sample.PostAsync("withdrawals", form));
+        _lastAnswer = answers[0].Body;
         return answers.Any(answer => answer.Status == HttpStatusCode.OK);
     }
 
