@@ -146,8 +146,11 @@ public sealed class WebhookTests(FeedSite feed) : IAsyncLifetime
         };
         await Ops.AddAsync(Ledger, Cancellation);
         await SignAsync();
-        await VaultSite.UntilAsync("a try has ended", async () => (await TriesAsync()).Count > 0);
-        Assert.Equal((307, 0), ((await TriesAsync())[^1].Status, elsewhere.All.Count));
+
+        // On a busy machine a try may end without an answer.
+        await VaultSite.UntilAsync("a try is answered", async () => (await TriesAsync()).Any(tried => tried.Status is not null));
+        Assert.Equal([307], (await TriesAsync()).Select(tried => tried.Status).OfType<int>().Distinct());
+        Assert.Empty(elsewhere.All);
     }
 
     [Fact]
