@@ -4,7 +4,10 @@ using VaultGrid.ListScreener;
 using VaultGrid.Model;
 using VaultGrid.Samples;
 
-var account = new Argument<string>("ACCOUNT") { Description = "An account of the key whose payments and deposits are screened" };
+var account = new Argument<string>("ACCOUNT")
+{
+    Description = "An account of the key whose payments and deposits are screened, or the key as CLUSTER/NAME",
+};
 var file = new Argument<string>("LIST") { Description = "A text file with the addresses to refuse; it is read again when it changes" };
 var command = new RootCommand("Screens against a list in a file. The variables of the command line name the grid and the screener.")
 {

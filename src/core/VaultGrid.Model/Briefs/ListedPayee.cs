@@ -22,11 +22,8 @@ public sealed record ListedPayee(string Address, string? Name, IReadOnlyList<str
     {
         ArgumentNullException.ThrowIfNull(effect);
         if (
-            effect is not { Kind: EffectKind.Transfer, Via.IsEmpty: true, Source: null, Asset: { } asset, Amount: not null }
-            || effect.Beneficiary is not { } address
-            || address == RuleNames.Self
-            || effect.Function != (asset == Effect.Coin ? null : Erc20Transfer)
-            || !effect.Text.EndsWith($" to {address}", StringComparison.Ordinal)
+            effect is not { Kind: EffectKind.Transfer, Amount: not null, Beneficiary: { } address }
+            || !(effect.IsPlainPayment || IsSignersOwn(effect))
         )
             return null;
 
@@ -50,4 +47,9 @@ public sealed record ListedPayee(string Address, string? Name, IReadOnlyList<str
 
     /// <summary>Such as <c>supplier (0x8617…070D)</c>, with the whole address.</summary>
     public override string ToString() => Name is null ? Address : $"{Name} ({Address})";
+
+    private static bool IsSignersOwn(Effect payment) =>
+        payment is { Via.IsEmpty: true, Source: null, Asset: { } asset, Beneficiary: not RuleNames.Self }
+        && payment.Function == (asset == Effect.Coin ? null : Erc20Transfer)
+        && payment.Text.EndsWith($" to {payment.Beneficiary}", StringComparison.Ordinal);
 }

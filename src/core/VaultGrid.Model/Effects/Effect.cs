@@ -60,6 +60,9 @@ public sealed record Effect
     /// <summary>All of the call's data, or the code of a creation; empty for typed data.</summary>
     internal ReadOnlyMemory<byte> Data { get; init; }
 
+    /// <summary>True for a transfer that amount, asset and payee describe fully, since the reading's terms name whose it is.</summary>
+    internal bool IsPlainPayment { get; init; }
+
     /// <summary>True for a call that is known to carry others, which were not read.</summary>
     internal bool HidesCalls { get; init; }
 

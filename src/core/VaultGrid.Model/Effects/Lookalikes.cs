@@ -40,9 +40,15 @@ public static class Lookalikes
     private static bool IsAlike(string key, string known)
     {
         var other = RuleNames.KeyOf(known);
-        if (key.Length != other.Length || key.Length < Compared || key[^Compared..] != other[^Compared..])
+
+        // Addresses in Base58 have two lengths.
+        if (
+            Math.Abs(key.Length - other.Length) > 1
+            || Math.Min(key.Length, other.Length) < Compared
+            || key[^Compared..] != other[^Compared..]
+        )
             return false;
         var begin = ChainFamilies.All.FirstOrDefault(family => family.SpellingOf(known) is not null)?.PrefixLengthOf(other) ?? SitePrefix;
-        return key.Length > begin + (2 * Compared) && key[..(begin + Compared)] == other[..(begin + Compared)];
+        return Math.Min(key.Length, other.Length) > begin + (2 * Compared) && key[..(begin + Compared)] == other[..(begin + Compared)];
     }
 }

@@ -29,6 +29,19 @@ public static class Replacement
         PublicKey signer
     )
     {
+        ArgumentNullException.ThrowIfNull(signer);
+        return Check(approved, first, bytes, next, signer.Compressed);
+    }
+
+    /// <summary>The same for a signer on any curve, as its verifiers have it.</summary>
+    public static Outcome<SigningReading> Check(
+        ApprovedTransaction approved,
+        SigningReading first,
+        ReadOnlySpan<byte> bytes,
+        SigningReading next,
+        ReadOnlySpan<byte> signer
+    )
+    {
         ArgumentNullException.ThrowIfNull(approved);
         ArgumentNullException.ThrowIfNull(first);
         ArgumentNullException.ThrowIfNull(next);

@@ -11,7 +11,7 @@ public sealed partial record SigningReading
     /// <summary>The most parts: more inputs than a Bitcoin transaction has room for that nodes pass on.</summary>
     public const int PartLimit = 2500;
 
-    /// <summary>What is signed, in order: one part, or one for each input of a Bitcoin transaction that the key can spend.</summary>
+    /// <summary>What is signed, in order: one part, or one for each input or signer of a transaction that is the key's.</summary>
     public required ImmutableArray<SigningPart> Parts { get; init; }
 
     /// <summary>All that it lets happen. What nobody can read is an effect of kind <see cref="EffectKind.Call"/> that says so.</summary>
@@ -19,6 +19,14 @@ public sealed partial record SigningReading
 
     /// <summary>What deserves a second look, in plain words; the gravest first.</summary>
     public ImmutableArray<string> Warnings { get; init; } = [];
+
+    /// <summary>
+    /// What else approvers are told of a <see cref="SignOnlyFamily"/>'s transaction, such as its memo. Rules don't see it.
+    /// </summary>
+    public ImmutableArray<(string Label, string Value)> Terms { get; init; } = [];
+
+    /// <summary>The only addresses whose signatures it takes; empty where its bytes don't tell.</summary>
+    public ImmutableArray<string> Signers { get; init; } = [];
 
     /// <summary>The chain that takes the fee, as <see cref="Effect.Chain"/> has it; empty where nothing is paid.</summary>
     public string Chain { get; init; } = "";

@@ -25,9 +25,11 @@ public sealed partial class TokenBook
     /// All tokens, in the same order in every process, and a policy's own before the well-known ones. Where a stored policy gave its token
     /// a well-known symbol, the first with that symbol is the one that the policy's rules mean.
     /// </summary>
+    /// <remarks>Without the well-known tokens of a <see cref="SignOnlyFamily"/>: programs ask each token here for its chain id.</remarks>
     public IEnumerable<Token> All =>
         field ??= _tokens
-            .Values.OrderBy(token => BuiltIn._tokens.ContainsKey((token.ChainName, token.Contract)))
+            .Values.Except(SignOnlyFamily.All.SelectMany(family => family.WellKnownTokens))
+            .OrderBy(token => BuiltIn._tokens.ContainsKey((token.ChainName, token.Contract)))
             .ThenBy(token => token.ToString(), StringComparer.Ordinal)
             .ToImmutableArray();
 

@@ -8,7 +8,8 @@ namespace VaultGrid.Model;
 public static class ChainFamilies
 {
     /// <summary>All families, in the order in which key kinds list their algorithms.</summary>
-    public static ImmutableArray<ChainFamily> All { get; } = [EvmFamily.Instance, BitcoinFamily.Instance];
+    public static ImmutableArray<ChainFamily> All { get; } =
+    [EvmFamily.Instance, BitcoinFamily.Instance, SolanaFamily.Instance];
 
     /// <summary>The family of a chain such as <c>eip155:1</c>, by its namespace; <c>input.unsupported</c> for an unknown one.</summary>
     public static Outcome<ChainFamily> Of(string chain) =>
@@ -28,7 +29,8 @@ public static class ChainFamilies
         All.Select(family => family.ReadAddress(text)).Where(read => read.Refusal is null).Select(read => read.Value).FirstOrDefault()
             is { } address
             ? address
-            : WrittenAddress.Normalize(text).Refusal!;
+            : All.FirstOrDefault(family => family.LooksLikeAddress(PastedText.Trim(text)))?.ReadAddress(text).Refusal
+                ?? WrittenAddress.Normalize(text).Refusal!;
 
     /// <summary>As <see cref="Of"/>, with null for an unknown family and for no chain.</summary>
     internal static ChainFamily? Find(string chain)
@@ -89,4 +91,7 @@ public enum SigningAlgorithm
 
     /// <summary>ECDSA on P-256 over a raw 32-byte digest, which is the message; the signature is in DER: <c>ecdsa-p256</c>.</summary>
     EcdsaP256,
+
+    /// <summary>A message of Solana, decoded by the enclave, for one or several of its signers: <c>solana-transaction</c>.</summary>
+    SolanaTransaction,
 }

@@ -49,8 +49,10 @@ public abstract partial class ChainFamily
     /// <summary>True where somebody who names an asset so means a contract, even a mistyped one, and no symbol.</summary>
     public virtual bool LooksLikeContract(string text) => false;
 
-    /// <summary>The address of a key at a path; null where the path tells no type of address.</summary>
-    public abstract string? AddressOf(DerivationPath path, PublicKey key);
+    /// <summary>The address of a key at a path; null where the path tells no type of address, or the key is of another curve.</summary>
+    /// <param name="path">Where the key is.</param>
+    /// <param name="key">The key as its verifiers have it.</param>
+    public abstract string? AddressOf(DerivationPath path, ReadOnlySpan<byte> key);
 
     /// <summary>The parent of all deposit addresses of an account (<see cref="DepositPaths"/>).</summary>
     public abstract DerivationPath DepositBranchOf(DerivationPath account);
@@ -73,6 +75,9 @@ public abstract partial class ChainFamily
     /// <summary>True where a chain's name begins with this namespace.</summary>
     internal bool Has(string chain) => chain.StartsWith(Namespace, StringComparison.Ordinal) && chain.AsSpan(Namespace.Length) is [':', ..];
 
+    /// <summary>True where a text that is no address was most likely meant as one of its own, so that it names the cause.</summary>
+    internal virtual bool LooksLikeAddress(string text) => false;
+
     internal DocumentForm? FormOf(SigningAlgorithm algorithm) => Forms.FirstOrDefault(form => form.Algorithm == algorithm);
 
     /// <summary>Reads a document of one of its <see cref="Forms"/>, for <see cref="SigningReader"/>.</summary>
@@ -90,7 +95,7 @@ public abstract partial class ChainFamily
     );
 
     /// <summary>
-    /// For <see cref="Replacement.Check"/>, which has compared the fees and what both transactions use up: true for a cancellation, false
+    /// For <see cref="Replacement"/>, which has compared the fees and what both transactions use up: true for a cancellation, false
     /// for a fee bump, and a refusal for anything else.
     /// </summary>
     internal virtual Outcome<bool> JudgeReplacement(
@@ -98,6 +103,6 @@ public abstract partial class ChainFamily
         SigningReading first,
         ReadOnlySpan<byte> bytes,
         SigningReading next,
-        PublicKey signer
+        ReadOnlySpan<byte> signer
     ) => Replacement.Refused($"is a second payment: {Name} has no replacements");
 }

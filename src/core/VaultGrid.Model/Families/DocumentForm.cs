@@ -14,6 +14,9 @@ internal sealed record DocumentForm(SigningAlgorithm Algorithm, string Name, Imm
     /// <summary>True where the account's extended public key stands beside the document.</summary>
     public bool HasAccount { get; init; }
 
+    /// <summary>True where several accounts of one key can sign one document.</summary>
+    public bool HasCosigners { get; init; }
+
     /// <summary>True where a request may name <see cref="NonceGaps"/>.</summary>
     public bool HasGaps { get; init; }
 

@@ -250,15 +250,16 @@ public sealed record KeyPolicy
     }
 
     /// <summary>
-    /// True where the key may sign this way. Whoever may have raw digests signed can have anything signed, so they include what enclaves
-    /// read themselves, and the taproot outputs of the same accounts.
+    /// True where the key may sign this way. Whoever may have raw digests or messages signed can have anything signed, so they include what
+    /// enclaves read themselves, and the taproot outputs of the same accounts.
     /// </summary>
     public bool Allows(SigningAlgorithm algorithm) =>
         Algorithms.Contains(algorithm)
         || (
             Algorithms.Contains(SigningAlgorithm.EcdsaSecp256k1)
-            && algorithm is not (SigningAlgorithm.Schnorr or SigningAlgorithm.Ed25519 or SigningAlgorithm.Bls or SigningAlgorithm.EcdsaP256)
-        );
+            && (algorithm == SigningAlgorithm.Taproot || algorithm.IsSignedWith(SigningAlgorithm.EcdsaSecp256k1))
+        )
+        || (Algorithms.Contains(SigningAlgorithm.Ed25519) && algorithm.IsSignedWith(SigningAlgorithm.Ed25519));
 
     /// <summary>Checks that the key may sign this way there; <c>policy.algorithm</c>, <c>policy.path</c>.</summary>
     public Outcome<Done> CheckUse(SigningAlgorithm algorithm, DerivationPath path)

@@ -39,4 +39,8 @@ public static class SigningAlgorithms
         algorithm = default;
         return false;
     }
+
+    /// <summary>True for the algorithm of a document whose signatures a raw one makes.</summary>
+    internal static bool IsSignedWith(this SigningAlgorithm algorithm, SigningAlgorithm raw) =>
+        algorithm.Form()?.SignedWith.Contains(raw) is true;
 }

@@ -46,6 +46,9 @@ public abstract partial record SigningSubject
         /// </summary>
         public DerivationPath? PayeePath { get; init; }
 
+        /// <summary>True where it may take several signatures, so that its answer is a list of them.</summary>
+        public bool IsSignedInParts => Algorithm.Form() is { HasAccount: true } or { HasCosigners: true };
+
         /// <summary>
         /// True for algorithms whose subjects always travel so; an Ethereum transaction does where a request has no room for it.
         /// </summary>

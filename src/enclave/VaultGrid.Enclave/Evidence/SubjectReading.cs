@@ -74,11 +74,8 @@ internal static class SubjectReading
             return refusal;
         if (!Of(approved.Subject with { Hash = hash }, path, document, key, accountAt).Is(out var next, out refusal))
             return refusal;
-        return accountAt(path)
-            .Then(account =>
-                approved.FillsGap
-                    ? GapFilling.Check(approved, first, document.Span, next, account.PublicKey)
-                    : Replacement.Check(approved, first, document.Span, next, account.PublicKey)
-            );
+        return approved.FillsGap
+            ? accountAt(path).Then(account => GapFilling.Check(approved, first, document.Span, next, account.PublicKey))
+            : key.Material.SignerAt(path).Then(signer => Replacement.Check(approved, first, document.Span, next, signer));
     }
 }

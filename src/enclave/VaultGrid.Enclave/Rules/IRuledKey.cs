@@ -20,8 +20,8 @@ internal interface IRuledKey
     /// <summary>The requests that wait for a permit's delay.</summary>
     WaitingRequests Waiting { get; }
 
-    /// <summary>The extended public key at a path.</summary>
-    Outcome<ExtendedPublicKey> PublicKeyAt(DerivationPath path);
+    /// <summary>The public key at a path, as its verifiers have it.</summary>
+    Outcome<byte[]> SignerAt(DerivationPath path);
 
     /// <summary>Decides the claim at the store's time and, if it is admitted, counts the signature under its limits.</summary>
     Outcome<RuleVerdict> Reserve(SigningReading reading, RuleSettlement settlement, RuleClaim claim);

@@ -1,4 +1,3 @@
-using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Model.Effects;
 using VaultGrid.Model.Rules;
 
@@ -112,13 +111,16 @@ internal sealed class RuleGate(LimitKeeper limits, KeySigner signer, NonceKeeper
         Hash256.Of("waiting", new WireWriter().Hash(asker.Document).Text(permit.ToString()).Written);
 
     private static string? OwnPayee(IRuledKey key, SigningReading reading) =>
-        reading.PayeePath is { } path && key.PublicKeyAt(path).Is(out var payee, out _)
-            ? OwnPayees.AddressOf(reading.Chain, path, payee.PublicKey)
+        reading.PayeePath is { } path && key.SignerAt(path).Is(out var payee, out _)
+            ? OwnPayees.AddressOf(reading.Chain, path, payee)
             : null;
 
     // The account that signs, as others on its chain see it; null where it has several names.
-    private static string? Self(IRuledKey key, SigningReading reading) =>
-        reading.Parts is [{ Tweak: null } part] && key.PublicKeyAt(part.Path).Is(out var account, out _)
-            ? EthereumAddress.Of(account.PublicKey).ToString()
+    private static string? Self(IRuledKey key, SigningReading reading)
+    {
+        var family = SignOnlyFamily.All.FirstOrDefault(one => one.IsChain(reading.Chain)) ?? (ChainFamily)EvmFamily.Instance;
+        return reading.Parts is [{ Tweak: null } part] && key.SignerAt(part.Path).Is(out var account, out _)
+            ? family.AddressOf(part.Path, account)
             : null;
+    }
 }

@@ -16,7 +16,7 @@ internal sealed class RuledVaultKey(VaultKey key, LimitKeeper limits, KeySigner 
 
     public WaitingRequests Waiting => context.State.Waiting;
 
-    public Outcome<ExtendedPublicKey> PublicKeyAt(DerivationPath path) => signer.ExtendedPublic(key, path);
+    public Outcome<byte[]> SignerAt(DerivationPath path) => signer.SignerAt(key, path);
 
     public Outcome<RuleVerdict> Reserve(SigningReading reading, RuleSettlement settlement, RuleClaim claim) =>
         limits.Reserve(key, reading, settlement, claim, context);

@@ -95,12 +95,11 @@ internal sealed record SessionWish(SigningSubject Subject, SigningAlgorithm Algo
                 $"what is asked takes {reading.Parts.Length} signatures, and the session is for number {Number}, counted from 0"
             );
         var part = reading.Parts[Number];
-        var needed = part.Tweak is null ? SigningAlgorithm.EcdsaSecp256k1 : SigningAlgorithm.Taproot;
-        return key.Birth.Kind.Signs(needed)
-            ? new ApprovedMessage(Hash, part.Digest.AsSpan(), part.Path, part.Tweak?.ToString() ?? "")
+        return key.Birth.Kind.Signs(part.Algorithm)
+            ? new ApprovedMessage(Hash, part.Signed.Span, part.Path, part.Tweak?.ToString() ?? "")
             : new Refusal(
                 RefusalCode.PolicyAlgorithm,
-                $"a key of kind {key.Birth.Kind.Name()} does not sign for {part.Path}: that takes one that signs with {needed.Name()}"
+                $"a key of kind {key.Birth.Kind.Name()} does not sign for {part.Path}: that takes one that signs with {part.Algorithm.Name()}"
             );
     }
 }

@@ -40,7 +40,10 @@ internal sealed class KeySigner(NodeCache nodes)
         ReadOnlyMemory<byte> document
     )
     {
-        if (subject.Account is null)
+        // A policy may list an algorithm that its key lacks. ECDSA of that document's hash would be a signature for another chain.
+        if (!key.Birth.Kind.Signs(subject.Algorithm))
+            return NoMessage();
+        if (!subject.IsSignedInParts)
         {
             var (path, digest, _) = reading.Parts[0];
             return (
@@ -102,6 +105,12 @@ internal sealed class KeySigner(NodeCache nodes)
         using (lease)
             return lease.Value.ToPublic();
     }
+
+    /// <summary>The same as <see cref="KeyMaterial.SignerAt"/> has it.</summary>
+    public Outcome<byte[]> SignerAt(VaultKey key, DerivationPath path) =>
+        key.Material is Seed
+            ? ExtendedPublic(key, path).Then<byte[]>(child => child.PublicKey.Compressed.ToArray())
+            : key.Material.SignerAt(path);
 
     /// <summary>The key with which an account signs for a taproot output, or for a script.</summary>
     public static SchnorrKeyPair TaprootPair(ExtendedPrivateKey account, TaprootTweak tweak)

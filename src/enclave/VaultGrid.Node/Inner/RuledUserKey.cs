@@ -33,7 +33,8 @@ internal sealed class RuledUserKey(Account account, UserKey key, DateTimeOffset 
     private ulong Divisor { get; } =
         key.Storage.Allowance.Divisor * (ulong)(key.View.IsShared ? key.View.Holders.Count - key.Shared.Parameters.Faulty : 1);
 
-    public Outcome<ExtendedPublicKey> PublicKeyAt(DerivationPath path) => key.ExtendedPublic(path);
+    public Outcome<byte[]> SignerAt(DerivationPath path) =>
+        key.ExtendedPublic(path).Then<byte[]>(child => child.PublicKey.Compressed.ToArray());
 
     public Outcome<RuleVerdict> Reserve(SigningReading reading, RuleSettlement settlement, RuleClaim claim)
     {

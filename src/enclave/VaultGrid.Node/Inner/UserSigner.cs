@@ -62,8 +62,7 @@ internal sealed class UserSigner(NodeVault vault, AdmittedOrder order, UserKey k
         );
 
     private bool Signs(Signable subject) =>
-        !subject.IsRaw
-        || (key.Rules is null && (key.View.IsShared || subject.Algorithm is SigningAlgorithm.EcdsaSecp256k1 or SigningAlgorithm.Taproot));
+        (key.View.IsShared || KeyKind.Bip32.Signs(subject.Algorithm)) && (!subject.IsRaw || key.Rules is null);
 
     private PartSignature SignPart(SigningPart part)
     {

@@ -85,8 +85,8 @@ internal sealed record DocumentParts(SignRequest Request, SigningReading Reading
             foreach (var blame in made.Blamed)
                 blames.Add(blame);
 
-            // A document of Ethereum's has one part, and the answer that all its signatures have.
-            if (parts.Request.Subject is SigningSubject.Document { Account: null })
+            // A document that always has one part has the answer of a single signature.
+            if (parts.Request.Subject is SigningSubject.Document { IsSignedInParts: false })
                 return Done(new Carried(made.Node, made.Signature, parts.Request.Key));
             signatures.Add(new PartSignatureReport(all[number].Path.ToString(), all[number].Digest, made.PublicKey, made.Bytes));
             if (signatures.Count == all.Length)

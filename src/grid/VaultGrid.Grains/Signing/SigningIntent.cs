@@ -58,7 +58,7 @@ internal sealed record SigningIntent(Hash256 Key, SigningSubject Subject, Deriva
             return refusal;
         var part = parts.Reading.Parts[asked.Number];
         SigningSubject subject =
-            part.Tweak is not null ? new SigningSubject.Message(SigningAlgorithm.Taproot, part.Digest.ToArray(), part.Tweak)
+            part.Algorithm != SigningAlgorithm.EcdsaSecp256k1 ? new SigningSubject.Message(part.Algorithm, part.Signed, part.Tweak)
             : parts.Request.Algorithm == SigningAlgorithm.EthereumTransaction ? new SigningSubject.EthereumTransaction(asked.Document)
             : new SigningSubject.Digest(part.Digest);
         return Of(parts.Request, subject, part.Path);

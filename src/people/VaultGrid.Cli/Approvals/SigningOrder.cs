@@ -2,6 +2,7 @@ using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Requests;
 using VaultGrid.Client;
 using VaultGrid.Crypto.Ethereum;
+using VaultGrid.Model.Solana;
 
 namespace VaultGrid.Cli.Approvals;
 
@@ -64,6 +65,12 @@ internal sealed record SigningOrder(RequestSubmission Submission, RequestDocumen
             SigningAlgorithm.BitcoinTransaction => PsbtFile.Read(replacement).ToBytes(),
             SigningAlgorithm.EthereumTransaction => Raised(run, request, file, TransactionFile.Read(replacement).Transaction)
                 .EncodeUnsigned(),
+            SigningAlgorithm.SolanaTransaction => (
+                SolanaDocument.Parse(file.Document).OrEnd() with
+                {
+                    Transaction = AnyTransactionFile.Load(replacement).Read(request.Algorithm),
+                }
+            ).ToBytes(),
             var other => throw CommandEndedException.Usage($"--replace reads no transaction of '{other.Name()}'"),
         };
         return Of(

@@ -46,6 +46,7 @@ internal sealed record RequestFile(RequestDocument Request, byte[]? Document)
                 SignRequest { Algorithm: SigningAlgorithm.EthereumTypedData } => "json",
                 SignRequest { Algorithm: SigningAlgorithm.BitcoinTransaction } => "psbt",
                 SignRequest { Algorithm: SigningAlgorithm.EthereumTransaction } => Binary,
+                SignRequest sign when sign.Algorithm.Family() is SignOnlyFamily => Binary,
                 SignRequest => "txt",
                 _ => "json",
             }

@@ -18,7 +18,8 @@ internal sealed class SharedKeyCreation : OptionGroup
     {
         var algorithms = options.Policy.GivenAlgorithms(run);
         var kind = SchemeOption.Read(run.Get(_scheme))
-            ?? Enum.GetValues<KeyKind>().FirstOrDefault(each => each.Algorithm() is { } raw && algorithms.Contains(raw), KeyKind.Ecdsa);
+            ?? Enum.GetValues<KeyKind>()
+                .FirstOrDefault(each => each.IsShared() && algorithms.Any(one => IsOnlyOf(each, one)), KeyKind.Ecdsa);
         var holders = _holders.Read(run);
         var policy = options.Policy.First(run, name, kind, kind == KeyKind.Ecdsa ? "m/44/60/*/0/*" : "m");
         var (cluster, clusters) = HolderOptions.Scope(holders.Clusters);
@@ -42,4 +43,8 @@ internal sealed class SharedKeyCreation : OptionGroup
         var devices = await _holders.DevicesAsync(run, holders, spansClusters: clusters is not null);
         return options.Request.Write(run, HolderOptions.CheckDevices(approved with { Devices = devices }), policy.ToUtf8(), context);
     }
+
+    // Where ECDSA signs a document too, that is meant.
+    private static bool IsOnlyOf(KeyKind kind, SigningAlgorithm algorithm) =>
+        kind.Signs(algorithm) && (algorithm.IsRaw() || !KeyKind.Ecdsa.Signs(algorithm));
 }

@@ -65,6 +65,10 @@ internal sealed class AccountKey
             : new Refusal(RefusalCode.JoinMismatch, $"the grid's answer for {path} contradicts itself: don't use its addresses");
     }
 
+    /// <summary>The public key at a path, also of a key without extended ones.</summary>
+    public async Task<Outcome<byte[]>> PublicKeyAsync(DerivationPath path) =>
+        _key.Shared?.PublicKeyOf(path, null) ?? (await ExtendedAsync(path)).Then<byte[]>(key => key.PublicKey.Compressed.ToArray());
+
     public Account At(DerivationPath path, PublicKey key, BitcoinNetwork? network = null)
     {
         string? Bitcoin(BitcoinAccountType type) =>

@@ -47,6 +47,7 @@ internal sealed class KeyAccountsCommand()
             new List<WalletAccount>(),
             new List<(DerivationPath Path, Refusal Refusal)>()
         );
+        var others = await FamilyAccount.OfAsync(key, number, count);
         for (var place = 0; place < Types.Length; place++)
         {
             var (type, mark) = (Types[place], key.HasHardened ? DerivationPath.Hardened : 0);
@@ -57,7 +58,7 @@ internal sealed class KeyAccountsCommand()
             if (!(await key.ExtendedAsync(path)).Is(out var extended, out var refusal))
             {
                 // A policy leads to some kinds of account and not to others: show those that there are.
-                if (refusal.Code != RefusalCode.PolicyPath)
+                if (refusal.Code != RefusalCode.PolicyPath && (others.Count == 0 || refusal.Code != RefusalCode.InputUnsupported))
                     throw CommandEndedException.Refused(refusal);
                 if (place < Usual)
                     refused.Add((path, stuck ?? refusal));
@@ -83,7 +84,7 @@ internal sealed class KeyAccountsCommand()
         }
 
         var hasBip44 = found.Exists(entry => entry.Address is not null);
-        foreach (var path in OtherPaths.Of(key, number, count))
+        foreach (var path in OtherPaths.Of(key, number, count).Except(others.Where(one => one.IsAtOwnPath).Select(one => one.Path)))
         {
             if (Types.Where(type => key.SpendsAt(path, type).Refusal is null).ToList() is not [var first, ..])
                 continue;
@@ -91,7 +92,7 @@ internal sealed class KeyAccountsCommand()
             found.Add((account, key.AddressAt(path, account.Key, first, network).Value, null));
         }
 
-        if (found.TrueForAll(entry => entry.Address is null))
+        if (others.Count == 0 && found.TrueForAll(entry => entry.Address is null))
             throw CommandEndedException.Refused(refused.MinBy(entry => entry.Refusal.Code == RefusalCode.InputUnsupported).Refusal);
         var json = new JsonObject
         {
@@ -104,11 +105,15 @@ internal sealed class KeyAccountsCommand()
                     account["accountXpub"] = entry.Extended;
                     return (JsonNode)account;
                 }),
+                .. others.Select(one => (JsonNode)one.Json()),
             ]),
         };
         var report = new Report(json).Table(
             ["path", "address"],
-            found.Where(entry => entry.Address is not null).Select(entry => new[] { entry.Account.Path.ToString(), entry.Address! })
+            found
+                .Where(entry => entry.Address is not null)
+                .Select(entry => new[] { entry.Account.Path.ToString(), entry.Address! })
+                .Concat(others.Select(one => new[] { one.Path.ToString(), one.Address }))
         );
         if (run.Get(_wallets))
         {

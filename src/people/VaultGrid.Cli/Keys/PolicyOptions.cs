@@ -18,7 +18,10 @@ internal sealed class PolicyOptions(bool isFirst) : OptionGroup
     private readonly Option<string[]> _paths = Inputs.Repeated(
         "--allow-path PATTERN",
         "Where the key may sign, * for any index; only a copied key has hardened steps; may be given again "
-            + Default(isFirst, $"{PolicyInputs.EthereumPaths}; dealt m/44/60/*/0/*; shared m")
+            + Default(
+                isFirst,
+                $"{PolicyInputs.EthereumPaths}; dealt m/44/60/*/0/*; shared m; for Solana and Tron their own, such as m/44/501/*/0/*"
+            )
     );
     private readonly Option<string[]> _clients = PermitOption.Option();
     private readonly Option<string[]> _tokens = PolicyInputs.TokenNames();
@@ -45,10 +48,12 @@ internal sealed class PolicyOptions(bool isFirst) : OptionGroup
             Predecessor = null,
             Quorum = 0,
             Admins = [],
-            Algorithms = [kind.Algorithm() is { } raw and not SigningAlgorithm.EcdsaSecp256k1 ? raw : SigningAlgorithm.EthereumTransaction],
-            Paths = PolicyInputs.ReadPaths(defaultPaths),
+            Algorithms = [DefaultAlgorithm(kind, hasRules: run.IsGiven(Rules))],
+            Paths = [],
         };
         var given = Over(run, defaults, kind);
+        if (!run.IsGiven(_paths))
+            given = given with { Paths = PolicyInputs.ReadPaths([.. given.Algorithms.SelectMany(PathsOf).Distinct()]) };
 
         // The dealer refuses hardened paths itself.
         given = kind.Custody() == KeyCustody.Dealt ? given : WithUsablePaths(run, given, kind);
@@ -56,6 +61,9 @@ internal sealed class PolicyOptions(bool isFirst) : OptionGroup
         var policy = PolicyInputs.Checked(kind.Algorithms().IsEmpty ? given with { Algorithms = [], Paths = [] } : given);
         NewRules.Check(run, policy, run.Get(Rules));
         return IdlePermits.Find(policy, kind) is var (why, hint) ? throw CommandEndedException.Usage(why, hint) : policy;
+
+        string[] PathsOf(SigningAlgorithm algorithm) =>
+            algorithm.Family() is SignOnlyFamily family ? [family.PatternOf(hardened: kind.Custody() == KeyCustody.Copied)] : defaultPaths;
     }
 
     /// <summary>A policy with what the options give in the place of its own.</summary>
@@ -85,6 +93,12 @@ internal sealed class PolicyOptions(bool isFirst) : OptionGroup
     /// <summary>The same for paths.</summary>
     public KeyPolicy WithUsablePaths(Invocation run, KeyPolicy policy, KeyKind kind) =>
         run.IsGiven(_paths) && !kind.Algorithms().IsEmpty ? policy with { Paths = KindLimits.Usable(run, kind, policy.Paths) } : policy;
+
+    // Rules can't judge raw messages.
+    private static SigningAlgorithm DefaultAlgorithm(KeyKind kind, bool hasRules) =>
+        kind.Algorithm() is { } raw and not SigningAlgorithm.EcdsaSecp256k1
+            ? kind.Algorithms().FirstOrDefault(one => hasRules && one.Family() is SignOnlyFamily, raw)
+            : SigningAlgorithm.EthereumTransaction;
 
     private static string Default(bool isFirst, string first) => $"[default: {(isFirst ? first : "as before")}]";
 }

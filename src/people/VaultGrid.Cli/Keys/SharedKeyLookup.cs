@@ -35,22 +35,6 @@ internal static class SharedKeyLookup
             : throw CommandEndedException.Refused(new Refusal(RefusalCode.KeyUnknown, $"there is no key '{named}' in use"));
     }
 
-    /// <summary>The keys in use that a name fits. Names are unique on a node only, so even one cluster can have several.</summary>
-    public static async Task<Outcome<List<SharedKeyStatus>>> InUseAsync(
-        this ISharedKeyGrid grid,
-        KeyReference.Named named,
-        CancellationToken cancellationToken
-    )
-    {
-        var listed = await grid.ListAsync(new SharedKeyQuery { Name = named.Name }, cancellationToken);
-        return listed.Then<List<SharedKeyStatus>>(page => page.Items.Where(Fits).ToList());
-
-        bool Fits(SharedKeyStatus key) =>
-            key.KeyId == named.Name
-            && key.State == "in-use"
-            && (named.Cluster is null || key.Holders.Any(holder => holder.Node.Cluster == named.Cluster));
-    }
-
     /// <summary>With pins, checks that the key which the grid found has the name. A name that is pinned costs no statement.</summary>
     public static async Task VerifyNameAsync(Invocation run, KeyReference.Named named, SharedKeyStatus key, KeyCustody? only)
     {

@@ -5,18 +5,19 @@ using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Keys;
 
-/// <summary>The data to sign on the command line: a message, a digest, an Ethereum transaction or a PSBT.</summary>
+/// <summary>The data to sign on the command line: a message, a digest, a transaction or a PSBT.</summary>
 internal sealed class SignInputOptions : OptionGroup
 {
     private readonly MessageInput _message = new();
     private readonly Option<Hash256?> _digest = Inputs.Hash("--digest", "A digest for ECDSA or RSA; of a message they sign the SHA-256");
-    private readonly Option<string?> _transaction = Inputs.Optional("--transaction FILE", "An Ethereum transaction, as JSON or hex");
+    private readonly Option<string?> _transaction = Inputs.Optional("--transaction FILE", $"A transaction: {AnyTransactionFile.Forms}");
     private readonly Option<string?> _psbt = Inputs.Optional("--psbt FILE", "A PSBT; --path is that of its account");
     private readonly Option<string?> _algorithm = Inputs
         .Optional("--algorithm", "How it is signed [default: the one of the key's algorithms that fits]")
         .Among([.. KeyAlgorithm.All.Select(algorithm => algorithm.Name)]);
     private readonly Option<DerivationPath?> _path = Inputs.Path("Path of the account that signs [default: m, the key itself]");
     private readonly Option<string?> _tweak = TweakOption.Option();
+    private readonly SolanaOptions _solana = new();
 
     private IEnumerable<Option> Sources => [.. _message.All, _digest, _transaction, _psbt];
 
@@ -30,10 +31,12 @@ internal sealed class SignInputOptions : OptionGroup
 
     public SignInput Read(Invocation run, KeyDescription key)
     {
-        var algorithm = KeyAlgorithm.TryParse(run.Get(_algorithm), out var named) ? named : Choose(run, key);
+        var file = run.Get(_transaction) is { } path ? AnyTransactionFile.Load(path) : null;
+        var algorithm = KeyAlgorithm.TryParse(run.Get(_algorithm), out var named) ? named : Choose(run, key, file);
         if (!Fits(run, algorithm))
             throw CommandEndedException.Usage($"{algorithm} doesn't sign what {Sources.First(run.IsGiven).Name} gives");
-        return new SignInput(algorithm, Data(run, algorithm))
+        var data = file?.Read(algorithm.InPolicies!.Value) ?? Data(run, algorithm);
+        return new SignInput(algorithm, _solana.AddTo(run, algorithm.InPolicies, data))
         {
             Path = run.Get(_path) ?? DerivationPath.Master,
             Tweak = TweakOption.Read(run.Get(_tweak), algorithm.InPolicies),
@@ -45,15 +48,17 @@ internal sealed class SignInputOptions : OptionGroup
     private bool Fits(Invocation run, KeyAlgorithm algorithm) =>
         algorithm.InPolicies switch
         {
-            SigningAlgorithm.EthereumTransaction => run.IsGiven(_transaction),
+            { } one when AnyTransactionFile.Algorithms.Contains(one) => run.IsGiven(_transaction),
             SigningAlgorithm.BitcoinTransaction => run.IsGiven(_psbt),
             _ => _message.All.Any(run.IsGiven) || (TakesDigest(algorithm) && run.IsGiven(_digest)),
         };
 
-    private KeyAlgorithm Choose(Invocation run, KeyDescription key)
+    private KeyAlgorithm Choose(Invocation run, KeyDescription key, AnyTransactionFile? file)
     {
         // A key's raw algorithm is its first. A copied or dealt key signs a message in ways that mean different things, so it must be told.
         var fitting = key.Algorithms.Where(algorithm => Fits(run, algorithm)).ToList();
+        if (file is not null && fitting.Count > 0)
+            return file.Recognise(fitting is [var only] ? only.InPolicies : null);
         if (fitting.Count == 1 || (fitting.Count > 1 && key.Custody is KeyCustody.Shared or KeyCustody.Domain))
             return fitting[0];
         if (fitting.Count > 1)
@@ -71,8 +76,6 @@ internal sealed class SignInputOptions : OptionGroup
 
     private byte[] Data(Invocation run, KeyAlgorithm algorithm)
     {
-        if (run.Get(_transaction) is { } transaction)
-            return TransactionFile.Read(transaction).Transaction.EncodeUnsigned();
         if (run.Get(_psbt) is { } psbt)
             return PsbtFile.Read(psbt).ToBytes();
         if (!TakesDigest(algorithm))

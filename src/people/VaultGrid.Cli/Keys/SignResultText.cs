@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Files;
+using VaultGrid.Cli.Requests;
 using VaultGrid.Client;
 using VaultGrid.Model.Json;
 
@@ -34,11 +35,12 @@ internal static class SignResultText
         }
 
         // Bitcoin's nodes take hex without a prefix.
-        if (signed.Transaction is { } transaction)
+        if (signed is { Transaction: { } transaction, Combined: null })
             Add("transaction", signed.Bitcoin is null ? Hex.Encode(transaction.Span) : Convert.ToHexStringLower(transaction.Span));
         Add("psbt", signed.Bitcoin?.Psbt);
         Add("proof", signed.Bitcoin?.Message);
-        return report;
+        SignedTransactionText.AddTo(json, signed.Combined);
+        return report.AddAll(SignedTransactionText.Lines(signed.Combined));
 
         void Add(string name, string? value)
         {
@@ -81,6 +83,7 @@ internal static class SignResultText
         {
             { Bitcoin.Psbt: { } psbt } => Convert.FromBase64String(psbt),
             { Bitcoin.Message: { } proof } => Encoding.ASCII.GetBytes(proof),
+            { Combined: { } combined } => combined.Bytes.ToArray(),
             { Transaction: { } transaction } => transaction.ToArray(),
             _ => signed.Parts[0].ToBytes(),
         };

@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Keys;
+using VaultGrid.Cli.Requests;
 using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Cli.Policies;
@@ -22,13 +23,17 @@ internal sealed class PolicyTestCommand()
     );
     private readonly Argument<string> _subject = Inputs.Argument(
         "FILE",
-        "What would be signed: a request, a transaction (JSON or 0x hex), typed data or a PSBT"
+        $"What would be signed: a request, typed data, a PSBT, or a transaction {AnyTransactionFile.Forms}"
     );
     private readonly Option<DerivationPath?> _path = Inputs.Path(
-        "The account that would sign; a request names its own [default: m/44'/60'/0'/0/0]"
+        "The account that would sign; a request names its own [default: the chain's first, such as m/44'/60'/0'/0/0]"
     );
+    private readonly Option<string?> _algorithm = Inputs
+        .Optional("--algorithm", "Whose transaction it is [default: what the file tells]")
+        .Among([.. AnyTransactionFile.Algorithms.Select(algorithm => algorithm.Name())]);
+    private readonly SolanaOptions _solana = new();
     private readonly Option<string?> _account = AccountKeyInput.Option("PSBTs are read with it");
-    private readonly Option<string?> _self = Inputs.Optional("--address 0x…", "The account's address, where rules say 'self'");
+    private readonly Option<string?> _self = Inputs.Optional("--address ADDRESS", "The account's address, where rules say 'self'");
     private readonly Option<string?> _payeePath = Inputs.Optional(
         "--payee-path PATH",
         "Take the first payee for the key's own address at this path; a request names its own"
@@ -51,8 +56,16 @@ internal sealed class PolicyTestCommand()
     {
         var (rules, policy) = ReadPolicy(run, run.Get(_policy));
         var quorum = policy?.Quorum ?? 1;
-        var self = run.Get(_self) is { } address ? WrittenAddress.ReadEthereum(address).OrEnd("--address").ToString() : null;
-        var (algorithm, reading) = SubjectFile.Read(run.Get(_subject), run.Get(_path), run.Get(_account), rules.Book);
+        var choice = new TransactionChoice(
+            SigningAlgorithms.TryParse(run.Get(_algorithm) ?? "", out var named) ? named : null,
+            IsHardened: (policy?.Paths ?? [.. rules.Rules.SelectMany(rule => rule.Paths)]).Any(pattern =>
+                $"{pattern}".Contains('\'', StringComparison.Ordinal)
+            ),
+            (one, document) => _solana.AddTo(run, one, document)
+        );
+        var (algorithm, reading) = SubjectFile.Read(run.Get(_subject), run.Get(_path), run.Get(_account), rules.Book, choice);
+        var family = algorithm.Family() as SignOnlyFamily ?? (ChainFamily)EvmFamily.Instance;
+        var self = run.Get(_self) is { } address ? family.ReadAddress(address).OrEnd("--address") : null;
         if (run.Get(_payeePath) is { } written)
             reading = reading with { PayeePath = DerivationPath.Parse(written).OrEnd("--payee-path") };
         var paths = reading.Parts.Select(part => part.Path).Append(reading.PayeePath).OfType<DerivationPath>();

@@ -7,7 +7,7 @@ using VaultGrid.Model.Effects;
 namespace VaultGrid.Cli.Policies;
 
 /// <summary>
-/// What somebody would like signed, in whatever form it is there: a request, a transaction as JSON or hex, typed data, a PSBT.
+/// What somebody would like signed, in whatever form it is there: a request, a transaction of any family, typed data, a PSBT.
 /// </summary>
 internal static class SubjectFile
 {
@@ -16,34 +16,44 @@ internal static class SubjectFile
         string file,
         DerivationPath? path,
         string? xpub,
-        TokenBook tokens
+        TokenBook tokens,
+        TransactionChoice choice
     )
     {
         var account = xpub is null ? null : AccountKeyInput.Read(xpub, path);
         if (account is { Path: null })
             throw CommandEndedException.Usage("--xpub has no origin: give its account's --path, such as m/84'/0'/0'");
-        return Read(file, account?.Path ?? path ?? EvmPaths.FirstHardened, account?.Key, tokens);
+        return Read(file, account?.Path ?? path, account?.Key, tokens, choice);
     }
 
     private static (SigningAlgorithm Algorithm, SigningReading Reading) Read(
         string file,
-        DerivationPath path,
+        DerivationPath? given,
         ExtendedPublicKey? account,
-        TokenBook tokens
+        TokenBook tokens,
+        TransactionChoice choice
     )
     {
+        var path = given ?? EvmPaths.FirstHardened;
         var bytes = PsbtFile.Load(file);
         if (PsbtFile.Is(bytes))
             return (SigningAlgorithm.BitcoinTransaction, ReadPsbt(file, bytes, path, account));
         var utf8 = SavedText.ToUtf8(bytes);
         if (RequestDocument.Parse(utf8).Is(out var request, out _))
             return ReadRequest(file, request, tokens);
-        return TypedDataFile.Is(utf8)
-            ? (
+        if (TypedDataFile.Is(utf8))
+            return (
                 SigningAlgorithm.EthereumTypedData,
                 TypedDataReading.Of(TypedData.Parse(TypedDataFile.Read(utf8, file)).OrEnd(file), path, tokens)
-            )
-            : (SigningAlgorithm.EthereumTransaction, EthereumReading.Of(TransactionFile.Read(utf8, file).Transaction, path, tokens));
+            );
+
+        var transaction = new AnyTransactionFile(bytes, file);
+        var algorithm = choice.Algorithm ?? transaction.Recognise(expected: null);
+        if (algorithm.Family() is not SignOnlyFamily family)
+            return (algorithm, EthereumReading.Of(TransactionFile.Read(utf8, file).Transaction, path, tokens));
+        var document = choice.Complete(algorithm, transaction.Read(algorithm));
+        var subject = new SigningSubject.Document(algorithm, Hash256.Sha256(document));
+        return (algorithm, SigningReader.Read(subject, given ?? family.PathOf(0, 0, choice.IsHardened), document, tokens).OrEnd(file));
     }
 
     private static (SigningAlgorithm Algorithm, SigningReading Reading) ReadRequest(
@@ -68,3 +78,9 @@ internal static class SubjectFile
             : PsbtReading.Of(psbt, BitcoinAccount.Of(path, key).OrEnd("--path")).OrEnd(file);
     }
 }
+
+/// <summary>How a file is read that holds a transaction alone.</summary>
+/// <param name="Algorithm">Its algorithm; null where the file is to tell.</param>
+/// <param name="IsHardened">True where the account that signs by default has hardened steps.</param>
+/// <param name="Complete">Adds what options say to its document.</param>
+internal sealed record TransactionChoice(SigningAlgorithm? Algorithm, bool IsHardened, Func<SigningAlgorithm, byte[], byte[]> Complete);

@@ -64,11 +64,8 @@ internal static class PsbtFile
         if (!text.StartsWith(InBase64, StringComparison.Ordinal))
             throw Malformed(name, "its hex is cut off, or has other characters in it");
 
-        // Some tools leave out the padding, or use the alphabet for URLs.
-        var base64 = text.Replace('-', '+').Replace('_', '/').PadRight((text.Length + 3) / 4 * 4, '=');
-        var decoded = new byte[base64.Length];
-        return Convert.TryFromBase64String(base64, decoded, out var length)
-            ? decoded[..length]
+        return WrittenBase64.TryRead(text, out var decoded)
+            ? decoded
             : throw Malformed(name, "its Base64 is cut off, or has other characters in it");
     }
 

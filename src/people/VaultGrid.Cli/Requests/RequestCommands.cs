@@ -30,6 +30,7 @@ internal static class RequestCommands
             new SignPersonalCommand(),
             new SignPsbtCommand(),
             new SignBitcoinMessageCommand(),
+            new SignSolanaCommand(),
             new SignDigestCommand(),
             new SignTaprootCommand(),
             new SignMessageCommand(),

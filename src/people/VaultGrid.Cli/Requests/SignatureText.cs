@@ -26,8 +26,18 @@ internal static class SignatureText
                 Lines(signed)
             ),
             { Message: { } message } => MessageReport(message),
+            { Signed.Combined: not null } => new Report(
+                new System.Text.Json.Nodes.JsonObject
+                {
+                    [SignedBitcoinText.PartsMember] = JsonSerializer.SerializeToNode(
+                        signed.Parts!,
+                        VaultGridJson.Answers.IReadOnlyListPartSignatureStatus
+                    ),
+                }
+            ).AddAll(Lines(signed)),
             _ => SignedBitcoinText.Report(signed, psbtFile),
         };
+        SignedTransactionText.AddTo(report.Json, signed.Signed.Combined);
         if (signed.Algorithm.InPolicies is SigningAlgorithm.EthereumTypedData or SigningAlgorithm.EthereumMessage)
             report.Field("ethereum signature", EthereumSignature(signed)).Json[EthereumMember] = EthereumSignature(signed);
         return Warned(run, report, signed);
@@ -45,11 +55,20 @@ internal static class SignatureText
     public static IEnumerable<Report.Part> Lines(VerifiedSignature signed) =>
         signed switch
         {
+            { Signed.Combined: { } combined } => [.. Signers(signed), .. SignedTransactionText.Lines(combined)],
             { Ecdsa: { } ecdsa } => EcdsaLines(ecdsa),
             { Message: { } message } => MessageReport(message).Parts,
             { Signed.Bitcoin: not null } => SignedBitcoinText.Lines(signed),
             _ => BatchLines(signed.Parts!),
         };
+
+    /// <summary>The addresses that signed a transaction of a <see cref="SignOnlyFamily"/>; none for any other signature.</summary>
+    public static IEnumerable<Report.Part> Signers(VerifiedSignature signed) =>
+        signed.Algorithm.InPolicies?.Family() is SignOnlyFamily family
+            ? signed.Signed.Parts.Select(part =>
+                Field("signed by", $"{family.AddressOf(part.Path, part.PublicKey.Span)}, path {part.Path}")
+            )
+            : [];
 
     /// <summary>r, s and v in a row, as contracts and wallets take them; null for a signature without a recovery id.</summary>
     public static string? EthereumSignature(VerifiedSignature signed) =>

@@ -29,6 +29,7 @@ internal static class StatusText
         // The status put this together from the grid's copy of the request.
         if (json.Remove(BitcoinMember) && signed is not null)
             json[BitcoinMember] = BitcoinJson(signed);
+        SignedTransactionText.AddTo(json, signed?.Signed.Combined);
         return json;
     }
 

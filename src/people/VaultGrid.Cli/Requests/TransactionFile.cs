@@ -18,7 +18,7 @@ internal static class TransactionFile
     public static (EthereumTransaction Transaction, EthereumAddress? From) Read(byte[] utf8, string name)
     {
         var text = PastedText.Trim(Encoding.UTF8.GetString(utf8));
-        if (text.AsSpan().TrimStart("\"'").StartsWith("0x", StringComparison.OrdinalIgnoreCase) || WrittenHex.TryRead(text, out _))
+        if (IsHex(text))
             return (ReadRaw(text, name), null);
         var json = TransactionJson.Parse(utf8).OrEnd(name);
         return (json.Transaction, json.From);
@@ -38,4 +38,8 @@ internal static class TransactionFile
 
         return decoded.OrEnd(name);
     }
+
+    /// <summary>True for a text that is meant as hex, even a damaged one.</summary>
+    public static bool IsHex(string text) =>
+        text.AsSpan().TrimStart("\"'").StartsWith("0x", StringComparison.OrdinalIgnoreCase) || WrittenHex.TryRead(text, out _);
 }

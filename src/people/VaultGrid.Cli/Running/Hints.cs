@@ -133,7 +133,7 @@ internal static class Hints
             RefusalCode.RequestConflict => "another request was filed under this id; make a new request",
             RefusalCode.PolicySuperseded => "the policy was changed since; make the request anew under the policy in force",
             RefusalCode.PolicyRules =>
-                "enclaves don't say which rule; 'vaultgrid policy test' does, with the key's policy ('vaultgrid key show --json') and the request, or the transaction as JSON or PSBT",
+                "enclaves don't say which rule; 'vaultgrid policy test' does, with the key's policy ('vaultgrid key show --json') and the request, or the transaction",
             RefusalCode.ChainUnavailable => "try again, and check the blockchain nodes that the message names (docs/chains.md)",
             RefusalCode.ChainDisputed => "try again; if it stays so, a blockchain node lags or lies: replace it, or add another",
             RefusalCode.ChainMismatch => "check the chain's ChainId or Network, its blockchain nodes' Url and its tokens' Decimals",

@@ -13,8 +13,8 @@ namespace VaultGrid.Cli.Verifying;
 /// <summary>A file with the JSON of a signature, or of a request's status that has one.</summary>
 internal sealed class SavedAnswer(string path, JsonObject json)
 {
-    // Not null for what 'sign' writes of a Bitcoin document.
-    private JsonNode? BitcoinParts => json.ContainsKey("requestId") ? null : json[SignedBitcoinText.PartsMember];
+    // Not null for what 'sign' writes of a document with several parts.
+    private JsonNode? Parts => json.ContainsKey("requestId") ? null : json[SignedBitcoinText.PartsMember];
 
     public static SavedAnswer Read(string path)
     {
@@ -35,7 +35,7 @@ internal sealed class SavedAnswer(string path, JsonObject json)
         var verified =
             json.ContainsKey("requestId")
                 ? SignatureVerifier.Verify(As(VaultGridJson.Answers.RequestStatus), Needed(file), file!.Document, account)
-            : BitcoinParts is { } parts
+            : Parts is { } parts
                 ? SignatureVerifier.Verify(
                     As(VaultGridJson.Answers.IReadOnlyListPartSignatureStatus, parts),
                     Needed(file),
@@ -62,7 +62,14 @@ internal sealed class SavedAnswer(string path, JsonObject json)
     private bool IsPrintedFrom(VerifiedSignature signed) =>
         (json[StatusText.BitcoinMember] is not { } bitcoin || JsonNode.DeepEquals(bitcoin, StatusText.BitcoinJson(signed)))
         && (json[SignatureText.EthereumMember] is not { } whole || whole.ToString() == SignatureText.EthereumSignature(signed))
-        && (BitcoinParts is null || (signed.Signed.Bitcoin is not null && HasOnly(SignedBitcoinText.Json(signed))));
+        && SignedTransactionText
+            .Members(signed.Signed.Combined)
+            .All(member => json[member.Name] is not { } saved || saved.ToString() == member.Value)
+        && (
+            Parts is null
+            || signed.Signed.Combined is not null
+            || (signed.Signed.Bitcoin is not null && HasOnly(SignedBitcoinText.Json(signed)))
+        );
 
     private bool HasOnly(JsonObject printed) =>
         json.All(saved => saved.Key == SignatureText.UnverifiedMember || JsonNode.DeepEquals(saved.Value, printed[saved.Key]));

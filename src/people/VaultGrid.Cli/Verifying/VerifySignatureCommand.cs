@@ -52,7 +52,8 @@ internal sealed class VerifySignatureCommand()
         )
             .Line("the signature is valid")
             .Field("checked", string.Join(", ", checks))
-            .Field("public key", Hex.Encode(signed.Signed.Parts[0].PublicKey.Span));
+            .Field("public key", Hex.Encode(signed.Signed.Parts[0].PublicKey.Span))
+            .AddAll(SignatureText.Signers(signed));
         return Task.FromResult(SignatureText.Warned(run, report, signed));
     }
 }

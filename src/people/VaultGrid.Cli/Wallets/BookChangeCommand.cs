@@ -73,13 +73,14 @@ internal sealed class BookChangeCommand : LeafCommand
 
         run.Screen.Progress($"note: the key gets its first rule, '{FirstRule}': none of its accounts signs anything else afterwards");
 
-        // Raw digests would void the rule, so they give way to all that they included and enclaves can read.
+        // Raw digests would void the rule, so they give way to all that they included of the wallet's chains and enclaves can read.
         return inForce with
         {
             Algorithms =
             [
                 .. Enum.GetValues<SigningAlgorithm>()
                     .Where(algorithm => !algorithm.IsRaw() && inForce.Allows(algorithm))
+                    .Where(algorithm => algorithm.Family() is not SignOnlyFamily || inForce.Algorithms.Contains(algorithm))
                     .OrderBy(algorithm => algorithm.Name(), StringComparer.Ordinal),
             ],
             Rules = PolicyRules.Create([PolicyRule.Understand(FirstRule).Value], [], addresses, []).OrEnd(),

@@ -4,7 +4,8 @@ namespace VaultGrid.Client;
 /// <param name="Algorithm">One of <see cref="KeyDescription.Algorithms"/>.</param>
 /// <param name="Data">
 /// A digest of 32 bytes for plain ECDSA, a <see cref="PssDigest"/> for RSA-PSS, a <see cref="DigestInfo"/> for PKCS#1 v1.5. Otherwise the
-/// thing itself: the message, the unsigned Ethereum transaction, the JSON of typed data, or the binary PSBT.
+/// thing itself: the message, the unsigned Ethereum transaction, the JSON of typed data, the binary PSBT, Solana's message
+/// or transaction (<see cref="Model.Solana.SolanaDocument"/>), or Tron's <c>raw_data</c>.
 /// </param>
 public sealed record SignInput(KeyAlgorithm Algorithm, ReadOnlyMemory<byte> Data)
 {

@@ -8,16 +8,21 @@ public abstract record SignResult
     private SignResult() { }
 
     /// <summary>The input is signed, and the signatures are verified.</summary>
-    /// <param name="Parts">One signature; for a PSBT one for each input of the account.</param>
+    /// <param name="Parts">
+    /// One signature; for a PSBT one for each input of the account, and for Solana one for each account that signs.
+    /// </param>
     public sealed record Signed(IReadOnlyList<SignaturePart> Parts) : SignResult
     {
         /// <summary>
-        /// The signed Ethereum or Bitcoin transaction for the network; null for other inputs, and while others must sign.
+        /// The signed transaction for the network; null for other inputs, and while others must sign.
         /// </summary>
         public ReadOnlyMemory<byte>? Transaction { get; init; }
 
         /// <summary>The signed PSBT, or the proof of a Bitcoin message; null for other inputs.</summary>
         public SignedBitcoin? Bitcoin { get; init; }
+
+        /// <summary>A Solana or Tron transaction with its id, also while others must sign; null for other inputs.</summary>
+        public SignedTransaction? Combined { get; init; }
     }
 
     /// <summary>Nothing is signed yet. Keep <paramref name="Request"/> for <see cref="IKey.ResumeAsync"/>.</summary>

@@ -26,7 +26,7 @@ public static class PsbtSigning
             var outcome = await execute().ConfigureAwait(false);
             if (
                 outcome.Refusal?.Code != RefusalCode.GridUnavailable
-                || request.Subject is not SigningSubject.Document { Account: not null }
+                || request.Subject is not SigningSubject.Document { IsSignedInParts: true }
             )
                 return outcome;
             var filed = await grid.GetRequestAsync(request.Id, cancellationToken).ConfigureAwait(false);

@@ -25,7 +25,9 @@ public sealed class Screener
         (_wallet, _identity, _cluster, _key) = (grid.Wallet, identity, cluster, key);
     }
 
-    /// <summary>For the key of an account, and so for all accounts of that key.</summary>
+    /// <summary>
+    /// For the key of an account, and so for all accounts of that key. A key without accounts is named as in <c>1/sol</c>.
+    /// </summary>
     public static async Task<Outcome<Screener>> OpenAsync(
         IVaultGrid grid,
         TlsIdentity identity,
@@ -35,6 +37,13 @@ public sealed class Screener
     {
         ArgumentNullException.ThrowIfNull(grid);
         ArgumentNullException.ThrowIfNull(identity);
+        if (KeyReference.Parse(account).Is(out var reference, out _) && reference is KeyReference.Named { Cluster: { } cluster } named)
+            return (await FindAsync(grid, cluster, named.Name, cancellationToken).ConfigureAwait(false)).Then<Screener>(key => new Screener(
+                grid,
+                identity,
+                cluster,
+                key
+            ));
         if (!(await grid.Wallet.GetAccountAsync(account, cancellationToken).ConfigureAwait(false)).Is(out var found, out var refusal))
             return refusal;
         return (await AccountPolicy.FindAsync(grid, found, cancellationToken).ConfigureAwait(false)).Then<Screener>(
@@ -91,6 +100,20 @@ public sealed class Screener
 
         Task<Outcome<Page<ScreeningStatus>>> ListAsync(ScreeningQuery query) =>
             _wallet.ListScreeningsAsync(_cluster, _key, query, cancellationToken);
+    }
+
+    // A cluster reports a new shared key only after its next check.
+    private static async Task<Outcome<Hash256>> FindAsync(
+        IVaultGrid grid,
+        ClusterId cluster,
+        KeyId name,
+        CancellationToken cancellationToken
+    )
+    {
+        var shared = await grid.SharedKeys.InUseAsync(new KeyReference.Named(name, cluster), cancellationToken).ConfigureAwait(false);
+        return shared.Is(out var found, out _) && found is [var only]
+            ? only.Key
+            : (await grid.GetKeyAsync(cluster, name, cancellationToken).ConfigureAwait(false)).Then<Hash256>(key => key.Key);
     }
 
     // A deposit may have been held under an earlier policy, for another screener.

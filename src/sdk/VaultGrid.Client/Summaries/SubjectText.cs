@@ -25,14 +25,18 @@ public static class SubjectText
             return;
         }
 
-        if (request.Subject is SigningSubject.Document { Account: not null })
+        if (request.Subject is SigningSubject.Document { IsSignedInParts: true })
             json["digests"] = new JsonArray([.. reading.Parts.Select(part => (JsonNode)part.Digest.ToString())]);
         else if (reading.Parts is [var single])
             json["digest"] = single.Digest.ToString();
         if (Transaction(request, document) is { } transaction)
             json["transaction"] = JsonNode.Parse(TransactionJson.Write(transaction));
-        if (BitcoinFee(reading) is { } fee)
-            json["fee"] = fee.ToString();
+        if (BitcoinFee(reading) is not null || request.Algorithm.Family() is SignOnlyFamily)
+            json["fee"] = reading.Fee.ToString();
+        if (!reading.Terms.IsEmpty)
+            json["terms"] = new JsonArray([
+                .. reading.Terms.Select(term => (JsonNode)new JsonObject { ["label"] = term.Label, ["value"] = term.Value }),
+            ]);
         json["effects"] = new JsonArray([.. reading.Effects.Select(Effect)]);
         json["warnings"] = new JsonArray([.. Warnings(request, reading).Select(warning => (JsonNode)warning)]);
     }
@@ -42,7 +46,9 @@ public static class SubjectText
     {
         if (!names.Read(request, document).Is(out var reading, out var refusal))
             return [(SummaryLine.WarningLabel, Unreadable(refusal))];
-        var isBatch = request.Algorithm == SigningAlgorithm.BitcoinTransaction && reading.Effects.Length > 1;
+        var isBatch =
+            (request.Algorithm == SigningAlgorithm.BitcoinTransaction || request.Algorithm.Family() is SignOnlyFamily)
+            && reading.Effects.Length > 1;
         return
         [
             .. BatchSummary.Totals(isBatch ? reading.Effects : [], names.Book),
@@ -62,11 +68,18 @@ public static class SubjectText
         if (Transaction(request, document) is { } transaction)
             return TransactionSummary.Terms(transaction).Select(line => (line.Label, line.Value));
         var terms =
-            request.Algorithm == SigningAlgorithm.EthereumTypedData
-                ? TypedDataTerms(TypedData.Parse(document!).Value)
-                : BitcoinTerms(reading, document);
+            request.Algorithm == SigningAlgorithm.EthereumTypedData ? TypedDataTerms(TypedData.Parse(document!).Value)
+            : request.Algorithm.Family() is SignOnlyFamily family ? FamilyTerms(family, reading)
+            : BitcoinTerms(reading, document);
         return [.. terms, .. reading.Parts.Select(part => ("signs", $"{part.Digest} with {part.Path}"))];
     }
+
+    private static IEnumerable<(string Label, string Value)> FamilyTerms(SignOnlyFamily family, SigningReading reading) =>
+        [
+            ("chain", $"{family.Name}; the transaction doesn't name its network"),
+            ("fee", $"at most {BriefText.Amount(reading.Fee, reading.Chain, Model.Effects.Effect.Coin, TokenBook.BuiltIn)}"),
+            .. reading.Terms,
+        ];
 
     // The data's own members too: what nobody knows the meaning of, an approver compares with what was agreed.
     private static IEnumerable<(string Label, string Value)> TypedDataTerms(TypedData data)

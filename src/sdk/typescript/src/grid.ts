@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { malformed } from './errors.js';
 import { Events } from './events/feed.js';
+import { Key } from './keys/key.js';
 import { Rest } from './rest.js';
 import { Authorities } from './tls/authorities.js';
 import { openIdentity } from './tls/identity.js';
@@ -34,6 +35,8 @@ export interface VaultGridOptions {
 export interface VaultGrid {
     readonly wallet: Wallet;
     readonly events: Events;
+    /** Opens a key by its cluster and name, such as `1/treasury`, to sign beside the wallet. */
+    key(reference: string): Promise<Key>;
     /** Closes the connections. Idle ones keep no process alive. */
     close(): void;
 }
@@ -59,6 +62,11 @@ export async function connect(options: VaultGridOptions = {}): Promise<VaultGrid
 
     const { timeout = 40_000, retries = 3 } = options;
     const rest = new Rest(new URL(address), identity, authorities, { timeout, retries });
-    const accounts = new Accounts(new Keys(new Members(rest, pins, authorities), pins), pins);
-    return { wallet: new Wallet(rest, identity, accounts), events: new Events(rest, timeout), close: () => rest.close() };
+    const keys = new Keys(new Members(rest, pins, authorities), pins);
+    return {
+        wallet: new Wallet(rest, identity, new Accounts(keys, pins)),
+        events: new Events(rest, timeout),
+        key: (reference) => Key.open(rest, identity, keys, reference),
+        close: () => rest.close(),
+    };
 }

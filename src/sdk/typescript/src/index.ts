@@ -6,6 +6,7 @@ export type { IsBooked, Verdict } from './events/verifier/verdict.js';
 export { EventVerifier, type EventVerifierOptions } from './events/verifier/verifier.js';
 export { verifyWebhook, type WebhookHeaders } from './events/webhooks.js';
 export { connect, type VaultGrid, type VaultGridOptions } from './grid.js';
+export type { Key } from './keys/key.js';
 export type { Judge, Screener, ScreenerOptions, ScreeningAnswer } from './screening/screener.js';
 export type { Sheet, SheetLine } from './screening/sheet.js';
 export type { Payer } from './wallet/payer.js';

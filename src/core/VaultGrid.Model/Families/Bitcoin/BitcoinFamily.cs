@@ -52,8 +52,10 @@ public sealed partial class BitcoinFamily : ChainFamily
         WrittenAddress.ReadBitcoin(text).Then<string>(address => address.ToString());
 
     /// <inheritdoc/>
-    public override string? AddressOf(DerivationPath path, PublicKey key) =>
-        BitcoinAccount.TypeOf(path)?.AddressOf(key, BitcoinAccount.NetworkOf(path)).ToString();
+    public override string? AddressOf(DerivationPath path, ReadOnlySpan<byte> key) =>
+        PublicKey.Parse(key).Is(out var point, out _)
+            ? BitcoinAccount.TypeOf(path)?.AddressOf(point, BitcoinAccount.NetworkOf(path)).ToString()
+            : null;
 
     /// <summary>The account's receiving branch.</summary>
     public override DerivationPath DepositBranchOf(DerivationPath account)
@@ -95,7 +97,7 @@ public sealed partial class BitcoinFamily : ChainFamily
         SigningReading first,
         ReadOnlySpan<byte> bytes,
         SigningReading next,
-        PublicKey signer
+        ReadOnlySpan<byte> signer
     ) =>
         PsbtReplacement.Fault(first.Layout!, next.Layout!) is { } fault
             ? Replacement.Refused(fault)

@@ -15,7 +15,7 @@ public sealed partial class EvmFamily
     public override IEnumerable<string> FirstAddressesOf(string chain, DerivationPath path, ExtendedPublicKey key, bool mayBeImported)
     {
         ArgumentNullException.ThrowIfNull(key);
-        return [AddressOf(path, key.PublicKey)];
+        return [EthereumAddress.Of(key.PublicKey).ToString()];
     }
 
     /// <inheritdoc/>

@@ -72,7 +72,8 @@ public sealed partial class EvmFamily : ChainFamily
     public override bool LooksLikeContract(string text) => text.AsSpan().StartsWith(HexPrefix, StringComparison.OrdinalIgnoreCase);
 
     /// <inheritdoc/>
-    public override string AddressOf(DerivationPath path, PublicKey key) => EthereumAddress.Of(key).ToString();
+    public override string? AddressOf(DerivationPath path, ReadOnlySpan<byte> key) =>
+        PublicKey.Parse(key).Is(out var point, out _) ? EthereumAddress.Of(point).ToString() : null;
 
     /// <summary>The parent of the account's own address, unless the last step is hardened.</summary>
     public override DerivationPath DepositBranchOf(DerivationPath account)
@@ -109,12 +110,12 @@ public sealed partial class EvmFamily : ChainFamily
         SigningReading first,
         ReadOnlySpan<byte> bytes,
         SigningReading next,
-        PublicKey signer
+        ReadOnlySpan<byte> signer
     ) =>
         EvmReplacement.Judge(
             EthereumTransaction.DecodeUnsigned(approved.Bytes.Span).Value,
             EthereumTransaction.DecodeUnsigned(bytes).Value,
-            EthereumAddress.Of(signer)
+            EthereumAddress.Of(PublicKey.Parse(signer).Value)
         );
 
     private static Token TokenOf(ulong chain, string contract, string symbol, int decimals, bool isWrappedCoin = false) =>

@@ -12,5 +12,13 @@ public static class OwnPayees
     /// <param name="chain">The chain, as <see cref="Effect.Chain"/> has it.</param>
     /// <param name="path">Where the key is.</param>
     /// <param name="key">The key at that path.</param>
-    public static string? AddressOf(string chain, DerivationPath path, PublicKey key) => ChainFamilies.Find(chain)?.AddressOf(path, key);
+    public static string? AddressOf(string chain, DerivationPath path, PublicKey key)
+    {
+        ArgumentNullException.ThrowIfNull(key);
+        return AddressOf(chain, path, key.Compressed);
+    }
+
+    /// <summary>The same for a key on any curve, as its verifiers have it.</summary>
+    public static string? AddressOf(string chain, DerivationPath path, ReadOnlySpan<byte> key) =>
+        ChainFamilies.Find(chain)?.AddressOf(path, key);
 }

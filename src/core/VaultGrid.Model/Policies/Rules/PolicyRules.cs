@@ -239,7 +239,7 @@ public sealed class PolicyRules
     /// <param name="reading">What it lets happen.</param>
     /// <param name="self">The address of the account that signs, where <see cref="NamesSelf"/>.</param>
     /// <param name="quorum">How many administrators permits ask for that name no group.</param>
-    /// <param name="ownPayee">The key's address at that path, by <see cref="OwnPayees.AddressOf"/>.</param>
+    /// <param name="ownPayee">The key's address at that path, by <see cref="OwnPayees"/>.</param>
     public Judgement Judge(SigningReading reading, string? self, int quorum, string? ownPayee)
     {
         ArgumentNullException.ThrowIfNull(reading);

@@ -23,6 +23,10 @@ internal abstract class KeyMaterial
     /// <summary>The extended public key at a path. Only a seed has hardened children.</summary>
     public abstract Outcome<ExtendedPublicKey> PublicKeyAt(DerivationPath path);
 
+    /// <summary>The public key at a path as its verifiers have it, also where it has no extended form.</summary>
+    public virtual Outcome<byte[]> SignerAt(DerivationPath path) =>
+        PublicKeyAt(path).Then<byte[]>(key => key.PublicKey.Compressed.ToArray());
+
     /// <summary>This enclave's share of a spending limit. <see cref="LimitPart"/> shows why the shares never add up to more.</summary>
     /// <param name="limit">The whole limit.</param>
     /// <param name="nodes">The most nodes that this cluster had in the period; 0 where this node was not always one of them.</param>

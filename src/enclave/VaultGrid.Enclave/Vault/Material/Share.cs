@@ -221,6 +221,12 @@ internal sealed class Share : KeyMaterial
             : new Refusal(RefusalCode.InputUnsupported, $"a key of kind {_kind.Name()} has no extended public keys");
 
     /// <inheritdoc/>
+    public override Outcome<byte[]> SignerAt(DerivationPath path) =>
+        Key.ExtendedPublicKey is null && _kind.Suite() is { } suite
+            ? Protocols.Frost.SigningKey.Of(suite, Key).Derive(path.Steps).Then<byte[]>(child => child.Encoded)
+            : base.SignerAt(path);
+
+    /// <inheritdoc/>
     public override UInt256 ShareOfLimit(UInt256 limit, int nodes, DateTimeOffset from) =>
         SteadySince > from ? UInt256.Zero : limit.Divide((ulong)(Key.Parameters.Parties - Key.Parameters.Faulty), out _);
 

@@ -27,6 +27,8 @@ internal static class FirstAddresses
     public static (string Kind, string Text) At(BackupSet set, DerivationPath path, GroupElement element)
     {
         var kind = set.Kinds[0];
+        if (SignOnlyFamily.All.FirstOrDefault(one => one.Owns(path) && kind.Signs(one.TransactionAlgorithm)) is { } family)
+            return (family.Namespace, family.AddressOf(path, element.Bytes)!);
         if (kind != KeyKind.Taproot && !kind.Signs(SigningAlgorithm.EthereumTransaction))
             return ("public key", Hex.Encode(element.Bytes));
 

@@ -133,10 +133,18 @@ internal abstract class KeyHandle : IKey
             return new Refusal(RefusalCode.PolicyAlgorithm, $"'{Description.Name}' doesn't sign with {input.Algorithm}: it signs {others}");
         }
 
-        var path = ExpectedSignature.AccountPath(input);
-        if (_publicKeys.TryGetValue(path, out var known))
-            return ExpectedSignature.Of(input, known);
-        return (await GetPublicKeyAsync(path, cancellationToken).ConfigureAwait(false)).Then(key => ExpectedSignature.Of(input, key));
+        var signer = await KnownKeyAsync(ExpectedSignature.AccountPath(input), cancellationToken).ConfigureAwait(false);
+        if (!signer.Then(key => ExpectedSignature.Of(input, key)).Is(out var expected, out var refusal))
+            return refusal;
+        var cosigners = new List<PublicKeyInfo>();
+        foreach (var path in expected.Cosigners)
+        {
+            if (!(await KnownKeyAsync(path, cancellationToken).ConfigureAwait(false)).Is(out var key, out refusal))
+                return refusal;
+            cosigners.Add(key);
+        }
+
+        return expected.With(cosigners);
     }
 
     protected async Task<Outcome<T>> WithReloadAsync<T>(Func<Task<Outcome<T>>> call, CancellationToken cancellationToken)
@@ -155,6 +163,9 @@ internal abstract class KeyHandle : IKey
             return deleted;
         return Route == route ? outcome : await call().ConfigureAwait(false);
     }
+
+    private async Task<Outcome<PublicKeyInfo>> KnownKeyAsync(DerivationPath path, CancellationToken cancellationToken) =>
+        _publicKeys.TryGetValue(path, out var known) ? known : await GetPublicKeyAsync(path, cancellationToken).ConfigureAwait(false);
 
     private Refusal? CheckPath(DerivationPath path)
     {

@@ -111,9 +111,10 @@ internal static class SigningRequests
             return null;
         if (!SigningReader.Read(expected.Subject, input.Path, input.Data.Span, rules.Book).Is(out var reading, out var refusal))
             return refusal;
-        var self = expected.Subject is SigningSubject.Document { Account: null } document
-            ? document.Algorithm.Family()?.AddressOf(input.Path, PublicKey.Parse(expected.Key.Bytes.Span).Value)
-            : null;
+        var self =
+            expected.Subject is SigningSubject.Document { Account: null } document && reading.Parts.Length == 1
+                ? document.Algorithm.Family()?.AddressOf(input.Path, expected.Key.Bytes.Span)
+                : null;
 
         // A permit that names callers is for their own calls alone.
         return

@@ -73,12 +73,13 @@ internal sealed record ExpectedAnswer(SigningSubject Subject, SignInput Input, E
             _ when parts.Contains(null) => Wrong,
             SigningSubject.Batch batch => VerifyBatch(batch, parts),
             SigningSubject.Document { Account: { } account } => VerifyParts(account, parts, mayBePartial),
+            SigningSubject.Document { IsSignedInParts: true } when parts.Count > 0 => VerifySigners(parts, mayBePartial),
             _ => Wrong,
         };
 
     public Outcome<VerifiedSignature> Verify(SignatureStatus answer)
     {
-        if (Subject is SigningSubject.Message or SigningSubject.Batch or SigningSubject.Document { Account: not null })
+        if (Subject is SigningSubject.Message or SigningSubject.Batch or SigningSubject.Document { IsSignedInParts: true })
             return Wrong;
         if (!PublicKey.Parse(answer.PublicKey.Span).Is(out var named, out _) || answer is not { R.Length: 32, V: 0 or 1 })
             return Wrong;
@@ -92,7 +93,10 @@ internal sealed record ExpectedAnswer(SigningSubject Subject, SignInput Input, E
             && answer.Digest == expected.Reading.Parts[0].Digest
             && answer.Address == EthereumAddress.Of(named).ToString()
             && PublicBytes.Equal(answer.Signature.Span, EcdsaSignature.FromCompact(part.Signature.Span).Value.ToDer())
-            && PublicBytes.Equal(answer.RawTransaction.GetValueOrDefault().Span, signed.Transaction.GetValueOrDefault().Span)
+            && PublicBytes.Equal(
+                answer.RawTransaction.GetValueOrDefault().Span,
+                (signed.Combined is null ? signed.Transaction : null).GetValueOrDefault().Span
+            )
             ? new VerifiedSignature(Input.Algorithm, signed, Signer) { Ecdsa = answer }
             : Wrong;
     }
@@ -138,7 +142,23 @@ internal sealed record ExpectedAnswer(SigningSubject Subject, SignInput Input, E
                 return Wrong;
         }
 
-        if (!expected.VerifyAll([.. parts.Select(part => part.Signature)], mayBePartial).Is(out var signed, out refusal))
+        return VerifyParts(expected, parts, mayBePartial);
+    }
+
+    // An answer that lacks its last parts doesn't tell their keys.
+    private Outcome<VerifiedSignature> VerifySigners(IReadOnlyList<PartSignatureStatus> parts, bool mayBePartial)
+    {
+        if (!Expect(Subject, parts[0].PublicKey).Is(out var expected, out var refusal))
+            return refusal;
+        var cosigners = expected.Cosigners.Zip(parts.Skip(1), (path, part) => KeyAt(path, part.PublicKey)).ToList();
+        if (cosigners.Select(key => key.Refusal).FirstOrDefault(unknown => unknown is not null) is { } unknown)
+            return unknown;
+        return expected.With(cosigners.Select(key => key.Value)).Then(all => VerifyParts(all, parts, mayBePartial));
+    }
+
+    private Outcome<VerifiedSignature> VerifyParts(ExpectedSignature expected, IReadOnlyList<PartSignatureStatus> parts, bool mayBePartial)
+    {
+        if (!expected.VerifyAll([.. parts.Select(part => part.Signature)], mayBePartial).Is(out var signed, out var refusal))
             return refusal;
         return parts.Index().All(Fits) ? new VerifiedSignature(Input.Algorithm, signed, Signer) { Parts = parts } : Wrong;
 

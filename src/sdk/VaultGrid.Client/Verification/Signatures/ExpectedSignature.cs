@@ -15,6 +15,8 @@ internal sealed class ExpectedSignature
     private const int AccountDepth = 3;
     private const int Compact = EcdsaSignature.CompactLength;
 
+    private readonly Dictionary<DerivationPath, PublicKeyInfo> _signers = [];
+
     private ExpectedSignature(SignInput input, PublicKeyInfo key, SigningSubject subject, SigningReading reading) =>
         (Input, Key, Subject, Reading) = (input, key, subject, reading);
 
@@ -30,6 +32,9 @@ internal sealed class ExpectedSignature
     public SigningSubject Subject { get; }
 
     public SigningReading Reading { get; }
+
+    /// <summary>The other paths whose public keys are needed, since no extended key leads to them.</summary>
+    public IEnumerable<DerivationPath> Cosigners => Reading.Signers.IsEmpty ? [] : Reading.Parts.Skip(1).Select(part => part.Path);
 
     /// <summary>The path whose public key is needed: a Bitcoin message names the account above its address.</summary>
     public static DerivationPath AccountPath(SignInput input) =>
@@ -62,19 +67,43 @@ internal sealed class ExpectedSignature
             .Then<ExpectedSignature>(reading => new ExpectedSignature(input, key, subject, reading));
 
     /// <summary>
+    /// Takes the keys of the <see cref="Cosigners"/>, in their order, and refuses an account whose signature isn't asked for.
+    /// </summary>
+    public Outcome<ExpectedSignature> With(IEnumerable<PublicKeyInfo> cosigners)
+    {
+        if (Reading.Signers.IsEmpty)
+            return this;
+        foreach (var (part, key) in Reading.Parts.Zip(cosigners.Prepend(Key)))
+        {
+            var address = Input.Algorithm.InPolicies?.Family()?.AddressOf(part.Path, key.Bytes.Span);
+            if (address is null || !Reading.Signers.Contains(address))
+                return new Refusal(
+                    RefusalCode.InputMalformed,
+                    $"the account at {part.Path} ({address}) is not among the transaction's signers, {string.Join(", ", Reading.Signers)}: check the path"
+                );
+            _signers[part.Path] = key;
+        }
+
+        return this;
+    }
+
+    /// <summary>
     /// Refuses this input unless an enclave would sign it under another transaction's approvals. A replacement has the approved request's
     /// hash whatever it pays, so the hash alone proves nothing.
     /// </summary>
     public Outcome<ExpectedSignature> Replacing(ApprovedTransaction approved)
     {
-        if (approved.Subject.Hash != Hash256.Sha256(approved.Bytes.Span) || !PublicKey.Parse(Key.Bytes.Span).Is(out var signer, out _))
+        if (
+            approved.Subject.Hash != Hash256.Sha256(approved.Bytes.Span)
+            || (Reading.Signers.IsEmpty && PublicKey.Parse(Key.Bytes.Span).Refusal is not null)
+        )
             return Wrong;
         var judged = SigningReader
             .Read(approved.Subject, Input.Path, approved.Bytes.Span, TokenBook.BuiltIn)
             .Then(first =>
                 approved.FillsGap
-                    ? GapFilling.Check(approved, first, Input.Data.Span, Reading, signer)
-                    : Replacement.Check(approved, first, Input.Data.Span, Reading, signer)
+                    ? GapFilling.Check(approved, first, Input.Data.Span, Reading, PublicKey.Parse(Key.Bytes.Span).Value)
+                    : Replacement.Check(approved, first, Input.Data.Span, Reading, Key.Bytes.Span)
             );
         return judged.Refusal is { } why ? Wrong with { Detail = $"the answer wasn't approved, so don't use it: {why.Detail}" } : this;
     }
@@ -128,6 +157,13 @@ internal sealed class ExpectedSignature
 
     private SignaturePart? VerifyPart(SigningPart part, ReadOnlyMemory<byte> signature)
     {
+        if (part.Algorithm == SigningAlgorithm.Ed25519)
+            return
+                _signers.TryGetValue(part.Path, out var own)
+                && MessageSignatures.Verify(part.Algorithm, own.Bytes.Span, part.Signed.Span, signature.Span)
+                ? new SignaturePart(part.Path, own.Bytes, signature)
+                : null;
+
         var digest = part.Digest.ToArray();
         if (Key.Type is KeyType.Rsa2048 or KeyType.Rsa3072)
             return VerifiesRsa(signature.Span) ? new SignaturePart(part.Path, Key.Bytes, signature) : null;
@@ -187,10 +223,23 @@ internal sealed class ExpectedSignature
             return signed with { Transaction = EthereumTransaction.DecodeUnsigned(Input.Data.Span).Value.EncodeSigned(signature) };
         }
 
+        if (Input.Algorithm.InPolicies?.Family() is SignOnlyFamily family)
+            return family
+                .Combine(Input.Data.Span, [.. signed.Parts.Select(WithRecoveryId)])
+                .Then<SignResult.Signed>(whole =>
+                    signed with
+                    {
+                        Combined = whole,
+                        Transaction = whole.IsComplete ? whole.Bytes : default(ReadOnlyMemory<byte>?),
+                    }
+                );
         if (Subject is not SigningSubject.Document { Account: not null } document)
             return signed;
         return SignedBitcoin
             .Of(document, Input.Path, Input.Data.Span, [.. signed.Parts.Select(part => new KeySignature(part.PublicKey, part.Signature))])
             .Then<SignResult.Signed>(bitcoin => signed with { Transaction = bitcoin.Transaction, Bitcoin = bitcoin });
     }
+
+    private static KeySignature WithRecoveryId(SignaturePart part) =>
+        new(part.PublicKey, part.RecoveryId is { } id ? (byte[])[.. part.Signature.Span, (byte)id] : part.Signature);
 }

@@ -33,12 +33,12 @@ public sealed class VerifiedSignature
     /// <summary>The key that the request names, by the hash of its creation record; null without a request.</summary>
     public Hash256? Key { get; }
 
-    /// <summary>The answer for a digest or an Ethereum document; otherwise null.</summary>
+    /// <summary>The answer for a digest, an Ethereum document or a Tron transaction; otherwise null.</summary>
     public SignatureStatus? Ecdsa { get; internal init; }
 
     /// <summary>The answer for a raw message; otherwise null.</summary>
     public MessageSignatureStatus? Message { get; internal init; }
 
-    /// <summary>The answer for a Bitcoin document or a batch of digests; otherwise null.</summary>
+    /// <summary>The answer for a Bitcoin document, a Solana transaction or a batch of digests; otherwise null.</summary>
     public IReadOnlyList<PartSignatureStatus>? Parts { get; internal init; }
 }

@@ -33,6 +33,12 @@ export class Keys {
         }
     }
 
+    /** The key without a public key, which a member states only on secp256k1. */
+    async find(named: NamedKey): Promise<StatedKey> {
+        const holders = await this.members.holdersOf(named.hash);
+        return (await this.ask({ ...named, clusters: [...named.clusters, ...holders] }, '')).key!;
+    }
+
     private async verify(named: NamedKey, path: string): Promise<{ key: StatedKey; extended: ExtendedKey }> {
         const found = await this.state(named, path);
         if (isCopied(found.key)) return found;
@@ -47,8 +53,13 @@ export class Keys {
         return found;
     }
 
-    // A key of several clusters must stay usable while the first is down. Another one speaks for it only under the same administrators.
     private async state(named: NamedKey, path: string): Promise<{ key: StatedKey; extended: ExtendedKey }> {
+        const { key, extendedKey } = await this.ask(named, path);
+        return { key: key!, extended: failClosed('the stated public key', () => readExtendedKey(extendedKey)) };
+    }
+
+    // A key of several clusters must stay usable while the first is down. Another one speaks for it only under the same administrators.
+    private async ask(named: NamedKey, path: string): Promise<StateStatement> {
         const [home] = named.clusters;
         if (home === undefined) throw unverified(`the grid names no cluster that holds the key '${named.name}'`);
         const pinned = this.pins.of(home);
@@ -64,7 +75,7 @@ export class Keys {
                         throw unverified(`node ${stated.node} doesn't speak for cluster ${home}`);
                 });
                 this.pins.advanceKey(home, named.name, named.hash, state.key!.policy);
-                return { key: state.key!, extended: failClosed('the stated public key', () => readExtendedKey(state.extendedKey)) };
+                return state;
             } catch (error) {
                 if (hasCode(error, 'policy.path', 'caller.rate')) throw error;
                 failures.push(error);

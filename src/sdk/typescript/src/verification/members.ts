@@ -17,7 +17,7 @@ export class Members {
         private readonly authorities: Authorities,
     ) {}
 
-    /** The first statement about a key and a path that passes a check. */
+    /** The first statement about a key, and a path unless that is empty, that passes a check. */
     async ask(cluster: string, key: string, path: string, check: (state: StateStatement) => void): Promise<StateStatement> {
         // No honest answer is older than the pins before it was asked for, while later pins may be newer.
         const pinned = this.pins.of(cluster);
@@ -27,7 +27,7 @@ export class Members {
         for (const node of chains.candidates) {
             try {
                 const query = { nonce: toHex(randomBytes(32)), key, path };
-                const signed = await this.rest.get<DeviceStatement>(route`/clusters/${cluster}/nodes/${node}/state`, query);
+                const signed = await this.rest.get<DeviceStatement>(route`/clusters/${cluster}/nodes/${node}/state`, { ...query, path: path || undefined });
                 const what = `the statement of node ${cluster}/${node}`;
                 const { state, device } = failClosed(what, () => readSigned(signed, `${cluster}/${node}`, query));
                 const { admins, membership } = failClosed(`a record of cluster ${cluster}`, () => {

@@ -246,7 +246,7 @@ export class Orders {
         const account = await this.accounts.state(name, await this.accountOf(name));
         if (account.key.hash === request.key && account.key.policy.hash !== request.policy)
             throw new VaultGridError('grid.unavailable', 'it names another policy than the key has');
-        const check = new RequestCheck(account, await policyOf(this.rest, account));
+        const check = new RequestCheck(account, await policyOf(this.rest, account.key));
         this.checks.set(name, check);
         return check;
     }

@@ -1,10 +1,14 @@
 // A client's own call to sign a transaction (docs/formats.md, "An own call, step by step").
 import { createECDH, randomBytes } from 'node:crypto';
-import { fromHex, hashOf, sha256, tagged } from '../encoding/bytes.js';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { RequestStatus } from '../api.js';
+import { fromHex, hashOf, sha256, tagged, toHex } from '../encoding/bytes.js';
 import { bytes, list, text, u32, u64, u8 } from '../encoding/wire.js';
+import { hasCode } from '../errors.js';
+import type { Rest } from '../rest.js';
 import { signStatement } from '../tls/certificates.js';
 import type { Identity } from '../tls/identity.js';
-import type { StatedAccount } from '../verification/accounts.js';
+import type { StatedKey } from '../verification/state-statement.js';
 
 const lifeInSeconds = 5 * 60;
 const targetIsKey = 1;
@@ -19,14 +23,41 @@ export interface Gaps {
     until: Date;
 }
 
-export function ownCall(identity: Identity, account: StatedAccount, transaction: Buffer, gaps?: Gaps): Buffer {
-    const { status, key, extended, scriptType } = account;
+/** What a key is to sign. */
+export interface Asked {
+    key: StatedKey;
+    algorithm: string;
+    path: string;
+    transaction: Buffer;
+    /** The extended key of a Bitcoin account. */
+    account?: Buffer;
+    gaps?: Gaps;
+}
+
+/** Makes the call, and answers it in hex beside its result, which is not verified yet. */
+export async function ownCall(rest: Rest, identity: Identity, asked: Asked): Promise<{ request: string; signed: RequestStatus }> {
+    const call = async () => {
+        const request = toHex(callOf(identity, asked));
+        const document = toHex(asked.transaction);
+        return { request, signed: await rest.post<RequestStatus>('/requests/execute-approved', { request, document, approvals: [] }) };
+    };
+    try {
+        return await call();
+    } catch (error) {
+        // An enclave that has just started takes no call from before its start.
+        if (!hasCode(error, 'enclave.busy', 'call.expired')) throw error;
+        await sleep(1000);
+        return call();
+    }
+}
+
+function callOf(identity: Identity, { key, algorithm, path, transaction, account, gaps }: Asked): Buffer {
     const parameters = Buffer.concat([
         u8(gaps ? 4 : 2),
-        text(scriptType ? 'bitcoin-transaction' : 'ethereum-transaction'),
-        text(status.path),
+        text(algorithm),
+        text(path),
         sha256(transaction),
-        bytes(scriptType ? extended.bytes : Buffer.alloc(0)),
+        bytes(account ?? Buffer.alloc(0)),
         ...(gaps ? membersOf(gaps) : []),
     ]);
     const clusters = key.clusters.map((cluster) => u32(Number(cluster)));

@@ -1,12 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { PaymentOrder, PaymentStatus, RequestStatus } from '../api.js';
+import type { PaymentOrder, PaymentStatus } from '../api.js';
 import { type Token, tokensOf } from '../chains/tokens.js';
-import { fromHex, toHex } from '../encoding/bytes.js';
+import { fromHex } from '../encoding/bytes.js';
 import { hasCode } from '../errors.js';
 import { type Rest, route } from '../rest.js';
 import { type Identity, nameOf } from '../tls/identity.js';
 import type { StatedAccount } from '../verification/accounts.js';
-import { type Gaps, ownCall } from './own-call.js';
+import { ownCall } from './own-call.js';
 import { checkPayment, gapsOf } from './payment-check.js';
 import { policyOf } from './policy.js';
 
@@ -28,7 +28,7 @@ export class Payer {
 
     /** @internal */
     static async open(rest: Rest, identity: Identity, account: StatedAccount): Promise<Payer> {
-        const { tokens, rules = [] } = await policyOf(rest, account);
+        const { tokens, rules = [] } = await policyOf(rest, account.key);
         const isScreened = rules.some((rule) => new RegExp(` by (\\S+, )*${nameOf(identity)}(, \\S+)* screened by `).test(rule));
         return new Payer(rest, identity, account, tokensOf(tokens), isScreened);
     }
@@ -68,20 +68,18 @@ export class Payer {
         if (!payment.unsigned) return payment;
         checkPayment(this.account, payment, order, this.tokens);
         const gaps = order?.fillGaps ? gapsOf(payment, order) : undefined;
-        const { request, signed } = await this.call(payment.unsigned, gaps).catch(async (error: unknown) => {
-            // An enclave that has just started takes no call from before its start.
-            if (!hasCode(error, 'enclave.busy', 'call.expired')) throw error;
-            await sleep(1000);
-            return this.call(payment.unsigned!, gaps);
+        const { key, status, extended, scriptType } = this.account;
+        const { request, signed } = await ownCall(this.rest, this.identity, {
+            key,
+            algorithm: scriptType ? 'bitcoin-transaction' : 'ethereum-transaction',
+            path: status.path,
+            transaction: fromHex(payment.unsigned),
+            account: scriptType && extended.bytes,
+            gaps,
         });
         const transaction = signed.signedBitcoin?.transaction ?? signed.signature?.rawTransaction ?? '0x';
         const path = route`/wallet/accounts/${this.account.status.name}/payments/${payment.id}/signature`;
         return this.rest.post(path, gaps ? { transaction, call: request } : { transaction });
-    }
-
-    private async call(document: string, gaps: Gaps | undefined): Promise<{ request: string; signed: RequestStatus }> {
-        const request = toHex(ownCall(this.identity, this.account, fromHex(document), gaps));
-        return { request, signed: await this.rest.post('/requests/execute-approved', { request, document, approvals: [] }) };
     }
 }
 

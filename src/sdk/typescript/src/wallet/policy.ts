@@ -2,10 +2,12 @@ import type { KeyStatus } from '../api.js';
 import { fromHex, hashOf } from '../encoding/bytes.js';
 import { failClosed, unverified } from '../errors.js';
 import { type Rest, route } from '../rest.js';
-import type { StatedAccount } from '../verification/accounts.js';
+import type { StatedKey } from '../verification/state-statement.js';
 
-/** The members of a key's policy that say what an order means (docs/formats.md). */
+/** The members of a key's policy that this package reads (docs/formats.md). */
 export interface Policy {
+    algorithms: string[];
+    paths: string[];
     rules?: string[];
     tokens?: string[];
     tokenNames?: string[];
@@ -13,9 +15,8 @@ export interface Policy {
     addresses?: string[];
 }
 
-/** The policy that a member has stated for an account's key. */
-export async function policyOf(rest: Rest, account: StatedAccount): Promise<Policy> {
-    const { birth, hash, clusters, policy } = account.key;
+/** The policy that a member has stated for a key. */
+export async function policyOf(rest: Rest, { birth, hash, clusters, policy }: StatedKey): Promise<Policy> {
     const isShared = !['bip32', 'threshold-ecdsa'].includes(birth.kind);
     const report = await rest.get<KeyStatus>(isShared ? route`/shared-keys/${hash}` : route`/clusters/${clusters[0]!}/keys/${birth.keyId}`);
     return failClosed(`the policy of '${birth.keyId}'`, () => {

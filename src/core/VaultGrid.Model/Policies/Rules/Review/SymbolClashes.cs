@@ -30,9 +30,11 @@ internal static class SymbolClashes
             return $"'{declared}'";
         if (token.Contract != Effect.Coin && IsAlike(ChainFamilies.Find(token.Chain)?.WellKnownCoin(token.Chain)))
             return "the chain's own coin";
-        var known = TokenBook.BuiltIn.All.FirstOrDefault(other =>
-            other.ChainName == token.Chain && other.Contract != token.Contract && IsAlike(other.Symbol)
-        );
+        var known = ChainFamilies
+            .Find(token.Chain)
+            ?.WellKnownTokens.FirstOrDefault(other =>
+                other.ChainName == token.Chain && other.Contract != token.Contract && IsAlike(other.Symbol)
+            );
         return known is null ? null : $"the well-known token {known.Contract}";
     }
 }

@@ -7,6 +7,9 @@ import { relative, time } from '../ui/time.js';
 import { paymentPage, progress } from '../wallet/payments.js';
 import { stateOf } from './readings.js';
 
+// Of a Solana transaction. A longer list is a batch of digests.
+const mostSigners = 12;
+
 function refusal(status) {
   if (!status.refusal || stateOf(status) === 'rejected') return null;
   return status.state === 'open'
@@ -33,6 +36,7 @@ export function requestCard(status, reading) {
       'Signed by': signers && `nodes ${signers.join(', ')}`,
       'Who failed': blamed?.map(blame => `${blame.node} (${blame.why})`).join(', '),
       Signature: hash((status.signature ?? status.message)?.signature),
+      Signatures: !status.signedBitcoin && status.signatures?.length <= mostSigners && status.signatures.map(part => hash(part.signature)),
       Signed: hash(status.signature?.rawTransaction ?? status.signedBitcoin?.transaction),
       Session: status.session && link(`sessions/session/${status.session}`, 'Who signed'),
       Ceremony: status.ceremony && link(`sessions/ceremony/${status.ceremony}`, 'Who took part'),
