@@ -9,7 +9,7 @@ public static class ChainFamilies
 {
     /// <summary>All families, in the order in which key kinds list their algorithms.</summary>
     public static ImmutableArray<ChainFamily> All { get; } =
-    [EvmFamily.Instance, BitcoinFamily.Instance, SolanaFamily.Instance];
+    [EvmFamily.Instance, BitcoinFamily.Instance, SolanaFamily.Instance, TronFamily.Instance];
 
     /// <summary>The family of a chain such as <c>eip155:1</c>, by its namespace; <c>input.unsupported</c> for an unknown one.</summary>
     public static Outcome<ChainFamily> Of(string chain) =>
@@ -94,4 +94,7 @@ public enum SigningAlgorithm
 
     /// <summary>A message of Solana, decoded by the enclave, for one or several of its signers: <c>solana-transaction</c>.</summary>
     SolanaTransaction,
+
+    /// <summary>The <c>raw_data</c> of a Tron transaction, decoded by the enclave: <c>tron-transaction</c>.</summary>
+    TronTransaction,
 }
