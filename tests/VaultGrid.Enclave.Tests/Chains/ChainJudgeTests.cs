@@ -20,11 +20,23 @@ public sealed class ChainJudgeTests(RegtestNode bitcoin) : IClassFixture<Regtest
         return JudgeAsync("bitcoin.mjs", Soak.Rounds(20), bitcoin.Url.ToString(), bitcoin.CookieFile);
     }
 
+    [Fact]
+    public Task Signed_solana_messages_do_what_was_shown_and_stay_within_the_rules() =>
+        JudgeAsync(async random => new JudgedSharedKeys(await SharedGrid.StartAsync(), random), "solana.mjs", Soak.Rounds(16), []);
+
+    // No node of Tron runs here, so this one is judged by what its builder was asked for.
+    [Fact]
+    public Task Tronweb_agrees_with_what_was_shown_and_signed() => JudgeAsync("tron.mjs", Soak.Rounds(20));
+
+    private static Task JudgeAsync(string script, int rounds, params string[] more) =>
+        JudgeAsync(_ => JudgedClusterKeys.StartAsync(), script, rounds, more);
+
     // The script asks on its standard output, one line at a time, and reports on its standard error.
-    private static async Task JudgeAsync(string script, int rounds, params string[] more)
+    private static async Task JudgeAsync(Func<Random, Task<IJudgedKeys>> start, string script, int rounds, string[] more)
     {
         var random = Seeded.New(out var seed);
-        using var enclave = await JudgedEnclave.StartAsync();
+        await using var keys = await start(random);
+        var enclave = new JudgedEnclave(keys);
         string[] arguments = [script, random.Next().ToString(CultureInfo.InvariantCulture), rounds.ToString(CultureInfo.InvariantCulture)];
         using var judge = Process.Start(
             new ProcessStartInfo("node", [.. arguments, .. more])

@@ -5,35 +5,16 @@ using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Enclave.Tests;
 
-/// <summary>An enclave that answers a script in lines of JSON: tests/independent/judge/enclave.mjs is the other side.</summary>
-internal sealed class JudgedEnclave : IDisposable
+/// <summary>Enclaves that answer a script in lines of JSON: tests/independent/judge/enclave.mjs is the other side.</summary>
+internal sealed class JudgedEnclave(IJudgedKeys keys)
 {
-    private readonly TestGrid _grid;
-    private readonly TestStore _store;
-    private readonly TestNode _node;
-    private readonly SharedClient _client;
-    private readonly SharedClient _screen;
+    private readonly TestGrid _grid = keys.Grid;
+    private readonly SharedClient _client = new(keys.Grid, "payouts");
+    private readonly SharedClient _screen = new(keys.Grid, "screen");
     private Hash256 _lastSheet;
     private int _keys;
     private Hash256 _key;
-    private KeyPolicy _policy;
-
-    private JudgedEnclave(ManualTime time)
-    {
-        _grid = new TestGrid(time.GetUtcNow().AddDays(-1)) { Now = time.GetUtcNow() };
-        _store = new TestStore(time);
-        _node = _store.Start(_grid);
-        _client = new SharedClient(_grid, "payouts");
-        _screen = new SharedClient(_grid, "screen");
-        _policy = _grid.KeyPolicy();
-    }
-
-    public static async Task<JudgedEnclave> StartAsync()
-    {
-        var enclave = new JudgedEnclave(new ManualTime());
-        await enclave._node.JoinClusterAsync(TestGrid.Membership([1]));
-        return enclave;
-    }
+    private KeyPolicy _policy = keys.Grid.KeyPolicy();
 
     public async Task<string> AnswerAsync(string line)
     {
@@ -44,8 +25,6 @@ internal sealed class JudgedEnclave : IDisposable
             JsonSerializerOptions.Web
         );
     }
-
-    public void Dispose() => _store.Dispose();
 
     private static Outcome<PolicyRules> RulesOf(NewKey key) =>
         PolicyRules.CreateWithPrices(
@@ -72,15 +51,19 @@ internal sealed class JudgedEnclave : IDisposable
             Permissions = [_client.May(KeyOperations.Sign), _screen.May(KeyOperations.Sign)],
             Rules = rules,
         };
-        _key = await Ruled.CreateAsync(_node, _policy);
-        var accounts = await Task.WhenAll(key.Accounts.Select(AccountAsync));
-        return new Answer { Accounts = [.. accounts.Select(account => account.ToString())] };
+        _key = await keys.CreateAsync(_policy);
+        return new Answer
+        {
+            Accounts = await Task.WhenAll(key.Accounts.Select(path => keys.AccountAsync(_key, DerivationPath.Parse(path).Value))),
+        };
     }
 
     private async Task<Outcome<Answer>> SignAsync(Asked asked)
     {
         var (algorithm, path, document) = (AlgorithmOf(asked.Algorithm), DerivationPath.Parse(asked.Path).Value, BytesOf(asked.Document));
-        var account = SigningSubject.Document.HasAccount(algorithm) ? await AccountAsync(asked.Path) : null;
+        var account = SigningSubject.Document.HasAccount(algorithm)
+            ? ExtendedPublicKey.Parse(await keys.AccountAsync(_key, path)).Value
+            : null;
         var subject = new SigningSubject.Document(algorithm, Hash256.Sha256(document), account)
         {
             PayeePath = asked.PayeePath is { } payee ? DerivationPath.Parse(payee).Value : null,
@@ -98,19 +81,22 @@ internal sealed class JudgedEnclave : IDisposable
         );
         if (sheet.Refusal is null && !_policy.Rules.Screeners.IsEmpty)
             call = call with { Approvals = [.. call.Approvals, .. VerdictsOn(sheet.Value.Hash(), asked.Verdict)] };
-        if (!(await _node.TryAsync(call)).Is(out var performed, out var refusal))
+        if (
+            !(await keys.SignAsync(call, replaced.Is(out var parts, out _) ? parts.Parts.Length : 1)).Is(
+                out var signatures,
+                out var refusal
+            )
+        )
             return refusal;
 
         var (shown, signed) = (read.Value, replaced.Value);
-        IEnumerable<byte[]> signatures = performed is Performed.Signed { Signature: var one }
-            ?
-            [
-                [.. one.R.Span, .. one.S.Span, one.RecoveryId],
-            ]
-            : ((Performed.PartsSigned)performed).Signatures.Select(part => part.Signature.ToArray());
         return new Answer
         {
-            Signatures = [.. signed.Parts.Zip(signatures, (part, bytes) => new Signature(part.Digest.ToString(), Hex.Encode(bytes)))],
+            Signatures =
+            [
+                .. signed.Parts.Zip(signatures, (part, made) => new Signature(part.Digest.ToString(), Hex.Encode(made.Signature.Span))),
+            ],
+            Transaction = (algorithm.Family() as SignOnlyFamily)?.Combine(call.Document.Span, signatures).Value.Text,
             Effects = [.. shown.Effects.Select(ShownEffect.Of)],
             Fee = shown.Fee.ToString(),
             Parties = sheet.Value.HasUnknownParty ? null : [.. sheet.Value.Parties],
@@ -134,7 +120,13 @@ internal sealed class JudgedEnclave : IDisposable
     private PerformCall Approved(Asked asked, SigningSubject.Document subject, byte[] document)
     {
         UInt256? ceiling = UInt256.TryParse(asked.FeeCeiling ?? "", out var most) ? most : null;
-        var request = RequestDocument.Of(_grid.Sign(_key, _policy, subject, asked.Path) with { FeeCeiling = ceiling });
+        var request = RequestDocument.Of(
+            _grid.Sign(_key, _policy, subject, asked.Path) with
+            {
+                FeeCeiling = ceiling,
+                Clusters = keys.Clusters,
+            }
+        );
         var admins = asked.Asker == "desk" ? _grid.Admins.Take(1) : _grid.Admins.Skip(1);
         var call = new PerformCall(request.Utf8, [.. admins.Select(admin => _grid.Approve(request, admin))], document);
         if (asked.Replacement is null)
@@ -143,9 +135,6 @@ internal sealed class JudgedEnclave : IDisposable
         var next = BytesOf(asked.Replacement);
         return call with { Request = new ReplacementDocument(request.Utf8, document, Hash256.Sha256(next)).ToBytes(), Document = next };
     }
-
-    private async Task<ExtendedPublicKey> AccountAsync(string path) =>
-        ExtendedPublicKey.FromBytes((await _node.AskAsync(new DeriveAccountCall(_key, DerivationPath.Parse(path).Value))).Span).Value;
 
     private sealed record Question(NewKey? Create, Asked? Sign);
 
@@ -192,6 +181,8 @@ internal sealed class JudgedEnclave : IDisposable
         public string[] Accounts { get; init; } = [];
 
         public Signature[] Signatures { get; init; } = [];
+
+        public string? Transaction { get; init; }
 
         public ShownEffect[] Effects { get; init; } = [];
 

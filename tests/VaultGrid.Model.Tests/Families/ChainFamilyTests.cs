@@ -43,4 +43,8 @@ public sealed class ChainFamilyTests
     [Fact]
     public void Every_well_known_token_is_written_in_its_one_spelling() =>
         Assert.All(TokenBook.BuiltIn.All, token => Assert.Equal(token.ToString(), Token.Parse(token.ToString()).Value.ToString()));
+
+    [Fact]
+    public void Every_listed_token_has_the_chain_id_that_released_programs_read() =>
+        Assert.All(TokenBook.BuiltIn.All, token => Assert.True(token.Chain > 0));
 }

@@ -16,9 +16,14 @@ public sealed class WalletGrid : IAsyncLifetime
 
     private static readonly ClusterId Cluster = new(1);
 
+    private IHost? _host;
+
     public LocalVaultGrid Local { get; private set; } = null!;
 
     public BitcoinFaucet Bitcoin { get; } = new();
+
+    /// <summary>The client's keys, under its pins.</summary>
+    public KeyDirectory Keys => (_host ??= NewHost().Build()).Services.GetRequiredService<KeyDirectory>();
 
     /// <summary>Rules that permit what is approved, and a client's own calls up to 5 ETH or USDC.</summary>
     public static string[] RulesFor(string client) =>
@@ -108,6 +113,25 @@ public sealed class WalletGrid : IAsyncLifetime
         );
     }
 
+    /// <summary>A new key of a family without a wallet, at its usual paths. The rules name the family's coin.</summary>
+    /// <param name="family">The family.</param>
+    /// <param name="kind">The key's kind.</param>
+    /// <param name="screener">Whom the rules name behind <c>screened by</c>, if anybody.</param>
+    /// <param name="lines">Rules, and tokens without their word.</param>
+    public async Task<KeyId> CreateAsync(SignOnlyFamily family, KeyKind kind, TlsIdentity? screener, params string[] lines)
+    {
+        var (name, isRule) = (KeyId.Parse(NewName()), lines.ToLookup(line => line.StartsWith("permit", StringComparison.Ordinal)));
+        string[] tokens = [$"{family.Chain}/coin {family.Coin} {family.CoinDecimals}", .. isRule[false]];
+        var policy = Policy(name, family.TransactionAlgorithm, family.PatternOf(!kind.IsShared()), [.. isRule[true]], tokens);
+        if (screener is not null)
+            policy = policy with { Permissions = [.. policy.Permissions, KeyGrant.For(screener.Certificate, KeyOperations.Sign)] };
+        if (kind.IsShared())
+            await Local.SharedKeys.GenerateAsync(policy, kind, Local.SharedKeys.Holders(3, 1), Cancel);
+        else
+            await Local.CreateKeyAsync(Cluster, policy, Cancel);
+        return name;
+    }
+
     /// <summary>Has a quorum of administrators approve a request.</summary>
     public async Task ApproveAsync(RequestId id)
     {
@@ -121,6 +145,7 @@ public sealed class WalletGrid : IAsyncLifetime
 
     public async ValueTask DisposeAsync()
     {
+        _host?.Dispose();
         if (Local is not null)
             await Local.DisposeAsync();
         await Bitcoin.DisposeAsync();

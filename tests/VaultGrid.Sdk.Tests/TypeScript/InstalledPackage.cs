@@ -14,6 +14,12 @@ public sealed class InstalledPackage : IAsyncLifetime
         await RunAsync(Source, "npm", "pack", "--pack-destination", Folder);
         var tarball = Directory.GetFiles(Folder, "*.tgz").Single();
         await RunAsync(Folder, "npm", "install", "--prefer-offline", "--no-audit", "--no-fund", "--ignore-scripts", tarball);
+        foreach (var library in (string[])["@solana", "@solana-program", "litesvm", "tronweb"])
+            Directory.CreateSymbolicLink(
+                Path.Combine(Folder, "node_modules", library),
+                Repository.PathOf("tests", "node_modules", library)
+            );
+        File.Copy(Repository.PathOf("tests", "independent", "solana-ledger.mjs"), Path.Combine(Folder, "solana-ledger.mjs"));
     }
 
     public static async Task<string> RunAsync(string folder, params string[] command)

@@ -11,14 +11,7 @@ public sealed class TypeScriptTests(WalletGrid grid, InstalledPackage package) :
     [Fact]
     public async Task The_program_of_its_page_compiles_and_pays()
     {
-        var page = await File.ReadAllTextAsync(Path.Combine(InstalledPackage.Source, "README.md"), Cancel);
-        var account = await grid.OpenAsync();
-        var program = page.Split("```")[1]["ts\n".Length..].Replace("'exchange'", $"'{account.Name}'", StringComparison.Ordinal);
-        await File.WriteAllTextAsync(Path.Combine(package.Folder, "first.ts"), program, Cancel);
-
-        var tools = Path.Combine(InstalledPackage.Source, "node_modules");
-        string[] options = ["--strict", "--module", "nodenext", "--target", "es2023", "--typeRoots", $"{tools}/@types", "--types", "node"];
-        await InstalledPackage.RunAsync(package.Folder, [$"{tools}/.bin/tsc", .. options, "first.ts"]);
+        await CompileAsync(Path.Combine(InstalledPackage.Source, "README.md"), "first.ts", "exchange", (await grid.OpenAsync()).Name);
         var running = NodeAsync("first.js");
         var said = await Wait.ForAsync("its end", async () =>
         {
@@ -37,6 +30,35 @@ public sealed class TypeScriptTests(WalletGrid grid, InstalledPackage package) :
     [InlineData(KeyKind.Taproot)]
     public async Task It_pays_bitcoin_and_refuses_other_transactions(KeyKind kind) =>
         await NodeAsync("bitcoin.test.js", $"ACCOUNT={(await grid.OpenBitcoinAsync(kind)).Name}");
+
+    [Fact]
+    public async Task The_signer_for_the_kit_pays_a_token_in_litesvm()
+    {
+        const string Usdc = "solana:any/EPjFWdd5AufqSSqeM2qN1xzybapC8G4wEGGkZwyTDt1v USDC 6";
+        using var screener = await ListScreener.AdmitAsync(grid.Local, "signer-screen", Cancel);
+        var key = await grid.CreateAsync(
+            SolanaFamily.Instance,
+            KeyKind.Ed25519,
+            screener,
+            Usdc,
+            "permit transfer of USDC each 1000 USDC fee 0.01 SOL by local screened by signer-screen",
+            "permit transfer of SOL total 3 SOL in 1d fee 0.01 SOL by local"
+        );
+        await CompileAsync(Repository.PathOf("docs", "solana.md"), "solana-page.ts", "1/sol", $"1/{key}", "--skipLibCheck");
+        await NodeAsync("solana.test.js", $"KEY=1/{key}", $"SCREENER={Path.Combine(grid.Local.Ceremony.Directory, "signer-screen")}");
+    }
+
+    [Theory]
+    [InlineData(KeyKind.Ecdsa, "m/44/195/0/0/0")]
+    [InlineData(KeyKind.Bip32, "m/44'/195'/0'/0/0")]
+    public async Task The_signer_for_tronweb_pays_a_token(KeyKind kind, string path)
+    {
+        const string Usdt = "tron:any/TR7NHqjeKQxGTCi8q8ZY4pL8otSzgjLj6t USDT 6";
+        var key = await grid.CreateAsync(TronFamily.Instance, kind, null, Usdt, "permit transfer each 1000 USDT fee 40 TRX by local");
+        if (kind.IsShared())
+            await CompileAsync(Repository.PathOf("docs", "tron.md"), "tron-page.ts", "1/trx", $"1/{key}", "--skipLibCheck");
+        await NodeAsync("tron.test.js", $"KEY=1/{key}", $"ACCOUNT={path}");
+    }
 
     [Fact]
     public async Task It_screens_payments()
@@ -82,6 +104,20 @@ public sealed class TypeScriptTests(WalletGrid grid, InstalledPackage package) :
     {
         var manifest = JsonNode.Parse(File.ReadAllText(Path.Combine(InstalledPackage.Source, "package.json")))!;
         Assert.Equal(typeof(IWallet).Assembly.GetName().Version!.ToString(3), (string?)manifest["version"]);
+    }
+
+    // The first program of a page, with a name of this test's in the place of the page's.
+    private async Task CompileAsync(string page, string file, string name, string own, params string[] more)
+    {
+        var program = (await File.ReadAllTextAsync(page, Cancel)).Split("```ts\n")[1].Split("```")[0];
+        await File.WriteAllTextAsync(
+            Path.Combine(package.Folder, file),
+            program.Replace($"'{name}'", $"'{own}'", StringComparison.Ordinal),
+            Cancel
+        );
+        var tools = Path.Combine(InstalledPackage.Source, "node_modules");
+        string[] options = ["--strict", "--module", "nodenext", "--target", "es2023", "--typeRoots", $"{tools}/@types", "--types", "node"];
+        await InstalledPackage.RunAsync(package.Folder, [$"{tools}/.bin/tsc", .. options, .. more, file]);
     }
 
     private Task<string> NodeAsync(string file, params string[] settings) =>

@@ -33,9 +33,11 @@ public sealed class ListScreener(LocalVaultGrid grid, TlsIdentity identity) : IA
 
     public void Forget(string address) => _answers.TryRemove(address, out _);
 
-    public void Start(WalletAccountStatus account)
+    public void Start(WalletAccountStatus account) => Start(account.Clusters[0], account.Key!.Value);
+
+    public void Start(ClusterId cluster, Hash256 key)
     {
-        var (screener, stop) = (new Screener(Client, identity, account.Clusters[0], account.Key!.Value), new CancellationTokenSource());
+        var (screener, stop) = (new Screener(Client, identity, cluster, key), new CancellationTokenSource());
         _running = (stop, screener.RunAsync(JudgeAsync, _ => { }, stop.Token));
     }
 

@@ -12,7 +12,7 @@ async function ask(question) {
   return JSON.parse(value);
 }
 
-// A new key, which signs from now on. Answers the extended keys of its accounts, or null where the rules are refused.
+// A new key, which signs from now on. Answers the extended keys or addresses of its accounts, or null where the rules are refused.
 export async function createKey(key) {
   const answer = await ask({ create: key });
   return answer.refused ? null : answer.accounts;
@@ -23,5 +23,6 @@ export async function sign(request) {
   const answer = await ask({ sign: request });
   if (answer.refused) return answer;
   const effects = answer.effects.map((effect) => ({ ...effect, amount: effect.amount === null ? null : BigInt(effect.amount) }));
-  return { signatures: answer.signatures, effects, fee: BigInt(answer.fee), parties: answer.parties, isCleared: request.verdict === "cleared" };
+  const { signatures, transaction, parties } = answer;
+  return { signatures, transaction, effects, fee: BigInt(answer.fee), parties, isCleared: request.verdict === "cleared" };
 }

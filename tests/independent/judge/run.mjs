@@ -1,4 +1,4 @@
-// What both judges share: the seeded draws, the count of what happened, and the report of a breach.
+// What the judges share: the seeded draws, the count of what happened, and the report of a breach.
 import { createHash } from "node:crypto";
 import { json } from "./enclave.mjs";
 

@@ -45,5 +45,5 @@ export async function walletBehind(test, lies, { identity = identityOf('relay'),
         grid.close();
         server.close();
     });
-    return { wallet: grid.wallet, asked };
+    return { grid, wallet: grid.wallet, asked };
 }

@@ -1,0 +1,52 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { connect } from '@vaultgrid/client';
+import { tronSigner } from '@vaultgrid/client/tron';
+import { providers, TronWeb } from 'tronweb';
+import { walletBehind } from './lying-relay.js';
+
+const { KEY: name, ACCOUNT: path } = process.env;
+const [usdt, client] = ['TR7NHqjeKQxGTCi8q8ZY4pL8otSzgjLj6t', 'TSnj8A1Gydm251NcMxy1UBJ4hsaZ7RZWYt'];
+
+// In the place of a node: it tells a block, and keeps what is broadcast.
+const sent = [];
+providers.HttpProvider.prototype.request = async (url, body) =>
+    url.endsWith('broadcasttransaction')
+        ? (sent.push(body), { result: true })
+        : { blockID: '0000000000001a2b0011223344556677'.padEnd(64, '0'), block_header: { raw_data: { number: 0x1a2b, timestamp: Date.now() } } };
+
+const signer = await tronSigner(await (await connect()).key(name), path);
+const tronWeb = signer.attach(new TronWeb({ fullHost: 'http://tron.invalid' }));
+
+async function build(amount) {
+    const parameters = [{ type: 'address', value: client }, { type: 'uint256', value: amount }];
+    const options = { feeLimit: 30e6, txLocal: true };
+    return (await tronWeb.transactionBuilder.triggerSmartContract(usdt, 'transfer(address,uint256)', options, parameters)).transaction;
+}
+
+test('tronweb signs as far as the rules permit, and recovers the account', async () => {
+    assert.equal(tronWeb.trx.ecRecover(await tronWeb.trx.sign(await build(250e6))), signer.address);
+    await assert.rejects(tronWeb.trx.sign(await build(1001e6)), { code: 'policy.rules' });
+});
+
+test("a contract's send signs here", async () => {
+    const inputs = [{ name: 'to', type: 'address' }, { name: 'amount', type: 'uint256' }];
+    const token = tronWeb.contract([{ type: 'function', name: 'transfer', inputs, outputs: [], stateMutability: 'nonpayable' }], usdt);
+    const id = await token.transfer(client, 5e6).send({ feeLimit: 30e6, txLocal: true });
+    assert.deepEqual([sent.at(-1).txID, tronWeb.trx.ecRecover(sent.at(-1))], [id, signer.address]);
+});
+
+test("the manual's program pays", { skip: path.includes("'") }, async () => {
+    process.env.TRON_NODE = 'http://tron.invalid';
+    assert.equal(tronWeb.trx.ecRecover(await (await import('./tron-page.js')).signUsdt(client, 7_000_000n)), signer.address);
+});
+
+test('JSON that contradicts its bytes, and a false signature, are refused', async (t) => {
+    const changed = await build(1e6);
+    changed.raw_data.expiration += 1000;
+    await assert.rejects(tronWeb.trx.sign(changed), { code: 'input.malformed' });
+
+    const otherParity = async (_, ask) => ask().then(({ signature }) => ({ signature: { ...signature, v: 1 - signature.v } }));
+    const lied = await tronSigner(await (await walletBehind(t, [[/execute-approved$/, otherParity]])).grid.key(name), path);
+    await assert.rejects(lied.signTransaction(await build(1e6)), { code: 'enclave.fault' });
+});
