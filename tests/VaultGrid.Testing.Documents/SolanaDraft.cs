@@ -22,13 +22,16 @@ public sealed record SolanaDraft(string FeePayer, string From, string To, ulong 
     /// <summary>Lamports on top of the fee for its signatures.</summary>
     public ulong Priority { get; init; }
 
+    /// <summary>A further instruction, on the payee and the payer.</summary>
+    public (string Program, byte[] Data)? Other { get; init; }
+
     /// <summary>An address that nobody has.</summary>
     public static string Somebody(string name) => Base58Text.Encode(Hash256.Sha256(System.Text.Encoding.UTF8.GetBytes(name)).AsSpan());
 
     public byte[] ToBytes()
     {
         List<string> signers = [.. new[] { FeePayer, From }.Distinct()];
-        List<string> accounts = [.. signers.Union([To, Nonce ?? To, SystemProgram, Budget, Blockhashes])];
+        List<string> accounts = [.. signers.Union([To, Nonce ?? To, SystemProgram, Budget, Blockhashes, Other?.Program ?? Budget])];
         List<byte[]> calls = [];
         if (Nonce is not null)
             calls.Add(Call(SystemProgram, [4, 0, 0, 0], Nonce, Blockhashes, FeePayer));
@@ -36,6 +39,8 @@ public sealed record SolanaDraft(string FeePayer, string From, string To, ulong 
         calls.Add(Call(Budget, [3, .. BitConverter.GetBytes(Priority)]));
         if (Lamports > 0)
             calls.Add(Call(SystemProgram, [2, 0, 0, 0, .. BitConverter.GetBytes(Lamports)], From, To));
+        if (Other is var (other, bytes))
+            calls.Add(Call(other, bytes, To, From, From));
 
         var lifetime = Nonce is null ? BytesOf(Blockhash) : Hash256.Sha256([.. "DURABLE_NONCE"u8, .. BytesOf(Blockhash)]).ToArray();
         return

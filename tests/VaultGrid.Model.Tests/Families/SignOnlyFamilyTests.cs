@@ -10,6 +10,8 @@ namespace VaultGrid.Model.Tests.Families;
 /// <summary>What Solana and Tron have in common: files, addresses and policies.</summary>
 public sealed class SignOnlyFamilyTests
 {
+    private const string Usdc = "EPjFWdd5AufqSSqeM2qN1xzybapC8G4wEGGkZwyTDt1v";
+
     public static TheoryData<string> Names => [.. Built.Names];
 
     [Theory, MemberData(nameof(Names))]
@@ -23,6 +25,7 @@ public sealed class SignOnlyFamilyTests
             $"{Base58Text.Encode(document)}\r\n",
             Convert.ToHexString(document),
             Hex.Encode(document),
+            $$"""{"transaction": "{{Convert.ToBase64String(document)}}"}""",
         ];
         var files = texts.SelectMany(text => new[] { Encoding.UTF8.GetBytes(text), [0xFF, 0xFE, .. Encoding.Unicode.GetBytes(text)] });
 
@@ -66,6 +69,7 @@ public sealed class SignOnlyFamilyTests
     [Theory]
     [InlineData("H67EKthTFqyifKUhYMh5qwdvXQnX5qMpkGBrUtFwoMW0", "not a Solana address: it has a character")]
     [InlineData("H67EKthTFqyifKUhYMh5qwdvXQnX5qMpkGBrUtFwoM", "not a Solana address: it has 42 characters")]
+    [InlineData("h67ekthtfqyifkuhymh5qwdvxqnx5qmpkgbrutfwomwy", "not a Solana address: all its letters have one case")]
     [InlineData("TSnj8A1Gydm251NcMxy1UBJ4hsaZ7RZWYu", "not a Tron address: its checksum is wrong")]
     [InlineData("bc1qw5q8d6qejxtdg4y5r3zarvaryqc5xw7kv8f3t44", "checksum")]
     public void A_mistyped_address_is_refused_with_its_cause(string written, string cause) =>
@@ -78,6 +82,41 @@ public sealed class SignOnlyFamilyTests
         Assert.Single(Lookalikes.Of(Built.FamilyOf(name).Read(Built.Document(name)).Value, [new NamedAddress("clients", listed)]));
 
     [Theory]
+    [InlineData("060200", "forbid any of USDC"), InlineData("060200", $"forbid any at {Usdc}")]
+    [InlineData("09", "forbid any of USDC"), InlineData("030100000000000000", $"forbid any at {Usdc}")]
+    public void A_forbid_of_a_token_stops_an_instruction_that_names_no_mint(string data, string forbid)
+    {
+        var draft = new SolanaDraft(Built.SolanaPayer, Built.SolanaPayer, Built.SolanaPayee, 0)
+        {
+            Other = ("TokenkegQfeZyiNwAJbNbGKPFXCWuBvf9Ss623VQ5DA", Convert.FromHexString(data)),
+        };
+
+        Assert.IsType<Judgement.Forbidden>(Judge(SolanaFamily.Instance.Read(draft.ToBytes()).Value, $"solana:any/{Usdc} USDC 6", forbid));
+    }
+
+    [Fact]
+    public void A_forbid_of_a_token_stops_a_change_of_permissions() =>
+        Assert.IsType<Judgement.Forbidden>(
+            Judge(
+                TronFamily.Instance.Read(Built.Document("tron-permissions.json")).Value,
+                "tron:any/TR7NHqjeKQxGTCi8q8ZY4pL8otSzgjLj6t USDT 6",
+                "forbid any of USDT"
+            )
+        );
+
+    [Fact]
+    public void A_token_account_in_a_list_is_doubted()
+    {
+        NamedAddress[] listed = [new("clients", Built.SolanaPayee), new("clients", "As9EoF2v3M5pPM9ZmqW4652jSknzCDfJGL2Z2phJkZvs")];
+
+        Assert.Contains(
+            "As9E",
+            Assert.Single(RuleReview.Doubts(PolicyRules.Create([PolicyRule.Parse("permit any").Value], [], listed, []).Value)),
+            StringComparison.Ordinal
+        );
+    }
+
+    [Theory]
     [InlineData(SigningAlgorithm.EcdsaSecp256k1, false, true)]
     [InlineData(SigningAlgorithm.Ed25519, true, false)]
     [InlineData(SigningAlgorithm.EthereumTransaction, false, false)]
@@ -87,4 +126,9 @@ public sealed class SignOnlyFamilyTests
 
         Assert.Equal((solana, tron), (policy.Allows(SigningAlgorithm.SolanaTransaction), policy.Allows(SigningAlgorithm.TronTransaction)));
     }
+
+    private static Judgement Judge(SigningReading reading, string token, string forbid) =>
+        PolicyRules
+            .Create([PolicyRule.Parse("permit any").Value, PolicyRule.Parse(forbid).Value], [PolicyToken.Understand(token).Value], [], [])
+            .Value.Judge(reading, self: null, quorum: 1);
 }

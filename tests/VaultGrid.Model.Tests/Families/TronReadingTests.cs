@@ -10,9 +10,9 @@ public sealed class TronReadingTests
     private static readonly TronFamily Family = TronFamily.Instance;
 
     [Theory]
-    [InlineData("tron-trx.json", "pays 1.5 TRX of PAYER to PAYEE", 1_100_000 + 273_000)]
-    [InlineData("tron-usdt.json", "pays 250.5 USDT (TR7NHqjeKQxGTCi8q8ZY4pL8otSzgjLj6t) of PAYER to PAYEE", 30_000_000 + 351_000)]
-    [InlineData("tron-permissions.json", "gives PAYEE the weight 1 of 1 needed in the owner permission of PAYER", 100_000_000 + 374_000)]
+    [InlineData("tron-trx.json", "pays 1.5 TRX of PAYER to PAYEE", 2_100_000 + 543_000)]
+    [InlineData("tron-usdt.json", "pays 250.5 USDT (TR7NHqjeKQxGTCi8q8ZY4pL8otSzgjLj6t) of PAYER to PAYEE", 31_000_000 + 621_000)]
+    [InlineData("tron-permissions.json", "gives PAYEE the weight 1 of 1 needed in the owner permission of PAYER", 101_000_000 + 644_000)]
     public void It_is_told_in_trons_addresses_with_all_that_it_can_cost(string name, string text, ulong fee)
     {
         var reading = Family.Read(Built.Document(name)).Value;
@@ -43,6 +43,8 @@ public sealed class TronReadingTests
     [InlineData("\"to_address\":\"41b8", "\"to_address\":\"41b9", "its to_address doesn't fit")]
     [InlineData("\"txID\":\"a", "\"txID\":\"b", "its txID doesn't fit")]
     [InlineData("\"visible\":false", "\"signature\":[\"00\"]", "has signatures")]
+    [InlineData("\"type\":", "\"Permission_id\":2,\"type\":", "its Permission_id doesn't fit")]
+    [InlineData("\"txID\":\"a", "\"txID\":\"\\ud800", "no JSON")]
     [InlineData("raw_data_hex", "other", "raw_data_hex is missing")]
     public void Json_that_was_changed_by_hand_is_refused(string was, string now, string cause)
     {

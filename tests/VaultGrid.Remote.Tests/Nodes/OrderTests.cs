@@ -145,6 +145,15 @@ public sealed class OrderTests : IDisposable
     }
 
     [Fact]
+    public void No_family_without_a_wallet_is_signed_for()
+    {
+        var transfer = File.ReadAllBytes(Directory.GetFiles(Repository.PathOf("tests", "fuzz", "corpus", "TronTransaction.Parse"))[0]);
+        var asked = new UserCommand.Sign("k", new Signable(SigningAlgorithm.TronTransaction, DerivationPath.Master, transfer));
+
+        Refused(RefusalCode.PolicyAlgorithm, _node.Ask(_node.Propose(asked)));
+    }
+
+    [Fact]
     public void Bitcoin_is_signed_for_the_keys_own_account_alone()
     {
         var path = DerivationPath.Parse("m/84'/0'/0'").Value;

@@ -76,7 +76,7 @@ async function draw(from) {
   const [transaction, changes] = await drawers[name](from, { blockHeader, permissionId });
   if (chance(20)) transaction.raw_data.data = Buffer.from(`invoice ${below(1e6)}`).toString("hex");
   const bytes = Buffer.from(utils.transaction.txJsonToPb(transaction).getRawData().serializeBinary());
-  return { name, bytes, feeLimit: BigInt(transaction.raw_data.fee_limit ?? 0), changes: permissionId ? [change("call")] : changes };
+  return { name, bytes, feeLimit: BigInt(transaction.raw_data.fee_limit ?? 0), changes: permissionId ? [...changes, change("call")] : changes };
 }
 
 // What nodes would read as the same transaction, or as another than it seems.

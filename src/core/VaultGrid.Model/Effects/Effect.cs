@@ -66,6 +66,9 @@ public sealed record Effect
     /// <summary>True for a call that is known to carry others, which were not read.</summary>
     internal bool HidesCalls { get; init; }
 
+    /// <summary>True where it gives away what an account holds, and the bytes don't tell which assets those are.</summary>
+    internal bool HidesAssets { get; init; }
+
     /// <summary>True for what a Safe pays for gas, beside the payment or call that its transaction names.</summary>
     internal bool IsRefund { get; init; }
 }

@@ -25,8 +25,11 @@ public sealed partial record SigningReading
     /// </summary>
     public ImmutableArray<(string Label, string Value)> Terms { get; init; } = [];
 
-    /// <summary>The only addresses whose signatures it takes; empty where its bytes don't tell.</summary>
+    /// <summary>The accounts whose signatures it asks for; empty where its bytes don't tell.</summary>
     public ImmutableArray<string> Signers { get; init; } = [];
+
+    /// <summary>From when on its chain refuses it; null where its bytes don't tell.</summary>
+    public DateTimeOffset? Expires { get; init; }
 
     /// <summary>The chain that takes the fee, as <see cref="Effect.Chain"/> has it; empty where nothing is paid.</summary>
     public string Chain { get; init; } = "";

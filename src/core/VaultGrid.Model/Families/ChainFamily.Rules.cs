@@ -55,6 +55,9 @@ public abstract partial class ChainFamily
     /// <summary>True where an address or site of a policy can be paid on one of its chains.</summary>
     internal abstract bool IsAddressOn(string address, string chain);
 
+    /// <summary>Why one of its addresses may be a mistake, though it is valid; null for any other text.</summary>
+    internal virtual string? DoubtAbout(string address) => null;
+
     /// <summary>How many leading characters of one of its addresses tell only their kind, for <see cref="Lookalikes"/>.</summary>
     internal abstract int PrefixLengthOf(string address);
 

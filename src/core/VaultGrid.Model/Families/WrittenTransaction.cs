@@ -10,7 +10,7 @@ public static class WrittenTransaction
     /// <summary>The families that a file may be of: mostly one or none.</summary>
     public static IReadOnlyList<SignOnlyFamily> FamiliesOf(byte[] file)
     {
-        var text = PastedText.Trim(SavedText.Read(file));
+        var text = TextOf(file);
         if (JsonOf(text) is { } json)
             return [.. SignOnlyFamily.All.Where(family => family.Open(json) is not null)];
         var decoded = Decode(file, text).ToList();
@@ -21,7 +21,7 @@ public static class WrittenTransaction
     public static Outcome<byte[]> Read(byte[] file, SignOnlyFamily family)
     {
         ArgumentNullException.ThrowIfNull(family);
-        var text = PastedText.Trim(SavedText.Read(file));
+        var text = TextOf(file);
         if (text is ['{' or '[', ..])
             return (JsonOf(text) is { } json ? family.Open(json) : null)
                 ?? new Refusal(
@@ -30,6 +30,15 @@ public static class WrittenTransaction
                 );
         var decoded = Decode(file, text).ToList();
         return family.Open(decoded.Find(bytes => family.Resembles(bytes)) ?? decoded[0]);
+    }
+
+    // Services answer with the transaction as a member of that name, and so does 'key sign'.
+    private static string TextOf(byte[] file)
+    {
+        var text = PastedText.Trim(SavedText.Read(file));
+        return JsonOf(text) is { } json && json.TryGetProperty("transaction", out var member) && member.ValueKind == JsonValueKind.String
+            ? member.GetString()!
+            : text;
     }
 
     // The alphabets overlap, so a text can have several meanings. The likeliest comes first.
@@ -47,11 +56,18 @@ public static class WrittenTransaction
 
     private static JsonElement? JsonOf(string text)
     {
+        if (text is not ['{', ..])
+            return null;
         try
         {
-            return text is ['{', ..] ? JsonElement.Parse(text, new JsonDocumentOptions { AllowDuplicateProperties = false }) : null;
+            var json = JsonElement.Parse(text, new JsonDocumentOptions { AllowDuplicateProperties = false });
+
+            // Half a surrogate pair throws only when its text is read.
+            using var writer = new Utf8JsonWriter(Stream.Null);
+            json.WriteTo(writer);
+            return json;
         }
-        catch (JsonException)
+        catch (Exception failure) when (failure is JsonException or InvalidOperationException)
         {
             return null;
         }

@@ -9,11 +9,11 @@ public sealed record FrostPart(DerivationPath Path, byte[] Message, TaprootTweak
     {
         if (subject.Algorithm == key.Algorithm)
             return new[] { new FrostPart(subject.Path, subject.Content, subject.Tweak) };
-        if (!subject.IsRaw && reading.Parts.All(part => part.Algorithm == key.Algorithm))
-            return reading.Parts.Select(part => new FrostPart(part.Path, part.Signed.ToArray(), part.Tweak)).ToArray();
-        return Unsigned(
-            key.Algorithm == SigningAlgorithm.Taproot ? "for Bitcoin's taproot accounts, such as m/86/0/0" : "messages with ed25519"
-        );
+        if (key.Algorithm != SigningAlgorithm.Taproot)
+            return Unsigned("messages with ed25519");
+        return subject.Account is not null && reading.Parts.All(part => part.Tweak is not null)
+            ? reading.Parts.Select(part => new FrostPart(part.Path, part.Digest.ToArray(), part.Tweak)).ToArray()
+            : Unsigned("for Bitcoin's taproot accounts, such as m/86/0/0");
 
         Refusal Unsigned(string what) => new(RefusalCode.PolicyAlgorithm, $"'{key.Name}' is a key in shares: it signs only {what}");
     }

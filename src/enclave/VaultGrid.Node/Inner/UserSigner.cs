@@ -61,8 +61,11 @@ internal sealed class UserSigner(NodeVault vault, AdmittedOrder order, UserKey k
             [.. order.Approvers.Select(member => new PolicyAdmin(CertificateIdentity.Admin(member.Number).Uri, member.Card.Identity.Id))]
         );
 
+    // These keys list no algorithms, so a new family would be signed under rules that were written without it.
     private bool Signs(Signable subject) =>
-        (key.View.IsShared || KeyKind.Bip32.Signs(subject.Algorithm)) && (!subject.IsRaw || key.Rules is null);
+        subject.IsRaw
+            ? key.Rules is null && (key.View.IsShared || subject.Algorithm is SigningAlgorithm.EcdsaSecp256k1 or SigningAlgorithm.Taproot)
+            : subject.Algorithm.Family() is not SignOnlyFamily;
 
     private PartSignature SignPart(SigningPart part)
     {

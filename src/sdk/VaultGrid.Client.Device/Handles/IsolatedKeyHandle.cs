@@ -21,7 +21,7 @@ internal sealed class IsolatedKeyHandle(UserDevice device, RemoteKey key) : KeyH
             Name = view.Name,
             Custody = KeyCustody.Isolated,
             Type = kind == KeyKind.Ed25519 ? KeyType.Ed25519 : KeyType.Secp256k1,
-            Algorithms = [.. kind.Algorithms().Select(KeyAlgorithm.Of)],
+            Algorithms = [.. kind.Algorithms().Where(algorithm => algorithm.Family() is not SignOnlyFamily).Select(KeyAlgorithm.Of)],
             Derivation = view.IsShared ? KeyDerivation.NonHardened : KeyDerivation.Hardened,
         };
     }

@@ -9,6 +9,7 @@ internal static class SolanaAddress
 
     private const int LongestText = 44;
 
+    private static readonly string[] Bech32Beginnings = ["bc1", "tb1", "bcrt1"];
     private static readonly BigInteger Prime = BigInteger.Pow(2, 255) - 19;
 
     /// <summary>The bytes of an address or a blockhash; null for any other text.</summary>
@@ -22,16 +23,14 @@ internal static class SolanaAddress
         return Fault(address) is { } fault ? new Refusal(RefusalCode.InputMalformed, $"not a Solana address: {fault}") : address;
     }
 
-    /// <summary>True for about 44 letters and digits in both cases, which is no other family's form.</summary>
+    /// <summary>True for about 44 letters and digits that are neither hex nor Bech32, which has a 1 among its first few.</summary>
     public static bool LooksLike(string text) =>
         text.Length is >= 40 and <= 48
         && text[0] != '0'
         && text.All(char.IsAsciiLetterOrDigit)
         && !text.All(char.IsAsciiHexDigit)
-        && !IsInOneCase(text)
-        && !text.AsSpan(1, 2).Equals("c1", StringComparison.OrdinalIgnoreCase)
-        && !text.AsSpan(1, 2).Equals("b1", StringComparison.OrdinalIgnoreCase)
-        && !text.StartsWith("bcrt1", StringComparison.OrdinalIgnoreCase);
+        && !Bech32Beginnings.Any(beginning => text.StartsWith(beginning, StringComparison.OrdinalIgnoreCase))
+        && !(IsInOneCase(text) && text.AsSpan(0, 8).Contains('1'));
 
     /// <summary>False for an address that no key has: programs derive theirs off the curve, and so do token accounts.</summary>
     public static bool IsOnCurve(string address)
@@ -47,15 +46,14 @@ internal static class SolanaAddress
 
     private static string? Fault(string text)
     {
-        if (BytesOf(text) is null)
-            return text.Length <= LongestText && !Base58Text.TryDecode(text, out _)
-                ? "it has a character that Base58 doesn't have, such as 0, O, I or l"
-                : $"it has {text.Length} characters, which are not {Size} bytes in Base58; copy the whole address";
-
         // Without a checksum, an address whose case was changed would pass, and so would a mistyped one of another chain.
-        return IsInOneCase(text) && !text.EndsWith("1111", StringComparison.Ordinal)
-            ? "all its letters have one case; copy it again, from where the case was kept"
-            : null;
+        if (text.Length >= Size && IsInOneCase(text) && !text.EndsWith("1111", StringComparison.Ordinal))
+            return "all its letters have one case; copy it again, from where the case was kept";
+        if (BytesOf(text) is not null)
+            return null;
+        return text.Length <= LongestText && !Base58Text.TryDecode(text, out _)
+            ? "it has a character that Base58 doesn't have, such as 0, O, I or l"
+            : $"it has {text.Length} characters, which are not {Size} bytes in Base58; copy the whole address";
     }
 
     private static bool IsInOneCase(string text) => !text.Any(char.IsAsciiLetterUpper) || !text.Any(char.IsAsciiLetterLower);

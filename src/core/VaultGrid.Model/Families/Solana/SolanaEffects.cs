@@ -54,13 +54,13 @@ internal sealed class SolanaEffects(TokenBook tokens)
     {
         if (tokens.Find(Chain, payee) is { } token)
             Warn($"{payee} is the mint of {token.Symbol}: what is paid there is lost");
-        else if (!SolanaAddress.IsOnCurve(payee))
-            Warn($"no key has the address {payee}: it is a program's or a token account, or mistyped, and what is paid there may be lost");
+        else if (SolanaFamily.Instance.DoubtAbout(payee) is { } doubt)
+            Warn(doubt);
     }
 
     public void Controls(SolanaInstruction instruction, string account, string? heir, string text)
     {
-        Add(Of(instruction, EffectKind.Ownership, text) with { Source = account, Beneficiary = heir });
+        Add(Of(instruction, EffectKind.Ownership, text) with { Source = account, Beneficiary = heir, HidesAssets = true });
         Warn($"changes who controls {account}");
     }
 
@@ -79,6 +79,7 @@ internal sealed class SolanaEffects(TokenBook tokens)
             ) with
             {
                 Contract = instruction.Program,
+                HidesCalls = signers.Count > 0,
             }
         );
         if (signers.Count > 0)

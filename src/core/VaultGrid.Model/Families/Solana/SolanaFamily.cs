@@ -55,6 +55,11 @@ public sealed class SolanaFamily : SignOnlyFamily
 
     internal override string? SpellingOf(string address) => SolanaAddress.BytesOf(address) is null ? null : address;
 
+    internal override string? DoubtAbout(string address) =>
+        SpellingOf(address) is null || SolanaAddress.IsOnCurve(address)
+            ? null
+            : $"no key has the address {address}: it is a program's or a token account, or mistyped, and what is paid there may be lost";
+
     internal override int PrefixLengthOf(string address) => 0;
 
     internal override bool Resembles(ReadOnlySpan<byte> bytes) => !SolanaTransaction.IsMalformed(TransactionOf(bytes));

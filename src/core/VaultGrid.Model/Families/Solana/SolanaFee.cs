@@ -55,5 +55,5 @@ internal static class SolanaFee
     }
 
     private static Refusal Refused(string why) =>
-        new(RefusalCode.InputUnsupported, $"the fee of the Solana transaction isn't known: {why}");
+        new(RefusalCode.TransactionMalformed, $"the fee of the Solana transaction isn't known: {why}");
 }

@@ -45,7 +45,7 @@ internal static class SolanaReading
                 Parts = [.. paths.Select(one => new SigningPart(one, digest) { Message = message.Bytes })],
                 Effects = [.. effects.All],
                 Warnings = [.. effects.Warnings],
-                Terms = [.. Terms(message, ofTokens.Creations, isProven: !spends.IsEmpty)],
+                Terms = [.. Terms(document, message, ofTokens.Creations, isProven: !spends.IsEmpty)],
                 Signers = message.Signers,
                 Chain = SolanaEffects.Chain,
                 Fee = fee,
@@ -67,8 +67,10 @@ internal static class SolanaReading
             : Unproven("it was not made from this blockhash; give the previousBlockhash of the block that last advanced its account");
     }
 
-    private static IEnumerable<(string, string)> Terms(SolanaMessage message, int creations, bool isProven)
+    private static IEnumerable<(string, string)> Terms(SolanaDocument document, SolanaMessage message, int creations, bool isProven)
     {
+        if (!document.Cosigners.IsEmpty)
+            yield return ("also from", string.Join(", ", document.Cosigners));
         if (creations > 0)
             yield return ("rent", $"the fee has room for {BriefText.Count(creations, "new token account")}");
         yield return (

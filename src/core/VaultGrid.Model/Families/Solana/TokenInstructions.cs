@@ -50,6 +50,10 @@ internal sealed class TokenInstructions(SolanaEffects effects)
         {
             case ([TransferChecked, ..], CheckedLength, >= 4):
                 Pays(call);
+
+                // Token-2022 hands further accounts to the mint's own program.
+                if (call.Program == SolanaPrograms.Token2022 && call.Accounts.Skip(4).Any(account => account.IsSigner))
+                    effects.Unread(call);
                 return true;
             case ([ApproveChecked, ..], CheckedLength, >= 4):
                 Allows(call);
@@ -72,6 +76,7 @@ internal sealed class TokenInstructions(SolanaEffects effects)
                         Amount = null,
                         Source = call[2],
                         Beneficiary = call[1],
+                        HidesAssets = true,
                     }
                 );
                 return true;
@@ -145,7 +150,7 @@ internal sealed class TokenInstructions(SolanaEffects effects)
         var token = effects.Tokens.Find(SolanaEffects.Chain, mint);
         if (token is not null && token.Decimals != decimals)
             Misfit = new Refusal(
-                RefusalCode.InputUnsupported,
+                RefusalCode.TransactionMalformed,
                 $"the transaction gives {token.Symbol} {decimals} decimals, and it is declared with {token.Decimals}: correct either"
             );
         var amount = call.NumberAt(1);

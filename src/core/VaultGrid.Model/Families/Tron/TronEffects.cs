@@ -36,18 +36,11 @@ internal sealed class TronEffects(TronTransaction transaction, TokenBook tokens)
         };
         if (read.Refusal is { } refusal)
             return refusal;
-        if (transaction.Permission == 0)
-            return _effects;
 
         // Other keys may sign beside this one, for an account that the key's administrators have never heard of.
-        var looks = string.Join("; ", _effects.Select(effect => effect.Text));
-        return new[]
-        {
-            Of(EffectKind.Call, $"signs under permission {transaction.Permission} of an account. It looks like this: {looks}") with
-            {
-                HidesCalls = true,
-            },
-        };
+        if (transaction.Permission > 0)
+            Add(Of(EffectKind.Call, $"signs under permission {transaction.Permission} of {Account ?? "an account"}"));
+        return _effects;
     }
 
     public void Add(Effect effect) => _effects.Add(effect);
@@ -152,7 +145,7 @@ internal sealed class TronEffects(TronTransaction transaction, TokenBook tokens)
             var heir = TronAddress.Of(holder);
             var text =
                 $"gives {heir} the weight {key.Number(2)} of {permission.Number(4)} needed in {role} permission of {Account}{operations}";
-            Add(Of(EffectKind.Ownership, text) with { Beneficiary = heir });
+            Add(Of(EffectKind.Ownership, text) with { Beneficiary = heir, HidesAssets = true });
         }
 
         return default(Done);

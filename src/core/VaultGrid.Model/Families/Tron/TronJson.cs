@@ -11,7 +11,7 @@ internal static class TronJson
         // The answer of triggerSmartContract holds it.
         var transaction = Member(json, "transaction") is { ValueKind: JsonValueKind.Object } inner ? inner : json;
         var (hex, shown) = (Member(transaction, "raw_data_hex"), Member(transaction, "raw_data"));
-        if (hex is null && shown is null)
+        if (hex is null && shown is null && Member(transaction, "ref_block_bytes") is null)
             return null;
         if (!WrittenHex.TryRead(hex?.ToString(), out var bytes))
             return TronTransaction.Malformed("its raw_data_hex is missing, or no hex");
@@ -25,7 +25,7 @@ internal static class TronJson
     }
 
     public static Refusal Signed() =>
-        new(RefusalCode.InputUnsupported, "the Tron transaction has signatures: give it without them, and add the new one to them");
+        new(RefusalCode.TransactionMalformed, "the Tron transaction has signatures: give it without them, and add the new one to them");
 
     // People change these by hand, and would get a signature of what they meant to replace.
     private static string? Stale(JsonElement transaction, JsonElement? shown, TronTransaction read, byte[] bytes)
@@ -34,30 +34,33 @@ internal static class TronJson
             ? all.EnumerateArray().FirstOrDefault()
             : default;
         var value = Member(Member(contract, "parameter"), "value");
+        var form = read.Type == TronTransaction.Transfer ? TronTransaction.TransferFields : TronTransaction.TriggerFields;
+        var isRead =
+            ProtoMessage.Parse(read.Contract, "", form).Is(out var fields, out _)
+            && read.Type is TronTransaction.Transfer or TronTransaction.Trigger;
+        var payment = isRead ? value : null;
         (string Name, JsonElement? Of, Func<JsonElement, bool> Fits)[] members =
         [
             ("txID", transaction, id => IsBytes(id, Hash256.Sha256(bytes).ToArray())),
-            ("expiration", shown, time => time.ToString() == $"{read.Expiration}"),
-            ("fee_limit", shown, limit => limit.ToString() == $"{read.FeeLimit}"),
+            ("expiration", shown, time => IsNumber(time, read.Expiration)),
+            ("fee_limit", shown, limit => IsNumber(limit, read.FeeLimit)),
             ("data", shown, memo => IsBytes(memo, read.Memo) || memo.ToString() == System.Text.Encoding.UTF8.GetString(read.Memo)),
-            ("amount", read.Type == TronTransaction.Transfer ? value : null, amount => amount.ToString() == AmountOf(read)),
-            ("to_address", value, address => IsAddressIn(address, read)),
-            ("owner_address", value, address => IsAddressIn(address, read)),
-            ("contract_address", value, address => IsAddressIn(address, read)),
-            ("data", value, data =>
-                data.ToString().Length == 0
-                || (WrittenHex.TryRead(data.ToString(), out var call) && read.Contract.AsSpan().IndexOf(call) >= 0)
-            ),
+            ("Permission_id", contract, id => IsNumber(id, read.Permission)),
+            ("owner_address", payment, address => IsAddress(address, fields!.Bytes(1))),
+            ("to_address", payment, address => IsAddress(address, fields!.Bytes(2))),
+            ("contract_address", payment, address => IsAddress(address, fields!.Bytes(2))),
+            ("amount", payment, amount => IsNumber(amount, fields!.Number(3))),
+            ("call_value", payment, amount => IsNumber(amount, fields!.Number(3))),
+            ("data", payment, data => IsBytes(data, fields!.Bytes(4)) || data.ToString().Length + fields!.Bytes(4).Length == 0),
         ];
         return Array.Find(members, member => Member(member.Of, member.Name) is { } given && !member.Fits(given)).Name;
     }
 
-    private static string? AmountOf(TronTransaction transfer) =>
-        ProtoMessage.Parse(transfer.Contract, "", TronTransaction.TransferFields).Is(out var fields, out _) ? $"{fields.Number(3)}" : null;
+    private static bool IsNumber(JsonElement given, long number) =>
+        given.ToString() == number.ToString(System.Globalization.CultureInfo.InvariantCulture);
 
-    private static bool IsAddressIn(JsonElement address, TronTransaction read) =>
-        TronAddress.Read(address.ToString()).Is(out var text, out _)
-        && read.Contract.AsSpan().IndexOf(TronAddress.Parse(text)!.Value.ToArray()) >= 0;
+    private static bool IsAddress(JsonElement given, byte[] bytes) =>
+        TronAddress.Read(given.ToString()).Is(out var text, out _) && TronAddress.Parse(text) == TronAddress.From(bytes);
 
     private static bool IsBytes(JsonElement hex, byte[] bytes) =>
         WrittenHex.TryRead(hex.ToString(), out var read) && PublicBytes.Equal(read, bytes);

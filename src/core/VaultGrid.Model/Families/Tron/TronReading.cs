@@ -1,5 +1,6 @@
 using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Model.Effects;
+using VaultGrid.Model.Json;
 
 namespace VaultGrid.Model.Tron;
 
@@ -15,10 +16,8 @@ internal static class TronReading
         ForActivation = 1_100_000,
         ForPermissionUpdate = 100_000_000;
 
-    // Bandwidth is also charged for the frame, a signature and the result.
-    private const int MoreBytes = 140;
-
-    private const long Hurried = 10 * 60 * 1000;
+    // Bandwidth is also charged for the frame, the result, and the five signatures that a permission can take.
+    private const int MoreBytes = 75 + (5 * 67);
 
     public static Outcome<SigningReading> Of(ReadOnlySpan<byte> bytes, DerivationPath path, TokenBook tokens)
     {
@@ -27,25 +26,25 @@ internal static class TronReading
         var effects = new TronEffects(transaction, tokens);
         if (!effects.Read().Is(out var all, out refusal))
             return refusal;
-        if (transaction.Timestamp > 0 && transaction.Expiration - transaction.Timestamp < Hurried)
-            effects.Warn("it expires within minutes after it was built");
         return new SigningReading
         {
             Parts = [new SigningPart(path, Hash256.Sha256(bytes))],
             Effects = [.. all],
             Warnings = [.. effects.Warnings],
             Terms = [.. Terms(transaction)],
+            Signers = transaction is { Permission: 0, Owner: { } owner } ? [TronAddress.Of(owner)] : [],
+            Expires = transaction.Expires,
             Chain = TronEffects.Chain,
             Fee = FeeOf(transaction, bytes.Length),
         };
     }
 
-    // fee_limit bounds energy alone. Nobody here knows whether a payee is active, or whether the account has free bandwidth.
+    // fee_limit bounds energy alone. Nobody here knows whether a payee is active, how many keys sign, or whether bandwidth is free.
     private static UInt256 FeeOf(TronTransaction transaction, int size) =>
         (ulong)transaction.FeeLimit
         + ((ulong)(size + MoreBytes) * PerByte)
         + (transaction.Memo.Length > 0 ? ForMemo : 0)
-        + (transaction.Permission > 0 ? ForSeveralSigners : 0)
+        + ForSeveralSigners
         + transaction.Type switch
         {
             TronTransaction.Trigger => 0,
@@ -57,7 +56,7 @@ internal static class TronReading
     {
         if (transaction.Owner is { } owner)
             yield return ("account", TronAddress.Of(owner));
-        yield return ("valid", $"until {Call.Time((ulong)(transaction.Expiration / 1000))}");
+        yield return ("valid", $"until {UtcTime.Format(transaction.Expires)}");
         if (transaction.Memo.Length > 0)
             yield return ("memo", MessageText.Show(transaction.Memo));
     }

@@ -44,8 +44,8 @@ internal sealed record TronTransaction
     /// <summary>In milliseconds since 1970.</summary>
     public required long Expiration { get; init; }
 
-    /// <summary>When its builder says that it was built; 0 where it doesn't.</summary>
-    public required long Timestamp { get; init; }
+    public DateTimeOffset Expires =>
+        DateTimeOffset.FromUnixTimeSeconds(Math.Min(Expiration / 1000, DateTimeOffset.MaxValue.ToUnixTimeSeconds()));
 
     /// <summary>The most sun for energy.</summary>
     public required long FeeLimit { get; init; }
@@ -100,7 +100,6 @@ internal sealed record TronTransaction
             Permission = contract.Number(5),
             Memo = raw.Bytes(10),
             Expiration = raw.Number(8),
-            Timestamp = raw.Number(14),
             FeeLimit = raw.Number(18),
         };
     }

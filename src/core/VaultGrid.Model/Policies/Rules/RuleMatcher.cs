@@ -118,6 +118,8 @@ internal sealed class RuleMatcher
     // Calls that a carrier hides may go to any contract, with any function and arguments.
     private static Fit Hidden(Effect effect) => effect.HidesCalls ? Fit.Unknown : Fit.No;
 
+    private static Fit Unnamed(Effect effect) => effect.HidesAssets ? Fit.Unknown : Fit.No;
+
     // Code that gets an account's power may pay anybody and call anything. Only a rule that names delegations speaks of the code itself.
     private Fit Said(Effect effect, Fit fit) =>
         fit == Fit.No && effect.Kind == EffectKind.Delegation && !Rule.Names(effect.Kind) ? Fit.Unknown : fit;
@@ -170,7 +172,7 @@ internal sealed class RuleMatcher
         if (effect.Asset is { } token and not Effect.Coin)
             others = others.Append(token);
         var own = effect.Contract is { } contract ? Said(effect, listed.Has(contract, judged)) : Unsaid(effect);
-        return Fits.Any(others.Select(other => listed.Has(other, judged)).Append(own).Append(Hidden(effect)));
+        return Fits.Any(others.Select(other => listed.Has(other, judged)).Append(own).Append(Hidden(effect)).Append(Unnamed(effect)));
     }
 
     // A permit needs every contract on the way, or it would lend the power of any Safe that the account controls. Safe's batch contracts
@@ -261,10 +263,10 @@ internal sealed class RuleMatcher
     private Fit Asset(Effect effect, ImmutableArray<string> symbols)
     {
         if (effect.Asset is not { } asset)
-            return Unsaid(effect);
+            return Fits.Any([Unsaid(effect), Unnamed(effect)]);
         if (RuleNames.IsEveryChain(effect.Chain))
             return Fit.Unknown;
-        return Is(_lookups.SymbolOf(effect.Chain, asset) is { } symbol && symbols.Contains(symbol));
+        return _lookups.SymbolOf(effect.Chain, asset) is { } symbol && symbols.Contains(symbol) ? Fit.Yes : Unnamed(effect);
     }
 
     private static Fit Accounts(ImmutableArray<SigningPart> parts, ImmutableArray<PathPattern> paths)

@@ -31,6 +31,17 @@ public static class RuleReview
             : [];
     }
 
+    /// <summary>What may be a mistake in the lists, and need not be.</summary>
+    public static IEnumerable<string> Doubts(PolicyRules rules)
+    {
+        ArgumentNullException.ThrowIfNull(rules);
+        return from named in rules.Addresses
+            from family in ChainFamilies.All
+            let doubt = family.DoubtAbout(named.Address)
+            where doubt is not null
+            select $"in the list '{named.List}', {doubt}";
+    }
+
     // Such a price would never look old. One day's grace is for time zones.
     private static IEnumerable<string> Postdated(PolicyRules rules, DateTimeOffset now) =>
         from price in rules.Prices
