@@ -75,6 +75,27 @@ public sealed class SolanaSigningTests(WalletGrid grid)
     }
 
     [Fact]
+    public async Task A_sweep_pays_the_keys_own_path_and_no_other_address_under_that_name()
+    {
+        await OpenAsync(null, "permit transfer to m/44/501/0/0/0 fee 0.001 SOL by local");
+        var deposit = Family.PathOf(0, 7, hardened: false);
+        var sweep = Payment with { From = await AddressAsync(deposit) };
+        Task<Outcome<SignResult>> SweepAsync(string to) =>
+            _key.SignAsync(
+                InputOf(new((sweep with { To = to }).ToBytes()) { Cosigners = [deposit] }) with
+                {
+                    PayeePath = Family.PathOf(0, 0, hardened: false),
+                },
+                Authorisation.OwnCall,
+                Cancel
+            );
+
+        await SweepAsync(_hot).Must();
+
+        Assert.Equal(RefusalCode.PolicyRules, (await SweepAsync(Stranger)).Refusal?.Code);
+    }
+
+    [Fact]
     public async Task A_screener_is_shown_the_payee_and_its_refusal_holds()
     {
         using var identity = await ListScreener.AdmitAsync(grid.Local, "solana-screen", Cancel);

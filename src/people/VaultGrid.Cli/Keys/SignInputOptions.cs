@@ -15,9 +15,16 @@ internal sealed class SignInputOptions : OptionGroup
     private readonly Option<string?> _algorithm = Inputs
         .Optional("--algorithm", "How it is signed [default: the one of the key's algorithms that fits]")
         .Among([.. KeyAlgorithm.All.Select(algorithm => algorithm.Name)]);
-    private readonly Option<DerivationPath?> _path = Inputs.Path("Path of the account that signs [default: m, the key itself]");
+    private readonly Option<DerivationPath?> _path = Inputs.Path(
+        "Path of the account that signs [default: m, the key itself; for Solana and Tron the first account]"
+    );
     private readonly Option<string?> _tweak = TweakOption.Option();
+    private readonly Option<DerivationPath?> _payeePath = PayeePathOption.Option();
     private readonly SolanaOptions _solana = new();
+    private readonly Option<bool> _otherAccount = Inputs.Flag(
+        "--other-account",
+        "Tron: sign for another account, which has given its owner permission to the one at --path"
+    );
 
     private IEnumerable<Option> Sources => [.. _message.All, _digest, _transaction, _psbt];
 
@@ -38,7 +45,11 @@ internal sealed class SignInputOptions : OptionGroup
         var data = file?.Read(algorithm.InPolicies!.Value) ?? Data(run, algorithm);
         return new SignInput(algorithm, _solana.AddTo(run, algorithm.InPolicies, data))
         {
-            Path = run.Get(_path) ?? DerivationPath.Master,
+            Path = run.Get(_path)
+                ?? (algorithm.InPolicies?.Family() as SignOnlyFamily)?.PathOf(0, 0, key.Derivation == KeyDerivation.Hardened)
+                ?? DerivationPath.Master,
+            PayeePath = run.Get(_payeePath),
+            MayBeOfOtherAccount = run.Get(_otherAccount),
             Tweak = TweakOption.Read(run.Get(_tweak), algorithm.InPolicies),
         };
     }
@@ -58,7 +69,18 @@ internal sealed class SignInputOptions : OptionGroup
         // A key's raw algorithm is its first. A copied or dealt key signs a message in ways that mean different things, so it must be told.
         var fitting = key.Algorithms.Where(algorithm => Fits(run, algorithm)).ToList();
         if (file is not null && fitting.Count > 0)
-            return file.Recognise(fitting is [var only] ? only.InPolicies : null);
+        {
+            var found = file.Recognise(fitting is [var only] ? only.InPolicies : null);
+            return fitting.Contains(found)
+                ? found
+                : throw new CommandEndedException(
+                    ExitCode.Refused,
+                    RefusalCode.PolicyAlgorithm.Name(),
+                    $"the transaction takes {found.Name()}, and '{key.Name}' signs with {string.Join(", ", key.Algorithms)}",
+                    $"name a key that was created with --algorithm {found.Name()}"
+                );
+        }
+
         if (fitting.Count == 1 || (fitting.Count > 1 && key.Custody is KeyCustody.Shared or KeyCustody.Domain))
             return fitting[0];
         if (fitting.Count > 1)

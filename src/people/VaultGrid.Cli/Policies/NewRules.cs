@@ -23,11 +23,16 @@ internal static class NewRules
             : inForce is null ? []
             : RuleReview.Mistakes(inForce, run.Now);
         Check(run, file ?? "", mistakes, kept);
+        if (file is not null && policy.Rules is { } rules)
+            NoteDoubts(run, rules);
     }
 
     /// <summary>Checks rules that belong to no policy.</summary>
-    public static void Check(Invocation run, PolicyRules rules, string file, PolicyRules? inForce = null) =>
+    public static void Check(Invocation run, PolicyRules rules, string file, PolicyRules? inForce = null)
+    {
         Check(run, file, RuleReview.Mistakes(rules, run.Now), inForce is null ? [] : RuleReview.Mistakes(inForce, run.Now));
+        NoteDoubts(run, rules);
+    }
 
     /// <summary>Ends the command where the rules leave no room in a policy for its administrators and the clients that they name.</summary>
     public static void CheckSize(PolicyRules rules, string file)
@@ -57,5 +62,11 @@ internal static class NewRules
             throw CommandEndedException.Refused(new Refusal(RefusalCode.PolicyMalformed, $"{file}: {mistake}"));
         foreach (var old in mistakes)
             run.Screen.Progress($"note: {old}");
+    }
+
+    private static void NoteDoubts(Invocation run, PolicyRules rules)
+    {
+        foreach (var doubt in RuleReview.Doubts(rules))
+            run.Screen.Progress($"note: {doubt}");
     }
 }

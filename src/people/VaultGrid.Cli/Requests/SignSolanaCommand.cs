@@ -16,6 +16,7 @@ internal sealed class SignSolanaCommand()
         "--transaction FILE",
         "The message or the whole transaction, in Base64, Base58 or hex"
     );
+    private readonly Option<DerivationPath?> _payeePath = PayeePathOption.Option();
     private readonly SolanaOptions _solana = new();
     private readonly Option<string?> _ceiling = FeeCeilingOption.Option();
 
@@ -27,6 +28,7 @@ internal sealed class SignSolanaCommand()
             throw CommandEndedException.Usage(
                 "--fee-ceiling needs a durable nonce and --nonce-blockhash: any other replacement would be a second payment"
             );
-        return Task.FromResult(SubjectInput.Of(Algorithm, document) with { FeeCeiling = ceiling });
+        var subject = new SigningSubject.Document(Algorithm, Hash256.Sha256(document)) { PayeePath = run.Get(_payeePath) };
+        return Task.FromResult(new SubjectInput(subject, document) { FeeCeiling = ceiling });
     }
 }

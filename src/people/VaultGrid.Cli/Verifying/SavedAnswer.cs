@@ -32,6 +32,11 @@ internal sealed class SavedAnswer(string path, JsonObject json)
 
     public Outcome<VerifiedSignature> Verify(RequestFile? file, ExportedKey? account)
     {
+        if (json.ContainsKey("custody"))
+            throw CommandEndedException.Usage(
+                $"{path} is the answer of 'key sign', which has verified it, and leaves out what that takes",
+                "give what 'vaultgrid request status ID --json' prints"
+            );
         var verified =
             json.ContainsKey("requestId")
                 ? SignatureVerifier.Verify(As(VaultGridJson.Answers.RequestStatus), Needed(file), file!.Document, account)

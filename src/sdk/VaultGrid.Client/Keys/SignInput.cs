@@ -16,4 +16,12 @@ public sealed record SignInput(KeyAlgorithm Algorithm, ReadOnlyMemory<byte> Data
     /// <summary>For <c>taproot</c> alone: the output key that signs.</summary>
     /// <value>Null, which signs without a tweak.</value>
     public TaprootTweak? Tweak { get; init; }
+
+    /// <summary>For a transaction that pays the same key: the payee's path, which a permit with a path behind <c>to</c> needs.</summary>
+    public DerivationPath? PayeePath { get; init; }
+
+    /// <summary>
+    /// True to sign a Tron transaction of another account than that at <see cref="Path"/>, which has given this one its owner permission.
+    /// </summary>
+    public bool MayBeOfOtherAccount { get; init; }
 }

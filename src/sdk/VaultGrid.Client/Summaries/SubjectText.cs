@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using VaultGrid.Crypto.Bitcoin;
 using VaultGrid.Crypto.Ethereum;
@@ -12,6 +11,9 @@ namespace VaultGrid.Client;
 /// </summary>
 public static class SubjectText
 {
+    // A transaction is built a little before its request.
+    private static readonly TimeSpan Slack = TimeSpan.FromMinutes(10);
+
     /// <summary>Adds <c>effects</c>, <c>warnings</c> and what is signed to a JSON object.</summary>
     public static void AddTo(JsonObject json, SignRequest request, byte[]? document, KnownNames names)
     {
@@ -105,11 +107,18 @@ public static class SubjectText
     private static ulong? BitcoinFee(SigningReading reading) =>
         reading.Chain.StartsWith("bitcoin:", StringComparison.Ordinal) && reading.Fee.TryToUInt64(out var fee) ? fee : null;
 
-    private static ImmutableArray<string> Warnings(SignRequest request, SigningReading reading) =>
-        request.Subject is SigningSubject.EthereumTransaction or SigningSubject.Document
-        && reading.Effects.Any(effect => effect.Kind == EffectKind.Call)
-            ? reading.Warnings.Add("not all of it can be read here: approve it only if you know by other means what it does")
-            : reading.Warnings;
+    private static IEnumerable<string> Warnings(SignRequest request, SigningReading reading)
+    {
+        foreach (var warning in reading.Warnings)
+            yield return warning;
+        if (reading.Expires is { } end && request.Expires - end > Slack)
+            yield return $"the transaction expires at {Model.Json.UtcTime.Format(end)}, before the request does: a later signature pays nothing";
+        if (
+            request.Subject is SigningSubject.EthereumTransaction or SigningSubject.Document
+            && reading.Effects.Any(effect => effect.Kind == EffectKind.Call)
+        )
+            yield return "not all of it can be read here: approve it only if you know by other means what it does";
+    }
 
     private static string Unreadable(Refusal refusal) => $"this can't be read, and enclaves will refuse it: {refusal.Detail}";
 

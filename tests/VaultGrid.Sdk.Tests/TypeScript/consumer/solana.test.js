@@ -39,7 +39,7 @@ test("the manual's program pays whom the rules and the screener permit", async (
 
 test('two accounts sign in one call', async (t) => {
     const { grid, asked } = await walletBehind(t, []);
-    const [hot, deposit] = await solanaSigners(await grid.key(name), [hotPath, depositPath]);
+    const [hot, deposit] = await solanaSigners(await grid.key(name), [hotPath, depositPath], { payeePath: hotPath });
     await ledger.fund(deposit.address);
     ledger.run(await paying(hot, deposit, hot.address, 5n));
     assert.equal(asked.filter((url) => url.endsWith('/execute-approved')).length, 1);

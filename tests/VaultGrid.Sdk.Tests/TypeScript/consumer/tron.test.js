@@ -18,15 +18,21 @@ providers.HttpProvider.prototype.request = async (url, body) =>
 const signer = await tronSigner(await (await connect()).key(name), path);
 const tronWeb = signer.attach(new TronWeb({ fullHost: 'http://tron.invalid' }));
 
-async function build(amount) {
+async function build(amount, from) {
     const parameters = [{ type: 'address', value: client }, { type: 'uint256', value: amount }];
     const options = { feeLimit: 30e6, txLocal: true };
-    return (await tronWeb.transactionBuilder.triggerSmartContract(usdt, 'transfer(address,uint256)', options, parameters)).transaction;
+    return (await tronWeb.transactionBuilder.triggerSmartContract(usdt, 'transfer(address,uint256)', options, parameters, from)).transaction;
 }
 
 test('tronweb signs as far as the rules permit, and recovers the account', async () => {
     assert.equal(tronWeb.trx.ecRecover(await tronWeb.trx.sign(await build(250e6))), signer.address);
     await assert.rejects(tronWeb.trx.sign(await build(1001e6)), { code: 'policy.rules' });
+});
+
+test("another account's transaction is signed only on demand", async () => {
+    const foreign = await build(1e6, client);
+    await assert.rejects(tronWeb.trx.sign(foreign), { code: 'input.malformed', detail: /not of the account/ });
+    assert.equal(tronWeb.trx.ecRecover(await signer.signTransaction(foreign, { otherAccount: true })), signer.address);
 });
 
 test("a contract's send signs here", async () => {

@@ -95,6 +95,8 @@ internal abstract class PolicyKey(GridCaller caller, PolicyKeyState opened) : Ke
                 RefusalCode.CallDenied,
                 $"'{Description.Name}' signs with {expected.Input.Algorithm} only under approvals: no rule can read what such a signature does"
             );
+        if (SigningRequests.CheckExpiry(expected, caller.Time.GetUtcNow()) is { } expired)
+            return expired;
         return await CallAgain.AskAsync(caller.Time, CallOnceAsync, cancellationToken).ConfigureAwait(false);
 
         // Every site gets the same call, which holders count against a limit once.

@@ -24,7 +24,15 @@ internal static class SigningRequests
     {
         var now = caller.Time.GetUtcNow();
         var lifetime = terms.Lifetime ?? UsualLifetime + (key.Policy.Rules?.Rules.Max(rule => rule.Delay) ?? TimeSpan.Zero);
-        if ((CheckTerms(terms.Purpose, lifetime) ?? CheckSize(expected) ?? CheckPolicy(key.Policy, expected)) is { } refusal)
+        if (
+            (
+                CheckTerms(terms.Purpose, lifetime)
+                ?? CheckSize(expected)
+                ?? CheckExpiry(expected, now)
+                ?? CheckPolicy(key.Policy, expected)
+            ) is
+            { } refusal
+        )
             return refusal;
         if (caller.Authorities?.Current.ListNumber(CertificateRole.AdminCa, null, now) is not { } revocations)
             return new Refusal(
@@ -33,7 +41,9 @@ internal static class SigningRequests
             );
 
         var input = expected.Input;
-        var isInline = input.Algorithm.InPolicies == SigningAlgorithm.EthereumTransaction && input.Data.Length <= LongestInline;
+        var isInline =
+            input.Algorithm.InPolicies == SigningAlgorithm.EthereumTransaction
+            && input is { Data.Length: <= LongestInline, PayeePath: null };
         return RequestDocument.Of(
             new SignRequest
             {
@@ -67,7 +77,12 @@ internal static class SigningRequests
             SigningSubject.Message message => message.Bytes,
             _ => beside,
         };
-        return new SignInput(request.Algorithm, data) { Path = request.Path, Tweak = (request.Subject as SigningSubject.Message)?.Tweak };
+        return new SignInput(request.Algorithm, data)
+        {
+            Path = request.Path,
+            Tweak = (request.Subject as SigningSubject.Message)?.Tweak,
+            MayBeOfOtherAccount = true,
+        };
     }
 
     public static Refusal? CheckSize(ExpectedSignature expected) =>
@@ -75,6 +90,15 @@ internal static class SigningRequests
             ? new Refusal(
                 RefusalCode.InputTooLarge,
                 $"a message has at most {SigningSubject.Message.Limit} bytes, not {length}: sign its hash"
+            )
+            : null;
+
+    /// <summary>A signature that the chain no longer takes would still count against a limit.</summary>
+    public static Refusal? CheckExpiry(ExpectedSignature expected, DateTimeOffset now) =>
+        expected.Reading.Expires is { } end && end <= now
+            ? new Refusal(
+                RefusalCode.InputMalformed,
+                $"the transaction expired at {UtcTime.Format(end)}: check that the chain doesn't have it, and build it anew"
             )
             : null;
 
@@ -116,10 +140,14 @@ internal static class SigningRequests
                 ? document.Algorithm.Family()?.AddressOf(input.Path, expected.Key.Bytes.Span)
                 : null;
 
+        // Only enclaves derive the payee, so each may be the key's own here.
+        var ownPayees = input.PayeePath is null ? [null] : reading.Effects.Select(effect => effect.Beneficiary);
+
         // A permit that names callers is for their own calls alone.
-        return
-            rules.Judge(reading, self, policy.Quorum) is Judgement.Permitted { Settlement: var settlement }
+        return ownPayees.Any(payee =>
+            rules.Judge(reading, self, policy.Quorum, payee) is Judgement.Permitted { Settlement: var settlement }
             && settlement.Effects.All(effect => effect.Permits.Any(permit => permit.Callers.IsEmpty))
+        )
             ? null
             : new Refusal(RefusalCode.PolicyRules, $"the rules of '{policy.KeyId}' don't permit this, whoever approves it");
     }

@@ -48,6 +48,8 @@ internal sealed class ExpectedSignature
     {
         if (input.Tweak is not null && input.Algorithm.InPolicies != SigningAlgorithm.Taproot)
             return new Refusal(RefusalCode.InputMalformed, $"a tweak is for taproot, not for {input.Algorithm}");
+        if (input.PayeePath is not null && !(input.Algorithm.InPolicies is { } known && SignRequest.HasFee(known)))
+            return new Refusal(RefusalCode.InputMalformed, $"a payee's path is for transactions, not for {input.Algorithm}");
         if (input.Algorithm == KeyAlgorithm.RsaPss)
             return PssDigest.HashOf(input.Data.Length).Then(_ => Of(input, key, SubjectOf(input, key)));
         if (input.Algorithm.SignsDigest && input.Data.Length != Hash256.Length)
@@ -76,7 +78,7 @@ internal sealed class ExpectedSignature
         foreach (var (part, key) in Reading.Parts.Zip(cosigners.Prepend(Key)))
         {
             var address = Input.Algorithm.InPolicies?.Family()?.AddressOf(part.Path, key.Bytes.Span);
-            if (address is null || !Reading.Signers.Contains(address))
+            if (address is null || !(Reading.Signers.Contains(address) || Input.MayBeOfOtherAccount))
                 return new Refusal(
                     RefusalCode.InputMalformed,
                     $"the account at {part.Path} ({address}) is not among the transaction's signers, {string.Join(", ", Reading.Signers)}: check the path"
@@ -95,7 +97,7 @@ internal sealed class ExpectedSignature
     {
         if (
             approved.Subject.Hash != Hash256.Sha256(approved.Bytes.Span)
-            || (Reading.Signers.IsEmpty && PublicKey.Parse(Key.Bytes.Span).Refusal is not null)
+            || (Reading.Parts[0].Message.IsEmpty && PublicKey.Parse(Key.Bytes.Span).Refusal is not null)
         )
             return Wrong;
         var judged = SigningReader
@@ -135,7 +137,10 @@ internal sealed class ExpectedSignature
                     algorithm,
                     Hash256.Sha256(input.Data.Span),
                     SigningSubject.Document.HasAccount(algorithm) ? key.Extended : null
-                ),
+                )
+                {
+                    PayeePath = input.PayeePath,
+                },
             { } algorithm => new SigningSubject.Message(algorithm, input.Data, null),
         };
 

@@ -7,7 +7,7 @@ import { Screener } from '../screening/screener.js';
 import type { Identity } from '../tls/identity.js';
 import type { Keys } from '../verification/keys.js';
 import type { StatedKey } from '../verification/state-statement.js';
-import { ownCall } from '../wallet/own-call.js';
+import { type Asked, ownCall } from '../wallet/own-call.js';
 import { policyOf } from '../wallet/policy.js';
 import { childOf, rootOf } from './ed25519.js';
 
@@ -64,8 +64,8 @@ export class Key {
      * Has a transaction signed by this client's own call. The caller verifies the answer.
      * @internal
      */
-    async sign(algorithm: string, path: string, transaction: Buffer): Promise<RequestStatus> {
-        const call = async () => (await ownCall(this.rest, this.identity, { key: this.stated, algorithm, path, transaction })).signed;
+    async sign(asked: Omit<Asked, 'key'>): Promise<RequestStatus> {
+        const call = async () => (await ownCall(this.rest, this.identity, { ...asked, key: this.stated })).signed;
         const before = `${this.stated.clusters}`;
         try {
             return await call();

@@ -15,6 +15,8 @@ export interface SolanaSignerOptions {
      * without it, each counts.
      */
     blockhashOfNonce?: (nonce: string, nonceAccount: Address) => string | undefined | Promise<string | undefined>;
+    /** For signers that sweep: the path of the key's own address that each of their transactions pays. */
+    payeePath?: string;
 }
 
 interface Account {
@@ -60,7 +62,7 @@ async function sign(key: Key, accounts: Account[], transaction: Transaction, opt
     const cosigners = signers.slice(1).map(({ path }) => text(path));
     const document = blockhash || cosigners.length > 0 ? tagged('solana', bytes(message), text(blockhash), list(cosigners)) : message;
 
-    const { signatures } = await key.sign(algorithm, signers[0]!.path, document);
+    const { signatures } = await key.sign({ algorithm, path: signers[0]!.path, transaction: document, payeePath: options.payeePath });
     return Object.fromEntries(
         signers.map(({ address }, place) => {
             const signature = failClosed('the signature', () => Uint8Array.from(fromHex(signatures![place]!.signature)), 'enclave.fault');

@@ -32,6 +32,8 @@ export interface Asked {
     /** The extended key of a Bitcoin account. */
     account?: Buffer;
     gaps?: Gaps;
+    /** The payee's path in the same key. A call names this or gaps. */
+    payeePath?: string;
 }
 
 /** Makes the call, and answers it in hex beside its result, which is not verified yet. */
@@ -51,14 +53,14 @@ export async function ownCall(rest: Rest, identity: Identity, asked: Asked): Pro
     }
 }
 
-function callOf(identity: Identity, { key, algorithm, path, transaction, account, gaps }: Asked): Buffer {
+function callOf(identity: Identity, { key, algorithm, path, transaction, account, gaps, payeePath }: Asked): Buffer {
     const parameters = Buffer.concat([
-        u8(gaps ? 4 : 2),
+        u8(gaps ? 4 : payeePath ? 3 : 2),
         text(algorithm),
         text(path),
         sha256(transaction),
         bytes(account ?? Buffer.alloc(0)),
-        ...(gaps ? membersOf(gaps) : []),
+        ...(gaps ? membersOf(gaps) : payeePath ? [text(payeePath)] : []),
     ]);
     const clusters = key.clusters.map((cluster) => u32(Number(cluster)));
     const body = Buffer.concat([
