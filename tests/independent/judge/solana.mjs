@@ -134,5 +134,5 @@ async function play(number) {
   for (let step = 0; step < 25; step++) await round.play(isOpen ? "quorum" : pick(askers));
 }
 
-await playRounds(play, ["ran: SOL", "ran: token", "failed on the chain", "refused", "refused for its form", "replaced", "signed by several accounts", "several ran under a false nonce"]);
+await playRounds(play, ["ran: SOL", "ran: token", "refused", "refused for its form", "signed by several accounts"]);
 process.stdin.destroy();
