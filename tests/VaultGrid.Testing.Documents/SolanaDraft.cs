@@ -1,5 +1,3 @@
-using VaultGrid.Crypto;
-
 namespace VaultGrid.Testing;
 
 /// <summary>A legacy message of Solana that pays SOL, for tests that must name a key's own addresses.</summary>

@@ -1,7 +1,6 @@
 using VaultGrid.Crypto;
 using VaultGrid.Crypto.Bitcoin;
 using VaultGrid.Crypto.Ethereum;
-using VaultGrid.Model.Effects;
 using VaultGrid.Model.Solana;
 
 namespace VaultGrid.Model.Tests.Families;

@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace VaultGrid.Cli.Requests;
 
 /// <summary>Names the payee of a transaction that pays the same key.</summary>

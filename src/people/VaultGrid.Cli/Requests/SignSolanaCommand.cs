@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace VaultGrid.Cli.Requests;
 
 /// <summary>Beside <c>key sign</c>, for a request that is written offline or has a fee ceiling.</summary>

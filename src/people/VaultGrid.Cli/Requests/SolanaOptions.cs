@@ -1,4 +1,3 @@
-using System.CommandLine;
 using VaultGrid.Model.Solana;
 
 namespace VaultGrid.Cli.Requests;
