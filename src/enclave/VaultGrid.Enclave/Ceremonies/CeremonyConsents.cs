@@ -25,7 +25,7 @@ internal sealed class CeremonyConsents(CeremonyOpening opening, CeremonyDirector
                 : !Missing.Any()
         );
 
-    /// <summary>True once more of the other old holders have consented than can lie.</summary>
+    /// <summary>True once more than f other old holders have consented, so that at least one of them is honest.</summary>
     public bool IsUnderWay => Plan.Dealers.Count(IsFromOther) > opening.Current!.Parameters.Faulty;
 
     /// <summary>The places of the members that have not consented.</summary>

@@ -15,8 +15,8 @@ internal sealed class CeremonyDirectory(KnownPeers peers, RecipientGate recipien
     public Member? Find(byte place) => _members.GetValueOrDefault(place);
 
     /// <summary>
-    /// The same, if a secret may be sealed to it now: its certificate and session key still count, and it meets the membership record's
-    /// demand.
+    /// The member at a place, if a secret may be sealed to it now; otherwise null. Its certificate and session key must still be valid, and
+    /// it must meet the membership record's attestation demand.
     /// </summary>
     public Member? RecipientAt(byte place, VaultState state) =>
         Find(place) is { } member
@@ -30,8 +30,8 @@ internal sealed class CeremonyDirectory(KnownPeers peers, RecipientGate recipien
         recipients.Judged(state, RecipientsAt(_members.Keys)).Then<Done>(_ => default(Done));
 
     /// <summary>
-    /// Refuses to begin if too many receivers don't meet the demand. For a new key or a repair that is one. Otherwise such a holder is like
-    /// one that is away: it must not be able to keep the others from leaving it behind.
+    /// Refuses to begin if too many receivers fail the attestation demand. A new key or a repair tolerates no such receiver. A refresh,
+    /// resharing or restore needs only a quorum, so that a failing holder can't block its own removal.
     /// </summary>
     public Outcome<Done> CheckReceivers(VaultState state) =>
         plan.Kind is CeremonyKind.Refresh or CeremonyKind.Reshare or CeremonyKind.Restore
@@ -65,7 +65,7 @@ internal sealed class CeremonyDirectory(KnownPeers peers, RecipientGate recipien
             if (!Check(said, plan.Members[place], state, fromJournal).Is(out var member, out _))
                 continue;
 
-            // An old statement once more takes nobody back to a key that is lost.
+            // An older statement must not replace a newer one: a replay would have secrets sealed to a session key that may be gone.
             if (known is not null && known.From > statement.From)
                 continue;
             _members[place] = member;

@@ -18,8 +18,8 @@ internal sealed class CeremonyGate(
     /// <summary>Checks a plan.</summary>
     /// <param name="call">The call that opens it.</param>
     /// <param name="isApproved">
-    /// True where all was found good before, and written into the ceremony's journal. Certificates may have run out since, and devices been
-    /// replaced: that takes nobody's vote back.
+    /// True if the plan was accepted earlier, as for a ceremony resumed from its journal. Approvals and device keys are then not checked
+    /// again: a certificate that has since expired, or a replaced device, must not undo a vote.
     /// </param>
     /// <param name="state">What is known.</param>
     public Outcome<CeremonyOpening> Check(OpenCeremonyCall call, bool isApproved, VaultState state)
@@ -48,8 +48,8 @@ internal sealed class CeremonyGate(
     }
 
     /// <summary>
-    /// Checks a plan whose request is to be settled. A holder of a key across sites needs no approval of its own site for that, once more
-    /// other holders than can lie have signed something about the request: ending it changes no share.
+    /// Checks the plan of a request that is to be settled. For a key across sites, this enclave needs no approval from its own site once
+    /// more than f holders have signed a statement about the request: at least one of them is honest, and withdrawing changes no share.
     /// </summary>
     public Refusal? CheckToSettle(OpenCeremonyCall call, IEnumerable<SettlementWord> heard, VaultState state)
     {
@@ -227,7 +227,8 @@ internal sealed class CeremonyGate(
         )
             return stale;
 
-        // A holder with another policy begins nothing, but must help to end what others began before a change.
+        // A holder whose policy differs from the plan's must not start the resharing, since the plan's policy may have been replaced. The
+        // holder still joins late, because other holders may have begun before the policy changed.
         isLate |= !isApproved && place < old.Count && !PlannedPolicy.IsInForce(plan, known.Policies);
         return new CeremonyOpening(
             plan,
@@ -295,8 +296,8 @@ internal sealed class CeremonyGate(
         return isApproved ? default(Done) : requests.Approved(document, call.Approvals, state.Admins!, state);
     }
 
-    // An expiry or a rejection binds whoever begins: a holder that was away comes later to what others are bound by. A new key's birth
-    // record has to be made in time.
+    // An expired, rejected or superseded request must not start a refresh or resharing. A holder that was offline may still join late,
+    // because other holders may already be bound. A new key has no such exception: its birth record must be made in time.
     private Outcome<bool> IsLate(CeremonyPlan plan, RequestDocument document, OpenCeremonyCall call, bool isApproved, VaultState state)
     {
         if (Approved(plan, document, call, isApproved, state).Is(out _, out var refusal))
@@ -306,7 +307,7 @@ internal sealed class CeremonyGate(
         return requests.Quorum(document, call.Approvals, state.Admins!, state).Is(out _, out refusal) ? true : refusal;
     }
 
-    // Where others took the last room since, the vote stays until there is some.
+    // A resumed ceremony needs only a free name, not room for a key: this enclave must keep its vote even if the store has filled up.
     private static Outcome<Done> Room(KeyId keyId, bool isApproved, VaultState state) =>
         isApproved ? Births.IsFree(keyId, state) : Births.Room(keyId, state);
 

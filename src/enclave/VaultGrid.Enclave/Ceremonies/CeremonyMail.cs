@@ -1,8 +1,8 @@
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// What is secret in a ceremony, on its way: its bytes and the sender's signature over their hash, sealed to the receiver's session key,
-/// whose name stands before the box. Nobody else can make one, so a share that does not fit was sent by its dealer and by nobody else.
+/// Carries a ceremony's secrets between members. The sender signs the secret's hash, and seals secret and signature to the receiver's
+/// session key, whose name precedes the box. The signature can't be forged, so a bad share is attributable to its dealer.
 /// </summary>
 internal static class CeremonyMail
 {
@@ -42,7 +42,8 @@ internal static class CeremonyMail
     /// <param name="directory">Verifies.</param>
     /// <param name="keys">Opens.</param>
     /// <param name="take">
-    /// Tried first, with the secret, which stays this method's: true where it was taken without anybody's signature, and null is returned.
+    /// Called before the signature is checked, and only borrows the secret. If it returns true, the caller has accepted the secret without
+    /// a signature, and this method returns null.
     /// </param>
     /// <param name="length">The secret's length, in bytes.</param>
     public static SecretBytes? Open(

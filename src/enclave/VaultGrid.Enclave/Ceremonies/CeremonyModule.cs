@@ -54,12 +54,13 @@ internal sealed class CeremonyModule : IEnclaveModule
     /// <inheritdoc/>
     public void Dispose() => Table.Dispose();
 
-    // As for a session (SessionModule): what comes of a ceremony is a change of the store, and that entry is waited for.
+    // The answer needn't wait for the opening's audit entry, as in SessionModule: a ceremony takes effect by changing the store, and that
+    // change waits for its own entry.
     private Outcome<CeremonyAnswer> Open(OpenCeremonyCall call, CallContext context)
     {
         var opened = context.Noted(Table.Open(call, context), _ => CeremonyNotes.Opened(call, Table.ApprovalsOf));
 
-        // But the answer of an exporter may carry the old key.
+        // An import's answer must wait for the audit log, because an exporter's answer may carry parts of the old key.
         if (!CeremonyPlan.Parse(call.Plan.Span).Is(out var plan, out _) || plan.Kind != CeremonyKind.Import)
             context.Entries.WaitForNone(isNeeded: false);
         return opened;

@@ -25,8 +25,8 @@ internal sealed record CeremonyOpening(
 )
 {
     /// <summary>
-    /// True where the approvals have run out, or another policy is in force than the plan names: this enclave takes part in what others
-    /// have begun in time, and begins nothing.
+    /// True if the request has expired or was rejected, or its policy is not the one in force. This enclave then must not start the
+    /// ceremony, and joins only after more than f other members have begun it: at least one of those is honest, and began in time.
     /// </summary>
     public bool IsLate { get; init; }
 

@@ -1,7 +1,8 @@
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// What a ceremony makes the next version of: in one dealing ceremony at a time an enclave takes part, and in one it votes.
+/// The key version that a ceremony replaces, or the name of the key that it creates. An enclave is active in one dealing ceremony per
+/// subject at a time, so that two competing versions can't both get its vote.
 /// </summary>
 /// <param name="Key">The hash of the key's birth record; zeros for a new key.</param>
 /// <param name="Version">The hash of the version in force; zeros for a new key and for a restore.</param>

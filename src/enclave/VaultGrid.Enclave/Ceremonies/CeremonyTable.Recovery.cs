@@ -6,14 +6,16 @@ internal sealed partial class CeremonyTable
     private bool _awake;
     private volatile bool _isRecalled;
 
-    /// <summary>Knows again what a restart interrupted, before anything happens that it stands against.</summary>
+    /// <summary>
+    /// Reloads interrupted ceremonies from their journals. Must run before a call is handled, because the call could conflict with them.
+    /// </summary>
     public void Recall()
     {
         if (_isRecalled || vault.State is not { Phase: EnclavePhase.Member } state)
             return;
 
-        // Not before all journals are read: a call that comes meanwhile waits here, or it could take a name that one of them is about to
-        // claim.
+        // _isRecalled is set only after all journals are read. A concurrent call must wait here, or it could take a key name that a resumed
+        // ceremony is about to claim.
         lock (_gate)
             Wake(state);
         _isRecalled = true;
@@ -33,7 +35,8 @@ internal sealed partial class CeremonyTable
                     continue;
                 if (Resume(journal, last, state).Is(out var live, out var refusal))
                 {
-                    // Killed while it left a ceremony an enclave finds both: it has left it.
+                    // A crash while leaving a ceremony leaves two journals. The LeftCeremony wins: this enclave has already acknowledged a
+                    // dealing in a competing ceremony.
                     var isTwice = _ceremonies.TryGetValue(live.Plan.Id, out var twin);
                     if (isTwice && live is LeftCeremony)
                         TryDrop(twin!, evenIfBound: true);
@@ -54,8 +57,8 @@ internal sealed partial class CeremonyTable
         foreach (var settlement in _settlements.Values)
             Obey(settlement, state);
 
-        // Of several for one version the one goes on that this enclave is bound by, else the one that it has acknowledged something in,
-        // else the newest.
+        // Only one ceremony per subject may stay active, so that only one version gets this enclave's vote. A ceremony that binds the
+        // enclave comes first, then one in which it has acknowledged a dealing, then the newest.
         foreach (var same in _ceremonies.Values.OfType<LiveDealing>().GroupBy(live => live.Subject))
         {
             LiveDealing[] order = [.. same.OrderByDescending(live => live.HasAcknowledged).ThenByDescending(live => live.OpenedAt)];

@@ -1,9 +1,9 @@
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// The ceremonies that this enclave takes part in: one at a time for each key and each new name, so that no two versions can both get its
-/// vote. One that it is not bound by gives way to another and is set aside: where others have voted in it meanwhile it can be opened again,
-/// and ends as it would have. They live as long as it takes; a restart goes on with what the journals have. Any thread may call.
+/// The ceremonies that this enclave takes part in. Only one dealing per <see cref="CeremonySubject"/> is active, so that two competing
+/// versions can't both get the enclave's vote. A ceremony that doesn't bind the enclave is set aside for a new one, and can be reopened,
+/// since other members may have voted in it. Dealings survive a restart through their journals. Any thread may call.
 /// </summary>
 internal sealed partial class CeremonyTable(
     SealedVault vault,
@@ -82,8 +82,8 @@ internal sealed partial class CeremonyTable(
             turn = live.Turn;
             if (live is LiveDealing dealing && Rivals(dealing) is { Length: > 0 } rivals)
             {
-                // Others may vote for what was acknowledged: from here on there is no way back to those that were set aside. Under the
-                // gate, so that none is opened in between.
+                // Once this enclave acknowledges a dealing, it must leave the competing ceremonies, because other members may vote on that
+                // acknowledgement. The table's lock is held throughout, so that no competing ceremony is reopened in between.
                 var answer = live.Step(call, turn, state, context);
                 if (answer.Refusal is null && dealing.HasAcknowledged)
                     Array.ForEach(rivals, Leave);
@@ -91,7 +91,8 @@ internal sealed partial class CeremonyTable(
             }
         }
 
-        // Without a rival it ends none, and other keys need not wait. One that comes meanwhile comes after this step, or ends its turn.
+        // Without a competing ceremony the step runs outside the table's lock, so other keys needn't wait. A competitor that opens
+        // meanwhile either waits for this step, or changes Turn so that the step is refused.
         return live.Step(call, turn, state, context);
     }
 
@@ -112,7 +113,7 @@ internal sealed partial class CeremonyTable(
                 return default(Done);
             if (live is LiveDealing { IsDone: false } ? live.TrySetAside() : TryDrop(live))
             {
-                // Asked once it is set aside, when no step can make it deal any more.
+                // IsUnusedImport must be read after the ceremony is set aside: until then a concurrent step could still deal.
                 if (live is LiveDealing { IsUnusedImport: true })
                     TryDrop(live);
                 return default(Done);
@@ -162,8 +163,8 @@ internal sealed partial class CeremonyTable(
         Dealings(state).Any(live => live.Plan.Request == request && live.Binding is not null);
 
     /// <summary>
-    /// A version of a key came into force by another way than its ceremony here, or a key was deleted: what was under way for it is over,
-    /// and leaves nothing.
+    /// Erases the unfinished ceremonies and the settlements of keys that were deleted, or got their next version by another way. This
+    /// includes ceremonies that bind the enclave, since they can no longer produce a version.
     /// </summary>
     public void EndOver()
     {
@@ -363,14 +364,15 @@ internal sealed partial class CeremonyTable(
         return _ceremonies[plan.Id] = repair;
     }
 
-    // An enclave takes part in one ceremony for each key and name. Another gives way unless it binds the enclave, whatever was approved:
-    // its version may be in force elsewhere.
+    // Only one ceremony per subject may be active. The active ceremony is set aside for the new one, unless it binds this enclave. No
+    // approval overrides that, because the binding ceremony's version may already be in force at other holders.
     private Refusal? TakeTurn(CeremonyPlan plan, CeremonySubject subject)
     {
         if (subject.Restored is null && CheckNoneChosen(plan) is { } chosen)
             return chosen;
 
-        // Its certificate may exist, and would undo whatever else came into force.
+        // A restore in which this enclave has sealed a share blocks every refresh and resharing of the key: the restore's certificate may
+        // already exist, and would undo their version.
         if (subject.Restored is null && SealedRestore(subject.Key) is { } restore)
             return new Refusal(
                 RefusalCode.StateConflict,

@@ -1,8 +1,9 @@
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// A ceremony that this enclave has left for good, since it has acknowledged something in another one of the same version. Nothing is kept
-/// of it but that it was here: begun anew it would deal anew, and its own signatures would convict it of dealing twice.
+/// Marks a ceremony that this enclave left when it acknowledged a dealing in a competing one. The marker holds no secrets, and keeps the
+/// ceremony from being reopened: the enclave would deal again, and its two signed dealings would prove equivocation. A full table may evict
+/// the marker (Refresh/SPEC.md, "What is explored on real enclaves").
 /// </summary>
 internal sealed class LeftCeremony(CeremonyPlan plan, CeremonySubject subject, EnclaveClock clock, CeremonyJournal journal)
     : LiveCeremony(plan, clock)
@@ -11,7 +12,7 @@ internal sealed class LeftCeremony(CeremonyPlan plan, CeremonySubject subject, E
 
     public override bool IsDone => false;
 
-    // Nobody gives up what was left.
+    // The marker counts as bound, so that neither a close call nor a timeout removes it and lets the ceremony be reopened.
     protected override bool IsBound => true;
 
     protected override Outcome<CeremonyAnswer> Take(StepCeremonyCall call, VaultState state, CallContext context) => Left();

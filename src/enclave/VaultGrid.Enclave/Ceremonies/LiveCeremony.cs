@@ -1,8 +1,8 @@
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// This enclave's part of one ceremony. Any thread may call; calls wait for one another, so whether it may be given up is asked and
-/// answered in one step.
+/// This enclave's part of one ceremony. Any thread may call. Calls are serialised, so that no step can bind the enclave between the check
+/// of <see cref="IsBound"/> and the abort.
 /// </summary>
 internal abstract class LiveCeremony(CeremonyPlan plan, EnclaveClock clock) : IDisposable
 {
@@ -38,11 +38,12 @@ internal abstract class LiveCeremony(CeremonyPlan plan, EnclaveClock clock) : ID
     /// <summary>True while it takes messages; asked under the gate.</summary>
     protected bool IsLive => !_isClosed && !IsSetAside;
 
-    /// <summary>True where others may build on what this enclave has said, so that nothing but a certificate ends its part.</summary>
+    /// <summary>True if this enclave must not abort the ceremony, because other members may rely on what the enclave has sent.</summary>
     protected abstract bool IsBound { get; }
 
     /// <summary>
-    /// Takes what has come, and answers with what follows; not where it has given way since the caller found it in this <see cref="Turn"/>.
+    /// Processes incoming messages and returns the replies. Refuses if the ceremony was set aside since the caller read <see cref="Turn"/>,
+    /// because the caller's check for competing ceremonies is then out of date.
     /// </summary>
     public Outcome<CeremonyAnswer> Step(StepCeremonyCall call, long turn, VaultState state, CallContext context)
     {
@@ -116,7 +117,7 @@ internal abstract class LiveCeremony(CeremonyPlan plan, EnclaveClock clock) : ID
     /// <summary>What <see cref="Status"/> does, under the gate.</summary>
     protected abstract Outcome<CeremonyAnswer> Repeat(VaultState state, CallContext context);
 
-    /// <summary>Wipes what must not wait for the ceremony to go on; under the gate.</summary>
+    /// <summary>Wipes the secrets that must not stay in memory while the ceremony is set aside. Called under the gate.</summary>
     protected virtual void OnSetAside() { }
 
     /// <summary>Wipes what is in memory, and destroys what is on disk where it is not needed any more; once.</summary>

@@ -44,7 +44,8 @@ internal sealed partial class LiveDealing
         return this;
     }
 
-    // Refuses where another key has taken the name of a new one since: its share is not kept then, and nobody is told of a vote.
+    // A new key must claim its name before this enclave stores its share or votes. If another key has the name, the ceremony is refused:
+    // the store could never take the share that the vote vouches for.
     private Refusal? MakeVersion(VaultState state)
     {
         var shared = _member.Result!.Key;

@@ -6,8 +6,8 @@ internal sealed partial class LiveDealing
     private readonly Exporter? _exporter;
 
     /// <summary>
-    /// True for an import in which this enclave has neither dealt nor acknowledged anything. Given up, it is forgotten: the same request
-    /// has the same plan, and may come again with other approvals.
+    /// True for an import in which this enclave has neither dealt nor acknowledged a dealing. Closing such an import erases it, so that the
+    /// same request, whose plan is always the same, can be opened again with other approvals.
     /// </summary>
     public bool IsUnusedImport
     {

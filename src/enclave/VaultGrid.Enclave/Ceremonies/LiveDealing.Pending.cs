@@ -4,8 +4,8 @@ using VaultGrid.Protocols.Repair;
 namespace VaultGrid.Enclave;
 
 /// <content>
-/// The version that is about to be put in force, for the repair of a receiver's share of it: a dealer that starves an honest receiver must
-/// not cost the version its vote.
+/// Repairs a receiver's share of a version that is not yet in force. A dealer that withholds a share from an honest receiver must not be
+/// able to keep that receiver from voting.
 /// </content>
 internal sealed partial class LiveDealing
 {

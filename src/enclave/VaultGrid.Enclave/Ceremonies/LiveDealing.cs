@@ -4,9 +4,9 @@ using VaultGrid.Protocols;
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// This enclave's part of a ceremony that deals shares. State is in the journal before any message that it made leaves; the new
-/// share is there before others hear of it, and a vote before it leaves; the store takes the share when a quorum's votes certify the
-/// version, and only then is an older share destroyed.
+/// This enclave's part of a ceremony that deals shares. Protocol state, the new share and the vote are each journaled before a message that
+/// depends on them leaves, so that a restart can't make the enclave contradict itself. The old share is destroyed only after a quorum has
+/// certified the new version and the store has the new share, so that one version can always sign.
 /// </summary>
 [DebuggerDisplay("LiveDealing(redacted)")]
 internal sealed partial class LiveDealing : LiveCeremony
@@ -63,7 +63,8 @@ internal sealed partial class LiveDealing : LiveCeremony
     public DateTimeOffset OpenedAt => _openedAt;
 
     /// <summary>
-    /// True once others may vote for what this enclave has said that it holds: it can't go back to another ceremony of the same key.
+    /// True once this enclave has acknowledged a dealing or holds its new share. The enclave must not return to a competing ceremony after
+    /// that, because other members may vote on its acknowledgement.
     /// </summary>
     public bool HasAcknowledged => IsDone || _member.Result is not null || _member.HasAcknowledged;
 
@@ -85,8 +86,8 @@ internal sealed partial class LiveDealing : LiveCeremony
 
     public override bool IsDone => _certified is not null;
 
-    // Others vote because this enclave has sealed its share, and its own vote may be one of those that put the version in force elsewhere;
-    // and what was dealt of an old share may be used without us.
+    // True if this enclave must not abort the ceremony. Once it has stored its new share, or a settlement has chosen the version, other
+    // holders may commit the new key version. In a resharing, the sub-shares that it has sent let the others finish without it.
     protected override bool IsBound =>
         !IsDone && (_member.Result is not null || _chosen is not null || (Plan.Kind == CeremonyKind.Reshare && _member.HasDealt));
 
@@ -156,7 +157,7 @@ internal sealed partial class LiveDealing : LiveCeremony
         }
     }
 
-    /// <summary>What stays of it where this enclave leaves it for another one; on disk when this returns.</summary>
+    /// <summary>Writes the marker that keeps this ceremony from being reopened. The marker is on disk when this returns.</summary>
     public LeftCeremony Leave(JournalFolder journals)
     {
         using var nothing = new SavedState([], SecretBytes.Random(1));
@@ -239,7 +240,8 @@ internal sealed partial class LiveDealing : LiveCeremony
         };
     }
 
-    // At the opening, since pieces don't outlast a restart; the polynomial does.
+    // A restore's dealer deals its backup at the opening: the backup's pieces are sealed to a session key, which a restart loses, whereas
+    // the polynomial is journaled.
     private static Outcome<Done> DealBackup(CeremonyOpening opening, DealingMember member, CeremonyParts parts)
     {
         if (opening is not { Restore: { } restore, Dealer.Value: var dealer })
@@ -269,7 +271,8 @@ internal sealed partial class LiveDealing : LiveCeremony
         return default(Done);
     }
 
-    // What could not be written is written the next time: until then nothing that follows from it leaves.
+    // Journals the state, and must run before any message that depends on that state leaves. If the write throws, the call sends nothing,
+    // and the next call writes again.
     private void Keep()
     {
         if (_member.Progress == DealingProgress.None && _isVoting == _isVoteKept)
@@ -288,7 +291,8 @@ internal sealed partial class LiveDealing : LiveCeremony
         _isVoteKept = _isVoting;
     }
 
-    // A restore replaces any version with a lower number, so one that was left open could undo a later resharing.
+    // A restore that doesn't bind this enclave yet is refused once another version has come into force. A restore replaces any version with
+    // a lower number, so it could otherwise undo a later resharing.
     private Outcome<Done> CheckNotOvertaken(VaultState state) =>
         _opening.Restore is not null
         && !IsBound
@@ -297,11 +301,13 @@ internal sealed partial class LiveDealing : LiveCeremony
             ? new Refusal(RefusalCode.StateConflict, "another version has come into force since this restore began: make a new request")
             : default(Done);
 
-    // Members may be shown after the opening. If more than f of them fail the demand, they could be the only dealers that count.
+    // A receiver repeats the attestation check at every step until it is bound, because members can appear after the opening. If more than
+    // f of them failed the demand, the new version could be made of their dealings alone.
     private Outcome<Done> CheckMembers(VaultState state) =>
         IsReceiver && !IsBound ? _directory.CheckQuorum(state) : _directory.AwaitEvidence(state);
 
-    // The answer to a complaint is the share in the clear. Under a demand there is none, since a device key is all it takes to complain.
+    // A dealer answers a complaint by publishing the disputed share, so it answers only a member that it would seal that share to. Under an
+    // attestation demand it answers nobody, because a stolen device key is enough to complain.
     private bool MayOpenShareOf(byte place, VaultState state) =>
         !RecipientGate.Demands(state) && _directory.RecipientAt(place, state) is not null;
 
@@ -320,7 +326,8 @@ internal sealed partial class LiveDealing : LiveCeremony
                 if (dealer is not { } from)
                     break;
 
-                // What fits the dealing that its dealer has signed needs no other signature; what does not may be anybody's.
+                // A share that matches its dealer's signed commitments needs no signature of its own. Any other share must be signed, or
+                // anyone could provoke a complaint against the dealer.
                 if (
                     CeremonyMail.Open(_header, message, _directory, _parts.SessionKeys, secret => _member.TakeFitting(from, secret)) is
                     { } share
@@ -367,8 +374,8 @@ internal sealed partial class LiveDealing : LiveCeremony
         CallContext context
     )
     {
-        // Who comes late says and keeps nothing before more others than can lie have said something here: an honest one of them found it
-        // approved in time.
+        // A late member sends and journals nothing until more than f other members have signed a message in this ceremony. At least one of
+        // those is honest, and found the request approved in time.
         if (_isLate && !(_consents.AreNeeded ? _consents.IsUnderWay : _member.IsUnderWay))
             return Answer([]);
         (repeat, _isLate) = (repeat || _isLate, false);
@@ -390,7 +397,7 @@ internal sealed partial class LiveDealing : LiveCeremony
             return taken;
         _isVoting = _isVoting || (_version is not null && MayVote());
 
-        // Nothing that follows from what was just decided leaves before it is on disk.
+        // The state must be on disk before the vote or a protocol message leaves, or a restart could make this enclave contradict them.
         Keep();
         if (_isVoting)
             Vote(state);
@@ -413,8 +420,8 @@ internal sealed partial class LiveDealing : LiveCeremony
         return words;
     }
 
-    // An old share is dealt in one resharing of its version: not before as many old and new holders have shown themselves as it takes to
-    // end it, and as soon as it is here where it was lost.
+    // Dealing the old share binds this enclave to this resharing. So it waits until quorums of old and of new holders have shown their
+    // session keys: until then, a resharing that can't finish can still be aborted. A missing share is dealt once it is repaired.
     private void DealOldShare(VaultState state)
     {
         if (Plan.Kind != CeremonyKind.Reshare || _opening.Dealer is null || _member.HasDealt || _member.Result is not null)

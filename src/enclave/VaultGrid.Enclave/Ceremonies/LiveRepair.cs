@@ -114,7 +114,7 @@ internal sealed class LiveRepair : LiveCeremony
             return;
         if (message.Kind == CeremonyMessageKind.RepairCommitments)
         {
-            // Whether they are signed is found out where they are used; others in its name displace nobody's.
+            // Commitments are kept only if their helper signed them, so that a forgery can't displace the real ones.
             if (SignedMessage.Parse(message.Body.Span).Is(out var commitments, out _) && IsSigned(message.From, commitments))
                 _commitments.TryAdd(message.From, commitments);
             return;
@@ -127,7 +127,7 @@ internal sealed class LiveRepair : LiveCeremony
             _secrets[message.From] = secret;
     }
 
-    // A wrong sum of commitments is signed, and convicts; what isn't signed is nobody's.
+    // Only signed commitments can convict a helper of cheating. Unsigned ones are ignored, because anyone could have sent them.
     private bool IsSigned(byte from, SignedMessage commitments)
     {
         if (commitments.From != IndexOf(from))
@@ -198,7 +198,8 @@ internal sealed class LiveRepair : LiveCeremony
         return Finish();
     }
 
-    // A restart of another member ends a repair, so nobody asks for the parts again.
+    // The repair's secrets are wiped at once. No part has to be sealed again to a new session key, because a member's restart ends the
+    // repair.
     private Outcome<Done> Finish()
     {
         _isDone = true;

@@ -1,8 +1,8 @@
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// Keeps a share from a node that was shown a replaced policy: who gives it has the policy in force that the plan names
-/// (<see cref="CeremonyId"/>), and who gets it has that policy or a successor.
+/// Keeps shares from a node that was shown only a replaced policy, and would sign under it. The policy that the plan names
+/// (<see cref="CeremonyId"/>) must be in force at the sender, and the receiver must have that policy or a successor.
 /// </summary>
 internal static class PlannedPolicy
 {
@@ -10,7 +10,10 @@ internal static class PlannedPolicy
     public static bool IsInForce(CeremonyPlan plan, PolicyChain policies) =>
         policies.Current.Number == 1 || CeremonyId.Names(plan.Id, policies.CurrentHash);
 
-    /// <summary>Whether a node may get a share by this plan; <c>state.stale</c>. One that holds a share gains nothing by it.</summary>
+    /// <summary>
+    /// Refuses a share to a node that lacks the plan's policy; <c>state.stale</c>. A node that already holds a share passes, since another
+    /// share gives it no new power.
+    /// </summary>
     /// <param name="plan">The plan.</param>
     /// <param name="key">The key as it stands here; null where it is new.</param>
     /// <param name="policies">The policies under which the share would be used.</param>

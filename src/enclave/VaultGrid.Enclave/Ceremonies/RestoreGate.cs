@@ -26,8 +26,8 @@ internal sealed class RestoreGate(PolicyChangeCheck changes)
     }
 
     /// <summary>
-    /// The key as it is to stand here, but for its share; an enclave that knows it keeps its own evidence. Asked again when the share is
-    /// stored.
+    /// The evidence and policies that the restored key will have here; an enclave that knows the key keeps its own evidence. Checked again
+    /// when the share is stored, because a restore must not undo a deletion, version or policy that came after the opening.
     /// </summary>
     public Outcome<SharedHistory> Restored(CeremonyOpening opening, VaultState state)
     {
@@ -43,7 +43,7 @@ internal sealed class RestoreGate(PolicyChangeCheck changes)
                 $"version {part.Version} of '{birth.KeyId}' is in force here: make a new request"
             );
 
-        // Later changes have to convince it as they do on any other day.
+        // Policy changes that come with the restore are verified like any others, so that a restore can't bypass the policy in force.
         return
             changes.Learn(known, restore.Document.Evidence.Changes, state).Is(out var learned, out _)
             && learned.Policies.CurrentHash == restore.Request.KeyPolicy

@@ -3,8 +3,8 @@ using VaultGrid.Protocols;
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// Puts versions in force: the one place where a share of a shared key enters the store, and where an older one leaves it. The store has
-/// the new one, durably, before the old one is destroyed; sessions and nonces of the old one end with it.
+/// Puts versions of shared keys in force, and stores the shares that ceremonies produce. The new version is on disk before the old share is
+/// destroyed, so that a crash can't lose both. The old share's sessions and nonces end with it, so that versions never mix.
 /// </summary>
 internal sealed class ShareKeeper(EnclaveClock clock, RestoreGate restores, Action<Hash256> endSessions)
 {
@@ -48,7 +48,7 @@ internal sealed class ShareKeeper(EnclaveClock clock, RestoreGate restores, Acti
 
             if (!opening.Plan.IsBirth && state.Keys.Find(opening.Plan.Key).Is(out var known, out _))
             {
-                // The key may have been told to this enclave since the opening, with other policies than came with that.
+                // The plan's policy is checked again: this enclave may have learned the key since the opening, with other policies.
                 var replaced = PlannedPolicy.CheckReached(opening.Plan, known, known.Policies).Then(_ => Follows(known, certified));
                 return replaced.Is(out var before, out var conflict) ? Step(known.With(Part(before)), state, before, name) : conflict;
             }
@@ -171,7 +171,8 @@ internal sealed class ShareKeeper(EnclaveClock clock, RestoreGate restores, Acti
 
     private Step<KeyEvidence> Step(VaultKey key, VaultState state, Share? old, string name)
     {
-        // The request of a key from outside stays in its evidence, and with it the box that this wrap key opens.
+        // An import's wrap key must be destroyed in this step: the request stays in the key's evidence, and the wrap key opens the
+        // request's box, which holds the whole private key.
         var spent = key.Birth.Imported is null ? null : state.WrapKeyFor(key.Birth.KeyId);
         return new(
             state with

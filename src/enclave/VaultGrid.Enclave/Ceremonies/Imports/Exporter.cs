@@ -54,7 +54,8 @@ internal sealed class Exporter : IDisposable
 
     private bool HasSecrets => _member.HasDealt || _ciphertexts is not null;
 
-    // A receiver that holds a share has no more use for the old key, whoever dealt it.
+    // An exporter must not touch the old key again after it has dealt, acknowledged a dealing or got its share: an import has only one
+    // dealing.
     private bool IsSpent => _member.HasEverDealt || _member.HasAcknowledged || _member.Result is not null;
 
     /// <summary>This enclave's part; null unless it is an exporter of an import.</summary>
@@ -69,7 +70,10 @@ internal sealed class Exporter : IDisposable
             ? new Exporter(opening, request, approvals, directory, parts, member)
             : null;
 
-    /// <summary>Deals or contributes, once that is possible. It comes before every answer that may carry a part of the old key.</summary>
+    /// <summary>
+    /// Deals the old key, or contributes this cluster's part, once the inputs are there. Must run before every answer that may carry a part
+    /// of the old key, because it checks the request again and makes the answer wait for the audit entry.
+    /// </summary>
     /// <param name="messages">What has just come.</param>
     /// <param name="state">The state now.</param>
     /// <param name="context">The call.</param>
@@ -135,7 +139,8 @@ internal sealed class Exporter : IDisposable
 
     private Outcome<Done> Check(VaultState state) => _parts.Imports.Check(_opening.Document!, _opening.Plan, _approvals, state);
 
-    // A silo chooses when secrets are asked for again: after the request has lost its force, or before the first answer has left.
+    // The untrusted silo may ask for the secrets again at any time. So they are wiped if the request is no longer valid, and every repeated
+    // answer waits for the export's audit entry, which may not be on disk yet.
     private void Recheck(VaultState state, CallContext context)
     {
         if (Check(state).Refusal is null)

@@ -1,8 +1,8 @@
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// Decides whether this enclave takes part in an import (Enclave/SPEC.md, "Imports"). An exporter asks again before it touches the old
-/// key, and before any part of it leaves: a ceremony may have been opened days ago.
+/// Decides whether this enclave takes part in an import (Enclave/SPEC.md, "Imports"). An exporter repeats the check before it touches the
+/// old key and before any part of that key leaves, because the ceremony may have been opened days ago.
 /// </summary>
 internal sealed class ImportGate(RequestCheck requests, ListedApprovals listed)
 {

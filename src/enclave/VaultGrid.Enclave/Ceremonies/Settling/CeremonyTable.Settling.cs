@@ -1,8 +1,8 @@
 namespace VaultGrid.Enclave;
 
 /// <content>
-/// Requests that are being settled, or were (Refresh/SPEC.md, "Settlement"). No ceremony displaces a settlement: there are no more of them
-/// than administrators have approved requests for this version.
+/// Requests that are being settled, or were (Refresh/SPEC.md, "Settlement"). A settlement is never evicted to make room, because its signed
+/// statements bind this enclave. The number of settlements is bounded: one for each approved request or due refresh.
 /// </content>
 internal sealed partial class CeremonyTable
 {
@@ -31,7 +31,7 @@ internal sealed partial class CeremonyTable
             )
                 return refusal;
 
-            // The ceremony halts before its words are read, so that no vote follows them.
+            // The ceremony must halt before its seal and vote are reported, so that this enclave casts no vote that the report omits.
             var wasOver = settlement.IsOver;
             SignedStatement[] own = settlement is { IsReceiver: true, Outcome: null }
                 ? [.. DealingsOf(plan).SelectMany(part => part.Halt(state))]
@@ -57,7 +57,7 @@ internal sealed partial class CeremonyTable
 
     private LiveDealing[] DealingsOf(CeremonyPlan plan) => [.. _undone.Where(live => !live.IsDone && NameOf(live.Plan) == NameOf(plan))];
 
-    // The receivers are those of this enclave's own plan, where it has one: the call's plan may name anybody.
+    // A settlement takes its receivers from this enclave's own plan, if there is one: the caller's plan is untrusted and may name anybody.
     private Outcome<LiveSettlement> NewSettlement(SettleCeremonyCall call, CeremonyPlan plan, VaultState state)
     {
         if (DealingsOf(plan).OrderBy(part => part.Binding is null).FirstOrDefault() is { } own)
@@ -69,7 +69,8 @@ internal sealed partial class CeremonyTable
             : new LiveSettlement(call.Opening, state.Self);
     }
 
-    // A ceremony is erased only after the outcome is on disk: else it could be opened anew, and this enclave would deal twice in it.
+    // A ceremony is erased only after the settlement's outcome is on disk. Otherwise the ceremony could be reopened after a crash, and this
+    // enclave would deal twice in it.
     private void Obey(LiveSettlement settlement, VaultState state)
     {
         foreach (var part in DealingsOf(settlement.Plan))
@@ -90,7 +91,8 @@ internal sealed partial class CeremonyTable
         if (!settlement.IsReceiver || DealingsOf(plan).Length > 0)
             return null;
 
-        // A refresh was agreed on by holders that this enclave knows. New holders count only where its own administrators approved them.
+        // A refresh is adopted without approvals, because the holders that chose it are already known. A resharing needs the approval of
+        // this enclave's own administrators, because it can add holders.
         var call = settlement.Opening with { Plan = brought.Plan };
         var isApproved = plan.Kind == CeremonyKind.Refresh;
         if (gate.Check(call, isApproved, state).Refusal is not null)
@@ -123,7 +125,8 @@ internal sealed partial class CeremonyTable
             _ => Halted(),
         };
 
-    // The enclave may have dropped the part in which it dealt its old share. The chosen version binds it in that part's place.
+    // Once a settlement has chosen a version, no other request may start a ceremony for the same subject. This enclave may have erased the
+    // ceremony in which it dealt its old share, so the settlement has to bind it instead.
     private Refusal? CheckNoneChosen(CeremonyPlan plan) =>
         _settlements.Any(one => one.Value.Chosen is not null && one.Key.Subject == NameOf(plan).Subject && one.Key != NameOf(plan))
             ? new Refusal(

@@ -6,7 +6,8 @@ namespace VaultGrid.Enclave;
 /// <content>What a settlement does with a refresh or resharing: halts it, and lets it finish the version that was chosen.</content>
 internal sealed partial class LiveDealing
 {
-    // The other receivers' seals on which this enclave voted. A liar won't repeat its own.
+    // The other receivers' "sealed" statements that justified this enclave's vote. They are journaled as proof for a settlement, because a
+    // malicious receiver won't repeat its statement.
     private IReadOnlyList<SignedStatement> _seals = [];
     private Hash256? _chosen;
     private bool _isHalted;

@@ -4,8 +4,8 @@ using VaultGrid.Protocols.Refresh;
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// This enclave's part in the settlement of one request. Its words are on disk before they leave, and stay until the version in force has a
-/// successor. Used under the table's gate.
+/// This enclave's part in the settlement of one request. Its signed statements are on disk before they leave, and are kept until the key
+/// has its next version, so that a restart can't make the enclave contradict them. Used under the table's gate.
 /// </summary>
 internal sealed class LiveSettlement : IDisposable
 {
@@ -75,8 +75,8 @@ internal sealed class LiveSettlement : IDisposable
         var before = _state with { Kept = _state.Kept.Union(sealing.Keys) };
         var next = before.Hear(others.Keys);
 
-        // The first step only tells of seals, so that a version which can be finished is. An enclave of 0.3.0 that has withdrawn has
-        // promised to support no version.
+        // The first step only reports seals, so that a version that can still be finished is not abandoned. If this enclave signed a
+        // withdrawal under 0.3.0, it must support no version, because other holders may rely on that withdrawal.
         var breaksPromise =
             _hasWithdrawn && next.Kept.Except(before.Kept).Any(word => word.Receiver == next.Self && word.Outcome != default);
         if (next.Outcome is null && (!HasBegun || breaksPromise))

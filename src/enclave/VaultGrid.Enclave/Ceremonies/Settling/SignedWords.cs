@@ -5,8 +5,8 @@ namespace VaultGrid.Enclave;
 
 /// <summary>The words of one request's settlement as signed statements.</summary>
 /// <remarks>
-/// A word counts if the device key that the plan names has signed it, also where that key's certificate has lapsed. The holders may well
-/// have revoked the liar whose seal proves their lock.
+/// A statement counts if the device key that the plan names signed it, even if that key's certificate has expired or was revoked. An honest
+/// holder may need a revoked member's "sealed" statement to prove its lock.
 /// </remarks>
 internal static class SignedWords
 {
