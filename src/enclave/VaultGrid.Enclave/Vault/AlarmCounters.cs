@@ -8,8 +8,7 @@ namespace VaultGrid.Enclave;
 /// Immutable.
 /// </summary>
 /// <remarks>
-/// Clearings are counted too, so that no two states have one hash: an approved <c>alarm-clear</c> fits once, even if the same alarms come
-/// back.
+/// The hash includes the number of clearings, so that an approved <c>alarm-clear</c> can't be replayed when the same alarms come back.
 /// </remarks>
 internal sealed class AlarmCounters
 {

@@ -1,8 +1,8 @@
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// A call on its way through the enclave. Whatever changes the state or uses a key does it through this, so that the
-/// answer waits for what has to be on disk, and for witnesses. One thread at a time.
+/// The context of one call. Code that changes the state or uses a key must go through it, so that the answer waits for the disk and for
+/// witnesses. One thread at a time.
 /// </summary>
 /// <param name="kind">Which call.</param>
 /// <param name="vault">The state and the audit log.</param>
@@ -21,7 +21,7 @@ internal sealed class CallContext(EnclaveCallKind kind, SealedVault vault)
     public WaitingVersion? LeftWaiting { get; set; }
 
     /// <summary>
-    /// Takes a step of the state. The phase is asked again under the vault's gate: it may have moved since the call came.
+    /// Changes the state. The phase is checked again under the vault's gate, because it may have changed since the call arrived.
     /// </summary>
     /// <param name="decide">The next state and the answer.</param>
     /// <param name="note">What the audit log says of a change where the step doesn't say it: no change goes without.</param>

@@ -5,13 +5,12 @@ namespace VaultGrid.Enclave;
 
 /// <summary>
 /// The state of one ceremony on disk: <c>epoch (32)</c>, then snapshots, each <c>length (4) ‖ AES-256-GCM</c>, the last of which counts.
-/// Each is bound to its epoch, its number and the one before it. A snapshot that a crash cut off was never followed by a message, so it
-/// counts as not written.
+/// Each snapshot is bound to the epoch, its number and its predecessor. A snapshot torn by a crash is ignored: a message that must not be
+/// contradicted leaves only after its snapshot is synced.
 /// </summary>
 /// <remarks>
-/// The file keeps its length from one ceremony to the next, so that a snapshot comes to disk without a change of the file system's own
-/// records, in a quarter of the time. What an earlier ceremony left behind the last snapshot opens under no other epoch's key; an epoch of
-/// zeros is none, and without it nobody derives the key again.
+/// The file keeps its length between ceremonies, so that a sync writes no file system metadata and takes a quarter of the time. Old
+/// snapshots stay in the file but can't be decrypted: their key is derived from the random epoch, which a release overwrites with zeros.
 /// </remarks>
 internal sealed class CeremonyJournal : IDisposable
 {
@@ -37,8 +36,8 @@ internal sealed class CeremonyJournal : IDisposable
     /// <summary>Seals a snapshot and appends it.</summary>
     /// <param name="snapshot">The state; stays the caller's.</param>
     /// <param name="isDurable">
-    /// True where it must be on disk when this returns, whatever happens to the machine; else a killed process loses nothing, and the next
-    /// durable one keeps it too.
+    /// True if the snapshot must survive a power failure once this returns. Otherwise it survives only a killed process, until the next
+    /// durable append syncs it too.
     /// </param>
     /// <exception cref="IOException">It may or may not be on disk.</exception>
     public void Append(SecretBytes snapshot, bool isDurable)
@@ -93,7 +92,7 @@ internal sealed class CeremonyJournal : IDisposable
 
     /// <summary>Empties the slot, for the next ceremony.</summary>
     /// <param name="isDurable">
-    /// True where nothing may come back, whatever happens to the machine; else the next start empties it again.
+    /// True if the erasure must survive a power failure. Otherwise the journal may reappear, and the enclave has to erase it again.
     /// </param>
     public void Release(bool isDurable = false)
     {

@@ -1,8 +1,8 @@
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// A version guard in a small file, meant for another volume than the store's: who rolls back one of them is noticed, who rolls back both
-/// isn't.
+/// A version guard in a small file, which belongs on another volume than the store. A rollback of the store or of the guard is detected; a
+/// rollback of both together is not.
 /// </summary>
 /// <remarks><c>"VGGUARD1" ‖ version (8) ‖ SHA-256 of both</c>: 48 bytes.</remarks>
 internal sealed class FileVersionGuard(string path) : IVersionGuard

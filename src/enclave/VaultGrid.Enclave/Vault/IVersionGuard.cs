@@ -10,6 +10,8 @@ internal interface IVersionGuard
     /// <returns>The version, or <c>store.tampered</c> where what it remembers can't be read.</returns>
     Outcome<ulong> Read(out bool exists);
 
-    /// <summary>Raises it, durably, before the step's answer leaves.</summary>
+    /// <summary>
+    /// Raises the guard's version durably. Must precede the step's answer, or an answered step could be rolled back unnoticed.
+    /// </summary>
     void Raise(ulong version);
 }

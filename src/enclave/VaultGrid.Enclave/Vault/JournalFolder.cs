@@ -46,8 +46,8 @@ internal sealed class JournalFolder(string path, Func<Hash256, SecretBytes> keys
     }
 
     /// <summary>
-    /// Writes durably what stays of a ceremony, beyond the capacity if need be: a full table must be able to end what it holds. Not into
-    /// the ceremony's own journal, where its secrets would stay readable.
+    /// Durably writes the record that outlives a ceremony into a slot of its own: appended to the ceremony's journal, it would keep that
+    /// journal's secrets readable. The slot may exceed the capacity, because a full table must still be able to end its ceremonies.
     /// </summary>
     public CeremonyJournal Keep(SecretBytes snapshot)
     {
@@ -85,7 +85,7 @@ internal sealed class JournalFolder(string path, Func<Hash256, SecretBytes> keys
             Directory.CreateDirectory(path, OwnerOnly);
             journal = new CeremonyJournal(PathOf(_made), keys, Free);
 
-            // Only once its file is there: a start reads no slot behind one that is missing.
+            // A slot is counted only after its file exists: a start stops reading at the first missing file, and would lose later slots.
             _made++;
             DurableFile.SyncDirectory(path);
             return journal;

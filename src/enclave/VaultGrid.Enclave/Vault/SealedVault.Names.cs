@@ -6,8 +6,8 @@ internal sealed partial class SealedVault
     private readonly Dictionary<KeyId, Hash256> _claimed = [];
 
     /// <summary>
-    /// Keeps a name for a key whose share is about to be sealed here: taken by another key it would cost that share, while others have the
-    /// key in force.
+    /// Reserves a name for a new shared key before this enclave seals its share. If another key took the name, this enclave could not store
+    /// the share, although the other holders have put the key in force.
     /// </summary>
     /// <param name="name">The name.</param>
     /// <param name="key">The hash of the key's birth record.</param>
@@ -32,6 +32,6 @@ internal sealed partial class SealedVault
         }
     }
 
-    // Whatever brings a new key, all of them pass here.
+    // SealedVault.Change checks every new key against the reserved names, whether the key was created, copied, imported or restored.
     private bool IsClaimed(VaultKey added) => _claimed.TryGetValue(added.Birth.KeyId, out var key) && key != added.Hash;
 }

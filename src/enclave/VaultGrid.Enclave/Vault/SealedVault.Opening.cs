@@ -82,7 +82,8 @@ internal sealed partial class SealedVault
             return null;
         if (!_state.IsGuarded)
         {
-            // The guard is new: it starts with what is there, before the store says that it stands under one.
+            // A new guard is raised to the store's version before the store is marked as guarded. In the other order, a crash in between
+            // would leave a mismatch that looks like a rollback.
             Raise(_state.Version);
             TryKeep(_state with { IsGuarded = true });
             return null;
@@ -122,8 +123,8 @@ internal sealed partial class SealedVault
         }
     }
 
-    // A step is told of in the audit log before the next is taken: what the log knows was whole once, and is damaged, not cut off by a
-    // crash.
+    // An unreadable last step is dropped as a torn write only if the audit log doesn't record it. A step is logged after it is on disk, so
+    // a logged step was damaged later, and dropping it would roll the store back.
     private Refusal? DropRemains()
     {
         if (!_files.HasRemains)

@@ -10,8 +10,8 @@ internal sealed partial class SealedVault
     private MembershipRecord? _nextMembers;
 
     /// <summary>
-    /// The newest certificate that this enclave was given, under which it speaks as a witness and to witnesses: also where the step that
-    /// keeps it waits for them. Nodes whose certificates ran out together would wait for each other for ever.
+    /// The newest certificate that this enclave was given. Witness messages use it even while the step that stores it waits for witnesses:
+    /// otherwise nodes whose certificates expired together would wait for each other for ever.
     /// </summary>
     public RoleCertificate? Certificate => (_renewal ?? _step?.Next ?? _state).Certificate;
 
@@ -19,8 +19,8 @@ internal sealed partial class SealedVault
     public TrustedAuthorities? Authorities => (_renewal ?? _step?.Next ?? _state).Authorities;
 
     /// <summary>
-    /// False for a device in whose place another was named. A replacement is a witness of the record that names it, and of the step that
-    /// holds that record up: a lone survivor has no other. That gives the enclave no witness that taking the record wouldn't.
+    /// False for a device that a membership record has replaced. The replacement may witness the record that names it, and the step that
+    /// blocks that record, because a lone survivor has no other witness. The approved record would make it a witness anyway.
     /// </summary>
     public bool MayWitness(KeyHolder device) =>
         !Coming.Devices.HasOtherThan(device) || _nextMembers?.DeviceOf(device.Node) == device.Device;
@@ -65,7 +65,8 @@ internal sealed partial class SealedVault
     /// <summary>The refusal of what can't be done while a step waits.</summary>
     public static Refusal Waits() => new(RefusalCode.WitnessPending, "a step of this node waits until other members have recorded it");
 
-    // The step that waits may be waiting for just this: its witnesses refuse the old certificate, or are gone for good.
+    // Remembers a refused renewal or change of membership, because the waiting step may need it: that step's witnesses may reject the old
+    // certificate, or be lost for good.
     private void NoteRefused(VaultState refused)
     {
         if (!Equals(refused.Certificate, _state.Certificate))
@@ -76,8 +77,8 @@ internal sealed partial class SealedVault
 
     private WitnessNeed Request(WaitingVersion waiting) => new(waiting.Request(_state.Identity!.Key!, Certificate), default, default);
 
-    // From the first membership record on others are asked whether this is the store that they last heard of; until then the enclave is
-    // held.
+    // Where the witness rule applies, the enclave starts held, and stays held until its witnesses confirm that they know no newer version
+    // of its store. The enclave can't detect a rollback by itself.
     private void AwaitWitnesses()
     {
         if (!_witnessed || WitnessRule.ForStart(_state) is not { } quorum)
@@ -86,8 +87,8 @@ internal sealed partial class SealedVault
         _state = _state with { IsHeld = true };
     }
 
-    // What was learned meanwhile is in memory alone. It is kept as a step, for which witnesses are asked again, and the enclave is held
-    // until then: nothing that was revoked counts in between.
+    // What the enclave learned while held, such as a revocation, is only in memory. The enclave stores that as a new step, and stays held
+    // until the step is witnessed too, so that nothing revoked is accepted in between.
     private void CompleteStart()
     {
         while (_start is { IsWitnessed: true } start)
@@ -104,8 +105,8 @@ internal sealed partial class SealedVault
         }
     }
 
-    // Whoever a step waits for may be away for days. It becomes the version after the one that was written: those who have recorded that
-    // are asked again.
+    // The time floor is stored even while a step waits, because witnesses may be away for days and a restart would lose the floor. The
+    // waiting step is written again under the next version, so its witnesses must record it again.
     private void KeepFloor(WaitingVersion waiting)
     {
         if (Clock.Floor - _disk.TimeFloor < FloorStep)
@@ -117,7 +118,7 @@ internal sealed partial class SealedVault
         });
     }
 
-    // Somebody recorded a version that this store doesn't have.
+    // A witness has recorded a version that this store lacks: the store was rolled back, or another enclave runs on a copy of it.
     private Outcome<WitnessNeed> Outrun(WaitingVersion waiting, CallEntries call)
     {
         _seen = Math.Max(_seen, waiting.Ahead);
@@ -143,7 +144,7 @@ internal sealed partial class SealedVault
             return Broken();
         }
 
-        // An approved restore-node goes past what was lost.
+        // An approved restore-node is written again above the witness's version, because witnesses record only higher versions.
         return TryWrite(() =>
         {
             _disk = Save(waiting.Next, isRestored: true);

@@ -60,7 +60,9 @@ internal sealed partial class SealedVault : IDisposable
     /// <summary>The audit log. It belongs to the vault.</summary>
     public AuditTrail Trail => _trail ?? throw new InvalidOperationException("The audit log opens with the store.");
 
-    /// <summary>True after a write failed: what is on disk is not known, so nothing is answered until a restart has read it.</summary>
+    /// <summary>
+    /// True after a write failed. The enclave then refuses calls until a restart reads the store again, because memory and disk may differ.
+    /// </summary>
     public bool IsBroken => _broken || _trail is { IsBroken: true };
 
     /// <summary>The journals of ceremonies, beside the store and sealed under it.</summary>
@@ -97,8 +99,8 @@ internal sealed partial class SealedVault : IDisposable
             {
                 var waiting = _step;
 
-                // Nor does a held enclave learn while its restoration waits: that takes effect as it was written, and the news would be
-                // forgotten.
+                // No step is taken while another waits for witnesses. A held enclave also learns nothing while its restore-node waits: that
+                // step takes effect as it was written, and would discard what was learned since.
                 if (waiting is not null && (step.Next.IsHeld ? !_files.IsSame(step.Next, _state) : IsStep(step.Next)))
                 {
                     NoteRefused(step.Next);
@@ -108,7 +110,8 @@ internal sealed partial class SealedVault : IDisposable
                 if (!TryKeep(step.Next, step.Note, step.After, call?.Entries))
                     return Dropped(step.Next, Broken());
 
-                // It takes effect, and is cleaned up after, once its witnesses have said so.
+                // A step that waits for witnesses takes effect only once they have recorded it. Its cleanup must wait too, because the
+                // state in force still uses the secrets that the cleanup destroys.
                 if (!ReferenceEquals(_step, waiting))
                 {
                     if (call is not null)
@@ -152,7 +155,8 @@ internal sealed partial class SealedVault : IDisposable
     }
 
     /// <summary>
-    /// The merged log has an entry and all before it: files of the audit log may go, but none that the store on disk goes by.
+    /// Lets the audit log delete files that the merged log covers, but never past the store's audit mark: a start checks the log against
+    /// that mark.
     /// </summary>
     public void ForgetAudit(ulong merged)
     {
@@ -195,7 +199,7 @@ internal sealed partial class SealedVault : IDisposable
     private static Refusal Broken() =>
         new(RefusalCode.EnclaveFault, "the store could not be written; the enclave answers nothing until it is started again");
 
-    // Nobody else has the seed or share that a refused step brought.
+    // Wipes the seeds and shares that only the refused state holds, because no other owner would wipe them.
     private Refusal Dropped(VaultState next, Refusal why)
     {
         next.Keys.DestroyExcept(_state.Keys);
@@ -233,15 +237,14 @@ internal sealed partial class SealedVault : IDisposable
         }
         catch
         {
-            // What is on disk isn't known here either: the state in memory must never be written over it.
+            // After an unexpected exception the disk's content is unknown too, so the state in memory must never overwrite it.
             _broken = true;
             throw;
         }
     }
 
-    // What changes nothing in the versioned part (alarm counters, witness records, the log's mark) is no step: the version stays. A held
-    // enclave takes none.
-    // A new key is one, whatever else.
+    // A change of the versioned part, such as a new key, is a step and raises the version. Alarm counters, witness records and the audit
+    // mark lie outside that part. A held enclave takes no step, because its store may have been rolled back.
     private bool IsStep(VaultState next) =>
         !next.IsHeld
         && (
@@ -256,7 +259,7 @@ internal sealed partial class SealedVault : IDisposable
         var before = _state;
         if (before.Identity is { Key: not null } && next.Identity is { Key: null } && note is not null)
         {
-            // The entry of the step that destroys the D key is signed before: once the store has lost the key, nobody can.
+            // The audit entry of the step that destroys the D key is written first, because the entry can't be signed afterwards.
             if (!Trail.Wait(Trail.Write(note, call)))
                 throw new IOException("the audit log could not be written");
             note = null;
@@ -296,7 +299,8 @@ internal sealed partial class SealedVault : IDisposable
             Noted(note, call);
     }
 
-    // A held enclave learns in memory only: steps on disk would let it climb back to the guard's version by itself.
+    // A held enclave keeps what it learns in memory only. Steps on disk would raise a rolled-back store to the guard's version, and so hide
+    // the rollback.
     private void Remember(VaultState next, AuditNote? note, CallEntries? call)
     {
         var held = next with { TimeFloor = Clock.Floor };
@@ -312,8 +316,8 @@ internal sealed partial class SealedVault : IDisposable
             _noted = number;
     }
 
-    // The store says that the node has retired before its D key is destroyed, and forgets what that is found by only afterwards: no crash
-    // in between, and no token that is away, leaves it there.
+    // The order matters: store the retirement, destroy the D key, and only then erase the key's handle. After a crash, or while the token
+    // is unreachable, the next start still has the handle and can destroy the key.
     private bool DestroyRetiredKey()
     {
         if (_state is not { StoredPhase: EnclavePhase.Retired, Identity: { Handle: { } handle } identity })
@@ -331,7 +335,8 @@ internal sealed partial class SealedVault : IDisposable
     // While a step waits for its witnesses the store keeps what that step has to say; what happens beside it is in the log alone.
     private bool CountsSteps => _step is null && !_state.IsHeld;
 
-    // What the last change said is on disk before the store forgets it; what this one says stands in the store until it is.
+    // The store carries the last change's audit note, so that a crash can't lose it. The previous note must be in the log on disk before
+    // this change's note replaces it.
     private VaultState Marked(VaultState next, AuditNote? note)
     {
         if (!Trail.Wait(_noted))
@@ -350,12 +355,12 @@ internal sealed partial class SealedVault : IDisposable
 
     private VaultState Save(VaultState next, bool isRestored = false)
     {
-        // Past what is on disk, not what is in force: witnesses may have recorded that, and two versions of one number look like a store
-        // that was put back.
+        // The new version must exceed the version on disk, not just the one in force: witnesses may have recorded the one on disk, and two
+        // states under one number look like a rollback.
         var version = Math.Max(Math.Max(_disk.Version, _guarded), _seen) + 1;
 
-        // Past all that was lost, also what only a witness has recorded that is away: its second restoration from the same old disk would
-        // have the number of the first. Nobody takes two million steps in a second.
+        // A restored store must skip all lost versions, including any that only an unreachable witness has recorded. Otherwise two restores
+        // from one old disk would get the same number. The clock gives that bound: no enclave takes 2^21 steps a second.
         if (isRestored && _witnessed)
             version = Math.Max(version, (ulong)Clock.Now.ToUnixTimeSeconds() << 21);
         var versioned = next with { Version = version, TimeFloor = Clock.Floor };

@@ -15,7 +15,8 @@ internal sealed class StoreFiles(string path, StoreSealing sealing, Action<SaveS
     private long _length;
     private uint _format;
 
-    // The version that was written as a whole. Witnesses know a later one by a hash of the steps, which a new file would not have.
+    // The version of the last whole write. A later version must not be rewritten as a whole under the same number: witnesses have recorded
+    // a hash of its steps, which a new file would not reproduce.
     private ulong _version;
 
     private bool HasRoom => _steps.End < Math.Max(LeastGathered, _length);
@@ -59,7 +60,8 @@ internal sealed class StoreFiles(string path, StoreSealing sealing, Action<SaveS
     {
         try
         {
-            // A store that has just become large is written once more, to name the format of its later steps.
+            // A store that has just grown into the Changes format is first written whole, so that its header names that format before a
+            // step uses it.
             var isNamed = _format >= StoreFormat.Changes || StoreFormat.For(next) < StoreFormat.Changes;
             if (isNamed && HasRoom && StoreStep.TryWrite(_record, disk, next, _format, out var hash))
             {
@@ -98,7 +100,7 @@ internal sealed class StoreFiles(string path, StoreSealing sealing, Action<SaveS
         }
     }
 
-    /// <summary>Writes the whole again, so that what a state has no more is in no file; no step.</summary>
+    /// <summary>Rewrites the whole store without raising its version, so that a secret removed from the state remains in no file.</summary>
     /// <exception cref="IOException">It may or may not be on disk.</exception>
     public void Rewrite(VaultState state) => Replace(state, Part(state));
 

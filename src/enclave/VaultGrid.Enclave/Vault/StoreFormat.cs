@@ -16,7 +16,7 @@ internal static class StoreFormat
     public const uint Sections = 3;
 
     /// <summary>
-    /// From which on steps may be kept beside the file, which a program that doesn't know them must not read as all there is.
+    /// The first format with a steps file. Older programs must refuse it: they would ignore the steps, and so roll the store back.
     /// </summary>
     public const uint Steps = 4;
 

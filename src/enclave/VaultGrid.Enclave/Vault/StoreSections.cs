@@ -1,9 +1,9 @@
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// The sections in which a store of format 3 and later says what format 1 doesn't know: <c>count (4)</c>, then for each <c>number (1) ‖
-/// length (4) ‖ bytes</c>, in ascending order, none of them empty. They lie in what this enclave has sealed itself, so that none is too
-/// long: one that could be written must be read again. Whoever owns a section owns its encoding; a number is never used again.
+/// The sections that format 3 and later add to format 1: <c>count (4)</c>, then for each <c>number (1) ‖ length (4) ‖ bytes</c>, in
+/// ascending order, none of them empty. Reading sets no limit on a section's length: the enclave sealed the bytes itself, and must be able
+/// to open every store that it wrote. A section's owner defines its encoding; a section number is never reused.
 /// </summary>
 internal sealed class StoreSections
 {

@@ -1,10 +1,10 @@
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// A change of the store that is kept as one record beside it, where the rest of the versioned part stays: a new shared key, or the time
-/// floor alone; from format 9 on also any other new key, and the changes of sections; or what changes without a step.
-/// <c>length (4) ‖ step ‖ length (4) ‖ unversioned part ‖ secrets</c>; the step is empty where there is none. Whatever replaces or removes
-/// a key writes the whole store, so that what is destroyed is in no file any more.
+/// A change that is appended as one record beside the store: a new shared key, the time floor, or a change outside the versioned part; from
+/// format 9 on also any other new key, and changes of sections. The record is
+/// <c>length (4) ‖ step ‖ length (4) ‖ unversioned part ‖ secrets</c>; the step is empty where there is none. A change that replaces or
+/// removes a key must rewrite the whole store instead, so that the destroyed secret remains in no file.
 /// </summary>
 internal static class StoreStep
 {

@@ -4,15 +4,15 @@ using Microsoft.Win32.SafeHandles;
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// What was kept since the store was written as a whole: <c>epoch (32)</c>, then records, each <c>length (4) ‖ AES-256-GCM</c>, under a key
-/// that belongs to this store and epoch, each bound to its number and the one before it. The epoch is the hash of the store's file: beside
-/// any other file the records count for nothing.
+/// The records appended since the store was last written whole: <c>epoch (32)</c>, then records, each <c>length (4) ‖ AES-256-GCM</c>. Each
+/// record is bound to its number and its predecessor. Their key is derived from the store's key and the epoch, which is the hash of the
+/// store's file, so that the records can't be replayed onto another file.
 /// </summary>
 /// <remarks>
-/// A record that a crash cut off was never followed by an answer, so it counts as not written; one that is whole and yet wrong was changed.
-/// To tell them apart nothing but zeros stands behind the last record. A damaged length looks like a cut as well, and what stands behind it
-/// is lost with it: so nothing is dropped before somebody who knows has agreed (<see cref="DropRemains"/>).
-/// The file keeps its length, so that a record comes to disk without a change of the file system's own records.
+/// A record torn by a crash counts as not written, because no answer followed it. A complete record that fails authentication is tampering.
+/// Only zeros follow the last record, so that the two cases can be told apart. A damaged length also looks torn, and hides all later
+/// records, so nothing is dropped until the vault has checked the audit log (<see cref="DropRemains"/>). The file keeps its length, so that
+/// a sync writes no file system metadata.
 /// </remarks>
 internal sealed class StoreSteps(string path, Func<Hash256, SecretBytes> keys) : IDisposable
 {
@@ -50,15 +50,15 @@ internal sealed class StoreSteps(string path, Func<Hash256, SecretBytes> keys) :
         Blank(End);
         End = 0;
 
-        // What was destroyed since is in no file any more.
+        // The copy that DropRemains made must be deleted too, because it may hold secrets that have since been destroyed.
         if (_hasCopy)
             File.Delete(CopyOf(path));
         _hasCopy = false;
     }
 
     /// <summary>
-    /// Drops what stands behind the last whole record: nobody was ever answered for it. The file as it was stays beside it until the store
-    /// is written as a whole.
+    /// Erases the bytes after the last complete record. The caller must have checked that no call was answered for them. A copy of the old
+    /// file is kept until the store is next written whole.
     /// </summary>
     /// <exception cref="IOException">It may or may not be done.</exception>
     public void DropRemains()
@@ -152,7 +152,8 @@ internal sealed class StoreSteps(string path, Func<Hash256, SecretBytes> keys) :
 
     private static string CopyOf(string path) => path + ".cut";
 
-    // By its first bytes; where they are damaged, by its first record, which opens beside no other store.
+    // The file belongs to this store if its epoch matches or, failing that, its first record authenticates. Otherwise a damaged epoch would
+    // discard valid steps, and roll the store back.
     private bool IsOf(Hash256 epoch, byte[] bytes)
     {
         if (bytes.Length < Hash256.Length)

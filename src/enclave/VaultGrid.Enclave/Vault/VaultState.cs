@@ -18,11 +18,14 @@ internal sealed record VaultState
     public EnclavePhase StoredPhase { get; init; } = EnclavePhase.Unprovisioned;
 
     /// <summary>
-    /// True from a start until others have said that they know no newer store, and where it was found rolled back; never stored.
+    /// True while the enclave must use no custody key because its store may be rolled back: from a start until witnesses confirm that they
+    /// know no newer version, and after a rollback was detected. Never stored.
     /// </summary>
     public bool IsHeld { get; init; }
 
-    /// <summary>True where a version guard stands beside the store: it is missed if it is gone.</summary>
+    /// <summary>
+    /// True if the store has a version guard. A start without the guard is then refused, so that removing it can't hide a rollback.
+    /// </summary>
     public bool IsGuarded { get; init; }
 
     /// <summary>The lowest time that the clock may show.</summary>

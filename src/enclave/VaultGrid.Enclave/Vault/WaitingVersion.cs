@@ -44,20 +44,26 @@ internal sealed class WaitingVersion
     /// <summary>True where enough have recorded it.</summary>
     public bool IsWitnessed => _quorums.All(quorum => quorum.IsReached(_recorded));
 
-    /// <summary>The same step was written again, as a later version: nobody has recorded that yet.</summary>
+    /// <summary>
+    /// Replaces the waiting state with the same step under a later version. The count of witnesses starts again, because they recorded only
+    /// the earlier version.
+    /// </summary>
     public void Replace(VaultState next)
     {
         (Next, _request) = (next, null);
         _recorded.Clear();
     }
 
-    /// <summary>Counts what a witness said; what answers another nonce says nothing.</summary>
+    /// <summary>
+    /// Counts a witness's statement. A statement with another nonce is ignored, because it could be a replay from before a rollback.
+    /// </summary>
     public void Count(WitnessStatement said)
     {
         if (said.Nonce != Nonce)
             return;
 
-        // Under a number that no record lists, a stranger could stop the enclave by claiming a higher version.
+        // If the records name devices, only the quorums' nodes count. Otherwise any certified device could stop this enclave by claiming a
+        // higher version under an unlisted node number.
         if (Next.NamesDevices && !_quorums.Any(quorum => quorum.Nodes.Contains(said.Witness.Index)))
             return;
         if (said.Version == Next.Version && said.Part == Next.VersionedPart)

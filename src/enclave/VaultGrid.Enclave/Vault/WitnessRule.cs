@@ -3,9 +3,9 @@ using System.Collections.Immutable;
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// Which others have to know of a step, and of a start (Enclave/SPEC.md, "Rollback"): from the first membership record with two nodes or
-/// more, where no counter guards the store.
-/// A membership change needs witnesses under the old and the new record.
+/// The witnesses that a step or a start needs, so that a rollback is detected (Enclave/SPEC.md, "Rollback"). The rule applies from the
+/// first membership record with two or more nodes, if the store has no version guard. A membership change needs witnesses under both the
+/// old and the new record.
 /// </summary>
 internal static class WitnessRule
 {
@@ -20,7 +20,10 @@ internal static class WitnessRule
         return quorums.ToImmutable();
     }
 
-    /// <summary>What a start waits for; null where nothing has to be asked. Whoever is asked records too, so w is covered with r.</summary>
+    /// <summary>
+    /// The quorum that a start waits for; null if it needs none. The quorum is the larger of r and w, because the start's witnesses also
+    /// record the version, which may be a step that was never witnessed.
+    /// </summary>
     public static Quorum? ForStart(VaultState state) =>
         state.StoredPhase is EnclavePhase.Certified or EnclavePhase.Member && Applies(state.Membership, state)
             ? new Quorum(Others(state.Membership!, state), Math.Max(state.Membership!.ReadWitnesses, state.Membership.WriteWitnesses))

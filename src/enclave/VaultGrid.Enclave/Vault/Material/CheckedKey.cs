@@ -2,7 +2,10 @@ using System.Diagnostics;
 
 namespace VaultGrid.Enclave;
 
-/// <summary>A key that was checked outside the vault's gate and waits to be taken into the state; wiped where it is not.</summary>
+/// <summary>
+/// A key that was checked outside the vault's gate. Disposing wipes its secret unless the state has taken ownership, so that a refused key
+/// doesn't stay in memory.
+/// </summary>
 [DebuggerDisplay("CheckedKey({Value}, redacted)")]
 internal sealed class CheckedKey(VaultKey value) : IDisposable
 {

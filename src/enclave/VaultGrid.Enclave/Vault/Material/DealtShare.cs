@@ -85,8 +85,8 @@ internal sealed class DealtShare : ClusterSecret
     }
 
     /// <summary>
-    /// A value of one session that only holders of the key can compute (Enclave/SPEC.md, "Named enclaves"). It comes from P, which all
-    /// clusters of the key have, and only their named devices.
+    /// A per-session value that proves possession of the key (Enclave/SPEC.md, "Named enclaves"). It is derived from the Paillier key P,
+    /// which every cluster of the key has, and which only named devices were given.
     /// </summary>
     public Outcome<byte[]> SessionProof(SessionHeader header)
     {
@@ -104,7 +104,7 @@ internal sealed class DealtShare : ClusterSecret
                 Hash256.Length
             );
 
-            // It may leave locked memory: it is of no use without a session key of this one session.
+            // The proof may leave locked memory, because it is useless without a session key of this one session.
             return proof.Span.ToArray();
         }
     }
@@ -130,7 +130,7 @@ internal sealed class DealtShare : ClusterSecret
         Share.Close();
     }
 
-    /// <summary>What is in use first, then what is stored and copied: memory decays in one place at a time.</summary>
+    /// <summary>Checks both the share in use and the stored bytes, because either copy can be corrupted in memory on its own.</summary>
     protected override Outcome<Done> Check(SecretBytes stored, KeyEvidence evidence, ClusterId cluster)
     {
         if (!Share.TryTake(out var share))

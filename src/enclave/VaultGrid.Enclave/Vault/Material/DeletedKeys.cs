@@ -3,9 +3,9 @@ using System.Collections.Immutable;
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// Keys of this cluster, dealt ones too, that administrators had destroyed: of each what approved it, with the key's birth record as its
-/// document. Their names stay taken, and no copy, backup or repeated request brings one back. Shared keys remember it themselves
-/// (<see cref="Share"/>). Immutable.
+/// This cluster's deleted keys, copied or dealt: for each, the approved deletion with the key's birth record as its document. A deleted
+/// key's name stays taken, so that no copy, backup or replayed request brings the key back. A shared key records its deletion in its
+/// <see cref="Share"/>. Immutable.
 /// </summary>
 internal sealed class DeletedKeys
 {

@@ -4,7 +4,9 @@ using VaultGrid.Protocols.Frost;
 
 namespace VaultGrid.Enclave;
 
-/// <summary>A share in use, with the nonces that were made for it: they die with the version.</summary>
+/// <summary>
+/// A share in use, with its FROST nonces. The nonces are wiped with the share, so that no other key version can use them.
+/// </summary>
 [DebuggerDisplay("OpenSharedShare(redacted)")]
 internal sealed class OpenSharedShare(KeyShare share, FrostSuite? suite) : IDisposable
 {

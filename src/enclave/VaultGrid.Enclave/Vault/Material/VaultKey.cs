@@ -36,7 +36,10 @@ internal sealed class VaultKey
     /// <summary>How it is stored, encoded at the first call and the same bytes ever after: nothing of it changes.</summary>
     public byte[] Stored(Func<VaultKey, byte[]> encode) => _stored ??= encode(this);
 
-    /// <summary>Takes a key as it was stored or copied: what the evidence names has to be what the secret leads to.</summary>
+    /// <summary>
+    /// Opens a stored or copied key. The secret must match the fingerprint in the birth record, so that no other secret can pass as this
+    /// key.
+    /// </summary>
     /// <param name="evidence">The evidence, verified.</param>
     /// <param name="birth">Its birth record.</param>
     /// <param name="policies">Its policies.</param>

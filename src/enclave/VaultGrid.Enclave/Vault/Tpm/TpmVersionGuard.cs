@@ -8,7 +8,8 @@ internal sealed class TpmVersionGuard(TpmAdapter adapter, string storePath) : IV
 {
     /// <inheritdoc/>
     /// <remarks>
-    /// Without a store there is nothing to compare: a new store begins at where the counter stands, and every older one lies below it.
+    /// A missing store is not refused. A new store takes the counter's current value as its base, so an older store that is put back later
+    /// is behind the counter, and is detected.
     /// </remarks>
     public Outcome<ulong> Read(out bool exists)
     {
