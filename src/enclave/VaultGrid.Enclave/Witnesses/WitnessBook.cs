@@ -3,8 +3,8 @@ using System.Collections.Immutable;
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// The highest version of each other enclave's store that this one has recorded as its witness. Outside the versioned part: being a witness
-/// is no step of one's own. Immutable.
+/// The highest store version that this enclave has witnessed for each other enclave. The book lies outside the versioned part, so that
+/// recording a version doesn't itself need witnesses. Immutable.
 /// </summary>
 internal sealed class WitnessBook : IUnversionedSection
 {

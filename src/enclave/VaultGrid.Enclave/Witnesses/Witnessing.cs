@@ -7,12 +7,14 @@ namespace VaultGrid.Enclave;
 internal sealed class Witnessing(SealedVault vault, CertificateGate certificates)
 {
     /// <summary>
-    /// Records what is newer than what is known, durably, and signs what is held. Lists may be overdue and the asker's certificate may have
-    /// run out: it uses no key of anybody's, and a cluster must be able to come back.
+    /// Durably records the asker's version if it is newer than the recorded one, then signs the record. Overdue revocation lists and an
+    /// expired certificate of the asker are accepted: witnessing uses no custody key, and a cluster must be able to restart after an
+    /// outage.
     /// </summary>
     /// <remarks>
-    /// The asker needn't be named here yet: a replacement asks for the very record that names it. Versions are recorded by device key, so
-    /// a stranger changes no other's. It can only take room, and gets half of that at most.
+    /// The asker needn't be named in a membership record yet, because a replacement needs witnesses for the record that names it. Versions
+    /// are recorded by device key, so an unnamed device can't change another's record. Once the cluster names its devices, unnamed ones can
+    /// fill at most half of the book.
     /// </remarks>
     public Outcome<SignedStatement> Record(WitnessCall call, CallContext context)
     {
@@ -46,7 +48,9 @@ internal sealed class Witnessing(SealedVault vault, CertificateGate certificates
         return new SignedStatement(statement, vault.Certificate!.Der, state.Identity!.Key!.Sign(statement));
     }
 
-    /// <summary>Takes what witnesses said; what can't be verified is passed over, since it came through other hands.</summary>
+    /// <summary>
+    /// Counts witnesses' statements about this enclave. A statement that doesn't verify is ignored, because an untrusted silo carried it.
+    /// </summary>
     public Outcome<WitnessNeed> Take(WitnessesCall call, CallContext context)
     {
         var state = vault.State;
@@ -86,7 +90,8 @@ internal sealed class Witnessing(SealedVault vault, CertificateGate certificates
             : new Refusal(RefusalCode.NodeForeign, $"the signature of {speaker} is not over this statement");
     }
 
-    // A node whose own certificate has expired uses no key. It takes the word of others like it, or none of them could be renewed.
+    // A node whose own certificate has expired accepts witnesses with expired certificates, or such a cluster could never store its
+    // renewals. That is safe because the node uses no custody key until its certificate is renewed.
     private Outcome<RoleCertificate> Counts(RoleCertificate speaker, TrustedAuthorities authorities, bool isAsker, VaultState state) =>
         isAsker || state.Certificate!.NotAfter < vault.Clock.Now
             ? certificates.NowOrAtItsEnd(speaker, CertificateRole.Device, authorities)
