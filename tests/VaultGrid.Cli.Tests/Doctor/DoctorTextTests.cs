@@ -31,7 +31,7 @@ public sealed class DoctorTextTests
 
     [Fact]
     public void Every_check_is_on_the_page() =>
-        Assert.All(Check.All, check => Assert.Contains($"| `{check.Name}` |", Page.Named("doctor.md").Text, StringComparison.Ordinal));
+        Assert.All(Check.All, check => Assert.Contains($"| `{check.Name}` |", Page.Named("faults.md").Text, StringComparison.Ordinal));
 
     [Fact]
     public void Ways_out_name_pages_that_exist() =>

@@ -3,30 +3,35 @@ using System.Text.RegularExpressions;
 namespace VaultGrid.Cli.Tests.Lying;
 
 /// <summary>
-/// SECURITY.md names a test as <c>[its name with spaces][ItsClass]</c>, in the last column of its tables of claims.
+/// SECURITY.md and docs/claims.md name a test as <c>[its name with spaces][ItsClass]</c>, in the last column of their tables of claims.
 /// </summary>
 public sealed partial class SecurityPageTests
 {
-    private static readonly string Page = File.ReadAllText(Repository.PathOf("SECURITY.md"));
+    private const string Summary = "SECURITY.md";
+    private const string Further = "docs/claims.md";
 
     private static IEnumerable<string> Claims =>
-        Page.Split("\n\n")
+        $"{Read(Summary)}\n{Read(Further)}"
+            .Split("\n\n")
             .Select(block => block.Split('\n'))
             .Where(table => table[0].EndsWith("| Tests |", StringComparison.Ordinal))
             .SelectMany(table => table[2..]);
 
-    [Fact]
-    public void Every_named_test_exists()
+    [Theory]
+    [InlineData(Summary)]
+    [InlineData(Further)]
+    public void Every_named_test_exists(string path)
     {
-        Assert.NotEmpty(TestLink().Matches(Page));
-        Assert.All(TestLink().Matches(Page), link =>
+        var page = Read(path);
+        Assert.NotEmpty(TestLink().Matches(page));
+        Assert.All(TestLink().Matches(page), link =>
         {
             var (name, type) = (link.Groups["name"].Value.Replace(' ', '_'), link.Groups["class"].Value);
-            var file = Page.Split('\n').Single(line => line.StartsWith($"[{type}]: ", StringComparison.Ordinal)).Split(' ')[1];
+            var file = page.Split('\n').Single(line => line.StartsWith($"[{type}]: ", StringComparison.Ordinal)).Split(' ')[1];
             Assert.EndsWith($"/{type}.cs", file, StringComparison.Ordinal);
 
             // Tests of other projects are known only by their source.
-            var source = File.ReadAllText(Repository.PathOf(file));
+            var source = Read(Path.Combine(Path.GetDirectoryName(path)!, file));
             var test = source.Split("\n\n").FirstOrDefault(block => block.Contains($" {name}(", StringComparison.Ordinal)) ?? "";
             Assert.True(RunningTest().IsMatch(test), $"no test {type}.{name} runs");
         });
@@ -47,6 +52,8 @@ public sealed partial class SecurityPageTests
     [InlineData("Operator CA")]
     [InlineData("Relay CA")]
     public void Every_CA_has_a_claim(string authority) => Assert.Contains(Claims, claim => claim.Split('|')[1].Trim() == authority);
+
+    private static string Read(string path) => File.ReadAllText(Repository.PathOf(path));
 
     [GeneratedRegex(@"\[(?<name>[^\]\[]+)\]\[(?<class>\w+)\]")]
     private static partial Regex TestLink();
