@@ -91,7 +91,7 @@ internal abstract class LiveCeremony(CeremonyPlan plan, EnclaveClock clock) : ID
     }
 
     /// <summary>Destroys its state, on disk too.</summary>
-    /// <param name="evenIfBound">True where a certificate or the key's deletion has ended it.</param>
+    /// <param name="evenIfBound">True where no other holder can need this enclave's part any more, as after a certificate.</param>
     /// <returns>False where this enclave is bound by it.</returns>
     public bool TryClose(bool evenIfBound = false)
     {

@@ -1,12 +1,12 @@
 namespace VaultGrid.Enclave;
 
 /// <summary>
-/// Remembers outside of the store the highest version that took effect, so that an older store is noticed: a file on another volume, a TPM
-/// counter, witnesses.
+/// Remembers outside of the store the highest version that took effect, so that an older store is noticed: a file on another volume, or a
+/// TPM counter.
 /// </summary>
 internal interface IVersionGuard
 {
-    /// <summary>The version it remembers; null where it was never raised.</summary>
+    /// <summary>The version it remembers; 0, with <paramref name="exists"/> false, where it was never raised.</summary>
     /// <returns>The version, or <c>store.tampered</c> where what it remembers can't be read.</returns>
     Outcome<ulong> Read(out bool exists);
 

@@ -2,7 +2,7 @@ namespace VaultGrid.Enclave;
 
 /// <summary>
 /// The enclave's state and its sealed store. Readers take <see cref="State"/>; changes are serialised, and each is on disk (and the guard
-/// raised) before it is seen by anyone.
+/// raised) before it is seen by anyone. The exception is a held enclave, whose changes stay in memory.
 /// </summary>
 internal sealed partial class SealedVault : IDisposable
 {
@@ -68,7 +68,7 @@ internal sealed partial class SealedVault : IDisposable
     /// <summary>The journals of ceremonies, beside the store and sealed under it.</summary>
     public JournalFolder Journals() => new(_directory.CeremoniesPath, _files.JournalKey);
 
-    /// <summary>Takes a step: decides on the state, writes what comes next, then shows it. A refusal changes nothing.</summary>
+    /// <summary>Takes a step: decides on the state, writes what comes next, then shows it. A refusal writes nothing.</summary>
     /// <param name="decide">The next state (the same object where nothing changes) and the answer.</param>
     /// <param name="call">The call that takes it: its answer waits for the audit log, and for witnesses. Null where none does.</param>
     public Outcome<T> Change<T>(Func<VaultState, Outcome<Step<T>>> decide, CallContext? call)
