@@ -91,7 +91,7 @@ step('a device is told what is missing, and registers with the command on the pa
   const { identity, wallet, manage } = JSON.parse(readFileSync('device.json'));
   async function ask(name, answer) {
     await main.getByLabel('Identity').fill(name);
-    await press('Ask for a token');
+    await press('Ask for a registration token');
     await sees(answer);
   }
   await follow('Devices');

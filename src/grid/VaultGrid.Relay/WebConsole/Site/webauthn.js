@@ -34,7 +34,7 @@ function explain(error) {
   throw new Error(
     {
       NotAllowedError:
-        'The device did not answer: it was cancelled, took too long, has no PIN, or does not hold this passkey.',
+        'The device did not answer: it was cancelled, took too long, has no PIN, or does not have this passkey.',
       SecurityError:
         'Browsers offer passkeys at a host’s name alone. Open the console by its name, not by an IP address.',
     }[error.name] ?? error.message,

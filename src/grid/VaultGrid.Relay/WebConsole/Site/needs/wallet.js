@@ -5,6 +5,7 @@ import { count, said, sentence } from '../ui/text.js';
 import { HOUR, msUntil, relative } from '../ui/time.js';
 import { listAccounts, openPaymentsOf, watchOf } from '../wallet/accounts.js';
 import { inShort, paymentPage } from '../wallet/payments.js';
+import { detailOf } from '../words.js';
 
 const ACCOUNTS_LOOKED_AT = 100;
 const PAYMENTS_SHOWN = 5;
@@ -31,13 +32,13 @@ function troubleOf(payment) {
   if (payment.state === 'unknown') return ['bad', 'may have been paid'];
   if (payment.state === 'unsigned') return null;
   if (payment.blockedBy) return ['warn', 'blocked'];
-  if (payment.detail && !ON_ITS_WAY.includes(payment.detail)) return ['warn', 'held up'];
+  if (payment.detail && !ON_ITS_WAY.includes(payment.detail)) return ['warn', 'stuck'];
   return -msUntil(payment.changed) > SLOW_MS && ['warn', ['sent ', relative(payment.changed)]];
 }
 
 function paymentNeed(payment) {
   const [tone, words] = troubleOf(payment);
-  const about = [said(payment.account), ': ', sentence(payment.detail ?? 'in no block yet'), '.'];
+  const about = [said(payment.account), ': ', sentence(detailOf(payment) ?? 'in no block yet'), '.'];
   return {
     tone,
     icon: 'pause',
@@ -56,7 +57,7 @@ function accountNeeds({ name, alarm, problem, payments }) {
     alarm && need('bad', ['The chain has lost a final payment of ', said(name)], alarm),
     problem && need('warn', ['Nothing is known of ', said(name), ' now'], problem.message),
     ...troubled.slice(0, PAYMENTS_SHOWN).map(paymentNeed),
-    others > 0 && need('warn', [`${count(others, 'more payment')} held up in `, said(name)]),
+    others > 0 && need('warn', [`${count(others, 'more payment')} stuck in `, said(name)]),
   ];
 }
 

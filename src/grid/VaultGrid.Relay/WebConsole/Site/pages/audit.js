@@ -14,7 +14,7 @@ async function verify(cluster) {
   return [
     notice(
       findings.length > 0 ? 'warn' : 'good',
-      `${count(entries, 'entry', 'entries')} verified, with ${count(checkpoints, 'checkpoint')}. Root: `,
+      `${count(entries, 'entry', 'entries')} verified, with ${count(checkpoints, 'checkpoint')}. Merkle root: `,
       address(root),
     ),
     findings.map(finding => notice('bad', `The grid could not follow ${finding}`)),

@@ -6,6 +6,7 @@ import { badge, card, heading, link, notice, row } from '../ui/layout.js';
 import { right, table } from '../ui/table.js';
 import { said, who } from '../ui/text.js';
 import { time } from '../ui/time.js';
+import { phaseOf } from '../words.js';
 
 const alarmNotice = (node, alarm) =>
   notice(
@@ -20,9 +21,9 @@ const clusterCard = ({ cluster, nodes, assignment }, rights) =>
     nodes.map(node => node.alarms?.map(alarm => alarmNotice(node, alarm))),
     table(`Nodes of cluster ${cluster}`, nodes, {
       Node: node => h('strong', {}, `Node\u00a0${node.node}`),
-      Phase: node => badge(node.phase),
+      Phase: node => badge(phaseOf(node)),
       Adapter: node => node.adapter,
-      Version: node => node.softwareVersion?.split('+')[0],
+      Software: node => node.softwareVersion?.split('+')[0],
       Keys: right(node => node.keys?.length),
       'Device key': node => hash(node.deviceKey),
       'Last seen': node => time(node.lastSeen),
@@ -77,7 +78,10 @@ export default async function ({ args: [chosen], rights, live }) {
     expiries?.length > 0 && expiriesCard(expiries),
   ];
   return [
-    heading('Clusters', 'Each node is an enclave. Members serve; a detached node does not answer.'),
+    heading(
+      'Clusters',
+      'Each node is an enclave. Members serve. A detached node does not answer; a suspended one doubts its store.',
+    ),
     await live(ask, draw),
   ];
 }

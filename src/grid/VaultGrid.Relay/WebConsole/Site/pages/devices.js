@@ -20,7 +20,7 @@ const answers = {
     aside(said(refusal.detail)),
   ],
   unpaid: ({ payment }) => [
-    notice('warn', 'Pay the fee: send this transaction from any wallet, then ask again.'),
+    notice('warn', 'Pay the registration fee: send this transaction from any wallet, then ask again.'),
     facts({
       Chain: payment.chain,
       To: address(payment.to),
@@ -34,7 +34,7 @@ const answers = {
           notice('good', 'Run this on the device, or on its gateway, before ', time(expires), '.'),
           command(`vaultgrid dpk register ${token}`),
         ]
-      : notice('bad', 'The key manager answered with something that is not a token.'),
+      : notice('bad', 'The key manager answered with something that is not a registration token.'),
   listed: ({ identity }) => notice('good', `${identity} is listed in the registry.`),
 };
 
@@ -46,7 +46,7 @@ async function register(registration) {
 export default () => [
   heading(
     'Devices',
-    'Devices find each other’s public keys in a registry on a blockchain. Each needs a token to enter it.',
+    'Devices find each other’s public keys in a registry on a blockchain. Each needs a registration token to enter it.',
   ),
   card(
     '1. Install the module on the device',
@@ -56,9 +56,9 @@ export default () => [
     ),
   ),
   card(
-    '2. Get its token',
+    '2. Get its registration token',
     form(
-      'Ask for a token',
+      'Ask for a registration token',
       register,
       field('Identity', input('identity', { required: true }), 'A UUID, a domain name or an IP address.'),
       field('Wallet of the device or its gateway', input('wallet', { required: true, placeholder: '0x…' })),

@@ -7,8 +7,9 @@ import { badge, card, facts, heading, link, notice, row, unverified } from '../u
 import { table } from '../ui/table.js';
 import { address, count, said } from '../ui/text.js';
 import { time } from '../ui/time.js';
+import { shareStateOf } from '../words.js';
 
-function approvals(key) {
+function quorum(key) {
   if (key.policyDocument === '0x') return null;
   const policy = jsonOf(key.policyDocument);
   return row(
@@ -20,22 +21,18 @@ function approvals(key) {
 
 const kindOf = key =>
   key.threshold ? `${key.kind}, ${key.threshold.needed} of ${key.threshold.clusters.length} clusters` : key.kind;
-const holders = key =>
-  row(
-    key.holders.map(holder =>
-      holder.state ? badge(`${holder.node} ${holder.state}`, holder.state === 'held' ? 'good' : 'warn') : badge(holder),
-    ),
-  );
+const shareBadge = holder => badge(`${holder.node} ${shareStateOf(holder)}`, holder.state === 'held' ? 'good' : 'warn');
+const holders = key => row(key.holders.map(holder => (holder.state ? shareBadge(holder) : badge(holder))));
 
 async function list() {
   const { clusters } = await get('/v1/grid');
   const paths = ['/v1/shared-keys', ...clusters.map(({ cluster }) => `/v1/clusters/${cluster}/keys`)];
-  const [shared, ...held] = await Promise.all(paths.map(async path => (await optional(all(path))) ?? []));
+  const [shared, ...ofClusters] = await Promise.all(paths.map(async path => (await optional(all(path))) ?? []));
   const safety = new Map((await askSafety()).map(key => [key.key, key]));
   const missing = [...safety.values()].filter(key => key.state === 'missing');
   const common = {
     Kind: kindOf,
-    Approvals: approvals,
+    Quorum: quorum,
     Holders: holders,
     'Can lose': key => spareBadge(safety.get(key.key)),
     Backup: key => backupBadge(safety.get(key.key)),
@@ -47,7 +44,7 @@ async function list() {
       'Keys of clusters',
       table(
         'Keys of clusters',
-        held.flat().filter(({ key }) => !shared.some(other => other.key === key)),
+        ofClusters.flat().filter(({ key }) => !shared.some(other => other.key === key)),
         {
           Key: key => link(`keys/${key.cluster}/${key.keyId}`, said(key.keyId)),
           Cluster: key => key.cluster,
@@ -90,7 +87,7 @@ async function one(place, name) {
       facts({
         Hash: address(key.key),
         'Public key': publicKey && [address(publicKey), check],
-        Origin: key.imported && [badge('imported', 'warn'), ' It was whole before it was shared.'],
+        Source: key.imported && [badge('imported', 'warn'), ' It was whole before it was shared.'],
         Holders: holders(key),
         Safety: safety && finding(safety.holdersSummary, safety.holdersRemedy),
         Backup: safety && finding(safety.backupSummary, safety.backupRemedy),

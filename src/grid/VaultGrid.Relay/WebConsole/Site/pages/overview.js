@@ -1,4 +1,4 @@
-// The desk's first page: what needs somebody, what is held, and then how the grid is doing.
+// The desk's first page: what needs somebody, the balances, and then how the grid is doing.
 import { clustersOf, get, optional } from '../api.js';
 import { askExpiries, gridNeeds } from '../needs/grid.js';
 import { askSafety, keyNeeds } from '../needs/keys.js';
@@ -14,6 +14,7 @@ import { right, table } from '../ui/table.js';
 import { count, said } from '../ui/text.js';
 import { canPayFrom, chainNames, listAccounts, withBalances } from '../wallet/accounts.js';
 import { balanceTiles, isIncomplete, totals } from '../wallet/balances.js';
+import { phaseOf } from '../words.js';
 
 const RECENT = 200;
 const NEEDS_EVERY_MS = 10_000;
@@ -67,7 +68,7 @@ const askActivity = () => Promise.all([askGrid(), optional(get('/v1/requests', {
 
 function drawActivity([{ clusters }, recent]) {
   const events = (recent?.items ?? []).map(request => ({ at: request.filed, state: stateOf(request) }));
-  const nodeBadge = ({ node, phase }) => badge(`${node} ${phase}`, toneOf(phase));
+  const nodeBadge = node => badge(`${node.node} ${phaseOf(node)}`, toneOf(phaseOf(node)));
   return columns(
     card('Recent requests', timeline('Requests', events)),
     card(

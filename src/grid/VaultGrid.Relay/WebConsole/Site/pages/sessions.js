@@ -26,7 +26,7 @@ function stateOf(run) {
 
 const ceremonyCard = ceremony =>
   card(
-    'Members',
+    'Participants',
     row(
       ceremony.members.map(({ node, stage }) =>
         badge(`${node} ${stage || 'silent'}`, stage === 'done' ? 'good' : 'warn'),
@@ -80,7 +80,7 @@ async function find({ id }) {
   location.hash = `#/sessions/${isCeremony ? 'ceremony' : 'session'}/${id}`;
 }
 
-async function heldFor(request) {
+async function runOf(request) {
   const kind = ['session', 'ceremony'].find(each => request[each]);
   if (kind)
     return optional(ask(kind, request[kind]).then(run => ({ ...run, path: `sessions/${kind}/${request[kind]}` })));
@@ -100,7 +100,7 @@ async function heldFor(request) {
 
 async function list(query) {
   const page = await get('/v1/requests', { after: query.get('after'), limit: REQUESTS_A_PAGE });
-  const runs = (await Promise.all(page.items.map(heldFor))).filter(Boolean);
+  const runs = (await Promise.all(page.items.map(runOf))).filter(Boolean);
   const failures = tally(runs.flatMap(failedIn)).map(({ label, value }) => ({
     label: `Node ${label}`,
     value,
@@ -110,7 +110,7 @@ async function list(query) {
     heading('Sessions and ceremonies', 'Nodes sign together in sessions, and make or renew shares in ceremonies.'),
     failures.length > 0 && card('Who failed how often', bars(failures)),
     card(
-      'Held for requests',
+      'For requests',
       table(
         'Sessions and ceremonies',
         runs,

@@ -63,7 +63,7 @@ async function list({ query, rights, live }) {
     page.items.length === 0 && empty('No accounts yet. ‘vaultgrid wallet open’ opens one.'),
     pager('wallet', query, page.next, ['First', 'More accounts']),
   ];
-  return [heading('Wallet', 'Accounts and what they hold.'), later(live(ask, draw, BALANCES_EVERY_MS))];
+  return [heading('Wallet', 'Accounts and their balances.'), later(live(ask, draw, BALANCES_EVERY_MS))];
 }
 
 function payments(account, { query, live }) {

@@ -6,7 +6,7 @@ import { capital, code, sentence } from './text.js';
 const TONES = {
   good: ['done', 'final', 'member', 'in-use', 'approved', 'active'],
   busy: ['open', 'running', 'unsigned', 'signed', 'sent', 'included', 'seen', 'waiting'],
-  warn: ['held', 'behind', 'silent', 'unknown', 'missing'],
+  warn: ['held', 'suspended', 'behind', 'silent', 'unknown', 'missing'],
   bad: ['refused', 'rejected', 'failed', 'detached', 'reverted', 'revoked', 'lost'],
 };
 

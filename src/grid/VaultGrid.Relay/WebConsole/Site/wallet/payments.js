@@ -7,6 +7,7 @@ import { aside, badge, facts, link } from '../ui/layout.js';
 import { right, table } from '../ui/table.js';
 import { address, quoted, said, sentence } from '../ui/text.js';
 import { time } from '../ui/time.js';
+import { detailOf } from '../words.js';
 
 const STAGES = { unsigned: 'Ordered', signed: 'Signed', sent: 'Sent', included: 'In a block', final: 'Final' };
 
@@ -35,7 +36,7 @@ export const paymentTable = payments =>
       ],
       Amount: right(payment => amount(payment.amount, payment.asset)),
       To: payeeOf,
-      State: payment => [badge(payment.state), payment.detail && aside(sentence(payment.detail))],
+      State: payment => [badge(payment.state), payment.detail && aside(sentence(detailOf(payment)))],
       Ordered: payment => time(payment.ordered),
     },
     'No payments yet.',
@@ -44,7 +45,7 @@ export const paymentTable = payments =>
 /** How far a payment has come on its chain. */
 export const progress = payment => [
   payment.state in STAGES && stages(Object.values(STAGES), Object.keys(STAGES).indexOf(payment.state) + 1),
-  payment.detail && h('p', {}, sentence(payment.detail), '.'),
+  payment.detail && h('p', {}, sentence(detailOf(payment)), '.'),
   facts({
     Transaction: hash(payment.hash),
     Block: payment.block?.number.toLocaleString('en'),

@@ -4,6 +4,7 @@ import { exact } from '../ui/amounts.js';
 import { button, closeDialog, field, form, openDialog } from '../ui/controls.js';
 import { announce, h } from '../ui/dom.js';
 import { notice, row } from '../ui/layout.js';
+import { detailOf } from '../words.js';
 import { paymentPath } from './accounts.js';
 import { amountInput } from './ordering.js';
 import { inShort } from './payments.js';
@@ -38,7 +39,7 @@ async function replace(payment, how, order, refresh) {
   const changed = await post(`${paymentPath(payment)}/${how}`, order);
   closeDialog();
   await refresh();
-  announce(`The payment is ${changed.state}. ${changed.detail ?? ''}`);
+  announce(`The payment is ${changed.state}. ${detailOf(changed) ?? ''}`);
   return changed;
 }
 
