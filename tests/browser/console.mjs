@@ -6,4 +6,5 @@ import './console/rejecting.mjs';
 import './console/misleading.mjs';
 import './console/approving.mjs';
 import './console/looking.mjs';
+import './console/reading.mjs';
 import './console/limits.mjs';

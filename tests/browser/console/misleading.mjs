@@ -71,7 +71,7 @@ step('the expiry is the one that is signed, and approvers are marked as the grid
   const id = await openChanged({ status: { expires: '2001-01-01T00:00:00Z' } });
   const expires = await main.locator('dt:text-is("Expires") + dd time').getAttribute('datetime');
   assert.equal(Date.parse(expires), Date.parse((await rest(statusPath(id))).expires));
-  assert.match(await main.locator('section', { hasText: /^Approvals/ }).textContent(), /says the grid/);
+  assert.match(await main.locator('section', { hasText: /^Approvals/ }).textContent(), /all of it is the grid’s word/);
 });
 
 step('a long name in typed data leaves room for the values', async () => {

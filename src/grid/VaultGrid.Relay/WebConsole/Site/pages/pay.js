@@ -26,11 +26,16 @@ async function review(account, typed) {
     facts({
       To: payeeOf(built),
       From: said(account.name),
-      Fee: ['at most ', amount(built.feeCeiling, built.coin, { up: true })],
+      'Fee ceiling': amount(built.feeCeiling, built.coin, { up: true }),
       Purpose: quoted(built.purpose),
     }),
     built.warnings.map(warning),
-    aside('It is paid once the key’s administrators have approved it.'),
+    aside(
+      'It is paid once the key’s administrators have approved it.',
+      // The wallet names the gaps only when it files the request.
+      built.chain.startsWith('eip155:') &&
+        ' If earlier payments are still unsigned, the request adds fees for filling their gaps, and shows the total.',
+    ),
     action('Order payment', confirm),
   );
 }

@@ -3,6 +3,7 @@ import { get } from '../api.js';
 import { approvers, nameOf } from '../requests/approvers.js';
 import { brief, lines } from '../requests/brief.js';
 import { decision } from '../requests/decision.js';
+import { hearsay } from '../requests/hearsay.js';
 import { paymentCard, requestCard } from '../requests/outcome.js';
 import { read, stateOf } from '../requests/readings.js';
 import { announce, h } from '../ui/dom.js';
@@ -30,20 +31,15 @@ function news({ status, payment }) {
 
 /** Stands above a request that takes no answer any more, which otherwise reads like one that does. */
 function ending({ status, reading }) {
+  const told = (tone, words, more) => notice(tone, hearsay(h('strong', {}, words), more));
   const last = status.rejections?.at(-1);
   if (stateOf(status) === 'rejected' && last)
-    return notice('bad', h('strong', {}, 'Rejected by ', said(nameOf(last.by, reading)), ': '), quoted(last.reason));
+    return told('bad', ['Rejected by ', said(nameOf(last.by, reading)), ': '], quoted(last.reason));
   if (status.state === 'done')
-    return notice(
-      'good',
-      h('strong', {}, status.action === 'sign' ? 'Approved and signed.' : 'Approved and carried out.'),
-    );
+    return told('good', status.action === 'sign' ? 'Approved and signed.' : 'Approved and carried out.');
   return (
     status.state !== 'open' &&
-    notice(
-      'bad',
-      h('strong', {}, status.state === 'expired' ? 'This request has expired.' : 'This request was refused.'),
-    )
+    told('bad', status.state === 'expired' ? 'This request has expired.' : 'This request was refused.')
   );
 }
 
@@ -56,9 +52,9 @@ const fingerprint = hash =>
 function draw(request) {
   const { status, reading, payment } = request;
   const technical = [{ label: 'request', value: status.requestId }, ...reading.details];
-  const asked = h('section', { class: 'card brief' }, ending(request), brief(reading), decision(request));
+  const asked = h('section', { class: 'card brief' }, ending(request), brief(request), decision(request));
   const people = approvers(status, reading, Boolean(payment));
-  const standing = stack(people, payment && paymentCard(payment), requestCard(status, reading));
+  const standing = stack(people, payment && paymentCard(payment), requestCard(status));
   return [columns(asked, standing), fold('Technical details', fingerprint(reading.hash), lines(technical))];
 }
 

@@ -1,8 +1,9 @@
 // Who has approved, who has rejected, and who is still awaited.
 import { h } from '../ui/dom.js';
 import { icon } from '../ui/icons.js';
-import { aside, card } from '../ui/layout.js';
+import { aside } from '../ui/layout.js';
 import { count, quoted, said, who } from '../ui/text.js';
+import { hearsayCard } from './hearsay.js';
 
 const MARKS = { approved: ['good', 'tick'], rejected: ['bad', 'cross'], 'not yet': ['plain', 'clock'] };
 
@@ -36,7 +37,7 @@ function missing(progress) {
 function compared({ comparisons }) {
   if (!comparisons) return aside('Nobody has compared it with an order.');
   const clients = comparisons.map(({ by }) => who(by)).join(', ');
-  return aside('Compared with its order by ', said(clients), ', says the grid. The command line verifies that.');
+  return aside('Compared with its order by ', said(clients), '. The command line verifies that.');
 }
 
 export function approvers(status, reading, isPayment) {
@@ -49,12 +50,12 @@ export function approvers(status, reading, isPayment) {
     ...status.approvers.map(identity => person(nameOf(identity, reading), 'approved')),
     ...awaited.map(admin => person(admin.label, 'not yet')),
   ];
-  return card(
+  return hearsayCard(
     'Approvals',
     isOpen && missing(reading.approvals),
     people.length > 0 ? h('ul', { class: 'people' }, people) : aside('Nobody has approved it.'),
     isOpen && rejections.length > 0 && aside('It stays open until so many have rejected it that no quorum remains.'),
     isOpen && isPayment && compared(status),
-    aside('That is how it stands, says the grid. Enclaves count for themselves.'),
+    aside('Enclaves count the approvals for themselves.'),
   );
 }

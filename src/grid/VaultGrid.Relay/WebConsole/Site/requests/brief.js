@@ -1,27 +1,42 @@
 // What a request asks, in the order in which its approver needs it.
 import { grouped } from '../decimals.js';
-import { amount, exact } from '../ui/amounts.js';
+import { exact } from '../ui/amounts.js';
 import { h } from '../ui/dom.js';
 import { aside, facts, title, warning } from '../ui/layout.js';
 import { address, capital, prose, quoted, said, sentence } from '../ui/text.js';
+import { relative } from '../ui/time.js';
+import { feeFact, isFeePart } from './fees.js';
+import { hearsay, legend, standing, wholly } from './hearsay.js';
 import { isEffect } from './readings.js';
 
-const GRIDS_WORD = ', says the grid';
-const FEE = /^(?<before>at most |)(?<sum>\d+\.\d+) (?<coin>[A-Z]+)(?<after>\b.*)$/;
 const DIFFERENCE_TONES = { added: 'good', removed: 'bad', changed: 'warn' };
 
-function value(text) {
-  if (!text.endsWith(GRIDS_WORD)) return said(text);
-  return [said(text.slice(0, -GRIDS_WORD.length)), h('span', { class: 'hearsay' }, GRIDS_WORD)];
-}
-
-/** A fee is an upper limit, so it is rounded up. */
-function fact({ label, value: text }) {
-  const fee = /\bfees?\b/.test(label) && FEE.exec(text)?.groups;
-  return [label, fee ? [fee.before, amount(fee.sum, fee.coin, { up: true }), value(fee.after)] : value(text)];
+// The label decides where the grid's word is looked for. Other values may be a requester's signed text, which is shown whole.
+function fact({ label, value }) {
+  if (label === 'payee' || label === 'payees') return [label, standing(value)];
+  return [label, /^(account|asked by|admins of .+)$/.test(label) ? wholly(value) : said(value)];
 }
 
 export const lines = some => facts(some.map(fact));
+
+/** The account's name is the grid's word, and its path is signed. The relay names the account only while the request is open. */
+function payer(path, account, payment) {
+  const name = account ? wholly(account.value) : payment && hearsay(said(payment.account));
+  return ['from', [name && h('p', {}, name), h('p', {}, said(path.value))]];
+}
+
+/** The facts that are no effects, with one for who pays and one for all fees. */
+function termsOf({ status, reading, payment }) {
+  const all = reading.facts.filter(line => !isEffect(line));
+  const [path, account] = ['from', 'account'].map(label => all.find(line => line.label === label));
+  const parts = reading.maxFees.length > 0 ? all.filter(isFeePart) : [];
+  function merged(line) {
+    if (line === path) return [payer(path, account, payment)];
+    if (line === parts[0]) return [feeFact(reading.maxFees, parts)];
+    return parts.includes(line) || (path && line === account) ? [] : [fact(line)];
+  }
+  return facts([...all.flatMap(merged), ['expires', status.state === 'open' && relative(reading.expires)]]);
+}
 
 /** Lines as the command line prints them, warnings first. */
 export const summary = some => [
@@ -29,15 +44,15 @@ export const summary = some => [
   lines(some.filter(line => !line.isWarning)),
 ];
 
-function payment({ value: sum, asset, name, address: to, standing }) {
-  const isFamiliar = standing.startsWith('in the address book') && !/never paid|not paid/.test(standing);
+function plainPayment({ value: sum, asset, name, address: to, standing: known }) {
+  const isFamiliar = known.startsWith('in the address book') && !/never paid|not paid/.test(known);
   return [
     title(h('span', { class: 'verb' }, 'Pay '), exact(sum, asset)),
     h(
       'div',
       { class: 'recipient' },
       h('p', {}, h('span', { class: 'verb' }, 'to '), name && h('strong', { class: 'payee' }, said(name)), address(to)),
-      h('p', { class: `standing ${isFamiliar ? 'good' : 'warn'}` }, value(capital(standing))),
+      h('p', { class: `standing ${isFamiliar ? 'good' : 'warn'}` }, standing(capital(known))),
     ),
   ];
 }
@@ -65,9 +80,10 @@ function differences(changes) {
 const purpose = text =>
   text && h('blockquote', {}, h('p', {}, quoted(text)), aside('The requester’s words. Nobody checked them.'));
 
-export function brief(reading) {
+export function brief(request) {
+  const { reading } = request;
   const effects = reading.facts.filter(isEffect);
-  const terms = [lines(reading.facts.filter(line => !isEffect(line))), purpose(reading.purpose)];
+  const terms = [termsOf(request), purpose(reading.purpose), legend()];
 
   // Totals and the purpose must not stand below a thousand payees.
   const isBatch = reading.facts.some(line => line.label === 'total');
@@ -78,7 +94,7 @@ export function brief(reading) {
       effects.map(line => h('li', {}, sentence(line.value))),
     );
   return [
-    reading.pays ? payment(reading.pays) : otherRequest(reading),
+    reading.pays ? plainPayment(reading.pays) : otherRequest(reading),
     reading.warnings.map(warning),
     differences(reading.changes),
     isBatch ? [terms, payouts()] : [effects.map(line => h('p', { class: 'effect' }, sentence(line.value))), terms],

@@ -1,10 +1,11 @@
 // What has become of a request, and of the payment that it was filed for.
 import { hash } from '../ui/copy.js';
 import { h } from '../ui/dom.js';
-import { badge, card, facts, failure, link, notice, row } from '../ui/layout.js';
+import { badge, facts, failure, link, notice, row } from '../ui/layout.js';
 import { said, sentence } from '../ui/text.js';
-import { relative, time } from '../ui/time.js';
+import { time } from '../ui/time.js';
 import { paymentPage, progress } from '../wallet/payments.js';
+import { hearsayCard } from './hearsay.js';
 import { stateOf } from './readings.js';
 
 // Of a Solana transaction. A longer list is a batch of digests.
@@ -20,16 +21,15 @@ function refusal(status) {
 const clusterPart = part =>
   h('p', {}, `${part.cluster}: `, said(part.refusal?.detail) ?? (part.node ? 'done' : 'not yet'));
 
-export function requestCard(status, reading) {
+export function requestCard(status) {
   const isOpen = status.state === 'open';
   const signers = status.message?.signers ?? status.signature?.participants;
   const blamed = status.blamed ?? status.message?.blamed;
-  return card(
+  return hearsayCard(
     ['Request ', badge(stateOf(status))],
     refusal(status),
     facts({
       Filed: time(status.filed),
-      Expires: isOpen && relative(reading.expires),
       Ended: !isOpen && time(status.changed),
       'Carried out by': status.node && `node ${status.node}`,
       Clusters: status.parts?.map(clusterPart),
@@ -37,7 +37,7 @@ export function requestCard(status, reading) {
       'Who failed': blamed?.map(blame => `${blame.node} (${blame.why})`).join(', '),
       Signature: hash((status.signature ?? status.message)?.signature),
       Signatures: !status.signedBitcoin && status.signatures?.length <= mostSigners && status.signatures.map(part => hash(part.signature)),
-      Signed: hash(status.signature?.rawTransaction ?? status.signedBitcoin?.transaction),
+      'Signed transaction': hash(status.signature?.rawTransaction ?? status.signedBitcoin?.transaction),
       Session: status.session && link(`sessions/session/${status.session}`, 'Who signed'),
       Ceremony: status.ceremony && link(`sessions/ceremony/${status.ceremony}`, 'Who took part'),
     }),
@@ -46,11 +46,11 @@ export function requestCard(status, reading) {
 
 export function paymentCard(payment) {
   if (payment.batch)
-    return card(
+    return hearsayCard(
       'Batch',
       facts({ Account: link(`wallet/${payment.account}`, said(payment.account)), Id: said(payment.batch) }),
     );
-  return card(
+  return hearsayCard(
     ['Payment ', badge(payment.state)],
     progress(payment),
     row(link(paymentPage(payment), 'Payment ', said(payment.id))),

@@ -16,6 +16,7 @@ const shapes = {
   alert: 'M12 4l9 16H3zM12 10v4M12 17v.1',
   pause: 'M21 12a9 9 0 1 1-18 0 9 9 0 0 1 18 0M10 9v6M14 9v6',
   pen: 'M4 20l1-5L16 4l4 4L9 19zM13 7l4 4',
+  speech: 'M4 5h16v11h-9l-4 4v-4H4z',
   tick: 'M5 13l4 4L19 7',
 };
 
