@@ -7,4 +7,5 @@ import './console/misleading.mjs';
 import './console/approving.mjs';
 import './console/looking.mjs';
 import './console/reading.mjs';
+import './console/phone.mjs';
 import './console/limits.mjs';

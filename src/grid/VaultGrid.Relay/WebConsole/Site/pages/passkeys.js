@@ -1,8 +1,8 @@
 import { certificateIn, fromHex, textOf, toHex, toPem } from '../bytes.js';
 import { button, dropZone, field, form } from '../ui/controls.js';
 import { command, hash } from '../ui/copy.js';
-import { download, h } from '../ui/dom.js';
-import { aside, badge, card, columns, facts, failure, heading, notice, row } from '../ui/layout.js';
+import { download, h, isPhone } from '../ui/dom.js';
+import { aside, badge, card, columns, facts, failure, heading, notice, row, stack } from '../ui/layout.js';
 import { who } from '../ui/text.js';
 import { time } from '../ui/time.js';
 import { checkCertificate, checked, create, forget, remember } from '../webauthn.js';
@@ -17,10 +17,16 @@ function stateOf(passkey) {
 async function takeCertificate(file) {
   const der = certificateIn(await textOf(file));
   if (!der)
-    throw new Error(`The file ${file.name} holds no certificate in PEM. ‘vaultgrid ca issue --out FILE’ writes one.`);
+    throw new Error(`The file ${file.name} has no certificate in PEM. ‘vaultgrid ca issue --out FILE’ writes one.`);
   const { identity, key } = await checkCertificate(toHex(der));
   remember({ identity, key, certificate: toHex(der) });
   return notice('good', `This browser now has the certificate of ${who(identity)}.`);
+}
+
+/** Commands that other people run. A phone only passes them on, so there they are folded away. */
+function commandsFor(whom, ...lines) {
+  const commands = lines.map(command);
+  return isPhone() ? h('details', {}, h('summary', {}, `What to send to ${whom}`), stack(commands)) : commands;
 }
 
 function passkeyCard(passkey, refresh) {
@@ -39,16 +45,19 @@ function passkeyCard(passkey, refresh) {
           h(
             'p',
             {},
-            'It approves for the keys whose policy lists it. Ask for that with your key’s name and cluster. The key’s quorum then finds it under Requests.',
+            'The passkey approves for the keys whose policy lists it. ',
+            'An administrator asks for that on a computer, with the certificate’s file and the key’s name and cluster. ',
+            'The key’s quorum then approves the change under Requests, which ends the key’s open requests.',
           ),
-          command(
+          commandsFor(
+            'an administrator',
             `vaultgrid key passkeys treasury --cluster 1 --add ${file}.pem --origin ${location.origin} --purpose 'a passkey for admin ${number}' --out ${file}.json`,
+            `vaultgrid request submit ${file}.json`,
           ),
-          command(`vaultgrid request submit ${file}.json`),
         ]
       : [
-          h('p', {}, 'Download the public key and hand it to whoever keeps the Admin CA. They run:'),
-          command(`vaultgrid ca issue ca admin ${number} --public-key ${file}.pub --out ${file}.pem`),
+          h('p', {}, 'Download the public key and send it to the officer, who certifies it with the Admin CA.'),
+          commandsFor('the officer', `vaultgrid ca issue ca admin ${number} --public-key ${file}.pub --out ${file}.pem`),
         ],
     row(
       passkey.publicKey &&

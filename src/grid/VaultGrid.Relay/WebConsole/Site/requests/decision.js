@@ -1,12 +1,13 @@
 // Approve, Reject and Carry it out: those of them that this user, this browser and the request's state allow.
 import { post } from '../api.js';
 import { button, closeDialog, field, form, input, openDialog, worker } from '../ui/controls.js';
-import { fill, h } from '../ui/dom.js';
+import { fill, h, isPhone } from '../ui/dom.js';
 import { aside, badge, stack } from '../ui/layout.js';
 import { count, said } from '../ui/text.js';
 import { approve, reject } from '../webauthn.js';
 import { nameOf } from './approvers.js';
 import { fileZone, offlineFold, offlineSteps, ownKeyCommand } from './own-key.js';
+import { phoneAdvice } from './phone.js';
 
 const REASON = {
   required: true,
@@ -22,12 +23,14 @@ function hasRight(action, { status, reading, rights }) {
   return rights.has(action, { clusters: status.clusters ?? [status.cluster], keyId: reading.policy?.keyId });
 }
 
+const listedPasskeys = ({ reading, passkeys }) =>
+  passkeys.filter(({ identity, key }) => reading.policy?.passkeys?.includes(`${identity} ${key} ${location.origin}`));
+
 /** This browser's passkeys that count for the request, and whose owners haven't rejected it. */
 function usablePasskeys(request) {
-  const { status, reading, passkeys } = request;
+  const { status, reading } = request;
   if (reading.action !== 'sign' || !hasRight('file', request)) return [];
-  const isListed = ({ identity, key }) => reading.policy?.passkeys?.includes(`${identity} ${key} ${location.origin}`);
-  return passkeys.filter(passkey => isListed(passkey) && !status.rejections?.some(({ by }) => by === passkey.identity));
+  return listedPasskeys(request).filter(passkey => !status.rejections?.some(({ by }) => by === passkey.identity));
 }
 
 function holderOf(passkey, { reading, passkeys }) {
@@ -44,16 +47,27 @@ async function submit({ status, refresh }, resource, signed) {
   }
 }
 
-function approveWithOwnKey(request) {
-  openDialog(
-    'Approve with your own key',
-    ownKeyCommand(request, 'approve'),
-    hasRight('file', request) && [
-      offlineFold(offlineSteps(request, 'approve')),
-      fileZone('approve', approval => submit(request, 'approvals', approval)),
-    ],
-  );
+const ownKeyFold = content => h('details', {}, h('summary', {}, 'Use my own key instead'), stack(content));
+
+// A computer with a touch screen can pass for a phone, so the own key stays within reach.
+function advisePhone(request, verb, ownKey) {
+  const mayFile = hasRight('file', request);
+  const standing = { mayFile, mayPay: mayFile && hasRight('execute', request), isListed: listedPasskeys(request).length > 0 };
+  openDialog(...phoneAdvice(request, verb, standing), ownKeyFold(ownKey));
 }
+
+const ownKeyApproval = request => [
+  ownKeyCommand(request, 'approve'),
+  hasRight('file', request) && [
+    offlineFold(offlineSteps(request, 'approve')),
+    fileZone('approve', approval => submit(request, 'approvals', approval)),
+  ],
+];
+
+const approveWithOwnKey = request => openDialog('Approve with your own key', ownKeyApproval(request));
+
+const approveWithoutPasskey = request =>
+  isPhone() ? advisePhone(request, 'approve', ownKeyApproval(request)) : approveWithOwnKey(request);
 
 function rejectWithPasskey(request, passkeys, reason) {
   const option = (passkey, place) => h('option', { value: place }, holderOf(passkey, request));
@@ -82,6 +96,8 @@ function openRejection(request) {
       fileZone('reject', rejection => submit(request, 'rejections', rejection)),
     ],
   ];
+  if (passkeys.length === 0 && isPhone()) return advisePhone(request, 'reject', [field('Reason', reason), ownKey]);
+
   const consequence =
     request.reading.action === 'sign'
       ? 'One rejection ends it for good.'
@@ -90,10 +106,7 @@ function openRejection(request) {
     'Reject this request?',
     h('p', {}, consequence, ' Your reason is signed, and everybody who sees the request reads it.'),
     passkeys.length > 0
-      ? [
-          rejectWithPasskey(request, passkeys, reason),
-          h('details', {}, h('summary', {}, 'Use my own key instead'), stack(ownKey)),
-        ]
+      ? [rejectWithPasskey(request, passkeys, reason), ownKeyFold(ownKey)]
       : [field('Reason', reason), ownKey],
   );
 }
@@ -107,7 +120,7 @@ function workButton(label, work, { result }) {
 function approveButtons(request, passkeys) {
   const isNeeded = request.reading.approvals?.missing !== 0;
   if (passkeys.length === 0)
-    return button('Approve', () => approveWithOwnKey(request), { class: isNeeded && 'primary' });
+    return button('Approve', () => approveWithoutPasskey(request), { class: isNeeded && 'primary' });
   return passkeys.map(passkey => {
     const label = passkeys.length > 1 ? `Approve as ${holderOf(passkey, request)}` : 'Approve';
     return workButton(

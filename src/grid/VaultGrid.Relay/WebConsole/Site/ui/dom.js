@@ -32,6 +32,9 @@ export const announce = text => fill(document.getElementById('announcer'), text)
 /** Gives the keyboard the top of the page. */
 export const focusPage = () => document.querySelector('main h1')?.focus({ preventScroll: true });
 
+/** True on a phone or a tablet, which has no shell. A narrow window at a desk has one, so the width doesn't tell. */
+export const isPhone = () => matchMedia('(pointer: coarse)').matches;
+
 export function download(name, data) {
   const href = URL.createObjectURL(new Blob([data], { type: 'application/octet-stream' }));
   h('a', { href, download: name }).click();
