@@ -73,6 +73,8 @@ enclave:
 silo:
   # Merged into the section VaultGrid of its settings, such as { Chains: … }. Put no secret here.
   settings: {}
+  # The CAs of the webhooks' receivers as PEM, in place of the system's.
+  webhookAuthorities: ""
   resources:
     requests: { cpu: 250m, memory: 256Mi }
     limits: { memory: 1Gi }

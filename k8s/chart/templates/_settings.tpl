@@ -38,7 +38,11 @@ Storage:
   Connection: {{ include "vaultgrid.connection" (list . .Values.database.siloRole (include "vaultgrid.siloPool" .)) | quote }}
   RelayRole: {{ .Values.database.relayRole }}
 Health: { Listen: 0.0.0.0, Port: 8080 }
-Webhooks: { KeyFile: /run/secrets/webhook/key }
+Webhooks:
+  KeyFile: /run/secrets/webhook/key
+  {{- if .Values.silo.webhookAuthorities }}
+  Authorities: /etc/vaultgrid/webhook-authorities.pem
+  {{- end }}
 {{- with .Values.sites }}
 Relay:
   CallsOnly: true

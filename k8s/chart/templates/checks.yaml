@@ -25,6 +25,10 @@
 {{- if and $isNode (or (not (has $cluster $own)) (gt $number (int $.Values.nodesPerCluster))) }}
 {{- fail (printf "%v clusters of %v nodes would stop node %d/%d; if you mean that, first delete the StatefulSet %s in %s" $.Values.clusters $.Values.nodesPerCluster $cluster $number .metadata.name .metadata.namespace) }}
 {{- end }}
+{{- $running := get $labels "app.kubernetes.io/version" }}
+{{- if and $isNode $.Values.silo.settings.Chains (hasPrefix "0.3." $running) (ne $running (include "vaultgrid.version" $)) }}
+{{- fail (printf "silos of %s and newer ones must not keep one wallet together; first delete the StatefulSets in %s, as k8s/README.md says" $running .metadata.namespace) }}
+{{- end }}
 {{- end }}
 {{- range $own }}
 {{- $hosts := lookup "v1" "Namespace" "" (printf "vaultgrid-cluster-%d" .) | dig "metadata" "labels" "vaultgrid.io/hosts" "separate" }}

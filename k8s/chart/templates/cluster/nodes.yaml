@@ -33,7 +33,7 @@ spec:
         vaultgrid.io/cluster: "{{ $cluster }}"
         vaultgrid.io/node: "{{ $number }}"
       annotations:
-        checksum/settings: {{ include "vaultgrid.settings" (list $ "silo") | sha256sum }}
+        checksum/settings: {{ print (include "vaultgrid.settings" (list $ "silo")) $.Values.silo.webhookAuthorities | sha256sum }}
     spec:
       serviceAccountName: vault-node
       automountServiceAccountToken: false

@@ -9,5 +9,8 @@ metadata:
 data:
   silo.json: |
     {{- include "vaultgrid.settings" (list $ "silo") | nindent 4 }}
+  {{- with $.Values.silo.webhookAuthorities }}
+  webhook-authorities.pem: {{ quote . }}
+  {{- end }}
 {{- end }}
 {{- end }}

@@ -7,7 +7,7 @@ metadata:
   namespace: vaultgrid-cluster-1
   labels:
     app.kubernetes.io/name: vault-node
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     vaultgrid.io/cluster: "1"
     vaultgrid.io/node: "1"
 spec:
@@ -53,7 +53,7 @@ spec:
                 namespaceSelector: { matchLabels: { vaultgrid.io/part: silos } }
       initContainers:
         - name: sealing-key
-          image: vaultgrid/enclave:0.3.0
+          image: vaultgrid/enclave:0.4.0
           imagePullPolicy: Never
           command:
             - sh
@@ -87,7 +87,7 @@ spec:
             - { name: sealing-key, mountPath: /secret, readOnly: true }
             - { name: sealing, mountPath: /sealing }
         - name: preflight
-          image: vaultgrid/enclave:0.3.0
+          image: vaultgrid/enclave:0.4.0
           imagePullPolicy: Never
           args:
             - preflight
@@ -118,7 +118,7 @@ spec:
           terminationMessagePolicy: FallbackToLogsOnError
       containers:
         - name: enclave
-          image: vaultgrid/enclave:0.3.0
+          image: vaultgrid/enclave:0.4.0
           imagePullPolicy: Never
           args:
             - run
@@ -158,7 +158,7 @@ spec:
             # A hung enclave doesn't act on SIGTERM.
             terminationGracePeriodSeconds: 5
         - name: silo
-          image: vaultgrid/silo:0.3.0
+          image: vaultgrid/silo:0.4.0
           imagePullPolicy: Never
           args:
             - run
@@ -243,7 +243,7 @@ metadata:
   namespace: vaultgrid-cluster-1
   labels:
     app.kubernetes.io/name: vault-node
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     vaultgrid.io/cluster: "1"
     vaultgrid.io/node: "2"
 spec:
@@ -289,7 +289,7 @@ spec:
                 namespaceSelector: { matchLabels: { vaultgrid.io/part: silos } }
       initContainers:
         - name: sealing-key
-          image: vaultgrid/enclave:0.3.0
+          image: vaultgrid/enclave:0.4.0
           imagePullPolicy: Never
           command:
             - sh
@@ -323,7 +323,7 @@ spec:
             - { name: sealing-key, mountPath: /secret, readOnly: true }
             - { name: sealing, mountPath: /sealing }
         - name: preflight
-          image: vaultgrid/enclave:0.3.0
+          image: vaultgrid/enclave:0.4.0
           imagePullPolicy: Never
           args:
             - preflight
@@ -354,7 +354,7 @@ spec:
           terminationMessagePolicy: FallbackToLogsOnError
       containers:
         - name: enclave
-          image: vaultgrid/enclave:0.3.0
+          image: vaultgrid/enclave:0.4.0
           imagePullPolicy: Never
           args:
             - run
@@ -394,7 +394,7 @@ spec:
             # A hung enclave doesn't act on SIGTERM.
             terminationGracePeriodSeconds: 5
         - name: silo
-          image: vaultgrid/silo:0.3.0
+          image: vaultgrid/silo:0.4.0
           imagePullPolicy: Never
           args:
             - run
@@ -479,7 +479,7 @@ metadata:
   namespace: vaultgrid-cluster-1
   labels:
     app.kubernetes.io/name: vault-node
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     vaultgrid.io/cluster: "1"
     vaultgrid.io/node: "3"
 spec:
@@ -525,7 +525,7 @@ spec:
                 namespaceSelector: { matchLabels: { vaultgrid.io/part: silos } }
       initContainers:
         - name: sealing-key
-          image: vaultgrid/enclave:0.3.0
+          image: vaultgrid/enclave:0.4.0
           imagePullPolicy: Never
           command:
             - sh
@@ -559,7 +559,7 @@ spec:
             - { name: sealing-key, mountPath: /secret, readOnly: true }
             - { name: sealing, mountPath: /sealing }
         - name: preflight
-          image: vaultgrid/enclave:0.3.0
+          image: vaultgrid/enclave:0.4.0
           imagePullPolicy: Never
           args:
             - preflight
@@ -590,7 +590,7 @@ spec:
           terminationMessagePolicy: FallbackToLogsOnError
       containers:
         - name: enclave
-          image: vaultgrid/enclave:0.3.0
+          image: vaultgrid/enclave:0.4.0
           imagePullPolicy: Never
           args:
             - run
@@ -630,7 +630,7 @@ spec:
             # A hung enclave doesn't act on SIGTERM.
             terminationGracePeriodSeconds: 5
         - name: silo
-          image: vaultgrid/silo:0.3.0
+          image: vaultgrid/silo:0.4.0
           imagePullPolicy: Never
           args:
             - run

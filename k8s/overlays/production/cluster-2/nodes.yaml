@@ -7,7 +7,7 @@ metadata:
   namespace: vaultgrid-cluster-2
   labels:
     app.kubernetes.io/name: vault-node
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     vaultgrid.io/cluster: "2"
     vaultgrid.io/node: "1"
 spec:
@@ -60,7 +60,7 @@ spec:
                 namespaceSelector: { matchLabels: { vaultgrid.io/part: silos } }
       initContainers:
         - name: sealing-key
-          image: registry.example/vaultgrid/enclave:0.3.0
+          image: registry.example/vaultgrid/enclave:0.4.0
           imagePullPolicy: IfNotPresent
           command:
             - sh
@@ -94,7 +94,7 @@ spec:
             - { name: sealing-key, mountPath: /secret, readOnly: true }
             - { name: sealing, mountPath: /sealing }
         - name: preflight
-          image: registry.example/vaultgrid/enclave:0.3.0
+          image: registry.example/vaultgrid/enclave:0.4.0
           imagePullPolicy: IfNotPresent
           args:
             - preflight
@@ -126,7 +126,7 @@ spec:
           terminationMessagePolicy: FallbackToLogsOnError
       containers:
         - name: enclave
-          image: registry.example/vaultgrid/enclave:0.3.0
+          image: registry.example/vaultgrid/enclave:0.4.0
           imagePullPolicy: IfNotPresent
           args:
             - run
@@ -167,7 +167,7 @@ spec:
             # A hung enclave doesn't act on SIGTERM.
             terminationGracePeriodSeconds: 5
         - name: silo
-          image: registry.example/vaultgrid/silo:0.3.0
+          image: registry.example/vaultgrid/silo:0.4.0
           imagePullPolicy: IfNotPresent
           args:
             - run
@@ -252,7 +252,7 @@ metadata:
   namespace: vaultgrid-cluster-2
   labels:
     app.kubernetes.io/name: vault-node
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     vaultgrid.io/cluster: "2"
     vaultgrid.io/node: "2"
 spec:
@@ -305,7 +305,7 @@ spec:
                 namespaceSelector: { matchLabels: { vaultgrid.io/part: silos } }
       initContainers:
         - name: sealing-key
-          image: registry.example/vaultgrid/enclave:0.3.0
+          image: registry.example/vaultgrid/enclave:0.4.0
           imagePullPolicy: IfNotPresent
           command:
             - sh
@@ -339,7 +339,7 @@ spec:
             - { name: sealing-key, mountPath: /secret, readOnly: true }
             - { name: sealing, mountPath: /sealing }
         - name: preflight
-          image: registry.example/vaultgrid/enclave:0.3.0
+          image: registry.example/vaultgrid/enclave:0.4.0
           imagePullPolicy: IfNotPresent
           args:
             - preflight
@@ -371,7 +371,7 @@ spec:
           terminationMessagePolicy: FallbackToLogsOnError
       containers:
         - name: enclave
-          image: registry.example/vaultgrid/enclave:0.3.0
+          image: registry.example/vaultgrid/enclave:0.4.0
           imagePullPolicy: IfNotPresent
           args:
             - run
@@ -412,7 +412,7 @@ spec:
             # A hung enclave doesn't act on SIGTERM.
             terminationGracePeriodSeconds: 5
         - name: silo
-          image: registry.example/vaultgrid/silo:0.3.0
+          image: registry.example/vaultgrid/silo:0.4.0
           imagePullPolicy: IfNotPresent
           args:
             - run
@@ -497,7 +497,7 @@ metadata:
   namespace: vaultgrid-cluster-2
   labels:
     app.kubernetes.io/name: vault-node
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     vaultgrid.io/cluster: "2"
     vaultgrid.io/node: "3"
 spec:
@@ -550,7 +550,7 @@ spec:
                 namespaceSelector: { matchLabels: { vaultgrid.io/part: silos } }
       initContainers:
         - name: sealing-key
-          image: registry.example/vaultgrid/enclave:0.3.0
+          image: registry.example/vaultgrid/enclave:0.4.0
           imagePullPolicy: IfNotPresent
           command:
             - sh
@@ -584,7 +584,7 @@ spec:
             - { name: sealing-key, mountPath: /secret, readOnly: true }
             - { name: sealing, mountPath: /sealing }
         - name: preflight
-          image: registry.example/vaultgrid/enclave:0.3.0
+          image: registry.example/vaultgrid/enclave:0.4.0
           imagePullPolicy: IfNotPresent
           args:
             - preflight
@@ -616,7 +616,7 @@ spec:
           terminationMessagePolicy: FallbackToLogsOnError
       containers:
         - name: enclave
-          image: registry.example/vaultgrid/enclave:0.3.0
+          image: registry.example/vaultgrid/enclave:0.4.0
           imagePullPolicy: IfNotPresent
           args:
             - run
@@ -657,7 +657,7 @@ spec:
             # A hung enclave doesn't act on SIGTERM.
             terminationGracePeriodSeconds: 5
         - name: silo
-          image: registry.example/vaultgrid/silo:0.3.0
+          image: registry.example/vaultgrid/silo:0.4.0
           imagePullPolicy: IfNotPresent
           args:
             - run
