@@ -128,7 +128,8 @@ internal sealed class GridRebuildCommand()
                 $"have every client run 'vaultgrid pins forget --cluster N --keep-policies' for cluster {string.Join(", ", grid.Clusters)}"
             );
             turn.Ask(
-                "before the wallet pays again, compare your orders with the chain: it has forgotten the payments that the database lacks"
+                "the wallet stands still until 'vaultgrid wallet repair --accept-lacks': if the database is a backup, first compare your "
+                    + "orders with the chain, as docs/restored.md says"
             );
             turn.Ask("back up each key that 'vaultgrid grid status' doesn't show as tested");
             turn.Ask("erase all copies of the folder, which holds the backups");

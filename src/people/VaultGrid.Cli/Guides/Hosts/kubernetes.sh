@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Installs the grid into the current context of kubectl: install CHART [HELM OPTIONS…], such as: install k8s/chart -f my-values.yaml
 # Your values name the images and the database. Put silo.pgpass, relay.pgpass and the database's postgres.pem beside this script.
+# After a loss, put the saved webhook.key there too.
 # It may be repeated. It replaces no volume and no Secret: for the relay's new certificate, delete relay-tls first.
 set -euo pipefail
 here=$(dirname "$0")
@@ -25,10 +26,12 @@ secret() {
   [ -n "$found" ] || kubectl -n "$1" create secret generic "${@:2}"
 }
 
+webhook_key() { if [ -f "$here/webhook.key" ]; then cat "$here/webhook.key"; else head -c 32 /dev/urandom; fi; }
+
 for node in "${nodes[@]}"; do
   space=vaultgrid-cluster-${node%-*}
   secret "$space" "sealing-key-${node#*-}" --from-file key=/dev/stdin < <(head -c 32 /dev/urandom)
-  secret "$space" webhook-key --from-file key=/dev/stdin < <(head -c 32 /dev/urandom)
+  secret "$space" webhook-key --from-file key=/dev/stdin < <(webhook_key)
   secret "$space" database --from-file "pgpass=$here/silo.pgpass" --from-file "ca.pem=$here/postgres.pem"
 done
 secret vaultgrid-relays database --from-file "pgpass=$here/relay.pgpass" --from-file "ca.pem=$here/postgres.pem"

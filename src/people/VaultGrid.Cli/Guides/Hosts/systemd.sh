@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Sets up this host under systemd, from the files beside this script. Run it as root, after 'make install PREFIX=/usr'.
 # It may be repeated. It replaces no sealing key, store or configuration, and the relay's files only with --new-relay.
-# A file pgpass beside it is installed for the silo and the relay.
+# A file pgpass beside it is installed for the silo and the relay, and so is a saved webhook.key for the silo.
 set -euo pipefail
 cd "$(dirname "$0")"
 nodes=(@NODES@)
@@ -27,6 +27,8 @@ configure() {
   fi
 }
 
+webhook_key() { if [ -f webhook.key ]; then cat webhook.key; else head -c 32 /dev/urandom; fi; }
+
 for node in "${nodes[@]}"; do
   # systemd encrypts the sealing key, with the host's TPM if it has one.
   key=$etc/enclave-$node.key
@@ -49,7 +51,7 @@ fi
 if [ -f silo.json ]; then
   configure silo.json
   # It seals the webhooks' secrets in the database. The silo can't make it here itself.
-  [ -e $etc/webhook.key ] || head -c 32 /dev/urandom | install -o vaultgrid-silo -m 400 /dev/stdin $etc/webhook.key
+  [ -e $etc/webhook.key ] || webhook_key | install -o vaultgrid-silo -m 400 /dev/stdin $etc/webhook.key
   systemctl enable --now vaultgrid-silo
 fi
 
