@@ -111,10 +111,12 @@ manifests: ## render k8s/overlays from the Helm chart
 
 kubernetes: ## run k8s/README.md, failures and an upgrade on a Kubernetes of its own (root), or on CONTEXT; STAGES picks some
 	@eng/setup kubernetes
-	@eng/build eng/kubernetes.slnf
+	@eng/build eng/deployments.slnf
 	@tests/kubernetes/run $(STAGES)
 
-systemd: programs ## start the units under Debian 12's and 13's systemd, in namespaces of their own (root)
+systemd: ## run a desk under Debian 12's and 13's systemd, installed from a clone and from packages (root); STEPS picks some
+	@eng/setup systemd
+	@eng/build eng/deployments.slnf
 	@tests/hosts/systemd
 
 fuzz: ## throw bytes at every parser for HOURS hours (1); what it finds lands in tests/fuzz/corpus

@@ -25,7 +25,7 @@ public sealed partial class ReleaseRemarkTests
     [GeneratedRegex(@"^## (\d+\.\d+\.\d+)$", RegexOptions.Multiline)]
     private static partial Regex Release();
 
-    // The upgrade page sends its readers to this section, whose commands run with the rest of k8s/README.md.
-    [GeneratedRegex(@"^## Upgrading the overlays .*?(?=^## |\z)", RegexOptions.Multiline | RegexOptions.Singleline)]
+    // The upgrade page sends its readers to these sections, whose commands run with the rest of k8s/README.md.
+    [GeneratedRegex(@"^## Upgrading (the overlays|from) .*?(?=^## |\z)", RegexOptions.Multiline | RegexOptions.Singleline)]
     private static partial Regex KubernetesUpgrade();
 }
