@@ -25,9 +25,9 @@
 {{- if and $isNode (or (not (has $cluster $own)) (gt $number (int $.Values.nodesPerCluster))) }}
 {{- fail (printf "%v clusters of %v nodes would stop node %d/%d; if you mean that, first delete the StatefulSet %s in %s" $.Values.clusters $.Values.nodesPerCluster $cluster $number .metadata.name .metadata.namespace) }}
 {{- end }}
-{{- $running := get $labels "app.kubernetes.io/version" }}
-{{- if and $isNode $.Values.silo.settings.Chains (hasPrefix "0.3." $running) (ne $running (include "vaultgrid.version" $)) }}
-{{- fail (printf "silos of %s and newer ones must not keep one wallet together; first delete the StatefulSets in %s, as k8s/README.md says" $running .metadata.namespace) }}
+{{- /* An image's tag is the user's choice, so the silos of 0.3.0 are known by a volume that they lack. */}}
+{{- if and $isNode $.Values.silo.settings.Chains (not (contains "webhook-key" (toJson .spec.template.spec.volumes))) }}
+{{- fail (printf "silos of 0.3.0 and newer ones must not keep one wallet together; first delete the StatefulSets in %s, as k8s/README.md says" .metadata.namespace) }}
 {{- end }}
 {{- end }}
 {{- range $own }}

@@ -12,6 +12,7 @@ fail() { echo "vaultgrid: error: $*" >&2; exit 1; }
 for file in silo.pgpass relay.pgpass postgres.pem; do
   [ -f "$here/$file" ] || fail "$here/$file is missing: k8s/README.md, 'Start a database', says what it is"
 done
+[ ! -f "$here/webhook.key" ] || [ "$(wc -c <"$here/webhook.key")" -eq 32 ] || fail "$here/webhook.key must have 32 bytes: is it still in base64?"
 chart=$1
 values=("${@:2}" -f "$here/values.json")
 

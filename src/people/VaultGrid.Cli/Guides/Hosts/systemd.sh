@@ -10,6 +10,7 @@ etc=/etc/vaultgrid
 fail() { echo "vaultgrid: error: $*" >&2; exit 1; }
 [ "$(id -u)" = 0 ] || fail "this needs root"
 [ -x /usr/lib/vaultgrid/vaultgrid-silo ] || fail "the units look for the programs in /usr/lib/vaultgrid: run 'make install PREFIX=/usr'"
+[ ! -f webhook.key ] || [ "$(wc -c <webhook.key)" -eq 32 ] || fail "$PWD/webhook.key must have the 32 bytes of a silo's file"
 
 getent group vaultgrid >/dev/null || groupadd --system vaultgrid
 for part in enclave silo relay; do

@@ -42,5 +42,8 @@ function explained(parts) {
   );
 }
 
-/** The label and the value of the one fact. */
-export const feeFact = (maxFees, parts) => ['fee at most', [maxFees.map(figure), parts.length > 1 && explained(parts)]];
+/** The label and the value of the one fact. Only an exact fee needs no explanation. */
+export const feeFact = (maxFees, parts) => [
+  'fee at most',
+  [maxFees.map(figure), parts.some(part => part.label !== 'fee') && explained(parts)],
+];
