@@ -55,6 +55,9 @@ public sealed partial class GuideTests
     public Task Replacing_nodes_ends_when_their_keys_are_whole_and_no_sooner() => FollowAsync("lost-nodes.md");
 
     [Fact]
+    public Task Wallet_pays_no_id_again_after_the_loss_of_nodes_and_database() => FollowAsync("lost-site.md");
+
+    [Fact]
     public Task Key_for_funds_is_the_described_one_whoever_changes_the_folder() => FollowAsync("shared-key.md");
 
     [Fact]

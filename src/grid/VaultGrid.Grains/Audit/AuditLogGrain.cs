@@ -68,6 +68,8 @@ internal sealed partial class AuditLogGrain(IAuditStore store, TimeProvider time
             goesOn = goesOn || log.Chains.Count == 0 || log.Chains.Any(known => chains.Contains(known.Chain));
             if (!goesOn && merge.HasNews && ended.Values.Count(standing => standing == LogStanding.Silent) * 2 < nodes.Length)
                 await GrainFactory.Journal().NoticeLostLogsAsync(_cluster, cancellationToken);
+            if (merge.Entries.Any(JournalLines.IsRestore))
+                await GrainFactory.Journal().NoticeRestoreAsync(_cluster, cancellationToken);
             if (JournalLines.Read(merge.Entries).ToImmutableArray() is [_, ..] notes)
                 await GrainFactory.Journal().CompareAsync(_cluster, merge.Append.Before, notes, cancellationToken);
 

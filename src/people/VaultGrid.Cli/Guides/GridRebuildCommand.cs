@@ -128,7 +128,7 @@ internal sealed class GridRebuildCommand()
                 $"have every client run 'vaultgrid pins forget --cluster N --keep-policies' for cluster {string.Join(", ", grid.Clusters)}"
             );
             turn.Ask(
-                "the wallet stands still until 'vaultgrid wallet repair --accept-lacks': if the database is a backup, first compare your "
+                "the wallet stands still until 'vaultgrid wallet repair --accept-lacks': unless the database is current, first compare your "
                     + "orders with the chain, as docs/restored.md says"
             );
             turn.Ask("back up each key that 'vaultgrid grid status' doesn't show as tested");

@@ -34,6 +34,10 @@ public interface IWalletJournalGrain : IGrainWithStringKey
     [Alias("lost")]
     Task NoticeLostLogsAsync(ClusterId cluster, CancellationToken cancellationToken);
 
+    /// <summary>A cluster's log tells of a key that came back from a backup, and so may have paid before that log began.</summary>
+    [Alias("restored")]
+    Task NoticeRestoreAsync(ClusterId cluster, CancellationToken cancellationToken);
+
     /// <summary>Takes back what the database has forgotten, and ends the hold if nothing is lacking, or that is accepted.</summary>
     [Alias("repair")]
     Task<Answer<WalletRepairReport>> RepairAsync(bool acceptsLacks, CancellationToken cancellationToken);

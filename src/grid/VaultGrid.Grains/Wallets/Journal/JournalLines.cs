@@ -38,6 +38,13 @@ internal static class JournalLines
         return entries.SelectMany(reader.Take).ToList().Concat(reader.Unfinished);
     }
 
+    /// <summary>True for an enclave's entry about a key that comes back from a backup.</summary>
+    public static bool IsRestore(AuditEntry entry) =>
+        entry is { Outcome: AuditEntry.Done, Action: "restore-key" }
+        || (
+            entry is { Outcome: AuditEntry.Done, Action: "ceremony.open" } && entry.Subject.StartsWith("restore ", StringComparison.Ordinal)
+        );
+
     private static string ActionOf(PaymentFate fate) => JournalLine.Area + fate.Name();
 
     private static string SubjectOf(NotedTerms terms)

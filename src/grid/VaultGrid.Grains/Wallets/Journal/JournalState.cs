@@ -28,6 +28,10 @@ internal sealed record JournalState
     [Id(5)]
     public Guid Mark { get; init; }
 
+    /// <summary>The clusters that restored a key while the database had no account. Opening the first account holds the wallet.</summary>
+    [Id(6)]
+    public ImmutableArray<ClusterId> Restored { get; init; } = [];
+
     /// <summary>Merged logs only grow, so a cluster's first place stands.</summary>
     public JournalState With(LogPlace place) =>
         From.Any(known => known.Cluster == place.Cluster) ? this : this with { From = From.Add(place) };
@@ -35,9 +39,14 @@ internal sealed record JournalState
     /// <summary>What callers and the alarm say while it is held.</summary>
     public string WhyHeld()
     {
-        var cause = this is { From: [], Lost: [var cluster, ..] }
-            ? $"all nodes of cluster {cluster} are new: their logs can't tell whether its database went back"
-            : "its database went back: enclaves have noted what it lacks";
+        var cause = this switch
+        {
+            { From: [], Restored: [var cluster, ..] } =>
+                $"cluster {cluster} has restored a key, and the database knows none of its payments: their ids would be paid again",
+            { From: [], Lost: [var cluster, ..] } =>
+                $"all nodes of cluster {cluster} are new: their logs can't tell whether its database went back",
+            _ => "its database went back: enclaves have noted what it lacks",
+        };
         return $"the wallet stands still, since {cause}; an operator runs 'vaultgrid wallet repair'";
     }
 }

@@ -52,7 +52,9 @@ internal sealed class Recovery(IGrainFactory grains, IWalletStore store, IDeposi
     private async Task HeedChainsAsync(ImmutableArray<ClusterId> lost)
     {
         Lacks.AddRange(
-            lost.Select(cluster => $"the notes of cluster {cluster} are lost with its nodes: if the database is a backup, compare by hand")
+            lost.Select(cluster =>
+                $"the notes of cluster {cluster} are lost with its nodes: unless the database is current, compare by hand"
+            )
         );
         await foreach (var account in store.AllAccountsAsync())
         {

@@ -41,7 +41,7 @@ internal sealed partial class WalletJournalGrain
     public async Task<Answer<Nothing>> AdmitAsync(WalletAccount account, CancellationToken cancellationToken)
     {
         if (await UnreadyAsync(rereads: false, cancellationToken) is not { } hold)
-            return Nothing.Value;
+            return await HeedRestoresAsync(cancellationToken);
         if (_recovering is { } running)
             await running.EndsWithinAsync(Patience, time, cancellationToken);
         if (!hold.IsAlarm || !_isRecovered)
@@ -56,6 +56,22 @@ internal sealed partial class WalletJournalGrain
             : Nothing.Value;
     }
 
+    // With nodes and database both lost, no note shows what was paid. Only the restore of a key tells that this is no first day.
+    private async Task<Answer<Nothing>> HeedRestoresAsync(CancellationToken cancellationToken)
+    {
+        if (!await HasAccountsAsync(cancellationToken))
+        {
+            var reading = Compared.ReadAsync((await NodesAsync()).Nodes);
+            if (!await reading.EndsWithinAsync(Patience, time, cancellationToken))
+                return Comparing.ToRefusal();
+            await reading;
+        }
+
+        if (!kept.State.Restored.IsEmpty)
+            await HoldAsync(state => state with { Lost = [.. state.Lost.Union(state.Restored)] });
+        return Nothing.Value;
+    }
+
     // A node that answers and whose log can't be merged is no witness of any later restore, so each activation asks for it to be accepted.
     private async Task<bool> GoOnAsync(Recovery found)
     {
@@ -67,7 +83,14 @@ internal sealed partial class WalletJournalGrain
         Compared.Forget(isSilent[true]);
 
         var before = kept.State;
-        await WriteAsync(state => new JournalState { Absent = [.. isSilent[true]], Rescans = state.Rescans.AddRange(found.Rescans) });
+        await WriteAsync(state => new JournalState
+        {
+            Absent = [.. isSilent[true]],
+            Rescans = state.Rescans.AddRange(found.Rescans),
+
+            // A repair before the first account has had nothing to compare.
+            Restored = state.Noticed is null ? state.Restored : [],
+        });
         if (before.Noticed is not null)
             await AnnounceAsync(NewEvent.AlarmCleared, before.WhyHeld());
         return true;

@@ -84,9 +84,19 @@ internal sealed partial class WalletJournalGrain(
 
     public async Task NoticeLostLogsAsync(ClusterId cluster, CancellationToken cancellationToken)
     {
-        if (!kept.State.Lost.Contains(cluster) && await accounts.ListAccountsAsync("", 1, cancellationToken) is [_])
+        if (!kept.State.Lost.Contains(cluster) && await HasAccountsAsync(cancellationToken))
             await HoldAsync(state => state with { Lost = state.Lost.Add(cluster) });
     }
+
+    // No hold yet: a grid that never opens an account needs no repair.
+    public async Task NoticeRestoreAsync(ClusterId cluster, CancellationToken cancellationToken)
+    {
+        if (!kept.State.Restored.Contains(cluster) && !await HasAccountsAsync(cancellationToken))
+            await ChangeAsync(state => state with { Restored = state.Restored.Add(cluster) });
+    }
+
+    private async Task<bool> HasAccountsAsync(CancellationToken cancellationToken) =>
+        await accounts.ListAccountsAsync("", 1, cancellationToken) is [_];
 
     private Task<GridNodes> NodesAsync() => GrainFactory.GetGrain<IGridGrain>(IGridGrain.Key).GetNodesAsync(CancellationToken.None);
 
