@@ -141,7 +141,7 @@ internal static class Hints
                 "check that the blockchain nodes offer the method, and keep the state of the block that was asked for",
             RefusalCode.ChainReverted => "remove the cause that the contract names, then ask again",
             RefusalCode.ChainProof => "don't trust the blockchain node that the message names: use another",
-            RefusalCode.ChainFunds => "pay less, fund the account, or wait until its coins are confirmed",
+            RefusalCode.ChainFunds => "pay less, fund the account, sweep its deposits, or wait until its coins are confirmed",
             RefusalCode.ChainFee => "wait for lower fees, or raise the limit that the message names",
             RefusalCode.ChainUnknown => "check the name against the chains and tokens in the settings (docs/chains.md)",
             RefusalCode.PolicyWaiting =>
@@ -213,7 +213,8 @@ internal static class Hints
             RefusalCode.DpkGateway => "register the device on the gateway, with a token for the gateway's wallet",
             RefusalCode.DpkUnreachable => "check the address, and that 'vaultgrid dpk serve' or 'vaultgrid dpk manage' runs there",
             RefusalCode.GridUnverified =>
-                "don't act on what this grid shows; try again after 'vaultgrid cluster sync', and if it stays, suspect the relay or a silo (docs/trust.md)",
+                "don't act on what this grid shows; try again after 'vaultgrid cluster sync', and if it stays, suspect the relay or a silo, "
+                    + "unless your operator has rebuilt the cluster (docs/trust.md)",
             RefusalCode.DomainUnknown => "give the Domain's file, or hand it to the grid with 'vaultgrid key restore'",
             RefusalCode.DomainUse => "'vaultgrid key show' says what its master keys are and which versions it holds",
             RefusalCode.CallMalformed or RefusalCode.CallInvalid => "sign the call anew with the key of --client-cert",
