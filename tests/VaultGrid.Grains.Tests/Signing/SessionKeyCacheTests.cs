@@ -32,6 +32,26 @@ public sealed class SessionKeyCacheTests
         Assert.Contains(saying, told.Refusal!.Detail, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Refresh_ends_at_a_silo_that_still_knows_the_session_key_of_a_replaced_device()
+    {
+        await using var site = await VaultSite.StartClustersAsync(1, 3, null, ("VaultGrid:Grains:SharedKeys:TendEvery", "01:00:00"));
+        var (key, _) = await site.MakeSharedAsync("funds");
+        var lost = site.Enclaves[2].Node;
+        var former = new WireWriter();
+        SignedStatement.Write(former, (await site.AskAsync(lost, new SessionKeyCall())).Value);
+        _ = await site.DoAsync(site.ReplaceShared(key, lost, await site.ReplaceDeviceAsync(lost)));
+
+        // As at a silo that took no part in the repair.
+        var cache = site.Service<SessionKeyCache>();
+        cache.Forget(lost);
+        Assert.Null((await cache.GetAsync(lost, new Answering(former.ToArray()), VaultSite.Cancellation)).Refusal);
+
+        var before = await site.VersionAsync(key);
+        _ = await site.DoAsync(site.RefreshShared(before));
+        Assert.NotEqual(before.Hash(), (await site.VersionAsync(key)).Hash());
+    }
+
     private sealed class Answering(ReadOnlyMemory<byte> answer) : IEnclavePort
     {
         public Task<Outcome<ReadOnlyMemory<byte>>> CallAsync(

@@ -54,8 +54,15 @@ internal sealed partial class CeremonyGrain
 
     // While the plan is written down: the members' session keys, which the courier begins with. Of one that lost its key meanwhile the
     // courier hears when it becomes quiet.
-    private async Task AskForKeysAsync(CeremonyPlan plan, CancellationToken cancellationToken)
+    private Task AskForKeysAsync(CeremonyPlan plan, CancellationToken cancellationToken) =>
+        Task.WhenAll(plan.Members.Select(member => AskForKeyAsync(member, cancellationToken)));
+
+    // This silo may still know the session key of a device that was replaced. Members who begin with that key can't verify the new
+    // device's dealing, and drop it for good.
+    private async Task AskForKeyAsync(KeyHolder member, CancellationToken cancellationToken)
     {
-        await Task.WhenAll(plan.Members.Select(member => desk.SessionKeyAsync(GrainFactory, member.Node, cancellationToken)));
+        var told = await desk.SessionKeyAsync(GrainFactory, member.Node, cancellationToken);
+        if (told.Is(out var said, out _) && !said.IsBy(member, desk.Authorities.Certificates))
+            desk.Keys.Forget(member.Node);
     }
 }
