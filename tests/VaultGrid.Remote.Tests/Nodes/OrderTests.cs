@@ -150,7 +150,7 @@ public sealed class OrderTests : IDisposable
         var transfer = File.ReadAllBytes(Directory.GetFiles(Repository.PathOf("tests", "fuzz", "corpus", "TronTransaction.Parse"))[0]);
         var asked = new UserCommand.Sign("k", new Signable(SigningAlgorithm.TronTransaction, DerivationPath.Master, transfer));
 
-        Refused(RefusalCode.PolicyAlgorithm, _node.Ask(_node.Propose(asked)));
+        Refused(RefusalCode.PolicyAlgorithm, _node.Ask(_node.Propose(asked, Owner)));
     }
 
     [Fact]
