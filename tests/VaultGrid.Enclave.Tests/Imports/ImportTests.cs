@@ -142,6 +142,27 @@ public sealed class ImportTests(ImportSite site) : IClassFixture<ImportSite>
     }
 
     [Fact]
+    public async Task Settlement_under_the_imports_id_does_not_make_the_dealer_forget_that_it_dealt()
+    {
+        await using var own = await ImportSite.StartAsync();
+        var (grid, dealer) = (own.Shared, own["2/2"]);
+        var key = await grid.Generate(KeyKind.Ed25519, nodes: ImportSite.Holders).RunAsync();
+        var import = own.Ceremony(await own.OfCopiedAsync("2/2"));
+        var spoiled = grid.Refresh(key.Certified, grid.RefreshRequest(key.Certified)).WithId(import.Plan.Id);
+        spoiled.Tamper = (message, _) => TestCeremony.IsVote(message) ? [] : [message];
+        spoiled.Silent.Add("2/2");
+        await spoiled.RunAsync();
+        await dealer.AskAsync(await import.OpeningAsync());
+        spoiled.Silent.Clear();
+        await grid.SettleAsync(spoiled);
+
+        var opening = await spoiled.OpeningAsync();
+        var chosen = (await grid["1/1"].AskAsync(new SettleCeremonyCall(opening, []))).Sealed!;
+        await dealer.RefusesAsync(RefusalCode.SessionConflict, new SettleCeremonyCall(opening, [], chosen), "has this id");
+        Assert.Equal(CeremonyKind.Import, dealer.Inside.FindCeremony(import.Plan.Id)!.Plan.Kind);
+    }
+
+    [Fact]
     public async Task Request_that_lacked_an_approval_is_recorded_with_those_that_it_ends_with()
     {
         var request = await site.OfCopiedAsync();

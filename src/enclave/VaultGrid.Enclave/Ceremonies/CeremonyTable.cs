@@ -405,11 +405,13 @@ internal sealed partial class CeremonyTable(
         [
             .. _ceremonies
                 .Values.Where(live => live is LiveDealing { IsSetAside: true, IsDone: false } or LeftCeremony)
-                .Where(live => live.KeptUntil < clock.Now)
                 .OrderBy(live => live is LeftCeremony)
                 .ThenBy(live => live.Heard),
         ];
         foreach (var oldest in idle.TakeWhile(_ => IsFull))
-            TryDrop(oldest, evenIfBound: oldest is LeftCeremony);
+            TryEvict(oldest);
     }
+
+    // The dealer of an import keeps its ceremony until the request expires, because it would deal again in a reopened one.
+    private bool TryEvict(LiveCeremony live) => live.KeptUntil < clock.Now && TryDrop(live, evenIfBound: live is LeftCeremony);
 }

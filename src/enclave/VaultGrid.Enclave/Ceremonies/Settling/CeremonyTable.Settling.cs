@@ -105,7 +105,7 @@ internal sealed partial class CeremonyTable
             return taken;
 
         // A coordinator chooses ids, so a liar may have given this one to another ceremony.
-        if (_ceremonies.GetValueOrDefault(plan.Id) is { } namesake && !TryDrop(namesake, evenIfBound: namesake is LeftCeremony))
+        if (_ceremonies.GetValueOrDefault(plan.Id) is { } namesake && !TryEvict(namesake))
             return new Refusal(RefusalCode.SessionConflict, "another ceremony that binds this enclave has this id: it has to end first");
         var directory = new CeremonyDirectory(peers, parts.Recipients, plan);
         var adopted = LiveDealing.Adopt(opening, call, directory, _journals.Take(), parts, key, version.Hash(), state);
