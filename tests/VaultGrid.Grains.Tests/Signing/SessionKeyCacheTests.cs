@@ -32,12 +32,12 @@ public sealed class SessionKeyCacheTests
         Assert.Contains(saying, told.Refusal!.Detail, StringComparison.Ordinal);
     }
 
-    [Fact]
-    public async Task Refresh_ends_at_a_silo_that_still_knows_the_session_key_of_a_replaced_device()
+    [Theory, InlineData(true), InlineData(false)]
+    public async Task Ceremony_ends_at_a_silo_that_still_knows_the_session_key_of_a_replaced_device(bool isRefresh)
     {
         await using var site = await VaultSite.StartClustersAsync(1, 3, null, ("VaultGrid:Grains:SharedKeys:TendEvery", "01:00:00"));
         var (key, _) = await site.MakeSharedAsync("funds");
-        var lost = site.Enclaves[2].Node;
+        var (lost, first) = (site.Enclaves[2].Node, await site.VersionAsync(key));
         var former = new WireWriter();
         SignedStatement.Write(former, (await site.AskAsync(lost, new SessionKeyCall())).Value);
         _ = await site.DoAsync(site.ReplaceShared(key, lost, await site.ReplaceDeviceAsync(lost)));
@@ -48,8 +48,13 @@ public sealed class SessionKeyCacheTests
         Assert.Null((await cache.GetAsync(lost, new Answering(former.ToArray()), VaultSite.Cancellation)).Refusal);
 
         var before = await site.VersionAsync(key);
-        _ = await site.DoAsync(site.RefreshShared(before));
-        Assert.NotEqual(before.Hash(), (await site.VersionAsync(key)).Hash());
+        if (isRefresh)
+            _ = await site.DoAsync(site.RefreshShared(before));
+        else
+            (key, _) = await site.MakeSharedAsync("more");
+        var after = await site.VersionAsync(key);
+        Assert.NotEqual(before.Hash(), after.Hash());
+        Assert.DoesNotContain(first.Holders[2], after.Holders);
     }
 
     private sealed class Answering(ReadOnlyMemory<byte> answer) : IEnclavePort

@@ -113,6 +113,13 @@ internal sealed class SharedKeyDesk(
     public async Task<Outcome<SignedStatement>> SessionKeyAsync(IGrainFactory grains, NodeId node, CancellationToken cancellationToken) =>
         await Keys.GetAsync(node, Reach(grains, node), cancellationToken);
 
+    /// <summary>The same from the node itself: this silo may know the key of an enclave that has restarted, or was replaced.</summary>
+    public Task<Outcome<SignedStatement>> FreshSessionKeyAsync(IGrainFactory grains, NodeId node, CancellationToken cancellationToken)
+    {
+        Keys.Forget(node);
+        return SessionKeyAsync(grains, node, cancellationToken);
+    }
+
     private async Task<Outcome<SignedStatement>> AskHolderAsync(
         IGrainFactory grains,
         KeyHolder holder,

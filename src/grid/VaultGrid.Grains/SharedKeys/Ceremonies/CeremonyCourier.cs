@@ -382,8 +382,7 @@ internal sealed partial class CeremonyCourier(
     {
         if (member.Stage is null && member.Refusal is null && _keys.ContainsKey(member.Node))
             return true;
-        desk.Keys.Forget(member.Node);
-        var said = await desk.SessionKeyAsync(grains, member.Node, cancellationToken);
+        var said = await desk.FreshSessionKeyAsync(grains, member.Node, cancellationToken);
         if (!said.Is(out var statement, out var refusal))
         {
             (member.Refusal, member.IsResting) = (refusal, true);

@@ -204,7 +204,7 @@ internal sealed class CeremonyPlanning(SharedKeyDesk desk, IGrainFactory grains)
             {
                 if (devices is not null && !desk.Sites.IsLocal(node))
                     return new KeyHolder(node, devices.Keys[holders.Nodes.IndexOf(node)]);
-                var said = await desk.SessionKeyAsync(grains, node, cancellationToken);
+                var said = await desk.FreshSessionKeyAsync(grains, node, cancellationToken);
                 ReadOnlyMemory<byte> certificate =
                     said.Is(out var statement, out _) ? statement.Certificate
                     : !desk.Sites.IsLocal(node) ? default

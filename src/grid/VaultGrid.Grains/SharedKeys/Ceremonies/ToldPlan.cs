@@ -41,10 +41,7 @@ internal sealed class ToldPlan(SharedKeyDesk desk, IGrainFactory grains, Ceremon
     }
 
     // With no session key but its own, a member deals nothing yet.
-    private async Task<bool> OpensAsync(NodeId node, CancellationToken cancellationToken)
-    {
-        desk.Keys.Forget(node);
-        return (await desk.SessionKeyAsync(grains, node, cancellationToken)).Is(out var key, out _)
-            && (await desk.AskAsync(grains, node, opening with { Directory = [key] }, cancellationToken)).Refusal is null;
-    }
+    private async Task<bool> OpensAsync(NodeId node, CancellationToken cancellationToken) =>
+        (await desk.FreshSessionKeyAsync(grains, node, cancellationToken)).Is(out var key, out _)
+        && (await desk.AskAsync(grains, node, opening with { Directory = [key] }, cancellationToken)).Refusal is null;
 }
