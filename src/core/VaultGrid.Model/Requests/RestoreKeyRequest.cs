@@ -9,7 +9,8 @@ namespace VaultGrid.Model;
 /// </summary>
 public sealed record RestoreKeyRequest : Request
 {
-    internal const string Name = "restore-key";
+    /// <summary>The action's name, in requests and in the audit log.</summary>
+    public const string Name = "restore-key";
 
     /// <summary>A request made here.</summary>
     public RestoreKeyRequest() { }

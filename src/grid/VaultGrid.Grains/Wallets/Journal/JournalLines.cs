@@ -40,10 +40,13 @@ internal static class JournalLines
 
     /// <summary>True for an enclave's entry about a key that comes back from a backup.</summary>
     public static bool IsRestore(AuditEntry entry) =>
-        entry is { Outcome: AuditEntry.Done, Action: "restore-key" }
-        || (
-            entry is { Outcome: AuditEntry.Done, Action: "ceremony.open" } && entry.Subject.StartsWith("restore ", StringComparison.Ordinal)
-        );
+        entry.Outcome == AuditEntry.Done
+        && entry.Action switch
+        {
+            RestoreKeyRequest.Name => true,
+            AuditActions.CeremonyOpen => entry.Subject.StartsWith($"{CeremonyKind.Restore} ", StringComparison.OrdinalIgnoreCase),
+            _ => false,
+        };
 
     private static string ActionOf(PaymentFate fate) => JournalLine.Area + fate.Name();
 

@@ -32,6 +32,9 @@ internal sealed record JournalState
     [Id(6)]
     public ImmutableArray<ClusterId> Restored { get; init; } = [];
 
+    /// <summary>The clusters whose logs can't tell all that was paid. A restored key counts only during a hold.</summary>
+    public IEnumerable<ClusterId> Untold => Noticed is null ? Lost : Lost.Union(Restored);
+
     /// <summary>Merged logs only grow, so a cluster's first place stands.</summary>
     public JournalState With(LogPlace place) =>
         From.Any(known => known.Cluster == place.Cluster) ? this : this with { From = From.Add(place) };

@@ -35,8 +35,8 @@ internal sealed class Recovery(IGrainFactory grains, IWalletStore store, IDeposi
                 Lacks.Add($"account '{ofAccount.Key}': {lack.Detail}");
         }
 
-        if (!state.Lost.IsEmpty)
-            await HeedChainsAsync(state.Lost);
+        if (state.Untold.Any())
+            await HeedChainsAsync(state.Untold);
     }
 
     private static string LackOf(LogProgress log) =>
@@ -49,7 +49,7 @@ internal sealed class Recovery(IGrainFactory grains, IWalletStore store, IDeposi
         };
 
     // Without notes, only the chains show that something was paid, and not under which id.
-    private async Task HeedChainsAsync(ImmutableArray<ClusterId> lost)
+    private async Task HeedChainsAsync(IEnumerable<ClusterId> lost)
     {
         Lacks.AddRange(
             lost.Select(cluster =>

@@ -59,16 +59,10 @@ internal sealed partial class WalletJournalGrain
     // With nodes and database both lost, no note shows what was paid. Only the restore of a key tells that this is no first day.
     private async Task<Answer<Nothing>> HeedRestoresAsync(CancellationToken cancellationToken)
     {
-        if (!await HasAccountsAsync(cancellationToken))
-        {
-            var reading = Compared.ReadAsync((await NodesAsync()).Nodes);
-            if (!await reading.EndsWithinAsync(Patience, time, cancellationToken))
-                return Comparing.ToRefusal();
-            await reading;
-        }
-
+        if (!await HasAccountsAsync(cancellationToken) && !await ComparesInTimeAsync((await NodesAsync()).Nodes, cancellationToken))
+            return Comparing.ToRefusal();
         if (!kept.State.Restored.IsEmpty)
-            await HoldAsync(state => state with { Lost = [.. state.Lost.Union(state.Restored)] });
+            await HoldAsync(state => state);
         return Nothing.Value;
     }
 

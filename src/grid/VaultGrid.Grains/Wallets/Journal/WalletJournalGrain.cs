@@ -145,10 +145,8 @@ internal sealed partial class WalletJournalGrain(
     {
         if (Lacking(clustersOfAccounts, grid) is not [_, ..] uncompared)
             return Alarm;
-        var reading = Compared.ReadAsync(uncompared);
-        if (!await reading.EndsWithinAsync(Patience, time, cancellationToken))
+        if (!await ComparesInTimeAsync(uncompared, cancellationToken))
             return Comparing;
-        await reading;
 
         var lacking = Lacking(clustersOfAccounts, grid);
         if (Alarm is not null || lacking.Count == 0)
@@ -157,6 +155,15 @@ internal sealed partial class WalletJournalGrain(
             $"the wallet can't tell whether its database went back without the logs of the nodes {string.Join(", ", lacking)}: "
                 + "start them, or have an operator run 'vaultgrid wallet repair'"
         );
+    }
+
+    private async Task<bool> ComparesInTimeAsync(IEnumerable<NodeId> nodes, CancellationToken cancellationToken)
+    {
+        var reading = Compared.ReadAsync(nodes);
+        if (!await reading.EndsWithinAsync(Patience, time, cancellationToken))
+            return false;
+        await reading;
+        return true;
     }
 
     private List<NodeId> Lacking(List<ImmutableArray<ClusterId>> clustersOfAccounts, GridNodes grid)
