@@ -191,6 +191,19 @@ public sealed class DividedHoldersTests
     }
 
     [Fact]
+    public async Task New_key_that_is_posed_as_a_refresh_is_not_settled()
+    {
+        await using var grid = await SharedGrid.StartAsync();
+        var birth = await grid.Generate(KeyKind.Ed25519).OpenAsync();
+        var posed = await birth.OpeningAsync() with { Plan = (birth.Plan with { Kind = CeremonyKind.Refresh }).ToBytes() };
+        foreach (var id in grid.All)
+            await grid[id].RefusesAsync(RefusalCode.KeyUnknown, new SettleCeremonyCall(posed, []));
+
+        await birth.CarryAsync();
+        Assert.Equal(grid.All, birth.Done);
+    }
+
+    [Fact]
     public async Task Nobody_withdraws_from_what_nobody_approved_or_from_a_new_key()
     {
         await using var grid = await SharedGrid.StartAsync();

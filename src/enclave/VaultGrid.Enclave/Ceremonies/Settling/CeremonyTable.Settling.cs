@@ -20,7 +20,7 @@ internal sealed partial class CeremonyTable
             return refusal;
         if (!CeremonyPlan.Parse(call.Opening.Plan.Span).Is(out var plan, out refusal))
             return refusal;
-        if (plan.Kind is not (CeremonyKind.Refresh or CeremonyKind.Reshare))
+        if (!CanBeSettled(plan))
             return new Refusal(RefusalCode.SessionMismatch, "only refreshes and resharings are settled");
         lock (_gate)
         {
@@ -55,14 +55,19 @@ internal sealed partial class CeremonyTable
     private static (CeremonySubject Subject, Hash256 Request) NameOf(CeremonyPlan plan) =>
         (new CeremonySubject(plan.Key, plan.Version, null), plan.Request);
 
-    private LiveDealing[] DealingsOf(CeremonyPlan plan) => [.. _undone.Where(live => !live.IsDone && NameOf(live.Plan) == NameOf(plan))];
+    private static bool CanBeSettled(CeremonyPlan plan) => plan.Kind is CeremonyKind.Refresh or CeremonyKind.Reshare;
+
+    // The kind of this enclave's own plan decides, because a caller can pose the request of a new key as a refresh.
+    private static bool IsSettledBy(LiveCeremony live, CeremonyPlan plan) => CanBeSettled(live.Plan) && NameOf(live.Plan) == NameOf(plan);
+
+    private LiveDealing[] DealingsOf(CeremonyPlan plan) => [.. _undone.Where(live => !live.IsDone && IsSettledBy(live, plan))];
 
     // A settlement takes its receivers from this enclave's own plan, if there is one: the caller's plan is untrusted and may name anybody.
     private Outcome<LiveSettlement> NewSettlement(SettleCeremonyCall call, CeremonyPlan plan, VaultState state)
     {
         if (DealingsOf(plan).OrderBy(part => part.Binding is null).FirstOrDefault() is { } own)
             return new LiveSettlement(own.Call, state.Self);
-        if (_ceremonies.Values.FirstOrDefault(live => live is LeftCeremony && NameOf(live.Plan) == NameOf(plan)) is { } left)
+        if (_ceremonies.Values.FirstOrDefault(live => live is LeftCeremony && IsSettledBy(live, plan)) is { } left)
             return new LiveSettlement(call.Opening with { Plan = left.Plan.ToBytes() }, state.Self);
         return gate.CheckToSettle(call.Opening, SignedWords.Read(plan, call.Said).Keys, state) is { } refusal
             ? refusal
