@@ -190,7 +190,10 @@ internal sealed partial class SharedKeyGrain
     private async Task BringReplacementsAsync(KnownKey key, NodeId node, CancellationToken cancellationToken)
     {
         var state = kept.State;
-        foreach (var command in state.Replacements.Where(command => state.Lacking(command, key.Version).Contains(node)))
+
+        // What a fresh device's node has recorded may be the word of the lost device.
+        var isFresh = !state.ReplacementOf(node, key.Version).IsEmpty;
+        foreach (var command in state.Replacements.Where(command => isFresh || state.Lacking(command, key.Version).Contains(node)))
             _ = await CarryOutLateAsync(command, node, key, cancellationToken);
     }
 
