@@ -77,6 +77,8 @@ internal static class BenchmarkCommand
                         await PartProcess.MeasureAsync(report, part, options, cancel);
                     var usual = new DirectoryInfo(effort.IsGlance ? "artifacts/glance" : "benchmarks/results");
                     report.Write(parsed.GetValue(output) ?? usual, effort);
+                    if (report.Missed.Count > 0)
+                        throw new BenchmarkException($"{string.Join(", ", report.Missed)}: not measured");
                     if (effort.IsGlance && !effort.IsQuick)
                         Glance.Require(report, groups);
                 })

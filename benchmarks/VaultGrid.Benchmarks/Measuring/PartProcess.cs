@@ -9,12 +9,11 @@ namespace VaultGrid.Benchmarks;
 /// </summary>
 internal static class PartProcess
 {
-    /// <summary>Measures a part and adds its rows.</summary>
+    /// <summary>Measures a part and adds its rows. A part that fails says why, and the report names it as missed.</summary>
     /// <param name="report">Gets the rows.</param>
     /// <param name="groups">The part.</param>
     /// <param name="options">How long is measured, as the command line says it.</param>
     /// <param name="cancellationToken">Ends the process.</param>
-    /// <exception cref="BenchmarkException">It could not be measured; the process has said why.</exception>
     public static async Task MeasureAsync(
         Report report,
         IReadOnlyCollection<string> groups,
@@ -39,7 +38,11 @@ internal static class PartProcess
             }
 
             if (process.ExitCode != 0)
-                throw new BenchmarkException($"{string.Join(", ", groups)}: not measured");
+            {
+                report.Missed.AddRange(groups);
+                return;
+            }
+
             foreach (var row in JsonSerializer.Deserialize<List<Row>>(await File.ReadAllBytesAsync(rows, cancellationToken))!)
                 report.Add(row);
         }

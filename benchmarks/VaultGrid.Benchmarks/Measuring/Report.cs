@@ -26,6 +26,9 @@ internal sealed class Report
     /// <summary>The rows so far.</summary>
     public IReadOnlyList<Row> Rows => _rows;
 
+    /// <summary>The groups that failed.</summary>
+    public List<string> Missed { get; } = [];
+
     /// <summary>A row's value; null where its group was not measured.</summary>
     public double? Value(string name) => _rows.Find(row => row.Name == name)?.Value;
 
@@ -69,6 +72,8 @@ internal sealed class Report
         var text = new StringBuilder("# Benchmark results\n\n");
         text.Append(CultureInfo.InvariantCulture, $"{_before}; {Conditions.Now().Load} at the end. Median of {effort.Rounds} rounds");
         text.Append(!effort.IsQuick ? ".\n" : "; a quick run, not to be quoted.\n");
+        if (Missed.Count > 0)
+            text.Append(CultureInfo.InvariantCulture, $"These groups failed, and have no rows: {string.Join(", ", Missed)}.\n");
         text.Append("What the rows mean: [README](../README.md).\n");
         Table(text, "At a glance", Glance.Rows.SelectMany(name => _rows.Where(row => row.Name == name)));
         Table(text, "All other rows", _rows.Where(row => !Glance.Rows.Contains(row.Name)));
