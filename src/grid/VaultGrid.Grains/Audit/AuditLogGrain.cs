@@ -63,15 +63,9 @@ internal sealed partial class AuditLogGrain(IAuditStore store, TimeProvider time
                     ended[node] = StandingOf(answer, merge);
             }
 
-            // The wallet's journal hears first, since what is merged is not looked at again.
             var chains = parts.Select(asked => asked.Part.Is(out var part, out _) ? Chain(part) : null).ToHashSet();
             goesOn = goesOn || log.Chains.Count == 0 || log.Chains.Any(known => chains.Contains(known.Chain));
-            if (!goesOn && merge.HasNews && ended.Values.Count(standing => standing == LogStanding.Silent) * 2 < nodes.Length)
-                await GrainFactory.Journal().NoticeLostLogsAsync(_cluster, cancellationToken);
-            if (merge.Entries.Any(JournalLines.IsRestore))
-                await GrainFactory.Journal().NoticeRestoreAsync(_cluster, cancellationToken);
-            if (JournalLines.Read(merge.Entries).ToImmutableArray() is [_, ..] notes)
-                await GrainFactory.Journal().CompareAsync(_cluster, merge.Append.Before, notes, cancellationToken);
+            await TellJournalAsync(merge, goesOn, cancellationToken);
 
             // Another activation may have been at it for a moment: then this round is begun anew from what it left.
             if (merge.HasNews && !await store.AppendAsync(_cluster, merge.Append, cancellationToken))
@@ -82,6 +76,21 @@ internal sealed partial class AuditLogGrain(IAuditStore store, TimeProvider time
         }
 
         return new AuditProgress([.. nodes.Select(node => new LogProgress(node, ended.GetValueOrDefault(node, LogStanding.Behind)))]);
+    }
+
+    // The wallet's journal hears first, since what is merged is not looked at again. So silent nodes count as lost here: once a new chain
+    // is merged, the log seems to go on.
+    private async Task TellJournalAsync(AuditMerge merge, bool goesOn, CancellationToken cancellationToken)
+    {
+        var journal = GrainFactory.Journal();
+        if (!goesOn && merge.HasNews)
+            await journal.NoticeLostLogsAsync(_cluster, cancellationToken);
+        if (merge.Entries.Any(JournalLines.IsRestore))
+            await journal.NoticeRestoreAsync(_cluster, cancellationToken);
+        foreach (var node in merge.Entries.Where(entry => entry.Action == AuditActions.ShareRepair).Select(entry => entry.Node).Distinct())
+            await journal.NoticeRepairAsync(node, cancellationToken);
+        if (JournalLines.Read(merge.Entries).ToImmutableArray() is [_, ..] notes)
+            await journal.CompareAsync(_cluster, merge.Append.Before, notes, cancellationToken);
     }
 
     // An enclave that is not provisioned or not certified has nothing to take in.

@@ -18,7 +18,12 @@ public sealed class LostJournalTests(WalletSite site) : IClassFixture<WalletSite
         Assert.Null((await RepairAsync(acceptsLacks: false)).Noticed);
 
         await RenewAsync(site.Site.Enclaves[0]);
+
+        // The first look at the logs finds only one of the new nodes.
+        await site.Site.Enclaves[1].KillAsync();
         await site.Site.RestoreDatabaseAsync(backup);
+        await site.Site.Grid.GetAuditLogAsync(VaultSite.Cluster, VaultSite.Cancellation);
+        await site.Site.Enclaves[1].StartAsync();
         Assert.Contains("are new", (await account.TryAsync(account.Order("after"))).Refusal!.Detail, StringComparison.Ordinal);
         var repair = await RepairAsync(acceptsLacks: false);
         Assert.True(repair.IsHeld);

@@ -32,8 +32,16 @@ internal sealed record JournalState
     [Id(6)]
     public ImmutableArray<ClusterId> Restored { get; init; } = [];
 
-    /// <summary>The clusters whose logs can't tell all that was paid. A restored key counts only during a hold.</summary>
-    public IEnumerable<ClusterId> Untold => Noticed is null ? Lost : Lost.Union(Restored);
+    /// <summary>The nodes that had a share repaired while the database had no account. All of a cluster count as a restore.</summary>
+    [Id(7)]
+    public ImmutableArray<NodeId> Repaired { get; init; } = [];
+
+    /// <summary>Counts as lost the notes of each cluster whose nodes all got their keys late.</summary>
+    public JournalState WithLateClusters(GridNodes grid)
+    {
+        var replaced = grid.Nodes.GroupBy(node => node.Cluster).Where(nodes => nodes.All(Repaired.Contains)).Select(nodes => nodes.Key);
+        return this with { Lost = [.. Lost.Union(Restored).Union(replaced)] };
+    }
 
     /// <summary>Merged logs only grow, so a cluster's first place stands.</summary>
     public JournalState With(LogPlace place) =>
@@ -42,14 +50,9 @@ internal sealed record JournalState
     /// <summary>What callers and the alarm say while it is held.</summary>
     public string WhyHeld()
     {
-        var cause = this switch
-        {
-            { From: [], Restored: [var cluster, ..] } =>
-                $"cluster {cluster} has restored a key, and the database knows none of its payments: their ids would be paid again",
-            { From: [], Lost: [var cluster, ..] } =>
-                $"all nodes of cluster {cluster} are new: their logs can't tell whether its database went back",
-            _ => "its database went back: enclaves have noted what it lacks",
-        };
+        var cause = this is { From: [], Lost: [var cluster, ..] }
+            ? $"the nodes of cluster {cluster} are new or have restored a key: their logs can't tell which paid ids the database lacks"
+            : "its database went back: enclaves have noted what it lacks";
         return $"the wallet stands still, since {cause}; an operator runs 'vaultgrid wallet repair'";
     }
 }

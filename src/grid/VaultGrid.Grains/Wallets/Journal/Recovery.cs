@@ -35,8 +35,8 @@ internal sealed class Recovery(IGrainFactory grains, IWalletStore store, IDeposi
                 Lacks.Add($"account '{ofAccount.Key}': {lack.Detail}");
         }
 
-        if (state.Untold.Any())
-            await HeedChainsAsync(state.Untold);
+        if (!state.Lost.IsEmpty)
+            await HeedChainsAsync(state.Lost);
     }
 
     private static string LackOf(LogProgress log) =>
@@ -49,11 +49,11 @@ internal sealed class Recovery(IGrainFactory grains, IWalletStore store, IDeposi
         };
 
     // Without notes, only the chains show that something was paid, and not under which id.
-    private async Task HeedChainsAsync(IEnumerable<ClusterId> lost)
+    private async Task HeedChainsAsync(ImmutableArray<ClusterId> lost)
     {
         Lacks.AddRange(
             lost.Select(cluster =>
-                $"the notes of cluster {cluster} are lost with its nodes: unless the database is current, compare by hand"
+                $"notes of cluster {cluster} may be lost with its nodes: unless the database is current, compare by hand"
             )
         );
         await foreach (var account in store.AllAccountsAsync())

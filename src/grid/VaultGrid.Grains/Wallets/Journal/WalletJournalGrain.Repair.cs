@@ -41,7 +41,7 @@ internal sealed partial class WalletJournalGrain
     public async Task<Answer<Nothing>> AdmitAsync(WalletAccount account, CancellationToken cancellationToken)
     {
         if (await UnreadyAsync(rereads: false, cancellationToken) is not { } hold)
-            return await HeedRestoresAsync(cancellationToken);
+            return await HeedLateKeysAsync(cancellationToken);
         if (_recovering is { } running)
             await running.EndsWithinAsync(Patience, time, cancellationToken);
         if (!hold.IsAlarm || !_isRecovered)
@@ -56,13 +56,16 @@ internal sealed partial class WalletJournalGrain
             : Nothing.Value;
     }
 
-    // With nodes and database both lost, no note shows what was paid. Only the restore of a key tells that this is no first day.
-    private async Task<Answer<Nothing>> HeedRestoresAsync(CancellationToken cancellationToken)
+    // With nodes and database both lost, no note shows what was paid. Only keys that came late tell that this is no first day.
+    private async Task<Answer<Nothing>> HeedLateKeysAsync(CancellationToken cancellationToken)
     {
-        if (!await HasAccountsAsync(cancellationToken) && !await ComparesInTimeAsync((await NodesAsync()).Nodes, cancellationToken))
+        if (await HasAccountsAsync(cancellationToken))
+            return Nothing.Value;
+        var grid = await NodesAsync();
+        if (!await ComparesInTimeAsync(grid.Nodes, cancellationToken))
             return Comparing.ToRefusal();
-        if (!kept.State.Restored.IsEmpty)
-            await HoldAsync(state => state);
+        if (!kept.State.WithLateClusters(grid).Lost.IsEmpty)
+            await HoldAsync(state => state.WithLateClusters(grid));
         return Nothing.Value;
     }
 
@@ -84,6 +87,7 @@ internal sealed partial class WalletJournalGrain
 
             // A repair before the first account has had nothing to compare.
             Restored = state.Noticed is null ? state.Restored : [],
+            Repaired = state.Noticed is null ? state.Repaired : [],
         });
         if (before.Noticed is not null)
             await AnnounceAsync(NewEvent.AlarmCleared, before.WhyHeld());
@@ -114,9 +118,10 @@ internal sealed partial class WalletJournalGrain
         var recovery = new Recovery(GrainFactory, accounts, deposits, logs, chains);
         var isDone = await TryAsync(async () =>
         {
-            var unread = await Compared.ReadAsync((await NodesAsync()).Nodes);
+            var grid = await NodesAsync();
+            var unread = await Compared.ReadAsync(grid.Nodes);
             var finds = _finds;
-            await recovery.RunAsync(kept.State, unread);
+            await recovery.RunAsync(kept.State.Noticed is null ? kept.State : kept.State.WithLateClusters(grid), unread);
             (_isRecovered, _unopened) = (finds == _finds, recovery.Unopened);
         });
         return isDone ? recovery : null;

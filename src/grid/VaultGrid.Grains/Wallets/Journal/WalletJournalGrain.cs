@@ -95,6 +95,12 @@ internal sealed partial class WalletJournalGrain(
             await ChangeAsync(state => state with { Restored = state.Restored.Add(cluster) });
     }
 
+    public async Task NoticeRepairAsync(NodeId node, CancellationToken cancellationToken)
+    {
+        if (!kept.State.Repaired.Contains(node) && !await HasAccountsAsync(cancellationToken))
+            await ChangeAsync(state => state with { Repaired = state.Repaired.Add(node) });
+    }
+
     private async Task<bool> HasAccountsAsync(CancellationToken cancellationToken) =>
         await accounts.ListAccountsAsync("", 1, cancellationToken) is [_];
 
