@@ -71,6 +71,35 @@ public sealed class CeremonyTurnTests
     }
 
     [Fact]
+    public async Task An_approved_refresh_outlasts_holders_that_have_not_got_the_last_version_yet()
+    {
+        var lost = new LostMessages();
+        await using var site = await VaultSite.StartClustersAsync(1, 4, lost.Attach, Impatient[1]);
+        var (key, policy) = await site.MakeSharedAsync("lagging");
+
+        // 1/4 misses a refresh. 1/3 gets each holder's seal, but not the vote that follows it as a message of the same kind.
+        var tending = new TaskCompletionSource();
+        var seals = new Dictionary<byte, Hash256>();
+        bool IsSeal(CeremonyMessage message) =>
+            seals.TryAdd(message.From, Hash256.Sha256(message.Body.Span)) || seals[message.From] == Hash256.Sha256(message.Body.Span);
+        lost.Holds = (_, kind) => kind == EnclaveCallKind.LearnVersion ? tending.Task : Task.CompletedTask;
+        lost.LosesOpening = (node, _) => node == LeavingTests.Node(4);
+        lost.Loses = (node, message) => node == LeavingTests.Node(3) && message.Kind == CeremonyMessageKind.Vote && !IsSeal(message);
+        _ = await site.DoAsync(site.RefreshShared(await site.VersionAsync(key)));
+        (lost.LosesOpening, lost.Loses) = (null, null);
+
+        var next = site.RefreshShared(await site.VersionAsync(key));
+        var refusal = (await site.ExecuteAsync(next)).Refusal;
+        tending.SetResult();
+        Assert.Equal(RefusalCode.GridUnavailable, refusal?.Code);
+        Assert.Contains("1/3, 1/4", refusal!.Detail, StringComparison.Ordinal);
+
+        await VaultSite.UntilAsync("the same request is carried out", async () => (await site.ExecuteAsync(next)).Refusal is null);
+        Assert.Equal(3u, (await site.VersionAsync(key)).Number);
+        _ = await site.DoAsync(site.SignShared(key, policy));
+    }
+
+    [Fact]
     public async Task Members_that_were_restarted_between_two_calls_are_brought_everything_again()
     {
         var lost = new LostMessages();

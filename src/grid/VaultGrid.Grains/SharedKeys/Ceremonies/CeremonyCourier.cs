@@ -104,9 +104,12 @@ internal sealed partial class CeremonyCourier(
     /// Why it can't reach its end any more: so many refuse that too few are left. Null while it can. Of the dealers a quorum has to deal,
     /// of old holders too: a resharing is bound to them (<c>Dealing/SPEC.md</c>), whatever f of the new holders is.
     /// </summary>
-    public Refusal? WhyNot()
+    /// <param name="excused">Members whose refusals don't count.</param>
+    public Refusal? WhyNot(params NodeId[] excused)
     {
-        var refused = Members.Where(member => member.Refusal is { } refusal && !IsPassing(refusal.Code)).ToList();
+        var refused = Members
+            .Where(member => member.Refusal is { } refusal && !IsPassing(refusal.Code) && !excused.Contains(member.Node))
+            .ToList();
         if (
             refused.Find(member => _exporters.Contains(member.Node)) is { } exporter
             && Receivers.All(each => each.Stage is not >= CeremonyStage.Acknowledging)

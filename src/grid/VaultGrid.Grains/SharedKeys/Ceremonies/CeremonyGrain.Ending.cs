@@ -67,7 +67,7 @@ internal sealed partial class CeremonyGrain
         if (!isFree && !await IsOverAsync(courier, plan, before))
             return;
         var advice = plan.Kind == CeremonyKind.Import ? ". A dealer deals once for a request, so make a new one" : "";
-        var refusal = courier.WhyNot()
+        var refusal = await WhyNotAsync(courier, plan)
             ?? new Refusal(RefusalCode.SessionAborted, $"too few members did their part in time; who is missing is named{advice}");
         var avoid = plan.Kind == CeremonyKind.Repair ? Avoid(courier, plan) : kept.State.Avoid;
         await EndAsync(
@@ -79,6 +79,29 @@ internal sealed partial class CeremonyGrain
                 Before = before,
             },
             avoid
+        );
+    }
+
+    // Holders that missed the version in force refuse only until the grid has brought it to them, so their refusals must end no request.
+    private async Task<Refusal?> WhyNotAsync(CeremonyCourier courier, CeremonyPlan plan)
+    {
+        var refusal = courier.WhyNot();
+        if (refusal is null || plan.Kind is not (CeremonyKind.Refresh or CeremonyKind.Reshare))
+            return refusal;
+        var key = GrainFactory.GetGrain<ISharedKeyGrain>(plan.Key.ToString());
+        if ((await key.GetSharesAsync(fresh: true, CancellationToken.None)).Value is not { } shares)
+            return refusal;
+        NodeId[] lagging =
+        [
+            .. shares.Holders.Where(holder => holder.State is ShareReport.Behind or ShareReport.Missing).Select(holder => holder.Node),
+        ];
+        var isRepairable = shares.Holders.Count(holder => holder.State == ShareReport.Held) > shares.Faulty;
+        if (!isRepairable || courier.WhyNot(lagging) is not null)
+            return refusal;
+        key.TendAsync(CancellationToken.None).Ignore();
+        return new Refusal(
+            RefusalCode.GridUnavailable,
+            $"the grid is still bringing the version in force to {string.Join(", ", lagging)}; execute the request again"
         );
     }
 
