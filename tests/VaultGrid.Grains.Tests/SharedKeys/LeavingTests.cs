@@ -99,6 +99,20 @@ public sealed class LeavingTests
     }
 
     [Fact]
+    public async Task Holder_that_is_lost_twice_without_a_refresh_between_is_repaired()
+    {
+        await using var site = await VaultSite.StartClustersAsync(1, 3, null, ("VaultGrid:Grains:SharedKeys:TendEvery", "01:00:00"));
+        var (key, _) = await site.MakeSharedAsync("twice");
+        _ = await site.DoAsync(site.ReplaceShared(key, Node(3), await site.ReplaceDeviceAsync(Node(3))));
+
+        _ = await site.DoAsync(site.ReplaceShared(key, Node(3), await site.ReplaceDeviceAsync(Node(3))));
+
+        Assert.Equal(ShareState.Held, await StateAsync(site, key, 3));
+        _ = await site.DoAsync(site.RefreshShared(await site.VersionAsync(key)));
+        Assert.True(await site.CanSignAsync(await site.VersionAsync(key), Node(1), Node(3)));
+    }
+
+    [Fact]
     public async Task Nodes_that_a_resharing_was_dealt_to_delete_the_key_too_where_it_had_not_ended()
     {
         var lost = new LostMessages();

@@ -32,12 +32,15 @@ internal sealed class ShareActions(
         var holder = part.Holders.FirstOrDefault(holder => holder.Node == request.Node);
         if (holder is null)
             return new Refusal(RefusalCode.NodeForeign, $"{request.Node} holds no share of '{key.Birth.KeyId}'");
-        if (holder.Device != request.Replaces && holder.Device != request.Device)
+
+        // The fresh device itself knows only the device that the version names, and that one may have been replaced before.
+        var isOwn = request.Node == state.Node;
+        if (!isOwn && holder.Device != request.Replaces && holder.Device != request.Device)
             return new Refusal(
                 RefusalCode.StateConflict,
                 $"the request replaces another device key of {request.Node} than the one that holds the share"
             );
-        if (request.Node == state.Node && state.Identity!.KeyHash != request.Device)
+        if (isOwn && state.Identity!.KeyHash != request.Device)
             return new Refusal(RefusalCode.NodeForeign, "the request means another device key than this one");
         var next = key.With(part.WithDevice(new KeyHolder(request.Node, request.Device), state.Node, record));
         return new Step<Performed>(state with { Keys = state.Keys.With(next) }, new Performed.Recorded(record), () =>
