@@ -28,7 +28,7 @@ internal sealed record JournalState
     [Id(5)]
     public Guid Mark { get; init; }
 
-    /// <summary>The clusters that restored a key while the database had no account. Opening the first account holds the wallet.</summary>
+    /// <summary>The clusters that restored a key or lost their logs before the first account. Opening that holds the wallet.</summary>
     [Id(6)]
     public ImmutableArray<ClusterId> Restored { get; init; } = [];
 
@@ -36,10 +36,14 @@ internal sealed record JournalState
     [Id(7)]
     public ImmutableArray<NodeId> Repaired { get; init; } = [];
 
-    /// <summary>Counts as lost the notes of each cluster whose nodes all got their keys late.</summary>
-    public JournalState WithLateClusters(GridNodes grid)
+    /// <summary>Counts as lost the notes of each cluster whose nodes all got their keys late, as far as their logs were read.</summary>
+    public JournalState WithLateClusters(GridNodes grid, Func<NodeId, bool> isRead)
     {
-        var replaced = grid.Nodes.GroupBy(node => node.Cluster).Where(nodes => nodes.All(Repaired.Contains)).Select(nodes => nodes.Key);
+        var replaced = grid
+            .Nodes.Where(node => isRead(node) || Repaired.Contains(node))
+            .GroupBy(node => node.Cluster)
+            .Where(nodes => nodes.All(Repaired.Contains))
+            .Select(nodes => nodes.Key);
         return this with { Lost = [.. Lost.Union(Restored).Union(replaced)] };
     }
 

@@ -42,6 +42,8 @@ internal sealed partial class WalletJournalGrain
     {
         if (await UnreadyAsync(rereads: false, cancellationToken) is not { } hold)
             return await HeedLateKeysAsync(cancellationToken);
+        if (hold.IsAlarm && await HeedLateKeysAsync(cancellationToken) is { Refusal: not null } unheeded)
+            return unheeded;
         if (_recovering is { } running)
             await running.EndsWithinAsync(Patience, time, cancellationToken);
         if (!hold.IsAlarm || !_isRecovered)
@@ -56,7 +58,8 @@ internal sealed partial class WalletJournalGrain
             : Nothing.Value;
     }
 
-    // With nodes and database both lost, no note shows what was paid. Only keys that came late tell that this is no first day.
+    // With nodes and database both lost, no note shows what was paid. Only keys that came late tell that this is no first day. That is
+    // decided here for good: once there is an account, such entries are of an ordinary day.
     private async Task<Answer<Nothing>> HeedLateKeysAsync(CancellationToken cancellationToken)
     {
         if (await HasAccountsAsync(cancellationToken))
@@ -64,8 +67,9 @@ internal sealed partial class WalletJournalGrain
         var grid = await NodesAsync();
         if (!await ComparesInTimeAsync(grid.Nodes, cancellationToken))
             return Comparing.ToRefusal();
-        if (!kept.State.WithLateClusters(grid).Lost.IsEmpty)
-            await HoldAsync(state => state.WithLateClusters(grid));
+        JournalState Heed(JournalState state) => state.WithLateClusters(grid, Compared.Has);
+        if (Heed(kept.State).Lost.Length > kept.State.Lost.Length)
+            await (Alarm is null ? HoldAsync(Heed) : ChangeAsync(Heed));
         return Nothing.Value;
     }
 
@@ -121,7 +125,7 @@ internal sealed partial class WalletJournalGrain
             var grid = await NodesAsync();
             var unread = await Compared.ReadAsync(grid.Nodes);
             var finds = _finds;
-            await recovery.RunAsync(kept.State.Noticed is null ? kept.State : kept.State.WithLateClusters(grid), unread);
+            await recovery.RunAsync(kept.State.Noticed is null ? kept.State : kept.State.WithLateClusters(grid, Compared.Has), unread);
             (_isRecovered, _unopened) = (finds == _finds, recovery.Unopened);
         });
         return isDone ? recovery : null;

@@ -84,7 +84,9 @@ internal sealed partial class WalletJournalGrain(
 
     public async Task NoticeLostLogsAsync(ClusterId cluster, CancellationToken cancellationToken)
     {
-        if (!kept.State.Lost.Contains(cluster) && await HasAccountsAsync(cancellationToken))
+        if (!await HasAccountsAsync(cancellationToken))
+            await NoticeRestoreAsync(cluster, cancellationToken);
+        else if (!kept.State.Lost.Contains(cluster))
             await HoldAsync(state => state with { Lost = state.Lost.Add(cluster) });
     }
 
