@@ -71,6 +71,20 @@ public sealed class CeremonyTurnTests
     }
 
     [Fact]
+    public async Task Refresh_stops_waiting_for_devices_that_nobody_approved()
+    {
+        await using var site = await VaultSite.StartClustersAsync(1, 4, null, Impatient);
+        var (key, _) = await site.MakeSharedAsync("wiped");
+        var refresh = site.RefreshShared(await site.VersionAsync(key));
+        _ = await site.ReplaceDeviceAsync(LeavingTests.Node(3));
+        _ = await site.ReplaceDeviceAsync(LeavingTests.Node(4));
+
+        await VaultSite.UntilAsync("the refusal promises no version", async () =>
+            !(await site.ExecuteAsync(refresh)).Refusal!.Detail.Contains("still bringing", StringComparison.Ordinal)
+        );
+    }
+
+    [Fact]
     public async Task An_approved_refresh_outlasts_holders_that_have_not_got_the_last_version_yet()
     {
         var lost = new LostMessages();

@@ -95,7 +95,7 @@ internal sealed partial class CeremonyGrain
         [
             .. shares.Holders.Where(holder => holder.State is ShareReport.Behind or ShareReport.Missing).Select(holder => holder.Node),
         ];
-        var isRepairable = shares.Holders.Count(holder => holder.State == ShareReport.Held) > shares.Faulty;
+        var isRepairable = shares.Holders.Count(holder => holder.State is ShareReport.Held or ShareReport.Behind) > shares.Faulty;
         if (!isRepairable || courier.WhyNot(lagging) is not null)
             return refusal;
         key.TendAsync(CancellationToken.None).Ignore();

@@ -47,14 +47,8 @@ internal sealed partial class CeremonyGrain([Kept("ceremony")] Kept<CeremonyStat
             again++
         )
             outcome = await RunOnceAsync(order, cancellationToken);
-        return MayHaveCaughtUp(order, outcome.Value) ? await RunOnceAsync(order, cancellationToken) : outcome;
+        return outcome;
     }
-
-    // Holders may have got the version in force after they refused, and before they were asked for their shares.
-    private static bool MayHaveCaughtUp(CeremonyOrder order, CeremonyReport? report) =>
-        order is { Kind: CeremonyKinds.Refresh or CeremonyKinds.Reshare, Plan.IsEmpty: true }
-        && report is { State: CeremonyReport.Failed, Before.IsEmpty: true }
-        && report.Refusal?.ToRefusal().Code == RefusalCode.StateConflict;
 
     private async Task<Answer<CeremonyReport>> RunOnceAsync(CeremonyOrder order, CancellationToken cancellationToken)
     {

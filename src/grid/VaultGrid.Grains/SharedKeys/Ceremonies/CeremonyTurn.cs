@@ -31,12 +31,18 @@ internal static class CeremonyTurn
         CancellationToken cancellationToken
     )
     {
-        for (var tries = 0; ; tries++)
+        for (var (tries, fewest) = (0, int.MaxValue); ; )
         {
             var held = await grains.GetGrain<ICeremonyGrain>(name.ToString()).RunAsync(order, cancellationToken);
+            if (CountRefusing(order, held.Value) is { } refusing && refusing < fewest)
+            {
+                fewest = refusing;
+                continue;
+            }
+
             if (held.Value is not { State: CeremonyReport.Failed, Before.IsEmpty: false } blocked)
                 return held;
-            if (tries == Most || !await EndsAsync(grains, blocked.Before, cancellationToken))
+            if (tries++ == Most || !await EndsAsync(grains, blocked.Before, cancellationToken))
                 return new Refusal(
                     RefusalCode.GridUnavailable,
                     "holders are bound by another ceremony of this key, which goes on and has to end first; execute the request again"
@@ -108,6 +114,15 @@ internal static class CeremonyTurn
             .MaxBy(same => same.Count());
         return new ProposedDealers(default, commonest?.First().Dealers ?? default);
     }
+
+    // Holders may have got the version in force after they refused, and before they were asked for their shares. So a conflict is final
+    // only once the number of those who stay out has stopped falling. Null where the ceremony ended otherwise.
+    private static int? CountRefusing(CeremonyOrder order, CeremonyReport? report) =>
+        order is { Kind: CeremonyKinds.Refresh or CeremonyKinds.Reshare, Plan.IsEmpty: true }
+        && report is { State: CeremonyReport.Failed, Before.IsEmpty: true }
+        && report.Refusal?.ToRefusal().Code == RefusalCode.StateConflict
+            ? report.Members.Count(member => member.Stage.Length == 0)
+            : null;
 
     private static async Task<bool> EndsAsync(
         IGrainFactory grains,
