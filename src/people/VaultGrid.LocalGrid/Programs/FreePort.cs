@@ -13,7 +13,9 @@ internal static class FreePort
 
     private static int _last = RandomNumberGenerator.GetInt32(Count);
 
-    public static int Take() => Enumerable.Range(0, Count).Select(_ => First + (Interlocked.Increment(ref _last) % Count)).First(IsFree);
+    /// <summary>One that no other local grid is given while this process runs.</summary>
+    public static int Take() =>
+        Enumerable.Range(0, Count).Select(_ => First + (Interlocked.Increment(ref _last) % Count)).Where(IsFree).First(PortClaims.TryClaim);
 
     public static bool IsFree(int port)
     {
