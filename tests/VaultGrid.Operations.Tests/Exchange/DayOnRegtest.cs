@@ -11,7 +11,9 @@ namespace VaultGrid.Operations.Tests.Exchange;
 internal sealed class DayOnRegtest(RegtestNode node, Random random) : IDayChain
 {
     private const int Addresses = 20;
-    private const ulong Fee = 100_000;
+
+    // The node estimates its fee rate from these transactions after some hours, and that must stay below the chain's MaxFeeRate.
+    private const ulong Fee = 10_000;
 
     private static readonly LockingScript Anybody = LockingScript.P2wsh([0x51]);
 

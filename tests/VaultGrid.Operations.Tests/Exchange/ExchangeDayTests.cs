@@ -35,7 +35,9 @@ public sealed class ExchangeDayTests(ITestOutputHelper output) : IAsyncLifetime
         // Each round of mishaps costs an administrator.
         await _site.StartAsync(_random, admins: 2 + (Size.Hours / Mishaps.HoursPerRound));
         _customers = new Customers(_site, _random);
-        _mishaps = new Mishaps(_site, _customers, _random, Tell);
+
+        // Customers draw again while they wait, so the mishaps have draws of their own.
+        _mishaps = new Mishaps(_site, _customers, new Random(_random.Next()), Tell);
         var audit = new EveningAudit(_site, _customers);
         await OpenAsync();
         for (var hour = 0; hour < Size.Hours; hour++)

@@ -97,10 +97,25 @@ internal sealed class Staff(ExchangeSite site)
         ];
         return Wait.WhileFaultyAsync(
             "wallet repair ends the hold",
-            async () => await Command.RunAsync("env", command) is { ExitCode: not 0 } failed ? failed : null,
+            async () =>
+            {
+                await StartDeadSilosAsync();
+                return await Command.RunAsync("env", command) is { ExitCode: not 0 } failed ? failed : null;
+            },
             ExchangeSite.Patience,
             TimeSpan.FromSeconds(1)
         );
+    }
+
+    // The repair needs every node. A silo that starved was declared dead and has exited, so its service manager would start it again.
+    private async Task StartDeadSilosAsync()
+    {
+        foreach (var silo in site.Grid.Silos.Where(silo => !silo.IsRunning))
+        {
+            var log = await File.ReadAllTextAsync(silo.LogFile, Token);
+            Assert.True(log.Contains("told I am dead", StringComparison.Ordinal), $"{silo.Name} has crashed: {silo.Tail()}");
+            await site.Grid.StartSiloAsync(silo, Token);
+        }
     }
 
     private Task<AuthoritiesPublished> PublishAsync() =>
