@@ -52,9 +52,6 @@ public static class AuditActions
     /// <summary>A ceremony of a shared key was opened. The subject is its kind and its id.</summary>
     public const string CeremonyOpen = "ceremony.open";
 
-    /// <summary>The node got a share that it had lost or missed.</summary>
-    public const string ShareRepair = "share.repair";
-
     /// <summary>A session of several clusters was opened.</summary>
     public const string SessionOpen = "session.open";
 

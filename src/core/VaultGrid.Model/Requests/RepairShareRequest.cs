@@ -9,7 +9,8 @@ namespace VaultGrid.Model;
 /// </summary>
 public sealed record RepairShareRequest : Request
 {
-    internal const string Name = "repair-share";
+    /// <summary>The action's name, in requests and in the audit log.</summary>
+    public const string Name = "repair-share";
 
     /// <summary>A request made here.</summary>
     public RepairShareRequest() { }

@@ -54,7 +54,12 @@ internal sealed record AuditNote(string Action)
             },
             Approvals = Fingerprints(approvals),
             Outcome = refusal?.Code.Name() ?? AuditEntry.Done,
-            Subject = refusal is null ? document.Request.Id.ToString() : "",
+            Subject = document.Request switch
+            {
+                _ when refusal is not null => "",
+                RepairShareRequest repair => $"{repair.Id} {repair.Node}",
+                var request => request.Id.ToString(),
+            },
         };
 
     /// <summary>The same, where another transaction than the approved one was signed: the log names it.</summary>

@@ -154,12 +154,15 @@ internal sealed class ShareKeeper(EnclaveClock clock, RestoreGate restores, Acti
                     Keys = state.Keys.With(next),
                 },
                 default,
-                Note: new AuditNote(AuditActions.ShareRepair) { Key = key, Subject = $"{known.Birth.KeyId} version {part.Version}" }
+                Note: new AuditNote(RepairAction) { Key = key, Subject = $"{known.Birth.KeyId} version {part.Version}" }
             );
         });
 
     /// <summary>What the audit log calls a version that came into force.</summary>
     public const string VersionAction = "share.version";
+
+    /// <summary>What the audit log calls a share that was repaired.</summary>
+    public const string RepairAction = "share.repair";
 
     private static Outcome<Share> Follows(VaultKey known, CertifiedVersion certified) =>
         known.Material is Share { State: not ShareState.Deleted } old && old.VersionHash == certified.Version.Previous

@@ -87,8 +87,8 @@ internal sealed partial class AuditLogGrain(IAuditStore store, TimeProvider time
             await journal.NoticeLostLogsAsync(_cluster, cancellationToken);
         if (merge.Entries.Any(JournalLines.IsRestore))
             await journal.NoticeRestoreAsync(_cluster, cancellationToken);
-        foreach (var node in merge.Entries.Where(entry => entry.Action == AuditActions.ShareRepair).Select(entry => entry.Node).Distinct())
-            await journal.NoticeRepairAsync(node, cancellationToken);
+        foreach (var node in merge.Entries.Where(JournalLines.IsOwnReplacement).Select(entry => entry.Node).Distinct())
+            await journal.NoticeReplacementAsync(node, cancellationToken);
         if (JournalLines.Read(merge.Entries).ToImmutableArray() is [_, ..] notes)
             await journal.CompareAsync(_cluster, merge.Append.Before, notes, cancellationToken);
     }

@@ -29,6 +29,29 @@ public sealed class ReplacedNodesTests
     }
 
     [Fact]
+    public async Task Nodes_that_only_missed_a_refresh_hold_nothing()
+    {
+        await using var site = await StartAsync(nodes: 4);
+        var key = await MakeKeyAsync(site);
+        foreach (var enclave in site.Enclaves)
+        {
+            await enclave.KillAsync();
+            _ = await site.DoAsync(site.RefreshShared(await site.VersionAsync(key)));
+            await enclave.StartAsync();
+            await VaultSite.UntilAsync("its share is repaired", async () =>
+            {
+                _ = await site.Grid.SharedKeys.RepairAsync(key, enclave.Node, VaultSite.Cancellation);
+                var holders = (await site.Grid.SharedKeys.GetAsync(key, VaultSite.Cancellation)).Value.Holders;
+                return holders.All(holder => holder.State == "held");
+            });
+        }
+
+        await OpenAsync(site, OfSharedKey);
+
+        await AssertHeldAsync(site, isHeld: false);
+    }
+
+    [Fact]
     public async Task Node_that_is_away_at_the_first_opening_counts_as_no_first_holder()
     {
         await using var site = await StartAsync(nodes: 3);

@@ -38,9 +38,9 @@ public interface IWalletJournalGrain : IGrainWithStringKey
     [Alias("restored")]
     Task NoticeRestoreAsync(ClusterId cluster, CancellationToken cancellationToken);
 
-    /// <summary>A node's log tells of a repaired share, so that log may have begun after the key's first payments.</summary>
-    [Alias("repaired")]
-    Task NoticeRepairAsync(NodeId node, CancellationToken cancellationToken);
+    /// <summary>A node's log tells that it replaced a lost holder, so that log may have begun after the key's first payments.</summary>
+    [Alias("replaced")]
+    Task NoticeReplacementAsync(NodeId node, CancellationToken cancellationToken);
 
     /// <summary>Takes back what the database has forgotten, and ends the hold if nothing is lacking, or that is accepted.</summary>
     [Alias("repair")]

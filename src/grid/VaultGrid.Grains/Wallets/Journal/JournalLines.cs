@@ -48,6 +48,11 @@ internal static class JournalLines
             _ => false,
         };
 
+    /// <summary>True for a fresh device's entry about taking the place of a lost holder.</summary>
+    public static bool IsOwnReplacement(AuditEntry entry) =>
+        entry is { Action: RepairShareRequest.Name, Outcome: AuditEntry.Done }
+        && entry.Subject.EndsWith($" {entry.Node}", StringComparison.Ordinal);
+
     private static string ActionOf(PaymentFate fate) => JournalLine.Area + fate.Name();
 
     private static string SubjectOf(NotedTerms terms)

@@ -32,17 +32,17 @@ internal sealed record JournalState
     [Id(6)]
     public ImmutableArray<ClusterId> Restored { get; init; } = [];
 
-    /// <summary>The nodes that had a share repaired while the database had no account. All of a cluster count as a restore.</summary>
+    /// <summary>The nodes that replaced a lost holder while the database had no account. All of a cluster count as a restore.</summary>
     [Id(7)]
-    public ImmutableArray<NodeId> Repaired { get; init; } = [];
+    public ImmutableArray<NodeId> Replaced { get; init; } = [];
 
     /// <summary>Counts as lost the notes of each cluster whose nodes all got their keys late, as far as their logs were read.</summary>
     public JournalState WithLateClusters(GridNodes grid, Func<NodeId, bool> isRead)
     {
         var replaced = grid
-            .Nodes.Where(node => isRead(node) || Repaired.Contains(node))
+            .Nodes.Where(node => isRead(node) || Replaced.Contains(node))
             .GroupBy(node => node.Cluster)
-            .Where(nodes => nodes.All(Repaired.Contains))
+            .Where(nodes => nodes.All(Replaced.Contains))
             .Select(nodes => nodes.Key);
         return this with { Lost = [.. Lost.Union(Restored).Union(replaced)] };
     }

@@ -91,7 +91,7 @@ internal sealed partial class WalletJournalGrain
 
             // A repair before the first account has had nothing to compare.
             Restored = state.Noticed is null ? state.Restored : [],
-            Repaired = state.Noticed is null ? state.Repaired : [],
+            Replaced = state.Noticed is null ? state.Replaced : [],
         });
         if (before.Noticed is not null)
             await AnnounceAsync(NewEvent.AlarmCleared, before.WhyHeld());

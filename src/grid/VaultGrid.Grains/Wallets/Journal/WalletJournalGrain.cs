@@ -97,10 +97,10 @@ internal sealed partial class WalletJournalGrain(
             await ChangeAsync(state => state with { Restored = state.Restored.Add(cluster) });
     }
 
-    public async Task NoticeRepairAsync(NodeId node, CancellationToken cancellationToken)
+    public async Task NoticeReplacementAsync(NodeId node, CancellationToken cancellationToken)
     {
-        if (!kept.State.Repaired.Contains(node) && !await HasAccountsAsync(cancellationToken))
-            await ChangeAsync(state => state with { Repaired = state.Repaired.Add(node) });
+        if (!kept.State.Replaced.Contains(node) && !await HasAccountsAsync(cancellationToken))
+            await ChangeAsync(state => state with { Replaced = state.Replaced.Add(node) });
     }
 
     private async Task<bool> HasAccountsAsync(CancellationToken cancellationToken) =>
