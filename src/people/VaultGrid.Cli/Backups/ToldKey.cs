@@ -14,6 +14,14 @@ internal static class ToldKey
         return reader.End("the key's evidence", out var refusal) ? evidence : throw CommandEndedException.Refused(refusal);
     }
 
+    /// <summary>The requests that gave holders other devices than the version names, the oldest first.</summary>
+    public static List<RepairShareRequest> ReplacementsOf(SharedKeyEvidence evidence) =>
+        [
+            .. (evidence.Replacements ?? [])
+                .Select(request => RequestDocument.Parse(request.Span).OrEnd().Request)
+                .OfType<RepairShareRequest>(),
+        ];
+
     public static KeyVersion VersionOf(SharedKeyEvidence told)
     {
         var reader = new WireReader(told.Certified.Span);

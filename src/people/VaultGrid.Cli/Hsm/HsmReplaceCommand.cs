@@ -59,9 +59,15 @@ internal sealed class HsmReplaceCommand : SharedKeyRequestCommand
             Key = key.Key,
             Node = node,
             Device = device,
-            Replaces = lost,
+            Replaces = run.Get(_replaces) ?? await PredecessorAsync(run, key, node, device) ?? lost,
         };
     }
+
+    // A device that has replaced the version's own since. The grid's word will do: holders refuse a request that names a wrong one.
+    private static async Task<Hash256?> PredecessorAsync(Invocation run, SharedKeyStatus key, NodeId node, Hash256 device) =>
+        (await run.Grid.SharedKeys.GetEvidenceAsync(key.Key, run.Cancellation)).Is(out var told, out _)
+            ? Backups.ToldKey.ReplacementsOf(told).FindLast(earlier => earlier.Node == node && earlier.Device != device)?.Device
+            : null;
 
     private async Task<KeyVersion> VersionAsync(Invocation run, SharedKeyStatus key)
     {

@@ -15,10 +15,7 @@ internal sealed class KeySurvey
     {
         (_cluster, Status, Unverified) = (cluster, status, unverified);
         _version = ToldKey.VersionOf(evidence);
-        var replacements = (evidence.Replacements ?? [])
-            .Select(request => RequestDocument.Parse(request.Span).OrEnd().Request)
-            .OfType<RepairShareRequest>()
-            .ToList();
+        var replacements = ToldKey.ReplacementsOf(evidence);
         Holders =
         [
             .. _version.Holders.Select(holder =>
