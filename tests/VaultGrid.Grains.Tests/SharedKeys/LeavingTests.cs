@@ -113,6 +113,42 @@ public sealed class LeavingTests
     }
 
     [Fact]
+    public async Task Second_lost_holder_is_repaired_after_the_first_replacement_has_expired()
+    {
+        await using var site = await VaultSite.StartClustersAsync(1, 3, null, ("VaultGrid:Grains:SharedKeys:TendEvery", "01:00:00"));
+        var (key, _) = await site.MakeSharedAsync("expired");
+        var first = site.ReplaceShared(key, Node(3), await site.ReplaceDeviceAsync(Node(3)), TimeSpan.FromSeconds(15));
+        _ = await site.DoAsync(first);
+        var devices = await site.ReplaceDeviceAsync(Node(2));
+        await VaultSite.UntilAsync("the first request expires", () =>
+            Task.FromResult(DateTimeOffset.UtcNow > first.Expires + TimeSpan.FromSeconds(2))
+        );
+
+        _ = await site.DoAsync(site.ReplaceShared(key, Node(2), devices));
+
+        Assert.Equal(ShareState.Held, await StateAsync(site, key, 2));
+    }
+
+    [Fact]
+    public async Task Replacement_that_only_a_lost_device_took_keeps_no_later_device_from_its_share()
+    {
+        await using var site = await VaultSite.StartClustersAsync(1, 3, null, ("VaultGrid:Grains:SharedKeys:TendEvery", "01:00:00"));
+        var (key, _) = await site.MakeSharedAsync("unheard");
+        var second = await site.ReplaceDeviceAsync(Node(3));
+        await Task.WhenAll(site.Enclaves.Take(2).Select(enclave => enclave.KillAsync()));
+        Assert.NotNull((await site.ExecuteAsync(site.ReplaceShared(key, Node(3), second))).Refusal);
+        await Task.WhenAll(site.Enclaves.Take(2).Select(enclave => enclave.StartAsync()));
+        await VaultSite.UntilAsync("the holders are back", async () =>
+            (await site.Grid.SynchroniseAsync(VaultSite.Cluster, VaultSite.Cancellation)).Refusal is null
+        );
+
+        var third = await site.ReplaceDeviceAsync(Node(3));
+        _ = await site.DoAsync(site.ReplaceShared(key, Node(3), (second.Old, third.Fresh)));
+
+        Assert.Equal(ShareState.Held, await StateAsync(site, key, 3));
+    }
+
+    [Fact]
     public async Task Nodes_that_a_resharing_was_dealt_to_delete_the_key_too_where_it_had_not_ended()
     {
         var lost = new LostMessages();

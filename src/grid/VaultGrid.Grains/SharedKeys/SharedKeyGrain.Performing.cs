@@ -19,7 +19,7 @@ internal sealed partial class SharedKeyGrain
 
         // A fresh device has heard nothing of the key yet.
         if (document.Request is RepairShareRequest replacing)
-            await BringVersionsAsync(key, replacing.Node, command, cancellationToken);
+            await IntroduceAsync(key, replacing.Node, command, cancellationToken);
         var isLate = document.Request.Policies is not null && kept.State.IsAgreed(command, key.Version);
         var asked = await AskAsync(command.Only is { } only ? [only] : key.Nodes, node =>
             isLate ? CarryOutLateAsync(command, node, key, cancellationToken) : AskAsync(command, node, command.Document, cancellationToken)
@@ -184,6 +184,14 @@ internal sealed partial class SharedKeyGrain
             )
                 await kept.WriteAsync(state => state.WithoutPending(command), cancellationToken);
         }
+    }
+
+    // The other nodes' replacements come before the device's own. Until then its predecessor counts as a witness for those that expired.
+    private async Task IntroduceAsync(KnownKey key, NodeId node, PerformOnShares replacement, CancellationToken cancellationToken)
+    {
+        await BringVersionsAsync(key, node, replacement, cancellationToken);
+        foreach (var earlier in kept.State.Replacements.Where(command => SharedKeyState.ReplacedBy(command) != node))
+            _ = await CarryOutLateAsync(earlier, node, key, cancellationToken);
     }
 
     // A fresh device must know those that came before it, which may be its helpers. Tending would tell it too, but only in its next round.

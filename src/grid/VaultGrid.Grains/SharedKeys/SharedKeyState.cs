@@ -132,9 +132,12 @@ internal sealed record SharedKeyState
     /// <summary>What holders signed when they took a node's newest device; empty where the version names that device.</summary>
     public ReadOnlyMemory<byte> ReplacementOf(NodeId node, KeyVersion version)
     {
-        var hash = Replacements.LastOrDefault(command => (RequestOf(command) as RepairShareRequest)?.Node == node)?.Hash();
+        var hash = Replacements.LastOrDefault(command => ReplacedBy(command) == node)?.Hash();
         return HolderRecord.Document(Records.Where(record => record.Request == hash), version.Faulty);
     }
+
+    /// <summary>The node that a command gives a fresh device; null for other commands.</summary>
+    public static NodeId? ReplacedBy(PerformOnShares command) => (RequestOf(command) as RepairShareRequest)?.Node;
 
     /// <summary>After a request ran out that nobody honest may have carried out.</summary>
     public SharedKeyState WithoutPending(PerformOnShares command) => this with { Pending = Pending.RemoveAll(command.IsSameAs) };
@@ -233,10 +236,10 @@ internal sealed record SharedKeyState
     private SharedKeyState Settled(KeyVersion version)
     {
         var pending = Pending.ToLookup(command => RequestOf(command)?.GetType());
-        var devices = FreshDevices.StillNeeded(
-            version,
-            [.. Replacements, .. pending[typeof(RepairShareRequest)].Where(command => !Replacements.Any(command.IsSameAs))]
-        );
+
+        // Of two requests that replace the same device, the agreed one counts: the other may be known only to a device that is lost.
+        var begun = pending[typeof(RepairShareRequest)].Where(command => !Replacements.Any(command.IsSameAs));
+        var devices = FreshDevices.StillNeeded(version, [.. Replacements, .. begun.OrderBy(command => !IsAgreed(command, version))]);
         var next = this with
         {
             Replacements = [.. devices.Where(command => Replacements.Any(command.IsSameAs) || IsAgreed(command, version))],
