@@ -26,6 +26,14 @@ internal sealed partial class VaultSite
         await StartSiloAsync();
     }
 
+    /// <summary>The database is lost without a backup, and the operator publishes the authorities again.</summary>
+    public async Task EmptyDatabaseAsync()
+    {
+        await RestoreDatabaseAsync(_directory.CreateSubdirectory("no-backup").FullName);
+        _ = await Grid.PublishAuthoritiesAsync(Pem(Authorities), Cancellation);
+        _ = await Grid.SynchroniseAsync(Cluster, Cancellation);
+    }
+
     /// <summary>The same under the running silo, as in a failover to a replica that lags.</summary>
     public void RewindDatabase(string backup)
     {

@@ -49,9 +49,6 @@ public static class AuditActions
     /// <summary>A wrap key was made for a dealer.</summary>
     public const string WrapKey = "key.wrap";
 
-    /// <summary>A ceremony of a shared key was opened. The subject is its kind and its id.</summary>
-    public const string CeremonyOpen = "ceremony.open";
-
     /// <summary>A session of several clusters was opened.</summary>
     public const string SessionOpen = "session.open";
 

@@ -9,8 +9,7 @@ namespace VaultGrid.Model;
 /// </summary>
 public sealed record RepairShareRequest : Request
 {
-    /// <summary>The action's name, in requests and in the audit log.</summary>
-    public const string Name = "repair-share";
+    internal const string Name = "repair-share";
 
     /// <summary>A request made here.</summary>
     public RepairShareRequest() { }

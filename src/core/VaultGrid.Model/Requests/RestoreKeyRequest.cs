@@ -9,8 +9,7 @@ namespace VaultGrid.Model;
 /// </summary>
 public sealed record RestoreKeyRequest : Request
 {
-    /// <summary>The action's name, in requests and in the audit log.</summary>
-    public const string Name = "restore-key";
+    internal const string Name = "restore-key";
 
     /// <summary>A request made here.</summary>
     public RestoreKeyRequest() { }

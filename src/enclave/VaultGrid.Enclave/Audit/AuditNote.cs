@@ -54,12 +54,7 @@ internal sealed record AuditNote(string Action)
             },
             Approvals = Fingerprints(approvals),
             Outcome = refusal?.Code.Name() ?? AuditEntry.Done,
-            Subject = document.Request switch
-            {
-                _ when refusal is not null => "",
-                RepairShareRequest repair => $"{repair.Id} {repair.Node}",
-                var request => request.Id.ToString(),
-            },
+            Subject = refusal is null ? document.Request.Id.ToString() : "",
         };
 
     /// <summary>The same, where another transaction than the approved one was signed: the log names it.</summary>

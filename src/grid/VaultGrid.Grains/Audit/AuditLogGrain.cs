@@ -85,10 +85,6 @@ internal sealed partial class AuditLogGrain(IAuditStore store, TimeProvider time
         var journal = GrainFactory.Journal();
         if (!goesOn && merge.HasNews)
             await journal.NoticeLostLogsAsync(_cluster, cancellationToken);
-        if (merge.Entries.Any(JournalLines.IsRestore))
-            await journal.NoticeRestoreAsync(_cluster, cancellationToken);
-        foreach (var node in merge.Entries.Where(JournalLines.IsOwnReplacement).Select(entry => entry.Node).Distinct())
-            await journal.NoticeReplacementAsync(node, cancellationToken);
         if (JournalLines.Read(merge.Entries).ToImmutableArray() is [_, ..] notes)
             await journal.CompareAsync(_cluster, merge.Append.Before, notes, cancellationToken);
     }

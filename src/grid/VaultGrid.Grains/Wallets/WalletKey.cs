@@ -12,6 +12,9 @@ internal sealed record WalletKey(Hash256 Key, KeyKind Kind, Hash256 PolicyHash, 
     /// <summary>The account that is this key's <c>m</c>, by its old path; null unless an account was imported.</summary>
     public DerivationPath? ImportedPath { get; private init; }
 
+    /// <summary>When an enclave made or imported the key, by that enclave's clock.</summary>
+    public DateTimeOffset Created { get; private init; }
+
     /// <summary>Of a shared key, whose accounts anybody can derive.</summary>
     public KeyVersion? Version { get; private init; }
 
@@ -47,6 +50,7 @@ internal sealed record WalletKey(Hash256 Key, KeyKind Kind, Hash256 PolicyHash, 
             return PolicyOf(report.Policy, report.PolicyDocument, known)
                 .Then<WalletKey>(policy => new WalletKey(report.Key, kind, report.Policy, policy, report.Threshold?.Clusters ?? [cluster])
                 {
+                    Created = report.Created,
                     Threshold = report.Threshold?.Threshold ?? 1,
                 });
         if (refusal is { Code: not RefusalCode.KeyUnknown })
@@ -112,6 +116,7 @@ internal sealed record WalletKey(Hash256 Key, KeyKind Kind, Hash256 PolicyHash, 
             : PolicyOf(shared.Policy, shared.PolicyDocument, known)
                 .Then<WalletKey>(policy => new WalletKey(shared.Key, kind, shared.Policy, policy, shared.Clusters)
                 {
+                    Created = shared.Created,
                     Version = VersionOf(shared),
                     ImportedPath = shared.ImportedPath is { } old and not "m" ? DerivationPath.Parse(old).Value : null,
                 });

@@ -1,12 +1,14 @@
 using VaultGrid.Chain;
 using VaultGrid.LocalGrid;
+using static VaultGrid.Client.PaymentStates;
 
 namespace VaultGrid.Grains.Tests.Wallets;
 
-/// <summary>Nodes were replaced one by one without a refresh, and the database has no account, as after its loss.</summary>
+/// <summary>Nodes were replaced one by one, and the database has no account of the key, as after its loss.</summary>
 public sealed class ReplacedNodesTests
 {
-    private const string Funds = "funds";
+    private const string Funds = "funds",
+        Paid = "WD-1";
 
     private static readonly AccountOpening Hot = new()
     {
@@ -16,12 +18,14 @@ public sealed class ReplacedNodesTests
     };
 
     private static readonly AccountOpening OfSharedKey = Hot with { KeyId = KeyId.Parse(Funds), Path = "m/0/0" };
+    private static readonly AccountOpening OfOwnKey = Hot with { OwnKey = "0x8617E340B3D01FA5F11F306F4090FD50E238070D" };
 
     [Theory, InlineData(2, false), InlineData(3, true)]
-    public async Task First_account_holds_the_wallet_where_no_first_holder_is_left(int replaced, bool isHeld)
+    public async Task First_account_holds_the_wallet_where_no_log_is_as_old_as_the_key(int replaced, bool isHeld)
     {
         await using var site = await StartAsync(nodes: 3);
         await ReplaceHoldersAsync(site, await MakeKeyAsync(site), replaced);
+        await site.EmptyDatabaseAsync();
 
         await OpenAsync(site, OfSharedKey);
 
@@ -29,26 +33,76 @@ public sealed class ReplacedNodesTests
     }
 
     [Fact]
-    public async Task Nodes_that_only_missed_a_refresh_hold_nothing()
+    public async Task Nodes_that_were_all_replaced_hold_nothing_while_the_database_has_their_first_logs()
     {
-        await using var site = await StartAsync(nodes: 4);
+        await using var site = await StartAsync(nodes: 3);
         var key = await MakeKeyAsync(site);
-        foreach (var enclave in site.Enclaves)
-        {
-            await enclave.KillAsync();
-            _ = await site.DoAsync(site.RefreshShared(await site.VersionAsync(key)));
-            await enclave.StartAsync();
-            await VaultSite.UntilAsync("its share is repaired", async () =>
-            {
-                _ = await site.Grid.SharedKeys.RepairAsync(key, enclave.Node, VaultSite.Cancellation);
-                var holders = (await site.Grid.SharedKeys.GetAsync(key, VaultSite.Cancellation)).Value.Holders;
-                return holders.All(holder => holder.State == "held");
-            });
-        }
+        await site.Grid.GetAuditLogAsync(VaultSite.Cluster, VaultSite.Cancellation);
+        await ReplaceHoldersAsync(site, key, 3);
 
         await OpenAsync(site, OfSharedKey);
 
         await AssertHeldAsync(site, isHeld: false);
+    }
+
+    [Fact]
+    public async Task Nodes_that_got_their_shares_by_resharing_are_new_too()
+    {
+        await using var site = await StartAsync(nodes: 4);
+        var key = await MakeKeyAsync(site);
+        var nodes = site.Enclaves.Select(enclave => enclave.Node).ToList();
+        foreach (var node in nodes)
+        {
+            _ = await site.DoAsync(site.ReshareShared(await site.VersionAsync(key), [.. nodes.Except([node])]));
+            await site.ReplaceDeviceAsync(node);
+        }
+
+        await site.EmptyDatabaseAsync();
+        await OpenAsync(site, OfSharedKey);
+
+        await AssertHeldAsync(site, isHeld: true);
+    }
+
+    [Fact]
+    public async Task Last_old_node_that_is_lost_with_the_database_and_starts_empty_lets_no_id_be_paid_again()
+    {
+        await using var wallet = new WalletSite();
+        var (site, account, opening) = await PayAsync(wallet);
+        await site.ReplaceDeviceAsync(site.Enclave("1/2").Node);
+        await site.Enclave("1/1").KillAsync();
+        site.Enclave("1/1").Fresh();
+        await site.Enclave("1/1").StartAsync();
+        await site.EmptyDatabaseAsync();
+
+        await OpenAsync(site, opening);
+
+        await AssertRefusedAsync(account);
+
+        // The operator's word stands for the key's later accounts.
+        Assert.False((await RepairAsync(site, acceptsLacks: true)).IsHeld);
+        await OpenAsync(site, opening with { Name = "later", Path = "m/44'/60'/0'/0/999" });
+        await AssertHeldAsync(site, isHeld: false);
+    }
+
+    [Fact]
+    public async Task Cluster_that_is_away_while_another_opens_the_first_account_lets_no_id_be_paid_again()
+    {
+        await using var wallet = new WalletSite();
+        var (site, account, opening) = await PayAsync(wallet);
+        EnclaveProcess[] cluster = [site.Enclave("1/1"), site.Enclave("1/2")];
+        foreach (var enclave in cluster)
+            await site.ReplaceDeviceAsync(enclave.Node);
+        await Task.WhenAll(cluster.Select(enclave => enclave.KillAsync()));
+        await site.EmptyDatabaseAsync();
+        await OpenAsync(site, OfOwnKey with { Cluster = new ClusterId(2) });
+
+        await Task.WhenAll(cluster.Select(enclave => enclave.StartAsync()));
+        await VaultSite.UntilAsync("the cluster is back", async () =>
+            (await site.Grid.SynchroniseAsync(VaultSite.Cluster, VaultSite.Cancellation)).Refusal is null
+        );
+        await OpenAsync(site, opening);
+
+        await AssertRefusedAsync(account);
     }
 
     [Fact]
@@ -83,7 +137,7 @@ public sealed class ReplacedNodesTests
         }
 
         await site.RestoreDatabaseAsync(backup);
-        await OpenAsync(site, Hot with { OwnKey = "0x8617E340B3D01FA5F11F306F4090FD50E238070D" });
+        await OpenAsync(site, OfOwnKey);
 
         await AssertHeldAsync(site, isHeld: true);
     }
@@ -102,8 +156,26 @@ public sealed class ReplacedNodesTests
     private static async Task<Hash256> MakeKeyAsync(VaultSite site)
     {
         var (request, policy) = site.GenerateShared(Funds, KeyKind.Ecdsa);
-        return (await site.DoAsync(request, policy.ToUtf8())).Key!.Value;
+        var key = (await site.DoAsync(request, policy.ToUtf8())).Key!.Value;
+        await LetKeyAgeAsync();
+        return key;
     }
+
+    // A key's birth is dated in whole seconds.
+    private static Task LetKeyAgeAsync() => Task.Delay(TimeSpan.FromSeconds(1), VaultSite.Cancellation);
+
+    private static async Task<(VaultSite Site, TestAccount Account, AccountOpening Opening)> PayAsync(WalletSite wallet)
+    {
+        await wallet.InitializeAsync();
+        var account = await wallet.OpenAsync();
+        await account.PayAsync(account.Order(Paid), Final);
+        await LetKeyAgeAsync();
+        var path = (await wallet.Wallet.GetAccountAsync(account.Name, VaultSite.Cancellation)).Value.Path;
+        return (wallet.Site, account, Hot with { Name = account.Name, KeyId = VaultSite.Treasury, Path = path });
+    }
+
+    private static async Task AssertRefusedAsync(TestAccount account) =>
+        Assert.Contains("are new", (await account.TryAsync(account.Order(Paid))).Refusal?.Detail, StringComparison.Ordinal);
 
     private static async Task ReplaceHoldersAsync(VaultSite site, Hash256 key, int count)
     {
@@ -121,8 +193,8 @@ public sealed class ReplacedNodesTests
         Assert.Equal(isHeld, Names(repair, "may be lost with its nodes"));
     }
 
-    private static async Task<WalletRepairStatus> RepairAsync(VaultSite site) =>
-        (await site.Grid.Wallet.RepairAsync(new WalletRepairOrder(), VaultSite.Cancellation)).Value;
+    private static async Task<WalletRepairStatus> RepairAsync(VaultSite site, bool acceptsLacks = false) =>
+        (await site.Grid.Wallet.RepairAsync(new WalletRepairOrder { AcceptLacks = acceptsLacks }, VaultSite.Cancellation)).Value;
 
     private static bool Names(WalletRepairStatus repair, string lack) =>
         repair.Lacks.Any(named => named.Contains(lack, StringComparison.Ordinal));

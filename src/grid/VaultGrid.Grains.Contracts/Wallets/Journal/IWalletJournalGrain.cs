@@ -22,7 +22,9 @@ public interface IWalletJournalGrain : IGrainWithStringKey
     [Alias("note")]
     Task<Answer<Nothing>> NoteAsync(WalletAccount account, ImmutableArray<WalletNote> notes, CancellationToken cancellationToken);
 
-    /// <summary>Refuses to open an account in the place of a forgotten one, unless it is that one.</summary>
+    /// <summary>
+    /// Refuses to open an account in the place of a forgotten one, unless it is that one. Holds the wallet if the key is older than the logs.
+    /// </summary>
     [Alias("admit")]
     Task<Answer<Nothing>> AdmitAsync(WalletAccount account, CancellationToken cancellationToken);
 
@@ -33,14 +35,6 @@ public interface IWalletJournalGrain : IGrainWithStringKey
     /// <summary>No log that the database knows of a cluster goes on. If it went back, nothing can tell what it has forgotten.</summary>
     [Alias("lost")]
     Task NoticeLostLogsAsync(ClusterId cluster, CancellationToken cancellationToken);
-
-    /// <summary>A cluster's log tells of a key that came back from a backup, and so may have paid before that log began.</summary>
-    [Alias("restored")]
-    Task NoticeRestoreAsync(ClusterId cluster, CancellationToken cancellationToken);
-
-    /// <summary>A node's log tells that it replaced a lost holder, so that log may have begun after the key's first payments.</summary>
-    [Alias("replaced")]
-    Task NoticeReplacementAsync(NodeId node, CancellationToken cancellationToken);
 
     /// <summary>Takes back what the database has forgotten, and ends the hold if nothing is lacking, or that is accepted.</summary>
     [Alias("repair")]

@@ -38,21 +38,6 @@ internal static class JournalLines
         return entries.SelectMany(reader.Take).ToList().Concat(reader.Unfinished);
     }
 
-    /// <summary>True for an enclave's entry about a key that comes back from a backup.</summary>
-    public static bool IsRestore(AuditEntry entry) =>
-        entry.Outcome == AuditEntry.Done
-        && entry.Action switch
-        {
-            RestoreKeyRequest.Name => true,
-            AuditActions.CeremonyOpen => entry.Subject.StartsWith($"{CeremonyKind.Restore} ", StringComparison.OrdinalIgnoreCase),
-            _ => false,
-        };
-
-    /// <summary>True for a fresh device's entry about taking the place of a lost holder.</summary>
-    public static bool IsOwnReplacement(AuditEntry entry) =>
-        entry is { Action: RepairShareRequest.Name, Outcome: AuditEntry.Done }
-        && entry.Subject.EndsWith($" {entry.Node}", StringComparison.Ordinal);
-
     private static string ActionOf(PaymentFate fate) => JournalLine.Area + fate.Name();
 
     private static string SubjectOf(NotedTerms terms)

@@ -12,7 +12,7 @@ internal sealed record JournalState
     [Id(1)]
     public ImmutableArray<LogPlace> From { get; init; } = [];
 
-    /// <summary>The clusters whose nodes are all new, so that their notes are lost.</summary>
+    /// <summary>The clusters whose nodes are all new, so that their notes are lost. They hold the wallet once it has an account.</summary>
     [Id(2)]
     public ImmutableArray<ClusterId> Lost { get; init; } = [];
 
@@ -28,24 +28,8 @@ internal sealed record JournalState
     [Id(5)]
     public Guid Mark { get; init; }
 
-    /// <summary>The clusters that restored a key or lost their logs before the first account. Opening that holds the wallet.</summary>
-    [Id(6)]
-    public ImmutableArray<ClusterId> Restored { get; init; } = [];
-
-    /// <summary>The nodes that replaced a lost holder while the database had no account. All of a cluster count as a restore.</summary>
-    [Id(7)]
-    public ImmutableArray<NodeId> Replaced { get; init; } = [];
-
-    /// <summary>Counts as lost the notes of each cluster whose nodes all got their keys late, as far as their logs were read.</summary>
-    public JournalState WithLateClusters(GridNodes grid, Func<NodeId, bool> isRead)
-    {
-        var replaced = grid
-            .Nodes.Where(node => isRead(node) || Replaced.Contains(node))
-            .GroupBy(node => node.Cluster)
-            .Where(nodes => nodes.All(Replaced.Contains))
-            .Select(nodes => nodes.Key);
-        return this with { Lost = [.. Lost.Union(Restored).Union(replaced)] };
-    }
+    /// <summary>Counts the notes of these clusters as lost.</summary>
+    public JournalState WithLost(IEnumerable<ClusterId> clusters) => this with { Lost = [.. Lost.Union(clusters)] };
 
     /// <summary>Merged logs only grow, so a cluster's first place stands.</summary>
     public JournalState With(LogPlace place) =>
@@ -55,7 +39,7 @@ internal sealed record JournalState
     public string WhyHeld()
     {
         var cause = this is { From: [], Lost: [var cluster, ..] }
-            ? $"the nodes of cluster {cluster} are new or have restored a key: their logs can't tell which paid ids the database lacks"
+            ? $"the nodes of cluster {cluster} are new: their logs can't tell which paid ids the database lacks"
             : "its database went back: enclaves have noted what it lacks";
         return $"the wallet stands still, since {cause}; an operator runs 'vaultgrid wallet repair'";
     }

@@ -35,7 +35,7 @@ internal sealed class Recovery(IGrainFactory grains, IWalletStore store, IDeposi
                 Lacks.Add($"account '{ofAccount.Key}': {lack.Detail}");
         }
 
-        if (!state.Lost.IsEmpty)
+        if (state is { Noticed: not null, Lost: [_, ..] })
             await HeedChainsAsync(state.Lost);
     }
 

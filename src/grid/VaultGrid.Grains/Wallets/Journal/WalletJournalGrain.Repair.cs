@@ -38,41 +38,6 @@ internal sealed partial class WalletJournalGrain
         return new WalletRepairReport(isHeld, noticed, [.. found.Accounts], [.. found.Lacks]);
     }
 
-    public async Task<Answer<Nothing>> AdmitAsync(WalletAccount account, CancellationToken cancellationToken)
-    {
-        if (await UnreadyAsync(rereads: false, cancellationToken) is not { } hold)
-            return await HeedLateKeysAsync(cancellationToken);
-        if (hold.IsAlarm && await HeedLateKeysAsync(cancellationToken) is { Refusal: not null } unheeded)
-            return unheeded;
-        if (_recovering is { } running)
-            await running.EndsWithinAsync(Patience, time, cancellationToken);
-        if (!hold.IsAlarm || !_isRecovered)
-            return Comparing.ToRefusal();
-
-        var opening = AccountNote.Of(account);
-        var namesakes = _unopened.FindAll(forgotten => forgotten.Account == account.Name);
-        return
-            (namesakes.Count > 0 ? namesakes : _unopened.FindAll(opening.IsAt)) is [var other, ..] meant
-            && !meant.Exists(forgotten => forgotten.Account == account.Name && forgotten.IsAt(opening))
-            ? new Refusal(RefusalCode.WalletConflict, $"before the database went back, {other.Describe()}: open it so")
-            : Nothing.Value;
-    }
-
-    // With nodes and database both lost, no note shows what was paid. Only keys that came late tell that this is no first day. That is
-    // decided here for good: once there is an account, such entries are of an ordinary day.
-    private async Task<Answer<Nothing>> HeedLateKeysAsync(CancellationToken cancellationToken)
-    {
-        if (await HasAccountsAsync(cancellationToken))
-            return Nothing.Value;
-        var grid = await NodesAsync();
-        if (!await ComparesInTimeAsync(grid.Nodes, cancellationToken))
-            return Comparing.ToRefusal();
-        JournalState Heed(JournalState state) => state.WithLateClusters(grid, Compared.Has);
-        if (Heed(kept.State).Lost.Length > kept.State.Lost.Length)
-            await (Alarm is null ? HoldAsync(Heed) : ChangeAsync(Heed));
-        return Nothing.Value;
-    }
-
     // A node that answers and whose log can't be merged is no witness of any later restore, so each activation asks for it to be accepted.
     private async Task<bool> GoOnAsync(Recovery found)
     {
@@ -90,8 +55,7 @@ internal sealed partial class WalletJournalGrain
             Rescans = state.Rescans.AddRange(found.Rescans),
 
             // A repair before the first account has had nothing to compare.
-            Restored = state.Noticed is null ? state.Restored : [],
-            Replaced = state.Noticed is null ? state.Replaced : [],
+            Lost = state.Noticed is null ? state.Lost : [],
         });
         if (before.Noticed is not null)
             await AnnounceAsync(NewEvent.AlarmCleared, before.WhyHeld());
@@ -122,10 +86,9 @@ internal sealed partial class WalletJournalGrain
         var recovery = new Recovery(GrainFactory, accounts, deposits, logs, chains);
         var isDone = await TryAsync(async () =>
         {
-            var grid = await NodesAsync();
-            var unread = await Compared.ReadAsync(grid.Nodes);
+            var unread = await Compared.ReadAsync((await NodesAsync()).Nodes);
             var finds = _finds;
-            await recovery.RunAsync(kept.State.Noticed is null ? kept.State : kept.State.WithLateClusters(grid, Compared.Has), unread);
+            await recovery.RunAsync(kept.State, unread);
             (_isRecovered, _unopened) = (finds == _finds, recovery.Unopened);
         });
         return isDone ? recovery : null;

@@ -84,27 +84,19 @@ internal sealed partial class WalletJournalGrain(
 
     public async Task NoticeLostLogsAsync(ClusterId cluster, CancellationToken cancellationToken)
     {
-        if (!await HasAccountsAsync(cancellationToken))
-            await NoticeRestoreAsync(cluster, cancellationToken);
-        else if (!kept.State.Lost.Contains(cluster))
-            await HoldAsync(state => state with { Lost = state.Lost.Add(cluster) });
+        if (kept.State.Lost.Contains(cluster))
+            return;
+        JournalState Lose(JournalState state) => state.WithLost([cluster]);
+        await (Alarm is null ? ChangeAsync(Lose) : HoldAsync(Lose));
+        await HeedLostAsync(cancellationToken);
     }
 
-    // No hold yet: a grid that never opens an account needs no repair.
-    public async Task NoticeRestoreAsync(ClusterId cluster, CancellationToken cancellationToken)
+    // A grid that never opens an account needs no repair.
+    private async Task HeedLostAsync(CancellationToken cancellationToken)
     {
-        if (!kept.State.Restored.Contains(cluster) && !await HasAccountsAsync(cancellationToken))
-            await ChangeAsync(state => state with { Restored = state.Restored.Add(cluster) });
+        if (kept.State is { Noticed: null, Lost: [_, ..] } && await accounts.ListAccountsAsync("", 1, cancellationToken) is [_])
+            await HoldAsync(state => state);
     }
-
-    public async Task NoticeReplacementAsync(NodeId node, CancellationToken cancellationToken)
-    {
-        if (!kept.State.Replaced.Contains(node) && !await HasAccountsAsync(cancellationToken))
-            await ChangeAsync(state => state with { Replaced = state.Replaced.Add(node) });
-    }
-
-    private async Task<bool> HasAccountsAsync(CancellationToken cancellationToken) =>
-        await accounts.ListAccountsAsync("", 1, cancellationToken) is [_];
 
     private Task<GridNodes> NodesAsync() => GrainFactory.GetGrain<IGridGrain>(IGridGrain.Key).GetNodesAsync(CancellationToken.None);
 
@@ -126,6 +118,7 @@ internal sealed partial class WalletJournalGrain(
         await starting;
         if (rereads && await Rereading.AskAsync().WaitAsync(cancellationToken))
             return Comparing;
+        await HeedLostAsync(cancellationToken);
         KeepRecovering();
         return Alarm;
     }
