@@ -27,6 +27,7 @@ internal sealed record Check(string Name, string Page, Func<SiteSurvey, Task<IEn
         new("rights", "docs/rights.md", RightsCheck.Examine),
         new("lists", "docs/calendar.md", ListCheck.ExamineAsync),
         new("expiries", "docs/calendar.md", ExpiryCheck.ExamineAsync),
+        new("wallet", "docs/restored.md", WalletCheck.ExamineAsync),
         new("deposits", "docs/deposits.md", DepositCheck.ExamineAsync),
         new("clocks", "docs/faults.md", ClockCheck.Examine),
         new("disks", "docs/sizing.md", DiskCheck.Examine),

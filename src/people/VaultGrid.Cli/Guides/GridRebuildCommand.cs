@@ -129,7 +129,7 @@ internal sealed class GridRebuildCommand()
             );
             turn.Ask(
                 "the wallet stands still until 'vaultgrid wallet repair --accept-lacks': unless the database is current, first compare your "
-                    + "orders with the chain, as docs/restored.md says"
+                    + "orders with the chain, as docs/restored.md says, or a repeated id is paid twice"
             );
             turn.Ask("back up each key that 'vaultgrid grid status' doesn't show as tested");
             turn.Ask("erase all copies of the folder, which holds the backups");

@@ -153,7 +153,7 @@ internal sealed class NodeReplaceCommand()
         void Write()
         {
             turn.Heard.Fingerprint(Described, Comparison.FingerprintOf(grid.Canonical), Participant.Operator);
-            HostFiles.Write(turn, grid);
+            HostFiles.Write(turn, grid, goesOn: true);
             turn.Folder.Mark(turn.Me!.Stem, state);
         }
     }

@@ -48,15 +48,22 @@ internal sealed class WalletRepairCommand()
         foreach (var lack in repair.Lacks)
             report.Field("lacking", lack);
         if (!isDone)
-            return report.Line($"the wallet {(repair.IsHeld ? "stands still" : "goes on")}: mend what is lacking, and repeat this command");
+            return report
+                .Line($"the wallet {(repair.IsHeld ? "stands still" : "goes on")}: mend what is lacking, and repeat this command")
+                .Line("if that is lost for good, compare with the chain as docs/restored.md says, and only then give --accept-lacks");
         return report
-            .Line(
-                repair.Noticed is null
-                    ? "the database has all that the logs show"
-                    : "the wallet has these back, and goes on; deposits follow as the watcher catches up"
-            )
+            .Line(OutcomeOf(repair))
             .Line("not noted, so compare after a restore: orders that were never sent, and accounts that were only opened or watched");
     }
+
+    private static string OutcomeOf(WalletRepairStatus repair) =>
+        repair switch
+        {
+            { Lacks.Count: > 0 } =>
+                "the wallet goes on without what is lacking: an id that it has forgotten is paid again if it is repeated",
+            { Noticed: null } => "the database has all that the logs show; an account that is opened later may still hold the wallet",
+            _ => "the wallet has these back, and goes on; deposits follow as the watcher catches up",
+        };
 
     private static string[] RowOf(RecoveredAccount account) =>
         [account.Name, Invariant($"{account.Sent}"), Invariant($"{account.Dropped}"), Invariant($"{account.Addresses}")];

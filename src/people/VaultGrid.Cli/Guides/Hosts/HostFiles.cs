@@ -20,7 +20,8 @@ internal static class HostFiles
         Put(turn, "authorities.pem", authorities.ToBundle().ToPem());
     }
 
-    public static void Write(Turn turn, GridDescription grid)
+    /// <summary>Writes the host's files. A host that goes on keeps its <c>silo.json</c>, to which people have added their chains.</summary>
+    public static void Write(Turn turn, GridDescription grid, bool goesOn = false)
     {
         var host = grid.Hosts.Single(each => each.Name == turn.Me!.Id);
         var directory = turn.Home[host.Name];
@@ -28,7 +29,7 @@ internal static class HostFiles
         switch (grid.Deployment)
         {
             case Deployment.Rehearsal:
-                Put(turn, "silo.json", settings.Silo);
+                PutSilo(turn, settings.Silo, goesOn);
                 PutScript(turn, "rehearsal.sh", "run", host);
                 turn.Ask($"start the enclaves and the silo: {directory}/run start");
                 turn.Ask($"later, read the device keys in {directory}/node-*.log");
@@ -36,7 +37,7 @@ internal static class HostFiles
 
             case Deployment.Systemd:
                 if (host.Nodes.Count > 0)
-                    Put(turn, "silo.json", settings.Silo);
+                    PutSilo(turn, settings.Silo, goesOn);
                 if (settings.OwnRelay is { } relay)
                     Put(turn, "relay.json", relay);
                 foreach (var unit in (string[])["vaultgrid-enclave@.service", "vaultgrid-silo.service", "vaultgrid-relay.service"])
@@ -60,6 +61,15 @@ internal static class HostFiles
     private static void Put(Turn turn, string name, string text) => DurableFile.Write(PathOf(turn, name), text);
 
     private static void Put(Turn turn, string name, JsonObject json) => Put(turn, name, json.ToJsonString(Indented) + "\n");
+
+    private static void PutSilo(Turn turn, JsonObject settings, bool keepsExisting)
+    {
+        const string Name = "silo.json";
+        if (keepsExisting && File.Exists(PathOf(turn, Name)))
+            turn.Did($"{PathOf(turn, Name)} stays as it is: correct it by hand if the nodes or the address of this host have changed");
+        else
+            Put(turn, Name, settings);
+    }
 
     private static void PutScript(Turn turn, string resource, string name, DescribedHost host)
     {
