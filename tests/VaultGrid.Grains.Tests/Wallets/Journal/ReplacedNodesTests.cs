@@ -183,8 +183,17 @@ public sealed class ReplacedNodesTests
             _ = await site.DoAsync(site.ReplaceShared(key, node, await site.ReplaceDeviceAsync(node)));
     }
 
-    private static async Task OpenAsync(VaultSite site, AccountOpening opening) =>
-        Assert.Null((await site.Grid.Wallet.OpenAccountAsync(opening, VaultSite.Cancellation)).Refusal);
+    // An emptied database learns of shared keys in the background.
+    private static async Task OpenAsync(VaultSite site, AccountOpening opening)
+    {
+        Refusal? refusal = null;
+        await VaultSite.UntilAsync("the key is known", async () =>
+        {
+            refusal = (await site.Grid.Wallet.OpenAccountAsync(opening, VaultSite.Cancellation)).Refusal;
+            return refusal?.Code != RefusalCode.KeyUnknown;
+        });
+        Assert.Null(refusal);
+    }
 
     private static async Task AssertHeldAsync(VaultSite site, bool isHeld)
     {
