@@ -117,7 +117,8 @@ internal static partial class GridFile
         if (grid.Deployment != Deployment.Systemd && (grid.Hosts.Count > 1 || grid.Database is not null))
             throw Wrong(
                 "deployment",
-                "is systemd where there are several hosts, or a database: a rehearsal uses SQLite, and on Kubernetes the chart's values name that"
+                "is systemd where there are several hosts, or a database: a rehearsal uses SQLite, "
+                    + "and on Kubernetes the chart's values name the database"
             );
         if (grid.Hosts.Count > 1 && (grid.Database is null || grid.Hosts.Any(host => host is { Address: null, Nodes.Count: > 0 })))
             throw Wrong("several hosts need a 'database', and each one with nodes an 'address'");

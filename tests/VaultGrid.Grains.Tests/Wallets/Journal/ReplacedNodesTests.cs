@@ -20,8 +20,8 @@ public sealed class ReplacedNodesTests
     private static readonly AccountOpening OfSharedKey = Hot with { KeyId = KeyId.Parse(Funds), Path = "m/0/0" };
     private static readonly AccountOpening OfOwnKey = Hot with { OwnKey = "0x8617E340B3D01FA5F11F306F4090FD50E238070D" };
 
-    [Theory, InlineData(2, false), InlineData(3, true)]
-    public async Task First_account_holds_the_wallet_where_no_log_is_as_old_as_the_key(int replaced, bool isHeld)
+    [Theory, InlineData(1, false), InlineData(2, true)]
+    public async Task First_account_holds_the_wallet_where_most_logs_are_younger_than_the_key(int replaced, bool isHeld)
     {
         await using var site = await StartAsync(nodes: 3);
         await ReplaceHoldersAsync(site, await MakeKeyAsync(site), replaced);
@@ -85,6 +85,23 @@ public sealed class ReplacedNodesTests
     }
 
     [Fact]
+    public async Task Last_old_node_that_missed_a_note_lets_no_id_be_paid_again()
+    {
+        await using var wallet = new WalletSite();
+        var (site, account, opening) = await PayAsync(wallet);
+        await site.Enclave("1/1").KillAsync();
+        await account.PayAsync(account.Order("missed"), Final);
+        await site.Enclave("1/1").StartAsync();
+        await SynchroniseAsync(site);
+        await site.ReplaceDeviceAsync(site.Enclave("1/2").Node);
+        await site.EmptyDatabaseAsync();
+
+        await OpenAsync(site, opening);
+
+        await AssertHeldAsync(site, isHeld: true);
+    }
+
+    [Fact]
     public async Task Cluster_that_is_away_while_another_opens_the_first_account_lets_no_id_be_paid_again()
     {
         await using var wallet = new WalletSite();
@@ -97,9 +114,7 @@ public sealed class ReplacedNodesTests
         await OpenAsync(site, OfOwnKey with { Cluster = new ClusterId(2) });
 
         await Task.WhenAll(cluster.Select(enclave => enclave.StartAsync()));
-        await VaultSite.UntilAsync("the cluster is back", async () =>
-            (await site.Grid.SynchroniseAsync(VaultSite.Cluster, VaultSite.Cancellation)).Refusal is null
-        );
+        await SynchroniseAsync(site);
         await OpenAsync(site, opening);
 
         await AssertRefusedAsync(account);
@@ -182,6 +197,11 @@ public sealed class ReplacedNodesTests
         foreach (var node in site.Enclaves.Take(count).Select(enclave => enclave.Node))
             _ = await site.DoAsync(site.ReplaceShared(key, node, await site.ReplaceDeviceAsync(node)));
     }
+
+    private static Task SynchroniseAsync(VaultSite site) =>
+        VaultSite.UntilAsync("the cluster is back", async () =>
+            (await site.Grid.SynchroniseAsync(VaultSite.Cluster, VaultSite.Cancellation)).Refusal is null
+        );
 
     // An emptied database learns of shared keys in the background.
     private static async Task OpenAsync(VaultSite site, AccountOpening opening)

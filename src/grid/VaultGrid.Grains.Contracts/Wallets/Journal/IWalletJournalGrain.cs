@@ -23,7 +23,8 @@ public interface IWalletJournalGrain : IGrainWithStringKey
     Task<Answer<Nothing>> NoteAsync(WalletAccount account, ImmutableArray<WalletNote> notes, CancellationToken cancellationToken);
 
     /// <summary>
-    /// Refuses to open an account in the place of a forgotten one, unless it is that one. Holds the wallet if the key is older than the logs.
+    /// Refuses to open an account in the place of a forgotten one, unless it is that one.
+    /// Holds the wallet if the key is older than the logs.
     /// </summary>
     [Alias("admit")]
     Task<Answer<Nothing>> AdmitAsync(WalletAccount account, CancellationToken cancellationToken);

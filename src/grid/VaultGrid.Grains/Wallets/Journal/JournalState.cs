@@ -12,7 +12,7 @@ internal sealed record JournalState
     [Id(1)]
     public ImmutableArray<LogPlace> From { get; init; } = [];
 
-    /// <summary>The clusters whose nodes are all new, so that their notes are lost. They hold the wallet once it has an account.</summary>
+    /// <summary>The clusters with too many new nodes to have all notes. They hold the wallet once it has an account.</summary>
     [Id(2)]
     public ImmutableArray<ClusterId> Lost { get; init; } = [];
 

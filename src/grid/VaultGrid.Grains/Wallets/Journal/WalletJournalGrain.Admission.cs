@@ -6,6 +6,9 @@ namespace VaultGrid.Grains.Wallets;
 /// <content>An account that is new to the database may be one that the database has forgotten.</content>
 internal sealed partial class WalletJournalGrain
 {
+    // The logs of a cluster's first nodes all begin within so many entries of the merged one.
+    private const int FoundingEntries = 512;
+
     public async Task<Answer<Nothing>> AdmitAsync(WalletAccount account, CancellationToken cancellationToken)
     {
         var hold = await UnreadyAsync(rereads: false, cancellationToken);
@@ -38,7 +41,7 @@ internal sealed partial class WalletJournalGrain
     }
 
     // With nodes and database both lost, no note shows what a key has paid. So a key's first account needs logs that are as old as the
-    // key, however the nodes came by it. Answers the clusters that have no such log.
+    // key, however the nodes came by it. It takes a majority, since a node never gets the notes that it missed while it was down.
     private async Task<Outcome<List<ClusterId>>> YoungerThanKeyAsync(WalletAccount account, CancellationToken cancellationToken)
     {
         var young = new List<ClusterId>();
@@ -49,28 +52,35 @@ internal sealed partial class WalletJournalGrain
 
         foreach (var keepers in ComparedLogs.KeepersOf(account.Clusters, await NodesAsync(), []).GroupBy(node => node.Cluster))
         {
-            if (await logs.ReadAsync(keepers.Key, 0, 1, cancellationToken) is [var first, ..] && BeginsBy(first.Batch, key.Created))
+            var merged = await logs.ReadAsync(keepers.Key, 0, FoundingEntries, cancellationToken);
+            var old = NodesBefore(key.Created, merged.Select(stored => stored.Batch)).ToHashSet();
+            if (old.Count * 2 > keepers.Count())
                 continue;
             if (await accounts.AllAccountsAsync().AnyAsync(other => other.Key == key.Key, cancellationToken))
                 break;
 
-            // The merged log of an emptied database may begin with any node's.
+            // The merged log of an emptied database may begin with a long part of one node's.
             if (!await ComparesInTimeAsync(keepers, cancellationToken))
                 return Comparing.ToRefusal();
-            var isOld = await Task.WhenAll(keepers.Where(Compared.Has).Select(node => BeginsByAsync(node, key.Created, cancellationToken)));
-            if (!isOld.Contains(true))
+            var beginnings = await Task.WhenAll(keepers.Where(Compared.Has).Select(node => BeginningOfAsync(node, cancellationToken)));
+            old.UnionWith(NodesBefore(key.Created, beginnings.OfType<AuditBatch>()));
+            if (old.Count * 2 <= keepers.Count())
                 young.Add(keepers.Key);
         }
 
         return young;
     }
 
-    private async Task<bool> BeginsByAsync(NodeId node, DateTimeOffset moment, CancellationToken cancellationToken) =>
+    private async Task<AuditBatch?> BeginningOfAsync(NodeId node, CancellationToken cancellationToken) =>
         (await GrainFactory.Enclave(node).AskAsync(new AuditEntriesCall(1), cancellationToken)).Is(out var part, out _)
         && part is { Certificate.IsEmpty: false, Batches: [var first, ..] }
-        && BeginsBy(first, moment);
+            ? first
+            : null;
 
     // A key's birth is dated in whole seconds.
-    private static bool BeginsBy(AuditBatch first, DateTimeOffset moment) =>
-        AuditEntry.Parse(first.Entries[0].Span).Is(out var entry, out _) && entry.Time.ToUnixTimeSeconds() <= moment.ToUnixTimeSeconds();
+    private static IEnumerable<NodeId> NodesBefore(DateTimeOffset birth, IEnumerable<AuditBatch> batches) =>
+        batches
+            .Select(batch => AuditEntry.Parse(batch.Entries[0].Span).Value)
+            .Where(entry => entry.Time.ToUnixTimeSeconds() <= birth.ToUnixTimeSeconds())
+            .Select(entry => entry.Node);
 }

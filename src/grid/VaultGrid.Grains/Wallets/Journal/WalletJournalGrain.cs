@@ -213,13 +213,19 @@ internal sealed partial class WalletJournalGrain(
     private Task<bool> HoldAsync(Func<JournalState, JournalState> change) =>
         _changes.TakeAsync(async () =>
         {
-            (_isRecovered, _finds, _repairing) = (false, _finds + 1, null);
+            OutdateRecoveries();
             var why = change(kept.State).WhyHeld();
             if (kept.State.Noticed is null)
                 LogHeld(logger, why);
             var noticed = kept.State.Noticed ?? await AnnounceAsync(NewEvent.AlarmRaised, why);
-            return await WriteAsync(state => change(state) with { Noticed = noticed });
+            await WriteAsync(state => change(state) with { Noticed = noticed });
+
+            // A recovery that began during the writes has seen the state of before.
+            OutdateRecoveries();
+            return true;
         });
+
+    private void OutdateRecoveries() => (_isRecovered, _finds, _repairing) = (false, _finds + 1, null);
 
     private Task<bool> ChangeAsync(Func<JournalState, JournalState> change) => _changes.TakeAsync(() => WriteAsync(change));
 
