@@ -69,6 +69,24 @@ public sealed class NoiseFillingTests
     }
 
     [Fact]
+    public async Task Filling_has_the_priority_of_calls_so_a_busy_host_does_not_starve_it()
+    {
+        var shares = Shares();
+        var priority = new TaskCompletionSource<string>(TaskCreationOptions.RunContinuationsAsynchronously);
+        using (var filling = new NoiseFilling(() => shares, () => shares, agree: () => priority.TrySetResult(Niceness())))
+        {
+            filling.Start();
+            Assert.Equal(Niceness(), await priority.Task.WaitAsync(TestContext.Current.CancellationToken));
+        }
+
+        foreach (var share in shares)
+            share.Close();
+
+        // Field 19 of proc_pid_stat(5); the thread's name in field 2 may have spaces.
+        static string Niceness() => File.ReadAllText("/proc/thread-self/stat").Split(") ")[^1].Split(' ')[16];
+    }
+
+    [Fact]
     public void One_that_was_never_started_ends_too()
     {
         var filling = new NoiseFilling(() => [], () => this);

@@ -1,12 +1,15 @@
 using System.Security.Cryptography;
-using VaultGrid.Enclave.Native;
 
 namespace VaultGrid.Enclave;
 
 /// <summary>
 /// Draws Paillier noise for the threshold keys, and makes agreements for boxes to peers, while the enclave has nothing else to do, one at a
-/// time, on a thread that gives way to every other: a signature that comes finds them ready, and is not made to wait for them.
+/// time: a signature that comes finds them ready.
 /// </summary>
+/// <remarks>
+/// The thread keeps the ordinary priority. Each garbage collection waits for every thread, so one that a busy host hardly ever runs would
+/// stop the whole enclave for seconds.
+/// </remarks>
 internal sealed class NoiseFilling : IDisposable
 {
     // No call for so long: the next one of a session that is under way comes sooner.
@@ -71,7 +74,6 @@ internal sealed class NoiseFilling : IDisposable
 
     private void Run()
     {
-        Posix.GiveWay();
         using var random = RandomNumberGenerator.Create();
         try
         {
