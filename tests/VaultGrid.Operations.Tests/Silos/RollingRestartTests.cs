@@ -9,14 +9,17 @@ public sealed class RollingRestartTests(ITestOutputHelper output)
 
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(45);
 
+    // The least that a stopping silo works on. A slow machine only makes it longer.
+    private static readonly TimeSpan Drain = TimeSpan.FromSeconds(4);
+
     private readonly Stopwatch _clock = Stopwatch.StartNew();
-    private int _repeated;
+    private readonly ConcurrentQueue<(TimeSpan Began, TimeSpan Ended, string Refusal)> _repeated = new();
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     [Fact]
     [Slow]
-    public async Task No_call_fails_and_hardly_any_is_repeated_while_each_host_is_restarted()
+    public async Task No_call_fails_while_each_host_is_restarted_and_none_is_refused_while_a_silo_drains()
     {
         var options = new LocalGridOptions
         {
@@ -28,12 +31,13 @@ public sealed class RollingRestartTests(ITestOutputHelper output)
         var key = (await grid.Client.GetKeyAsync(new ClusterId(1), KeyId.Parse("treasury"), Token)).Value;
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(Token);
         var results = new ConcurrentQueue<string>();
+        var stops = new List<TimeSpan>();
         var calling = Task.WhenAll(Enumerable.Range(0, Callers).Select(_ => SignAsync(grid, key, results, stop.Token)));
         try
         {
             foreach (var (silo, node) in grid.Silos.Zip(grid.Nodes))
             {
-                output.WriteLine($"{_clock.Elapsed}: {silo.Name} stops");
+                stops.Add(_clock.Elapsed);
                 Assert.True(await silo.StopAsync(Grace), silo.Tail());
                 Assert.True(await node.Process.StopAsync(Grace), node.Process.Tail());
                 await grid.RestartAsync(node.Id, Token);
@@ -46,11 +50,11 @@ public sealed class RollingRestartTests(ITestOutputHelper output)
             await calling;
         }
 
-        output.WriteLine($"{results.Count} calls, {_repeated} repeated");
+        output.WriteLine($"{results.Count} calls; stops at {string.Join(", ", stops)}; repeated: {string.Join(", ", _repeated)}");
         Assert.Equal(["done"], results.Distinct());
 
-        // A silo that leaves without draining loses the call of every caller, each time.
-        Assert.InRange(_repeated, 0, Callers);
+        // Calls that are under way at the hand-over may need their retry. How many those are depends on the machine's load.
+        Assert.DoesNotContain(_repeated, call => stops.Exists(at => at <= call.Began && call.Ended < at + Drain));
     }
 
     private async Task SignAsync(LocalVaultGrid grid, KeyStatus key, ConcurrentQueue<string> results, CancellationToken stop)
@@ -67,8 +71,7 @@ public sealed class RollingRestartTests(ITestOutputHelper output)
             var outcome = await once.ExecuteApprovedAsync(new RequestSubmission(request.Utf8), approvals, Token);
             if (outcome.Refusal?.Code.IsRetriable() == true)
             {
-                output.WriteLine($"{_clock.Elapsed}: the call of {began} is repeated after {outcome.Refusal}");
-                Interlocked.Increment(ref _repeated);
+                _repeated.Enqueue((began, _clock.Elapsed, outcome.Refusal.ToString()));
                 outcome = await retrying.ExecuteApprovedAsync(new RequestSubmission(request.Utf8), approvals, Token);
             }
 
