@@ -20,7 +20,7 @@ internal static class HostFiles
         Put(turn, "authorities.pem", authorities.ToBundle().ToPem());
     }
 
-    /// <summary>Writes the host's files. A host that goes on keeps its <c>silo.json</c>, to which people have added their chains.</summary>
+    /// <summary>Writes the host's files. A host that goes on keeps its settings, to which people have added their own.</summary>
     public static void Write(Turn turn, GridDescription grid, bool goesOn = false)
     {
         var host = grid.Hosts.Single(each => each.Name == turn.Me!.Id);
@@ -29,7 +29,7 @@ internal static class HostFiles
         switch (grid.Deployment)
         {
             case Deployment.Rehearsal:
-                PutSilo(turn, settings.Silo, goesOn);
+                PutSettings(turn, "silo.json", settings.Silo, goesOn);
                 PutScript(turn, "rehearsal.sh", "run", host);
                 turn.Ask($"start the enclaves and the silo: {directory}/run start");
                 turn.Ask($"later, read the device keys in {directory}/node-*.log");
@@ -37,9 +37,9 @@ internal static class HostFiles
 
             case Deployment.Systemd:
                 if (host.Nodes.Count > 0)
-                    PutSilo(turn, settings.Silo, goesOn);
+                    PutSettings(turn, "silo.json", settings.Silo, goesOn);
                 if (settings.OwnRelay is { } relay)
-                    Put(turn, "relay.json", relay);
+                    PutSettings(turn, "relay.json", relay, goesOn);
                 foreach (var unit in (string[])["vaultgrid-enclave@.service", "vaultgrid-silo.service", "vaultgrid-relay.service"])
                     Put(turn, unit, Resource(unit));
                 PutScript(turn, "systemd.sh", "install", host);
@@ -62,13 +62,12 @@ internal static class HostFiles
 
     private static void Put(Turn turn, string name, JsonObject json) => Put(turn, name, json.ToJsonString(Indented) + "\n");
 
-    private static void PutSilo(Turn turn, JsonObject settings, bool keepsExisting)
+    private static void PutSettings(Turn turn, string name, JsonObject settings, bool keepsExisting)
     {
-        const string Name = "silo.json";
-        if (keepsExisting && File.Exists(PathOf(turn, Name)))
-            turn.Did($"{PathOf(turn, Name)} stays as it is: correct it by hand if the nodes or the address of this host have changed");
+        if (keepsExisting && File.Exists(PathOf(turn, name)))
+            turn.Did($"{PathOf(turn, name)} stays as it is: correct it by hand if the nodes or the address of this host have changed");
         else
-            Put(turn, Name, settings);
+            Put(turn, name, settings);
     }
 
     private static void PutScript(Turn turn, string resource, string name, DescribedHost host)
