@@ -40,7 +40,7 @@ public sealed class BatchTests(WalletSite site) : WalletTests(site)
         await account.UntilItSaysAsync("token", "has 1 of 2 approvals");
         await account.ApproveAsync(first, 1);
         await account.UntilAsync("WD-1", payment => payment.State != Unsigned);
-        await Site.Site.RestartSiloAsync();
+        await Site.RestartSiloAsync();
         Assert.Equal(batch.RequestId, (await Site.SendAsync(account, order)).Value.RequestId);
 
         await account.UntilAsync("token", Final);

@@ -72,7 +72,7 @@ public sealed class BitcoinBatchTests(WalletSite site) : WalletTests(site)
             await Site.Bitcoin.CallAsync("", "generateblock", "raw(54)", new JsonArray());
         await VaultSite.UntilAsync("the alarm is raised unasked", async () => await account.AlarmAsync() is not null);
         await account.UntilAsync("two", Sent);
-        await Site.Site.RestartSiloAsync();
+        await Site.RestartSiloAsync();
 
         var again = await account.UntilAsync("two", Final);
         Assert.Equal((paid.Hash, paid.Block), (again.Hash, Assert.Single(again.LostEnds!).Block));

@@ -181,7 +181,7 @@ public sealed class BitcoinChangeTests(WalletSite site) : WalletTests(site)
         await account.UntilAsync("third", Sent);
         Assert.Contains("speed up fourth", (await account.SpeedUpAsync("third")).Refusal?.Detail, StringComparison.Ordinal);
 
-        await Site.Site.RestartSiloAsync();
+        await Site.RestartSiloAsync();
         Assert.NotEqual(lost, (await account.UntilAsync("third", Final)).Block);
         await account.UntilAsync("fourth", Final);
         Assert.Equal(0.4m, await ReceivedAsync(account));

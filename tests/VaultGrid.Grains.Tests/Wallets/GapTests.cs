@@ -132,8 +132,7 @@ public sealed class GapTests(WalletSite site) : WalletTests(site)
         await account.SendAsync("never");
         var behind = await account.PayAsync(Order(account, "behind"), Signed);
         await account.CancelAsync("never");
-        await Site.Site.StopSiloAsync();
-        await Site.Site.StartSiloAsync();
+        await Site.RestartSiloAsync();
         await account.UntilAsync("behind", Sent);
         await account.UntilAsync("gap-0-3", Sent);
 

@@ -73,6 +73,7 @@ public sealed class LostFinalityTests(WalletSite site) : WalletTests(site)
         await Site.Site.StopSiloAsync();
         await LoseAsync(old);
         await Site.Site.StartSiloAsync();
+        await Site.UntilComparedAsync();
 
         await account.PayAsync(account.Order("next", "2"), Signed);
         await account.UntilItSaysAsync("next", "waits for payment old");

@@ -25,7 +25,7 @@ public sealed class PaymentEndTests(WalletSite site) : WalletTests(site)
 
         await account.ApproveAsync(waiting, 0);
         await account.UntilAsync("WD-1", Unknown);
-        await Site.Site.RestartSiloAsync();
+        await Site.RestartSiloAsync();
         Assert.Equal(RefusalCode.WalletConflict, (await account.CancelAsync("WD-1", new() { FreeId = true })).Code());
         Assert.Empty(await EndsAsync(account));
 

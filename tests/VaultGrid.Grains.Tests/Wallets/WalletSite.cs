@@ -38,6 +38,9 @@ public sealed class WalletSite : IAsyncLifetime
 
     public IWallet Wallet => Site.Grid.Wallet;
 
+    /// <summary>Of each of its two clusters.</summary>
+    internal int Nodes { get; init; } = 2;
+
     internal VaultSite Site { get; private set; } = null!;
 
     internal LostMessages Way { get; } = new();
@@ -77,7 +80,7 @@ public sealed class WalletSite : IAsyncLifetime
         };
         Site = await VaultSite.StartClustersAsync(
             2,
-            2,
+            Nodes,
             services =>
             {
                 Way.Attach(services);
@@ -105,6 +108,27 @@ public sealed class WalletSite : IAsyncLifetime
         BitcoinNode.Reset();
         Node.IsDown = BitcoinNode.IsDown = false;
         return Chain.AutomineAsync(true);
+    }
+
+    /// <summary>Restarts the silo, and waits until its wallet takes orders.</summary>
+    public async Task RestartSiloAsync()
+    {
+        await Site.RestartSiloAsync();
+        await UntilComparedAsync();
+    }
+
+    /// <summary>A new silo refuses orders until it has compared the logs. Here those have many tests' notes, and take long.</summary>
+    public async Task UntilComparedAsync()
+    {
+        foreach (var cluster in Site.Enclaves.Select(enclave => enclave.Node.Cluster).Distinct())
+        {
+            WalletHold? hold = null;
+            await Wait.UntilAsync(
+                () => $"the wallet is held: {hold}",
+                async () => (hold = await Site.Grains.Journal().CheckAsync([cluster], rereads: false, VaultSite.Cancellation)) is null,
+                TestAccount.Patience
+            );
+        }
     }
 
     public KeyPolicy Policy(string name, string mark = "'", PolicyRules? rules = null, KeyPolicy? after = null) =>

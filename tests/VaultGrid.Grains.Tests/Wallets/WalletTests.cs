@@ -11,7 +11,11 @@ public abstract class WalletTests(WalletSite site) : IAsyncLifetime
 
     protected WalletSite Site => site;
 
-    public async ValueTask InitializeAsync() => await site.ResetAsync();
+    public async ValueTask InitializeAsync()
+    {
+        await site.ResetAsync();
+        await site.UntilComparedAsync();
+    }
 
     public ValueTask DisposeAsync()
     {
