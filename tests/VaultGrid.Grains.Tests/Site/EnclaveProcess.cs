@@ -101,6 +101,14 @@ internal sealed class EnclaveProcess : IAsyncDisposable
             throw new InvalidOperationException($"The enclave of {Node} said '{line}' instead of being ready.");
     }
 
+    /// <summary>Kills it, and starts a new machine under the old name.</summary>
+    public async Task StartEmptyAsync()
+    {
+        await KillAsync();
+        Fresh();
+        await StartAsync();
+    }
+
     /// <summary>kill -STOP: it is there, and does not answer.</summary>
     public void Pause()
     {

@@ -113,9 +113,7 @@ internal sealed partial class VaultSite
     {
         var old = (await Grid.GetNodeAsync(node, Cancellation)).Value.DeviceKey!.Value;
         var enclave = Enclave(node.ToString());
-        await enclave.KillAsync();
-        enclave.Fresh();
-        await enclave.StartAsync();
+        await enclave.StartEmptyAsync();
         await CertifyAsync(node);
         Assert.Null((await Grid.SynchroniseAsync(Cluster, Cancellation)).Refusal);
         return (old, (await Grid.GetNodeAsync(node, Cancellation)).Value.DeviceKey!.Value);

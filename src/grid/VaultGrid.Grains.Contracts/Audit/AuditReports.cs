@@ -92,7 +92,7 @@ public enum LogStanding
     /// <summary>Nothing is left to take in.</summary>
     Merged = 1,
 
-    /// <summary>The node doesn't answer.</summary>
+    /// <summary>The node doesn't answer, or an empty enclave does in its place.</summary>
     Silent = 2,
 
     /// <summary>It doesn't continue what is merged.</summary>

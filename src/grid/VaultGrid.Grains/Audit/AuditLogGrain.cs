@@ -48,7 +48,7 @@ internal sealed partial class AuditLogGrain(IAuditStore store, TimeProvider time
     {
         var nodes = (await GrainFactory.GetGrain<IGridGrain>(IGridGrain.Key).GetNodesAsync(cancellationToken)).Of(_cluster);
         var ended = new Dictionary<NodeId, LogStanding>();
-        var goesOn = false;
+        var continued = new HashSet<NodeId>();
         for (var round = 0; round < RoundsAtOnce && ended.Count < nodes.Length; round++)
         {
             var log = await store.LoadAsync(_cluster, cancellationToken);
@@ -59,13 +59,13 @@ internal sealed partial class AuditLogGrain(IAuditStore store, TimeProvider time
             {
                 if (answer.Is(out var part, out _))
                     trees[node] = (part.TreeSize, part.TreeRoot);
+                if (part is not null && Chain(part) is { } chain && Has(log, chain))
+                    continued.Add(node);
                 if (part is null || !merge.Take(node, part))
-                    ended[node] = StandingOf(answer, merge);
+                    ended[node] = StandingOf(node, answer, merge);
             }
 
-            var chains = parts.Select(asked => asked.Part.Is(out var part, out _) ? Chain(part) : null).ToHashSet();
-            goesOn = goesOn || log.Chains.Count == 0 || log.Chains.Any(known => chains.Contains(known.Chain));
-            await TellJournalAsync(merge, goesOn, cancellationToken);
+            await TellJournalAsync(merge, HasLostLogs(log, merge, nodes, continued.Count), cancellationToken);
 
             // Another activation may have been at it for a moment: then this round is begun anew from what it left.
             if (merge.HasNews && !await store.AppendAsync(_cluster, merge.Append, cancellationToken))
@@ -78,23 +78,34 @@ internal sealed partial class AuditLogGrain(IAuditStore store, TimeProvider time
         return new AuditProgress([.. nodes.Select(node => new LogProgress(node, ended.GetValueOrDefault(node, LogStanding.Behind)))]);
     }
 
-    // The wallet's journal hears first, since what is merged is not looked at again. So silent nodes count as lost here: once a new chain
-    // is merged, the log seems to go on.
-    private async Task TellJournalAsync(AuditMerge merge, bool goesOn, CancellationToken cancellationToken)
+    // A new chain comes while fewer than half of the known nodes continue theirs: those few may have missed notes while they were down.
+    // Silent nodes count as lost, since a new chain seems to go on once it is merged.
+    private static bool HasLostLogs(StoredAuditLog log, AuditMerge merge, ImmutableArray<NodeId> nodes, int continued)
+    {
+        if (log.Chains.Count == 0 || merge.Ends.Keys.All(chain => Has(log, chain)))
+            return false;
+        var known = nodes.Count(node => log.Chains.Any(chain => chain.Node == node));
+        return continued == 0 || continued * 2 < known;
+    }
+
+    private static bool Has(StoredAuditLog log, Hash256 chain) => log.Chains.Any(known => known.Chain == chain);
+
+    // The wallet's journal hears first, since what is merged is not looked at again.
+    private async Task TellJournalAsync(AuditMerge merge, bool hasLostLogs, CancellationToken cancellationToken)
     {
         var journal = GrainFactory.Journal();
-        if (!goesOn && merge.HasNews)
+        if (hasLostLogs)
             await journal.NoticeLostLogsAsync(_cluster, cancellationToken);
         if (JournalLines.Read(merge.Entries).ToImmutableArray() is [_, ..] notes)
             await journal.CompareAsync(_cluster, merge.Append.Before, notes, cancellationToken);
     }
 
-    // An enclave that is not provisioned or not certified has nothing to take in.
-    private static LogStanding StandingOf(Outcome<AuditPart> answer, AuditMerge merge) =>
+    // An enclave that is not provisioned or not certified has nothing to take in. In a lost node's place it can't speak for that one's log.
+    private static LogStanding StandingOf(NodeId node, Outcome<AuditPart> answer, AuditMerge merge) =>
         answer.Refusal?.Code switch
         {
-            null when Chain(answer.Value) is { } chain && merge.HasFinding(chain) => LogStanding.Diverged,
-            null or RefusalCode.PhaseRefused => LogStanding.Merged,
+            null when Chain(answer.Value) is { } chain => merge.HasFinding(chain) ? LogStanding.Diverged : LogStanding.Merged,
+            null or RefusalCode.PhaseRefused when merge.Known(node) is null => LogStanding.Merged,
             RefusalCode.AuditUnknown => LogStanding.Pruned,
             _ => LogStanding.Silent,
         };

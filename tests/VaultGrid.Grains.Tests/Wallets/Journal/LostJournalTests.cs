@@ -36,9 +36,7 @@ public sealed class LostJournalTests(WalletSite site) : IClassFixture<WalletSite
 
     private async Task RenewAsync(EnclaveProcess enclave)
     {
-        await enclave.KillAsync();
-        enclave.Fresh();
-        await enclave.StartAsync();
+        await enclave.StartEmptyAsync();
         await site.Site.CertifyAsync(enclave.Node);
     }
 

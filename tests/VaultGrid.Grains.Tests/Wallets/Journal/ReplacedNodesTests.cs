@@ -4,7 +4,7 @@ using static VaultGrid.Client.PaymentStates;
 
 namespace VaultGrid.Grains.Tests.Wallets;
 
-/// <summary>Nodes were replaced one by one, and the database has no account of the key, as after its loss.</summary>
+/// <summary>Nodes were replaced one by one, and the database is lost or restored.</summary>
 public sealed class ReplacedNodesTests
 {
     private const string Funds = "funds",
@@ -69,9 +69,7 @@ public sealed class ReplacedNodesTests
         await using var wallet = new WalletSite();
         var (site, account, opening) = await PayAsync(wallet);
         await site.ReplaceDeviceAsync(site.Enclave("1/2").Node);
-        await site.Enclave("1/1").KillAsync();
-        site.Enclave("1/1").Fresh();
-        await site.Enclave("1/1").StartAsync();
+        await site.Enclave("1/1").StartEmptyAsync();
         await site.EmptyDatabaseAsync();
 
         await OpenAsync(site, opening);
@@ -99,6 +97,30 @@ public sealed class ReplacedNodesTests
         await OpenAsync(site, opening);
 
         await AssertHeldAsync(site, isHeld: true);
+    }
+
+    [Theory, InlineData(true, "are new"), InlineData(false, "without the logs of the nodes 1/2, 1/3")]
+    public async Task Survivor_that_missed_a_note_lets_no_id_be_paid_again_after_a_restore(bool areCertified, string refusal)
+    {
+        await using var wallet = new WalletSite { Nodes = 3 };
+        var (site, account, _) = await PayAsync(wallet);
+        await site.Grid.GetAuditLogAsync(VaultSite.Cluster, VaultSite.Cancellation);
+        var backup = await site.BackUpDatabaseAsync();
+        await site.Enclave("1/1").KillAsync();
+        await account.PayAsync(account.Order("missed"), Final);
+        await site.Enclave("1/1").StartAsync();
+        EnclaveProcess[] lost = [site.Enclave("1/2"), site.Enclave("1/3")];
+        await Task.WhenAll(lost.Select(enclave => enclave.StartEmptyAsync()));
+
+        await site.RestoreDatabaseAsync(backup);
+        if (areCertified)
+        {
+            await Task.WhenAll(lost.Select(enclave => site.CertifyAsync(enclave.Node)));
+            await SynchroniseAsync(site);
+        }
+
+        Assert.Contains(refusal, (await account.TryAsync(account.Order("missed"))).Refusal?.Detail, StringComparison.Ordinal);
+        Assert.True((await RepairAsync(site)).IsHeld);
     }
 
     [Fact]
@@ -145,9 +167,7 @@ public sealed class ReplacedNodesTests
         var backup = await site.BackUpDatabaseAsync();
         foreach (var enclave in site.Enclaves)
         {
-            await enclave.KillAsync();
-            enclave.Fresh();
-            await enclave.StartAsync();
+            await enclave.StartEmptyAsync();
             await site.CertifyAsync(enclave.Node);
         }
 

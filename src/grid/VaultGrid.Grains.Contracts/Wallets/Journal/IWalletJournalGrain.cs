@@ -33,7 +33,7 @@ public interface IWalletJournalGrain : IGrainWithStringKey
     [Alias("compare")]
     Task CompareAsync(ClusterId cluster, ulong position, ImmutableArray<WalletNote> notes, CancellationToken cancellationToken);
 
-    /// <summary>No log that the database knows of a cluster goes on. If it went back, nothing can tell what it has forgotten.</summary>
+    /// <summary>Most of a cluster's known logs have ended. If the database went back, the rest may lack what it has forgotten.</summary>
     [Alias("lost")]
     Task NoticeLostLogsAsync(ClusterId cluster, CancellationToken cancellationToken);
 

@@ -17,13 +17,16 @@ internal sealed class ComparedLogs(IGrainFactory grains)
         return [.. grid.Nodes.Where(node => keeping.Contains(node.Cluster))];
     }
 
+    /// <summary>True where the logs of so many nodes vouch for all keepers.</summary>
+    public static bool Vouch(int logs, IEnumerable<NodeId> keepers) => logs * 2 > keepers.Count();
+
     public bool Has(NodeId node) => _compared.Contains(node);
 
     /// <summary>The nodes that are not compared, unless the others are a majority.</summary>
     public List<NodeId> LackingOf(IEnumerable<NodeId> keepers)
     {
-        var isCompared = keepers.ToLookup(Has);
-        return isCompared[true].Count() > isCompared[false].Count() ? [] : [.. isCompared[false]];
+        var all = keepers.ToList();
+        return Vouch(all.Count(Has), all) ? [] : all.FindAll(node => !Has(node));
     }
 
     /// <summary>Counts a log that can't be read as compared, on an operator's word.</summary>

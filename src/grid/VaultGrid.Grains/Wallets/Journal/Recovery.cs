@@ -45,7 +45,7 @@ internal sealed class Recovery(IGrainFactory grains, IWalletStore store, IDeposi
             LogStanding.Pruned =>
                 $"node {log.Node} has let go of entries that the database lacks: put them back, or compare with the chain",
             LogStanding.Diverged => $"the log of node {log.Node} doesn't continue what the database has: see 'vaultgrid audit verify'",
-            _ => $"node {log.Node} doesn't answer, and may have notes that no other has: start it",
+            _ => $"node {log.Node} doesn't answer with its log, and may have notes that no other has: start or replace it",
         };
 
     // Without notes, only the chains show that something was paid, and not under which id.

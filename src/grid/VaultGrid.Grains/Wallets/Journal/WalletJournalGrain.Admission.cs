@@ -54,7 +54,7 @@ internal sealed partial class WalletJournalGrain
         {
             var merged = await logs.ReadAsync(keepers.Key, 0, FoundingEntries, cancellationToken);
             var old = NodesBefore(key.Created, merged.Select(stored => stored.Batch)).ToHashSet();
-            if (old.Count * 2 > keepers.Count())
+            if (ComparedLogs.Vouch(old.Count, keepers))
                 continue;
             if (await accounts.AllAccountsAsync().AnyAsync(other => other.Key == key.Key, cancellationToken))
                 break;
@@ -64,7 +64,7 @@ internal sealed partial class WalletJournalGrain
                 return Comparing.ToRefusal();
             var beginnings = await Task.WhenAll(keepers.Where(Compared.Has).Select(node => BeginningOfAsync(node, cancellationToken)));
             old.UnionWith(NodesBefore(key.Created, beginnings.OfType<AuditBatch>()));
-            if (old.Count * 2 <= keepers.Count())
+            if (!ComparedLogs.Vouch(old.Count, keepers))
                 young.Add(keepers.Key);
         }
 

@@ -74,6 +74,8 @@ internal sealed class Replacement
         foreach (var node in cluster.Absent)
             _turn.Ask($"node {node} doesn't answer, and may not know of this change: start it, or replace it too");
         _turn.Ask($"if a Trust names node {string.Join(", ", cluster.Replaced)}, write the next Trust");
+        if (cluster.HasLostMost)
+            _turn.Ask("most nodes were lost, so a wallet stands still: run 'vaultgrid wallet repair', and see docs/restored.md");
         _turn.Ask("back up the database: a new node has none of the wallet's notes");
     }
 
