@@ -58,9 +58,9 @@ public sealed class ReadinessTests
         var (gone, here) = (new AttachSilo("gone", [NodeId.Parse("7/1")]), new AttachSilo("test", [site.Enclaves[0].Node]));
         await grid.AttachAsync(gone, Cancellation);
 
-        foreach (var days in (int[])[3, 6])
+        for (var hours = 12; hours < 7 * 24; hours += 12)
         {
-            time.Shift = TimeSpan.FromDays(days);
+            time.Shift = TimeSpan.FromHours(hours);
             await grid.AttachAsync(here, Cancellation);
             Assert.Equal([site.Enclaves[0].Node, NodeId.Parse("7/1")], (await grid.GetNodesAsync(Cancellation)).Nodes);
         }
@@ -71,6 +71,20 @@ public sealed class ReadinessTests
 
         await grid.AttachAsync(gone, Cancellation);
         Assert.Equal(2, (await grid.GetNodesAsync(Cancellation)).Nodes.Length);
+    }
+
+    [Fact]
+    public async Task A_week_in_which_no_silo_was_heard_of_as_in_an_old_backup_makes_none_forgotten()
+    {
+        var time = new ShiftedTime();
+        await using var site = await VaultSite.StartClustersAsync(1, 1, services => services.AddSingleton<TimeProvider>(time));
+        var grid = site.Grains.GetGrain<IGridGrain>(IGridGrain.Key);
+        await grid.AttachAsync(new AttachSilo("slower", [NodeId.Parse("7/1")]), Cancellation);
+
+        time.Shift = TimeSpan.FromDays(8);
+        await grid.AttachAsync(new AttachSilo("test", [site.Enclaves[0].Node]), Cancellation);
+
+        Assert.Equal([site.Enclaves[0].Node, NodeId.Parse("7/1")], (await grid.GetNodesAsync(Cancellation)).Nodes);
     }
 
     [Fact]

@@ -11,6 +11,9 @@ internal sealed record HeardState
 
     private static readonly TimeSpan FreshFor = TimeSpan.FromMinutes(30);
 
+    // If no silo at all was heard of for so long, the grid was down or this record comes from a backup.
+    private static readonly TimeSpan StaleAfter = TimeSpan.FromDays(1);
+
     [Id(0)]
     public ImmutableSortedDictionary<string, DateTimeOffset> Silos { get; init; } =
         ImmutableSortedDictionary.Create<string, DateTimeOffset>(StringComparer.Ordinal);
@@ -18,16 +21,22 @@ internal sealed record HeardState
     /// <summary>True where a silo was heard of so lately that nothing has to be written.</summary>
     public bool IsFresh(string silo, DateTimeOffset now) => Silos.TryGetValue(silo, out var last) && now.IsWithin(FreshFor, last);
 
-    /// <summary>After a silo was heard of. Of those that are attached and were never heard of the time begins now.</summary>
-    public HeardState With(string silo, IEnumerable<string> attached, DateTimeOffset now) =>
-        this with
+    /// <summary>
+    /// After a silo was heard of. The time begins now for attached silos that were never heard of, and for all in a stale record. Otherwise
+    /// the first silo after a restore would forget the others, and its nodes alone would vouch for the wallet's database.
+    /// </summary>
+    public HeardState With(string silo, IEnumerable<string> attached, DateTimeOffset now)
+    {
+        var isCurrent = Silos.Values.Any(last => now - last <= StaleAfter);
+        return this with
         {
             Silos = attached.ToImmutableSortedDictionary(
                 name => name,
-                name => name != silo && Silos.TryGetValue(name, out var last) ? last : now,
+                name => isCurrent && name != silo && Silos.TryGetValue(name, out var last) ? last : now,
                 StringComparer.Ordinal
             ),
         };
+    }
 
     /// <summary>The silos that are gone.</summary>
     public ImmutableArray<string> Gone(DateTimeOffset now) =>
