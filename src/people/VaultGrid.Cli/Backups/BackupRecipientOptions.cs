@@ -30,7 +30,7 @@ internal sealed class BackupRecipientOptions : OptionGroup
                     $"write it with 'vaultgrid request new backup-key {policy.KeyId} --recovery-key ADMIN=KEY'"
                 );
             run.Screen.Progress(
-                "note: a key that can only sign can't open a backup, and without approvals none is known to: test the backup"
+                "note: test the backup: nothing shows yet that the administrators' keys can open it, and a key that only signs can't"
             );
             return new BackupRecipients(new BackupOrder(certificates), [.. policy.Admins.Select(admin => admin.Key)]);
         }
