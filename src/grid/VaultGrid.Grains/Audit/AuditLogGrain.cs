@@ -59,10 +59,10 @@ internal sealed partial class AuditLogGrain(IAuditStore store, TimeProvider time
             {
                 if (answer.Is(out var part, out _))
                     trees[node] = (part.TreeSize, part.TreeRoot);
-                if (part is not null && Chain(part) is { } chain && Has(log, chain))
-                    continued.Add(node);
                 if (part is null || !merge.Take(node, part))
                     ended[node] = StandingOf(node, answer, merge);
+                if (part is not null && Chain(part) is { } chain && Has(log, chain) && !merge.HasFinding(chain))
+                    continued.Add(node);
             }
 
             await TellJournalAsync(merge, HasLostLogs(log, merge, nodes, continued.Count), cancellationToken);

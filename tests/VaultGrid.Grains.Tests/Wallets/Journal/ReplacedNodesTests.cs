@@ -8,7 +8,8 @@ namespace VaultGrid.Grains.Tests.Wallets;
 public sealed class ReplacedNodesTests
 {
     private const string Funds = "funds",
-        Paid = "WD-1";
+        Paid = "WD-1",
+        Missed = "WD-2";
 
     private static readonly AccountOpening Hot = new()
     {
@@ -87,9 +88,7 @@ public sealed class ReplacedNodesTests
     {
         await using var wallet = new WalletSite();
         var (site, account, opening) = await PayAsync(wallet);
-        await site.Enclave("1/1").KillAsync();
-        await account.PayAsync(account.Order("missed"), Final);
-        await site.Enclave("1/1").StartAsync();
+        await PayWithoutFirstNodeAsync(site, account);
         await SynchroniseAsync(site);
         await site.ReplaceDeviceAsync(site.Enclave("1/2").Node);
         await site.EmptyDatabaseAsync();
@@ -106,9 +105,7 @@ public sealed class ReplacedNodesTests
         var (site, account, _) = await PayAsync(wallet);
         await site.Grid.GetAuditLogAsync(VaultSite.Cluster, VaultSite.Cancellation);
         var backup = await site.BackUpDatabaseAsync();
-        await site.Enclave("1/1").KillAsync();
-        await account.PayAsync(account.Order("missed"), Final);
-        await site.Enclave("1/1").StartAsync();
+        await PayWithoutFirstNodeAsync(site, account);
         EnclaveProcess[] lost = [site.Enclave("1/2"), site.Enclave("1/3")];
         await Task.WhenAll(lost.Select(enclave => enclave.StartEmptyAsync()));
 
@@ -119,8 +116,34 @@ public sealed class ReplacedNodesTests
             await SynchroniseAsync(site);
         }
 
-        Assert.Contains(refusal, (await account.TryAsync(account.Order("missed"))).Refusal?.Detail, StringComparison.Ordinal);
+        Assert.Contains(refusal, (await account.TryAsync(account.Order(Missed))).Refusal?.Detail, StringComparison.Ordinal);
         Assert.True((await RepairAsync(site)).IsHeld);
+    }
+
+    [Fact]
+    public async Task Node_whose_disk_was_put_back_counts_as_lost()
+    {
+        await using var wallet = new WalletSite { Nodes = 3 };
+        var (site, account, _) = await PayAsync(wallet);
+        var (older, lost) = (site.Enclave("1/2"), site.Enclave("1/3"));
+        await older.KillAsync();
+        var disk = older.Copy();
+        await older.StartAsync();
+        await SynchroniseAsync(site);
+        await account.PayAsync(account.Order("after-the-copy"), Final);
+        await site.Grid.GetAuditLogAsync(VaultSite.Cluster, VaultSite.Cancellation);
+        var backup = await site.BackUpDatabaseAsync();
+        await PayWithoutFirstNodeAsync(site, account);
+
+        await older.KillAsync();
+        older.PutBack(disk);
+        await older.StartAsync();
+        await lost.StartEmptyAsync();
+        await site.RestoreDatabaseAsync(backup);
+        await site.CertifyAsync(lost.Node);
+        await site.Grid.GetAuditLogAsync(VaultSite.Cluster, VaultSite.Cancellation);
+
+        await AssertRefusedAsync(account, Missed);
     }
 
     [Fact]
@@ -209,8 +232,15 @@ public sealed class ReplacedNodesTests
         return (wallet.Site, account, Hot with { Name = account.Name, KeyId = VaultSite.Treasury, Path = path });
     }
 
-    private static async Task AssertRefusedAsync(TestAccount account) =>
-        Assert.Contains("are new", (await account.TryAsync(account.Order(Paid))).Refusal?.Detail, StringComparison.Ordinal);
+    private static async Task PayWithoutFirstNodeAsync(VaultSite site, TestAccount account)
+    {
+        await site.Enclave("1/1").KillAsync();
+        await account.PayAsync(account.Order(Missed), Final);
+        await site.Enclave("1/1").StartAsync();
+    }
+
+    private static async Task AssertRefusedAsync(TestAccount account, string id = Paid) =>
+        Assert.Contains("are new", (await account.TryAsync(account.Order(id))).Refusal?.Detail, StringComparison.Ordinal);
 
     private static async Task ReplaceHoldersAsync(VaultSite site, Hash256 key, int count)
     {

@@ -2,7 +2,7 @@ namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
 /// The nodes whose logs were compared with the database since the journal's grain was activated. A majority of an account's nodes vouches
-/// for it: that has every note which half of them took. Used on the turns of one activation.
+/// for it: unless new nodes are among them, that has every note which half of them took. Used on the turns of one activation.
 /// </summary>
 internal sealed class ComparedLogs(IGrainFactory grains)
 {

@@ -39,7 +39,7 @@ internal sealed record JournalState
     public string WhyHeld()
     {
         var cause = this is { From: [], Lost: [var cluster, ..] }
-            ? $"the nodes of cluster {cluster} are new: their logs can't tell which paid ids the database lacks"
+            ? $"most nodes of cluster {cluster} are new or were down: the logs can't tell which paid ids the database lacks"
             : "its database went back: enclaves have noted what it lacks";
         return $"the wallet stands still, since {cause}; an operator runs 'vaultgrid wallet repair'";
     }

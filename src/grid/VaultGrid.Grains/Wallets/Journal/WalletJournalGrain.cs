@@ -154,7 +154,7 @@ internal sealed partial class WalletJournalGrain(
             return Alarm;
         return new WalletHold(
             $"the wallet can't tell whether its database went back without the logs of the nodes {string.Join(", ", lacking)}: "
-                + "start them, or have an operator run 'vaultgrid wallet repair'"
+                + "start or replace them, or have an operator run 'vaultgrid wallet repair'"
         );
     }
 

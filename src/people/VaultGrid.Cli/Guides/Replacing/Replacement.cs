@@ -75,7 +75,7 @@ internal sealed class Replacement
             _turn.Ask($"node {node} doesn't answer, and may not know of this change: start it, or replace it too");
         _turn.Ask($"if a Trust names node {string.Join(", ", cluster.Replaced)}, write the next Trust");
         if (cluster.HasLostMost)
-            _turn.Ask("most nodes were lost, so a wallet stands still: run 'vaultgrid wallet repair', and see docs/restored.md");
+            _turn.Ask("most nodes were lost or down, so the wallet may stand still: 'vaultgrid wallet repair' says what to do");
         _turn.Ask("back up the database: a new node has none of the wallet's notes");
     }
 
