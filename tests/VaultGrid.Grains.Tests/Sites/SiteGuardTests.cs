@@ -242,9 +242,11 @@ public sealed class SiteGuardTests(TestSites sites) : IAsyncDisposable
     {
         var (key, _) = await sites.MakeHeldAsync("kept-turn");
         var (refresh, removal) = (RefreshOf(await sites[1].VersionAsync(key)), await sites.ReshareAsync(1, key, sites.Nodes[..3]));
+        var ids = new List<Hash256>();
         Task<Outcome<CeremonyAnswer>[]> RenewAsync()
         {
-            var renewed = refresh with { Plan = (CeremonyPlan.Parse(refresh.Plan.Span).Value with { Id = NewId(4) }).ToBytes() };
+            ids.Add(NewId(4));
+            var renewed = refresh with { Plan = (CeremonyPlan.Parse(refresh.Plan.Span).Value with { Id = ids[^1] }).ToBytes() };
             return Task.WhenAll(sites.Nodes[..3].Select(node => sites.Enclave(4, node).AskAsync(renewed, Cancellation)));
         }
 
@@ -256,6 +258,10 @@ public sealed class SiteGuardTests(TestSites sites) : IAsyncDisposable
 
         await removed;
         Assert.Equal(3, (await sites[1].VersionAsync(key)).Holders.Count);
+
+        // Left open, the plans would fill the room that site 4 has in the tests of the next ten seconds.
+        foreach (var id in ids)
+            Assert.Null((await AskAsync(2, new CloseCeremonyCall(id))).Refusal);
     }
 
     [Fact]
