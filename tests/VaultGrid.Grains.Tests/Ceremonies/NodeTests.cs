@@ -67,9 +67,7 @@ public sealed class NodeTests
     {
         await using var site = await VaultSite.StartWithKeyAsync(3);
         var old = (await site.Grid.GetNodeAsync(site.Enclaves[2].Node, VaultSite.Cancellation)).Value.DeviceKey;
-        await site.Enclaves[2].KillAsync();
-        site.Enclaves[2].Fresh();
-        await site.Enclaves[2].StartAsync();
+        await site.Enclaves[2].StartEmptyAsync();
 
         await site.CertifyAsync(site.Enclaves[2].Node);
         Assert.Null(

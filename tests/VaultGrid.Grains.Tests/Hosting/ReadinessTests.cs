@@ -37,9 +37,7 @@ public sealed class ReadinessTests
         await using var site = await VaultSite.StartWithKeyAsync(2);
         await site.Grid.SynchroniseAsync(VaultSite.Cluster, Cancellation);
         var replaced = site.Enclaves[1];
-        await replaced.KillAsync();
-        replaced.Fresh();
-        await replaced.StartAsync();
+        await replaced.StartEmptyAsync();
         await VaultSite.UntilAsync("it names the empty node", async () =>
             (await site.UnreadyAsync())?.Detail == "node 1/2 is unprovisioned, and its cluster counts on it as a member"
         );
