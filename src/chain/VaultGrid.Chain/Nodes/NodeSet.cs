@@ -14,25 +14,20 @@ internal sealed class NodeSet : IDisposable
 
     /// <summary>
     /// The nodes of the settings. <paramref name="identify"/> throws for one that is on another chain, and <paramref name="heads"/> tells
-    /// which are syncing or behind.
+    /// which are syncing or behind. A <paramref name="handler"/> stays its giver's to dispose.
     /// </summary>
-    public NodeSet(ChainSettings settings, Func<RpcNode, Task> identify, TimeProvider time, IHeadReader? heads = null)
+    public NodeSet(
+        ChainSettings settings,
+        Func<RpcNode, Task> identify,
+        TimeProvider time,
+        IHeadReader? heads = null,
+        HttpMessageHandler? handler = null
+    )
     {
         if (settings.Fault() is { } fault)
             throw new ArgumentException(fault.Detail, nameof(settings));
 
-        var handler = new SocketsHttpHandler
-        {
-            AllowAutoRedirect = false,
-            UseCookies = false,
-            AutomaticDecompression = System.Net.DecompressionMethods.All,
-            PooledConnectionLifetime = TimeSpan.FromMinutes(5),
-
-            // Without a propagator there are no HTTP traces, which would record the address with its API key.
-            ActivityHeadersPropagator = null,
-            MaxConnectionsPerServer = settings.NodeFamily.MaxConnections,
-        };
-        _http = new HttpClient(handler) { Timeout = Timeout.InfiniteTimeSpan };
+        _http = new HttpClient(handler ?? OwnHandler(settings), disposeHandler: handler is null) { Timeout = Timeout.InfiniteTimeSpan };
         _nodes = [.. settings.Nodes.Select((node, index) => new RpcNode(node.Name ?? $"node {index + 1}", node, settings, _http, time))];
         _maxLag = (ulong)settings.MaxLag;
         Quorum = settings.Quorum ?? (_nodes.Length / 2) + 1;
@@ -131,6 +126,19 @@ internal sealed class NodeSet : IDisposable
         foreach (var node in _nodes)
             node.Dispose();
     }
+
+    private static SocketsHttpHandler OwnHandler(ChainSettings settings) =>
+        new()
+        {
+            AllowAutoRedirect = false,
+            UseCookies = false,
+            AutomaticDecompression = System.Net.DecompressionMethods.All,
+            PooledConnectionLifetime = TimeSpan.FromMinutes(5),
+
+            // Without a propagator there are no HTTP traces, which would record the address with its API key.
+            ActivityHeadersPropagator = null,
+            MaxConnectionsPerServer = settings.NodeFamily.MaxConnections,
+        };
 
     // The quickest answer, unless a node that is ahead of its giver is still to answer.
     private async Task<Task<T>> NextAnswerAsync<T>(Dictionary<Task<T>, RpcNode> open)

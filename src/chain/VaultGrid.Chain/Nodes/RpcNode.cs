@@ -1,4 +1,5 @@
 using System.Net;
+using System.Security.Cryptography;
 
 namespace VaultGrid.Chain;
 
@@ -101,9 +102,12 @@ internal sealed class RpcNode(string name, NodeSettings node, ChainSettings chai
                     throw;
             }
 
-            await Task.Delay(FirstPause * (1 << attempt) * (1 + Random.Shared.NextDouble()), time);
+            await Task.Delay(FirstPause * (1 << attempt) * Jitter(), time);
         }
     }
+
+    // From 1 to 2, so that calls which failed together aren't repeated together.
+    private static double Jitter() => RandomNumberGenerator.GetInt32(1000, 2000) / 1000.0;
 
     private static byte[] Body(string method, JsonNode?[] parameters) =>
         System.Text.Encoding.UTF8.GetBytes(

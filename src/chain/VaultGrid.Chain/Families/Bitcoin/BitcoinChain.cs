@@ -20,11 +20,20 @@ public sealed partial class BitcoinChain : IDisposable
     /// <summary>A client; no node is asked yet.</summary>
     /// <exception cref="ArgumentException">The settings have a <see cref="ChainSettings.Fault"/>, or are an EVM chain's.</exception>
     public BitcoinChain(ChainSettings settings, TimeProvider? time = null)
+        : this(settings, time ?? TimeProvider.System, handler: null) { }
+
+    /// <summary>
+    /// A client that calls its nodes through <paramref name="handler"/>, which it never disposes. With null it makes its own connections.
+    /// </summary>
+    /// <remarks>The handler sees the nodes' API keys, so it should neither follow redirects nor record addresses.</remarks>
+    /// <exception cref="ArgumentException">The settings have a <see cref="ChainSettings.Fault"/>, or are an EVM chain's.</exception>
+    public BitcoinChain(ChainSettings settings, TimeProvider time, HttpMessageHandler? handler)
     {
         ArgumentNullException.ThrowIfNull(settings);
+        ArgumentNullException.ThrowIfNull(time);
         (Settings, Network) = (settings, settings.Network ?? throw new ArgumentException("Bitcoin has a Network.", nameof(settings)));
-        _time = time ?? TimeProvider.System;
-        _nodes = new NodeSet(settings, IdentifyAsync, _time, new BitcoinHeadReader());
+        _time = time;
+        _nodes = new NodeSet(settings, IdentifyAsync, _time, new BitcoinHeadReader(), handler);
         _watch = new StageWatch(settings.PollInterval, _time);
     }
 

@@ -14,10 +14,19 @@ public sealed partial class EvmChain : IDisposable
     /// <summary>A client; no node is asked yet.</summary>
     /// <exception cref="ArgumentException">The settings have a <see cref="ChainSettings.Fault"/>, or are Bitcoin's.</exception>
     public EvmChain(ChainSettings settings, TimeProvider? time = null)
+        : this(settings, time ?? TimeProvider.System, handler: null) { }
+
+    /// <summary>
+    /// A client that calls its nodes through <paramref name="handler"/>, which it never disposes. With null it makes its own connections.
+    /// </summary>
+    /// <remarks>The handler sees the nodes' API keys, so it should neither follow redirects nor record addresses.</remarks>
+    /// <exception cref="ArgumentException">The settings have a <see cref="ChainSettings.Fault"/>, or are Bitcoin's.</exception>
+    public EvmChain(ChainSettings settings, TimeProvider time, HttpMessageHandler? handler)
     {
         ArgumentNullException.ThrowIfNull(settings);
+        ArgumentNullException.ThrowIfNull(time);
         (Settings, ChainId) = (settings, settings.ChainId ?? throw new ArgumentException("An EVM chain has a ChainId.", nameof(settings)));
-        _nodes = new NodeSet(settings, IdentifyAsync, time ??= TimeProvider.System, new EvmHeadReader((ulong)settings.MaxLag));
+        _nodes = new NodeSet(settings, IdentifyAsync, time, new EvmHeadReader((ulong)settings.MaxLag), handler);
         _watch = new StageWatch(settings.PollInterval, time);
         _logRange = (ulong)settings.LogRange;
         _time = time;
