@@ -1,0 +1,51 @@
+using NBitcoin;
+
+namespace VaultGrid.Testing.Chains;
+
+// The node's wallets. They are of the older kind without descriptors, as litecoind's are, and always loaded.
+internal sealed partial class BitcoinMethods
+{
+    private readonly OrderedDictionary<string, WatchOnlyWallet> _wallets = [];
+
+    private static JsonArray Import(WatchOnlyWallet wallet, JsonArray imports)
+    {
+        wallet.Import(imports.Select(import => (Script.FromHex(import!["scriptPubKey"].Text()), import["label"].Text())));
+        return imports.ToJsonArray(_ => new JsonObject { ["success"] = true });
+    }
+
+    private JsonNode CallWallet(string path, string method, JsonArray parameters)
+    {
+        return (method, parameters) switch
+        {
+            ("listwallets", []) => _wallets.Keys.ToJsonArray(name => name),
+            ("loadwallet", [var name, ..]) when _wallets.ContainsKey(name.Text()) => throw BitcoinErrors.WalletLoaded(),
+            ("loadwallet", _) => throw BitcoinErrors.NoSuchWallet(),
+            ("createwallet", [var name, ..]) => Create(name.Text()),
+            ("getwalletinfo", []) => new JsonObject { ["scanning"] = false, ["descriptors"] = false },
+            ("listlabels", []) => Wallet().Labels.ToJsonArray(label => label),
+            ("importmulti", [JsonArray imports]) => Import(Wallet(), imports),
+            ("listunspent", _) => Wallet().Unspent(Head, Pool).ToJsonArray(one => Describe(one.Coin, ("confirmations", one.Confirmations))),
+            ("gettransaction", [var id]) => WalletEntry(Wallet(), IdOf(id)),
+            _ => throw RpcException.NoSuchMethod(method),
+        };
+
+        WatchOnlyWallet Wallet() => _wallets.GetValueOrDefault(path.Split('/')[^1]) ?? throw BitcoinErrors.NoSuchWallet();
+    }
+
+    private JsonObject Create(string name) =>
+        _wallets.TryAdd(name, new(chain)) ? new() { ["name"] = name } : throw BitcoinErrors.WalletExists();
+
+    private JsonObject WalletEntry(WatchOnlyWallet wallet, uint256 id)
+    {
+        var block = Head.Ledger.HeightOf(id) is { } height ? chain.Blocks[height] : null;
+        if (wallet.Find(id) is not { } entry || (block is not null && node.Errs(WrongAnswer.MissingReceipt)))
+            throw BitcoinErrors.NotFound("Invalid or non-wallet transaction id");
+        return new()
+        {
+            ["confirmations"] = wallet.Confirmations(entry, Head),
+            ["blockheight"] = block?.Height,
+            ["blockhash"] = block?.Hash.ToString(),
+            ["hex"] = entry.Transaction.ToHex(),
+        };
+    }
+}

@@ -1,0 +1,107 @@
+using System.Collections.Immutable;
+using NBitcoin;
+
+namespace VaultGrid.Testing.Chains;
+
+/// <summary>Bitcoin's regtest network. Unless it is congested, nodes quote 10 sat/vB and a block takes the whole pool.</summary>
+public sealed class MemoryBitcoin : MemoryChain
+{
+    private const long UsualRate = 10;
+    private const int CoinsOfPayer = 16;
+
+    private readonly BitcoinPayer[] _payers = [.. Enumerable.Range(0, Payers).Select(number => new BitcoinPayer(number))];
+    private readonly Dictionary<uint256, BitcoinBlock> _blocksOfAllForks = [];
+    private readonly List<BitcoinEntry> _announced = [];
+
+    public MemoryBitcoin(TimeProvider time)
+        : base("bitcoin", time)
+    {
+        var riches = Network.RegTest.CreateTransaction();
+        riches.Inputs.Add(TxIn.CreateCoinbase(0));
+        foreach (var payer in _payers.SelectMany(payer => Enumerable.Repeat(payer, CoinsOfPayer)))
+            riches.Outputs.Add(Money.Coins(100_000), payer.Script);
+        Append([new(riches, [])]);
+    }
+
+    public override ulong Height => (ulong)Blocks.Count - 1;
+
+    public override IEnumerable<Transfer> Transfers => Blocks.Skip(1).SelectMany(block => block.Transfers);
+
+    public override IReadOnlyList<string> Waiting => [.. Pool.Entries.Select(entry => entry.Id.ToString())];
+
+    public override IReadOnlyList<WrongAnswer> WrongAnswers { get; } =
+    [.. Enum.GetValues<WrongAnswer>().Except([WrongAnswer.NextBalance, WrongAnswer.StaleBalance, WrongAnswer.StaleNonce])];
+
+    internal ImmutableList<BitcoinBlock> Blocks { get; private set; } = [];
+
+    internal BitcoinPool Pool { get; private set; } = new([]);
+
+    internal BitcoinLedger Ledger => Blocks[^1].Ledger;
+
+    /// <summary>All that the pool has ever taken, which is what wallets hear of.</summary>
+    internal IReadOnlyList<BitcoinEntry> Announced => _announced;
+
+    /// <summary>In satoshi for a virtual byte.</summary>
+    internal long MarketRate => UsualRate * FeeFactor;
+
+    public override string PayerAddress(int payer) => AddressOf(_payers[payer].Script);
+
+    public override string StrangerAddress(int number) => AddressOf(new WitKeyId(Strangers.Payee(number)).ScriptPubKey);
+
+    public override BigInteger BalanceOf(string address)
+    {
+        var script = ScriptOf(address);
+        return Ledger.Unspent.Where(coin => coin.ScriptPubKey == script).Sum(coin => coin.Amount.Satoshi);
+    }
+
+    public override string Pay(string address, BigInteger amount, int payer = 0)
+    {
+        lock (Gate)
+        {
+            var unspent = Ledger.Unspent.Concat(Pool.Entries.SelectMany(entry => entry.Outputs)).Where(coin => !Pool.Spends(coin.Outpoint));
+            var payment = _payers[payer].Pay(new(Money.Satoshis((long)amount), ScriptOf(address)), UsualRate * Surge, unspent);
+            Admit(Pool.Verify(payment, Ledger));
+            return payment.GetHash().ToString();
+        }
+    }
+
+    public override void DropPool()
+    {
+        lock (Gate)
+            Pool = new([]);
+    }
+
+    internal static string AddressOf(Script script) => script.GetDestinationAddress(Network.RegTest)?.ToString() ?? script.ToHex();
+
+    internal override IRpcMethods MethodsOf(MemoryNode node) => new BitcoinMethods(this, node);
+
+    internal BitcoinBlock? FindBlock(uint256 hash) => _blocksOfAllForks.GetValueOrDefault(hash);
+
+    internal void Admit(BitcoinEntry entry)
+    {
+        Pool = Pool.Admit(entry, Ledger);
+        _announced.Add(entry);
+    }
+
+    private protected override void AddBlock(bool isEmpty)
+    {
+        var entries = isEmpty ? [] : Pool.ToMine(IsCongested ? MarketRate : BitcoinPool.RelayRate);
+        Pool = new(Pool.Entries.RemoveRange(entries));
+        Append(entries);
+    }
+
+    private protected override void RemoveBlocks(int count)
+    {
+        Pool = Pool.Before(Blocks.TakeLast(count));
+        Blocks = Blocks.GetRange(0, Blocks.Count - count);
+    }
+
+    private static Script ScriptOf(string address) => BitcoinAddress.Create(address, Network.RegTest).ScriptPubKey;
+
+    private void Append(List<BitcoinEntry> entries)
+    {
+        var block = new BitcoinBlock(Blocks.LastOrDefault(), _blocksOfAllForks.Count, Now, entries);
+        Blocks = Blocks.Add(block);
+        _blocksOfAllForks.Add(block.Hash, block);
+    }
+}
