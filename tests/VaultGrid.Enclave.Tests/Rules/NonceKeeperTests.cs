@@ -57,6 +57,26 @@ public sealed class NonceKeeperTests : IAsyncLifetime
         await Node.RefusesAsync(RefusalCode.RequestMalformed, Instead(Approve(Payment(Approved, to: null)), Payment(12, to: null)));
     }
 
+    [Theory, InlineData(true), InlineData(false)]
+    public async Task Payment_without_a_chain_id_is_signed_with_the_approved_nonce_only(bool hasKeepers)
+    {
+        var approved = Approve(Unbound(Approved, price: 100), named => hasKeepers ? named : null);
+        Assert.IsType<Performed.Signed>(await Node.AskAsync(approved));
+        Assert.IsType<Performed.Signed>(await Node.AskAsync(Instead(approved, Unbound(Approved, price: 200))));
+
+        await Node.RefusesAsync(RefusalCode.RequestMalformed, Instead(approved, Unbound(Approved + 1, price: 100)));
+
+        static LegacyTransaction Unbound(ulong nonce, ulong price) =>
+            new()
+            {
+                Nonce = nonce,
+                GasLimit = 21_000,
+                GasPrice = price,
+                To = EthereumAddress.Parse(Ruled.Client).Value,
+                Value = 1,
+            };
+    }
+
     [Fact]
     public async Task Only_the_named_device_signs_and_not_before_the_named_time()
     {

@@ -53,7 +53,7 @@ public static class Replacement
             );
 
         // One that leaves an input out could happen beside the first. Where keepers are named, they sign only one of the two.
-        if (approved.Request.Keepers is null && !first.Spends.ToHashSet().SetEquals(next.Spends))
+        if (!IsNonceKept(approved, first) && !first.Spends.ToHashSet().SetEquals(next.Spends))
             return Refused("uses up something else than the approved one: both could happen");
         if (!family.JudgeReplacement(approved, first, bytes, next, signer).Is(out var cancels, out refusal))
             return refusal;
@@ -61,6 +61,10 @@ public static class Replacement
 
         string Coins(UInt256 fee) => BriefText.Amount(fee, first.Chain, Effect.Coin, TokenBook.BuiltIn);
     }
+
+    // Keepers remember what a transaction spends. One without a chain id spends nothing, so they can't tell its nonces apart.
+    internal static bool IsNonceKept(ApprovedTransaction approved, SigningReading first) =>
+        approved.Request.Keepers is not null && !first.Spends.IsEmpty;
 
     internal static Refusal Refused(string why) => new(RefusalCode.RequestMalformed, $"what is to replace the approved transaction {why}");
 }

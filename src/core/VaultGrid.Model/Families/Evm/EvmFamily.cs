@@ -115,7 +115,8 @@ public sealed partial class EvmFamily : ChainFamily
         EvmReplacement.Judge(
             EthereumTransaction.DecodeUnsigned(approved.Bytes.Span).Value,
             EthereumTransaction.DecodeUnsigned(bytes).Value,
-            EthereumAddress.Of(PublicKey.Parse(signer).Value)
+            EthereumAddress.Of(PublicKey.Parse(signer).Value),
+            Replacement.IsNonceKept(approved, first)
         );
 
     private static Token TokenOf(ulong chain, string contract, string symbol, int decimals, bool isWrappedCoin = false) =>

@@ -2,14 +2,20 @@ using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Model.Effects;
 
-/// <summary>Compares an EVM transaction with the approved one that it replaces. Only keepers let their nonces differ.</summary>
+/// <summary>Compares an EVM transaction with the approved one that it replaces.</summary>
 internal static class EvmReplacement
 {
     /// <summary>True for a cancellation, false for a fee bump, and a refusal for anything else.</summary>
-    public static Outcome<bool> Judge(EthereumTransaction approved, EthereumTransaction next, EthereumAddress signer)
+    /// <param name="approved">What was approved.</param>
+    /// <param name="next">What is to take its place.</param>
+    /// <param name="signer">The account that signs.</param>
+    /// <param name="isNonceKept">Keepers sign one nonce only, so it may be another than the approved one.</param>
+    public static Outcome<bool> Judge(EthereumTransaction approved, EthereumTransaction next, EthereumAddress signer, bool isNonceKept)
     {
         if (next.ChainNumber != approved.ChainNumber)
             return Neither("it is for another chain");
+        if (next.Nonce != approved.Nonce && !isNonceKept)
+            return Neither($"its nonce is {next.Nonce}, not {approved.Nonce}, so both could happen");
         if (Cancels(next, signer))
             return true;
 
