@@ -4,6 +4,7 @@ using VaultGrid.Grains.Approvals;
 using VaultGrid.Grains.Authorities;
 using VaultGrid.Grains.Bridges;
 using VaultGrid.Grains.Clusters;
+using VaultGrid.Grains.Clusters.Synchronisation;
 using VaultGrid.Grains.Enclaves;
 using VaultGrid.Grains.SharedKeys;
 using VaultGrid.Grains.Signing;
@@ -44,6 +45,8 @@ public static class GrainServices
         services.TryAddSingleton<IClusterGateways, BridgeGateways>();
         services.AddSingleton<SessionKeyCache>();
         services.AddSingleton<HolderBook>();
+        services.AddSingleton<NodeRoute>();
+        services.AddSingleton<MemberList>();
         services.AddSingleton<DealtKeys>();
         services.AddSingleton<SessionInstruments>();
         services.AddSingleton<SessionCoordination>();

@@ -18,7 +18,11 @@ public sealed class PostgresRequestHistoryTests : RequestHistoryTests, IAsyncDis
     internal override async Task<IRequestHistory> OpenAsync()
     {
         _source = await SharedPostgres.OpenDatabaseAsync();
-        return new RequestHistory(new PostgresHistoryTables(_source), new GridStateSerializer(GrainAssemblies.All));
+        return new RequestHistory(
+            new PostgresHistoryTables(_source, TimeProvider.System),
+            new GridStateSerializer(GrainAssemblies.All),
+            TimeProvider.System
+        );
     }
 
     internal override async Task FillAsync(int rows) =>
@@ -66,6 +70,10 @@ public sealed class PostgresRequestHistoryTests : RequestHistoryTests, IAsyncDis
         await using (var command = _source!.CreateCommand(ReleasedRequests.OlderPostgres))
             await command.ExecuteNonQueryAsync(TestContext.Current.CancellationToken);
         await PostgresMigrations.ApplyAsync(_source, TestContext.Current.CancellationToken);
-        return new RequestHistory(new PostgresHistoryTables(_source), new GridStateSerializer(GrainAssemblies.All));
+        return new RequestHistory(
+            new PostgresHistoryTables(_source, TimeProvider.System),
+            new GridStateSerializer(GrainAssemblies.All),
+            TimeProvider.System
+        );
     }
 }

@@ -172,7 +172,7 @@ public sealed class RequestRecordTests
     private static RequestDesk DeskAt(VaultSite site, uint node) =>
         ActivatorUtilities.CreateInstance<RequestDesk>(
             site.Service<IServiceProvider>(),
-            new HolderBook(new OneAttachment(site.Service<IEnclaveAttachments>(), node), TimeProvider.System)
+            new HolderBook(new NodeRoute(), new OneAttachment(site.Service<IEnclaveAttachments>(), node), TimeProvider.System)
         );
 
     private static ExecuteRequest Command(VaultSite site, Request request)

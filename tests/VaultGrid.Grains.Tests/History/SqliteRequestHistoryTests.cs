@@ -64,9 +64,9 @@ public sealed class SqliteRequestHistoryTests : RequestHistoryTests, IAsyncDispo
 
     internal override async Task<IRequestHistory> OpenAsync()
     {
-        _tables = new SqliteHistoryTables(File);
+        _tables = new SqliteHistoryTables(File, TimeProvider.System);
         await _tables.StartAsync(TestContext.Current.CancellationToken);
-        return new RequestHistory(_tables, new GridStateSerializer(GrainAssemblies.All));
+        return new RequestHistory(_tables, new GridStateSerializer(GrainAssemblies.All), TimeProvider.System);
     }
 
     internal override async Task<IRequestHistory> UpgradeAsync()

@@ -53,7 +53,11 @@ public sealed class PostgresMigrationTests
     // Half of them are of two clusters.
     private static async Task FillAsync(NpgsqlDataSource source, int requests)
     {
-        var history = new RequestHistory(new PostgresHistoryTables(source), new GridStateSerializer(GrainAssemblies.All));
+        var history = new RequestHistory(
+            new PostgresHistoryTables(source, TimeProvider.System),
+            new GridStateSerializer(GrainAssemblies.All),
+            TimeProvider.System
+        );
         var report = new RequestReport
         {
             RequestId = RequestId.FromRandom(new byte[16]),

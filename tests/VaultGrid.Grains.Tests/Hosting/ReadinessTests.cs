@@ -90,7 +90,7 @@ public sealed class ReadinessTests
     {
         var (time, other) = (new ShiftedTime(), new ClusterId(7));
         await using var site = await VaultSite.StartClustersAsync(1, 1, services => services.AddSingleton<TimeProvider>(time));
-        var readiness = new SiloReadiness(site.Grains, new SiloOptions { Storage = { Kind = "postgres" } }, time);
+        var readiness = new SiloReadiness(site.Grains, new(site.Grains), new SiloOptions { Storage = { Kind = "postgres" } }, time);
         readiness.Attached();
         Assert.Equal(RefusalCode.ClusterUnknown, (await site.Grid.GetClusterAsync(other, Cancellation)).Refusal?.Code);
 

@@ -29,7 +29,7 @@ public sealed class CountedPaymentTests
         {
             // Other work moves the turn on, and the payment comes again with a higher fee.
             for (var call = 0; call < 100; call++)
-                _ = NodeRoute.Holding([], _ => true);
+                _ = site.Service<NodeRoute>().Holding([], _ => true);
             Assert.Equal(first, await PayAsync(nonce: 0, 600, price));
         }
 

@@ -13,6 +13,7 @@ public sealed class RuleTests
     private static readonly ClusterId Cluster = new(1);
     private static readonly Hash256 Key = Hash256.Sha256([1]);
 
+    private readonly NodeRoute _routing = new();
     private readonly TestGrid _grid = new(Now.AddDays(-1)) { Now = Now };
 
     [Fact]
@@ -27,7 +28,7 @@ public sealed class RuleTests
             Report(5, "retired", holds: true),
         ];
         for (var i = 0; i < 5; i++)
-            Assert.Equal([3U, 2U, 1U], NodeRoute.For(_grid.Sign(Key, _grid.AdminPolicy), nodes).Select(node => node.Index));
+            Assert.Equal([3U, 2U, 1U], _routing.For(_grid.Sign(Key, _grid.AdminPolicy), nodes).Select(node => node.Index));
     }
 
     [Fact]
@@ -39,7 +40,7 @@ public sealed class RuleTests
             Report(2, NodeReport.Member, true),
             Report(3, NodeReport.Member, true),
         ];
-        var first = Enumerable.Range(0, 1000).Select(_ => NodeRoute.For(_grid.Sign(Key, _grid.AdminPolicy), nodes)[0].Index).ToHashSet();
+        var first = Enumerable.Range(0, 1000).Select(_ => _routing.For(_grid.Sign(Key, _grid.AdminPolicy), nodes)[0].Index).ToHashSet();
         Assert.Equal([1U, 2U, 3U], first.Order());
     }
 

@@ -251,12 +251,19 @@ internal sealed partial class AuditTrail : IDisposable
     /// <summary>Files may go that hold nothing newer than an entry, where the log has a limit.</summary>
     public void Forget(ulong number) => _file?.Forget(number);
 
+    /// <summary>Waits until all that was written is on disk.</summary>
+    public void Flush()
+    {
+        lock (_gate)
+            SleepNeedsLock(_last);
+    }
+
     /// <summary>The D key is about to be destroyed: what was written is brought to disk, and nothing is written any more.</summary>
     public void End()
     {
         lock (_gate)
         {
-            SleepNeedsLock(_last);
+            Flush();
             _key = null;
         }
     }

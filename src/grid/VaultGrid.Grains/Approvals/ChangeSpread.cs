@@ -10,6 +10,7 @@ internal static class ChangeSpread
     /// </summary>
     public static async ValueTask<Answer<RequestReport>> AddAsync(
         IGrainFactory grains,
+        MemberList members,
         Answer<RequestReport> answer,
         CancellationToken cancellationToken
     )
@@ -34,9 +35,7 @@ internal static class ChangeSpread
                 lacking.UnionWith(await UnseenHoldersAsync(grains, change.Key, nodes, cancellationToken));
             if (lacking.Count == 0)
                 continue;
-            behind.AddRange(
-                (await MemberList.AmongAsync(grains, nodes, cancellationToken)).Select(node => node.Node).Where(lacking.Contains)
-            );
+            behind.AddRange((await members.AmongAsync(nodes, cancellationToken)).Select(node => node.Node).Where(lacking.Contains));
         }
 
         return behind.Count == 0 ? answer : report with { Behind = [.. behind] };

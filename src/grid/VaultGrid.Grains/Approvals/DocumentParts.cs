@@ -46,17 +46,18 @@ internal sealed record DocumentParts(SignRequest Request, SigningReading Reading
         bool isShared,
         ImmutableArray<GivenApproval> approvals,
         TimeSpan patience,
+        TimeProvider time,
         CancellationToken cancellationToken
     )
     {
         if (!Read(report.Request, report.Document).Is(out var parts, out var refusal))
             return new Attempt(refusal, []);
-        var (all, signatures, started) = (parts.Reading.Parts, parts.SignedOf(report), TimeProvider.System.GetTimestamp());
+        var (all, signatures, started) = (parts.Reading.Parts, parts.SignedOf(report), time.GetTimestamp());
         var (session, begun, blames) = (report.Session, signatures.Count, new Blames());
         while (true)
         {
             var number = signatures.Count;
-            if (number > begun && TimeProvider.System.GetElapsedTime(started) > patience)
+            if (number > begun && time.GetElapsedTime(started) > patience)
                 return Unfinished();
 
             var asked = new RequestPart(report.Request, report.Document, number).ToBytes();

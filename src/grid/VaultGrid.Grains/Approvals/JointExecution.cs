@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Options;
 using VaultGrid.Enclave.Contracts;
+using VaultGrid.Grains.Clusters;
 using VaultGrid.Grains.Signing;
 
 namespace VaultGrid.Grains.Approvals;
@@ -8,7 +9,7 @@ namespace VaultGrid.Grains.Approvals;
 /// Has requests of several clusters carried out: a signature in a session, everything else by each cluster for itself. A cluster that has
 /// done its part is not asked again, and one that was asked twice answers the same, so what was cut off goes on where it was.
 /// </summary>
-internal sealed class JointExecution(IClusterGateways gateways, IOptions<GridGrainOptions> options)
+internal sealed class JointExecution(IClusterGateways gateways, NodeRoute routing, IOptions<GridGrainOptions> options, TimeProvider time)
 {
     /// <summary>Carries it out as far as it goes.</summary>
     public Task<Attempt> PerformAsync(
@@ -37,6 +38,7 @@ internal sealed class JointExecution(IClusterGateways gateways, IOptions<GridGra
                 isShared: false,
                 approvals,
                 options.Value.SigningPatience,
+                time,
                 cancellationToken
             );
         var ended = await SessionRuns.RunAsync(
@@ -101,7 +103,7 @@ internal sealed class JointExecution(IClusterGateways gateways, IOptions<GridGra
             return (new ClusterPart(cluster, performed.Node, null), performed.Key);
         var late =
             refusal.Code == RefusalCode.RequestExpired && RequestDecisions.IsBegunDeletion(report)
-                ? await LateDeletion.BringAsync(grains, report, approvals, cluster, cancellationToken)
+                ? await LateDeletion.BringAsync(grains, routing, report, approvals, cluster, cancellationToken)
                 : null;
         return (new ClusterPart(cluster, late, late is null ? Refused.Of(refusal) : null), null);
     }

@@ -13,6 +13,7 @@ internal static class LateDeletion
     /// <summary>The node that destroyed its part; null where none did.</summary>
     public static async Task<NodeId?> BringAsync(
         IGrainFactory grains,
+        NodeRoute routing,
         RequestReport report,
         ImmutableArray<GivenApproval> approvals,
         ClusterId cluster,
@@ -34,7 +35,7 @@ internal static class LateDeletion
                 continue;
             var routes = new RoutedCall(grains, cluster);
             var request = RequestDocument.Parse(report.Request.Span).Value.Request;
-            var route = await routes.RouteAsync(nodes => NodeRoute.For(request, nodes), cancellationToken);
+            var route = await routes.RouteAsync(nodes => routing.For(request, nodes), cancellationToken);
             if (!(await routes.AskAsync(route, new LearnCall([record]), cancellationToken)).Is(out var served, out _))
                 return null;
             await grains.GetGrain<ISynchronisationGrain>(cluster.ToString()).SynchroniseAsync(cancellationToken);

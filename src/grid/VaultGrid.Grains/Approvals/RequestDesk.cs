@@ -1,6 +1,7 @@
 using Microsoft.Extensions.Options;
 using Orleans.Storage;
 using VaultGrid.Grains.Clusters;
+using VaultGrid.Grains.Clusters.Synchronisation;
 using VaultGrid.Grains.Customers;
 using VaultGrid.Grains.Screenings;
 using VaultGrid.Grains.SharedKeys;
@@ -19,6 +20,8 @@ internal sealed class RequestDesk(
     JointExecution joint,
     RejectionSpread rejections,
     HolderBook holders,
+    NodeRoute routing,
+    MemberList members,
     SharedKeyDesk sharedKeys,
     ScreeningDesk screenings,
     RightsView rights,
@@ -44,6 +47,10 @@ internal sealed class RequestDesk(
     public RejectionSpread Rejections => rejections;
 
     public HolderBook Holders => holders;
+
+    public NodeRoute Routing => routing;
+
+    public MemberList Members => members;
 
     public SharedKeyDesk SharedKeys => sharedKeys;
 
@@ -103,7 +110,7 @@ internal sealed class RequestDesk(
 
     /// <summary>Tells where a request stands.</summary>
     public async Task<Answer<RequestReport>> GetAsync(RequestId request, CancellationToken cancellationToken) =>
-        await ChangeSpread.AddAsync(grains, (await OpenAsync(request, cancellationToken)).Get(), cancellationToken);
+        await ChangeSpread.AddAsync(grains, members, (await OpenAsync(request, cancellationToken)).Get(), cancellationToken);
 
     /// <summary>Executes a request with the approvals that it has gathered.</summary>
     public async Task<Answer<RequestReport>> ExecuteAsync(RequestId request, CancellationToken cancellationToken) =>
@@ -129,7 +136,7 @@ internal sealed class RequestDesk(
             answer = await GrainOf(request).ExecuteAsync(cancellationToken);
         }
 
-        return await ChangeSpread.AddAsync(grains, answer, cancellationToken);
+        return await ChangeSpread.AddAsync(grains, members, answer, cancellationToken);
     }
 
     private async Task<Answer<RequestReport>> ExecuteInTurnAsync(

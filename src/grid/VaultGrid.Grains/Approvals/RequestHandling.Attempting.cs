@@ -112,7 +112,10 @@ internal sealed partial class RequestHandling
         var isCounted = await IsCountedAsync(request, cancellationToken);
         var route = await desk.Holders.RouteAsync(desk.Grains, request, isCounted, cancellationToken);
         if (route.IsEmpty)
-            route = await routes.RouteAsync(nodes => new SigningRoutes(nodes, _ => true).For(request.Key, isCounted), cancellationToken);
+            route = await routes.RouteAsync(
+                nodes => new SigningRoutes(desk.Routing, nodes, _ => true).For(request.Key, isCounted),
+                cancellationToken
+            );
         if (!isCounted)
             return await routes.AskAsync(route, call, cancellationToken);
 
@@ -130,7 +133,7 @@ internal sealed partial class RequestHandling
     private async Task<Outcome<Served<Performed>>> ChangeAsync(Request request, PerformCall call, CancellationToken cancellationToken)
     {
         var routes = new RoutedCall(desk.Grains, request.Cluster);
-        var route = await routes.RouteAsync(nodes => NodeRoute.For(request, nodes), cancellationToken);
+        var route = await routes.RouteAsync(nodes => desk.Routing.For(request, nodes), cancellationToken);
         if (_record.Tried is { } tried && route.Contains(tried))
             route = route.Remove(tried).Insert(0, tried);
         if (route is [var first, ..] && first != _record.Tried)

@@ -206,7 +206,7 @@ internal sealed class ClusterBridgeGrain(
 
     public Task<Answer<PerformedApproved>> PerformAsync(PerformApproved command, CancellationToken cancellationToken) =>
         EnterAsync<PerformedApproved>(
-            async () => await new ApprovedPerformance(GrainFactory, _cluster).PerformAsync(command, cancellationToken),
+            async () => await new ApprovedPerformance(GrainFactory, requests.Routing, _cluster).PerformAsync(command, cancellationToken),
             cancellationToken
         );
 

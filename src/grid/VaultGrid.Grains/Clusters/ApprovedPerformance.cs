@@ -7,7 +7,7 @@ namespace VaultGrid.Grains.Clusters;
 /// One cluster's part of an approved request that several clusters carry out: the first node that can do it, then the others are brought
 /// into step.
 /// </summary>
-internal sealed class ApprovedPerformance(IGrainFactory grains, ClusterId cluster)
+internal sealed class ApprovedPerformance(IGrainFactory grains, NodeRoute routing, ClusterId cluster)
 {
     private ISynchronisationGrain Synchronisation => grains.GetGrain<ISynchronisationGrain>(cluster.ToString());
 
@@ -60,7 +60,7 @@ internal sealed class ApprovedPerformance(IGrainFactory grains, ClusterId cluste
     )
     {
         var routes = new RoutedCall(grains, cluster);
-        var route = await routes.RouteAsync(nodes => NodeRoute.For(request, nodes), cancellationToken);
+        var route = await routes.RouteAsync(nodes => routing.For(request, nodes), cancellationToken);
         if (first is { } wanted)
             route = route.Remove(wanted).Insert(0, wanted);
         return await routes.AskAsync(route, call, cancellationToken);

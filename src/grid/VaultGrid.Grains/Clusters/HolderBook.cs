@@ -8,7 +8,7 @@ namespace VaultGrid.Grains.Clusters;
 /// Which nodes serve with a key in each cluster, so that not every signature asks its clusters for it. A hint, known for a moment: a
 /// cluster on this silo that sees its nodes change, and a session that was spoiled, have it asked anew.
 /// </summary>
-internal sealed class HolderBook(IEnclaveAttachments attachments, TimeProvider time)
+internal sealed class HolderBook(NodeRoute routing, IEnclaveAttachments attachments, TimeProvider time)
 {
     private const int Limit = 4096;
 
@@ -79,7 +79,7 @@ internal sealed class HolderBook(IEnclaveAttachments attachments, TimeProvider t
     }
 
     private async Task<SigningRoutes> AskAsync(IGrainFactory grains, ClusterId cluster) =>
-        new((await grains.GetGrain<IClusterGrain>(cluster.ToString()).GetNodesAsync(CancellationToken.None)).Nodes, node =>
+        new(routing, (await grains.GetGrain<IClusterGrain>(cluster.ToString()).GetNodesAsync(CancellationToken.None)).Nodes, node =>
             attachments.Find(node) is not null
         );
 }

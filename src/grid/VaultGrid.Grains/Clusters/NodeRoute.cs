@@ -4,16 +4,16 @@ using VaultGrid.Model.Wire;
 namespace VaultGrid.Grains.Clusters;
 
 /// <summary>Which nodes may serve a call, in the order in which they are tried; pure but for the turn that spreads the load.</summary>
-internal static class NodeRoute
+internal sealed class NodeRoute
 {
     // So many calls in a row start at the same node: those of a busy moment then share a batch of its audit log, with one signature, one
     // fsync and one answer on the wire.
     private const uint Together = 128;
 
-    private static uint _turn;
+    private uint _turn;
 
     /// <summary>The nodes that an approved request is brought to.</summary>
-    public static ImmutableArray<NodeId> For(Request request, ImmutableArray<NodeReport> reports) =>
+    public ImmutableArray<NodeId> For(Request request, ImmutableArray<NodeReport> reports) =>
         request switch
         {
             SignRequest sign => Holding(UpToDate(sign.Key, reports), key => key.Key == sign.Key),
@@ -49,11 +49,11 @@ internal static class NodeRoute
         };
 
     /// <summary>Members that hold a key, then members that may have got it since, then nodes that may be back.</summary>
-    public static ImmutableArray<NodeId> Holding(ImmutableArray<NodeReport> reports, Func<HeldKeyReport, bool> wanted) =>
+    public ImmutableArray<NodeId> Holding(ImmutableArray<NodeReport> reports, Func<HeldKeyReport, bool> wanted) =>
         Holding(reports, report => report.Keys.Any(wanted), _ => true);
 
     /// <summary>The same, with those holders first that are reached without another silo.</summary>
-    public static ImmutableArray<NodeId> Holding(
+    public ImmutableArray<NodeId> Holding(
         ImmutableArray<NodeReport> reports,
         Func<NodeReport, bool> holds,
         Func<NodeId, bool> isAttached
@@ -112,7 +112,7 @@ internal static class NodeRoute
     private static ulong PlaceFor(Hash256 key, NodeId node) =>
         BinaryPrimitives.ReadUInt64BigEndian(Hash256.Of("route", new WireWriter().Hash(key).U32(node.Index).Written).AsSpan());
 
-    private static ImmutableArray<NodeId> Order(ImmutableArray<NodeReport> reports, Func<NodeReport, int?> rank)
+    private ImmutableArray<NodeId> Order(ImmutableArray<NodeReport> reports, Func<NodeReport, int?> rank)
     {
         // The next calls start at the next node, so that equals share the work.
         var turn = Interlocked.Increment(ref _turn) / Together;

@@ -12,6 +12,7 @@ namespace VaultGrid.Grains.Clusters;
 internal sealed partial class SynchronisationGrain(
     AuthoritiesView authorities,
     IRequestHistory history,
+    MemberList members,
     SharedKeyDesk shared,
     IOptions<GridGrainOptions> options,
     TimeProvider time,
@@ -53,7 +54,7 @@ internal sealed partial class SynchronisationGrain(
     public async Task<SynchronisationReport> SynchroniseAsync(CancellationToken cancellationToken)
     {
         var started = time.GetTimestamp();
-        var run = new ClusterSynchroniser(GrainFactory, authorities, history, _cluster);
+        var run = new ClusterSynchroniser(GrainFactory, authorities, history, members, _cluster);
         var report = await run.RunAsync(cancellationToken);
         await GrainFactory.GetGrain<IClusterGrain>(_cluster.ToString()).ReportAsync(run.Reports, cancellationToken);
         instruments.OnSynchronised(_cluster, report, time.GetElapsedTime(started));

@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using VaultGrid.Enclave.Contracts;
 using VaultGrid.Grains.Clusters;
 using VaultGrid.Grains.Enclaves;
@@ -10,7 +11,7 @@ namespace VaultGrid.Grains.Domains;
 /// </summary>
 internal sealed class DomainCarrier
 {
-    private static uint _turn;
+    private uint _turn = (uint)RandomNumberGenerator.GetInt32(int.MaxValue);
 
     /// <summary>Asks.</summary>
     /// <param name="grains">The grains.</param>
@@ -19,7 +20,7 @@ internal sealed class DomainCarrier
     /// <param name="wanted">The node that must answer, if one must.</param>
     /// <param name="call">The call; with true it takes the Domain's document along.</param>
     /// <param name="cancellationToken">Gives up waiting.</param>
-    public static async Task<Outcome<Served<TAnswer>>> AskAsync<TAnswer>(
+    public async Task<Outcome<Served<TAnswer>>> AskAsync<TAnswer>(
         IGrainFactory grains,
         TrustBody trust,
         ClusterId cluster,

@@ -16,6 +16,7 @@ internal sealed class DomainGrain(
     TimeProvider time
 ) : Grain, IDomainGrain
 {
+    private readonly DomainCarrier _carrier = new();
     private DomainId _id;
     private (Hash256 Keys, byte[] Bytes)? _whole;
 
@@ -43,7 +44,7 @@ internal sealed class DomainGrain(
             return refusal;
 
         var signed = Signed(command);
-        var outcome = await DomainCarrier.AskAsync(
+        var outcome = await _carrier.AskAsync(
             GrainFactory,
             found.Trust,
             call.Body.Cluster,
@@ -192,7 +193,7 @@ internal sealed class DomainGrain(
         if (!(await documents.FindAsync(GrainFactory, create.Trust, cancellationToken)).Is(out var trust, out var refusal))
             return refusal;
         var signed = Signed(command);
-        var outcome = await DomainCarrier.AskAsync(
+        var outcome = await _carrier.AskAsync(
             GrainFactory,
             trust.Body,
             call.Body.Cluster,
@@ -237,7 +238,7 @@ internal sealed class DomainGrain(
             return refusal;
 
         var signed = Signed(command);
-        var outcome = await DomainCarrier.AskAsync(
+        var outcome = await _carrier.AskAsync(
             GrainFactory,
             found.Trust,
             call.Body.Cluster,

@@ -13,7 +13,7 @@ namespace VaultGrid.Grains.Keys;
 /// side by side: a session that it has held asks it for the key.
 /// </summary>
 [Reentrant]
-internal sealed class KeyGrain([Kept("key")] Kept<KeyState> kept, IRequestHistory history) : Grain, IKeyGrain
+internal sealed class KeyGrain([Kept("key")] Kept<KeyState> kept, IRequestHistory history, NodeRoute routing) : Grain, IKeyGrain
 {
     private ClusterId _cluster;
     private KeyId _key;
@@ -169,7 +169,7 @@ internal sealed class KeyGrain([Kept("key")] Kept<KeyState> kept, IRequestHistor
         var routes = new RoutedCall(GrainFactory, _cluster);
         var route = node is { } number
             ? [new NodeId(_cluster, number)]
-            : await routes.RouteAsync(nodes => NodeRoute.Holding(nodes, held => held.KeyId == _key), cancellationToken);
+            : await routes.RouteAsync(nodes => routing.Holding(nodes, held => held.KeyId == _key), cancellationToken);
         return await routes.AskAsync(route, call, cancellationToken);
     }
 }

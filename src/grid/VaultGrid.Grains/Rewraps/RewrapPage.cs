@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using VaultGrid.Enclave.Contracts;
 using VaultGrid.Grains.Domains;
 using VaultGrid.Grains.Enclaves;
@@ -13,7 +14,7 @@ internal sealed class RewrapPage(IGrainFactory grains, TrustDocuments documents,
 {
     private const int BatchSize = 64;
 
-    private static uint _turn;
+    private uint _turn = (uint)RandomNumberGenerator.GetInt32(int.MaxValue);
 
     /// <summary>Does it; what is refused stays as it is.</summary>
     /// <returns>How many were re-wrapped, and those that were not.</returns>

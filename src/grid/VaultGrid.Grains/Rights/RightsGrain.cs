@@ -10,9 +10,12 @@ namespace VaultGrid.Grains.Rights;
 /// Keeps the rights in force. Whether administrators approved the next is an enclave's to say: it knows who they are now, and writes it
 /// into its audit log.
 /// </summary>
-internal sealed class RightsGrain([Kept("rights")] Kept<RightsState> kept, IOptions<GridGrainOptions> options, TimeProvider time)
-    : Grain,
-        IRightsGrain
+internal sealed class RightsGrain(
+    [Kept("rights")] Kept<RightsState> kept,
+    NodeRoute routing,
+    IOptions<GridGrainOptions> options,
+    TimeProvider time
+) : Grain, IRightsGrain
 {
     private RightsOptions Settings => options.Value.Rights;
 
@@ -74,7 +77,7 @@ internal sealed class RightsGrain([Kept("rights")] Kept<RightsState> kept, IOpti
                 return misfit;
 
             var routes = new RoutedCall(GrainFactory, document.Request.Cluster);
-            var route = await routes.RouteAsync(nodes => NodeRoute.For(document.Request, nodes), cancellationToken);
+            var route = await routes.RouteAsync(nodes => routing.For(document.Request, nodes), cancellationToken);
             var call = new PerformCall(
                 command.Request,
                 [.. command.Approvals.Select(approval => new Approval(approval.Certificate, approval.Signature))],

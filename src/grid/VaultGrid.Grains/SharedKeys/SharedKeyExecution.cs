@@ -46,7 +46,7 @@ internal static class SharedKeyExecution
         CancellationToken cancellationToken
     )
     {
-        var attempt = await AttemptAsync(grains, report, request, approvals, patience, cancellationToken);
+        var attempt = await AttemptAsync(grains, report, request, approvals, patience, desk.Time, cancellationToken);
         if (!LeavesAllAlike(request) || !desk.IsAcrossSites(request) || !MayBeOvertaken(attempt))
             return attempt;
         if (await new DoneElsewhere(desk, grains).FindAsync(request, report.Hash, cancellationToken) is { } key)
@@ -59,7 +59,7 @@ internal static class SharedKeyExecution
         }
 
         // Members never return to a plan that they left for another site's, which may have failed since.
-        return await AttemptAsync(grains, report, request, approvals, patience, cancellationToken);
+        return await AttemptAsync(grains, report, request, approvals, patience, desk.Time, cancellationToken);
 
         static bool MayBeOvertaken(Attempt attempt) =>
             attempt.Outcome.Refusal?.Code is RefusalCode.StateConflict or RefusalCode.KeyExists or RefusalCode.KeyUnknown;
@@ -71,13 +71,14 @@ internal static class SharedKeyExecution
         Request request,
         ImmutableArray<GivenApproval> approvals,
         TimeSpan patience,
+        TimeProvider time,
         CancellationToken cancellationToken
     )
     {
         switch (request)
         {
             case SignRequest sign:
-                return await SignAsync(grains, report, sign, approvals, patience, cancellationToken);
+                return await SignAsync(grains, report, sign, approvals, patience, time, cancellationToken);
             case ISharedKeyBirth birth:
                 return await HoldAsync(
                     grains,
@@ -121,11 +122,12 @@ internal static class SharedKeyExecution
         SignRequest request,
         ImmutableArray<GivenApproval> approvals,
         TimeSpan patience,
+        TimeProvider time,
         CancellationToken cancellationToken
     )
     {
         if (request.Subject is SigningSubject.Document)
-            return await DocumentParts.SignAsync(grains, report, isShared: true, approvals, patience, cancellationToken);
+            return await DocumentParts.SignAsync(grains, report, isShared: true, approvals, patience, time, cancellationToken);
         var signed = await grains
             .GetGrain<ISharedKeyGrain>(request.Key.ToString())
             .SignAsync(new SignMessage(report.Request, approvals), cancellationToken);

@@ -31,7 +31,7 @@ internal sealed partial class AccountDesk
         _held = new HeldFunds(chain, ledger, deposits);
         (_chain, _ledger, _onChain, _time) = (chain, ledger, chain.Open(ledger, _held), requests.Time);
         _grains = requests.Grains;
-        _writer = new PaymentWriter(requests.Grains, authorities, chain, _onChain, ledger, _held, _time);
+        _writer = new PaymentWriter(requests.Grains, requests.Members, authorities, chain, _onChain, ledger, _held, _time);
         _screening = new PaymentScreening(requests.Screenings, _onChain, ledger, _writer, _time);
         _signing = new PaymentSigning(requests, _onChain, ledger, _screening);
         _sending = new PaymentSending(_grains, _onChain, ledger, chain.PollInterval, _time);

@@ -2,6 +2,7 @@ using System.Text;
 using VaultGrid.Chain.Evm;
 using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Grains.Authorities;
+using VaultGrid.Grains.Clusters.Synchronisation;
 using VaultGrid.Model.Certificates;
 using VaultGrid.Model.Effects;
 using VaultGrid.Model.Json;
@@ -12,6 +13,7 @@ namespace VaultGrid.Grains.Wallets;
 /// <summary>Makes an account's payments of orders, and their replacements. It stores nothing.</summary>
 internal sealed partial class PaymentWriter(
     IGrainFactory grains,
+    MemberList members,
     AuthoritiesView authorities,
     ChainLink chain,
     IChainAccount onChain,

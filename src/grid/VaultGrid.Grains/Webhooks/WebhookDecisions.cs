@@ -39,7 +39,7 @@ internal static class WebhookDecisions
             return new Refusal(RefusalCode.WebhookConflict, $"a caller has at most {MostOfOwner} webhooks, and a grid {MostInGrid}");
         return new Webhook
         {
-            Id = Guid.NewGuid().ToString("N"),
+            Id = RandomIds.Next().ToString("N"),
             Name = command.Name,
             Url = url.AbsoluteUri,
             Owner = command.Owner,

@@ -34,7 +34,7 @@ internal static class EventRows
             ("@record", (news.Body.Request is { } request ? serializer.Serialize(request) : serializer.Serialize(news.Body)).ToArray())
         );
 
-    public static string NewId() => $"{IdPrefix}{Guid.NewGuid():N}";
+    public static string NewId() => $"{IdPrefix}{RandomIds.Next():N}";
 
     public static FeedEvent ToEvent(DbDataReader row, IGrainStorageSerializer serializer)
     {

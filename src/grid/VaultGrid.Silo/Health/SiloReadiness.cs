@@ -9,7 +9,7 @@ namespace VaultGrid.Silo.Health;
 /// answers through the grid, is neither held nor an empty replacement of a member, and is known to its cluster as one that answers. Whoever
 /// restarts silos one after the other goes on by this.
 /// </summary>
-internal sealed class SiloReadiness(IGrainFactory grains, SiloOptions options, TimeProvider time)
+internal sealed class SiloReadiness(IGrainFactory grains, MemberList memberList, SiloOptions options, TimeProvider time)
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
 
@@ -51,7 +51,7 @@ internal sealed class SiloReadiness(IGrainFactory grains, SiloOptions options, T
         var known = await grains.GetGrain<IClusterGrain>(node.Cluster.ToString()).GetNodesAsync(cancellationToken);
         if (now.Phase is not (NodeReport.Member or NodeReport.Retired))
         {
-            var members = await MemberList.AmongAsync(grains, known.Nodes, cancellationToken);
+            var members = await memberList.AmongAsync(known.Nodes, cancellationToken);
             if (members.Any(member => member.Node == node))
                 return Unready($"node {node} is {now.Phase}, and its cluster counts on it as a member");
         }

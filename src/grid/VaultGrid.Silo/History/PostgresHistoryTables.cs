@@ -9,8 +9,8 @@ internal sealed class PostgresHistoryTables : PostgresTables, IHistoryTables
 {
     private readonly Grouped<Guid, FoundRow?> _finder;
 
-    public PostgresHistoryTables(NpgsqlDataSource source)
-        : base(source) => _finder = new(TimeProvider.System, FindRowsAsync);
+    public PostgresHistoryTables(NpgsqlDataSource source, TimeProvider time)
+        : base(source) => _finder = new(time, FindRowsAsync);
 
     public ValueTask<FoundRow?> FindRowAsync(Guid request, CancellationToken cancellationToken) =>
         new(_finder.AskAsync(request).WaitAsync(cancellationToken));

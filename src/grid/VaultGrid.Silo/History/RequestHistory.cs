@@ -6,9 +6,9 @@ using VaultGrid.Silo.Storage;
 namespace VaultGrid.Silo.History;
 
 /// <summary>The request history: one row for each request, and the number of signatures of each key.</summary>
-internal sealed class RequestHistory(IHistoryTables tables, IGrainStorageSerializer serializer) : IRequestHistory
+internal sealed class RequestHistory(IHistoryTables tables, IGrainStorageSerializer serializer, TimeProvider time) : IRequestHistory
 {
-    private readonly RequestWriter _writer = new(tables, serializer);
+    private readonly RequestWriter _writer = new(tables, serializer, time);
 
     public async ValueTask<RequestRecord> FindAsync(RequestId request, CancellationToken cancellationToken) =>
         (await tables.FindRowAsync(request.Value, cancellationToken))?.ToRecord(serializer) ?? RequestRecord.None;

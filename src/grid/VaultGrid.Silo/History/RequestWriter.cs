@@ -5,10 +5,10 @@ using VaultGrid.Silo.Storage;
 namespace VaultGrid.Silo.History;
 
 /// <summary>A silo's one writer of requests: one commit for all that wait, and each is answered after it.</summary>
-internal sealed class RequestWriter(IHistoryTables tables, IGrainStorageSerializer serializer)
+internal sealed class RequestWriter(IHistoryTables tables, IGrainStorageSerializer serializer, TimeProvider time)
 {
     // Of two for one request the first wins, as it would have a moment earlier.
-    private readonly Grouped<HistoryRow, bool> _rows = new(TimeProvider.System, async rows =>
+    private readonly Grouped<HistoryRow, bool> _rows = new(time, async rows =>
     {
         var written = await tables.WriteRowsAsync([.. rows.DistinctBy(row => row.RequestId)]);
         return [.. rows.Select(row => written.Remove(row.RequestId))];
@@ -17,7 +17,7 @@ internal sealed class RequestWriter(IHistoryTables tables, IGrainStorageSerializ
     /// <inheritdoc cref="IRequestHistory.SaveAsync"/>
     public async Task<RequestRecord?> SaveAsync(RequestRecord record)
     {
-        var row = HistoryRow.After(record, serializer, TimeProvider.System.GetUtcNow());
+        var row = HistoryRow.After(record, serializer, time.GetUtcNow());
         return await _rows.AskAsync(row, row.Report.Length + row.Papers.Length)
             ? record with
             {

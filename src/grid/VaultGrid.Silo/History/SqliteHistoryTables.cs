@@ -4,7 +4,9 @@ using VaultGrid.Silo.Storage.Sqlite;
 namespace VaultGrid.Silo.History;
 
 /// <summary>The history's tables in SQLite. Requests are found and written by prepared statements, straight at the library.</summary>
-internal sealed class SqliteHistoryTables(string file) : SqliteTablesWithFeed(file, "request_history", Steps), IHistoryTables
+internal sealed class SqliteHistoryTables(string file, TimeProvider time)
+    : SqliteTablesWithFeed(file, "request_history", Steps),
+        IHistoryTables
 {
     private static readonly string[] Steps =
     [
@@ -88,7 +90,7 @@ internal sealed class SqliteHistoryTables(string file) : SqliteTablesWithFeed(fi
 
     private WrittenIds ReadWritten()
     {
-        var horizon = Guid.CreateVersion7(TimeProvider.System.GetUtcNow() + Horizon);
+        var horizon = Guid.CreateVersion7(time.GetUtcNow() + Horizon);
         var highest = Database.Read(session =>
             session
                 .Command("SELECT max(request_id) FROM request_history WHERE request_id < @horizon", ("@horizon", horizon))

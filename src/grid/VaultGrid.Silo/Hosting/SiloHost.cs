@@ -57,10 +57,10 @@ internal static class SiloHost
         WebEndpoints.Add(builder.Services);
         var isTraced = builder.AddVaultGridTelemetry("vaultgrid-silo", options.Name);
         AddServices(builder, options, config, isTraced);
-        configure?.Invoke(builder.Services);
         var relay = RelayComposition.TryAdd(builder, options);
         if (!relay)
             AddHealthListener(builder, options.Health);
+        configure?.Invoke(builder.Services);
 
         var app = builder.Build();
         stopping = app.Lifetime.ApplicationStopping;

@@ -72,7 +72,7 @@ internal static class StorageComposition
         services.AddTables(_ => new GrainTables(grains));
         services.AddTables(_ => new SqliteFeedTables(grains));
         services.AddTables(_ => new SqliteWebhookTables(grains));
-        services.AddTables(_ => new SqliteHistoryTables(grains));
+        services.AddTables(provider => new SqliteHistoryTables(grains, provider.GetRequiredService<TimeProvider>()));
         services.AddTables(_ => new SqliteCatalogueTables(grains));
         services.AddTables(_ => new SqliteAuditTables(Path.Combine(directory, "audit.db")));
         services.AddTables(_ => new SqliteWalletTables(grains));
@@ -98,7 +98,12 @@ internal static class StorageComposition
     private static void AddTables<TTables>(this IServiceCollection services, Func<IServiceProvider, TTables> make)
         where TTables : SqliteTables
     {
-        services.AddSingleton(make);
+        services.AddSingleton(provider =>
+        {
+            var tables = make(provider);
+            tables.Gate = provider.GetService<ICommitGate>();
+            return tables;
+        });
         services.AddHostedService(provider => provider.GetRequiredService<TTables>());
     }
 }

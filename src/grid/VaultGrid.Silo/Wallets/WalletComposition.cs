@@ -7,14 +7,19 @@ namespace VaultGrid.Silo.Wallets;
 /// <summary>Gives a silo the chains of its settings.</summary>
 internal static class WalletComposition
 {
-    private const string Section = "VaultGrid:Chains";
+    /// <summary>Also the key of a handler that takes the place of the network.</summary>
+    public const string Section = "VaultGrid:Chains";
 
     /// <summary>To be called after Orleans is added, which has to run before accounts are woken.</summary>
     /// <exception cref="SiloStartException">A setting is wrong.</exception>
     public static void Add(IServiceCollection services, IConfiguration configuration)
     {
         var chains = ChainsOf(configuration);
-        services.AddSingleton(provider => new WalletChains(chains, provider.GetRequiredService<TimeProvider>()));
+        services.AddSingleton(provider => new WalletChains(
+            chains,
+            provider.GetRequiredService<TimeProvider>(),
+            provider.GetKeyedService<HttpMessageHandler>(Section)
+        ));
         services.AddHostedService<ReconciliationSchedule>();
         if (chains.Count > 0)
             services.AddHostedService<AccountWaker>().AddHostedService<WatcherWaker>();

@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using VaultGrid.Grains;
 
 namespace VaultGrid.Silo.Webhooks;
 
@@ -62,7 +63,7 @@ internal static class WebhookKeyFile
     // Of two silos with one directory, the second must not replace the first one's key.
     private static void Make(string path, Span<byte> bytes)
     {
-        var draft = $"{path}.{Guid.NewGuid():N}";
+        var draft = $"{path}.{RandomIds.Next():N}";
         RandomNumberGenerator.Fill(bytes);
         DurableFile.Write(draft, bytes);
         try

@@ -6,7 +6,7 @@ namespace VaultGrid.Client;
 public static class OwnCall
 {
     // What has no secret in its answer needs no key of its own: nobody ever opens with this one, its private half is gone.
-    private static readonly Lazy<byte[]> NoAnswerKey = new(() =>
+    internal static readonly Lazy<byte[]> NoAnswerKey = new(() =>
     {
         using var key = P256AgreementKey.Generate();
         return key.PublicKey.Bytes.ToArray();

@@ -15,7 +15,6 @@ public sealed class Screener
     private readonly TlsIdentity _identity;
     private readonly ClusterId _cluster;
     private readonly Hash256 _key;
-    private readonly TimeProvider _time = TimeProvider.System;
     private readonly ClearedInquiries _inquiries = new();
 
     /// <summary>For a key by its hash, in a cluster that holds it.</summary>
@@ -24,6 +23,9 @@ public sealed class Screener
         ArgumentNullException.ThrowIfNull(grid);
         (_wallet, _identity, _cluster, _key) = (grid.Wallet, identity, cluster, key);
     }
+
+    /// <summary>The clock that dates verdicts and times the pauses.</summary>
+    public TimeProvider Time { get; init; } = TimeProvider.System;
 
     /// <summary>
     /// For the key of an account, and so for all accounts of that key. A key without accounts is named as in <c>1/sol</c>.
@@ -90,7 +92,7 @@ public sealed class Screener
                         );
                 }
 
-                await Task.Delay(pause, _time, cancellationToken).ConfigureAwait(false);
+                await Task.Delay(pause, Time, cancellationToken).ConfigureAwait(false);
             }
         }
         finally
@@ -141,7 +143,7 @@ public sealed class Screener
                 }
             );
         if (answered is not { Refusal: null, Value: true })
-            await Task.Delay(Pause, _time, cancellationToken).ConfigureAwait(false);
+            await Task.Delay(Pause, Time, cancellationToken).ConfigureAwait(false);
 
         async Task<Outcome<bool>> ReadAsync()
         {
@@ -150,7 +152,7 @@ public sealed class Screener
             if (sheet.Key != _key)
                 return new Refusal(RefusalCode.GridUnverified, "its sheet is of another key");
             var item = new ScreeningItem(sheet, status);
-            var verdict = _inquiries.Take(item, _time.GetUtcNow());
+            var verdict = _inquiries.Take(item, Time.GetUtcNow());
             if (
                 verdict is null
                 && !(await JudgeAsync(item, judge, room, cancellationToken).ConfigureAwait(false)).Is(out verdict, out unread)
@@ -189,7 +191,7 @@ public sealed class Screener
         CancellationToken cancellationToken
     )
     {
-        var statement = VerdictStatement.For(item.Sheet.Hash(), clears, _time.GetUtcNow(), verdict.Reason);
+        var statement = VerdictStatement.For(item.Sheet.Hash(), clears, Time.GetUtcNow(), verdict.Reason);
         if (clears)
             _inquiries.Add(item, verdict, statement.Time);
         var signature = _identity.SignStatement(statement.ToBytes(), out var signer);

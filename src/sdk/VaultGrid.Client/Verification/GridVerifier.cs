@@ -24,13 +24,15 @@ public sealed partial class GridVerifier
         ArgumentNullException.ThrowIfNull(grid);
         ArgumentNullException.ThrowIfNull(pins);
         ArgumentNullException.ThrowIfNull(authorities);
-        (Pins, _members) = (pins, new MemberQueries(grid, pins, authorities, time));
+        (Pins, Time, _members) = (pins, time, new MemberQueries(grid, pins, authorities, time));
         _chains = new TrustChains(grid, this, authorities);
         _grid = grid;
     }
 
     /// <summary>The client's pins.</summary>
     public GridPins Pins { get; }
+
+    internal TimeProvider Time { get; }
 
     /// <summary>A cluster's administrators and devices, as a member states them that has the newest record which the grid shows.</summary>
     public async Task<Outcome<VerifiedCluster>> GetClusterAsync(ClusterId cluster, CancellationToken cancellationToken)

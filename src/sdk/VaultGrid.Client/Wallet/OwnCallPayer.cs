@@ -21,10 +21,10 @@ public sealed class OwnCallPayer
     private readonly TlsIdentity _identity;
     private readonly WalletAccountStatus _account;
     private readonly KeyPolicy _policy;
-    private readonly TimeProvider _time = TimeProvider.System;
+    private readonly TimeProvider _time;
 
-    private OwnCallPayer(IVaultGrid grid, TlsIdentity identity, WalletAccountStatus account, KeyPolicy policy) =>
-        (_grid, _identity, _account, _policy) = (grid, identity, account, policy);
+    private OwnCallPayer(IVaultGrid grid, TlsIdentity identity, WalletAccountStatus account, KeyPolicy policy, TimeProvider time) =>
+        (_grid, _identity, _account, _policy, _time) = (grid, identity, account, policy, time);
 
     internal WalletAccountStatus Account => _account;
 
@@ -49,11 +49,13 @@ public sealed class OwnCallPayer
         if (ChainFamilies.Of(found.Chain).Refusal is { } unknown)
             return unknown;
         return (await AccountPolicy.FindAsync(grid, found, cancellationToken).ConfigureAwait(false)).Then<OwnCallPayer>(
-            payer => new OwnCallPayer(grid, identity, payer.Account, payer.Policy)
+            payer => new OwnCallPayer(grid, identity, payer.Account, payer.Policy, TimeProvider.System)
         );
     }
 
-    /// <summary>The same with pins: enclaves sign the account's address and its key's policy, or it doesn't open.</summary>
+    /// <summary>
+    /// The same with pins: enclaves sign the account's address and its key's policy, or it doesn't open. It goes by the verifier's clock.
+    /// </summary>
     public static async Task<Outcome<OwnCallPayer>> OpenAsync(
         IVaultGrid grid,
         TlsIdentity identity,
@@ -75,7 +77,7 @@ public sealed class OwnCallPayer
         var stated = await verifier
             .VerifyPolicyAsync(found.Key!.Value, found.Clusters, payer._policy, cancellationToken)
             .ConfigureAwait(false);
-        return stated.Then<OwnCallPayer>(_ => payer);
+        return stated.Then<OwnCallPayer>(_ => new OwnCallPayer(grid, identity, payer._account, payer._policy, verifier.Time));
     }
 
     /// <summary>

@@ -9,6 +9,7 @@ namespace VaultGrid.Grains.Approvals;
 /// <summary>Brings a new rejection to the enclaves of the request's clusters, all at once.</summary>
 internal sealed class RejectionSpread(
     IGrainFactory grains,
+    MemberList memberList,
     IClusterGateways gateways,
     IOptions<GridGrainOptions> options,
     TimeProvider time
@@ -59,7 +60,7 @@ internal sealed class RejectionSpread(
         {
             // This grid knows no members of another grid's cluster.
             var known = (await grains.GetGrain<IClusterGrain>(nodes.Key.ToString()).GetNodesAsync(cancellationToken)).Nodes;
-            var members = await MemberList.AmongAsync(grains, known, cancellationToken);
+            var members = await memberList.AmongAsync(known, cancellationToken);
             behind.AddRange(nodes.Where(node => members.IsEmpty || members.Any(member => member.Node == node)));
         }
 

@@ -9,7 +9,13 @@ namespace VaultGrid.Grains.Clusters.Synchronisation;
 /// <summary>
 /// One run: lists and Roots, then records, then keys, since each needs the one before. Carries sealed packages and public values only.
 /// </summary>
-internal sealed class ClusterSynchroniser(IGrainFactory grains, AuthoritiesView authorities, IRequestHistory history, ClusterId cluster)
+internal sealed class ClusterSynchroniser(
+    IGrainFactory grains,
+    AuthoritiesView authorities,
+    IRequestHistory history,
+    MemberList memberList,
+    ClusterId cluster
+)
 {
     private readonly SortedDictionary<uint, NodeProgress> _progress = [];
     private ImmutableArray<NodeReport> _reports = [];
@@ -216,7 +222,7 @@ internal sealed class ClusterSynchroniser(IGrainFactory grains, AuthoritiesView 
         if (!_reports.Any(report => LacksOf(report, target, deleted).Any()))
             return;
 
-        var members = await MemberList.AmongAsync(grains, _reports, cancellationToken);
+        var members = await memberList.AmongAsync(_reports, cancellationToken);
         target = new SyncTarget([.. found.Where(report => members.Any(member => member.Node == report.Node))], _others);
         if (!members.Any(member => LacksOf(member, target, deleted).Any()))
             return;

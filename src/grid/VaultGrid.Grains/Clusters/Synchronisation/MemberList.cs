@@ -4,34 +4,25 @@ using VaultGrid.Grains.Enclaves;
 namespace VaultGrid.Grains.Clusters.Synchronisation;
 
 /// <summary>Tells members from nodes that were removed or never admitted, which may be behind for ever.</summary>
-public static class MemberList
+public sealed class MemberList(IGrainFactory grains)
 {
     private const int Limit = 1024;
 
     // By the record's hash, which never changes its meaning.
-    private static readonly ConcurrentDictionary<Hash256, MembershipRecord> Known = new();
+    private readonly ConcurrentDictionary<Hash256, MembershipRecord> _known = new();
 
     /// <summary>Those of a cluster's nodes that its newest membership record names; all of them where no node tells that record.</summary>
-    public static async Task<ImmutableArray<NodeReport>> AmongAsync(
-        IGrainFactory grains,
-        ImmutableArray<NodeReport> reports,
-        CancellationToken cancellationToken
-    )
+    public async Task<ImmutableArray<NodeReport>> AmongAsync(ImmutableArray<NodeReport> reports, CancellationToken cancellationToken)
     {
         if (reports.MaxBy(report => report.MembershipNumber)?.Membership is not { } hash)
             return [];
-        var membership = await FindAsync(grains, hash, reports, cancellationToken);
+        var membership = await FindAsync(hash, reports, cancellationToken);
         return [.. reports.Where(report => report.Phase != NodeReport.Retired && membership?.Nodes.Contains(report.Node.Index) != false)];
     }
 
-    private static async Task<MembershipRecord?> FindAsync(
-        IGrainFactory grains,
-        Hash256 hash,
-        ImmutableArray<NodeReport> reports,
-        CancellationToken cancellationToken
-    )
+    private async Task<MembershipRecord?> FindAsync(Hash256 hash, ImmutableArray<NodeReport> reports, CancellationToken cancellationToken)
     {
-        if (Known.TryGetValue(hash, out var known))
+        if (_known.TryGetValue(hash, out var known))
             return known;
         foreach (var source in reports.Where(report => SyncPlan.Takes(report) && report.Membership == hash))
         {
@@ -40,9 +31,9 @@ public static class MemberList
                 continue;
             if (!MembershipRecord.Parse(last.Record.Document.Span).Is(out var membership, out _) || membership.Hash() != hash)
                 continue;
-            if (Known.Count >= Limit)
-                Known.Clear();
-            return Known[hash] = membership;
+            if (_known.Count >= Limit)
+                _known.Clear();
+            return _known[hash] = membership;
         }
 
         return null;

@@ -18,7 +18,12 @@ internal sealed class LimitRoom(KeyPolicy policy, int enclaves, int signers, Fun
 {
     private readonly Dictionary<RuleLimit, UInt256[]> _counts = [];
 
-    public static async Task<LimitRoom> OfAsync(IGrainFactory grains, WalletKey key, CancellationToken cancellationToken)
+    public static async Task<LimitRoom> OfAsync(
+        IGrainFactory grains,
+        MemberList memberList,
+        WalletKey key,
+        CancellationToken cancellationToken
+    )
     {
         if (key.Version is { } shared)
         {
@@ -31,7 +36,7 @@ internal sealed class LimitRoom(KeyPolicy policy, int enclaves, int signers, Fun
         foreach (var cluster in key.Clusters)
         {
             var nodes = (await grains.GetGrain<IClusterGrain>(cluster.ToString()).GetNodesAsync(cancellationToken)).Nodes;
-            sizes.Add(Math.Max(1, (await MemberList.AmongAsync(grains, nodes, cancellationToken)).Length));
+            sizes.Add(Math.Max(1, (await memberList.AmongAsync(nodes, cancellationToken)).Length));
         }
 
         var parts = (ulong)(sizes.Count * sizes.Order().ElementAt(key.Threshold - 1));

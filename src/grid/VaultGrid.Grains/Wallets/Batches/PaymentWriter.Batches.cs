@@ -53,7 +53,9 @@ internal sealed partial class PaymentWriter
         // Limits don't depend on nonces or coins, so a trial tells.
         if (!make().Is(out var trial, out refusal))
             return refusal;
-        return ScreenLimits(trial, terms, await LimitRoom.OfAsync(grains, terms.Key, cancellationToken)) is { } unheld ? unheld : drafted;
+        return ScreenLimits(trial, terms, await LimitRoom.OfAsync(grains, members, terms.Key, cancellationToken)) is { } unheld
+            ? unheld
+            : drafted;
     }
 
     private static OrderPayment OrderOf(OrderBatch batch, OrderPayout payout) =>

@@ -231,7 +231,7 @@ internal sealed partial class WalletJournalGrain(
 
     private async Task<bool> WriteAsync(Func<JournalState, JournalState> change)
     {
-        await kept.WriteAsync(state => change(state) with { Mark = Guid.NewGuid() }, CancellationToken.None);
+        await kept.WriteAsync(state => change(state) with { Mark = RandomIds.Next() }, CancellationToken.None);
         (_mark, _newest) = (kept.State.Mark, null);
         return true;
     }

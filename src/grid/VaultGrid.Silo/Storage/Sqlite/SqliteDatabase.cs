@@ -9,16 +9,17 @@ namespace VaultGrid.Silo.Storage.Sqlite;
 internal sealed class SqliteDatabase : IAsyncDisposable
 {
     private readonly SqliteFile _file;
+    private readonly ICommitGate? _gate;
     private bool _closed;
 
-    private SqliteDatabase(SqliteFile file) => _file = file;
+    private SqliteDatabase(SqliteFile file, ICommitGate? gate) => (_file, _gate) = (file, gate);
 
     /// <summary>Opens the file, or makes it, readable by its owner only.</summary>
     /// <exception cref="SqliteException">The file is not a database, or can't be opened.</exception>
-    public static SqliteDatabase Open(string file)
+    public static SqliteDatabase Open(string file, ICommitGate? gate = null)
     {
         ArgumentException.ThrowIfNullOrEmpty(file);
-        return new SqliteDatabase(SqliteFile.Open(file));
+        return new SqliteDatabase(SqliteFile.Open(file), gate);
     }
 
     /// <summary>Runs a query on the calling thread and sees everything that has been acknowledged.</summary>
@@ -39,7 +40,7 @@ internal sealed class SqliteDatabase : IAsyncDisposable
     {
         ArgumentNullException.ThrowIfNull(change);
         ObjectDisposedException.ThrowIf(_closed, this);
-        return _file.WriteAsync(change);
+        return _gate is null ? _file.WriteAsync(change) : _gate.PassAsync(_file, change);
     }
 
     /// <summary>Completes the changes that wait, then closes the file, unless others have it open.</summary>

@@ -13,6 +13,9 @@ internal abstract class SqliteTables(string file, string component, IReadOnlyLis
 {
     private SqliteDatabase? _database;
 
+    /// <summary>To be set before the start; null in service.</summary>
+    public ICommitGate? Gate { get; set; }
+
     public bool OrdersWrites => true;
 
     public SqliteDatabase Database => _database ?? throw new InvalidOperationException($"The tables of '{component}' are not open yet.");
@@ -44,7 +47,7 @@ internal abstract class SqliteTables(string file, string component, IReadOnlyLis
 
     public virtual async Task StartAsync(CancellationToken cancellationToken)
     {
-        _database = SqliteDatabase.Open(file);
+        _database = SqliteDatabase.Open(file, Gate);
         await SqliteSchema.UpgradeAsync(_database, component, steps);
     }
 

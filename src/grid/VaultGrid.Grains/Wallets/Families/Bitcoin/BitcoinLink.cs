@@ -6,9 +6,11 @@ using VaultGrid.Model.Effects;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>A network of Bitcoin.</summary>
-internal sealed class BitcoinLink(string name, ChainSettings settings, TimeProvider time) : ChainLink(name, settings, time), IPrunedHistory
+internal sealed class BitcoinLink(string name, ChainSettings settings, TimeProvider time, HttpMessageHandler? handler = null)
+    : ChainLink(name, settings, time),
+        IPrunedHistory
 {
-    private readonly BitcoinChain _client = new(settings, time);
+    private readonly BitcoinChain _client = new(settings, time, handler);
     private readonly TimeProvider _time = time;
     private readonly BitcoinNetwork _network = settings.Network!.Value;
 

@@ -12,10 +12,10 @@ internal sealed class EvmLink : ChainLink, IBalanceHistory
     private readonly TimeProvider _time;
     private readonly Recent<Outcome<GasPrice>> _baseFee;
 
-    public EvmLink(string name, ChainSettings settings, TimeProvider time)
+    public EvmLink(string name, ChainSettings settings, TimeProvider time, HttpMessageHandler? handler = null)
         : base(name, settings, time)
     {
-        (_client, _time) = (new(settings, time), time);
+        (_client, _time) = (new(settings, time, handler), time);
         _baseFee = new(() => _client.BaseFeeAsync(), PollInterval, time);
     }
 

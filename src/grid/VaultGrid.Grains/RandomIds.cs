@@ -1,0 +1,10 @@
+using System.Security.Cryptography;
+
+namespace VaultGrid.Grains;
+
+/// <summary>Ids from the generator that all other randomness comes from. The runtime's own ids bypass it.</summary>
+public static class RandomIds
+{
+    /// <summary>128 random bits.</summary>
+    public static Guid Next() => new(RandomNumberGenerator.GetBytes(16));
+}
