@@ -28,7 +28,7 @@ internal sealed class ObjectCodec : StateCodec
             [
                 .. _members.Value.Values.Select(known => new Written(
                     JsonEncodedText.Encode(known.Member.Key),
-                    known.Member.Getter(),
+                    known.Member.Field.GetValue,
                     known.Codec,
                     known.Member.OmitsNull
                 )),

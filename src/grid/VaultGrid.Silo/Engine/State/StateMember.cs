@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Linq.Expressions;
 using System.Reflection;
 using System.Text.Json.Serialization;
 
@@ -8,14 +7,6 @@ namespace VaultGrid.Silo.Engine.State;
 /// <summary>A member of a stored object.</summary>
 internal sealed record StateMember(string Key, FieldInfo Field, bool OmitsNull)
 {
-    /// <summary>What reads it from an object, compiled: state is written with every request.</summary>
-    public Func<object, object?> Getter()
-    {
-        var owner = Expression.Parameter(typeof(object));
-        var value = Expression.Field(Expression.Convert(owner, Field.DeclaringType!), Field);
-        return Expression.Lambda<Func<object, object?>>(Expression.Convert(value, typeof(object)), owner).Compile();
-    }
-
     /// <summary>The members with an <c>[Id]</c>, in the order of their keys, base classes last.</summary>
     /// <remarks>
     /// A <c>[JsonIgnore]</c> property travels in messages and is not stored: older silos refuse state with a member that they don't know.
