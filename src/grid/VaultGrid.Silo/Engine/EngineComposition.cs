@@ -63,6 +63,9 @@ public static class EngineComposition
     private static void StandAlone(ISiloBuilder silo)
     {
         silo.UseLocalhostClustering(gatewayPort: 0);
+
+        // The whole directory is in this process, so a miss is cheap. Orleans would allocate for a million entries, twice, at each start.
+        silo.Configure<GrainDirectoryOptions>(directory => directory.CacheSize = 50_000);
         silo.AddReminders();
         silo.Services.AddSingleton<IReminderTable, SqliteReminderTable>();
         silo.Services.AddGrainStorage(ProviderConstants.DEFAULT_STORAGE_PROVIDER_NAME, (services, _) =>
