@@ -13,15 +13,14 @@ namespace VaultGrid.Operations.Tests.Faults;
 [Slow]
 public sealed class CeremonyChaosTests(ITestOutputHelper output)
 {
-    private const int UsualRounds = 20;
     private const int MostQuestionsBeforeAFault = 60;
 
     // Four times as long as these ceremonies wait before they go on without a member.
     private const int LongestOutageMilliseconds = 800;
 
-    // Shuffled and dealt round by round, so that an ordinary run meets each kind. Enclaves have the shares, and are back in a moment; a
+    // Shuffled and dealt round by round; an ordinary run has each kind once. Enclaves have the shares, and are back in a moment; a
     // silo takes seconds.
-    private static readonly Fault[] Faults =
+    private static readonly Fault[] FaultsOfALongRun =
     [
         .. Enumerable.Repeat(Fault.Enclave, 10),
         .. Enumerable.Repeat(Fault.TwoEnclaves, 6),
@@ -51,7 +50,9 @@ public sealed class CeremonyChaosTests(ITestOutputHelper output)
     {
         if (PostgresServer.Programs is null)
             Assert.Skip("PostgreSQL is not installed");
-        var rounds = Setting("VAULTGRID_CHAOS_ROUNDS") ?? UsualRounds;
+        var asked = Setting("VAULTGRID_CHAOS_ROUNDS");
+        var faults = asked is null ? Enum.GetValues<Fault>() : [.. FaultsOfALongRun];
+        var rounds = asked ?? faults.Length;
         var seed = Setting("VAULTGRID_CHAOS_SEED") ?? Environment.TickCount;
         output.WriteLine($"seed {seed}, {rounds} rounds");
 #pragma warning disable CA5394 // reproducible faults, not a secret
@@ -78,7 +79,7 @@ public sealed class CeremonyChaosTests(ITestOutputHelper output)
         ];
 
         door.Lie();
-        var (faults, started) = (Faults.ToArray(), Stopwatch.GetTimestamp());
+        var started = Stopwatch.GetTimestamp();
         for (var round = 0; round < rounds; round++)
         {
             if (round % faults.Length == 0)
