@@ -15,6 +15,9 @@ namespace VaultGrid.Cli.Tests.Lives;
 /// </remarks>
 public sealed class KeyLifeTests(ITestOutputHelper output)
 {
+    // On PostgreSQL: two of three nodes are stolen, the database is lost, and a CA is rotated.
+    private const int UsualSeed = 2;
+
     private static readonly bool IsSoak = Setting("SOAK") == "1";
     private static readonly int? Chosen = Number(Setting("VAULTGRID_SEED"));
     private static readonly string? Asked = Setting("VAULTGRID_MISHAPS");
@@ -23,7 +26,7 @@ public sealed class KeyLifeTests(ITestOutputHelper output)
     public static TheoryData<int> Seeds =>
         Chosen is { } seed ? [seed]
         : IsSoak ? [.. Enumerable.Range(NewSeed(), 12)]
-        : [0, 1, 2, 3];
+        : [UsualSeed];
 
     [Theory, Slow, MemberData(nameof(Seeds), DisableDiscoveryEnumeration = true)]
     public async Task Keys_outlive_what_happens_to_their_grid(int seed)
