@@ -40,7 +40,8 @@ public sealed class KeyLifeTests(ITestOutputHelper output)
     [Fact, Slow]
     public Task Keys_across_sites_outlive_what_happens_to_the_sites()
     {
-        var seed = Chosen ?? (IsSoak ? NewSeed() : 0);
+        Assert.SkipUnless(IsSoak || Chosen is not null, "SOAK=1 or VAULTGRID_SEED runs this life.");
+        var seed = Chosen ?? NewSeed();
         return LiveAsync(seed, Source("sites.sh"), Life.AcrossSites(seed, Length));
     }
 
