@@ -303,6 +303,6 @@ internal sealed partial class AccountDesk
         if (payment.State != PaymentState.AwaitsNode)
             return payment;
         await _sending.SendAsync();
-        return (await _ledger.FindAsync(payment.Id))!;
+        return await _ledger.GetAsync(payment.Id);
     }
 }

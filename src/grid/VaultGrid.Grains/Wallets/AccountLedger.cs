@@ -44,7 +44,7 @@ internal sealed partial class AccountLedger(IWalletStore store, WalletAccount ac
     public Task RefreshAsync() =>
         _turns.TakeAsync(async () =>
         {
-            _isCurrent = _isCurrent && (await store.FindAccountAsync(Account.Name, CancellationToken.None))!.Version == Account.Version;
+            _isCurrent = _isCurrent && (await store.FindAccountAsync(Account.Name, CancellationToken.None))?.Version == Account.Version;
             await LoadAsync();
             return true;
         });
@@ -54,6 +54,9 @@ internal sealed partial class AccountLedger(IWalletStore store, WalletAccount ac
         _isCurrent && _underWay.ById.TryGetValue(id, out var known)
             ? known
             : await store.FindPaymentAsync(Account.Name, id, CancellationToken.None);
+
+    /// <summary>A payment that the running command has seen before.</summary>
+    public async ValueTask<Payment> GetAsync(string id) => (await FindAsync(id)).StillStored();
 
     /// <summary>Payments below a number, ended or not, newest first.</summary>
     public Task<IReadOnlyList<Payment>> ListAsync(long below, int limit) =>
@@ -81,7 +84,7 @@ internal sealed partial class AccountLedger(IWalletStore store, WalletAccount ac
     public Task<Payment> ChangeAsync(string id, Func<Payment, Payment> change) =>
         DecideAsync<Payment>(async () =>
         {
-            var before = (await FindAsync(id))!;
+            var before = await GetAsync(id);
             if (before.HasEnded() || change(before) is var changed && changed == before)
                 return (before, []);
             var after = Stamped(changed);
@@ -224,8 +227,8 @@ internal sealed partial class AccountLedger(IWalletStore store, WalletAccount ac
     {
         if (_isCurrent)
             return;
-        var stored = await store.FindAccountAsync(Account.Name, CancellationToken.None);
+        var stored = (await store.FindAccountAsync(Account.Name, CancellationToken.None)).StillStored();
         var payments = await store.ListUnderWayAsync(Account.Name, CancellationToken.None);
-        (Account, _underWay, _isCurrent) = (stored!, new PaymentsUnderWay(payments), true);
+        (Account, _underWay, _isCurrent) = (stored, new PaymentsUnderWay(payments), true);
     }
 }

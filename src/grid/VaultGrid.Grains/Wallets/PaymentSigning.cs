@@ -280,7 +280,7 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
         && (await desk.Records.FindAsync(id, cancellationToken)).Report?.Refusal is { } refused
         && MayBeSignedDespite(refused, version)
             ? await MarkPerhapsSignedAsync(payment, version)
-            : (await ledger.FindAsync(payment.Id))!;
+            : await ledger.GetAsync(payment.Id);
 
     private Task<Payment> MarkPerhapsSignedAsync(Payment payment, PaymentVersion version) =>
         ledger.ChangeAsync(payment.Id, current => current.Awaits(version) ? current.PerhapsSigned() : current);

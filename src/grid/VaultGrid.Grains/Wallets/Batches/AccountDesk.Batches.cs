@@ -81,7 +81,7 @@ internal sealed partial class AccountDesk
             return new Refusal(RefusalCode.WalletConflict, WhyNotReplaced(payout) ?? "its batch has just ended");
         if ((await ReplaceAsync(carrier, command with { Id = carrier.Id }, cancellationToken)).Refusal is { } refusal)
             return refusal;
-        return (await _ledger.FindAsync(payout.Id))!;
+        return await _ledger.GetAsync(payout.Id);
     }
 
     // The batch's payouts under way that have a transaction of their own.

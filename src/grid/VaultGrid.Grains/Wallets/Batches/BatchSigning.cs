@@ -51,7 +51,7 @@ internal sealed class BatchSigning(RequestDesk desk, AccountLedger ledger, Payme
     /// <summary>Files a batch's request, unless it is filed. Answers why it could not be, if it could not.</summary>
     public async Task<Refusal?> FileAsync(string id, CancellationToken cancellationToken)
     {
-        var batch = (await ledger.FindBatchAsync(id))!;
+        var batch = (await ledger.FindBatchAsync(id)).StillStored();
         _open.TryAdd(new BatchPlace(batch.Id, batch.RequestId, Carrier: null), null);
         var command = new SubmitRequest(batch.Request, batch.Document, batch.Caller);
         return (await desk.SubmitAsync(batch.RequestId, command, cancellationToken)).Refusal?.ToRefusal();

@@ -161,7 +161,7 @@ internal sealed class AddressIssuer(
                 free.RemoveAll(one => one.Address == other.Address && one.Reference != other.Reference);
         }
 
-        var firstBlock = (await store.FindWatchAsync(chain.Id, cancellationToken))!.Tip.Number + 1;
+        var firstBlock = (await store.FindWatchAsync(chain.Id, cancellationToken)).StillStored().Tip.Number + 1;
         await store.AddAddressesAsync([.. free.Select(one => one with { FirstBlock = firstBlock })]);
         return null;
     }

@@ -112,7 +112,7 @@ internal sealed partial class PaymentSigning
             await EndUnderAsync(payment, record.Report, cancellationToken);
         else
             await SignUnderAsync(payment, record.Approvals, cancellationToken);
-        return await CloseApprovedAsync((await ledger.FindAsync(payment.Id))!, cancellationToken);
+        return await CloseApprovedAsync(await ledger.GetAsync(payment.Id), cancellationToken);
     }
 
     // Executed now, that request ends as its payment has.

@@ -101,7 +101,7 @@ internal sealed partial class WalletJournalGrain
             await ReadLogsAsync(kept.State.Absent);
             foreach (var due in kept.State.Rescans)
             {
-                var account = (await accounts.FindAccountAsync(due.Account, CancellationToken.None))!;
+                var account = (await accounts.FindAccountAsync(due.Account, CancellationToken.None)).StillStored();
                 var begun = await GrainFactory
                     .GetGrain<IChainWatcherGrain>(account.Chain)
                     .WatchAsync(account, due.From, CancellationToken.None);

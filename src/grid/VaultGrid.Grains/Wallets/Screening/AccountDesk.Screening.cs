@@ -13,7 +13,7 @@ internal sealed partial class AccountDesk
         if (!PaymentScreening.IsOpen(payment))
             return payment;
         await ScreenAsync([payment], cancellationToken);
-        return (await _ledger.FindAsync(payment.Id))!;
+        return await _ledger.GetAsync(payment.Id);
     }
 
     private async Task ScreenAsync(List<Payment> payments, CancellationToken cancellationToken)

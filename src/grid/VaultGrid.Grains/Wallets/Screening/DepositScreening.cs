@@ -81,7 +81,7 @@ internal sealed class DepositScreening(IDepositStore store, IWalletStore account
         // Its return is ordered from there.
         if (!verdict.Clears && deposit.Payer() != deposit.Account)
             await accounts.AddPayerAsync(
-                (await accounts.FindAccountAsync(deposit.Account, cancellationToken))!,
+                (await accounts.FindAccountAsync(deposit.Account, cancellationToken)).StillStored(),
                 deposit.Address,
                 deposit.Path
             );
@@ -106,7 +106,7 @@ internal sealed class DepositScreening(IDepositStore store, IWalletStore account
 
     private async Task<Movement> ListAsync(WatchChange change, Movement deposit, CancellationToken cancellationToken)
     {
-        change.List(deposit.CaseOf((await accounts.FindAccountAsync(deposit.Account, cancellationToken))!));
+        change.List(deposit.CaseOf((await accounts.FindAccountAsync(deposit.Account, cancellationToken)).StillStored()));
         return deposit;
     }
 

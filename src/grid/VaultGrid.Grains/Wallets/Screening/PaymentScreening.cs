@@ -62,7 +62,7 @@ internal sealed class PaymentScreening(
             return payment.Screening.Hindrance();
         payment = await ledger.ChangeAsync(payment.Id, current => current.GivesWay ? Asking(current, screeners, terms) : current);
         await ReadAsync([payment], cancellationToken);
-        return (await ledger.FindAsync(payment.Id))!.Screening?.Hindrance();
+        return (await ledger.GetAsync(payment.Id)).Screening?.Hindrance();
     }
 
     /// <summary>Opens the cases of these payments, or reads their verdicts. True where one has changed.</summary>
