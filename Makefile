@@ -9,7 +9,7 @@ export CONFIGURATION
 # Analyzers take as long as the compiler. ANALYZE=1 runs them, as .ci/run does; so do editors and a plain `dotnet build`.
 export RunAnalyzers := $(if $(filter 1,$(ANALYZE)),true,false)
 
-.PHONY: help format build programs demo device enclave image test-image docs footprint picture test-build precompiled test test-grids test-slow test-all check chaos silos sites manifests kubernetes systemd fuzz mutate bench timing up install packages typescript clean setup
+.PHONY: help format build programs demo device enclave image test-image docs footprint picture test-build precompiled test test-grids test-slow test-all check simulate chaos silos sites manifests kubernetes systemd fuzz mutate bench timing up install packages typescript clean setup
 .DEFAULT_GOAL := help
 
 help: ## say what there is
@@ -81,6 +81,10 @@ picture: ## photograph the console of a development grid, as docs/console.png
 	@eng/setup test
 	@eng/build eng/programs.slnf
 	@eng/picture docs/console.png
+
+simulate: setup ## run lives of a grid under a simulated clock: the listed ones, SEEDS=N new ones, or VAULTGRID_SEED=… again
+	@eng/build tests/VaultGrid.Simulation/VaultGrid.Simulation.csproj
+	@eng/simulate $(or $(VAULTGRID_SEED),$(if $(SEEDS),--seeds $(SEEDS)))
 
 ROUNDS ?= 200
 HOURS ?= 1

@@ -33,7 +33,7 @@ public sealed class TestGrid
     public DateTimeOffset Start { get; }
 
     /// <summary>The time by which requests are made.</summary>
-    public DateTimeOffset Now { get; set; } = DateTimeOffset.UtcNow;
+    public DateTimeOffset Now { get; set; } = TestClock.Now;
 
     public ForgedCertificate Root { get; }
 
@@ -179,6 +179,33 @@ public sealed class TestGrid
             Revocations = 1,
             Expires = In(TimeSpan.FromHours(1)),
             Purpose = "not needed any more",
+        };
+
+    public BackupKeyRequest BackUpKey(Hash256 key, KeyPolicy policy) =>
+        new()
+        {
+            Key = key,
+            Replaces = policy.Hash(),
+            Id = NextId(),
+            Cluster = new ClusterId(1),
+            Policy = AdminPolicy.Hash(),
+            Revocations = 1,
+            Expires = In(TimeSpan.FromHours(1)),
+            Purpose = "for the safe",
+        };
+
+    public RestoreKeyRequest RestoreKey(ClusterKeyBackup backup, NodeId node) =>
+        new()
+        {
+            Key = backup.Key,
+            Node = node.Index,
+            Backup = backup.Hash(),
+            Id = NextId(),
+            Cluster = node.Cluster,
+            Policy = AdminPolicy.Hash(),
+            Revocations = 1,
+            Expires = In(TimeSpan.FromHours(1)),
+            Purpose = "all nodes were lost",
         };
 
     public ChangeAdminsRequest ChangeAdmins(KeyPolicy from, KeyPolicy to) =>

@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace VaultGrid.Testing;
 
 /// <summary>Polls for what happens in the background, and fails with its name if it doesn't happen in time.</summary>
@@ -14,11 +12,12 @@ public static class Wait
     /// <param name="pause">Between two questions: 20 ms, unless a question is costly or its answer short-lived.</param>
     public static async Task UntilAsync(Func<string> what, Func<Task<bool>> isSo, TimeSpan? patience = null, TimeSpan? pause = null)
     {
-        for (var started = Stopwatch.GetTimestamp(); !await isSo(); )
+        var clock = TestClock.Current;
+        for (var started = clock.GetTimestamp(); !await isSo(); )
         {
-            if (Stopwatch.GetElapsedTime(started) > (patience ?? UsualPatience))
+            if (clock.GetElapsedTime(started) > (patience ?? UsualPatience))
                 Assert.Fail($"not in time: {what()}");
-            await Task.Delay(pause ?? UsualPause, TestContext.Current.CancellationToken);
+            await Task.Delay(pause ?? UsualPause, clock, TestContext.Current.CancellationToken);
         }
     }
 

@@ -32,17 +32,9 @@ internal static class BackupSteps
         grid.Grid.Approved(Request(grid.Grid, key, policy, clusters), AdministratorList.Write(Administrators(grid)));
 
     public static BackupKeyRequest Request(TestGrid grid, Hash256 key, KeyPolicy policy, ClusterSet? clusters) =>
-        new()
+        grid.BackUpKey(key, policy) with
         {
-            Key = key,
-            Replaces = policy.Hash(),
-            Id = grid.NextId(),
-            Cluster = new ClusterId(1),
             Clusters = clusters,
-            Policy = grid.AdminPolicy.Hash(),
-            Revocations = 1,
-            Expires = grid.In(TimeSpan.FromHours(1)),
-            Purpose = "for the safe",
         };
 
     public static async Task<IEnumerable<OpenedPiece>> OpenAsync(
@@ -65,17 +57,9 @@ internal static class BackupSteps
         uint? cluster = null
     ) =>
         grid.Grid.Approved(
-            new RestoreKeyRequest
+            grid.Grid.RestoreKey(backup, new NodeId(new ClusterId(cluster ?? backup.Node.Cluster.Number), 1)) with
             {
                 Key = key ?? backup.Key,
-                Node = 1,
-                Backup = backup.Hash(),
-                Id = grid.Grid.NextId(),
-                Cluster = new ClusterId(cluster ?? backup.Node.Cluster.Number),
-                Policy = grid.Grid.AdminPolicy.Hash(),
-                Revocations = 1,
-                Expires = grid.Grid.In(TimeSpan.FromHours(1)),
-                Purpose = "all nodes were lost",
             },
             new RestoreDocument(said, pieces).ToBytes()
         );

@@ -4,6 +4,7 @@ using VaultGrid.Model.Certificates;
 namespace VaultGrid.Grains.Tests.Audit;
 
 /// <summary>The merged log of a running cluster, through the grid's own door.</summary>
+[OnLoop]
 public sealed class MergedLogTests
 {
     [Fact]

@@ -3,6 +3,7 @@ namespace VaultGrid.Grains.Tests.Audit;
 /// <summary>
 /// The witness rule with a silo as courier: ceremonies and restarts go as without it, and a disk that was put back is held.
 /// </summary>
+[OnLoop]
 public sealed class WitnessTests
 {
     [Fact]
@@ -36,7 +37,7 @@ public sealed class WitnessTests
 
         // One after the other at the status timeout, they would take 24 s.
         var asking = Enumerable.Range(0, 12).Select(_ => site.Grid.GetClusterAsync(VaultSite.Cluster, VaultSite.Cancellation));
-        var answers = await Task.WhenAll(asking).WaitAsync(TimeSpan.FromSeconds(18), VaultSite.Cancellation);
+        var answers = await Task.WhenAll(asking).WaitAsync(TimeSpan.FromSeconds(18), TestClock.Current, VaultSite.Cancellation);
 
         Assert.All(answers, answer => Assert.Equal(["detached", "held", "member"], answer.Value.Nodes.Select(node => node.Phase)));
     }
@@ -46,7 +47,7 @@ public sealed class WitnessTests
     {
         await using var site = await VaultSite.StartWithKeyAsync(2, VaultSite.Witnessed);
         site.Enclaves[0].Pause();
-        var newer = site.Admins.Bundle(site.Admins.Clusters[0].List(2, DateTimeOffset.UtcNow.AddMinutes(-5)));
+        var newer = site.Admins.Bundle(site.Admins.Clusters[0].List(2, TestClock.Now.AddMinutes(-5)));
         var published = await site.Grid.PublishAuthoritiesAsync(VaultSite.Pem(newer), VaultSite.Cancellation);
         await site.Enclaves[0].KillAsync();
         Assert.Equal(["enclave.detached", "witness.pending"], published.Value.Nodes.Select(node => node.Refusal?.Code));

@@ -3,6 +3,7 @@ using VaultGrid.Crypto.Ethereum;
 namespace VaultGrid.Grains.Tests.Ceremonies;
 
 /// <summary>From bare enclaves to an approved signature, through the grid's own door.</summary>
+[OnLoop]
 public sealed class CeremonyTests
 {
     [Fact]

@@ -3,6 +3,7 @@ using VaultGrid.Model.Certificates;
 namespace VaultGrid.Grains.Tests.Ceremonies;
 
 /// <summary>Nodes that go down, come back, are replaced, or have no business there.</summary>
+[OnLoop]
 public sealed class NodeTests
 {
     [Fact]
@@ -96,9 +97,7 @@ public sealed class NodeTests
         }
 
         await site.MakeMembersAsync(1, 2);
-        var revoked = site
-            .Admins.Clusters[0]
-            .List(2, DateTimeOffset.UtcNow.AddMinutes(-5), (devices[1].Serial, DateTimeOffset.UtcNow.AddMinutes(-5)));
+        var revoked = site.Admins.Clusters[0].List(2, TestClock.Now.AddMinutes(-5), (devices[1].Serial, TestClock.Now.AddMinutes(-5)));
         var published = (await site.Grid.PublishAuthoritiesAsync(VaultSite.Pem(site.Admins.Bundle(revoked)), VaultSite.Cancellation)).Value;
         Assert.All(published.Nodes, node => Assert.Null(node.Refusal));
 
@@ -117,7 +116,7 @@ public sealed class NodeTests
         var right = site.Admins.Device(request.Span);
 
         var expired = site.Admins.Device(request.Span);
-        expired.NotAfter = DateTimeOffset.UtcNow.AddHours(-1);
+        expired.NotAfter = TestClock.Now.AddHours(-1);
         Assert.Equal(RefusalCode.CertificateExpired, await CertifyAsync(expired.Der));
         Assert.Equal(RefusalCode.CertificateRole, await CertifyAsync(site.Admins.Admins[0].Der));
         var other = site.Admins.Leaf(site.Admins.Clusters[0], CertificateIdentity.Device(new NodeId(VaultSite.Cluster, 2)));

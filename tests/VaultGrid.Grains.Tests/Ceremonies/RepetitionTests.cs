@@ -1,6 +1,7 @@
 namespace VaultGrid.Grains.Tests.Ceremonies;
 
 /// <summary>Every command may be repeated, and what was acknowledged survives the silo.</summary>
+[OnLoop]
 public sealed class RepetitionTests
 {
     [Fact]

@@ -1,6 +1,7 @@
 namespace VaultGrid.Grains.Tests.Clusters;
 
 /// <summary>In a pinned cluster the chains of administrators and of members depend on each other.</summary>
+[OnLoop]
 public sealed class PinnedCatchUpTests
 {
     private static CancellationToken Cancellation => VaultSite.Cancellation;

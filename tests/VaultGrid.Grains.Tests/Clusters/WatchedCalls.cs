@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using Microsoft.Extensions.DependencyInjection;
 using VaultGrid.Grains.Enclaves;
-using VaultGrid.Silo.Attachment;
 
 namespace VaultGrid.Grains.Tests.Clusters;
 
@@ -13,10 +12,9 @@ internal sealed class WatchedCalls
     /// <summary>The refusal that is answered in place of a call; null lets it pass.</summary>
     public Func<NodeId, EnclaveCallKind, RefusalCode?>? Refuses { get; set; }
 
-    public void Attach(IServiceCollection services) =>
-        services.AddSingleton<IEnclaveAttachments>(provider => new Attachments(this, provider.GetRequiredService<SocketAttachments>()));
+    public void Attach(IServiceCollection services) => services.WrapEnclaves(inner => new Attachments(this, inner));
 
-    private sealed class Attachments(WatchedCalls owner, SocketAttachments inner) : IEnclaveAttachments
+    private sealed class Attachments(WatchedCalls owner, IEnclaveAttachments inner) : IEnclaveAttachments
     {
         public IEnclavePort? Find(NodeId node) => inner.Find(node) is { } port ? new Port(owner, node, port) : null;
     }

@@ -1,6 +1,7 @@
 namespace VaultGrid.Grains.Tests.Customers;
 
 /// <summary>Clusters that are assigned to customers: the limit of keys, and whose requests a history shows.</summary>
+[OnLoop]
 public sealed class CustomerTests
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;

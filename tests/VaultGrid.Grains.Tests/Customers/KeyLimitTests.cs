@@ -1,10 +1,7 @@
-using Microsoft.Extensions.DependencyInjection;
-using VaultGrid.Grains.Enclaves;
-using VaultGrid.Silo.Attachment;
-
 namespace VaultGrid.Grains.Tests.Customers;
 
 /// <summary>Places for keys that are about to be made, while a cluster's nodes are asked which keys they have.</summary>
+[OnLoop]
 public sealed class KeyLimitTests
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
@@ -36,9 +33,7 @@ public sealed class KeyLimitTests
     {
         HeldAnswers answers = null!;
         await using var site = await VaultSite.StartClustersAsync(1, 1, services =>
-            services.AddSingleton<IEnclaveAttachments>(provider =>
-                answers = new HeldAnswers(provider.GetRequiredService<SocketAttachments>())
-            )
+            services.WrapEnclaves(inner => answers = new HeldAnswers(inner))
         );
         await AssignAsync(site, 1);
         var customers = site.Grains.GetGrain<ICustomersGrain>(IGridGrain.Key);

@@ -6,6 +6,7 @@ using VaultGrid.Model.Rules;
 namespace VaultGrid.Grains.Tests.Keys;
 
 /// <summary>A payment that is asked for again meets the nodes that counted it, and takes nothing of the others' parts.</summary>
+[OnLoop]
 public sealed class CountedPaymentTests
 {
     private const string Payee = "0x52908400098527886E0F7030069857D2E4169EE7";

@@ -3,6 +3,7 @@ using VaultGrid.Model.Certificates;
 namespace VaultGrid.Grains.Tests;
 
 /// <summary>How a grid comes by its rights, and who changes them.</summary>
+[OnLoop]
 public sealed class RightsChangeTests
 {
     private const string Open = "VaultGrid:Grains:Rights:OpenUntilApproved";

@@ -3,6 +3,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace VaultGrid.Grains.Tests.Sessions;
 
 /// <summary>A transaction of many inputs, each of which clusters sign in a session.</summary>
+[OnLoop]
 public sealed class ManyInputsTests
 {
     private const string Coins = "m/84/1/0";

@@ -1,6 +1,7 @@
 namespace VaultGrid.Grains.Tests.SharedKeys;
 
 /// <summary>Ceremonies that members are bound by end before others begin, whoever asks, and whatever became of who asked first.</summary>
+[OnLoop]
 public sealed class CeremonyTurnTests
 {
     private static readonly (string, string)[] Impatient =

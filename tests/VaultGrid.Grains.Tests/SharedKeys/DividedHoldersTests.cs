@@ -6,6 +6,7 @@ namespace VaultGrid.Grains.Tests.SharedKeys;
 /// <summary>
 /// A silo that lied has divided the holders of a key among ceremonies of which none can end. An honest one comes after it.
 /// </summary>
+[OnLoop]
 public sealed class DividedHoldersTests
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;

@@ -56,7 +56,7 @@ internal sealed record EcdsaKey(VaultSite Site, Hash256 Hash, KeyPolicy Policy, 
     )
     {
         NodeId[] holders = [.. site.Enclaves.Take(n).Select(enclave => enclave.Node)];
-        var (request, policy) = site.GenerateShared($"key-{Guid.NewGuid():N}"[..16], kind, holders);
+        var (request, policy) = site.GenerateShared($"key-{RandomIds.Next():N}"[..16], kind, holders);
         policy = change?.Invoke(policy) ?? policy;
         var done = await site.DoAsync(
             request with

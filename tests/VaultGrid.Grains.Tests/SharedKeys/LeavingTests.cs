@@ -1,6 +1,7 @@
 namespace VaultGrid.Grains.Tests.SharedKeys;
 
 /// <summary>Whoever leaves a key, by a resharing or by its deletion, has no share of it in the end, however long it was away.</summary>
+[OnLoop]
 public sealed class LeavingTests
 {
     private static readonly (string, string) Often = ("VaultGrid:Grains:SharedKeys:TendEvery", "00:00:00.200");
@@ -121,7 +122,7 @@ public sealed class LeavingTests
         _ = await site.DoAsync(first);
         var devices = await site.ReplaceDeviceAsync(Node(2));
         await VaultSite.UntilAsync("the first request expires", () =>
-            Task.FromResult(DateTimeOffset.UtcNow > first.Expires + TimeSpan.FromSeconds(2))
+            Task.FromResult(TestClock.Now > first.Expires + TimeSpan.FromSeconds(2))
         );
 
         _ = await site.DoAsync(site.ReplaceShared(key, Node(2), devices));

@@ -5,6 +5,7 @@ using VaultGrid.Model.Rules;
 namespace VaultGrid.Grains.Tests.SharedKeys;
 
 /// <summary>The links and prepared sessions of an <c>ecdsa</c> key, by the sessions that the coordinator opens.</summary>
+[OnLoop]
 public sealed class LinkTests
 {
     [Fact]
@@ -105,7 +106,13 @@ public sealed class LinkTests
             if (Interlocked.Increment(ref steps) > 1)
                 overtaken.TrySetResult();
             else
-                Assert.NotSame(overtaken.Task, await Task.WhenAny(overtaken.Task, Task.Delay(500, VaultSite.Cancellation)));
+                Assert.NotSame(
+                    overtaken.Task,
+                    await Task.WhenAny(
+                        overtaken.Task,
+                        Task.Delay(TimeSpan.FromMilliseconds(500), TestClock.Current, VaultSite.Cancellation)
+                    )
+                );
         };
         Assert.Contains(site.Enclaves[0].Node, (await sign()).Signers);
         Assert.Equal(3, steps);

@@ -1,6 +1,7 @@
 namespace VaultGrid.Grains.Tests.SharedKeys;
 
 /// <summary>A grid that is alone, and has lost its database.</summary>
+[OnLoop]
 public sealed class LostCatalogueTests
 {
     [Fact]

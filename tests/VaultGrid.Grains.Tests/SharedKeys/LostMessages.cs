@@ -1,7 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using VaultGrid.Grains.Enclaves;
 using VaultGrid.Model.Wire;
-using VaultGrid.Silo.Attachment;
 
 namespace VaultGrid.Grains.Tests.SharedKeys;
 
@@ -32,10 +31,9 @@ internal sealed class LostMessages
     public Func<NodeId, SessionAnswer, Outcome<SessionAnswer>>? Changes { get; set; }
 
     /// <summary>Stands before the attachments that the silo was composed with.</summary>
-    public void Attach(IServiceCollection services) =>
-        services.AddSingleton<IEnclaveAttachments>(provider => new Attachments(this, provider.GetRequiredService<SocketAttachments>()));
+    public void Attach(IServiceCollection services) => services.WrapEnclaves(inner => new Attachments(this, inner));
 
-    private sealed class Attachments(LostMessages owner, SocketAttachments inner) : IEnclaveAttachments
+    private sealed class Attachments(LostMessages owner, IEnclaveAttachments inner) : IEnclaveAttachments
     {
         public IEnclavePort? Find(NodeId node) => inner.Find(node) is { } port ? new Port(owner, node, port) : null;
     }

@@ -5,6 +5,7 @@ using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Grains.Tests.Signing;
 
+[OnLoop]
 public sealed class RevokedHolderTests
 {
     [Fact]
@@ -17,7 +18,7 @@ public sealed class RevokedHolderTests
         using var device = X509CertificateLoader.LoadCertificate(
             (await site.AskAsync(revoked, new SessionKeyCall())).Value.Certificate.Span
         );
-        var since = DateTimeOffset.UtcNow.AddMinutes(-5);
+        var since = TestClock.Now.AddMinutes(-5);
         var bundle = site.Admins.Bundle(site.Admins.Clusters[0].List(2, since, (device.SerialNumberBytes.ToArray(), since)));
 
         // The revoked enclave never hears of it, as a stolen one wouldn't.
@@ -44,7 +45,7 @@ public sealed class RevokedHolderTests
 
         CertifiedVersion? Believed(int revoked)
         {
-            var now = DateTimeOffset.UtcNow;
+            var now = TestClock.Now;
             var since = now.AddMinutes(-5);
             var serials = told.Votes.Take(revoked).Select(vote => RoleCertificate.Parse(vote.Certificate.Span).Value.Serial.ToString());
             var list = site.Admins.Clusters[0].List(2, since, [.. serials.Select(serial => (Convert.FromHexString(serial), since))]);

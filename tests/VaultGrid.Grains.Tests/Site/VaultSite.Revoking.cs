@@ -19,7 +19,7 @@ internal sealed partial class VaultSite
     /// <summary>Publishes the Admin CA's next list.</summary>
     public async Task RevokeAsync(ForgedCertificate admin)
     {
-        var when = DateTimeOffset.UtcNow.AddMinutes(-5);
+        var when = TestClock.Now.AddMinutes(-5);
         _revoked.Add((admin.Serial, when));
         var list = Admins.AdminCa.List((ulong)_revoked.Count + 1, when, [.. _revoked]);
         Assert.Null((await Grid.PublishAuthoritiesAsync(Pem(Admins.Bundle(list)), Cancellation)).Refusal);

@@ -11,7 +11,7 @@ internal sealed partial class VaultSite
     public IVaultGrid As(string caller)
     {
         var identity = CertificateIdentity.Parse(CertificateIdentity.Scheme + caller).Value;
-        return new RightsGate(Grains, TimeProvider.System).For(identity, null, 0, identity.Uri);
+        return new RightsGate(Grains, TestClock.Current).For(identity, null, 0, identity.Uri);
     }
 
     /// <summary>The request for the next rights: these lines, and everything for <c>client/ops</c>.</summary>

@@ -17,22 +17,7 @@ internal sealed partial class VaultSite
         {
             Algorithms = [kind.Algorithm()!.Value],
         };
-        return (
-            new GenerateKeyRequest
-            {
-                KeyId = policy.KeyId,
-                Kind = kind,
-                Holders = HolderSet.Of(holders, 1).Value,
-                FirstPolicy = policy.Hash(),
-                Id = Admins.NextId(),
-                Cluster = holders[0].Cluster,
-                Policy = Admins.AdminPolicy.Hash(),
-                Revocations = 1,
-                Expires = Admins.In(TimeSpan.FromHours(1)),
-                Purpose = "a key that nobody has",
-            },
-            policy
-        );
+        return (Admins.Generate(policy, kind, holders), policy);
     }
 
     /// <summary>A request for a signature with such a key.</summary>
@@ -66,33 +51,10 @@ internal sealed partial class VaultSite
             .Value.Version;
 
     /// <summary>A request for new shares.</summary>
-    public RefreshKeyRequest RefreshShared(KeyVersion current) =>
-        new()
-        {
-            Key = current.Key,
-            Replaces = current.Hash(),
-            Id = Admins.NextId(),
-            Cluster = Cluster,
-            Policy = Admins.AdminPolicy.Hash(),
-            Revocations = 1,
-            Expires = Admins.In(TimeSpan.FromHours(1)),
-            Purpose = "new shares",
-        };
+    public RefreshKeyRequest RefreshShared(KeyVersion current) => Admins.Refresh(current);
 
     /// <summary>A request for other holders.</summary>
-    public ReshareKeyRequest ReshareShared(KeyVersion current, params NodeId[] holders) =>
-        new()
-        {
-            Key = current.Key,
-            Holders = HolderSet.Of(holders, 1).Value,
-            Replaces = current.Hash(),
-            Id = Admins.NextId(),
-            Cluster = Cluster,
-            Policy = Admins.AdminPolicy.Hash(),
-            Revocations = 1,
-            Expires = Admins.In(TimeSpan.FromHours(1)),
-            Purpose = "other holders",
-        };
+    public ReshareKeyRequest ReshareShared(KeyVersion current, params NodeId[] holders) => Admins.Reshare(current, holders);
 
     /// <summary>A request to delete a key.</summary>
     public DeleteKeyRequest DeleteShared(Hash256 key, KeyPolicy policy, TimeSpan? life = null) =>
@@ -104,7 +66,7 @@ internal sealed partial class VaultSite
             Cluster = Cluster,
             Policy = Admins.AdminPolicy.Hash(),
             Revocations = 1,
-            Expires = DateTimeOffset.FromUnixTimeSeconds((DateTimeOffset.UtcNow + (life ?? TimeSpan.FromHours(1))).ToUnixTimeSeconds()),
+            Expires = DateTimeOffset.FromUnixTimeSeconds((TestClock.Now + (life ?? TimeSpan.FromHours(1))).ToUnixTimeSeconds()),
             Purpose = "not needed any more",
         };
 
@@ -121,18 +83,9 @@ internal sealed partial class VaultSite
 
     /// <summary>A request that a holder's fresh device takes the place of the lost one.</summary>
     public RepairShareRequest ReplaceShared(Hash256 key, NodeId node, (Hash256 Old, Hash256 Fresh) devices, TimeSpan? life = null) =>
-        new()
+        Admins.ReplaceHolder(key, node, devices.Old, devices.Fresh) with
         {
-            Key = key,
-            Node = node,
-            Device = devices.Fresh,
-            Replaces = devices.Old,
-            Id = Admins.NextId(),
-            Cluster = Cluster,
-            Policy = Admins.AdminPolicy.Hash(),
-            Revocations = 1,
-            Expires = DateTimeOffset.FromUnixTimeSeconds((DateTimeOffset.UtcNow + (life ?? TimeSpan.FromHours(1))).ToUnixTimeSeconds()),
-            Purpose = "its disk died",
+            Expires = DateTimeOffset.FromUnixTimeSeconds((TestClock.Now + (life ?? TimeSpan.FromHours(1))).ToUnixTimeSeconds()),
         };
 
     /// <summary>Asks an enclave itself.</summary>
@@ -150,7 +103,7 @@ internal sealed partial class VaultSite
             keys.Add(statement);
         }
 
-        var session = Hash256.Sha256(Guid.NewGuid().ToByteArray());
+        var session = Hash256.Sha256(RandomIds.Next().ToByteArray());
         var plan = new SessionPlan("frost", 1, session, version.Key, version.Number, SessionPurpose.Presign, default, keys);
         var answers = await Task.WhenAll(signers.Select(signer => AskAsync(signer, new OpenSessionCall(plan, default, []))));
         return answers.All(answer => answer.Is(out var opened, out _) && opened.Failure is null);

@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Security.Cryptography;
 using Microsoft.Extensions.DependencyInjection;
-using VaultGrid.Grains.Tests.Sites;
 using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Grains.Tests;

@@ -18,7 +18,7 @@ internal sealed partial class VaultSite
         params (string Key, string Value)[] settings
     )
     {
-        var site = Unstarted(clusters, nodes, new TestGrid(DateTimeOffset.UtcNow.AddDays(-1), clusters: clusters), configure, settings);
+        var site = Unstarted(clusters, nodes, new TestGrid(TestClock.Now.AddDays(-1), clusters: clusters), configure, settings);
         await OrDisposeAsync(site, async () =>
         {
             await site.StartAllAsync();
@@ -44,10 +44,7 @@ internal sealed partial class VaultSite
         var enclaves = (
             from cluster in Enumerable.Range(1, clusters)
             from node in Enumerable.Range(1, nodes)
-            select new EnclaveProcess(directory.FullName, new NodeId(new ClusterId((uint)cluster), (uint)node))
-            {
-                RecordsNonces = settings.Contains(RecordsNonces),
-            }
+            select NewEnclave(directory, new NodeId(new ClusterId((uint)cluster), (uint)node), settings)
         ).ToImmutableArray();
         return new VaultSite(
             directory,
@@ -60,7 +57,7 @@ internal sealed partial class VaultSite
         };
     }
 
-    public EnclaveProcess Enclave(string node) => Enclaves.Single(enclave => enclave.Node.ToString() == node);
+    public SiteEnclave Enclave(string node) => Enclaves.Single(enclave => enclave.Node.ToString() == node);
 
     /// <summary>Deals a key to the first node of each cluster and has all of them import it.</summary>
     public async Task<KeyStatus> DealAsync(int threshold, string name = "shared", KeyPolicy? policy = null)
@@ -75,19 +72,14 @@ internal sealed partial class VaultSite
     {
         policy ??= SharedPolicy(name);
         var bundle = AuthorityBundle.Parse(Authorities).Value;
-        var trusted = TrustedAuthorities.Pin(Admins.Root.Der).Value.TryAdd(bundle, DateTimeOffset.UtcNow).Value;
+        var trusted = TrustedAuthorities.Pin(Admins.Root.Der).Value.TryAdd(bundle, TestClock.Now).Value;
         var recipients = new List<VerifiedWrapKey>();
         foreach (var node in Enclaves.Select(enclave => enclave.Node).Where(node => node.Index == 1))
         {
             var told = (await Grid.GetWrapKeyAsync(node, policy.KeyId, Cancellation)).Value;
             recipients.Add(
                 VerifiedWrapKey
-                    .Verify(
-                        new SignedStatement(told.Statement, told.Certificate, told.Signature),
-                        policy.KeyId,
-                        trusted,
-                        DateTimeOffset.UtcNow
-                    )
+                    .Verify(new SignedStatement(told.Statement, told.Certificate, told.Signature), policy.KeyId, trusted, TestClock.Now)
                     .Value
             );
         }

@@ -5,11 +5,12 @@ using VaultGrid.Client.Grains;
 using VaultGrid.Model.Certificates;
 using VaultGrid.Silo.Health;
 using VaultGrid.Silo.Hosting;
+using VaultGrid.Simulation;
 
 namespace VaultGrid.Grains.Tests;
 
 /// <summary>
-/// A cluster on this machine: enclaves in processes of their own, a silo in this one, and the administrators with their CAs.
+/// A cluster on this machine: enclaves in processes of their own or on the loop, a silo in this one, and the administrators with their CAs.
 /// </summary>
 internal sealed partial class VaultSite : IAsyncDisposable
 {
@@ -20,9 +21,10 @@ internal sealed partial class VaultSite : IAsyncDisposable
     private readonly List<(NodeId Node, string Socket)> _attached;
     private readonly CallOrder _order = new();
     private WebApplication? _silo;
+    private SimulatedSilo? _simulated;
     private string? _connection;
 
-    private VaultSite(DirectoryInfo directory, ImmutableArray<EnclaveProcess> enclaves, Dictionary<string, string?> settings)
+    private VaultSite(DirectoryInfo directory, ImmutableArray<SiteEnclave> enclaves, Dictionary<string, string?> settings)
     {
         (_directory, Enclaves, _settings) = (directory, enclaves, settings);
         _attached = [.. enclaves.Select(enclave => (enclave.Node, enclave.Socket))];
@@ -34,7 +36,7 @@ internal sealed partial class VaultSite : IAsyncDisposable
 
     public static KeyId Treasury { get; } = KeyId.Parse("treasury");
 
-    public TestGrid Admins { get; private init; } = new(DateTimeOffset.UtcNow.AddDays(-1));
+    public TestGrid Admins { get; private init; } = new(TestClock.Now.AddDays(-1));
 
     /// <summary>Adds to the silo's services.</summary>
     private Action<IServiceCollection>? Configure { get; init; }
@@ -42,7 +44,7 @@ internal sealed partial class VaultSite : IAsyncDisposable
     /// <summary>All CAs with their first lists: one set of bytes for everybody.</summary>
     public byte[] Authorities => field ??= Admins.Bundle();
 
-    public ImmutableArray<EnclaveProcess> Enclaves { get; }
+    public ImmutableArray<SiteEnclave> Enclaves { get; }
 
     public IGrainFactory Grains => _silo!.Services.GetRequiredService<IGrainFactory>();
 
@@ -73,10 +75,7 @@ internal sealed partial class VaultSite : IAsyncDisposable
         var directory = Directory.CreateTempSubdirectory("vgs-");
         var enclaves = Enumerable
             .Range(1, nodes)
-            .Select(index => new EnclaveProcess(directory.FullName, new NodeId(Cluster, (uint)index))
-            {
-                Witnesses = settings.Contains(Witnessed),
-            })
+            .Select(index => NewEnclave(directory, new NodeId(Cluster, (uint)index), settings))
             .ToImmutableArray();
         var site = new VaultSite(
             directory,
@@ -99,6 +98,15 @@ internal sealed partial class VaultSite : IAsyncDisposable
         });
         return site;
     }
+
+    private static SiteEnclave NewEnclave(DirectoryInfo directory, NodeId node, (string Key, string Value)[] settings) =>
+        OnLoopAttribute.World is { } world
+            ? new EnclaveOnLoop(world, directory.FullName, node, settings.Contains(Witnessed))
+            : new EnclaveProcess(directory.FullName, node)
+            {
+                Witnesses = settings.Contains(Witnessed),
+                RecordsNonces = settings.Contains(RecordsNonces),
+            };
 
     // A start that fails half-way leaves no process behind.
     private static async Task OrDisposeAsync(VaultSite site, Func<Task> step)
@@ -136,7 +144,9 @@ internal sealed partial class VaultSite : IAsyncDisposable
             settings[$"VaultGrid:Enclaves:{i}:Socket"] = _attached[i].Socket;
         }
 
-        _silo = SiloHost.Build(null, settings, _order.Attach + Configure);
+        if (OnLoopAttribute.World is { } world)
+            _simulated = new SimulatedSilo(world, new SimulatedDatabase(world, SiloFolder), SimulatedAt);
+        _silo = _simulated?.Build(settings, _order.Attach + Configure) ?? SiloHost.Build(null, settings, _order.Attach + Configure);
         await _silo.StartAsync(Cancellation);
         await Grains
             .GetGrain<IGridGrain>(IGridGrain.Key)
@@ -148,10 +158,21 @@ internal sealed partial class VaultSite : IAsyncDisposable
 
     public async Task StopSiloAsync()
     {
-        await _silo!.StopAsync(CancellationToken.None);
-        await _silo.DisposeAsync();
+        if (_simulated is not null)
+        {
+            await _simulated.KillAsync();
+        }
+        else
+        {
+            await _silo!.StopAsync(CancellationToken.None);
+            await _silo.DisposeAsync();
+        }
+
         _silo = null;
     }
+
+    private SimulatedEnclave? SimulatedAt(NodeId node) =>
+        Enclaves.Cast<EnclaveOnLoop>().FirstOrDefault(enclave => _attached.Contains((node, enclave.Socket)))?.Simulated;
 
     /// <summary>Attaches a node at another socket, or at one more; takes effect when the silo starts again.</summary>
     public void Attach(NodeId node, string socket)
@@ -247,7 +268,7 @@ internal sealed partial class VaultSite : IAsyncDisposable
         if (_silo is not null)
             await StopSiloAsync();
         foreach (var enclave in Enclaves)
-            await enclave.DisposeAsync();
+            await enclave.KillAsync();
         _directory.Delete(recursive: true);
         _order.Verify();
     }

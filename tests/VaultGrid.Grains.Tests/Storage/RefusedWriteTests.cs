@@ -1,6 +1,7 @@
 namespace VaultGrid.Grains.Tests.Storage;
 
 /// <summary>What is not stored was not decided: whoever repeats what storage refused finds it after the next start.</summary>
+[OnLoop]
 public sealed class RefusedWriteTests
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;

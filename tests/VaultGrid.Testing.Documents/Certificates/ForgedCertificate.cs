@@ -9,15 +9,13 @@ public sealed class ForgedCertificate
 {
     private const string EcdsaWithSha256 = "1.2.840.10045.4.3.2";
 
-    private static int _serials = 0x1000;
-
     public ForgedCertificate(CertificateIdentity identity, ForgedCertificate? issuer, DateTimeOffset notBefore)
     {
         Identity = identity;
         Issuer = issuer ?? this;
         var role = identity.Role;
         (NotBefore, NotAfter) = (notBefore, notBefore.AddDays(role.IsAuthority() ? 3650 : 700));
-        Serial = [0x11, .. BitConverter.GetBytes(Interlocked.Increment(ref _serials))];
+        Serial = [0x11, .. RandomNumberGenerator.GetBytes(8)];
         Name = "VaultGrid " + identity.Uri;
         Policies = RoleProfile.Policies(role, identity.Cluster);
         BasicConstraints = RoleProfile.BasicConstraints(role);

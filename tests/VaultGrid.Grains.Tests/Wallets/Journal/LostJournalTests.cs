@@ -34,7 +34,7 @@ public sealed class LostJournalTests(WalletSite site) : IClassFixture<WalletSite
         Assert.Null((await RepairAsync(acceptsLacks: false)).Noticed);
     }
 
-    private async Task RenewAsync(EnclaveProcess enclave)
+    private async Task RenewAsync(SiteEnclave enclave)
     {
         await enclave.StartEmptyAsync();
         await site.Site.CertifyAsync(enclave.Node);

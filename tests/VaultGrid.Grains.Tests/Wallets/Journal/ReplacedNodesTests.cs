@@ -106,7 +106,7 @@ public sealed class ReplacedNodesTests
         await site.Grid.GetAuditLogAsync(VaultSite.Cluster, VaultSite.Cancellation);
         var backup = await site.BackUpDatabaseAsync();
         await PayWithoutFirstNodeAsync(site, account);
-        EnclaveProcess[] lost = [site.Enclave("1/2"), site.Enclave("1/3")];
+        SiteEnclave[] lost = [site.Enclave("1/2"), site.Enclave("1/3")];
         await Task.WhenAll(lost.Select(enclave => enclave.StartEmptyAsync()));
 
         await site.RestoreDatabaseAsync(backup);
@@ -151,7 +151,7 @@ public sealed class ReplacedNodesTests
     {
         await using var wallet = new WalletSite();
         var (site, account, opening) = await PayAsync(wallet);
-        EnclaveProcess[] cluster = [site.Enclave("1/1"), site.Enclave("1/2")];
+        SiteEnclave[] cluster = [site.Enclave("1/1"), site.Enclave("1/2")];
         foreach (var enclave in cluster)
             await site.ReplaceDeviceAsync(enclave.Node);
         await Task.WhenAll(cluster.Select(enclave => enclave.KillAsync()));

@@ -1,9 +1,9 @@
 using System.Security.Cryptography;
 
-namespace VaultGrid.Enclave.Tests;
+namespace VaultGrid.Testing;
 
 /// <summary>What an administrator's own machine does to restore a backup.</summary>
-internal static class AdminPiece
+public static class AdminPiece
 {
     /// <summary>Opens the piece of an administrator and seals it to the enclave that restores.</summary>
     public static OpenedPiece Open(

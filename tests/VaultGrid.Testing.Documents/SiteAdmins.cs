@@ -1,12 +1,12 @@
 using VaultGrid.Model.Certificates;
 
-namespace VaultGrid.Grains.Tests.Sites;
+namespace VaultGrid.Testing;
 
 /// <summary>
 /// The administrators of each site: admin/11 to admin/13 at site 1, and so on, two of whom are a quorum. The people in the keys' own
 /// policies are others: those of the <see cref="TestGrid"/>.
 /// </summary>
-internal sealed class SiteAdmins
+public sealed class SiteAdmins
 {
     private const int Quorum = 2;
 

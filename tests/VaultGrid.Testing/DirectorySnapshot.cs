@@ -1,7 +1,10 @@
-namespace VaultGrid.Grains.Tests;
+using System.Runtime.Versioning;
+
+namespace VaultGrid.Testing;
 
 /// <summary>All that a directory holds, with its modes, but sockets.</summary>
-internal sealed class DirectorySnapshot(DirectoryInfo source)
+[SupportedOSPlatform("linux")]
+public sealed class DirectorySnapshot(DirectoryInfo source)
 {
     private readonly List<(string Path, UnixFileMode Mode, byte[]? Content)> _entries =
     [

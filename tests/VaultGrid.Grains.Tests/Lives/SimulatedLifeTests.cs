@@ -1,0 +1,51 @@
+using VaultGrid.Simulation;
+
+namespace VaultGrid.Grains.Tests.Lives;
+
+[Slow]
+public sealed class SimulatedLifeTests
+{
+    [Fact]
+    public async Task Listed_lives_end_as_listed()
+    {
+        await using var told = new StringWriter();
+        var first = Seeded.New(out _).Next(1_000_000_000);
+        var drawn = Enumerable.Range(first, Soak.IsOn ? 500 : 0).Select(seed => new ListedLife(Plan.Draw(seed)));
+
+        var isAsListed = await new Exploration(told, shrinks: Soak.IsOn ? 1 : 0).RunAsync([.. ListedLife.All(), .. drawn], workers: 1);
+
+        Assert.True(isAsListed, told.ToString());
+    }
+
+    [Fact]
+    public async Task Life_repeats_call_for_call_in_another_process_after_other_lives_and_beside_busy_loops()
+    {
+        Plan[] plans = [.. new[] { 4, 5, 7 }.Select(Plan.Draw)];
+        using Worker first = new(),
+            second = new();
+        var traces = new List<string>();
+        foreach (var plan in plans)
+            traces.Add((await first.LiveAsync(plan)).Calls);
+        Assert.All(traces, trace => Assert.Contains("the mishaps are over", trace, StringComparison.Ordinal));
+
+        foreach (var (plan, trace) in plans.Zip(traces).Reverse())
+        {
+            var again = second.LiveAsync(plan);
+            if (plan == plans[1])
+                await Task.WhenAll(Enumerable.Range(0, Environment.ProcessorCount).Select(_ => SpinAsync(again)));
+            Assert.Equal(trace, (await again).Calls);
+        }
+    }
+
+    private static Task SpinAsync(Task until) =>
+        Task.Factory.StartNew(
+            () =>
+            {
+                while (!until.IsCompleted)
+                    Thread.SpinWait(1000);
+            },
+            CancellationToken.None,
+            TaskCreationOptions.LongRunning,
+            TaskScheduler.Default
+        );
+}

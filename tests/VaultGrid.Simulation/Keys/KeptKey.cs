@@ -1,0 +1,71 @@
+using System.Security.Cryptography;
+
+namespace VaultGrid.Simulation;
+
+/// <summary>The one key of a life, and what its administrators do with it whatever its custody.</summary>
+internal abstract class KeptKey(Estate estate, KeyPolicy first)
+{
+    public static readonly KeyId Name = KeyId.Parse("funds");
+
+    private string? _publicKey;
+
+    public Hash256 Key { get; protected set; }
+
+    protected Estate Estate => estate;
+
+    protected Administrators Admins => estate.Admins;
+
+    protected KeyPolicy First => first;
+
+    /// <summary>The last change of the policy that was approved and then rejected.</summary>
+    protected PerformCall? Rejected { get; private set; }
+
+    public abstract Task CreateAsync();
+
+    public abstract Task BackUpAsync();
+
+    /// <summary>Gives new machines what the lost ones had, from the backup if it must be.</summary>
+    public abstract Task MendAsync();
+
+    public async Task SignAsync(Site site)
+    {
+        var (policy, holders) = await DescribeAsync(site);
+        var (algorithm, message) = (policy.Algorithms[0], RandomNumberGenerator.GetBytes(32));
+        SigningSubject subject =
+            algorithm == SigningAlgorithm.EcdsaSecp256k1
+                ? new SigningSubject.Digest(new Hash256(message))
+                : new SigningSubject.Message(algorithm, message, algorithm == SigningAlgorithm.Taproot ? TaprootTweak.None : null);
+        var done = await Admins.EnactAsync(site, Administrators.For(Admins.Papers.Sign(Key, policy, subject, "m"), holders));
+        var signer = Convert.ToHexString((done.Signature?.PublicKey ?? done.Message!.PublicKey).Span);
+        if (signer != (_publicKey ??= signer))
+            estate.World.Break(Promise.SamePublicKey, $"{signer} has signed in place of {_publicKey}");
+    }
+
+    public async Task ChangePolicyAsync(Site site)
+    {
+        var (request, next) = await WriteChangeAsync(site, first.Quorum);
+        await Admins.EnactAsync(site, request, next.ToUtf8());
+        await BackUpAsync();
+    }
+
+    /// <summary>Administrators approve a smaller quorum, think better of it, and reject it.</summary>
+    public async Task RejectPolicyAsync(Site site)
+    {
+        var (request, next) = await WriteChangeAsync(site, quorum: 1);
+        var approved = Admins.Papers.Approved(request, next.ToUtf8());
+        var filed = await site.Grid.SubmitAsync(new RequestSubmission(approved.Request, approved.Document), default).OrSetback();
+        foreach (var no in Admins.Papers.Admins.Take(2).Select(admin => admin.Reject(filed.Hash)))
+            await site.Grid.RejectAsync(request.Id, new(no.Certificate, no.Signature, Rejections.Reason), default).OrSetback();
+        estate.Judge.RejectedPolicies.Add(next.Hash());
+        Rejected = approved;
+    }
+
+    protected abstract Task<(KeyPolicy Policy, IReadOnlyList<NodeId> Holders)> DescribeAsync(Site site);
+
+    private async Task<(ChangePolicyRequest Request, KeyPolicy Next)> WriteChangeAsync(Site site, int quorum)
+    {
+        var (policy, holders) = await DescribeAsync(site);
+        var next = policy with { Number = policy.Number + 1, Predecessor = policy.Hash(), Quorum = quorum };
+        return (Administrators.For(Admins.Papers.ChangePolicy(Key, policy, next), holders), next);
+    }
+}

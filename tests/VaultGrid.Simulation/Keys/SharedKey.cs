@@ -1,0 +1,105 @@
+namespace VaultGrid.Simulation;
+
+/// <summary>A key with f = 1 that the first nodes generate together.</summary>
+internal sealed class SharedKey(Estate estate, KeyPolicy first, KeyKind kind, int holders) : KeptKey(estate, first)
+{
+    // Holders that lag and a database that was emptied both look like a loss for some seconds.
+    private static readonly TimeSpan BeforeRestoring = TimeSpan.FromSeconds(30);
+
+    private SharedBackup? _backup;
+    private TimeSpan? _beyondRepairSince;
+
+    /// <summary>A new machine has its share, and the refresh that voids the lost one is still to come.</summary>
+    public event Action? HolderReplaced;
+
+    /// <summary>The relay lists a rejected policy in the history that the next restore reads.</summary>
+    public bool HasForgedHistory { get; set; }
+
+    private Site Home => Estate.Home;
+
+    private IEnumerable<NodeId> AllNodes => Estate.Enclaves.Select(enclave => enclave.Node);
+
+    public override async Task CreateAsync()
+    {
+        var nodes = AllNodes.Take(holders).ToList();
+        var request = Admins.Papers.Generate(First, kind, nodes) with { Devices = Estate.DevicesOf(nodes) };
+        Key = (await Admins.EnactAsync(Home, Admins.Across(request, nodes), First.ToUtf8())).Key!.Value;
+    }
+
+    public override async Task BackUpAsync() => _backup = await SharedBackup.TakeAsync(Estate, Key);
+
+    public async Task RefreshAsync(Site site)
+    {
+        var told = await ToldKey.AskAsync(site, Key);
+        await Admins.EnactAsync(site, Admins.Across(Admins.Papers.Refresh(told.Version), told.Nodes));
+    }
+
+    public async Task ReshareAsync(Site site, Dice dice)
+    {
+        var (told, nodes) = (await ToldKey.AskAsync(site, Key), DrawHolders(dice));
+        var request = Admins.Papers.Reshare(told.Version, nodes) with { Devices = Estate.DevicesOf(nodes) };
+        await Admins.EnactAsync(site, Admins.Across(request, nodes.Union(told.Nodes)));
+        await BackUpAsync();
+    }
+
+    /// <summary>Restores the key to other holders, from just enough of its files.</summary>
+    public Task RestoreAsync(Dice dice) => RestoreAsync(_backup! with { Files = dice.Some(2, _backup.Files) }, DrawHolders(dice));
+
+    public override async Task MendAsync()
+    {
+        var told = await ToldKey.FindAsync(Home, Key);
+        if (told is null || (await SharesAsync()).Count(share => share.State == "held") <= told.Version.Faulty)
+        {
+            await RestoreInTimeAsync(told?.Nodes ?? _backup!.Holders);
+            return;
+        }
+
+        _beyondRepairSince = null;
+        foreach (var (node, lost) in told.Holders.Where(holder => holder.Device != Estate.Devices[holder.Node]))
+        {
+            await Admins.EnactAsync(Home, Admins.Across(Admins.Papers.ReplaceHolder(Key, node, lost, Estate.Devices[node]), told.Nodes));
+            Estate.World.Trace.Tell($"the new machine of node {node} is a holder");
+            HolderReplaced?.Invoke();
+        }
+
+        foreach (var share in (await SharesAsync()).Where(share => share.State != "held"))
+            await EndsAsync($"the repair of {share.Node}", Home.Grid.SharedKeys.RepairAsync(Key, share.Node, default));
+        if ((await ToldKey.AskAsync(Home, Key)).Version.Holders.Any(holder => holder.Device != Estate.Devices[holder.Node]))
+            await EndsAsync("the refresh that voids the lost share", Home.Grid.SharedKeys.RefreshAsync(Key, default));
+    }
+
+    protected override async Task<(KeyPolicy Policy, IReadOnlyList<NodeId> Holders)> DescribeAsync(Site site)
+    {
+        var told = await ToldKey.AskAsync(site, Key);
+        return (KeyPolicy.Parse(told.Evidence.Policy.Span).Value, told.Nodes);
+    }
+
+    private static async Task EndsAsync(string what, Task<Outcome<CeremonyStatus>> call)
+    {
+        if (!(await call).Is(out var ceremony, out var refusal) || ceremony.State != "done")
+            throw new SetbackException($"{what}: {refusal?.ToString() ?? ceremony!.Refusal?.Detail ?? "it goes on"}");
+    }
+
+    // Often those that are furthest from the first holders, which chance alone would hardly give.
+    private List<NodeId> DrawHolders(Dice dice) => dice.OneIn(3) ? [.. AllNodes.TakeLast(holders)] : dice.Some(holders, AllNodes);
+
+    private async Task<IReadOnlyList<ShareStatus>> SharesAsync() => (await Home.Grid.SharedKeys.GetAsync(Key, default).OrSetback()).Holders;
+
+    private async Task RestoreInTimeAsync(IReadOnlyList<NodeId> nodes)
+    {
+        var now = Estate.World.Clock.Elapsed;
+        if (now - (_beyondRepairSince ??= now) < BeforeRestoring)
+            throw new SetbackException("too few holders have their shares");
+        await RestoreAsync(_backup!, nodes);
+        _beyondRepairSince = null;
+    }
+
+    private async Task RestoreAsync(SharedBackup backup, IReadOnlyList<NodeId> nodes)
+    {
+        var told = await ToldKey.FindAsync(Home, Key);
+        if (HasForgedHistory && told is not null && Rejected is not null)
+            told = told with { Evidence = ForgedHistory.With(told.Evidence, Rejected, Admins.Papers) };
+        HasForgedHistory = false;
+        await backup.RestoreAsync(Estate, told, nodes);
+    }
+}

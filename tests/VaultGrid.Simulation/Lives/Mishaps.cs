@@ -1,0 +1,128 @@
+namespace VaultGrid.Simulation;
+
+/// <summary>What befalls machines. Each mishap tells the story what it has drawn, and one that passes ends by itself.</summary>
+internal sealed class Mishaps(Estate estate)
+{
+    private readonly List<(Site Site, string Folder, TimeSpan Taken)> _databases = [];
+    private readonly Dictionary<NodeId, (Hash256 Device, DirectorySnapshot Disk)> _disks = [];
+    private readonly TaskCompletionSource _calm = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    private World World => estate.World;
+
+    /// <summary>Cuts short all that still lasts.</summary>
+    public void End() => _calm.SetResult();
+
+    /// <summary>Switches something on, and after a drawn time off.</summary>
+    public async Task LastAsync(string what, Dice dice, Action<bool> set)
+    {
+        var seconds = dice.Of(1, 5, 20, 60);
+        World.Trace.Tell($"{what}, for up to {seconds} s");
+        set(true);
+        await Task.WhenAny(World.SleepAsync(seconds), _calm.Task);
+        set(false);
+    }
+
+    /// <summary>Takes the copies that databases and disks can go back to.</summary>
+    public async Task CopyAsync()
+    {
+        foreach (var enclave in estate.Enclaves.Except(estate.Lost))
+            _disks[enclave.Node] = (estate.Devices[enclave.Node], enclave.CopyDisk());
+        foreach (var site in estate.Sites)
+            await site.WhileUpAsync(() => _databases.Add((site, site.Database.Copy(), World.Clock.Elapsed)));
+    }
+
+    public Task KillNodesAsync(Dice dice, int count) =>
+        Task.WhenAll(
+            dice.Some(count, estate.Enclaves)
+                .Select(enclave => LastAsync($"node {enclave.Node} is down", dice, isDown =>
+                    {
+                        if (isDown)
+                            enclave.Kill();
+                        else if (!estate.Lost.Contains(enclave))
+                            enclave.Start();
+                    }))
+        );
+
+    public Task PauseNodeAsync(Dice dice)
+    {
+        var enclave = dice.Of(estate.Enclaves);
+        return LastAsync($"node {enclave.Node} hangs", dice, hangs => (hangs ? (Action)enclave.Pause : enclave.Resume)());
+    }
+
+    // Always the same node, since f is 1.
+    public Task LieAsync(Dice dice)
+    {
+        var enclave = World.Dice.For("liar").Of(estate.Enclaves);
+        return LastAsync($"node {enclave.Node} lies", dice, lies => enclave.Liar = lies ? new Liar(dice) : null);
+    }
+
+    public void LoseNodes(Dice dice, int count) => dice.Some(count, estate.Enclaves).ForEach(Lose);
+
+    public void Lose(SimulatedEnclave enclave)
+    {
+        World.Trace.Tell($"node {enclave.Node} is lost with its disk");
+        estate.Lost.Add(enclave);
+        enclave.Kill();
+    }
+
+    // Nothing notices a node that goes back together with its witnesses, as SECURITY.md says. So it happens once, beside the same peers.
+    public void PutDiskBack(Dice dice)
+    {
+        var enclave = dice.Of(estate.Enclaves);
+        if (estate.Lost.Count > 0 || estate.Devices.Any(node => _disks.GetValueOrDefault(node.Key).Device != node.Value))
+        {
+            World.Trace.Tell("no disk goes back, since a node was lost after the copy");
+            return;
+        }
+
+        World.Trace.Tell($"node {enclave.Node} starts from a copy of its disk");
+        estate.Lost.Add(enclave);
+        enclave.PutBack(_disks[enclave.Node].Disk);
+        enclave.Start();
+    }
+
+    public Task KillSiloAsync(Dice dice)
+    {
+        var site = dice.Of(estate.Sites);
+        return site.RestartAsync(() => World.Trace.Tell($"the silo of {site.Name} is killed"), dice.Of(0, 2, 10));
+    }
+
+    public async Task FailCommitsAsync(Dice dice)
+    {
+        var (site, outage) = (dice.Of(estate.Sites), Task.CompletedTask);
+        await site.WhileUpAsync(() =>
+            outage = LastAsync($"commits of {site.Name} fail", dice, fail => site.Database.Outage = fail ? dice : null)
+        );
+        await outage;
+    }
+
+    public Task FailOverAsync(Dice dice)
+    {
+        var site = dice.Of(estate.Sites);
+        return site.WhileUpAsync(() => GoBack(_databases.FindLast(copy => copy.Site == site), "under its running silo"));
+    }
+
+    public Task RestoreDatabaseAsync(Dice dice)
+    {
+        var copy = dice.Of(_databases);
+        return copy.Site.RestartAsync(() => GoBack(copy, "and its silo starts again"));
+    }
+
+    public Task LoseDatabaseAsync(Dice dice)
+    {
+        var site = dice.Of(estate.Sites);
+        return site.RestartAsync(() =>
+        {
+            World.Trace.Tell($"{site.Name} starts with an empty database");
+            estate.HasForgotten = true;
+            site.Database.Wipe();
+        });
+    }
+
+    private void GoBack((Site Site, string Folder, TimeSpan Taken) copy, string how)
+    {
+        World.Trace.Tell($"the database of {copy.Site.Name} goes back to {copy.Taken:mm\\:ss\\.fff}, {how}");
+        estate.HasForgotten = true;
+        copy.Site.Database.GoBackTo(copy.Folder);
+    }
+}

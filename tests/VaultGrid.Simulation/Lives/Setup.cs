@@ -1,0 +1,37 @@
+namespace VaultGrid.Simulation;
+
+/// <summary>A grid and its key. The last digit of a seed chooses one.</summary>
+internal sealed record Setup(string Name, KeyKind Kind, int Holders, int Nodes)
+{
+    private static readonly Setup Evm = new("wallet on an EVM chain", KeyKind.Ecdsa, Holders: 3, Nodes: 3) { HasWallet = true };
+    private static readonly Setup Bitcoin = Evm with { Name = "wallet on Bitcoin", IsBitcoin = true };
+
+    private static readonly Setup[] All =
+    [
+        new("shared ECDSA key (3,1)", KeyKind.Ecdsa, Holders: 3, Nodes: 4),
+        new("shared ECDSA key (4,1)", KeyKind.Ecdsa, Holders: 4, Nodes: 5),
+        new("shared Schnorr key (3,1)", KeyKind.Ed25519, Holders: 3, Nodes: 6),
+        new("cluster key", KeyKind.Bip32, Holders: 3, Nodes: 3),
+        new("shared ECDSA key across four sites", KeyKind.Ecdsa, Holders: 4, Nodes: 1) { Sites = 4 },
+        Evm,
+        Evm,
+        Bitcoin,
+        Bitcoin,
+        Evm with
+        {
+            Name = "wallet of a user's own key",
+            Kind = KeyKind.Bip32,
+            HasOwnKey = true,
+        },
+    ];
+
+    public int Sites { get; init; } = 1;
+
+    public bool HasWallet { get; init; }
+
+    public bool IsBitcoin { get; init; }
+
+    public bool HasOwnKey { get; init; }
+
+    public static Setup Of(int seed) => All[seed % All.Length];
+}

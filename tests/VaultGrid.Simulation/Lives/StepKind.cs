@@ -1,0 +1,21 @@
+namespace VaultGrid.Simulation;
+
+/// <summary>Work or a mishap that a life may draw.</summary>
+/// <param name="Name">As traces and plans spell it.</param>
+/// <param name="Weight">How often it is drawn, beside others of its table.</param>
+/// <param name="Fits">The setups that have it.</param>
+/// <param name="RunAsync">Does it. Later steps don't wait for its end.</param>
+internal sealed record StepKind(string Name, int Weight, Func<Setup, bool> Fits, Func<Scene, Dice, Task> RunAsync)
+{
+    public StepKind(string name, int weight, Func<Setup, bool> fits, Action<Scene, Dice> run)
+        : this(name, weight, fits, (scene, dice) =>
+        {
+            run(scene, dice);
+            return Task.CompletedTask;
+        }) { }
+
+    /// <summary>No seed switches it off.</summary>
+    public bool IsInEveryLife { get; init; }
+
+    public bool IsMishap => StepKinds.Mishaps.Contains(this);
+}

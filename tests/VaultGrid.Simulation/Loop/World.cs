@@ -1,0 +1,68 @@
+namespace VaultGrid.Simulation;
+
+/// <summary>All that the programs of one life share: a clock, a network, disks, and the record of what happened.</summary>
+internal sealed class World : IDisposable
+{
+    private static readonly DateTimeOffset Start = new(2030, 1, 7, 9, 0, 0, TimeSpan.Zero);
+
+    private readonly TaskCompletionSource<Failure> _failure = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    public World(int seed)
+    {
+        if (!Loop.IsOn)
+            throw new InvalidOperationException("A world needs a process that eng/on-loop has started.");
+        Dice = new Dice((ulong)seed);
+
+        // Seeded anew for each instant: a cache that saves a draw must not change all later keys.
+        var secrets = Dice.For("secrets");
+        Clock = new SimulatedClock(Start, now => SeededOpenSsl.DrawFrom(secrets.For(now)));
+        SeededOpenSsl.DrawFrom(secrets);
+        (Trace, Network) = (new Trace(Clock), new Network(Dice.For("network")));
+        Clock.Start();
+    }
+
+    /// <summary>An enclave or a database has just done something that its caller doesn't know yet. Mishaps aim at such moments.</summary>
+    public event Action? Acted;
+
+    public Dice Dice { get; }
+
+    public SimulatedClock Clock { get; }
+
+    public Trace Trace { get; }
+
+    public Network Network { get; }
+
+    public DirectoryInfo Folder { get; } = Directory.CreateTempSubdirectory("vg-simulation-");
+
+    /// <summary>Ends with the first broken promise.</summary>
+    public Task<Failure> Failure => _failure.Task;
+
+    public Task SleepAsync(double seconds) => Task.Delay(TimeSpan.FromSeconds(seconds), Clock);
+
+    public void OnActed() => Acted?.Invoke();
+
+    public void Break(Promise promise, string how)
+    {
+        if (_failure.TrySetResult(new Failure(promise, how)))
+            Trace.Tell($"BROKEN {promise}: {how}");
+    }
+
+    /// <summary>Runs work that nobody may await. An exception breaks a promise.</summary>
+    public async Task WatchAsync(Func<Task> work)
+    {
+        try
+        {
+            await work();
+        }
+        catch (Exception fault) when (fault is not OutOfMemoryException)
+        {
+            Break(Promise.NoFault, fault.ToString());
+        }
+    }
+
+    public void Dispose()
+    {
+        Clock.Stop();
+        Folder.Delete(recursive: true);
+    }
+}

@@ -1,0 +1,90 @@
+using System.Security.Cryptography;
+using VaultGrid.Enclave;
+using VaultGrid.Protocols.Sessions;
+
+namespace VaultGrid.Simulation;
+
+/// <summary>The product's enclave over a sealed store in a folder, without its process and socket.</summary>
+internal sealed class SimulatedEnclave(World world, NodeId node, DirectoryInfo disk)
+{
+    private (SealedVault Vault, EnclaveCore Core)? _running;
+    private TaskCompletionSource? _pause;
+
+    public NodeId Node => node;
+
+    public bool HasWitnesses { get; init; } = true;
+
+    public INonceWitness? Nonces { get; init; }
+
+    /// <summary>Sees its keys after each call.</summary>
+    public Action<VaultState>? Watcher { get; init; }
+
+    public Liar? Liar { get; set; }
+
+    public bool IsRunning => _running is not null;
+
+    /// <summary>Ends when it isn't paused.</summary>
+    public Task Awake => _pause?.Task ?? Task.CompletedTask;
+
+    private string KeyFile => Path.Combine(disk.FullName, "key");
+
+    public void Start()
+    {
+        if (IsRunning)
+            return;
+        var adapter = new SoftwareAdapter(KeyFileSecret.Read(KeyFile).Value);
+        var store = StoreDirectory.Take(Path.Combine(disk.FullName, "store")).Value;
+        var vault = SealedVault.Open(store, adapter, StoreLayout.Fresh, null, world.Clock, witnesses: HasWitnesses).Value;
+        _running = (vault, new EnclaveCore(vault, adapter, world.Clock, Nonces));
+    }
+
+    /// <summary>kill -9. The vault is closed first, so the core can write no last word.</summary>
+    public void Kill()
+    {
+        _running?.Vault.Dispose();
+        _running?.Core.Dispose();
+        _running = null;
+        Resume();
+    }
+
+    /// <summary>kill -STOP: calls wait, and act late.</summary>
+    public void Pause() => _pause ??= new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    public void Resume()
+    {
+        _pause?.SetResult();
+        _pause = null;
+    }
+
+    /// <summary>Kills it. The next start is a new machine under the old name.</summary>
+    public void Wipe()
+    {
+        Kill();
+        disk.Delete(recursive: true);
+        disk.Create();
+        File.WriteAllBytes(KeyFile, RandomNumberGenerator.GetBytes(32));
+        File.SetUnixFileMode(KeyFile, UnixFileMode.UserRead | UnixFileMode.UserWrite);
+    }
+
+    public DirectorySnapshot CopyDisk() => new(disk);
+
+    public void PutBack(DirectorySnapshot copy)
+    {
+        Wipe();
+        copy.WriteTo(disk);
+    }
+
+    public Outcome<ReadOnlyMemory<byte>> Answer(EnclaveCallKind kind, ReadOnlySpan<byte> body)
+    {
+        if (_running is not var (vault, core))
+            return new Refusal(RefusalCode.EnclaveDetached, $"node {node} is down");
+        var answer = core.Handle(kind, body);
+
+        // The log's own thread would do it at a time that no seed decides.
+        vault.Trail.Flush();
+        Watcher?.Invoke(vault.State);
+        if (answer.Refusal?.Code == RefusalCode.EnclaveFault)
+            world.Break(Promise.NoFault, $"node {node} fails in a {kind} call");
+        return Liar?.Change(kind, answer) ?? answer;
+    }
+}

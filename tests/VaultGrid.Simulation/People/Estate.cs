@@ -1,0 +1,74 @@
+namespace VaultGrid.Simulation;
+
+/// <summary>The sites and their people, and what the operator knows of the machines without asking the grid.</summary>
+internal sealed class Estate
+{
+    public Estate(World world, int sites, int nodes)
+    {
+        (World, Admins, Judge) = (world, new Administrators(world, sites), new KeyJudge(world));
+        Sites = [.. Enumerable.Range(1, sites).Select(number => NewSite(new ClusterId((uint)number), nodes))];
+        Enclaves = [.. Sites.SelectMany(site => site.Enclaves)];
+        Lost = [.. Enclaves];
+        foreach (var site in Sites.Where(_ => sites > 1))
+            JoinedSites.Join(site, [.. Sites.Except([site])]);
+    }
+
+    public World World { get; }
+
+    public Administrators Admins { get; }
+
+    public KeyJudge Judge { get; }
+
+    public IReadOnlyList<Site> Sites { get; }
+
+    public Site Home => Sites[0];
+
+    public IReadOnlyList<SimulatedEnclave> Enclaves { get; }
+
+    /// <summary>The nodes that wait for a new machine. At first all do.</summary>
+    public HashSet<SimulatedEnclave> Lost { get; }
+
+    /// <summary>The device key that the operator has last certified for each node.</summary>
+    public Dictionary<NodeId, Hash256> Devices { get; } = [];
+
+    /// <summary>How often a cluster has begun with no member left. Clients then need new pins.</summary>
+    public int Foundings { get; set; }
+
+    /// <summary>How many machines have taken a lost one's place.</summary>
+    public int Replaced { get; set; }
+
+    /// <summary>When the mishaps end, no new machine is at hand at first.</summary>
+    public bool AwaitsSpare { get; set; }
+
+    /// <summary>A database has gone back, or was lost.</summary>
+    public bool HasForgotten { get; set; }
+
+    public Site SiteOf(NodeId node) => Sites.Single(site => site.Cluster == node.Cluster);
+
+    public NamedDevices DevicesOf(IEnumerable<NodeId> nodes) => NamedDevices.Of(nodes.Select(node => Devices[node]));
+
+    public async Task<SignedStatement> SessionKeyAsync(NodeId node)
+    {
+        var said = await SiteOf(node).Grid.Trusts.GetSessionKeyAsync(node, default).OrSetback();
+        return new SignedStatement(said.Statement, said.Certificate, said.Signature);
+    }
+
+    public async Task EndAsync()
+    {
+        foreach (var site in Sites)
+            await site.EndAsync();
+        foreach (var enclave in Enclaves)
+            enclave.Kill();
+    }
+
+    private Site NewSite(ClusterId cluster, int nodes)
+    {
+        var enclaves =
+            from index in Enumerable.Range(1, nodes)
+            let disk = World.Folder.CreateSubdirectory($"node-{cluster}-{index}")
+            select new SimulatedEnclave(World, new NodeId(cluster, (uint)index), disk) { Nonces = Judge, Watcher = Judge.See };
+
+        // A full pool of presignatures would be most of a life's cost.
+        return new Site(World, cluster, [.. enclaves]) { Settings = { ["VaultGrid:Grains:SharedKeys:Pool"] = "1" } };
+    }
+}

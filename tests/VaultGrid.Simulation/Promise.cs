@@ -1,0 +1,38 @@
+namespace VaultGrid.Simulation;
+
+/// <summary>What a life checks. The first kind holds at every moment, and the second soon after the mishaps have ended.</summary>
+internal enum Promise
+{
+    /// <summary>No call ends in an exception or in an enclave's fault, and no silo logs a bug.</summary>
+    NoFault,
+    NonceUsedOnce,
+    OneVersionPerNumber,
+    PolicyNeverGoesBack,
+    NoRejectedPolicy,
+
+    /// <summary>No node opens more than f shares of a version.</summary>
+    SharesStayApart,
+    SamePublicKey,
+    IdPaidOnce,
+
+    /// <summary>A payment that is called final was paid, and a dropped or cancelled one never is.</summary>
+    EndIsTrue,
+    TotalHolds,
+    ListedPayeeUnpaid,
+    DepositCreditedOnce,
+    OneCustomerPerAddress,
+
+    /// <summary>Every node is a member, every holder has its share, and no lost share counts.</summary>
+    GridIsMended,
+    KeySigns,
+    RefreshEnds,
+    PaymentsEnd,
+    DepositsCredited,
+    DepositsSwept,
+    CallsEnd,
+
+    /// <summary>While one node of three is lost, the wallet pays without anybody accepting lacks.</summary>
+    WalletOutlivesOneNode,
+}
+
+internal sealed record Failure(Promise Promise, string How);

@@ -1,0 +1,76 @@
+using System.Diagnostics;
+using System.Text.Json;
+
+namespace VaultGrid.Simulation;
+
+/// <summary>A process with a loop. It reads a plan from each line of its input, and answers with a line of JSON.</summary>
+internal sealed class Worker : IDisposable
+{
+    public const string Argument = "--worker";
+
+    // A killed silo gives back only most of its memory.
+    private const int Lives = 100;
+
+    // Real time, for a loop that never rests: its clock would never reach the end.
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(10);
+
+    private Process? _process;
+    private DirectoryInfo? _folder;
+    private int _lived;
+
+    public static void Serve()
+    {
+        WarmUp();
+        while (Console.ReadLine() is { } line)
+        {
+            var report = Task.Run(() => Life.LiveAsync(Plan.Parse(line))).GetAwaiter().GetResult();
+            Console.WriteLine(JsonSerializer.Serialize(report));
+        }
+    }
+
+    public async Task<LifeReport> LiveAsync(Plan plan)
+    {
+        if (++_lived % Lives == 0)
+            Dispose();
+        _process ??= Start();
+        await _process.StandardInput.WriteLineAsync(plan.ToString());
+        var answer = _process.StandardOutput.ReadLineAsync();
+        await ((Task)answer.WaitAsync(Patience)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (answer.IsCompleted && await answer is { } json)
+            return JsonSerializer.Deserialize<LifeReport>(json)!;
+        var failure = new Failure(Promise.NoFault, answer.IsCompleted ? "its process has died" : "its process never rests");
+        Dispose();
+        return new LifeReport(failure, 0, 0, [], "");
+    }
+
+    public void Dispose()
+    {
+        _process?.Kill();
+        _process?.WaitForExit();
+        _process?.Dispose();
+        _folder?.Delete(recursive: true);
+        (_process, _folder) = (null, null);
+    }
+
+    // The SDK draws one key at its first own call. That must not happen in whichever life comes first.
+    private static void WarmUp()
+    {
+        SeededOpenSsl.DrawFrom(new Dice(0));
+        _ = OwnCall.NoAnswerKey.Value;
+    }
+
+    private Process Start()
+    {
+        // Its own build, also where a test has only a copy of this assembly.
+        var own = new DirectoryInfo(AppContext.BaseDirectory);
+        var program = Path.Combine(own.Parent!.Parent!.FullName, "VaultGrid.Simulation", own.Name, "VaultGrid.Simulation.dll");
+        var start = new ProcessStartInfo(Repository.PathOf("eng/on-loop"), ["dotnet", program, Argument])
+        {
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+        };
+        _folder = Directory.CreateTempSubdirectory("vg-worker-");
+        start.Environment["TMPDIR"] = _folder.FullName;
+        return Process.Start(start)!;
+    }
+}
