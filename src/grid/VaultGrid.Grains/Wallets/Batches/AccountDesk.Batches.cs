@@ -63,7 +63,7 @@ internal sealed partial class AccountDesk
         }
 
         await _batches.AdvanceAsync(cancellationToken);
-        return first is null ? (await _ledger.ReportBatchAsync(batch.Id))! : first;
+        return first is null ? (await _ledger.ReportBatchAsync(batch.Id)).StillStored() : first;
 
         async Task<Refusal?> CancelAsync(Payment payout) =>
             (await ReplaceAsync(payout, command with { Id = payout.Id }, cancellationToken)).Refusal?.Of(payout.Id);
