@@ -52,11 +52,12 @@ internal sealed class Worker : IDisposable
         (_process, _folder) = (null, null);
     }
 
-    // The SDK draws one key at its first own call. That must not happen in whichever life comes first.
+    // The SDK's first own call and the first key on secp256k1 draw something for the whole process. That must happen in no life.
     private static void WarmUp()
     {
         SeededOpenSsl.DrawFrom(new Dice(0));
         _ = OwnCall.NoAnswerKey.Value;
+        PrivateKey.Take(Hash256.Sha256([]).ToArray()).Value.Dispose();
     }
 
     private Process Start()
