@@ -31,8 +31,11 @@ public sealed class SimulatedLifeTests
         foreach (var (plan, trace) in plans.Zip(traces).Reverse())
         {
             var again = second.LiveAsync(plan);
+
+            // Only for a while: other jobs share the processors, and have real deadlines.
+            var busy = Task.WhenAny(again, Task.Delay(TimeSpan.FromSeconds(5), VaultSite.Cancellation));
             if (plan == plans[1])
-                await Task.WhenAll(Enumerable.Range(0, Environment.ProcessorCount).Select(_ => SpinAsync(again)));
+                await Task.WhenAll(Enumerable.Range(0, Environment.ProcessorCount).Select(_ => SpinAsync(busy)));
             Assert.Equal(trace, (await again).Calls);
         }
     }
