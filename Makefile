@@ -33,7 +33,7 @@ demo: programs ## three clusters of three nodes: certify, make a key, refuse, si
 
 device: ## 'vaultgrid device' as one file that needs no .NET: artifacts/vaultgrid-device
 	@eng/setup run
-	@dotnet publish src/people/VaultGrid.Device -c Release -o .build/device -v q --nologo
+	@dotnet publish src/addons/isolated/VaultGrid.Device -c Release -o .build/device -v q --nologo
 	@install -D .build/device/vaultgrid-device artifacts/vaultgrid-device && echo artifacts/vaultgrid-device
 
 enclave: setup ## the enclave as machine code that needs no .NET, in artifacts/enclave; any folder gives the same bytes

@@ -7,7 +7,7 @@ BEGIN { FS = "\t" }
   if ($2 ~ /^VaultGrid\./ && $2 !~ / -> |\(/) {
     name = first_name($2)
     is_type[name] = 1
-    if ($1 ~ /^src\/sdk\//) needed[name] = 1
+    if ($1 ~ /\/VaultGrid\.Client(\.|$)/) needed[name] = 1
   }
 }
 

@@ -20,11 +20,12 @@ public sealed class BitcoinBuilderTests
     }
 
     [Fact]
-    public void No_project_of_core_or_enclave_reaches_the_chain_client()
+    public void No_project_of_core_enclave_or_isolated_node_reaches_the_chain_client()
     {
         var projects = Directory
             .GetDirectories(Repository.PathOf("src", "core"))
-            .Concat(Directory.GetDirectories(Repository.PathOf("src", "enclave")));
+            .Concat(Directory.GetDirectories(Repository.PathOf("src", "enclave")))
+            .Concat(["VaultGrid.Tunnels", "VaultGrid.Node"]);
         Assert.All(projects, project => Assert.DoesNotContain(Builder, ProjectReferences.Reachable(Path.GetFileName(project))));
     }
 

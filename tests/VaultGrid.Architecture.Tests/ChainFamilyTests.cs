@@ -27,19 +27,20 @@ public sealed partial class ChainFamilyTests
     // Code that only asks the tables. This list may not shrink.
     private static readonly string[] General =
     [
+        "src/addons/agent/VaultGrid.Pkcs11*/*.cs",
+        "src/addons/airgap/VaultGrid.Channels/*.cs",
+        "src/addons/isolated/VaultGrid.Device/*.cs",
+        "src/addons/isolated/VaultGrid.Node/*.cs",
         "src/core/VaultGrid.Protocols/*.cs",
         "src/enclave/VaultGrid.Boot/*.cs",
-        "src/enclave/VaultGrid.Node/*.cs",
         "src/grid/VaultGrid.Grains.Contracts/*.cs",
         "src/grid/VaultGrid.Silo/*.cs",
         "src/grid/VaultGrid.Telemetry/*.cs",
         "src/people/VaultGrid.Ceremony/*.cs",
-        "src/people/VaultGrid.Channels/*.cs",
         "src/people/VaultGrid.Cli/Wallets/Batches/*.cs",
         "src/people/VaultGrid.Cli/Wallets/Book*.cs",
         "src/people/VaultGrid.Cli/Wallets/Deposits/*.cs",
         "src/people/VaultGrid.Dealer/*.cs",
-        "src/people/VaultGrid.Device/*.cs",
         "src/sdk/VaultGrid.Client/Wallet/*.cs",
         // Without Signatures/, which fills the released members that are one family's.
         ":(glob)src/sdk/VaultGrid.Client/Verification/*.cs",
@@ -47,7 +48,6 @@ public sealed partial class ChainFamilyTests
         "src/sdk/VaultGrid.Client.Generator/*.cs",
         "src/sdk/VaultGrid.Client.Hosting/*.cs",
         "src/sdk/VaultGrid.Client.Secrets/*.cs",
-        "src/sdk/VaultGrid.Pkcs11*/*.cs",
     ];
 
     // One pattern at a time, so that a folder that has moved fails the test.

@@ -23,7 +23,7 @@ public sealed class ContractTests(Site site) : IClassFixture<Site>
     public async Task What_is_committed_is_what_the_source_compiles_to(string ending) =>
         Assert.Equal(
             (string?)(await Compiled.Value)[ending],
-            File.ReadAllText(Repository.PathOf("src", "chain", "VaultGrid.Dpk", "Contract", $"KeyRegistry.{ending}"))
+            File.ReadAllText(Repository.PathOf("src", "addons", "dpk", "VaultGrid.Dpk", "Contract", $"KeyRegistry.{ending}"))
         );
 
     [Fact]

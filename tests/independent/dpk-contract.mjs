@@ -6,7 +6,7 @@ import { setFlagsFromString } from 'node:v8';
 setFlagsFromString('--liftoff-only');
 const { default: solc } = await import('solc');
 
-const registry = ending => new URL(`../../src/chain/VaultGrid.Dpk/Contract/KeyRegistry.${ending}`, import.meta.url);
+const registry = ending => new URL(`../../src/addons/dpk/VaultGrid.Dpk/Contract/KeyRegistry.${ending}`, import.meta.url);
 const output = JSON.parse(solc.compile(JSON.stringify({
   language: 'Solidity',
   sources: {

@@ -1,4 +1,4 @@
-// The tunnels and signed nonces of src/core/VaultGrid.Tunnels/SPEC.md, written again with noble. Prints tests/vectors/tunnel.json.
+// The tunnels and signed nonces of src/addons/isolated/VaultGrid.Tunnels/SPEC.md, written again with noble. Prints tests/vectors/tunnel.json.
 import { xsalsa20poly1305 } from '@noble/ciphers/salsa';
 import { ed25519, x25519 } from '@noble/curves/ed25519';
 import { hkdf } from '@noble/hashes/hkdf';

@@ -13,7 +13,7 @@ internal sealed partial record SourceFile(string Project, string Name, string Co
 
     public static IEnumerable<SourceFile> Of(string project)
     {
-        var root = Directory.GetDirectories(Repository.PathOf("src")).SelectMany(area => Directory.GetDirectories(area, project)).Single();
+        var root = Directory.GetDirectories(Repository.PathOf("src"), project, SearchOption.AllDirectories).Single();
         return from path in Directory.GetFiles(root, "*.cs", SearchOption.AllDirectories)
             select new SourceFile(project, Path.GetRelativePath(root, path), Comment().Replace(File.ReadAllText(path), ""));
     }
