@@ -17,6 +17,9 @@ internal enum Promise
 
     /// <summary>A payment that is called final was paid, and a dropped or cancelled one never is.</summary>
     EndIsTrue,
+
+    /// <summary>No payment changes its phase in a way that <see cref="Grains.Wallets.PaymentMoves"/> doesn't list.</summary>
+    MovesAreListed,
     TotalHolds,
     ListedPayeeUnpaid,
     DepositCreditedOnce,

@@ -228,7 +228,12 @@ public sealed class PaymentFaultTests(WalletSite site) : WalletTests(site)
     private async Task<(AccountDesk Desk, AccountLedger Ledger)> TwinAsync(TestAccount account)
     {
         var (silo, store) = (Site.Site, Site.Site.Service<IWalletStore>());
-        var ledger = new AccountLedger(store, (await store.FindAccountAsync(account.Name, Cancellation))!, TimeProvider.System);
+        var ledger = new AccountLedger(
+            store,
+            (await store.FindAccountAsync(account.Name, Cancellation))!,
+            TimeProvider.System,
+            Site.UnlistedMoves
+        );
         return (
             new AccountDesk(
                 silo.Service<WalletChains>().Find("local").Value,

@@ -1,4 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
 using VaultGrid.Chain;
 using VaultGrid.Crypto.Bitcoin;
 using VaultGrid.Crypto.Ethereum;
@@ -45,6 +46,8 @@ public sealed class WalletSite : IAsyncLifetime
 
     internal LostMessages Way { get; } = new();
 
+    internal UnlistedMoves UnlistedMoves { get; } = new();
+
     internal FailingTables Tables => Site.Service<FailingTables>();
 
     public async ValueTask InitializeAsync()
@@ -85,6 +88,7 @@ public sealed class WalletSite : IAsyncLifetime
             {
                 Way.Attach(services);
                 services
+                    .AddSingleton<ILoggerProvider>(UnlistedMoves)
                     .AddSingleton<FailingTables>()
                     .AddSingleton<IWalletStore>(provider =>
                         ActivatorUtilities.CreateInstance<WalletStore>(provider, provider.GetRequiredService<FailingTables>())

@@ -21,6 +21,7 @@ public abstract class WalletTests(WalletSite site) : IAsyncLifetime
     {
         site.Tables.IsDown = site.Tables.IsFlaky = false;
         GC.SuppressFinalize(this);
+        Assert.Equal("", site.UnlistedMoves.Take());
         return default;
     }
 

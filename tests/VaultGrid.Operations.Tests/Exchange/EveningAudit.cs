@@ -7,6 +7,12 @@ internal sealed class EveningAudit(ExchangeSite site, Customers customers)
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
+    /// <summary>A silo only logs such a move. Its log outlives its restarts, and the restores of the database.</summary>
+    public void NoPaymentMadeAnUnlistedMove() =>
+        Assert.All(site.Grid.Silos.SelectMany(silo => File.ReadLines(silo.LogFile)), line =>
+            Assert.DoesNotContain("makes an unlisted move", line, StringComparison.Ordinal)
+        );
+
     /// <summary>Gives a sweep that is under way, or a deposit that still waits for one.</summary>
     public async Task<string?> UnsweptAsync()
     {

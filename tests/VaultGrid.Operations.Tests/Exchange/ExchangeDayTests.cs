@@ -44,6 +44,7 @@ public sealed class ExchangeDayTests(ITestOutputHelper output) : IAsyncLifetime
         {
             await TradeAsync(hour, audit);
             await audit.NothingIsPaidTwiceOrPaidAndRefundedAsync();
+            audit.NoPaymentMadeAnUnlistedMove();
         }
 
         await CloseAsync(audit);
@@ -54,6 +55,7 @@ public sealed class ExchangeDayTests(ITestOutputHelper output) : IAsyncLifetime
         await _site.UntilAsync(audit.UnnoticedAsync);
         await NoteLostDepositsAsync(audit);
         Assert.All(_site.Chains, chain => Assert.Contains(chain, _haveLostDeposits));
+        audit.NoPaymentMadeAnUnlistedMove();
 
         var refunded = _customers.Withdrawals.Count - paid.Count;
         Tell($"{paid.Count} withdrawals were paid once, {refunded} refunded, and {reconciliations} reconciliations balanced");

@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Logging;
 using VaultGrid.Grains;
+using VaultGrid.Grains.Wallets;
 
 namespace VaultGrid.Simulation;
 
@@ -24,6 +25,8 @@ internal sealed class TraceLog(World world, ProcessClock silo, string category =
         // Those of Orleans speak of real time.
         if (category.StartsWith("VaultGrid.", StringComparison.Ordinal))
             world.Trace.Call($"log: {formatter(state, exception)} {exception?.GetType().Name}");
+        if (eventId.Id == AccountLedger.UnlistedMoveEventId)
+            world.Break(Promise.MovesAreListed, formatter(state, exception));
         if (exception is not (null or OperationCanceledException) && !exception.MayPass() && !exception.IsOfDatabase())
             world.Break(Promise.NoFault, $"{category} logs {exception}");
     }

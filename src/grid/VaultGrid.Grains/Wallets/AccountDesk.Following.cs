@@ -26,7 +26,7 @@ internal sealed partial class AccountDesk
             return;
 
         // The chain was not asked while it waited for people. Where its nonce is gone, it is not signed any more.
-        if (await _ledger.FindAsync(id) is { Nonce: not null } waiting && waiting.AwaitsApprovals())
+        if (await _ledger.FindAsync(id) is { Nonce: not null } waiting && waiting.NeedsRequest())
             _ = await _looking.LookForAsync([waiting], cancellationToken);
         if (await _ledger.FindAsync(id) is { } payment)
             await GoOnAsync(await ScreenAsync(payment, cancellationToken), isNews: true, cancellationToken);
@@ -90,7 +90,7 @@ internal sealed partial class AccountDesk
         // A key that is gone may be restored, so its payments wait until they are cancelled or expire.
         var found = await _writer.TermsAsync(cancellationToken);
         var hindrance = found.Refusal is { } refusal ? $"its key can't sign now ({refusal.Detail})" : null;
-        var unsigned = _ledger.UnderWay.Where(payment => payment.AwaitsApprovals());
+        var unsigned = _ledger.UnderWay.Where(payment => payment.NeedsRequest());
         await _ledger.ChangeAsync([.. unsigned.Select(payment => (payment, payment with { Hindrance = hindrance }))]);
         if (!found.Is(out var terms, out _))
             return;

@@ -10,9 +10,7 @@ internal sealed partial class AccountDesk
     private Dictionary<string, ulong> _waitsSince = [];
 
     private static bool MayBeRaised(Payment payment) =>
-        payment is { RaisesFees: true, State: PaymentState.AwaitsNode or PaymentState.Sent }
-        && payment.Pending() is null
-        && payment.CanBeSent();
+        payment.RaisesFees && payment.Phase() is PaymentPhase.AwaitsNode or PaymentPhase.Sent && payment.CanBeSent();
 
     private async Task RaiseFeesAsync(CancellationToken cancellationToken)
     {

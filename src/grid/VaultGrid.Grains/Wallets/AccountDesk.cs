@@ -29,7 +29,10 @@ internal sealed partial class AccountDesk
     public AccountDesk(ChainLink chain, AccountLedger ledger, RequestDesk requests, AuthoritiesView authorities, IDepositStore deposits)
     {
         _held = new HeldFunds(chain, ledger, deposits);
-        (_chain, _ledger, _onChain, _time) = (chain, ledger, chain.Open(ledger, _held), requests.Time);
+        _chain = chain;
+        _ledger = ledger;
+        _onChain = chain.Open(ledger, _held);
+        _time = requests.Time;
         _grains = requests.Grains;
         _writer = new PaymentWriter(requests.Grains, requests.Members, authorities, chain, _onChain, ledger, _held, _time);
         _screening = new PaymentScreening(requests.Screenings, _onChain, ledger, _writer, _time);
@@ -71,7 +74,7 @@ internal sealed partial class AccountDesk
     public async Task<Outcome<Payment>> OrderAsync(OrderPayment order, CancellationToken cancellationToken)
     {
         // Whoever repeats an order after a change of policy needs a new request, and not the old one until the next round.
-        if (_ledger.Open.Any(waiting => waiting.Id == order.Id && waiting.AwaitsApprovals()))
+        if (_ledger.Open.Any(waiting => waiting.Id == order.Id && waiting.NeedsRequest()))
             await CheckKeyAsync(cancellationToken);
         if (await _ledger.FindAsync(order.Id) is not { FreesId: false } payment)
         {
@@ -166,17 +169,8 @@ internal sealed partial class AccountDesk
     // Stores nothing where the payment has moved on since its replacement was made.
     private Task<Payment> AddReplacementAsync(Payment payment, PaymentVersion next)
     {
-        var replaced = payment.LastSigned()!.Hash;
-        var waits = next.RequestId is null ? "its replacement waits for the caller's signature" : "its replacement waits for approvals";
-        return _ledger.ChangeAsync(payment.Id, current =>
-            WhyNotReplaced(current) is null && current.Versions[^1].Hash == replaced
-                ? current with
-                {
-                    Versions = current.Versions.Add(next),
-                    Detail = waits,
-                }
-                : current
-        );
+        var replaced = payment.LastSigned()!.Hash!;
+        return _ledger.ChangeAsync(payment.Id, current => WhyNotReplaced(current) is null ? current.Outbid(replaced, next) : current);
     }
 
     private static Refusal Taken(Payment payment) =>
@@ -225,16 +219,7 @@ internal sealed partial class AccountDesk
         var why = $"given up by {caller} while it was unknown whether it had been paid";
         if (payment.State == PaymentState.Unknown)
             await _signing.WithdrawAsync(payment, why, cancellationToken);
-        payment = await _ledger.ChangeAsync(payment.Id, current =>
-            current.State == PaymentState.Unknown
-                ? current with
-                {
-                    State = PaymentState.Dropped,
-                    Detail = why,
-                    IsAbandoned = true,
-                }
-                : current
-        );
+        payment = await _ledger.ChangeAsync(payment.Id, current => current.GivenUp(why));
         return payment.State == PaymentState.Dropped
             ? payment
             : new Refusal(RefusalCode.WalletConflict, "only a payment whose state is 'unknown' is given up; others are cancelled");
@@ -265,16 +250,7 @@ internal sealed partial class AccountDesk
         );
 
         Payment? made = null;
-        var added = await _ledger.AddAsync(order.Id, () =>
-            _ledger.Room > 0
-                ? Make().Then<Payment>(payment => made = payment)
-                : new Refusal(
-                    RefusalCode.WalletLimit,
-                    _ledger.Open.Count < WalletLimits.Open
-                        ? $"the account has {WalletLimits.UnderWay} payments under way; order this one when some are final"
-                        : $"the account has {WalletLimits.Open} payments that are in no block; order this one when some are"
-                )
-        );
+        var added = await _ledger.AddAsync(order.Id, () => _ledger.Room > 0 ? Make().Then<Payment>(payment => made = payment) : NoRoom());
         return added.Is(out var stored, out _) && ReferenceEquals(stored, made)
             ? await YieldToSiblingsAsync(stored, cancellationToken)
             : added;
@@ -286,6 +262,14 @@ internal sealed partial class AccountDesk
                     order.Transaction.IsEmpty ? _screening.Begin(payment, mayMove: order is { Sweep: null, Amount: not null }) : payment
                 );
     }
+
+    private Refusal NoRoom() =>
+        new(
+            RefusalCode.WalletLimit,
+            _ledger.Open.Count < WalletLimits.Open
+                ? $"the account has {WalletLimits.UnderWay} payments under way; order this one when some are final"
+                : $"the account has {WalletLimits.Open} payments that are in no block; order this one when some are"
+        );
 
     private async Task<Outcome<Payment>> YieldToSiblingsAsync(Payment payment, CancellationToken cancellationToken)
     {

@@ -7,8 +7,10 @@ namespace VaultGrid.Grains.Wallets;
 /// the one before: of two activations one loses, reads anew and decides again. So no nonce and no coin is handed out twice. Used on the
 /// turns of one activation.
 /// </summary>
-internal sealed partial class AccountLedger(IWalletStore store, WalletAccount account, TimeProvider time)
+internal sealed partial class AccountLedger(IWalletStore store, WalletAccount account, TimeProvider time, ILogger logger)
 {
+    public const int UnlistedMoveEventId = 7107;
+
     private const int Tries = 8;
 
     // How long an account with nothing under way goes on watching its newest final block. Later, its next command looks.
@@ -85,9 +87,10 @@ internal sealed partial class AccountLedger(IWalletStore store, WalletAccount ac
         DecideAsync<Payment>(async () =>
         {
             var before = await GetAsync(id);
-            if (before.HasEnded() || change(before) is var changed && changed == before)
+            var changed = before.UnlessEnded(change);
+            if (changed == before)
                 return (before, []);
-            var after = Stamped(changed);
+            var after = Moved(before, changed);
             return (after, [after]);
         });
 
@@ -103,7 +106,7 @@ internal sealed partial class AccountLedger(IWalletStore store, WalletAccount ac
                                 change.After != change.Before
                                 && ReferenceEquals(_underWay.ById.GetValueOrDefault(change.Before.Id), change.Before)
                             )
-                            .Select(change => Stamped(change.After)),
+                            .Select(change => Moved(change.Before, change.After)),
                     ]
                 )
             )
@@ -119,7 +122,7 @@ internal sealed partial class AccountLedger(IWalletStore store, WalletAccount ac
                 where before is not null
                 let after = change.Change(before)
                 where after != before
-                select Stamped(after);
+                select Moved(before, after);
             return Task.FromResult<(bool, Payment[])>((true, [.. changed]));
         });
 
@@ -149,8 +152,16 @@ internal sealed partial class AccountLedger(IWalletStore store, WalletAccount ac
 
             var nonces = Math.Min(keptNonces, lost.Min(payment => payment.Nonce) ?? 0);
             var account = Account with { FinalBlock = kept, FinalNonces = nonces, Alarm = alarm };
-            return (true, account, [.. lost.Select(payment => Stamped(payment.Reopened(time.GetUtcNow())))]);
+            return (true, account, [.. lost.Select(payment => Moved(payment, payment.Reopened(time.GetUtcNow())))]);
         });
+
+    // An unlisted move is stored like any other: it may record a signature or a block, which no refusal would undo.
+    private Payment Moved(Payment before, Payment after, bool isRecovery = false)
+    {
+        if (!PaymentMoves.IsListed(before.Phase(), after.Phase(), isRecovery))
+            LogUnlistedMove(logger, after.Id, after.Account, before.Phase(), after.Phase());
+        return Stamped(after);
+    }
 
     // What is in a block keeps its bytes: they are sent again if the chain loses that block.
     private Payment Stamped(Payment payment) =>
@@ -199,7 +210,8 @@ internal sealed partial class AccountLedger(IWalletStore store, WalletAccount ac
     private async Task<bool> CommitAsync(WalletAccount next, Payment[] changed, PayoutBatch? batch = null)
     {
         changed = WithCarried(changed);
-        var (now, told) = (time.GetUtcNow(), await FindUntoldAsync(Account.Untold.Except(next.Untold)));
+        var now = time.GetUtcNow();
+        var told = await FindUntoldAsync(Account.Untold.Except(next.Untold));
         next = WithUntold(next, changed) with { EventVersion = Math.Max(Account.EventVersion + 1, now.ToUnixTimeMilliseconds()) };
         var events = WalletEvents.Of(Account, next, _underWay.ById, [.. changed.Where(payment => !payment.IsDroppedOrder()), .. told], now);
         var isStored = false;
@@ -229,6 +241,15 @@ internal sealed partial class AccountLedger(IWalletStore store, WalletAccount ac
             return;
         var stored = (await store.FindAccountAsync(Account.Name, CancellationToken.None)).StillStored();
         var payments = await store.ListUnderWayAsync(Account.Name, CancellationToken.None);
-        (Account, _underWay, _isCurrent) = (stored, new PaymentsUnderWay(payments), true);
+        Account = stored;
+        _underWay = new PaymentsUnderWay(payments);
+        _isCurrent = true;
     }
+
+    [LoggerMessage(
+        EventId = UnlistedMoveEventId,
+        Level = LogLevel.Warning,
+        Message = "Payment {Payment} of account {Account} makes an unlisted move from {From} to {To}; it goes on, but report this as a bug"
+    )]
+    private static partial void LogUnlistedMove(ILogger logger, string payment, string account, PaymentPhase from, PaymentPhase to);
 }

@@ -7,7 +7,7 @@ internal sealed class LookSchedule
 
     /// <summary>True where it is in no pool, as far as the wallet knows. Only its signer or a foreign transaction can move it.</summary>
     public static bool IsParked(Payment payment, ulong? barrier) =>
-        payment.AwaitsCaller()
+        payment.NeedsCaller()
         || payment.State == PaymentState.Unknown
         || (payment.State == PaymentState.AwaitsNode && payment.Nonce > barrier);
 

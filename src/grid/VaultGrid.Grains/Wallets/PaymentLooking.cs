@@ -16,7 +16,7 @@ internal sealed class PaymentLooking(
     private const string UsedUp = "another transaction has used its nonce or coins";
 
     // Ethereum makes the payments of 32 blocks final at once. Those that a poll leaves are due at the next.
-    private const int MostInPoll = 2 * WalletLimits.Open;
+    private const int MaxInPoll = 2 * WalletLimits.Open;
 
     private readonly LookSchedule _schedule = new();
     private Refusal? _trouble;
@@ -50,7 +50,7 @@ internal sealed class PaymentLooking(
     public Task<Refusal?> LookForAsync(IReadOnlyList<Payment> payments, CancellationToken cancellationToken) =>
         RecordAsync(payments, null, cancellationToken);
 
-    private List<Payment> Followed() => [.. ledger.UnderWay.Where(payment => !payment.AwaitsApprovals() && !payment.GivesWay)];
+    private List<Payment> Followed() => [.. ledger.UnderWay.Where(payment => !payment.NeedsRequest() && !payment.GivesWay)];
 
     private async Task<Refusal?> LookAsync(bool isRound, CancellationToken cancellationToken)
     {
@@ -73,7 +73,7 @@ internal sealed class PaymentLooking(
     }
 
     private static List<Payment> Foremost(IEnumerable<Payment> payments) =>
-        [.. payments.OrderBy(payment => payment.Receipt?.BlockNumber).ThenBy(payment => payment.Number).Take(MostInPoll)];
+        [.. payments.OrderBy(payment => payment.Receipt?.BlockNumber).ThenBy(payment => payment.Number).Take(MaxInPoll)];
 
     private Task HinderAsync(List<Payment> payments, string? hindrance) =>
         ledger.ChangeAsync([
@@ -82,7 +82,7 @@ internal sealed class PaymentLooking(
                 .Select(payment => (payment, payment with { Hindrance = hindrance })),
         ]);
 
-    private static bool IsIncluded(Payment payment) => payment.Receipt is not null;
+    private static bool IsIncluded(Payment payment) => payment.Phase() is PaymentPhase.Included;
 
     private async Task<Refusal?> RecordAsync(IReadOnlyList<Payment> payments, ChainHead? head, CancellationToken cancellationToken)
     {
@@ -109,9 +109,9 @@ internal sealed class PaymentLooking(
             }
 
             // Its request tells of a signature only if the database has forgotten nothing, so a customer's payment is not dropped for it.
-            if (sighting is Sighting.Spent && payment.Order is not null && payment.AwaitsApprovals())
+            if (sighting is Sighting.Spent && payment.Order is not null && payment.NeedsRequest())
             {
-                await ledger.ChangeAsync(payment.Id, current => current.AwaitsApprovals() ? current.After(sighting) : current);
+                await ledger.ChangeAsync(payment.Id, current => current.NeedsRequest() ? current.After(sighting) : current);
                 await signing.CloseRequestAsync(payment, UsedUp, cancellationToken);
                 continue;
             }
@@ -122,7 +122,7 @@ internal sealed class PaymentLooking(
                 continue;
             }
 
-            if (payment.AwaitsApprovals())
+            if (payment.NeedsRequest())
                 continue;
             if (sighting is Sighting.InBlock mined && await sending.NoteMinedAsync(payment, mined.Receipt.Hash) is not null)
                 continue;

@@ -17,7 +17,7 @@ internal sealed partial class PaymentSigning
         var isWaiting = ledger
             .UnderWay.Where(payment => payment.Pending() is not null)
             .ToLookup(payment =>
-                payment.Receipt is null
+                payment.Phase() is not PaymentPhase.Included
                 && payment.Pending() is { RequestId: { } id } version
                 && now <= version.Expires
                 && _waiting.ContainsKey(id)

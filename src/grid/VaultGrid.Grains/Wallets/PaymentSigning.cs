@@ -1,9 +1,11 @@
+using System.Diagnostics;
 using VaultGrid.Crypto.Bitcoin;
 using VaultGrid.Grains.Approvals;
 using VaultGrid.Grains.Screenings;
 using VaultGrid.Model.Effects;
 using VaultGrid.Model.Json;
 using VaultGrid.Model.Rules;
+using static VaultGrid.Grains.Wallets.PaymentPhase;
 
 namespace VaultGrid.Grains.Wallets;
 
@@ -30,63 +32,42 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
         if (payment.Pending() is not { } version || payment.IsCarried())
             return payment;
         var now = desk.Time.GetUtcNow();
-        if (payment.Receipt is not null)
-            return await WithdrawAsync(payment, "it is in a block already", cancellationToken);
-        if (now > version.Expires && payment.State != PaymentState.Unknown)
-            return await ExpireAsync(payment, version, cancellationToken);
-        if (
-            version.RequestId is not { } id
-            || payment.AwaitsBatch()
-            || (payment.State == PaymentState.Unknown && payment.AwaitsApprovals())
-        )
-            return payment;
-
-        using var turn = await _turns.TakeAsync(id, cancellationToken);
-        _waiting.Remove(id);
-        var record = await desk.FindAsync(id, cancellationToken);
-        if (record.Report is { State: not RequestState.Open } closed)
-            return await CloseAsync(payment, version, closed);
-        if (
-            !isNews
-            && record.Report is { Refusal: { } refused } tried
-            && !refused.ToRefusal().Code.IsRetriable()
-            && now.IsWithin(RefusedPause, tried.Changed)
-        )
-            return Waits(payment, id);
-        if (MovedFrom(payment) is { } first)
-            return await SignMovedAsync(payment, first, cancellationToken);
-        if (version.ApprovedIn is { } approved)
-            return await ReplaceAsync(payment, version, approved, cancellationToken);
-        if (record.Report is null)
-            return (await desk.SubmitAsync(id, SubmissionOf(payment, version), cancellationToken)).Refusal is { } unfiled
-                ? await NoteAsync(payment, version, unfiled.Detail)
-                : Waits(payment, id);
-        if (record is { Approvals.IsEmpty: true, HasLapsed: false })
-            return Waits(payment, id);
-        var (lack, delay) = await LackAsync(payment, version, record.Approvals, cancellationToken);
-        if (lack is not null)
-            return Waits(await NoteAsync(payment, version, lack), id);
-
-        if (payment.GivesWay)
+        return payment.Phase() switch
         {
-            if (!(await PlaceAsync(payment, record.Approvals, delay, cancellationToken)).Is(out var placed, out var unplaced))
-                return Waits(await NoteAsync(payment, version, unplaced.Detail), id);
-            if (!placed.Awaits(version))
-                return await AdvanceAsync(placed, isNews: true, cancellationToken);
+            Included => await WithdrawAsync(payment, "it is in a block already", cancellationToken),
+
+            // What may have been paid doesn't expire.
+            SpentBeforeCaller or SpentBeforeRequest => payment,
+            not Unknown when now > version.Expires => await ExpireAsync(payment, version, cancellationToken),
+
+            Inquiring or AwaitsRepetition or CallerAwaitsScreening or AwaitsCaller or AwaitsBatch => payment,
+            GivesWay or AwaitsApprovals => await WithOpenRequestAsync(OnceApprovedAsync),
+            Renumbered => await WithOpenRequestAsync(_ => SignRenumberedAsync(payment, cancellationToken)),
+            FillsGap => await WithOpenRequestAsync(CoveredAsync),
+            AwaitsReplacement or Unknown when version.RequestId is null => payment,
+            AwaitsReplacement or Unknown => await WithOpenRequestAsync(version.ApprovedIn is null ? OnceApprovedAsync : CoveredAsync),
+            var phase => throw new UnreachableException($"No transaction waits for its signature in the phase {phase}."),
+        };
+
+        Task<Payment> OnceApprovedAsync(RequestRecord record) => SignOnceApprovedAsync(payment, version, record, cancellationToken);
+
+        Task<Payment> CoveredAsync(RequestRecord _) => SignCoveredAsync(payment, version, cancellationToken);
+
+        async Task<Payment> WithOpenRequestAsync(Func<RequestRecord, Task<Payment>> sign)
+        {
+            var id = version.RequestId!.Value;
+            using var turn = await _turns.TakeAsync(id, cancellationToken);
+            _waiting.Remove(id);
+            var record = await desk.FindAsync(id, cancellationToken);
+            if (record.Report is { State: not RequestState.Open } closed)
+                return await CloseAsync(payment, version, closed);
+            return !isNews && WasJustRefused(record.Report, now) ? Waits(payment, id) : await sign(record);
         }
-
-        var answer = await desk.GrainOf(id).ExecuteAsync(cancellationToken);
-        if (answer.Value is { } done)
-            return await CloseAsync(payment, version, done);
-
-        if (MayBeSignedDespite(answer.Refusal!, version))
-            await MarkPerhapsSignedAsync(payment, version);
-        return await NoteAsync(payment, version, answer.Refusal!.Detail);
     }
 
     /// <summary>True where another site has seen its request and approvals, with which it can have it signed and send it.</summary>
     public bool MayBeSentElsewhere(Payment payment) =>
-        payment.AwaitsApprovals() && payment.Versions[0].MayBeSigned && IsAcrossSites(payment.Versions[0]);
+        payment.NeedsRequest() && payment.Versions[0].MayBeSigned && IsAcrossSites(payment.Versions[0]);
 
     /// <summary>Gives up a transaction whose request names a policy that is no longer in force.</summary>
     public async Task SupersedeAsync(Payment payment, CancellationToken cancellationToken)
@@ -107,9 +88,9 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
     /// <summary>To be asked before a payment is dropped: its caller or another site may have sent it, and then it is unknown.</summary>
     public async Task<Outcome<Payment>> LookLastAsync(Payment payment, CancellationToken cancellationToken)
     {
-        if (payment.AwaitsApprovals() && IsAcrossSites(payment.Versions[0]))
+        if (payment.NeedsRequest() && IsAcrossSites(payment.Versions[0]))
             payment = await MarkLostAnswerAsync(payment, payment.Versions[0], cancellationToken);
-        if (payment.AwaitsCaller() ? payment.GivesWay : !MayBeSentElsewhere(payment))
+        if (payment.Phase() is not (CallerAwaitsScreening or AwaitsCaller or SpentBeforeCaller) && !MayBeSentElsewhere(payment))
             return payment;
         if (!(await onChain.LookAsync(cancellationToken)).Is(out var find, out var refusal))
             return refusal;
@@ -162,7 +143,7 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
     {
         if (payment.Batch?.Carrier is not null)
             return new Refusal(RefusalCode.WalletSignature, "a batch's transaction is signed under its approvals, and not brought");
-        if (payment.GivesWay && payment.AwaitsCaller())
+        if (payment.IsInquiry())
             return new Refusal(RefusalCode.WalletSignature, "the payment has no nonce until it is cleared, and its order is repeated");
         if (payment.Pending() is { } version && onChain.Verify(version, bytes.Span) is { } signed)
         {
@@ -175,13 +156,10 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
 
         if (payment.State == PaymentState.Dropped)
             return new Refusal(RefusalCode.WalletConflict, $"the payment was dropped ({payment.Detail}); destroy its signed transaction");
-        return payment.HasEnded() || payment.Versions.Any(known => !known.Raw.IsEmpty && onChain.Verify(known, bytes.Span) is not null)
-            ? payment
-            : new Refusal(
-                RefusalCode.WalletSignature,
-                $"this is not the transaction that the payment waits for, signed by {ledger.Account.Address}"
-                    + (onChain.SigningHint is { } hint ? $"; {hint}" : "")
-            );
+        if (payment.HasEnded() || payment.Versions.Any(known => !known.Raw.IsEmpty && onChain.Verify(known, bytes.Span) is not null))
+            return payment;
+        var why = $"this is not the transaction that the payment waits for, signed by {ledger.Account.Address}";
+        return new Refusal(RefusalCode.WalletSignature, onChain.SigningHint is { } hint ? $"{why}; {hint}" : why);
     }
 
     // Its own end counts, not the withdrawal. A rejection hides whether an answer was lost before, so no caller frees its id.
@@ -208,13 +186,49 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
             : await WithdrawAsync(payment, $"nobody had signed it when it expired at {UtcTime.Format(version.Expires)}", cancellationToken);
     }
 
-    private async Task<Payment> ReplaceAsync(
+    private static bool WasJustRefused(RequestReport? report, DateTimeOffset now) =>
+        report is { Refusal: { } refused } && !refused.ToRefusal().Code.IsRetriable() && now.IsWithin(RefusedPause, report.Changed);
+
+    // Files the transaction's own request, and has it carried out once its approvals may suffice.
+    private async Task<Payment> SignOnceApprovedAsync(
         Payment payment,
         PaymentVersion version,
-        RequestId approved,
+        RequestRecord record,
         CancellationToken cancellationToken
     )
     {
+        var id = version.RequestId!.Value;
+        if (record.Report is null)
+            return (await desk.SubmitAsync(id, SubmissionOf(payment, version), cancellationToken)).Refusal is { } unfiled
+                ? await NoteAsync(payment, version, unfiled.Detail)
+                : Waits(payment, id);
+        if (record is { Approvals.IsEmpty: true, HasLapsed: false })
+            return Waits(payment, id);
+        var (lack, delay) = await LackAsync(payment, version, record.Approvals, cancellationToken);
+        if (lack is not null)
+            return Waits(await NoteAsync(payment, version, lack), id);
+
+        if (payment.GivesWay)
+        {
+            if (!(await PlaceAsync(payment, record.Approvals, delay, cancellationToken)).Is(out var placed, out var unplaced))
+                return Waits(await NoteAsync(payment, version, unplaced.Detail), id);
+            if (!placed.Awaits(version))
+                return await AdvanceAsync(placed, isNews: true, cancellationToken);
+        }
+
+        var answer = await desk.GrainOf(id).ExecuteAsync(cancellationToken);
+        if (answer.Value is { } done)
+            return await CloseAsync(payment, version, done);
+
+        if (MayBeSignedDespite(answer.Refusal!, version))
+            await MarkPerhapsSignedAsync(payment, version);
+        return await NoteAsync(payment, version, answer.Refusal!.Detail);
+    }
+
+    // A replacement or a filler, which the approvals of another request cover.
+    private async Task<Payment> SignCoveredAsync(Payment payment, PaymentVersion version, CancellationToken cancellationToken)
+    {
+        var approved = version.ApprovedIn!.Value;
         var first = await desk.WithoutLapsedAsync(await desk.Records.FindAsync(approved, cancellationToken), cancellationToken);
         var command = new ExecuteRequest(SubmissionOf(payment, version), first.Approvals);
         if (
@@ -230,7 +244,7 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
         );
     }
 
-    // No lack where an enclave is worth asking. The delay is that of its permit, as if it began now.
+    // The lack is null if the approvals may suffice. The delay is that of its permit, as if it began now.
     private async Task<(string? Lack, TimeSpan Delay)> LackAsync(
         Payment payment,
         PaymentVersion version,
@@ -298,7 +312,7 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
         // One wrong row has a whole batch rejected, and the others must be paid under their ids. Other sites may have signed it.
         if (report.IsRejected())
         {
-            var freesId = payment.Batch is not null && (payment.AwaitsBatch() || !IsAcrossSites(version));
+            var freesId = payment.Batch is not null && (payment.NeedsBatch() || !IsAcrossSites(version));
             return ledger.ChangeAsync(payment.Id, current => current.Rejected(version, report.Refusal!.Detail, freesId));
         }
 

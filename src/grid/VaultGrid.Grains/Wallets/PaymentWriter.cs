@@ -158,9 +158,9 @@ internal sealed partial class PaymentWriter(
             return refusal;
         if (terms.Screen(reading, now) is { } unpermitted)
             return unpermitted;
-        return approved is null && permit is null
-            ? next
-            : terms.WithRequest(next, subject, $"{(cancels ? "cancels" : "speeds up")} payment {payment.Id} of {payment.Account}", now);
+        if (approved is null && permit is null)
+            return next;
+        return terms.WithRequest(next, subject, $"{(cancels ? "cancels" : "speeds up")} payment {payment.Id} of {payment.Account}", now);
     }
 
     private static Payment Offering(Payment payment, NonceGaps? gaps) =>
@@ -285,7 +285,7 @@ internal sealed partial class PaymentWriter(
             Id = order.Id,
             Number = account.Payments + 1,
             Order = HashOf(order),
-            Detail = callerSigns ? PaymentDecisions.WaitsForCaller : "waits for approvals",
+            Detail = callerSigns ? PaymentDecisions.WaitsForCaller : PaymentDecisions.WaitsForApprovals,
             Chain = account.Chain,
             To = draft.To ?? transfer.To,
             Payee = draft.To is null ? payee : null,

@@ -122,7 +122,7 @@ internal sealed partial class WalletAccountGrain(
             return AccountDesk.NoAccount(Name);
         if (!chains.Find(account.Chain).Is(out var chain, out var refusal))
             return refusal;
-        var ledger = new AccountLedger(store, account, requests.Time);
+        var ledger = new AccountLedger(store, account, requests.Time, logger);
         await ledger.RefreshAsync();
         return _desk ??= new AccountDesk(chain, ledger, requests, authorities, deposits);
     }

@@ -16,7 +16,7 @@ internal sealed partial class AccountDesk
     public async Task<Outcome<BatchReport>> OrderBatchAsync(OrderBatch order, CancellationToken cancellationToken)
     {
         // Whoever repeats an order after a change of policy needs a new request, and not the old one until the next round.
-        if (_ledger.UnderWay.Any(waiting => waiting.Batch?.Id == order.Id && waiting.AwaitsApprovals()))
+        if (_ledger.UnderWay.Any(waiting => waiting.Batch?.Id == order.Id && waiting.NeedsRequest()))
             await CheckKeyAsync(cancellationToken);
 
         var report = await _ledger.ReportBatchAsync(order.Id);
@@ -39,9 +39,9 @@ internal sealed partial class AccountDesk
             );
 
         await ScreenAsync([.. Carrying(report.Batch)], cancellationToken);
-        if (Carrying(report.Batch).FirstOrDefault(payout => payout.AwaitsApprovals()) is not { } unsigned)
+        if (Carrying(report.Batch).FirstOrDefault(payout => payout.NeedsRequest()) is not { } unsigned)
             return report;
-        if (!unsigned.AwaitsBatch())
+        if (!unsigned.NeedsBatch())
             await GoOnAsync(unsigned, isNews: false, cancellationToken);
         else if (await _batches.FileAsync(order.Id, cancellationToken) is { } unfiled && unfiled.Code.IsRetriable())
             return unfiled;

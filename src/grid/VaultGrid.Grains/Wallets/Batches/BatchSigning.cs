@@ -57,7 +57,7 @@ internal sealed class BatchSigning(RequestDesk desk, AccountLedger ledger, Payme
         return (await desk.SubmitAsync(batch.RequestId, command, cancellationToken)).Refusal?.ToRefusal();
     }
 
-    private static bool IsWaiting(Payment payout) => payout.AwaitsBatch() && payout.State != PaymentState.Unknown;
+    private static bool IsWaiting(Payment payout) => payout.Phase() is PaymentPhase.AwaitsBatch;
 
     private List<Payment> Waiting(BatchPlace batch) =>
         [.. ledger.Open.Where(payment => payment.Batch == batch && IsWaiting(payment)).OrderBy(payment => payment.Number)];

@@ -3,7 +3,7 @@ namespace VaultGrid.Grains.Wallets;
 /// <content>Payouts that are items of a batch's request.</content>
 internal sealed partial class PaymentSigning
 {
-    /// <summary>What a payout lacks of its batch's approvals, or of its screening; null where an enclave is worth asking.</summary>
+    /// <summary>What a payout lacks of its batch's approvals, or of its screening; null if they may suffice.</summary>
     public async Task<string?> LackAsync(Payment payout, ImmutableArray<GivenApproval> approvals, CancellationToken cancellationToken) =>
         (await LackAsync(payout, payout.Versions[0], approvals, cancellationToken)).Lack;
 

@@ -154,7 +154,7 @@ internal sealed partial class PaymentWriter
             payment with
             {
                 Number = first.Number + index,
-                Detail = "waits for approvals",
+                Detail = PaymentDecisions.WaitsForApprovals,
                 NamesGaps = gaps is not null,
                 Batch = new BatchPlace(batch.Id, record.RequestId, Carrier: null),
                 Versions =

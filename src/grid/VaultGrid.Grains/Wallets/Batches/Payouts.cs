@@ -9,25 +9,6 @@ internal static class Payouts
     /// <summary>True where another payout has its transaction.</summary>
     public static bool IsCarried(this Payment payment) => payment.Batch?.Carrier is { } carrier && carrier != payment.Id;
 
-    /// <summary>True where its first signature is to come from an item of its batch's request.</summary>
-    public static bool AwaitsBatch(this Payment payment) => payment.Batch is { Carrier: null } && payment.AwaitsApprovals();
-
-    /// <summary>A carried payout in its carrier's state. The fee stays with the carrier, so that sums count it once.</summary>
-    public static Payment Mirroring(this Payment payout, Payment carrier) =>
-        payout with
-        {
-            State = carrier.State,
-            Detail = carrier.Detail,
-            Hindrance = carrier.Hindrance,
-            Versions = [.. carrier.WithoutBytes().Versions.Select(version => version with { MaxFee = 0, FeeCeiling = 0 })],
-            Receipt = carrier.Receipt is { } receipt ? receipt with { Fee = 0 } : null,
-            FreesId = carrier.FreesId,
-            Screening = carrier.Screening,
-            IsRejected = carrier.IsRejected,
-            IsAbandoned = carrier.IsAbandoned,
-            Changed = carrier.Changed,
-        };
-
     /// <summary>True where a screener has refused a transaction with words that name this payout's address.</summary>
     public static bool IsBlamedBy(this Payment payout, Screening? screening) =>
         screening?.Refuser()?.Reason.Contains(payout.To, StringComparison.OrdinalIgnoreCase) is true;

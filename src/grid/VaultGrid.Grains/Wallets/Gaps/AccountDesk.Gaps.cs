@@ -56,15 +56,11 @@ internal sealed partial class AccountDesk
         var own = first?.Account == some.Account ? first : null;
         var blockage = new Blockage(barrier, own?.Id, own?.Batch?.Request ?? own?.Pending()?.RequestId);
         var held = _ledger.Open.Where(IsHeld);
-        await _ledger.ChangeAsync([
-            .. held.Select(payment => (payment, payment with { State = PaymentState.AwaitsNode, Detail = detail, BlockedBy = blockage })),
-        ]);
+        await _ledger.ChangeAsync([.. held.Select(payment => (payment, payment.Blocked(blockage, detail)))]);
 
-        bool IsHeld(Payment payment) =>
-            payment.Nonce > barrier && payment.State is PaymentState.AwaitsNode or PaymentState.Sent && payment.Pending() is null;
+        bool IsHeld(Payment payment) => payment.IsBehind(barrier);
 
-        static bool AwaitsPeople(Payment payment) =>
-            payment is { Order: null, Versions: [{ ApprovedIn: null }] } && payment.AwaitsApprovals();
+        static bool AwaitsPeople(Payment payment) => payment is { Order: null, Versions: [{ ApprovedIn: null }] } && payment.NeedsRequest();
     }
 
     // Its id is free again, so a caller that comes back repeats its order. True where it was dropped.

@@ -36,7 +36,7 @@ internal sealed record GapPermit(ReadOnlyMemory<byte> Bytes, SignRequest Request
 
     /// <summary>The payment with that call. Only enclaves check its signature.</summary>
     public static Payment Keep(Payment payment, ReadOnlyMemory<byte> call) =>
-        payment.AwaitsCaller() ? payment with { Versions = [payment.Versions[0] with { Request = call }], NamesGaps = true } : payment;
+        payment.NeedsCaller() ? payment with { Versions = [payment.Versions[0] with { Request = call }], NamesGaps = true } : payment;
 
     /// <summary>True where enclaves would still go by it.</summary>
     public bool Holds(PaymentTerms terms, DateTimeOffset now) =>

@@ -21,9 +21,6 @@ internal sealed partial class PaymentSigning
             await WithdrawAsync(filler, $"payment {id} takes its nonce", cancellationToken);
     }
 
-    // The request whose approvals are to sign its first transaction with another nonce; null for any other payment.
-    private static RequestId? MovedFrom(Payment payment) => payment is { Order: not null, Versions: [var first] } ? first.ApprovedIn : null;
-
     // Somebody else has had it signed with another nonce, or its keepers can't rule that out.
     private static bool IsKeptOtherwise(Refused? refused, PaymentVersion version) =>
         refused?.ToRefusal().Code == RefusalCode.RequestConflict && RequestOf(version).Keepers is not null;
@@ -70,9 +67,7 @@ internal sealed partial class PaymentSigning
         if (!await ledger.Siblings.HaveNonceOfAsync(placed))
             return placed;
 
-        await ledger.ChangeAsync(payment.Id, current =>
-            current.Awaits(placed.Versions[0]) ? current with { GivesWay = true, Nonce = null, Versions = [version] } : current
-        );
+        await ledger.ChangeAsync(payment.Id, current => current.Displaced(placed.Versions[0], version));
         return new Refusal(RefusalCode.GridUnavailable, "another account of this address has just taken the same nonce");
     }
 
@@ -101,13 +96,13 @@ internal sealed partial class PaymentSigning
         var version = payment.Versions[0];
         if (!PublicBytes.Equal(draft.Transaction.Span, version.Transaction.Span))
             version = PaymentTerms.Under(version, version with { Transaction = draft.Transaction });
-        return payment with { GivesWay = false, Nonce = draft.Nonce, Versions = [version] };
+        return payment.Placed(draft.Nonce, version);
     }
 
     // As a batch's item: the approvals, and a rejection, are those of the request that people saw.
-    private async Task<Payment> SignMovedAsync(Payment payment, RequestId approved, CancellationToken cancellationToken)
+    private async Task<Payment> SignRenumberedAsync(Payment payment, CancellationToken cancellationToken)
     {
-        var record = await desk.FindAsync(approved, cancellationToken);
+        var record = await desk.FindAsync(payment.RenumberedFrom()!.Value, cancellationToken);
         if (record.Report?.IsRejected() is true)
             await EndUnderAsync(payment, record.Report, cancellationToken);
         else
@@ -118,7 +113,7 @@ internal sealed partial class PaymentSigning
     // Executed now, that request ends as its payment has.
     private async Task<Payment> CloseApprovedAsync(Payment payment, CancellationToken cancellationToken)
     {
-        if (MovedFrom(payment) is { } approved && !payment.AwaitsApprovals())
+        if (payment.RenumberedFrom() is { } approved && !payment.NeedsRequest())
             await desk.GrainOf(approved).ExecuteAsync(cancellationToken);
         return payment;
     }

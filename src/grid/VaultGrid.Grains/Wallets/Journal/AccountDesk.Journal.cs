@@ -55,7 +55,7 @@ internal sealed partial class AccountDesk
         var stored = await _ledger.FindAsync(decisive.Id);
         if (notes.TrueForAll(note => stored.Knows(note)))
             return;
-        if (stored?.AwaitsBatch() is true)
+        if (stored?.NeedsBatch() is true)
             _batches.Follow(stored.Batch!);
         if (stored is not null)
             await _signing.CloseRequestAsync(stored, "its payment had gone on before the database went back", cancellationToken);

@@ -38,7 +38,7 @@ internal sealed partial class AccountLedger
             if (notes.All(note => stored.Knows(note)))
                 return (false, []);
             if (stored?.IsOrderOf(decisive) is true)
-                return (true, [Stamped(stored.After(notes))]);
+                return (true, [Moved(stored, stored.After(notes), isRecovery: true)]);
 
             // Never a number below a noted one, or the note would seem to be of a later order.
             var before = Math.Max(Account.Payments, notes.Max(note => note.Number) - 1);

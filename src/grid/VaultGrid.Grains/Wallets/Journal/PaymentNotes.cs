@@ -99,32 +99,10 @@ internal static class PaymentNotes
     {
         var fate = Decisive(notes).Fate;
         if (fate != PaymentFate.Sent)
-        {
-            return payment with
-            {
-                State = PaymentState.Dropped,
-                Detail = $"it had ended so; {Forgotten}",
-                FreesId = fate == PaymentFate.Freed,
-                IsAbandoned = fate == PaymentFate.Abandoned,
-            };
-        }
+            return payment.RecoveredAsDropped(fate, $"it had ended so; {Forgotten}");
 
         var lost = notes.Where(note => note.Fate == PaymentFate.Sent && !payment.Knows(note)).DistinctBy(note => note.Hash);
-        return payment with
-        {
-            State = PaymentState.Sent,
-            Nonce = payment.Nonce ?? Decisive(notes).Terms!.Nonce,
-            GivesWay = false,
-            Versions = [.. payment.Versions.Where(version => version.Hash is not null), .. lost.Select(VersionOf)],
-            Receipt = null,
-            Moves = [],
-            Detail = null,
-            Hindrance = null,
-            BlockedBy = null,
-            FreesId = false,
-            IsAbandoned = false,
-            IsRejected = false,
-        };
+        return payment.RecoveredAsSent(Decisive(notes).Terms!.Nonce, lost.Select(VersionOf));
     }
 
     private static PaymentVersion VersionOf(PaymentNote note) =>

@@ -47,7 +47,7 @@ internal sealed partial class AccountDesk
     // Only while its caller is here to sign: later payments wait for it from now on.
     private async Task<Outcome<Payment>> PlaceClearedAsync(Payment payment, OrderPayment order, CancellationToken cancellationToken)
     {
-        if (!order.CallerSigns || !IsInquiry(payment) || !(await _writer.TermsAsync(cancellationToken)).Is(out var terms, out _))
+        if (!order.CallerSigns || !payment.IsInquiry() || !(await _writer.TermsAsync(cancellationToken)).Is(out var terms, out _))
             return payment;
 
         // A new policy may name another screener, or none.
@@ -62,22 +62,20 @@ internal sealed partial class AccountDesk
         )
             return await ScreenAsync(
                 await _ledger.ChangeAsync(payment.Id, current =>
-                    IsInquiry(current) ? _screening.Asking(current, asked.Screeners, terms) : current
+                    current.IsInquiry() ? _screening.Asking(current, asked.Screeners, terms) : current
                 ),
                 cancellationToken
             );
-        if (asked is not null && payment.Screening!.Holds())
+        if (asked is not null && payment.Phase() is PaymentPhase.Inquiring)
             return payment;
 
         await _ledger.Siblings.RefreshAsync();
         if (!(await _writer.PreparePlaceAsync(payment, order, terms, cancellationToken)).Is(out var place, out var refusal))
             return refusal;
         await _signing.MakeRoomAsync(payment.Id, _ => true, cancellationToken);
-        payment = await _ledger.ChangeAsync(payment.Id, current => IsInquiry(current) ? _screening.Begin(place(current)) : current);
+        payment = await _ledger.ChangeAsync(payment.Id, current => current.IsInquiry() ? _screening.Begin(place(current)) : current);
         return (await YieldToSiblingsAsync(payment, cancellationToken)).Is(out payment!, out refusal)
             ? await ScreenAsync(payment, cancellationToken)
             : refusal;
-
-        static bool IsInquiry(Payment one) => one.GivesWay && one.AwaitsCaller();
     }
 }

@@ -18,7 +18,7 @@ internal sealed class PaymentScreening(
 {
     /// <summary>True while a verdict decides on its first signature.</summary>
     public static bool IsOpen(Payment payment) =>
-        payment is { Screening: not null, State: PaymentState.AwaitsSignature, Versions.Length: 1 } && !payment.IsCarried();
+        payment is { Screening: not null, State: PaymentState.AwaitsSignature } && !payment.IsCarried();
 
     /// <summary>
     /// True for a caller with a screened permit. It signs at once like others, but can't give its orders their short life.
@@ -34,7 +34,7 @@ internal sealed class PaymentScreening(
     {
         if (writer.Terms is not { Rules.Screeners.IsEmpty: false } terms || payment.IsCarried())
             return payment;
-        var caller = payment.AwaitsCaller() ? NameOf(payment.Caller) : null;
+        var caller = payment.NeedsCaller() ? NameOf(payment.Caller) : null;
         if (ScreenersOf(payment, terms, caller, caller is null ? terms.Key!.Policy.Admins : []) is not [_, ..] screeners)
             return payment;
         if (mayMove && caller is not null && onChain is INonceAccount)
@@ -44,7 +44,7 @@ internal sealed class PaymentScreening(
 
     /// <summary>The payment, about to be screened anew as it is.</summary>
     public Payment Asking(Payment payment, ImmutableArray<string> screeners, PaymentTerms terms) =>
-        Told(payment, new Screening(SheetOf(payment, terms).Hash(), screeners, time.GetUtcNow()));
+        payment.Screened(new Screening(SheetOf(payment, terms).Hash(), screeners, time.GetUtcNow()));
 
     /// <summary>Why an approved payment must not take a nonce yet. Asks where a verdict is lacking, or old.</summary>
     public async Task<Refusal?> HindranceAsync(Payment payment, ImmutableArray<PolicyAdmin> approvers, CancellationToken cancellationToken)
@@ -83,7 +83,9 @@ internal sealed class PaymentScreening(
             {
                 if (standing is not null && Progress(standing) != Progress(payment.Screening!))
                     changes.Add(
-                        (payment.Id, current => IsOpen(current) && current.Screening!.Id == standing.Id ? Told(current, standing) : current)
+                        (payment.Id, current =>
+                            IsOpen(current) && current.Screening!.Id == standing.Id ? current.Screened(standing) : current
+                        )
                     );
             }
         }
@@ -99,23 +101,6 @@ internal sealed class PaymentScreening(
     private static string NameOf(string caller) =>
         CertificateIdentity.Parse(caller.Split(' ')[0]).Is(out var client, out _) ? client.Name : caller;
 
-    private static Payment Told(Payment payment, Screening screening) =>
-        payment with
-        {
-            Screening = screening with
-            {
-                Verdicts = [.. screening.Verdicts.Select(one => one with { Certificate = default, Signature = default })],
-            },
-            Detail = screening.Hindrance()?.Detail
-                ?? (
-                    payment.AwaitsCaller()
-                        ? payment.GivesWay
-                            ? "it is cleared: repeat the order to sign it"
-                            : PaymentDecisions.WaitsForCaller
-                        : "waits for approvals"
-                ),
-        };
-
     private ImmutableArray<string> ScreenersOf(Payment payment, PaymentTerms terms, string? caller, ImmutableArray<PolicyAdmin> approvers)
     {
         var transaction = payment.Versions[0].Transaction;
@@ -130,7 +115,7 @@ internal sealed class PaymentScreening(
         var reading = SigningReader.Read(onChain.SubjectOf(version.Transaction), path, version.Transaction.Span, terms.Tokens).Value;
         var request = version.RequestId is null ? null : RecentRequests.Read(version.Request.Span).Value;
         var sheet = ScreeningSheet.Of(terms.Key!.Key, reading, request);
-        return payment.GivesWay && request is null
+        return payment.IsInquiry()
             ? sheet with
             {
                 Kind = SheetKind.Inquiry,

@@ -18,15 +18,7 @@ internal sealed partial class PaymentWriter
         return new Func<Payment, Payment>(current =>
         {
             var draft = place();
-            var placed = current with
-            {
-                GivesWay = false,
-                Nonce = draft.Nonce,
-                IsPrompt = true,
-                Screening = null,
-                Detail = PaymentDecisions.WaitsForCaller,
-                Versions = [current.Versions[0] with { Transaction = draft.Transaction }],
-            };
+            var placed = current.PlacedForCaller(draft.Nonce, draft.Transaction);
             return Offering(placed, GapsFor([placed], fillerFee, terms));
         });
     }

@@ -87,7 +87,7 @@ internal sealed partial class UtxoAccount
             .. ledger.UnderWay.Where(payment =>
                 payment.Changed > since
                 && ChangeChains.MayBeParent(payment)
-                && !payment.AwaitsApprovals()
+                && !payment.NeedsRequest()
                 && !chains.HasChild(payment)
                 && PsbtOf(payment.Versions[0]).Outputs.Length > 1
             ),

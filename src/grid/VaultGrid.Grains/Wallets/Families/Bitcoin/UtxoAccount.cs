@@ -174,7 +174,7 @@ internal sealed partial class UtxoAccount(
 
     private async Task<Sighting?> FindAsync(Payment payment, Lazy<Task<Outcome<FeeRate>>> rate, CancellationToken cancellationToken)
     {
-        if (payment.LastSigned() is null && !payment.AwaitsCaller())
+        if (payment.LastSigned() is null && !payment.NeedsCaller())
             return new Sighting.Nowhere();
         if (await FindReturnAsync(payment, rate, cancellationToken) is { } returned)
             return returned;
@@ -222,7 +222,7 @@ internal sealed partial class UtxoAccount(
     {
         // Whether a caller has sent it, one coin tells as well as all.
         var inputs = ChangeChains.InputsOf(payment);
-        foreach (var coin in payment.AwaitsCaller() ? inputs.Take(1) : inputs)
+        foreach (var coin in payment.NeedsCaller() ? inputs.Take(1) : inputs)
         {
             var answer = await chain.IsUnspentAsync(coin, withPool: true, cancellationToken);
 

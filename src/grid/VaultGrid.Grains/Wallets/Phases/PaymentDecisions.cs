@@ -1,13 +1,16 @@
 using VaultGrid.Chain;
+using VaultGrid.Grains.Screenings;
 
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
-/// How a payment moves. Once it is signed, only a final block or a person ends it: no time-out and no node's refusal does. Pure.
+/// Makes every change of a payment's state or phase; <see cref="PaymentMoves"/> lists them. Once a payment is signed, only a final block
+/// or a person ends it: no time-out and no node's refusal does. Pure.
 /// </summary>
 internal static class PaymentDecisions
 {
     public const string WaitsForCaller = "waits for the caller's signature";
+    public const string WaitsForApprovals = "waits for approvals";
 
     /// <summary>True where this transaction is the one that waits for its signature.</summary>
     public static bool Awaits(this Payment payment, PaymentVersion version) =>
@@ -15,29 +18,87 @@ internal static class PaymentDecisions
         && pending.RequestId == version.RequestId
         && PublicBytes.Equal(pending.Transaction.Span, version.Transaction.Span);
 
-    /// <summary>True where the caller is to bring its first signature. Such a payment may reach the chain without the wallet.</summary>
-    public static bool AwaitsCaller(this Payment payment) => payment.Pending() is { RequestId: null } && payment.Versions.Length == 1;
-
-    /// <summary>True where its first signature is to come from its request. Until then the chain can have nothing of it.</summary>
-    public static bool AwaitsApprovals(this Payment payment) =>
-        payment.Pending() is { RequestId: not null } && payment.Versions.Length == 1;
-
     /// <summary>True where it is signed, and the signed bytes are at hand.</summary>
     public static bool CanBeSent(this Payment payment) => payment.LastSigned() is { Raw.IsEmpty: false };
 
     public static ChainBlock Block(this PaymentReceipt receipt) => new(receipt.BlockNumber, receipt.BlockHash);
 
+    /// <summary>A payment that has ended takes no decision, except to be reopened or recovered.</summary>
+    public static Payment UnlessEnded(this Payment payment, Func<Payment, Payment> decide) =>
+        payment.HasEnded() ? payment : decide(payment);
+
+    /// <summary>A screener is asked about its first transaction, or has answered.</summary>
+    public static Payment Screened(this Payment payment, Screening screening)
+    {
+        var verdicts = screening.Verdicts.Select(verdict => verdict with { Certificate = default, Signature = default });
+        var screened = payment with { Screening = screening with { Verdicts = [.. verdicts] } };
+        return screened with { Detail = screening.Hindrance()?.Detail ?? DetailOfCleared(screened) };
+    }
+
+    /// <summary>An approved payment that gave way takes a nonce, with the transaction that has it.</summary>
+    public static Payment Placed(this Payment payment, ulong? nonce, PaymentVersion version) =>
+        payment with
+        {
+            GivesWay = false,
+            Nonce = nonce,
+            Versions = [version],
+        };
+
+    /// <summary>An inquiry takes a nonce. A verdict names the nonce, so the one that it has counts no more.</summary>
+    public static Payment PlacedForCaller(this Payment payment, ulong? nonce, ReadOnlyMemory<byte> transaction) =>
+        payment.Placed(nonce, payment.Versions[0] with { Transaction = transaction }) with
+        {
+            IsPrompt = true,
+            Screening = null,
+            Detail = WaitsForCaller,
+        };
+
+    /// <summary>Another account of its address took the same nonce, so it gives way again as it was approved.</summary>
+    public static Payment Displaced(this Payment payment, PaymentVersion placed, PaymentVersion approved)
+    {
+        if (!payment.Awaits(placed))
+            return payment;
+        return payment with { GivesWay = true, Nonce = null, Versions = [approved] };
+    }
+
     /// <summary>A transaction is signed.</summary>
-    public static Payment WithSignature(this Payment payment, PaymentVersion signed) =>
-        !payment.Awaits(signed)
-            ? payment
-            : payment with
-            {
-                Versions = payment.Versions.SetItem(payment.Versions.Length - 1, signed),
-                State = payment.State == PaymentState.Included ? payment.State : PaymentState.AwaitsNode,
-                Detail = null,
-                Hindrance = null,
-            };
+    public static Payment WithSignature(this Payment payment, PaymentVersion signed)
+    {
+        if (!payment.Awaits(signed))
+            return payment;
+        return payment with
+        {
+            Versions = payment.Versions.SetItem(payment.Versions.Length - 1, signed),
+            State = payment.State == PaymentState.Included ? payment.State : PaymentState.AwaitsNode,
+            Detail = null,
+            Hindrance = null,
+        };
+    }
+
+    /// <summary>A transaction is to replace the one with this hash, unless the payment has moved on from that.</summary>
+    public static Payment Outbid(this Payment payment, string replaced, PaymentVersion next)
+    {
+        if (payment.Phase() is not (PaymentPhase.AwaitsNode or PaymentPhase.Sent) || payment.Versions[^1].Hash != replaced)
+            return payment;
+        var waits = next.RequestId is null ? WaitsForCaller : WaitsForApprovals;
+        return payment with { Versions = payment.Versions.Add(next), Detail = $"its replacement {waits}" };
+    }
+
+    /// <summary>True where it is signed, and this nonce must be used before a block can take it.</summary>
+    public static bool IsBehind(this Payment payment, ulong nonce) =>
+        payment.Nonce > nonce && payment.Phase() is PaymentPhase.AwaitsNode or PaymentPhase.Sent;
+
+    /// <summary>A nonce has no signed transaction. A payment behind it is sent again once it has.</summary>
+    public static Payment Blocked(this Payment payment, Blockage blockage, string why)
+    {
+        if (!payment.IsBehind(blockage.Nonce))
+            return payment;
+        return payment with { State = PaymentState.AwaitsNode, Detail = why, BlockedBy = blockage };
+    }
+
+    /// <summary>A person ends a payment of which nobody can tell whether it was paid.</summary>
+    public static Payment GivenUp(this Payment payment, string why) =>
+        payment.State == PaymentState.Unknown ? payment.Dropped(why, freesId: false, isAbandoned: true) : payment;
 
     /// <summary>
     /// The chain has lost the final block that it had ended in. It keeps its nonce or coins, so it is still paid at most once.
@@ -63,20 +124,10 @@ internal static class PaymentDecisions
     {
         if (!payment.Awaits(version))
             return payment;
+        if (payment.Versions.Length > 1)
+            return payment with { Versions = payment.Versions[..^1], Detail = $"it was not replaced: {why}" };
         var mayBePaid = payment.State == PaymentState.Unknown || payment.Versions[0].MayBeSigned;
-        return payment.Versions.Length == 1
-            ? payment with
-            {
-                State = PaymentState.Dropped,
-                Detail = why,
-                FreesId = freesId && !mayBePaid,
-                IsAbandoned = mayBePaid,
-            }
-            : payment with
-            {
-                Versions = payment.Versions[..^1],
-                Detail = $"it was not replaced: {why}",
-            };
+        return payment.Dropped(why, freesId && !mayBePaid, isAbandoned: mayBePaid);
     }
 
     /// <summary>The payment without a version whose request was rejected. It is dropped unless that was a replacement.</summary>
@@ -155,23 +206,7 @@ internal static class PaymentDecisions
                     : "its nonce or coins are spent, and the blockchain nodes show none of its transactions; "
                         + "find out whether it was paid before you order it again"
             ),
-            Sighting.Nowhere nowhere => (
-                payment.State switch
-                {
-                    PaymentState.Included => payment.Unmined("the chain has lost its block; it is sent again"),
-                    PaymentState.Unknown when payment.LastSigned() is null => payment with
-                    {
-                        State = PaymentState.AwaitsSignature,
-                        Detail = WaitsForCaller,
-                    },
-                    PaymentState.Unknown => payment.Unmined(null),
-                    PaymentState.Sent when !payment.CanBeSent() => payment.Unmined(null),
-                    _ => payment,
-                }
-            ) with
-            {
-                Hindrance = nowhere.Hindrance,
-            },
+            Sighting.Nowhere nowhere => payment.Missing() with { Hindrance = nowhere.Hindrance },
             Sighting.Unanswered unanswered => payment with
             {
                 Hindrance = $"the blockchain nodes don't say where it stands ({unanswered.Refusal.Detail})",
@@ -188,6 +223,74 @@ internal static class PaymentDecisions
             Moves = [],
             Detail = why,
             Hindrance = null,
+        };
+
+    /// <summary>The journal has noted its drop, which the database has forgotten.</summary>
+    public static Payment RecoveredAsDropped(this Payment payment, PaymentFate fate, string why) =>
+        payment.Dropped(why, freesId: fate == PaymentFate.Freed, isAbandoned: fate == PaymentFate.Abandoned);
+
+    /// <summary>The journal has noted signed transactions that the database has forgotten.</summary>
+    public static Payment RecoveredAsSent(this Payment payment, ulong? nonce, IEnumerable<PaymentVersion> forgotten) =>
+        payment with
+        {
+            State = PaymentState.Sent,
+            Nonce = payment.Nonce ?? nonce,
+            GivesWay = false,
+            Versions = [.. payment.Versions.Where(version => version.Hash is not null), .. forgotten],
+            Receipt = null,
+            Moves = [],
+            Detail = null,
+            Hindrance = null,
+            BlockedBy = null,
+            FreesId = false,
+            IsAbandoned = false,
+            IsRejected = false,
+        };
+
+    /// <summary>A carried payout in its carrier's state. The fee stays with the carrier, so that sums count it once.</summary>
+    public static Payment Mirroring(this Payment payout, Payment carrier) =>
+        payout with
+        {
+            State = carrier.State,
+            Detail = carrier.Detail,
+            Hindrance = carrier.Hindrance,
+            Versions = [.. carrier.WithoutBytes().Versions.Select(version => version with { MaxFee = 0, FeeCeiling = 0 })],
+            Receipt = carrier.Receipt is { } receipt ? receipt with { Fee = 0 } : null,
+            FreesId = carrier.FreesId,
+            Screening = carrier.Screening,
+            IsRejected = carrier.IsRejected,
+            IsAbandoned = carrier.IsAbandoned,
+            Changed = carrier.Changed,
+        };
+
+    private static string DetailOfCleared(Payment payment)
+    {
+        if (payment.IsInquiry())
+            return "it is cleared: repeat the order to sign it";
+        return payment.NeedsCaller() ? WaitsForCaller : WaitsForApprovals;
+    }
+
+    private static Payment Dropped(this Payment payment, string why, bool freesId, bool isAbandoned) =>
+        payment with
+        {
+            State = PaymentState.Dropped,
+            Detail = why,
+            FreesId = freesId,
+            IsAbandoned = isAbandoned,
+        };
+
+    private static Payment Missing(this Payment payment) =>
+        payment.Phase() switch
+        {
+            PaymentPhase.Included => payment.Unmined("the chain has lost its block; it is sent again"),
+            PaymentPhase.SpentBeforeCaller or PaymentPhase.SpentBeforeRequest => payment with
+            {
+                State = PaymentState.AwaitsSignature,
+                Detail = WaitsForCaller,
+            },
+            PaymentPhase.Unknown => payment.Unmined(null),
+            PaymentPhase.Sent when !payment.CanBeSent() => payment.Unmined(null),
+            _ => payment,
         };
 
     // The journal keeps no bytes, nor did earlier versions of the wallet once a payment had ended.
