@@ -24,7 +24,7 @@ internal sealed partial class AccountDesk
     private readonly PaymentLooking _looking;
     private readonly TimeProvider _time;
     private readonly SharedAnswer<Nothing> _finalBlock;
-    private readonly Turns _drafts = new();
+    private readonly GrainLock _drafts = new();
 
     public AccountDesk(ChainLink chain, AccountLedger ledger, RequestDesk requests, AuthoritiesView authorities, IDepositStore deposits)
     {

@@ -16,7 +16,7 @@ internal sealed partial class AccountLedger(IWalletStore store, WalletAccount ac
     // How long an account with nothing under way goes on watching its newest final block. Later, its next command looks.
     private static readonly TimeSpan WatchTime = TimeSpan.FromDays(1);
 
-    private readonly Turns _turns = new();
+    private readonly GrainLock _lock = new();
     private PaymentsUnderWay _underWay = new([]);
     private bool _isCurrent;
 
@@ -44,7 +44,7 @@ internal sealed partial class AccountLedger(IWalletStore store, WalletAccount ac
 
     /// <summary>Reads what another activation has stored.</summary>
     public Task RefreshAsync() =>
-        _turns.TakeAsync(async () =>
+        _lock.TakeAsync(async () =>
         {
             _isCurrent = _isCurrent && (await store.FindAccountAsync(Account.Name, CancellationToken.None))?.Version == Account.Version;
             await LoadAsync();
@@ -69,7 +69,7 @@ internal sealed partial class AccountLedger(IWalletStore store, WalletAccount ac
         store.ListEndedFromAsync(Account.Name, block, CancellationToken.None);
 
     /// <summary>
-    /// Adds a payment, which is made of the ledger as it is in its turn; where its id is taken, answers the one that has it.
+    /// Adds a payment, which is made of the ledger as it is under the lock; where its id is taken, answers the one that has it.
     /// </summary>
     public Task<Outcome<Payment>> AddAsync(string id, Func<Outcome<Payment>> make) =>
         DecideAsync<Outcome<Payment>>(async () =>
@@ -82,7 +82,7 @@ internal sealed partial class AccountLedger(IWalletStore store, WalletAccount ac
             return make().Is(out var payment, out var refusal) ? (payment, [payment]) : (refusal, []);
         });
 
-    /// <summary>Changes a payment as it is in its turn, unless it has ended.</summary>
+    /// <summary>Changes a payment as it is under the lock, unless it has ended.</summary>
     public Task<Payment> ChangeAsync(string id, Func<Payment, Payment> change) =>
         DecideAsync<Payment>(async () =>
         {
@@ -112,7 +112,7 @@ internal sealed partial class AccountLedger(IWalletStore store, WalletAccount ac
             )
         );
 
-    /// <summary>Changes several in one commit, each as it is in its turn, unless it has ended.</summary>
+    /// <summary>Changes several in one commit, each as it is under the lock, unless it has ended.</summary>
     public Task ChangeAsync(IReadOnlyList<(string Id, Func<Payment, Payment> Change)> changes) =>
         DecideAsync(() =>
         {
@@ -126,9 +126,9 @@ internal sealed partial class AccountLedger(IWalletStore store, WalletAccount ac
             return Task.FromResult<(bool, Payment[])>((true, [.. changed]));
         });
 
-    /// <summary>Changes the account alone, as it is in its turn.</summary>
+    /// <summary>Changes the account alone, as it is under the lock.</summary>
     public Task ChangeAccountAsync(Func<WalletAccount, WalletAccount> change) =>
-        CommitInTurnAsync(() => Task.FromResult<(bool, WalletAccount, Payment[])>((true, change(Account), [])));
+        CommitLockedAsync(() => Task.FromResult<(bool, WalletAccount, Payment[])>((true, change(Account), [])));
 
     /// <summary>Takes back the ends of payments whose final blocks are lost, and raises the alarm.</summary>
     /// <param name="lost">The payments, as they had ended.</param>
@@ -140,7 +140,7 @@ internal sealed partial class AccountLedger(IWalletStore store, WalletAccount ac
     /// <param name="alarm">What people are told.</param>
     /// <returns>False where nothing was done.</returns>
     public Task<bool> ReopenAsync(IReadOnlyList<Payment> lost, ChainBlock? examined, ChainBlock? kept, ulong keptNonces, string alarm) =>
-        CommitInTurnAsync<bool>(async () =>
+        CommitLockedAsync<bool>(async () =>
         {
             if (Account.FinalBlock != examined)
                 return (false, Account, []);
@@ -172,7 +172,7 @@ internal sealed partial class AccountLedger(IWalletStore store, WalletAccount ac
         };
 
     private Task<T> DecideAsync<T>(Func<Task<(T Answer, Payment[] Changed)>> decide) =>
-        CommitInTurnAsync<T>(async () =>
+        CommitLockedAsync<T>(async () =>
         {
             var (answer, changed) = await decide();
             return (answer, changed.Aggregate(Account, With), changed);
@@ -193,8 +193,8 @@ internal sealed partial class AccountLedger(IWalletStore store, WalletAccount ac
         };
     }
 
-    private Task<T> CommitInTurnAsync<T>(Func<Task<(T Answer, WalletAccount Account, Payment[] Changed)>> decide) =>
-        _turns.TakeAsync(async () =>
+    private Task<T> CommitLockedAsync<T>(Func<Task<(T Answer, WalletAccount Account, Payment[] Changed)>> decide) =>
+        _lock.TakeAsync(async () =>
         {
             for (var tried = 0; tried < Tries; tried++)
             {

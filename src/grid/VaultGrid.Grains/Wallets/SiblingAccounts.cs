@@ -7,7 +7,7 @@ namespace VaultGrid.Grains.Wallets;
 internal sealed class SiblingAccounts(IWalletStore store, AccountLedger ledger)
 {
     private List<Sibling> _siblings = [];
-    private SharedTurn<bool>? _reading;
+    private SingleFlight<bool>? _reading;
 
     public bool Exist => _siblings.Count > 0;
 

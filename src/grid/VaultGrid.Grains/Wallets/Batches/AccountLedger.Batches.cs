@@ -27,9 +27,9 @@ internal sealed partial class AccountLedger
         return null;
     }
 
-    /// <summary>Adds a batch, which is made of the ledger as it is in its turn. Where its id is taken, nothing is added.</summary>
+    /// <summary>Adds a batch, which is made of the ledger as it is under the lock. Where its id is taken, nothing is added.</summary>
     public Task<Refusal?> AddBatchAsync(string id, Func<Outcome<WrittenBatch>> make) =>
-        _turns.TakeAsync<Refusal?>(async () =>
+        _lock.TakeAsync<Refusal?>(async () =>
         {
             for (var tried = 0; tried < Tries; tried++)
             {

@@ -11,7 +11,7 @@ internal sealed class BatchSigning(RequestDesk desk, AccountLedger ledger, Payme
     // Without a new approval only time helps: a delay of the rules, a limit that is used up. Each try is a line of the audit log.
     private static readonly TimeSpan Pause = TimeSpan.FromMinutes(1);
 
-    private readonly Turns _turns = new();
+    private readonly GrainLock _lock = new();
 
     // The batches whose requests are open, each with the version of its request's row at the last whole try.
     private readonly Dictionary<BatchPlace, (long Version, DateTimeOffset At)?> _open = [];
@@ -20,7 +20,7 @@ internal sealed class BatchSigning(RequestDesk desk, AccountLedger ledger, Payme
 
     /// <summary>Takes every batch as far as it can go.</summary>
     public Task AdvanceAsync(CancellationToken cancellationToken) =>
-        _turns.TakeAsync(async () =>
+        _lock.TakeAsync(async () =>
         {
             foreach (var payout in ledger.Open.Where(IsWaiting).OrderBy(payment => payment.Number))
                 _open.TryAdd(payout.Batch!, null);

@@ -10,7 +10,7 @@ internal sealed partial class ChainWatcher
         "another silo has just moved this chain's watcher on; try again"
     );
 
-    private readonly Turns _commits = new();
+    private readonly GrainLock _commits = new();
     private ChainWatchState _state = null!;
 
     // Counts the changes after which a reading that is under way may be wrong: lost blocks, and commits of another activation.

@@ -16,7 +16,7 @@ internal sealed partial class ChainWatcherGrain(
     ILogger<ChainWatcherGrain> logger
 ) : Grain, IChainWatcherGrain
 {
-    private readonly Turns _turns = new();
+    private readonly GrainLock _lock = new();
     private readonly Loop _following = new();
     private readonly Loop _catchingUp = new();
     private ChainWatcher? _watcher;
@@ -42,7 +42,7 @@ internal sealed partial class ChainWatcherGrain(
         RunBesideAsync(watcher => watcher.JudgeAsync(deposit, verdict, cancellationToken), cancellationToken);
 
     private Task<Answer<WatchReport>> RunAsync(Func<ChainWatcher, Task<Refusal?>> command, CancellationToken cancellationToken) =>
-        RunBesideAsync(watcher => _turns.TakeAsync(() => command(watcher)), cancellationToken);
+        RunBesideAsync(watcher => _lock.TakeAsync(() => command(watcher)), cancellationToken);
 
     private async Task<Answer<WatchReport>> RunBesideAsync(Func<ChainWatcher, Task<Refusal?>>? command, CancellationToken cancellationToken)
     {
@@ -92,7 +92,7 @@ internal sealed partial class ChainWatcherGrain(
 
     // Each step takes a turn of its own, so that commands get in between.
     private Task FollowAsync(CancellationToken cancellationToken) =>
-        RepeatAsync(_following, () => _turns.TakeAsync(() => _watcher!.StepAsync(cancellationToken)), cancellationToken);
+        RepeatAsync(_following, () => _lock.TakeAsync(() => _watcher!.StepAsync(cancellationToken)), cancellationToken);
 
     private async Task CatchUpAsync(CancellationToken cancellationToken)
     {

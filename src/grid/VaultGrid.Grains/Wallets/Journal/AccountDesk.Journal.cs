@@ -5,7 +5,7 @@ namespace VaultGrid.Grains.Wallets;
 /// <content>What the account has the journal note, and what it takes back from there.</content>
 internal sealed partial class AccountDesk
 {
-    private readonly Turns _tellings = new();
+    private readonly GrainLock _tellings = new();
 
     /// <summary>Why nothing may be decided now; null where the journal vouches for the account.</summary>
     public Task<Refusal?> HoldAsync(CancellationToken cancellationToken) => _grains.HoldOfAsync(_ledger.Account, cancellationToken);

@@ -25,7 +25,7 @@ internal sealed partial class WalletJournalGrain(
     // A caller waits this long for the logs, and then hears that it may ask again.
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(15);
 
-    private readonly Turns _changes = new();
+    private readonly GrainLock _changes = new();
     private readonly HashSet<string> _introduced = [];
     private Task? _starting;
     private Guid _mark;
@@ -36,7 +36,7 @@ internal sealed partial class WalletJournalGrain(
 
     private ComparedLogs Compared => field ??= new(GrainFactory);
 
-    private SharedTurn<bool> Rereading => field ??= new(HasGoneBackAsync);
+    private SingleFlight<bool> Rereading => field ??= new(HasGoneBackAsync);
 
     private WalletHold? Alarm =>
         kept.State.Noticed is null ? null : new(kept.State.WhyHeld()) { IsAlarm = true, IsRecovered = _isRecovered };

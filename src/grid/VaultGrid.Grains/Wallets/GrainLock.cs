@@ -1,7 +1,7 @@
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>Has some of a reentrant grain's work done one after the other. Used on the turns of one activation.</summary>
-internal sealed class Turns
+internal sealed class GrainLock
 {
     private Task _last = Task.CompletedTask;
 
