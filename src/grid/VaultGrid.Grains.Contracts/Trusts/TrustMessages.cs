@@ -1,10 +1,5 @@
 namespace VaultGrid.Grains;
 
-/// <summary>A document on its way.</summary>
-/// <param name="Document">Its bytes.</param>
-[GenerateSerializer, Immutable, Alias("vg.document.v1")]
-public sealed record GivenDocument([property: Id(0)] ReadOnlyMemory<byte> Document);
-
 /// <summary>Files an unsigned Trust.</summary>
 /// <param name="Document">The Trust with the signatures that it has.</param>
 /// <param name="Caller">Who files it.</param>
@@ -90,17 +85,4 @@ public sealed record ChainReport(
     [property: Id(3)] ImmutableArray<NodeId> Retired,
     [property: Id(4)] long Domains,
     [property: Id(5)] long Behind
-);
-
-/// <summary>An enclave's session key.</summary>
-/// <param name="Node">The node.</param>
-/// <param name="Statement">What its D key signed.</param>
-/// <param name="Certificate">Its device certificate, DER.</param>
-/// <param name="Signature">The D key's signature.</param>
-[GenerateSerializer, Immutable, Alias("vg.trust.session-key.v1")]
-public sealed record SessionKeyReport(
-    [property: Id(0)] NodeId Node,
-    [property: Id(1)] ReadOnlyMemory<byte> Statement,
-    [property: Id(2)] ReadOnlyMemory<byte> Certificate,
-    [property: Id(3)] ReadOnlyMemory<byte> Signature
 );

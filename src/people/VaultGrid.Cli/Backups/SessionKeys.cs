@@ -7,5 +7,5 @@ internal static class SessionKeys
 {
     /// <summary>A node's, from the node's own site. It is not verified yet.</summary>
     public static Task<Outcome<SessionKeyStatus>> AskAsync(Invocation run, NodeId node) =>
-        run.Sites.AtSiteOfAsync(node.Cluster, () => run.Trusts.GetSessionKeyAsync(node, run.Cancellation));
+        run.Sites.AtSiteOfAsync(node.Cluster, () => run.Grid.GetSessionKeyAsync(node, run.Cancellation));
 }

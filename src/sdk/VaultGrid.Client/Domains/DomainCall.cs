@@ -24,15 +24,3 @@ public sealed record DomainCall(
 /// </param>
 /// <param name="Domain">The Domain that was made, or its next revision; null after a use.</param>
 public sealed record DomainAnswer(NodeId Node, uint Master, ReadOnlyMemory<byte>? Result = null, ReadOnlyMemory<byte>? Domain = null);
-
-/// <summary>A node's session key.</summary>
-/// <param name="Node">The node.</param>
-/// <param name="Statement">What its device key signed: tag, node, point, from, to.</param>
-/// <param name="Certificate">Its device certificate, DER.</param>
-/// <param name="Signature">The device key's signature.</param>
-public sealed record SessionKeyStatus(
-    NodeId Node,
-    ReadOnlyMemory<byte> Statement,
-    ReadOnlyMemory<byte> Certificate,
-    ReadOnlyMemory<byte> Signature
-);

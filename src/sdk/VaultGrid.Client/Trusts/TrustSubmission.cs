@@ -18,10 +18,6 @@ public sealed record TrustApproval(ReadOnlyMemory<byte> Request, IReadOnlyList<R
 /// <param name="Node">The node; null for any that this Trust and the one before name.</param>
 public sealed record TrustSealing(NodeId? Node = null);
 
-/// <summary>A document to be stored or verified.</summary>
-/// <param name="Document">Its bytes.</param>
-public sealed record DocumentSubmission(ReadOnlyMemory<byte> Document);
-
 /// <summary>What came of verifying a document: it counts, or why not.</summary>
 /// <param name="Counts">True where every signature that it needs is there and good.</param>
 /// <param name="Refusal">Why it doesn't count.</param>
