@@ -23,7 +23,7 @@ using VaultGrid.Cli.Wallets;
 
 namespace VaultGrid.Cli;
 
-/// <summary>The whole command line.</summary>
+/// <summary>The whole command line. No other file outside <c>Addons</c> names an add-on.</summary>
 internal static class CommandLine
 {
     public static async Task<int> RunAsync(string[] arguments)
@@ -89,7 +89,7 @@ internal static class CommandLine
             new ApproveCommand(),
             new RejectCommand(),
             new SignCommand(),
-            VerifyCommands.Group(),
+            VerifyCommands.Group(new RegistryCheck()),
             TrustCommands.Group(),
             OperatorCommands.Group(),
             DomainCommands.Group(),

@@ -46,7 +46,7 @@ internal sealed partial class AuthorityRefresh(
             if ((await provider.For(self).GetAuthoritiesAsync(cancellationToken)).Is(out var file, out var refusal))
             {
                 // An air gap has room for few messages.
-                if (provider is not ChannelRelay)
+                if (!RelayAddons.IsBehindAirGap(provider))
                     _ = ReportSightingsAsync(provider.For(self), cancellationToken);
                 return intake.Take(file);
             }

@@ -5,6 +5,9 @@ namespace VaultGrid.Relay;
 /// <summary>A store-and-forward channel to another relay: a directory that is carried, copied, or shown as pictures.</summary>
 public sealed class RelayChannel
 {
+    /// <summary>A client needs an address, and a channel has none.</summary>
+    internal static readonly Uri PlaceholderAddress = new("https://channel.invalid");
+
     /// <summary>The directory; below it messages lie in <c>requests</c> and <c>answers</c>.</summary>
     [Required(AllowEmptyStrings = false)]
     public string Directory { get; set; } = "";

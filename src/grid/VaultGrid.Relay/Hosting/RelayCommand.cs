@@ -33,7 +33,7 @@ internal static class RelayCommand
             upstream,
         };
         run.SetAction((parsed, cancel) => RunAsync(parsed.GetValue(config)!, parsed.GetValue(upstream), cancel));
-        return new RootCommand("The REST interface of a VaultGrid in a process of its own: it holds no secrets and decides nothing.")
+        var root = new RootCommand("The REST interface of a VaultGrid in a process of its own: it holds no secrets and decides nothing.")
         {
             run,
             ServerPreflight.Command(
@@ -41,9 +41,10 @@ internal static class RelayCommand
                 parsed => Build(parsed.GetValue(config)!, parsed.GetValue(upstream)),
                 CheckDatabaseAsync
             ),
-            Platform.PlatformCommands.Group(),
-            Platform.WatchNodeCommand.Create(),
         };
+        foreach (var command in RelayAddons.Commands())
+            root.Subcommands.Add(command);
+        return root;
     }
 
     private static async Task<int> RunAsync(FileInfo config, Uri? upstream, CancellationToken cancellationToken)

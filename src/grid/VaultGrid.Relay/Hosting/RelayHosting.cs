@@ -25,7 +25,7 @@ public static class RelayHosting
     public static WebApplicationBuilder AddVaultGridRelay(this WebApplicationBuilder builder, Action<RelayOptions>? configure = null)
     {
         var services = builder.AddVaultGridRelayIdentity(configure).Services;
-        services.AddSingleton<IDeviceRegistrar, KeyManagerSocket>();
+        RelayAddons.AddDeviceRegistrar(services);
         services.AddSingleton<CallerCheck>();
         services.AddSingleton<LocalConsoleDoor>();
         services.AddSingleton<CallerLimits>();

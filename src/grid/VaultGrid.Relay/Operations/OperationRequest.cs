@@ -58,10 +58,12 @@ internal abstract class OperationRequest(HttpContext http) : IOperationVisitor<I
     protected abstract IResult Answer<T>(T answer, JsonTypeInfo<T> type)
         where T : notnull;
 
+    private static bool Forwards(IVaultGridProvider grid) => grid is UpstreamRelay || RelayAddons.IsBehindAirGap(grid);
+
     // Clients refresh often. A relay that forwards has the grid's lists already, and an air gap may lie behind it.
     private AuthorityFile? OwnLists() =>
         http.Request.GetTypedHeaders().CacheControl is { MaxStale: true }
-        && http.RequestServices.GetRequiredService<IVaultGridProvider>() is ChannelRelay or UpstreamRelay
+        && Forwards(http.RequestServices.GetRequiredService<IVaultGridProvider>())
             ? new AuthorityFile(http.RequestServices.GetRequiredService<KnownAuthorities>().Current.ToBundle().ToPem())
             : null;
 }

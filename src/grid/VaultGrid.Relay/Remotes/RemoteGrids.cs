@@ -1,5 +1,3 @@
-using VaultGrid.Channels;
-
 namespace VaultGrid.Relay;
 
 /// <summary>Grids that hold other clusters of the same keys, for a coordinator.</summary>
@@ -12,8 +10,6 @@ public interface IRemoteGrids
 /// <summary>Other grids by configuration. This relay's certificate says who asks.</summary>
 internal sealed class RemoteGrids : IRemoteGrids, IDisposable
 {
-    private static readonly Uri Somewhere = new("https://channel.invalid");
-
     private readonly Dictionary<ClusterId, VaultGridClient> _grids = [];
 
     public RemoteGrids(RelayOptions options, RelayTls tls, TimeProvider time)
@@ -39,28 +35,13 @@ internal sealed class RemoteGrids : IRemoteGrids, IDisposable
         // No repetition: a coordinator that gets no answer in time tries others.
         var reach = new VaultGridClientOptions
         {
-            Address = remote.Address ?? Somewhere,
+            Address = remote.Address ?? RelayChannel.PlaceholderAddress,
             Timeout = options.Limits.RequestTimeout,
             Retries = 0,
             OnNotice = null,
         };
         var made = remote.Channel is { } channel
-            ? VaultGridClient.Over(
-                reach,
-                new ChannelHandler(
-                    new ChannelDirectory(channel.Directory),
-                    new ChannelOptions
-                    {
-                        Peer = channel.Peer,
-                        Life = channel.Life,
-                        Patience = channel.Patience,
-                    },
-                    tls.Identity,
-                    tls.Authorities,
-                    time
-                ),
-                time
-            )
+            ? RelayAddons.ClientOver(channel, reach, tls, time)
             : VaultGridClient.Create(reach, tls.Identity, tls.Authorities, time);
         return made.Is(out var client, out var refusal)
             ? client

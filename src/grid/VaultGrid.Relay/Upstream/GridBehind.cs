@@ -13,7 +13,7 @@ internal static class GridBehind
     {
         if (builder.Configuration.GetSection($"{RelayOptions.Section}:{nameof(RelayOptions.Channel)}").Exists())
         {
-            builder.Services.AddSingleton<IVaultGridProvider, ChannelRelay>();
+            RelayAddons.AddGridBehindAirGap(builder.Services);
             return;
         }
 
