@@ -56,6 +56,18 @@ public sealed partial class ReadingPathTests
     }
 
     [Fact]
+    public void Help_lists_last_what_a_custody_desk_can_skip()
+    {
+        var last = Overview.ByAudience(CommandLine.Root()).Last();
+
+        Assert.StartsWith("Add-ons", last.Key, StringComparison.Ordinal);
+        Assert.Superset(
+            new HashSet<string> { "device", "dpk", "agent", "relay", "domain", "threshold" },
+            last.Select(command => command.Name).ToHashSet()
+        );
+    }
+
+    [Fact]
     public void Each_first_command_runs_on_a_page_of_a_path()
     {
         var commands =

@@ -4,18 +4,15 @@ namespace VaultGrid.Cli.Help;
 internal static class Overview
 {
     private const string Everybody = "For everybody";
+    private const string Optional = "Add-ons, Domains and dealt keys, which a custody desk can skip";
 
     private static readonly (string Heading, string[] Commands)[] Audiences =
     [
-        (
-            "For those who pay, sign and encrypt",
-            ["wallet", "events", "webhook", "key", "device", "request", "sign", "encrypt", "decrypt", "domain", "agent"]
-        ),
-        ("For administrators, who approve", ["approve", "reject", "policy", "rights", "hsm", "threshold"]),
-        ("For those who run the grid", ["grid", "doctor", "ca", "node", "cluster", "relay"]),
-        ("For Trust operators", ["trust", "operator"]),
-        ("For those who connect devices", ["dpk"]),
+        ("For those who pay and sign", ["wallet", "events", "webhook", "key", "request", "sign"]),
+        ("For administrators, who approve", ["approve", "reject", "policy", "rights", "hsm"]),
+        ("For those who run the grid", ["grid", "doctor", "ca", "node", "cluster"]),
         ("For auditors", ["audit", "verify"]),
+        (Optional, ["device", "dpk", "agent", "relay", "domain", "encrypt", "decrypt", "trust", "operator", "threshold"]),
     ];
 
     /// <summary>In the order in which the README and its paths use them.</summary>
@@ -50,6 +47,7 @@ internal static class Overview
         return string.Join("\n\n", parts);
     }
 
+    /// <summary>Commands without an audience are for everybody. The optional ones come last.</summary>
     public static IEnumerable<IGrouping<string, Command>> ByAudience(Command root)
     {
         var placed =
@@ -59,7 +57,8 @@ internal static class Overview
             select (audience.Heading, Command: command);
         return placed
             .UnionBy(root.Subcommands.Select(command => (Heading: Everybody, Command: command)), each => each.Command)
-            .GroupBy(each => each.Heading, each => each.Command);
+            .GroupBy(each => each.Heading, each => each.Command)
+            .OrderBy(group => group.Key == Optional);
     }
 
     private static string Section(string heading, IReadOnlyList<(string Name, string Meaning)> rows)
