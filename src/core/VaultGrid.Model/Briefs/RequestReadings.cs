@@ -10,7 +10,9 @@ public static class RequestReadings
     public static ImmutableArray<SigningReading> Of(SignRequest request, ReadOnlySpan<byte> document, TokenBook tokens)
     {
         ArgumentNullException.ThrowIfNull(request);
-        if (request.Algorithm.IsRaw() || (request.Subject is SigningSubject.Document named && named.Hash != Hash256.Sha256(document)))
+        if (
+            request.Algorithm.IsRaw() || (request.Subject is SigningSubject.Document && request.CheckDocument(document).Refusal is not null)
+        )
             return [];
         if (request.Subject is not SigningSubject.Batch subject)
             return SigningReader.Read(request.Subject, request.Path, document, tokens).Is(out var only, out _) ? [only] : [];

@@ -50,6 +50,8 @@ public sealed record BackupKeyRequest : Request
     /// <summary>The hash of the key to which an administrator's piece is encrypted.</summary>
     public Hash256 RecipientFor(PolicyAdmin admin) => Recovery.FirstOrDefault(named => named.Identity == admin.Identity, admin).Key;
 
+    internal override RequestRow Row => new(Key: Key);
+
     internal override void WriteMembers(CanonicalWriter writer)
     {
         writer.Add("key", Key).Add("replaces", Replaces);

@@ -31,5 +31,7 @@ public sealed record BootstrapTrustRequest : Request
     /// <summary>The hash of the Bootstrap Trust that ends, or null where this one begins.</summary>
     public required Hash256? Replaces { get; init; }
 
+    internal override RequestRow Row => new(Document: new(DocumentKind.Trust, Trust));
+
     internal override void WriteMembers(CanonicalWriter writer) => writer.Add("trust", Trust).Add("replaces", Replaces);
 }

@@ -28,5 +28,7 @@ public sealed record ChangeAdminsRequest : Request
     /// <summary>The hash of the policy in force, which is replaced.</summary>
     public required Hash256 Replaces { get; init; }
 
+    internal override RequestRow Row => new(Document: new(DocumentKind.Policy, NextPolicy));
+
     internal override void WriteMembers(CanonicalWriter writer) => writer.Add("nextPolicy", NextPolicy).Add("replaces", Replaces);
 }

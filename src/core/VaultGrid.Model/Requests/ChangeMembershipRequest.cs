@@ -28,5 +28,7 @@ public sealed record ChangeMembershipRequest : Request
     /// <summary>The hash of the record in force, or null for a cluster's first.</summary>
     public required Hash256? Replaces { get; init; }
 
+    internal override RequestRow Row => new(Document: new(DocumentKind.Membership, Membership));
+
     internal override void WriteMembers(CanonicalWriter writer) => writer.Add("membership", Membership).Add("replaces", Replaces);
 }

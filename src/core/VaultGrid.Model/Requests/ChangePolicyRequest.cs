@@ -32,6 +32,8 @@ public sealed record ChangePolicyRequest : Request
     /// <summary>The hash of the policy in force, which is replaced.</summary>
     public required Hash256 Replaces { get; init; }
 
+    internal override RequestRow Row => new(Key: Key, Document: new(DocumentKind.Policy, NextPolicy));
+
     internal override void WriteMembers(CanonicalWriter writer) =>
         writer.Add("key", Key).Add("nextPolicy", NextPolicy).Add("replaces", Replaces);
 }

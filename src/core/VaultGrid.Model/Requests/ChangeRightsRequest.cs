@@ -30,5 +30,7 @@ public sealed record ChangeRightsRequest : Request
     /// <summary>The hash of the approved document in force, or null for a grid's first.</summary>
     public required Hash256? Replaces { get; init; }
 
+    internal override RequestRow Row => new(Document: new(DocumentKind.Rights, Rights));
+
     internal override void WriteMembers(CanonicalWriter writer) => writer.Add("rights", Rights).Add("replaces", Replaces);
 }

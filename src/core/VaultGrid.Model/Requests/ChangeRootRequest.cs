@@ -32,5 +32,7 @@ public sealed record ChangeRootRequest : Request
     /// <summary>SHA-256 of the certificate of the newest Root that the cluster has pinned.</summary>
     public required Hash256 Replaces { get; init; }
 
+    internal override RequestRow Row => new(Document: new(DocumentKind.Root, Root));
+
     internal override void WriteMembers(CanonicalWriter writer) => writer.Add("number", Number).Add("replaces", Replaces).Add("root", Root);
 }

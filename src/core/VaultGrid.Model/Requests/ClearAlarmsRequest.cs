@@ -52,6 +52,8 @@ public sealed record ClearAlarmsRequest : Request
     /// <inheritdoc/>
     public override int GetHashCode() => HashCode.Combine(base.GetHashCode(), Node, Key, Replaces, Nodes.Length);
 
+    internal override RequestRow Row => new(Key: Key, Node: new(Cluster, Node));
+
     internal override void WriteMembers(CanonicalWriter writer) =>
         writer.Add("key", Key).Add("node", Node).AddAll("nodes", Nodes).Add("replaces", Replaces);
 

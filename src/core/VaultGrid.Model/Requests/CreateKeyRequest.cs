@@ -41,6 +41,8 @@ public sealed record CreateKeyRequest : Request
     /// <summary>The hash of the key's first policy, which travels beside the request.</summary>
     public required Hash256 FirstPolicy { get; init; }
 
+    internal override RequestRow Row => new(NewKey: KeyId, Node: new(Cluster, Node), Document: new(DocumentKind.Policy, FirstPolicy));
+
     internal override void WriteMembers(CanonicalWriter writer) =>
         writer
             .Add("keyId", KeyId)

@@ -42,6 +42,8 @@ public sealed record DealKeyRequest : Request
     /// <summary>The hash of the key's first policy, the same in every cluster.</summary>
     public required Hash256 FirstPolicy { get; init; }
 
+    internal override RequestRow Row => new(NewKey: KeyId, Document: new(DocumentKind.Deal, Manifest));
+
     internal override void WriteMembers(CanonicalWriter writer) =>
         writer
             .Add("keyId", KeyId)

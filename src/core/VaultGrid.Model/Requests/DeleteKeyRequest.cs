@@ -31,5 +31,7 @@ public sealed record DeleteKeyRequest : Request
     /// <summary>The hash of the key's policy in force.</summary>
     public required Hash256 Replaces { get; init; }
 
+    internal override RequestRow Row => new(Key: Key);
+
     internal override void WriteMembers(CanonicalWriter writer) => writer.Add("key", Key).Add("replaces", Replaces);
 }

@@ -50,6 +50,8 @@ public sealed record GenerateKeyRequest : Request, ISharedKeyBirth
     /// <summary>The hash of the key's first policy, the same for every holder.</summary>
     public required Hash256 FirstPolicy { get; init; }
 
+    internal override RequestRow Row => new(NewKey: KeyId, NewHolders: Holders, Document: new(DocumentKind.Policy, FirstPolicy));
+
     internal override void WriteMembers(CanonicalWriter writer) =>
         NamedDevices
             .Write(writer, Devices)

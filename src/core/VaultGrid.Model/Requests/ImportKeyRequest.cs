@@ -101,6 +101,9 @@ public sealed record ImportKeyRequest : Request, ISharedKeyBirth
     public byte[] BoxHeader() =>
         Tagged.Statement("imported-key", RequestDocument.Of(WithBox(new byte[ImportSource.Outside.BoxLength])).Hash.AsSpan());
 
+    internal override RequestRow Row =>
+        new(Key: Origin.Key, NewKey: KeyId, NewHolders: Holders, Document: new(DocumentKind.Policy, FirstPolicy));
+
     internal override void WriteMembers(CanonicalWriter writer)
     {
         NamedDevices

@@ -33,5 +33,7 @@ public sealed record RefreshKeyRequest : Request
     /// </summary>
     public required Hash256 Replaces { get; init; }
 
+    internal override RequestRow Row => new(Key: Key);
+
     internal override void WriteMembers(CanonicalWriter writer) => writer.Add("key", Key).Add("replaces", Replaces);
 }

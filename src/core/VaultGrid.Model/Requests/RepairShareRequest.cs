@@ -39,6 +39,8 @@ public sealed record RepairShareRequest : Request
     /// <summary>The hash of its old D public key.</summary>
     public required Hash256 Replaces { get; init; }
 
+    internal override RequestRow Row => new(Key: Key, Node: Node);
+
     internal override void WriteMembers(CanonicalWriter writer) =>
         writer.Add("key", Key).Add("node", Node).Add("device", Device).Add("replaces", Replaces);
 }

@@ -5,8 +5,8 @@ namespace VaultGrid.Model;
 
 /// <summary>What administrators are asked to approve: a closed hierarchy, one case for each action.</summary>
 /// <remarks>
-/// Every case has its own closed list of members (its constructor and <c>WriteMembers</c>); <see cref="RequestActions"/> is the table of
-/// all.
+/// Every case has its own closed list of members (its constructor and <c>WriteMembers</c>), and a row that says what it concerns
+/// (<see cref="RequestSubjects"/>). <see cref="RequestActions"/> lists all cases.
 /// A request for anything but signing names the hash of the state that it replaces, so that it takes effect once and nowhere else.
 /// </remarks>
 public abstract record Request
@@ -93,6 +93,8 @@ public abstract record Request
         Policies is { } policies && Clusters is { } clusters && clusters.Contains(cluster)
             ? policies.Hashes[clusters.All.IndexOf(cluster)]
             : Policy;
+
+    internal abstract RequestRow Row { get; }
 
     internal abstract void WriteMembers(CanonicalWriter writer);
 }

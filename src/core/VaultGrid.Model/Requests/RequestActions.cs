@@ -12,10 +12,7 @@ public static class RequestActions
     >(StringComparer.Ordinal)
     {
         [SignRequest.Name] = reader => new SignRequest(reader),
-        [CreateKeyRequest.Name] = reader =>
-            reader.Has("manifest") ? new DealKeyRequest(reader)
-            : reader.Has("nodes") ? new GenerateKeyRequest(reader)
-            : new CreateKeyRequest(reader),
+        [CreateKeyRequest.Name] = ReadCreation,
         [ImportKeyRequest.Name] = reader => new ImportKeyRequest(reader),
         [ChangePolicyRequest.Name] = reader => new ChangePolicyRequest(reader),
         [ChangeAdminsRequest.Name] = reader => new ChangeAdminsRequest(reader),
@@ -40,4 +37,12 @@ public static class RequestActions
     public static IReadOnlyCollection<string> Names => Readers.Keys;
 
     internal static Request? Read(string action, DocumentReader reader) => Readers.TryGetValue(action, out var read) ? read(reader) : null;
+
+    // One action makes the keys of all three custodies; its members tell them apart.
+    private static Request ReadCreation(DocumentReader reader)
+    {
+        if (reader.Has("manifest"))
+            return new DealKeyRequest(reader);
+        return reader.Has("nodes") ? new GenerateKeyRequest(reader) : new CreateKeyRequest(reader);
+    }
 }

@@ -43,6 +43,8 @@ public sealed record ReshareKeyRequest : Request
     /// </summary>
     public required Hash256 Replaces { get; init; }
 
+    internal override RequestRow Row => new(Key: Key, NewHolders: Holders);
+
     internal override void WriteMembers(CanonicalWriter writer) =>
         NamedDevices.Write(writer, Devices).Add("key", Key).AddHolders(Holders).Add("replaces", Replaces);
 }

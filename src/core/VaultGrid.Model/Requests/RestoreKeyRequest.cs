@@ -38,6 +38,8 @@ public sealed record RestoreKeyRequest : Request
     /// <summary>The hash of the backup, which travels beside the request.</summary>
     public required Hash256 Backup { get; init; }
 
+    internal override RequestRow Row => new(Key: Key, Node: new(Cluster, Node), Document: new(DocumentKind.KeyBackup, Backup));
+
     internal override void WriteMembers(CanonicalWriter writer) =>
         writer.Add("key", Key).Add("node", Node).Add("backup", Backup).Add("replaces", (Hash256?)null);
 }

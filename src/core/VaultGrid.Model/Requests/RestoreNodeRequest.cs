@@ -30,5 +30,7 @@ public sealed record RestoreNodeRequest : Request
     /// <summary>The hash of the versioned part of the store that the node holds and that is accepted.</summary>
     public required Hash256 Replaces { get; init; }
 
+    internal override RequestRow Row => new(Node: new(Cluster, Node));
+
     internal override void WriteMembers(CanonicalWriter writer) => writer.Add("node", Node).Add("replaces", Replaces);
 }

@@ -39,6 +39,8 @@ public sealed record RestoreShareRequest : Request
     /// <summary>The hash of the version of the shares that is in force (<c>KeyVersion</c> of VaultGrid.Enclave.Contracts).</summary>
     public required Hash256 Replaces { get; init; }
 
+    internal override RequestRow Row => new(Key: Key, Node: Node, Document: new(DocumentKind.ShareBackup, Backup));
+
     internal override void WriteMembers(CanonicalWriter writer) =>
         writer.Add("key", Key).Add("node", Node).Add("backup", Backup).Add("replaces", Replaces);
 }

@@ -87,6 +87,8 @@ public sealed record RestoreSharedKeyRequest : Request
     /// <inheritdoc/>
     public override int GetHashCode() => HashCode.Combine(base.GetHashCode(), Key, Content, ShareVersion);
 
+    internal override RequestRow Row => new(Key: Key, NewHolders: Holders, Document: new(DocumentKind.SharedKeyBackup, Content));
+
     internal override void WriteMembers(CanonicalWriter writer) =>
         NamedDevices
             .Write(writer, Devices)

@@ -28,5 +28,7 @@ public sealed record RetireNodeRequest : Request
     /// <summary>The hash of the node's D public key (SubjectPublicKeyInfo): a successor of the same name is not meant.</summary>
     public required Hash256 Replaces { get; init; }
 
+    internal override RequestRow Row => new(Node: new(Cluster, Node));
+
     internal override void WriteMembers(CanonicalWriter writer) => writer.Add("node", Node).Add("replaces", Replaces);
 }

@@ -103,6 +103,14 @@ public sealed record SignRequest : Request
             _ => throw new InvalidOperationException("An unlisted signing subject."),
         };
 
+    internal override RequestRow Row =>
+        Subject switch
+        {
+            SigningSubject.Document document => new(Key: Key, Document: new(DocumentKind.Subject, document.Hash)),
+            SigningSubject.Batch batch => new(Key: Key, Document: new(DocumentKind.Batch, batch.Root)),
+            _ => new(Key: Key),
+        };
+
     internal override void WriteMembers(CanonicalWriter writer)
     {
         writer.Add("key", Key).Add("path", Path).Add("algorithm", Algorithm.Name());

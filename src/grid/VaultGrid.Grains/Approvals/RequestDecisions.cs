@@ -10,6 +10,11 @@ internal static class RequestDecisions
     {
         if (request.CheckTime(now).Refusal is { } late)
             return late;
+        if (request.Request is BackupKeyRequest)
+            return new Refusal(
+                RefusalCode.RequestAction,
+                $"a '{request.Request.Action}' request isn't filed: who fetches the backup brings it with its approvals"
+            );
         if (CheckDocument(request.Request, command.Document.Span) is { } wrong)
             return wrong;
         return new RequestReport
@@ -97,54 +102,10 @@ internal static class RequestDecisions
 
     private static Refusal? CheckDocument(Request request, ReadOnlySpan<byte> document)
     {
-        if (request is DealKeyRequest deal)
-            return DealPackage.ParseFor(deal, document).Is(out _, out var wrong)
-                ? null
-                : new Refusal(RefusalCode.RequestMalformed, wrong.Detail);
-        if (request is SignRequest { Subject: SigningSubject.Document subject })
-            return Hash256.Sha256(document) == subject.Hash ? null : NotNamed(subject.Hash);
-        if (request is SignRequest { Subject: SigningSubject.Batch batch })
-            return BatchDocument.NamedBy(batch, document).Refusal;
-        if (request is BackupKeyRequest)
-            return new Refusal(
-                RefusalCode.RequestAction,
-                $"a '{request.Action}' request isn't filed: who fetches the backup brings it with its approvals"
-            );
-        if (request is RestoreShareRequest or RestoreKeyRequest)
-            return RestoreDocument.Parse(document).Is(out _, out var unread)
-                ? null
-                : new Refusal(RefusalCode.RequestMalformed, unread.Detail);
-        if (request is RestoreSharedKeyRequest restore)
-            return SharedRestore.Of(restore, document).Refusal;
-        if (request is ChangeRootRequest root)
-            return Hash256.Sha256(document) == root.Root ? null : NotNamed(root.Root);
-        (Hash256 Named, string What)? named = request switch
-        {
-            CreateKeyRequest create => (create.FirstPolicy, "policy"),
-            ISharedKeyBirth shared => (shared.FirstPolicy, "policy"),
-            DealKeyRequest => throw new InvalidOperationException("A deal's document is a package."),
-            ChangePolicyRequest change => (change.NextPolicy, "policy"),
-            ChangeAdminsRequest change => (change.NextPolicy, "policy"),
-            ChangeMembershipRequest change => (change.Membership, "membership"),
-            ChangeRightsRequest change => (change.Rights, "rights"),
-            BootstrapTrustRequest bootstrap => (bootstrap.Trust, "trust"),
-            SignRequest
-            or RetireNodeRequest
-            or RestoreNodeRequest
-            or ClearAlarmsRequest
-            or RefreshKeyRequest
-            or ReshareKeyRequest
-            or RepairShareRequest
-            or DeleteKeyRequest => null,
-            _ => throw new InvalidOperationException("An unlisted action."),
-        };
-        if (named is not { } wanted)
-            return document.IsEmpty
-                ? null
-                : new Refusal(RefusalCode.RequestMalformed, $"a '{request.Action}' request comes without a document");
-        return Hash256.Of(wanted.What, document) == wanted.Named ? null : NotNamed(wanted.Named);
-    }
+        if (request.CheckDocument(document, PackageReader.Instance).Is(out _, out var refusal))
+            return null;
 
-    private static Refusal NotNamed(Hash256 named) =>
-        new(RefusalCode.RequestMalformed, $"the document is not the one that the request names: its hash must be {named}");
+        // To whoever files it, a package that can't be read is a fault of the request. A batch keeps the codes of its limits.
+        return request is SignRequest ? refusal : new Refusal(RefusalCode.RequestMalformed, refusal.Detail);
+    }
 }

@@ -70,8 +70,7 @@ internal sealed class ApprovedPerformance(IGrainFactory grains, NodeRoute routin
         performed switch
         {
             Performed.KeyCreated created => Hash256.Of("birth-record", created.Evidence.Birth.Document.Span),
-            Performed.Recorded => request.ExistingKey(),
-            Performed.AlarmsCleared => ((ClearAlarmsRequest)request).Key,
+            Performed.Recorded or Performed.AlarmsCleared => request.ExistingKey(),
             Performed.Signed or Performed.MessageSigned or Performed.Moved or Performed.TrustSealed => null,
             _ => throw new InvalidOperationException("An unlisted result."),
         };

@@ -20,13 +20,10 @@ internal sealed class NodeRoute
             // A node that missed a change would carry out a competing one, and never agree with the others again.
             ChangePolicyRequest change => Holding(UpToDate(change.Key, reports), key => key.Key == change.Key),
             DeleteKeyRequest delete => Holding(reports, key => key.Key == delete.Key),
-            RestoreKeyRequest restore => [new NodeId(request.Cluster, restore.Node)],
-            CreateKeyRequest create => [new NodeId(request.Cluster, create.Node)],
             // Whom the dealer wrapped for is asked first, by whoever knows it; a member that got the key since answers a repetition.
             DealKeyRequest deal => Holding(reports, key => key.KeyId == deal.KeyId),
-            RetireNodeRequest retire => [new NodeId(request.Cluster, retire.Node)],
-            ClearAlarmsRequest clear => [new NodeId(request.Cluster, clear.Node)],
-            RestoreNodeRequest restore => [new NodeId(request.Cluster, restore.Node)],
+            // A holder of a share is reached through its key, never through its cluster.
+            not (RepairShareRequest or RestoreShareRequest) when request.NamedNode() is { } node => [node],
             ChangeAdminsRequest or ChangeMembershipRequest or ChangeRightsRequest or BootstrapTrustRequest => Order(reports, report =>
                 report.Phase switch
                 {

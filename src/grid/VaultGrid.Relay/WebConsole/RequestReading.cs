@@ -6,8 +6,8 @@ namespace VaultGrid.Relay;
 /// A request in plain words. All of it is worked out here from bytes that its hash covers, so that silos and relays further in can't put
 /// words to another request's hash. What only they can tell is marked as their word. The members are those of <see cref="RequestBrief"/>,
 /// with the hash that an approval signs, the requester's purpose, the expiry, and the policy that the request names while that is in force.
-/// <c>IsRead</c> is false where the request's document is missing, is another one, or can't be read here. <c>MaxFees</c> sums up the facts
-/// about fees.
+/// <c>IsRead</c> is false where the request's document is missing, is another one, or is needed and can't be read here.
+/// <c>MaxFees</c> sums up the facts about fees.
 /// </summary>
 internal sealed record RequestReading(
     Hash256 Hash,

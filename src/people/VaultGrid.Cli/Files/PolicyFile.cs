@@ -19,9 +19,8 @@ internal static class PolicyFile
             return policy;
         if (RequestDocument.Parse(utf8).Is(out var request, out _))
         {
-            return
-                request.Request is CreateKeyRequest or DealKeyRequest or ISharedKeyBirth or ChangePolicyRequest
-                && RequestFile.Read(path).Policy is { } beside
+            var bringsPolicy = request.Request.NewKey() is not null || request.Request is ChangePolicyRequest;
+            return bringsPolicy && RequestFile.Read(path).Policy is { } beside
                 ? KeyPolicy.Parse(beside).OrEnd(path)
                 : throw CommandEndedException.Usage(
                     $"{path} is a request that brings no policy",

@@ -1,4 +1,3 @@
-using VaultGrid.Cli.Keys;
 using VaultGrid.Client;
 using VaultGrid.Enclave.Contracts;
 using VaultGrid.Model.Certificates;
@@ -12,7 +11,6 @@ namespace VaultGrid.Cli.Files;
 /// </summary>
 internal sealed record RequestFile(RequestDocument Request, byte[]? Document)
 {
-    private const int Limit = SigningSubject.Document.Limit;
     private const string Binary = "bin";
     private const string TrustBodyKind = "trust-body";
 
@@ -22,35 +20,27 @@ internal sealed record RequestFile(RequestDocument Request, byte[]? Document)
     public static RequestFile Read(string path, string? documentPath = null)
     {
         var request = RequestDocument.Parse(InputFile.Utf8(path)).OrEnd(path);
-        if (NamedDocument(request.Request) is not { } named)
+        var kind = request.Request.NamedDocument()?.Kind;
+        if (kind is null && !File.Exists(documentPath))
             return new RequestFile(request, null);
 
         documentPath ??= DocumentPath(path, request.Request);
-        var document = Decode(request.Request, InputFile.Bytes(documentPath, Limit), documentPath);
-        var hash = named.HashOf(document).OrEnd(documentPath);
-        if (hash != named.Hash)
-            throw CommandEndedException.Refused(
-                new Refusal(RefusalCode.RequestMalformed, $"{documentPath} is not the {named.What} that the request names ({named.Hash})")
-            );
-        return new RequestFile(request, document);
+        var document = Decode(kind, InputFile.Bytes(documentPath, SigningSubject.Document.Limit), documentPath);
+        return Of(request, document).OrEnd(documentPath);
+    }
+
+    /// <summary>Refuses another document than the request names, and one that can't be shown.</summary>
+    public static Outcome<RequestFile> Of(RequestDocument request, byte[] document)
+    {
+        if (request.Request.CheckDocument(document, PackageReader.Instance).Refusal is { } wrong)
+            return wrong;
+        if (request.Request.NamedDocument() is not { } named)
+            return new RequestFile(request, null);
+        return WhyUnreadable(named.Kind, document) is { } unread ? unread : new RequestFile(request, document);
     }
 
     /// <summary>Where a request's document lies: beside it, with the ending that its kind of file has.</summary>
-    public static string DocumentPath(string path, Request request) =>
-        DocumentPath(
-            path,
-            request switch
-            {
-                DealKeyRequest or RestoreShareRequest or RestoreSharedKeyRequest or RestoreKeyRequest or ChangeRootRequest => Binary,
-                SignRequest { Subject: SigningSubject.Batch } => Binary,
-                SignRequest { Algorithm: SigningAlgorithm.EthereumTypedData } => "json",
-                SignRequest { Algorithm: SigningAlgorithm.BitcoinTransaction } => "psbt",
-                SignRequest { Algorithm: SigningAlgorithm.EthereumTransaction } => Binary,
-                SignRequest sign when sign.Algorithm.Family() is SignOnlyFamily => Binary,
-                SignRequest => "txt",
-                _ => "json",
-            }
-        );
+    public static string DocumentPath(string path, Request request) => DocumentPath(path, EndingOf(request));
 
     /// <summary>The same for a kind of file.</summary>
     public static string DocumentPath(string path, string ending = Binary) =>
@@ -60,86 +50,50 @@ internal sealed record RequestFile(RequestDocument Request, byte[]? Document)
     /// The document as people read one: that of a deal is shown by what its manifest and policy say; a backup or certificate is not text.
     /// </summary>
     public byte[]? Policy =>
-        (Document, Request.Request) switch
+        Kind switch
         {
-            (null, _) or (_, RestoreShareRequest or SignRequest or ChangeRootRequest) => null,
-            (_, RestoreKeyRequest) => KeyBackupFile.InDocument(Document).OrEnd().Policy.ToArray(),
-            (_, RestoreSharedKeyRequest) => SharedRestoreDocument.Parse(Document).OrEnd().Evidence.Policy.ToArray(),
-            (_, DealKeyRequest deal) => DealPackage.ParseFor(deal, Document).OrEnd().FirstPolicy.ToArray(),
-            _ => DocumentFileBytes(),
+            _ when Document is null => null,
+            DocumentKind.KeyBackup => PackageReader.KeyBackupIn(Document).OrEnd().Policy.ToArray(),
+            DocumentKind.SharedKeyBackup => SharedRestoreDocument.Parse(Document).OrEnd().Evidence.Policy.ToArray(),
+            DocumentKind.Deal => DealPackage.ParseFor((DealKeyRequest)Request.Request, Document).OrEnd().FirstPolicy.ToArray(),
+            _ => IsJson(Kind) ? DocumentFileBytes() : null,
         };
+
+    private DocumentKind? Kind => Request.Request.NamedDocument()?.Kind;
 
     /// <summary>The document as its file holds it: text as it is, a Trust as a document's file (docs/formats.md).</summary>
-    public byte[] DocumentFileBytes() =>
-        Request.Request is BootstrapTrustRequest ? DocumentFile.Write(TrustBodyKind, Document!) : Document!;
+    public byte[] DocumentFileBytes() => Kind == DocumentKind.Trust ? DocumentFile.Write(TrustBodyKind, Document!) : Document!;
 
-    /// <summary>What document a request names, and how the hash of one is computed.</summary>
-    public static NamedDocument? NamedDocument(Request request) =>
+    private static bool IsJson(DocumentKind? kind) =>
+        kind is DocumentKind.Policy or DocumentKind.Membership or DocumentKind.Rights or DocumentKind.Trust;
+
+    private static string EndingOf(Request request) =>
         request switch
         {
-            CreateKeyRequest create => PolicyNamed(create.FirstPolicy),
-            ISharedKeyBirth shared => PolicyNamed(shared.FirstPolicy),
-            RestoreShareRequest restore => new NamedDocument("backup with its opened pieces", restore.Backup, bytes =>
-                RestoreDocument
-                    .Parse(bytes)
-                    .Then(document => ShareBackup.Parse(document.Backup.Statement.Span))
-                    .Then<Hash256>(backup => backup.Hash())
-            ),
-            RestoreKeyRequest restore => new NamedDocument("backup with its opened pieces", restore.Backup, bytes =>
-                KeyBackupFile.InDocument(bytes).Then<Hash256>(backup => backup.Hash())
-            ),
-            RestoreSharedKeyRequest restore => new NamedDocument("backup", restore.Backup, bytes =>
-                SharedRestore.Of(restore, bytes).Then<Hash256>(_ => restore.Backup)
-            ),
-            DealKeyRequest deal => new NamedDocument("deal's package", deal.Manifest, bytes =>
-                DealPackage.ParseFor(deal, bytes).Then<Hash256>(_ => deal.Manifest)
-            ),
-            ChangePolicyRequest change => PolicyNamed(change.NextPolicy),
-            ChangeAdminsRequest change => PolicyNamed(change.NextPolicy),
-            ChangeMembershipRequest change => new NamedDocument("membership record", change.Membership, utf8 =>
-                MembershipRecord.Parse(utf8).Then<Hash256>(record => record.Hash())
-            ),
-            ChangeRightsRequest change => new NamedDocument("rights document", change.Rights, utf8 =>
-                GridRights.Parse(utf8).Then<Hash256>(rights => rights.Hash())
-            ),
-            ChangeRootRequest change => new NamedDocument("Root's certificate", change.Root, der => Hash256.Sha256(der)),
-            BootstrapTrustRequest bootstrap => new NamedDocument("Trust", bootstrap.Trust, bytes =>
-                TrustBody.Parse(bytes, new CertificateCache()).Then<Hash256>(body => body.Hash)
-            ),
-            SignRequest { Subject: SigningSubject.Document subject } => new NamedDocument("document", subject.Hash, bytes =>
-                Hash256.Sha256(bytes)
-            ),
-            SignRequest { Subject: SigningSubject.Batch batch } => new NamedDocument("list of items", batch.Root, bytes =>
-                BatchDocument.NamedBy(batch, bytes).Then<Hash256>(items => items.Root)
-            ),
-            SignRequest
-            or RetireNodeRequest
-            or RestoreNodeRequest
-            or ClearAlarmsRequest
-            or RefreshKeyRequest
-            or ReshareKeyRequest
-            or RepairShareRequest
-            or DeleteKeyRequest
-            or BackupKeyRequest => null,
-            _ => throw new InvalidOperationException("An unlisted action."),
+            SignRequest { Subject: SigningSubject.Batch } => Binary,
+            SignRequest { Algorithm: SigningAlgorithm.EthereumTypedData } => "json",
+            SignRequest { Algorithm: SigningAlgorithm.BitcoinTransaction } => "psbt",
+            SignRequest { Algorithm: SigningAlgorithm.EthereumTransaction } => Binary,
+            SignRequest sign => sign.Algorithm.Family() is SignOnlyFamily ? Binary : "txt",
+            _ => request.NamedDocument() is { } named && !IsJson(named.Kind) ? Binary : "json",
         };
 
-    private static byte[] Decode(Request request, byte[] file, string path) =>
-        request switch
+    private static byte[] Decode(DocumentKind? kind, byte[] file, string path)
+    {
+        if (!IsJson(kind))
+            return file;
+        var utf8 = SavedText.ToUtf8(file);
+        return kind == DocumentKind.Trust ? DocumentFile.Read(TrustBodyKind, utf8.AsSpan().TrimEnd("\r\n"u8)).OrEnd(path) : utf8;
+    }
+
+    // These are hashed unread, and a request can name any bytes.
+    private static Refusal? WhyUnreadable(DocumentKind kind, byte[] document) =>
+        kind switch
         {
-            BootstrapTrustRequest => DocumentFile.Read(TrustBodyKind, SavedText.ToUtf8(file).AsSpan().TrimEnd("\r\n"u8)).OrEnd(path),
-            CreateKeyRequest
-            or ISharedKeyBirth
-            or ChangePolicyRequest
-            or ChangeAdminsRequest
-            or ChangeMembershipRequest
-            or ChangeRightsRequest => SavedText.ToUtf8(file),
-            _ => file,
+            DocumentKind.Policy => KeyPolicy.Parse(document).Refusal,
+            DocumentKind.Membership => MembershipRecord.Parse(document).Refusal,
+            DocumentKind.Rights => GridRights.Parse(document).Refusal,
+            DocumentKind.Trust => TrustBody.Parse(document, new CertificateCache()).Refusal,
+            _ => null,
         };
-
-    private static NamedDocument PolicyNamed(Hash256 hash) =>
-        new("policy", hash, utf8 => KeyPolicy.Parse(utf8).Then<Hash256>(policy => policy.Hash()));
 }
-
-/// <summary>A document that a request names by hash.</summary>
-internal sealed record NamedDocument(string What, Hash256 Hash, Func<byte[], Outcome<Hash256>> HashOf);

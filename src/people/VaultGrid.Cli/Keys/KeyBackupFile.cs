@@ -51,8 +51,4 @@ internal static class KeyBackupFile
     /// <summary>The argument for a backup's files.</summary>
     public static Argument<string[]> Argument(string more = "") =>
         Inputs.Argument<string[]>("BACKUP", $"The backup's file; of a shared key, the files of its shares{more}", ArgumentArity.OneOrMore);
-
-    /// <summary>The backup beside a request that restores it.</summary>
-    public static Outcome<ClusterKeyBackup> InDocument(ReadOnlySpan<byte> document) =>
-        RestoreDocument.Parse(document).Then(restore => ClusterKeyBackup.Parse(restore.Backup.Statement.Span));
 }

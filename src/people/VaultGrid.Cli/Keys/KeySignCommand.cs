@@ -51,7 +51,7 @@ internal sealed class KeySignCommand : LeafCommand
         var approvals = new Authorisation.Approvals(Model.Json.PlainText.Tidy(run.Get(_request.Purpose)), run.Get(_request.Expires));
         var pending = (SignResult.AwaitingApproval)await key.SignAsync(input, approvals, run.Cancellation).OrEnd();
         var filed = RequestDocument.Parse(pending.Request.Span).Value.Request;
-        var document = RequestFile.NamedDocument(filed) is null ? null : input.Data.ToArray();
+        var document = filed.NamedDocument() is null ? null : input.Data.ToArray();
         var report = _request.Write(run, filed, document, key.Description.Policy?.ToUtf8());
 
         // Says where it went: approvers' lists show only their home site's requests.

@@ -33,12 +33,11 @@ internal sealed class RequestFetchCommand : LeafCommand
     {
         var status = (await FiledRequests.FirstAsync(run, id)).Status;
         var request = RequestDocument.Parse((status.Request ?? default).Span).OrEnd($"request {id}").Request;
-        var named = RequestFile.NamedDocument(request);
-        var document = named is null ? null : (status.Document ?? default).ToArray();
-        if (request.Id != id || named?.HashOf(document!).OrEnd() != named?.Hash)
+        if (request.Id != id)
             throw CommandEndedException.Refused(
-                new Refusal(RefusalCode.RequestMalformed, $"the grid answered with another request or document than that of {id}")
+                new Refusal(RefusalCode.RequestMalformed, $"the grid answered with another request than {id}")
             );
-        return (new RequestFile(RequestDocument.Of(request), document), status);
+        var document = request.NamedDocument() is null ? [] : (status.Document ?? default).ToArray();
+        return (RequestFile.Of(RequestDocument.Of(request), document).OrEnd($"the grid's answer for request {id}"), status);
     }
 }

@@ -97,22 +97,23 @@ internal static class RequestSites
     }
 
     // The request doesn't say whether its key is shared, and other sites are not to read those of the home site's own keys.
-    private static async Task<bool> IsAtAnySiteAsync(Invocation run, Request request) =>
-        run.Sites.AreSeveral
-        && (
-            request is ISharedKeyBirth
-            || (KeyOf(request) is { } hash && (await run.SharedKeys.VerifyAsync(hash, run.Cancellation)).Refusal is null)
-        );
+    private static async Task<bool> IsAtAnySiteAsync(Invocation run, Request request)
+    {
+        if (!run.Sites.AreSeveral)
+            return false;
+        if (request is ISharedKeyBirth)
+            return true;
+        return MayLeaveHome(request)
+            && request.ExistingKey() is { } key
+            && (await run.SharedKeys.VerifyAsync(key, run.Cancellation)).Refusal is null;
+    }
 
-    private static Hash256? KeyOf(Request request) =>
-        request switch
-        {
-            SignRequest { Subject: not SigningSubject.Batch } sign => sign.Key,
-            ChangePolicyRequest change => change.Key,
-            RefreshKeyRequest refresh => refresh.Key,
-            ReshareKeyRequest reshare => reshare.Key,
-            RepairShareRequest repair => repair.Key,
-            DeleteKeyRequest delete => delete.Key,
-            _ => null,
-        };
+    private static bool MayLeaveHome(Request request) =>
+        request
+            is SignRequest { Subject: not SigningSubject.Batch }
+                or ChangePolicyRequest
+                or RefreshKeyRequest
+                or ReshareKeyRequest
+                or RepairShareRequest
+                or DeleteKeyRequest;
 }

@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
 using VaultGrid.Cli.Files;
-using VaultGrid.Cli.Keys;
 using VaultGrid.Cli.Threshold;
 using VaultGrid.Client;
 using VaultGrid.Crypto.Ethereum;
@@ -114,23 +113,23 @@ internal static class RequestText
                 AddPolicy(file.Policy, lines);
                 break;
             case RestoreKeyRequest restore:
-                var backup = KeyBackupFile.InDocument(file.Document).OrEnd();
+                var backup = PackageReader.KeyBackupIn(file.Document).OrEnd();
                 Add("key", restore.Key);
-                Add("node", $"{restore.Cluster}/{restore.Node}");
+                Add("node", restore.NamedNode());
                 Add("backup", $"{restore.Backup}, made by node {backup.Node} at {UtcTime.Format(backup.Time)}");
                 AddPolicy(file.Policy, lines);
                 Add("warning", "this policy is in force then, whatever came after the backup: approve only if all nodes have lost the key");
                 break;
             case RestoreSharedKeyRequest shared:
-                lines.AddRange(RequestSummary.Of(shared, file.Document, KnownNames.Usual).OrEnd());
+                lines.AddRange(RequestSummary.Of(shared, file.Document, KnownNames.Usual, PackageReader.Instance).OrEnd());
                 var backups = SharedRestore.Of(shared, file.Document).OrEnd().Backups;
                 Add("opens", string.Join(", ", backups.Zip(shared.Dealers, (share, node) => $"share {share.Share} on {node}")));
                 if (backups[0].Policy != shared.KeyPolicy)
                     Add("warning", "the backup doesn't name this policy: approve only if you know it to be the key's newest");
                 AddPolicy(file.Policy, lines);
                 break;
-            default:
-                lines.AddRange(RequestSummary.Of(file.Request.Request, file.Document, context.NamesFor(file.Request.Request)).OrEnd());
+            case var request:
+                lines.AddRange(RequestSummary.Of(request, file.Document, context.NamesFor(request), PackageReader.Instance).OrEnd());
                 break;
         }
 

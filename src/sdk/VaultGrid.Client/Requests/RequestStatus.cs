@@ -128,8 +128,8 @@ public sealed record RequestStatus
             if (!RequestDocument.ParseAsked(asked.Span).Is(out var parsed, out _) || parsed.Hash != Hash)
                 return null;
             if (
-                parsed.Request is not SignRequest { Subject: SigningSubject.Document { Account: not null } subject } sign
-                || subject.Hash != Hash256.Sha256(document.Span)
+                parsed.Request is not SignRequest { Subject: SigningSubject.Document { Account: not null } } sign
+                || sign.CheckDocument(document.Span).Refusal is not null
             )
                 return null;
             return SignedBitcoin

@@ -81,19 +81,9 @@ internal static class ContextQueries
             : default(ReadOnlyMemory<byte>?);
     }
 
+    // Restored and imported keys bring their policies along, and alarms don't depend on one.
     private static Hash256? KeyOf(Request request) =>
-        request switch
-        {
-            SignRequest sign => sign.Key,
-            ChangePolicyRequest change => change.Key,
-            DeleteKeyRequest delete => delete.Key,
-            BackupKeyRequest backup => backup.Key,
-            RefreshKeyRequest refresh => refresh.Key,
-            ReshareKeyRequest reshare => reshare.Key,
-            RepairShareRequest repair => repair.Key,
-            RestoreShareRequest restore => restore.Key,
-            _ => default(Hash256?),
-        };
+        request is RestoreKeyRequest or RestoreSharedKeyRequest or ImportKeyRequest or ClearAlarmsRequest ? null : request.ExistingKey();
 
     private static async Task<ReadOnlyMemory<byte>?> KeyPolicyAsync(
         IVaultGrid grid,

@@ -37,7 +37,7 @@ public sealed record RequestBrief(
         "under policy",
     ];
 
-    /// <summary>Reads a request. It is refused as by <see cref="RequestSummary.Of"/>.</summary>
+    /// <summary>Reads a request. It is refused as by <see cref="RequestSummary.Of(Request, byte[], KnownNames)"/>.</summary>
     public static Outcome<RequestBrief> Of(Request request, byte[]? document, ReadingContext context)
     {
         ArgumentNullException.ThrowIfNull(context);

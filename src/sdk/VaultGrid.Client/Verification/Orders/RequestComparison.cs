@@ -58,7 +58,7 @@ internal sealed class RequestComparison(WalletAccountStatus account, KeyPolicy? 
                     }
             ),
             SigningSubject.Document { Algorithm: SigningAlgorithm.BitcoinTransaction } named
-                when named.Hash == Hash256.Sha256(document.Span) && IsAccount(named) => OfTransaction(document, wanted, terms),
+                when request.CheckDocument(document.Span).Refusal is null && IsAccount(named) => OfTransaction(document, wanted, terms),
             _ => "it asks to sign something else than this account's transaction",
         }
         ?? OfCeiling(request.FeeCeiling, terms);

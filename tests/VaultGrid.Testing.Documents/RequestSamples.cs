@@ -1,10 +1,9 @@
 using System.Text;
-using VaultGrid.Crypto;
 
-namespace VaultGrid.Model.Tests;
+namespace VaultGrid.Testing;
 
 /// <summary>One request of every action, with fixed values, so that their bytes can be frozen.</summary>
-internal static class RequestSamples
+public static class RequestSamples
 {
     public static readonly Hash256 Key = Hash256.Of("test", "key"u8);
     public static readonly Hash256 Policy = Hash256.Of("test", "policy"u8);
