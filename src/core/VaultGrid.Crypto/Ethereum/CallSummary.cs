@@ -1,55 +1,12 @@
 namespace VaultGrid.Crypto.Ethereum;
 
-/// <summary>The part of a summary that reads the data and the access list.</summary>
+/// <summary>The part of a summary that reads the data.</summary>
 internal static class CallSummary
 {
     // From 2^128 units on an allowance outlives every real token's supply, so it is as good as unlimited.
     private static readonly UInt256 PracticallyUnlimited = UInt256.FromBigEndian([1, .. new byte[16]]);
 
-    internal static IEnumerable<SummaryLine> Lines(EthereumTransaction transaction) => [.. Call(transaction), .. Access(transaction)];
-
-    internal static IEnumerable<SummaryLine> Warnings(EthereumTransaction transaction)
-    {
-        var texts = (transaction, Read(transaction)) switch
-        {
-            ({ Data.IsEmpty: true } or { To: null }, _) => [],
-            (_, Erc20Call.Transfer call) => Receiver(transaction, call.To),
-            (_, Erc20Call.TransferFrom call) =>
-            [
-                "moves tokens of another account, or of this one by an allowance",
-                .. Receiver(transaction, call.To),
-            ],
-            (_, Erc20Call.Approve call) => Allowance(call),
-            _ when Erc20Call.HasSelector(transaction.Data.Span) =>
-            [
-                "begins like an ERC-20 call but its arguments are malformed: what it would do is unknown" + Looks(transaction),
-            ],
-            _ => (IEnumerable<string>)["the call is not one that can be shown: approve it only if you know its data by other means"],
-        };
-        return texts.Select(text => new SummaryLine(SummaryLine.WarningLabel, text));
-    }
-
-    internal static IEnumerable<SummaryLine> Access(EthereumTransaction transaction)
-    {
-        var list = transaction.Accesses;
-        return list.Count == 0
-            ? []
-            : [new("access list", $"{list.Count} addresses, {list.Sum(entry => entry.StorageKeys.Count)} storage keys")];
-    }
-
-    private static string Looks(EthereumTransaction transaction) =>
-        Erc20Call.Guess(transaction.Data) switch
-        {
-            Erc20Call.Approve call when IsUnlimited(call) => $". It looks like an UNLIMITED allowance for {call.Spender}",
-            Erc20Call.Approve call => $". It looks like an allowance of {call.Amount} smallest units for {call.Spender}",
-            Erc20Call.Transfer call => $". It looks like a transfer of {call.Amount} smallest units to {call.To}",
-            Erc20Call.TransferFrom call => $". It looks like a transfer of {call.Amount} smallest units from {call.From} to {call.To}",
-            _ => "",
-        };
-
-    private static Erc20Call? Read(EthereumTransaction transaction) => transaction.To is null ? null : Erc20Call.Read(transaction.Data);
-
-    private static List<SummaryLine> Call(EthereumTransaction transaction) =>
+    internal static List<SummaryLine> Lines(EthereumTransaction transaction) =>
         (transaction, Read(transaction)) switch
         {
             ({ Data.IsEmpty: true }, _) => [],
@@ -77,6 +34,39 @@ internal static class CallSummary
             ],
             _ => Opaque(transaction),
         };
+
+    internal static IEnumerable<SummaryLine> Warnings(EthereumTransaction transaction)
+    {
+        var texts = (transaction, Read(transaction)) switch
+        {
+            ({ Data.IsEmpty: true } or { To: null }, _) => [],
+            (_, Erc20Call.Transfer call) => Receiver(transaction, call.To),
+            (_, Erc20Call.TransferFrom call) =>
+            [
+                "moves tokens of another account, or of this one by an allowance",
+                .. Receiver(transaction, call.To),
+            ],
+            (_, Erc20Call.Approve call) => Allowance(call),
+            _ when Erc20Call.HasSelector(transaction.Data.Span) =>
+            [
+                "begins like an ERC-20 call but its arguments are malformed: what it would do is unknown" + Looks(transaction),
+            ],
+            _ => (IEnumerable<string>)["the call is not one that can be shown: approve it only if you know its data by other means"],
+        };
+        return texts.Select(text => new SummaryLine(SummaryLine.WarningLabel, text));
+    }
+
+    private static string Looks(EthereumTransaction transaction) =>
+        Erc20Call.Guess(transaction.Data) switch
+        {
+            Erc20Call.Approve call when IsUnlimited(call) => $". It looks like an UNLIMITED allowance for {call.Spender}",
+            Erc20Call.Approve call => $". It looks like an allowance of {call.Amount} smallest units for {call.Spender}",
+            Erc20Call.Transfer call => $". It looks like a transfer of {call.Amount} smallest units to {call.To}",
+            Erc20Call.TransferFrom call => $". It looks like a transfer of {call.Amount} smallest units from {call.From} to {call.To}",
+            _ => "",
+        };
+
+    private static Erc20Call? Read(EthereumTransaction transaction) => transaction.To is null ? null : Erc20Call.Read(transaction.Data);
 
     private static List<SummaryLine> Opaque(EthereumTransaction transaction)
     {

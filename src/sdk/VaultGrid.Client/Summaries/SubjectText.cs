@@ -68,7 +68,7 @@ public static class SubjectText
     private static IEnumerable<(string Label, string Value)> Terms(SignRequest request, byte[]? document, SigningReading reading)
     {
         if (Transaction(request, document) is { } transaction)
-            return TransactionSummary.Terms(transaction).Select(line => (line.Label, line.Value));
+            return TransactionTerms.Of(transaction).Select(line => (line.Label, line.Value));
         var terms =
             request.Algorithm == SigningAlgorithm.EthereumTypedData ? TypedDataTerms(TypedData.Parse(document!).Value)
             : request.Algorithm.Family() is SignOnlyFamily family ? FamilyTerms(family, reading)
