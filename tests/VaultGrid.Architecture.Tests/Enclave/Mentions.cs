@@ -7,32 +7,22 @@ internal static class Mentions
 {
     /// <summary>The types in all members of a type. Its nested types count for themselves.</summary>
     public static IEnumerable<TypeReference> TypesIn(TypeDefinition type) =>
-        ParentsOf(type).Concat(type.Fields.SelectMany(TypesOf)).Concat(type.Methods.SelectMany(TypesIn));
+        ParentsOf(type).Concat(type.Fields.SelectMany(TypesOf)).Concat(type.Methods.SelectMany(MembersIn).SelectMany(TypesOf));
 
-    /// <summary>The types in a method's signature and body.</summary>
-    public static IEnumerable<TypeReference> TypesIn(MethodDefinition method) =>
+    /// <summary>A method itself, and the types, fields and methods that its body names.</summary>
+    public static IEnumerable<MemberReference> MembersIn(MethodDefinition method) =>
         Operands(method)
             .Append(method)
             .Concat(method.HasBody ? method.Body.Variables.Select(variable => variable.VariableType) : [])
             .Concat(method.HasBody ? method.Body.ExceptionHandlers.Select(handler => handler.CatchType).OfType<TypeReference>() : [])
-            .Concat(ConstraintsOf(method))
-            .SelectMany(TypesOf);
-
-    /// <summary>The methods that a method calls or makes delegates of.</summary>
-    public static IEnumerable<MethodReference> MethodsIn(MethodDefinition method) =>
-        Operands(method).OfType<MethodReference>().Where(called => !called.DeclaringType.IsArray);
+            .Concat(ConstraintsOf(method));
 
     /// <summary>A type's base type, interfaces and constraints, with their type arguments.</summary>
     public static IEnumerable<TypeReference> ParentsOf(TypeDefinition type) =>
         type.Interfaces.Select(each => each.InterfaceType).Append(type.BaseType).Concat(ConstraintsOf(type)).SelectMany(TypesOf);
 
-    private static IEnumerable<MemberReference> Operands(MethodDefinition method) =>
-        method.HasBody ? method.Body.Instructions.Select(instruction => instruction.Operand).OfType<MemberReference>() : [];
-
-    private static IEnumerable<TypeReference> ConstraintsOf(IGenericParameterProvider generic) =>
-        generic.GenericParameters.SelectMany(parameter => parameter.Constraints).Select(constraint => constraint.ConstraintType);
-
-    private static IEnumerable<TypeReference> TypesOf(MemberReference? member) =>
+    /// <summary>The types in a member's signature, and the type that declares it.</summary>
+    public static IEnumerable<TypeReference> TypesOf(MemberReference? member) =>
         member switch
         {
             GenericParameter or FunctionPointerType => [],
@@ -47,4 +37,10 @@ internal static class Mentions
                 .SelectMany(TypesOf),
             _ => [],
         };
+
+    private static IEnumerable<MemberReference> Operands(MethodDefinition method) =>
+        method.HasBody ? method.Body.Instructions.Select(instruction => instruction.Operand).OfType<MemberReference>() : [];
+
+    private static IEnumerable<TypeReference> ConstraintsOf(IGenericParameterProvider generic) =>
+        generic.GenericParameters.SelectMany(parameter => parameter.Constraints).Select(constraint => constraint.ConstraintType);
 }

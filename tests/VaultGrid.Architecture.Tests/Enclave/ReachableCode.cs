@@ -3,22 +3,24 @@ using Mono.Cecil;
 namespace VaultGrid.Architecture.Tests.Enclave;
 
 /// <summary>
-/// The code that a program's entry point may reach. It errs towards too much: once reachable code names a type, all of that type's methods
-/// count that can run without a direct call. Reflection isn't followed.
+/// The code that some methods may reach. It errs towards too much: once reachable code names a type, all of that type's methods count
+/// that can run without a direct call. Reflection isn't followed.
 /// </summary>
 internal sealed class ReachableCode
 {
     private readonly Stack<MethodDefinition> _open = [];
 
-    public ReachableCode(ModuleDefinition program)
+    // Resolving a reference is a search, and most are met many times.
+    private readonly HashSet<MemberReference> _seen = [];
+
+    public ReachableCode(params IEnumerable<MethodDefinition> roots)
     {
-        Reach(program.EntryPoint);
+        foreach (var root in roots)
+            Reach(root);
         while (_open.TryPop(out var method))
         {
-            foreach (var type in Mentions.TypesIn(method))
-                Reach(type);
-            foreach (var called in Mentions.MethodsIn(method).Where(called => EnclaveProgram.IsOurs(called.DeclaringType)))
-                Reach(called.Resolve());
+            foreach (var member in Mentions.MembersIn(method).Where(_seen.Add))
+                Follow(member);
         }
     }
 
@@ -34,6 +36,14 @@ internal sealed class ReachableCode
     // Overrides and implementations of interfaces, static constructors, and what new T() calls.
     private static bool RunsIndirectly(MethodDefinition method) =>
         method.IsVirtual || method.HasOverrides || method is { IsConstructor: true, HasParameters: false };
+
+    private void Follow(MemberReference member)
+    {
+        foreach (var type in Mentions.TypesOf(member))
+            Reach(type);
+        if (member is MethodReference { DeclaringType.IsArray: false } called && EnclaveProgram.IsOurs(called.DeclaringType))
+            Reach(called.Resolve());
+    }
 
     private void Reach(MethodDefinition method)
     {

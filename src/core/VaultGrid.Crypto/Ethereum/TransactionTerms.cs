@@ -47,7 +47,10 @@ public static class TransactionTerms
             : new("gas price", Gwei(transaction.GasPriceLimit));
 
     private static SummaryLine BlobPrice(Eip4844Transaction blobs) =>
-        new("max fee per blob gas", $"{Gwei(blobs.MaxFeePerBlobGas)}, for {blobs.BlobVersionedHashes.Count} of {Eip4844Transaction.GasPerBlob}");
+        new(
+            "max fee per blob gas",
+            $"{Gwei(blobs.MaxFeePerBlobGas)}, for {blobs.BlobVersionedHashes.Count} of {Eip4844Transaction.GasPerBlob}"
+        );
 
     private static string Coins(EthereumTransaction transaction, UInt256 wei) =>
         $"{EtherAmount.ToEther(wei)} {EthereumChain.CoinOf(transaction.ChainNumber)}";

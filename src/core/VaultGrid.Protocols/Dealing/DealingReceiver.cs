@@ -3,7 +3,7 @@ using VaultGrid.Crypto.Groups;
 namespace VaultGrid.Protocols;
 
 /// <summary>A receiver of shares: echoes good dealings, complains about bad shares, and votes for one transcript.</summary>
-public sealed class DealingReceiver : IDisposable
+public sealed partial class DealingReceiver : IDisposable
 {
     private readonly DealingCeremony _ceremony;
     private readonly CertifiedList? _list;
@@ -35,28 +35,6 @@ public sealed class DealingReceiver : IDisposable
 
     /// <summary>The dealers whose dealing and share are good.</summary>
     public IReadOnlyList<PartyIndex> Holding => [.. _dealings.Where(pair => pair.Value.Share is not null).Select(pair => pair.Key)];
-
-    /// <summary>Checks a dealing (signature, commitment, degree, constant term, proof) and then the share that came with it.</summary>
-    /// <param name="dealing">What the dealer told everybody.</param>
-    /// <param name="share">What it sealed to us; null if that could not be opened. It belongs to this receiver from now on.</param>
-    /// <param name="signer">This party's key.</param>
-    /// <returns>A vote or a complaint; a fault that names a dealer whose dealing is wrong, or who signed two.</returns>
-    public StepResult<DealingAnswer> Receive(SignedMessage dealing, SecretBytes? share, IStatementSigner signer)
-    {
-        ArgumentNullException.ThrowIfNull(dealing);
-        ArgumentNullException.ThrowIfNull(signer);
-        using (share)
-        {
-            if (!Take(dealing).Is(out _, out var fault))
-                return fault;
-            if (share is not null)
-                TakeShare(dealing.From, share);
-            var digest = _dealings[dealing.From].Digest;
-            return Holds(dealing.From)
-                ? new DealingAnswer.Acknowledged(dealing.From, digest, Acknowledge(digest, signer))
-                : new DealingAnswer.Complained(dealing.From, Complain(dealing.From, signer));
-        }
-    }
 
     /// <summary>Checks a dealing: signature, commitment, degree, constant term, proof.</summary>
     /// <returns>A fault that names a dealer whose dealing is wrong, or who signed two.</returns>
@@ -155,7 +133,7 @@ public sealed class DealingReceiver : IDisposable
                 RefusalCode.InputMalformed,
                 $"{echoed} receivers have acknowledged all of these dealings, and they are no quorum"
             );
-        var hash = DealingTranscript.HashOf(_ceremony, [.. chosen.Select(dealer => (dealer, _dealings[dealer].Digest))]);
+        var hash = DealtKey.TranscriptHash(_ceremony, [.. chosen.Select(dealer => (dealer, _dealings[dealer].Digest))]);
         return _voted is null || _voted == hash
             ? KeyOf(hash, chosen)
             : new Refusal(RefusalCode.StateConflict, "this party has voted for another version");
@@ -217,40 +195,6 @@ public sealed class DealingReceiver : IDisposable
             return new Refusal(RefusalCode.InputMalformed, "this does not open this party's share of a dealing that it knows");
         known.Share ??= _ceremony.Group.DecodeSecret(SecretBytes.Take(read.Share.Bytes.ToArray())).Value;
         return new DealingAnswer.Acknowledged(opening.From, digest, Acknowledge(digest, signer));
-    }
-
-    /// <summary>Votes for the transcript, for one only, and computes the new share from its dealings.</summary>
-    /// <returns>
-    /// The closed state; refused: a transcript that is not valid, or a second one (<see cref="RefusalCode.StateConflict"/>);
-    /// <see cref="ProtocolFault.Missing"/>: dealers whose share has not arrived here, so this party can't vote (it may repair its share
-    /// afterwards).
-    /// </returns>
-    public StepResult<ClosedReceiver> Close(DealingTranscript transcript, IStatementSigner signer)
-    {
-        ArgumentNullException.ThrowIfNull(transcript);
-        ArgumentNullException.ThrowIfNull(signer);
-        if (transcript.Check(_ceremony) is { } refusal)
-            return refusal;
-        var hash = transcript.Hash(_ceremony);
-        if (_voted is { } earlier && earlier != hash)
-            return new Refusal(RefusalCode.StateConflict, "this party has voted for another transcript");
-
-        if (HaveNotDealt() is { } few)
-            return few;
-        var missing = transcript
-            .Dealings.Select(d => d.Dealing.From)
-            .Where(dealer => !_dealings.TryGetValue(dealer, out var known) || known.Share is null)
-            .ToArray();
-        if (missing.Length > 0)
-            return new ProtocolFault.Missing(missing);
-        foreach (var (dealing, _) in transcript.Dealings)
-            if (!_dealings[dealing.From].Dealing.SaysTheSameAs(dealing))
-                return new ProtocolFault.Equivocated(dealing.From, _dealings[dealing.From].Dealing, dealing);
-
-        if (!Compute(hash, [.. transcript.Dealings.Select(d => d.Dealing.From)]).Is(out var share, out var wrong))
-            return wrong;
-        _voted = hash;
-        return new ClosedReceiver(_ceremony, share, Vote.Sign(DealingCeremony.TranscriptKind, _ceremony.Binding, Index, hash, signer));
     }
 
     /// <summary>The state, for sealing: what was received, and which transcript was voted for.</summary>
@@ -338,9 +282,6 @@ public sealed class DealingReceiver : IDisposable
 
     private SharedKey KeyOf(Hash256 transcript, PartyIndex[] dealers) =>
         DealtKey.Of(_ceremony, transcript, dealers.ToDictionary(dealer => dealer, dealer => _dealings[dealer].Commitment));
-
-    private StepResult<KeyShare> Compute(Hash256 transcript, PartyIndex[] dealers) =>
-        KeyShare.Of(Index, KeyOf(transcript, dealers), Combine(dealers)).Is(out var share, out var wrong) ? share : wrong;
 
     // New key: Σ f_i(me). Refresh: old share + Σ f_i(me). Reshare: Σ λ_i·f_i(me), which interpolates the old sharing at 0.
     private SecretScalar Combine(IReadOnlyCollection<PartyIndex> dealers)

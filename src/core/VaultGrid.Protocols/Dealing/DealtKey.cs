@@ -24,6 +24,13 @@ internal static class DealtKey
         );
     }
 
+    /// <summary>The hash that names the dealings of a version, which are ascending by dealer.</summary>
+    public static Hash256 TranscriptHash(DealingCeremony ceremony, IReadOnlyList<(PartyIndex Dealer, Hash256 Digest)> dealings) =>
+        Tagged.Hash(
+            DealingCeremony.TranscriptKind,
+            new WireWriter().Hash(ceremony.Binding).ShortList(dealings, (w, d) => w.Party(d.Dealer).Hash(d.Digest)).Written
+        );
+
     /// <summary>The factor of a dealer's polynomial: λ_i at 0 among the shares that are dealt, else 1.</summary>
     public static PublicScalar Factor(DealingCeremony ceremony, IReadOnlyCollection<PartyIndex> dealers, PartyIndex dealer) =>
         ceremony.DealsShares

@@ -6,7 +6,7 @@ namespace VaultGrid.Protocols.Dise;
 /// </summary>
 public sealed record DiseCiphertext
 {
-    /// <summary>The longest message; longer ones go into an envelope (<see cref="DiseEnvelope"/>).</summary>
+    /// <summary>The longest message; longer ones go into an envelope (SPEC.md).</summary>
     public const int MaximumMessage = 1 << 20;
 
     internal const int RandomnessLength = 32;

@@ -39,17 +39,11 @@ public sealed record DealingTranscript
     public Hash256 Hash(DealingCeremony ceremony)
     {
         ArgumentNullException.ThrowIfNull(ceremony);
-        return HashOf(
+        return DealtKey.TranscriptHash(
             ceremony,
             [.. Dealings.Select(d => (d.Dealing.From, DealingBody.Digest(ceremony, d.Dealing.From, d.Dealing.Body.Span)))]
         );
     }
-
-    internal static Hash256 HashOf(DealingCeremony ceremony, IReadOnlyList<(PartyIndex Dealer, Hash256 Digest)> dealings) =>
-        Tagged.Hash(
-            DealingCeremony.TranscriptKind,
-            new WireWriter().Hash(ceremony.Binding).ShortList(dealings, (w, d) => w.Party(d.Dealer).Hash(d.Digest)).Written
-        );
 
     /// <summary>Checks order, number, and every certificate.</summary>
     internal Refusal? Check(DealingCeremony ceremony)
