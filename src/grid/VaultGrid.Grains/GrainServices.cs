@@ -1,15 +1,19 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using VaultGrid.Grains.Approvals;
+using VaultGrid.Grains.Audit;
 using VaultGrid.Grains.Authorities;
 using VaultGrid.Grains.Bridges;
 using VaultGrid.Grains.Clusters;
 using VaultGrid.Grains.Clusters.Synchronisation;
+using VaultGrid.Grains.Custodies;
 using VaultGrid.Grains.Enclaves;
+using VaultGrid.Grains.Screenings;
 using VaultGrid.Grains.SharedKeys;
 using VaultGrid.Grains.Signing;
 using VaultGrid.Grains.Sites;
 using VaultGrid.Grains.Trusts;
+using VaultGrid.Grains.Wallets;
 using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Grains;
@@ -32,16 +36,10 @@ public static class GrainServices
         services.TryAddSingleton<CertificateSightings>();
         services.AddSingleton<RightsView>();
         services.AddSingleton<PolicyView>();
-        services.AddSingleton<ApprovalScreen>();
-        services.AddSingleton<RequestRecords>();
-        services.AddSingleton<Screenings.ScreeningDesk>();
-        services.AddSingleton<RequestDesk>();
+        services.AddSingleton<ScreeningDesk>();
         services.AddSingleton<BridgeAdmission>();
         services.AddSingleton<EnclaveInstruments>();
         services.AddSingleton<ClusterInstruments>();
-        services.AddSingleton<ApprovalInstruments>();
-        services.AddSingleton<JointExecution>();
-        services.AddSingleton<RejectionSpread>();
         services.TryAddSingleton<IClusterGateways, BridgeGateways>();
         services.AddSingleton<SessionKeyCache>();
         services.AddSingleton<HolderBook>();
@@ -56,6 +54,55 @@ public static class GrainServices
         services.AddSingleton<SharedKeyDesk>();
         services.AddSingleton<SiteDirectory>();
         services.AddSingleton<SharedKeyInstruments>();
+        AddCustodies(services);
+        AddApprovals(services);
+        AddWallet(services);
         return services;
+    }
+
+    private static void AddCustodies(IServiceCollection services)
+    {
+        services.AddSingleton<UnsharedKeys>();
+        services.AddSingleton<DocumentSigning>();
+        services.AddSingleton<LateDeletion>();
+        services.AddSingleton<CopiedKeyExecutor>();
+        services.AddSingleton<DealtKeyExecutor>();
+        services.AddSingleton<SharedKeyExecutor>();
+        services.AddSingleton<RightsExecutor>();
+        services.AddSingleton<TrustExecutor>();
+        services.AddSingleton<RequestExecutors>();
+    }
+
+    private static void AddApprovals(IServiceCollection services)
+    {
+        services.AddSingleton<ApprovalInstruments>();
+        services.AddSingleton<ApprovalScreen>();
+        services.AddSingleton<ApprovalTally>();
+        services.AddSingleton<SiteTallies>();
+        services.AddSingleton<LapsedApprovals>();
+        services.AddSingleton<RequestRecords>();
+        services.AddSingleton<RequestReader>();
+        services.AddSingleton<RequestFiling>();
+        services.AddSingleton<ApprovalGathering>();
+        services.AddSingleton<RequestScreening>();
+        services.AddSingleton<RequestAttempts>();
+        services.AddSingleton<IndirectSigning>();
+        services.AddSingleton<SessionJournals>();
+        services.AddSingleton<RequestExecution>();
+        services.AddSingleton<RequestHandling>();
+        services.AddSingleton<RejectionSpread>();
+        services.AddSingleton<RequestRejection>();
+        services.AddSingleton<RequestComparisons>();
+        services.AddSingleton<ChangeSpread>();
+        services.AddSingleton<RequestDesk>();
+        services.AddSingleton<Inbox>();
+    }
+
+    private static void AddWallet(IServiceCollection services)
+    {
+        services.AddSingleton<IRequestPayments, RequestPayments>();
+        services.AddSingleton<IMergeListener, JournalListener>();
+        services.AddSingleton<VerdictIntake>();
+        services.AddSingleton<WalletRequests>();
     }
 }

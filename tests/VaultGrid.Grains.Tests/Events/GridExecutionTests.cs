@@ -56,8 +56,9 @@ public sealed class GridExecutionTests(FeedSite feed)
 
         // The approval is stored past the grain, as a silo leaves it that dies right after the write.
         var last = Site.Approve(request, 1);
-        var handling = await Site.Service<RequestDesk>().OpenAsync(request.Request.Id, Cancellation);
-        Assert.Null((await handling.ApproveAsync(new GivenApproval(last.Certificate, last.Signature), Cancellation)).Refusal);
+        var stored = await Site.Service<RequestReader>().OpenAsync(request.Request.Id, Cancellation);
+        var handling = Site.Service<RequestHandling>();
+        Assert.Null((await handling.ApproveAsync(stored, new GivenApproval(last.Certificate, last.Signature), Cancellation)).Refusal);
         await Site.StopSiloAsync();
         await Site.StartSiloAsync();
 

@@ -3,6 +3,7 @@ using Npgsql;
 using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Grains.Approvals;
 using VaultGrid.Grains.Clusters;
+using VaultGrid.Grains.Custodies;
 using VaultGrid.Grains.Enclaves;
 using VaultGrid.Model.Rules;
 
@@ -169,11 +170,15 @@ public sealed class RequestRecordTests
     }
 
     // The desk of a silo that has one node's enclave.
-    private static RequestDesk DeskAt(VaultSite site, uint node) =>
-        ActivatorUtilities.CreateInstance<RequestDesk>(
-            site.Service<IServiceProvider>(),
-            new HolderBook(new NodeRoute(), new OneAttachment(site.Service<IEnclaveAttachments>(), node), TimeProvider.System)
-        );
+    private static RequestDesk DeskAt(VaultSite site, uint node)
+    {
+        var holders = new HolderBook(new NodeRoute(), new OneAttachment(site.Service<IEnclaveAttachments>(), node), TimeProvider.System);
+        var executors = With<RequestExecutors>(With<CopiedKeyExecutor>(holders));
+        var execution = With<RequestExecution>(With<RequestAttempts>(executors));
+        return With<RequestDesk>(With<RequestHandling>(execution));
+
+        T With<T>(object part) => ActivatorUtilities.CreateInstance<T>(site.Service<IServiceProvider>(), part);
+    }
 
     private static ExecuteRequest Command(VaultSite site, Request request)
     {

@@ -1,6 +1,5 @@
+using Microsoft.Extensions.DependencyInjection;
 using VaultGrid.Crypto.Ethereum;
-using VaultGrid.Grains.Approvals;
-using VaultGrid.Grains.Authorities;
 using VaultGrid.Grains.Wallets;
 using static VaultGrid.Client.PaymentStates;
 
@@ -234,15 +233,7 @@ public sealed class PaymentFaultTests(WalletSite site) : WalletTests(site)
             TimeProvider.System,
             Site.UnlistedMoves
         );
-        return (
-            new AccountDesk(
-                silo.Service<WalletChains>().Find("local").Value,
-                ledger,
-                silo.Service<RequestDesk>(),
-                silo.Service<AuthoritiesView>(),
-                silo.Service<IDepositStore>()
-            ),
-            ledger
-        );
+        var chain = silo.Service<WalletChains>().Find("local").Value;
+        return (ActivatorUtilities.CreateInstance<AccountDesk>(silo.Service<IServiceProvider>(), chain, ledger), ledger);
     }
 }

@@ -18,28 +18,28 @@ internal sealed partial class ApprovalRequestGrain : IRemindable
     {
         // Before the wish is stored, so that no crash leaves it without its reminder.
         await this.RegisterOrUpdateReminder(Executing, ReminderPeriod, ReminderPeriod, cancellationToken);
-        return await HandleAsync(handling => handling.KeepAsync(wish), cancellationToken);
+        return await HandleAsync(stored => RequestHandling.KeepWishAsync(stored, wish), cancellationToken);
     }
 
     public async Task ReceiveReminder(string reminderName, TickStatus status)
     {
-        var handling = await desk.OpenAsync(Id, CancellationToken.None);
-        if (handling.Get().Value is { State: RequestState.Open, ExecutesWhenApproved: true })
-            ExecuteSoon(handling);
+        var stored = await reader.OpenAsync(Id, CancellationToken.None);
+        if (stored.Get().Value is { State: RequestState.Open, ExecutesWhenApproved: true })
+            ExecuteSoon(stored);
         else if (await this.GetReminder(Executing) is { } reminder)
             await this.UnregisterReminder(reminder);
     }
 
     // Not the names: whoever approves again under a new certificate may complete a set that was refused.
-    private static ImmutableArray<Hash256> CertificatesOf(RequestHandling handling) =>
-        [.. handling.Approvals.Select(approval => Hash256.Sha256(approval.Certificate.Span))];
+    private static ImmutableArray<Hash256> CertificatesOf(StoredRequest stored) =>
+        [.. stored.Approvals.Select(approval => Hash256.Sha256(approval.Certificate.Span))];
 
-    private void ExecuteSoon(RequestHandling handling)
+    private void ExecuteSoon(StoredRequest stored)
     {
         if (
             _executing is null
-            && handling.Report is { State: RequestState.Open, ExecutesWhenApproved: true }
-            && !CertificatesOf(handling).SequenceEqual(_tried)
+            && stored.Report is { State: RequestState.Open, ExecutesWhenApproved: true }
+            && !CertificatesOf(stored).SequenceEqual(_tried)
         )
             _executing = this.RegisterGrainTimer(
                 ExecuteIfApprovedAsync,
@@ -53,10 +53,10 @@ internal sealed partial class ApprovalRequestGrain : IRemindable
         {
             ImmutableArray<Hash256> approvers = [];
             var answer = await HandleAsync(
-                handling =>
+                stored =>
                 {
-                    approvers = CertificatesOf(handling);
-                    return handling.ExecuteIfApprovedAsync(rights, cancellationToken);
+                    approvers = CertificatesOf(stored);
+                    return handling.ExecuteIfApprovedAsync(stored, rights, cancellationToken);
                 },
                 cancellationToken
             );
@@ -64,7 +64,7 @@ internal sealed partial class ApprovalRequestGrain : IRemindable
         }
         catch (Exception exception) when (exception.MayPass())
         {
-            LogNotExecuted(desk.Logger, exception, Id);
+            LogNotExecuted(logger, exception, Id);
         }
         finally
         {

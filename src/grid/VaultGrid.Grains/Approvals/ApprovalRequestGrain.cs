@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Options;
 using Orleans.Placement;
 using Orleans.Storage;
 using VaultGrid.Grains.Signing;
@@ -9,14 +10,25 @@ namespace VaultGrid.Grains.Approvals;
 /// as well, whenever they are there again: such a request goes on by itself.
 /// </summary>
 [PreferLocalPlacement]
-internal sealed partial class ApprovalRequestGrain(RequestDesk desk, IExecutionRights rights) : Grain, IApprovalRequestGrain
+internal sealed partial class ApprovalRequestGrain(
+    RequestReader reader,
+    RequestRecords records,
+    RequestHandling handling,
+    RequestRejection rejection,
+    RequestComparisons comparisons,
+    IRequestPayments payments,
+    IExecutionRights rights,
+    IOptions<GridGrainOptions> options,
+    TimeProvider time,
+    ILogger<ApprovalRequestGrain> logger
+) : Grain, IApprovalRequestGrain
 {
     // In checks of a cluster: while the request lives, and for those that are away for longer.
     private const int GoesOnEvery = 12;
     private const int GoesOnLateEvery = 120;
 
     // A signature that needed no grain writes twice at most.
-    private const int Tries = 3;
+    private const int MaxTries = 3;
 
     private IGrainTimer? _goingOn;
     private TimeSpan? _period;
@@ -24,38 +36,42 @@ internal sealed partial class ApprovalRequestGrain(RequestDesk desk, IExecutionR
     private RequestId Id => RequestId.Parse(this.GetPrimaryKeyString());
 
     public Task<Answer<RequestReport>> SubmitAsync(SubmitRequest command, CancellationToken cancellationToken) =>
-        HandleAsync(handling => handling.SubmitAsync(command, cancellationToken), cancellationToken);
+        HandleAsync(stored => handling.SubmitAsync(stored, command, cancellationToken), cancellationToken);
 
     public async Task<Answer<RequestReport>> ApproveAsync(GivenApproval approval, CancellationToken cancellationToken)
     {
-        var answer = await HandleAsync(handling => handling.ApproveAsync(approval, cancellationToken), cancellationToken);
+        var answer = await HandleAsync(stored => handling.ApproveAsync(stored, approval, cancellationToken), cancellationToken);
         if (answer.Value is { State: RequestState.Open, Key: not null })
-            await GrainFactory.GetGrain<IWalletBridgeGrain>(IGridGrain.Key).NoticeApprovalAsync(Id, CancellationToken.None);
+            await payments.WakeAsync(Id, CancellationToken.None);
         return answer;
     }
 
     public async Task<Answer<RequestReport>> RejectAsync(RejectRequest command, CancellationToken cancellationToken)
     {
-        var answer = await HandleAsync(handling => handling.RejectAsync(command, cancellationToken), cancellationToken);
+        var answer = await HandleAsync(stored => rejection.RejectAsync(stored, command, cancellationToken), cancellationToken);
         if (answer.Value is { Key: not null })
-            await GrainFactory.GetGrain<IWalletBridgeGrain>(IGridGrain.Key).NoticeApprovalAsync(Id, CancellationToken.None);
+            await payments.WakeAsync(Id, CancellationToken.None);
         return answer;
     }
 
     public Task<Answer<RequestReport>> WithdrawAsync(SubmitRequest command, string why, CancellationToken cancellationToken) =>
-        HandleAsync(handling => handling.WithdrawAsync(command, why, cancellationToken), cancellationToken);
+        HandleAsync(stored => handling.WithdrawAsync(stored, command, why, cancellationToken), cancellationToken);
 
     public Task<Answer<RequestReport>> ExecuteAsync(CancellationToken cancellationToken) =>
-        HandleAsync(handling => handling.ExecuteAsync(cancellationToken), cancellationToken);
+        HandleAsync(stored => handling.ExecuteAsync(stored, cancellationToken), cancellationToken);
 
     public Task<Answer<RequestReport>> ExecuteApprovedAsync(ExecuteRequest command, CancellationToken cancellationToken) =>
-        HandleAsync(handling => handling.ExecuteApprovedAsync(command, cancellationToken), cancellationToken);
+        HandleAsync(stored => handling.ExecuteApprovedAsync(stored, command, cancellationToken), cancellationToken);
 
-    public Task SettleAsync(CancellationToken cancellationToken) => HandleAsync(handling => handling.SettleAsync(), cancellationToken);
+    public Task<Answer<RequestReport>> AddComparisonAsync(AddComparison command, CancellationToken cancellationToken) =>
+        HandleAsync(stored => comparisons.AddAsync(stored, command, cancellationToken), cancellationToken);
+
+    public Task SettleAsync(CancellationToken cancellationToken) =>
+        HandleAsync(async stored => await stored.SettleAsync(), cancellationToken);
 
     public async Task ForgetAsync(DateTimeOffset before, CancellationToken cancellationToken)
     {
-        if ((await desk.Records.FindAsync(Id, cancellationToken)).Report is { } report)
+        if ((await records.FindAsync(Id, cancellationToken)).Report is { } report)
         {
             if (report.Expires >= before)
                 return;
@@ -63,53 +79,56 @@ internal sealed partial class ApprovalRequestGrain(RequestDesk desk, IExecutionR
                 await SessionRuns.ForgetAsync(GrainFactory, session, cancellationToken);
         }
 
-        await desk.Records.RemoveAsync(Id, cancellationToken);
+        await records.RemoveAsync(Id, cancellationToken);
         DeactivateOnIdle();
     }
 
     private async Task<Answer<RequestReport>> HandleAsync(
-        Func<RequestHandling, Task<Answer<RequestReport>>> command,
+        Func<StoredRequest, Task<Answer<RequestReport>>> command,
         CancellationToken cancellationToken
     )
     {
         for (var tried = 1; ; tried++)
         {
-            var handling = await desk.OpenAsync(Id, cancellationToken);
-            var before = handling.Report?.State ?? RequestState.Open;
+            var stored = await reader.OpenAsync(Id, cancellationToken);
+            var before = stored.Report?.State ?? RequestState.Open;
             try
             {
-                var answer = await command(handling);
-                if (before == RequestState.Open && handling.Report is { State: not RequestState.Open })
+                var answer = await command(stored);
+                if (before == RequestState.Open && stored.Report is { State: not RequestState.Open })
                     DeactivateOnIdle();
                 return answer;
             }
-            catch (InconsistentStateException) when (tried < Tries)
+            catch (InconsistentStateException) when (tried < MaxTries)
             {
                 // Every command may be repeated.
             }
             finally
             {
-                GoOnLater(handling.Report);
-                ExecuteSoon(handling);
+                GoOnLater(stored.Report);
+                ExecuteSoon(stored);
             }
         }
     }
 
     private void GoOnLater(RequestReport? report)
     {
-        TimeSpan? period =
-            report is not null && RequestDecisions.IsBegunDeletion(report)
-                ? (desk.Time.GetUtcNow() > report.Expires ? GoesOnLateEvery : GoesOnEvery) * desk.Options.CheckEvery
-                : null;
+        var period = RetryPeriodOf(report);
         if (period == _period)
             return;
+        _period = period;
         _goingOn?.Dispose();
-        (_period, _goingOn) = (
-            period,
-            period is { } every
-                ? this.RegisterGrainTimer(GoOnAsync, new GrainTimerCreationOptions(every, every) { KeepAlive = true })
-                : null
-        );
+        _goingOn = period is { } every
+            ? this.RegisterGrainTimer(GoOnAsync, new GrainTimerCreationOptions(every, every) { KeepAlive = true })
+            : null;
+    }
+
+    private TimeSpan? RetryPeriodOf(RequestReport? report)
+    {
+        if (report is null || !RequestDecisions.IsBegunDeletion(report))
+            return null;
+        var checks = time.GetUtcNow() > report.Expires ? GoesOnLateEvery : GoesOnEvery;
+        return checks * options.Value.CheckEvery;
     }
 
     private async Task GoOnAsync(CancellationToken cancellationToken)
@@ -120,7 +139,7 @@ internal sealed partial class ApprovalRequestGrain(RequestDesk desk, IExecutionR
         }
         catch (Exception exception) when (exception.MayPass())
         {
-            LogInterrupted(desk.Logger, exception, Id);
+            LogInterrupted(logger, exception, Id);
         }
     }
 

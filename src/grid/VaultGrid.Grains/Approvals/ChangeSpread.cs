@@ -3,17 +3,12 @@ using VaultGrid.Grains.Clusters.Synchronisation;
 namespace VaultGrid.Grains.Approvals;
 
 /// <summary>Adds to a change that is done the members that lack it. Never stored: it is told anew from the clusters' last checks.</summary>
-internal static class ChangeSpread
+internal sealed class ChangeSpread(IGrainFactory grains, MemberList members)
 {
     /// <summary>
     /// The answer with <see cref="RequestReport.Behind"/>, where it is a change of a policy, of administrators, of members or of the Root.
     /// </summary>
-    public static async ValueTask<Answer<RequestReport>> AddAsync(
-        IGrainFactory grains,
-        MemberList members,
-        Answer<RequestReport> answer,
-        CancellationToken cancellationToken
-    )
+    public async ValueTask<Answer<RequestReport>> AddAsync(Answer<RequestReport> answer, CancellationToken cancellationToken)
     {
         if (
             answer.Value
@@ -32,7 +27,7 @@ internal static class ChangeSpread
             var nodes = (await grains.GetGrain<IClusterGrain>(cluster.ToString()).GetNodesAsync(cancellationToken)).Nodes;
             var lacking = nodes.Where(lacks).Select(node => node.Node).ToHashSet();
             if (request is ChangePolicyRequest change)
-                lacking.UnionWith(await UnseenHoldersAsync(grains, change.Key, nodes, cancellationToken));
+                lacking.UnionWith(await UnseenHoldersAsync(change.Key, nodes, cancellationToken));
             if (lacking.Count == 0)
                 continue;
             behind.AddRange((await members.AmongAsync(nodes, cancellationToken)).Select(node => node.Node).Where(lacking.Contains));
@@ -42,8 +37,7 @@ internal static class ChangeSpread
     }
 
     // A node that is down may have got the key after it last reported.
-    private static async Task<IEnumerable<NodeId>> UnseenHoldersAsync(
-        IGrainFactory grains,
+    private async Task<IEnumerable<NodeId>> UnseenHoldersAsync(
         Hash256 key,
         ImmutableArray<NodeReport> nodes,
         CancellationToken cancellationToken

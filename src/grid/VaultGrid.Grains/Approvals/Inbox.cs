@@ -1,34 +1,39 @@
 namespace VaultGrid.Grains.Approvals;
 
 /// <summary>The requests on which an administrator decides: those whose policy lists them.</summary>
-/// <param name="desk">Has the requests and their policies.</param>
-/// <param name="admin">The administrator's identity.</param>
-internal sealed class Inbox(RequestDesk desk, string admin)
+internal sealed class Inbox(
+    IGrainFactory grains,
+    RequestDesk desk,
+    RequestReader reader,
+    PolicyView policies,
+    ApprovalScreen screen,
+    TimeProvider time
+)
 {
     /// <summary>One request. Any other administrator's is answered as if it didn't exist.</summary>
-    public async Task<Answer<RequestReport>> GetAsync(RequestId id, CancellationToken cancellationToken)
+    public async Task<Answer<RequestReport>> GetAsync(string admin, RequestId request, CancellationToken cancellationToken)
     {
         if (
-            (await desk.GetAsync(id, cancellationToken)).Value is { } report
-            && await FindPolicyAsync(report, cancellationToken) is not null
+            (await desk.GetAsync(request, cancellationToken)).Value is { } report
+            && await FindPolicyAsync(admin, report, cancellationToken) is not null
         )
             return report;
-        return new Refusal(RefusalCode.RequestUnknown, $"there is no request {id} on which {admin} decides");
+        return new Refusal(RefusalCode.RequestUnknown, $"there is no request {request} on which {admin} decides");
     }
 
     /// <summary>Leaves those of a page that wait for the administrator.</summary>
-    public async Task<HistoryPage> NarrowAsync(HistoryPage page, CancellationToken cancellationToken)
+    public async Task<HistoryPage> NarrowAsync(string admin, HistoryPage page, CancellationToken cancellationToken)
     {
-        var now = desk.Time.GetUtcNow();
+        var now = time.GetUtcNow();
         var waiting = ImmutableArray.CreateBuilder<RequestReport>();
         foreach (var listed in page.Requests.Where(one => one.State == RequestState.Open && one.Expires >= now && !one.IsRejectedBy(admin)))
         {
-            var record = await desk.FindAsync(listed.RequestId, cancellationToken);
-            if (record.Report is not { } report || await FindPolicyAsync(report, cancellationToken) is not { } policy)
+            var record = await reader.FindAsync(listed.RequestId, cancellationToken);
+            if (record.Report is not { } report || await FindPolicyAsync(admin, report, cancellationToken) is not { } policy)
                 continue;
 
             // A passkey's approval that doesn't count yet leaves the request waiting for its holder's own key.
-            if (ApprovalCheck.WhoCounts(desk.Screen.Recall(record.Approvals).Admins, policy).All(approver => approver.Identity != admin))
+            if (ApprovalCheck.WhoCounts(screen.Recall(record.Approvals).Admins, policy).All(approver => approver.Identity != admin))
                 waiting.Add(listed);
         }
 
@@ -39,12 +44,14 @@ internal sealed class Inbox(RequestDesk desk, string admin)
     }
 
     // The policy that the request names; null where the administrator has no say. Nobody approves a call, an item or a replacement.
-    private async Task<KeyPolicy?> FindPolicyAsync(RequestReport report, CancellationToken cancellationToken)
+    private async Task<KeyPolicy?> FindPolicyAsync(string admin, RequestReport report, CancellationToken cancellationToken)
     {
         if (!RequestDocument.Parse(report.Request.Span).Is(out var document, out _))
             return null;
-        var policy = await desk.Policies.FindAsync(desk.Grains, document.Request, Lists, cancellationToken);
+        var policy = await policies.FindAsync(grains, document.Request, Lists, cancellationToken);
         return Lists(policy) || Lists(await FindOldKeysPolicyAsync(document.Request, cancellationToken)) ? policy : null;
+
+        bool Lists(KeyPolicy? other) => other?.Admins.Any(listed => listed.Identity == admin) is true;
     }
 
     // An import also takes the approvers of the key that it moves.
@@ -53,14 +60,9 @@ internal sealed class Inbox(RequestDesk desk, string admin)
         if (request is not ImportKeyRequest { Source: ImportSource.InGrid source })
             return null;
         var cluster = source.Nodes[0].Cluster;
-        if (
-            (await desk.Grains.GetGrain<IClusterGrain>(cluster.ToString()).FindKeyAsync(source.Key, cancellationToken)).Value
-            is not { } named
-        )
+        if ((await grains.GetGrain<IClusterGrain>(cluster.ToString()).FindKeyAsync(source.Key, cancellationToken)).Value is not { } named)
             return null;
-        var key = await desk.Grains.GetGrain<IKeyGrain>($"{cluster}/{named.KeyId}").GetAsync(cancellationToken);
+        var key = await grains.GetGrain<IKeyGrain>($"{cluster}/{named.KeyId}").GetAsync(cancellationToken);
         return key.Value is { } found && KeyPolicy.Parse(found.PolicyDocument.Span).Is(out var policy, out _) ? policy : null;
     }
-
-    private bool Lists(KeyPolicy? policy) => policy?.Admins.Any(listed => listed.Identity == admin) is true;
 }

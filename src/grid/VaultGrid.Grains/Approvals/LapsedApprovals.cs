@@ -4,19 +4,15 @@ namespace VaultGrid.Grains.Approvals;
 /// Leaves out the approvals whose certificates count no more. An enclave refuses a whole set for one of them, so they go when a request is
 /// read: nobody counts, shows or sends them, and the next write removes them. That grants nothing, since enclaves judge what is left.
 /// </summary>
-internal static class LapsedApprovals
+internal sealed class LapsedApprovals(IGrainFactory grains, ApprovalScreen screen, SiteTallies siteTallies)
 {
     /// <summary>The record with the approvals that still count; the same one where all do.</summary>
-    public static async ValueTask<RequestRecord> WithoutLapsedAsync(
-        this RequestDesk desk,
-        RequestRecord record,
-        CancellationToken cancellationToken
-    )
+    public async ValueTask<RequestRecord> RemoveFromAsync(RequestRecord record, CancellationToken cancellationToken)
     {
         // The Root that is to go may have revoked everybody, and enclaves take such approvals if all administrators give one.
         if (record.Approvals.IsEmpty || record.Report is not { Action: not "change-root" } report)
             return record;
-        var left = await desk.Screen.StandingAsync(desk.Grains, record.Approvals, cancellationToken);
+        var left = await screen.StandingAsync(grains, record.Approvals, cancellationToken);
         if (left.Approvals.Length == record.Approvals.Length)
             return record;
 
@@ -24,7 +20,7 @@ internal static class LapsedApprovals
         if (
             request.Policies is not null
             && report.Parts.All(part => part.Node is null)
-            && await SiteTally.OfAsync(desk, request, cancellationToken) is { } sites
+            && await siteTallies.OfAsync(request, cancellationToken) is { } sites
         )
             report = report with { Parts = sites.Lacking(left.Admins) };
         return record with { Report = report with { Approvers = left.Identities }, Approvals = left.Approvals, HasLapsed = true };

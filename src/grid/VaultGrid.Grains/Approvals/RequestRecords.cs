@@ -57,5 +57,5 @@ internal sealed class RequestRecords(
         return state;
     }
 
-    private GrainId GrainOf(RequestId request) => grains.GetGrain<IApprovalRequestGrain>(request.ToString()).GetGrainId();
+    private GrainId GrainOf(RequestId request) => grains.Request(request).GetGrainId();
 }

@@ -1,5 +1,3 @@
-using VaultGrid.Grains.SharedKeys;
-
 namespace VaultGrid.Grains.Approvals;
 
 /// <summary>
@@ -11,22 +9,6 @@ namespace VaultGrid.Grains.Approvals;
 /// <param name="sites">Its sites, each with its policy; null for one that this site has not seen.</param>
 internal sealed class SiteTally(Request request, HolderSet holders, IReadOnlyList<(RequestSite Site, KeyPolicy? Policy)> sites)
 {
-    /// <summary>Null for a request that the administrators of other sites have no say in, or whose key is unknown.</summary>
-    public static async Task<SiteTally?> OfAsync(RequestDesk desk, Request request, CancellationToken cancellationToken)
-    {
-        if (
-            request is not (GenerateKeyRequest or RefreshKeyRequest or RepairShareRequest or DeleteKeyRequest)
-            && !request.IsResharing()
-            && request.Policies is null
-        )
-            return null;
-        if (request.Policies is null && !desk.SharedKeys.IsAcrossSites(request))
-            return null;
-        return await HoldersAsync(desk.Grains, request, cancellationToken) is { } holders
-            ? new SiteTally(request, holders, await desk.Policies.OfSitesAsync(desk.Grains, request, cancellationToken))
-            : null;
-    }
-
     /// <summary>True where the sites that have their quorum are enough.</summary>
     public bool AreEnough(ImmutableArray<PolicyAdmin> approvers) => AreEnoughWithout(Lacking(approvers).Select(part => part.Cluster));
 
@@ -69,16 +51,6 @@ internal sealed class SiteTally(Request request, HolderSet holders, IReadOnlyLis
             SiteApprovals.HoldersNeeded(request, set) is var needed && needed < set.Nodes.Length
                 ? $"{needed} of the {set.Nodes.Length}"
                 : $"all {needed}";
-    }
-
-    private static async Task<HolderSet?> HoldersAsync(IGrainFactory grains, Request request, CancellationToken cancellationToken)
-    {
-        if (request is ISharedKeyBirth or RestoreSharedKeyRequest)
-            return request.NewHolders();
-        var known = await grains.GetGrain<ISharedKeyGrain>(request.ExistingKey()!.Value.ToString()).GetAsync(cancellationToken);
-        if (!known.ToOutcome().Then(report => EnclaveDocuments.Certified(report.Certified.Span)).Is(out var certified, out _))
-            return null;
-        return HolderSet.Of(certified.Version.Holders.Select(holder => holder.Node), certified.Version.Faulty).Value;
     }
 
     // Approvers whom no known policy lists may be the quorum of a site whose policy is not known.

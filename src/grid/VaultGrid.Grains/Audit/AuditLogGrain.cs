@@ -1,7 +1,6 @@
 using VaultGrid.Crypto.Merkle;
 using VaultGrid.Enclave.Contracts;
 using VaultGrid.Grains.Enclaves;
-using VaultGrid.Grains.Wallets;
 
 namespace VaultGrid.Grains.Audit;
 
@@ -9,7 +8,9 @@ namespace VaultGrid.Grains.Audit;
 /// Merges a cluster's audit logs. It runs behind signing and never in its way: what is late today is merged tomorrow, and an enclave
 /// forgets nothing.
 /// </summary>
-internal sealed partial class AuditLogGrain(IAuditStore store, TimeProvider time, ILogger<AuditLogGrain> logger) : Grain, IAuditLogGrain
+internal sealed partial class AuditLogGrain(IAuditStore store, IMergeListener listener, TimeProvider time, ILogger<AuditLogGrain> logger)
+    : Grain,
+        IAuditLogGrain
 {
     private const int RoundsAtOnce = 16;
     private static readonly TimeSpan CheckpointEvery = TimeSpan.FromMinutes(1);
@@ -65,7 +66,9 @@ internal sealed partial class AuditLogGrain(IAuditStore store, TimeProvider time
                     continued.Add(node);
             }
 
-            await TellJournalAsync(merge, HasLostLogs(log, merge, nodes, continued.Count), cancellationToken);
+            if (HasLostLogs(log, merge, nodes, continued.Count))
+                await listener.NoticeLostLogsAsync(_cluster, cancellationToken);
+            await listener.NoticeEntriesAsync(_cluster, merge.Append.Before, merge.Entries, cancellationToken);
 
             // Another activation may have been at it for a moment: then this round is begun anew from what it left.
             if (merge.HasNews && !await store.AppendAsync(_cluster, merge.Append, cancellationToken))
@@ -89,16 +92,6 @@ internal sealed partial class AuditLogGrain(IAuditStore store, TimeProvider time
     }
 
     private static bool Has(StoredAuditLog log, Hash256 chain) => log.Chains.Any(known => known.Chain == chain);
-
-    // The wallet's journal hears first, since what is merged is not looked at again.
-    private async Task TellJournalAsync(AuditMerge merge, bool hasLostLogs, CancellationToken cancellationToken)
-    {
-        var journal = GrainFactory.Journal();
-        if (hasLostLogs)
-            await journal.NoticeLostLogsAsync(_cluster, cancellationToken);
-        if (JournalLines.Read(merge.Entries).ToImmutableArray() is [_, ..] notes)
-            await journal.CompareAsync(_cluster, merge.Append.Before, notes, cancellationToken);
-    }
 
     // An enclave that is not provisioned or not certified has nothing to take in. In a lost node's place it can't speak for that one's log.
     private static LogStanding StandingOf(NodeId node, Outcome<AuditPart> answer, AuditMerge merge) =>

@@ -17,6 +17,7 @@ namespace VaultGrid.Grains.Bridges;
 internal sealed class ClusterBridgeGrain(
     BridgeAdmission admission,
     RequestDesk requests,
+    NodeRoute routing,
     SharedKeyDesk shared,
     IAuditStore audit,
     TimeProvider time
@@ -206,7 +207,7 @@ internal sealed class ClusterBridgeGrain(
 
     public Task<Answer<PerformedApproved>> PerformAsync(PerformApproved command, CancellationToken cancellationToken) =>
         EnterAsync<PerformedApproved>(
-            async () => await new ApprovedPerformance(GrainFactory, requests.Routing, _cluster).PerformAsync(command, cancellationToken),
+            async () => await new ApprovedPerformance(GrainFactory, routing, _cluster).PerformAsync(command, cancellationToken),
             cancellationToken
         );
 

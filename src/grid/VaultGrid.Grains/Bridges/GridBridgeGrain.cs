@@ -6,9 +6,14 @@ namespace VaultGrid.Grains.Bridges;
 
 /// <summary>The grid's own door. On every silo as often as needed.</summary>
 [StatelessWorker, Reentrant]
-internal sealed class GridBridgeGrain(BridgeAdmission admission, RequestDesk requests, IRequestHistory history, SiteWatch sites)
-    : Grain,
-        IGridBridgeGrain
+internal sealed class GridBridgeGrain(
+    BridgeAdmission admission,
+    RequestDesk requests,
+    RequestReader reader,
+    Inbox inbox,
+    IRequestHistory history,
+    SiteWatch sites
+) : Grain, IGridBridgeGrain
 {
     private IAuthoritiesGrain Authorities => GrainFactory.GetGrain<IAuthoritiesGrain>(IGridGrain.Key);
 
@@ -44,13 +49,13 @@ internal sealed class GridBridgeGrain(BridgeAdmission admission, RequestDesk req
         EnterAsync(() => GrainFactory.GetGrain<ISigningSessionGrain>(session.ToString()).GetAsync(cancellationToken));
 
     public Task<Answer<RequestReport>> ApproveAsync(RequestId request, GivenApproval approval, CancellationToken cancellationToken) =>
-        EnterAsync(() => requests.GrainOf(request).ApproveAsync(approval, cancellationToken));
+        EnterAsync(() => GrainFactory.Request(request).ApproveAsync(approval, cancellationToken));
 
     public Task<Answer<RequestReport>> RejectAsync(RequestId request, RejectRequest command, CancellationToken cancellationToken) =>
-        EnterAsync(() => requests.GrainOf(request).RejectAsync(command, cancellationToken));
+        EnterAsync(() => GrainFactory.Request(request).RejectAsync(command, cancellationToken));
 
     public Task<Answer<RequestReport>> GetRequestForAdminAsync(RequestId request, string admin, CancellationToken cancellationToken) =>
-        EnterAsync(() => new Inbox(requests, admin).GetAsync(request, cancellationToken));
+        EnterAsync(() => inbox.GetAsync(admin, request, cancellationToken));
 
     public Task<Answer<RequestReport>> ExecuteAsync(RequestId request, CancellationToken cancellationToken) =>
         EnterAsync(() => requests.ExecuteAsync(request, cancellationToken));
@@ -62,8 +67,8 @@ internal sealed class GridBridgeGrain(BridgeAdmission admission, RequestDesk req
             if (!(await history.ListAsync(wanted, cancellationToken)).Is(out var page, out var refusal))
                 return refusal;
             if (query.Awaits is { } admin)
-                page = await new Inbox(requests, admin).NarrowAsync(page, cancellationToken);
-            return await requests.RecountAsync(page, cancellationToken);
+                page = await inbox.NarrowAsync(admin, page, cancellationToken);
+            return await reader.RecountAsync(page, cancellationToken);
         });
 
     public Task<Answer<KeySafetyReport>> ListKeySafetyAsync(bool fresh, CancellationToken cancellationToken) =>

@@ -1,12 +1,13 @@
 using Orleans.Concurrency;
-using VaultGrid.Grains.Approvals;
 using VaultGrid.Grains.Screenings;
 
 namespace VaultGrid.Grains.Bridges;
 
 /// <summary>Lets screeners' calls in, as many as the grid can take. On every silo as often as needed.</summary>
 [StatelessWorker, Reentrant]
-internal sealed class ScreeningBridgeGrain(BridgeAdmission admission, RequestDesk desk) : Grain, IScreeningBridgeGrain
+internal sealed class ScreeningBridgeGrain(BridgeAdmission admission, ScreeningDesk screenings, VerdictIntake verdicts, TimeProvider time)
+    : Grain,
+        IScreeningBridgeGrain
 {
     private const string Door = "wallet";
 
@@ -18,19 +19,10 @@ internal sealed class ScreeningBridgeGrain(BridgeAdmission admission, RequestDes
         CancellationToken cancellationToken
     ) => admission.RunAsync<WalletPage<ScreeningCase>>(Door, async () =>
         {
-            var listed = await desk.Screenings.Store.ListAsync(
-                key,
-                state,
-                after ?? "",
-                limit + 1,
-                desk.Time.GetUtcNow(),
-                cancellationToken
-            );
+            var listed = await screenings.Store.ListAsync(key, state, after ?? "", limit + 1, time.GetUtcNow(), cancellationToken);
             return WalletPages.Cut(listed, limit, one => one.Place());
         });
 
     public Task<Answer<ScreeningCase>> AnswerAsync(Hash256 key, Hash256 sheet, GivenVerdict verdict, CancellationToken cancellationToken) =>
-        admission.RunAsync<ScreeningCase>(Door, async () =>
-            await new VerdictIntake(desk).TakeAsync(key, sheet, verdict, cancellationToken)
-        );
+        admission.RunAsync<ScreeningCase>(Door, async () => await verdicts.TakeAsync(key, sheet, verdict, cancellationToken));
 }

@@ -44,7 +44,7 @@ internal sealed class SharedKeyDesk(
     public bool IsAcrossSites(IEnumerable<NodeId> nodes) => !nodes.All(sites.IsLocal);
 
     /// <summary>True where another site has one of the request's clusters.</summary>
-    public bool IsAcrossSites(Request request) => request.Clusters?.All.Any(cluster => sites.Of(cluster) is not null) is true;
+    public bool IsAcrossSites(Request request) => sites.HaveClusterOf(request);
 
     /// <summary>Asks a node's enclave, at any site; one that does not answer in time is <c>enclave.detached</c>.</summary>
     public Task<Outcome<T>> AskAsync<T>(IGrainFactory grains, NodeId node, EnclaveCall<T> call, CancellationToken cancellationToken)

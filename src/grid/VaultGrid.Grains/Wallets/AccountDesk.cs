@@ -1,5 +1,6 @@
-using VaultGrid.Grains.Approvals;
 using VaultGrid.Grains.Authorities;
+using VaultGrid.Grains.Clusters.Synchronisation;
+using VaultGrid.Grains.Screenings;
 using VaultGrid.Model.Effects;
 
 namespace VaultGrid.Grains.Wallets;
@@ -26,19 +27,29 @@ internal sealed partial class AccountDesk
     private readonly SharedAnswer<Nothing> _finalBlock;
     private readonly GrainLock _drafts = new();
 
-    public AccountDesk(ChainLink chain, AccountLedger ledger, RequestDesk requests, AuthoritiesView authorities, IDepositStore deposits)
+    public AccountDesk(
+        ChainLink chain,
+        AccountLedger ledger,
+        IGrainFactory grains,
+        WalletRequests requests,
+        ScreeningDesk screenings,
+        MemberList members,
+        AuthoritiesView authorities,
+        IDepositStore deposits,
+        TimeProvider time
+    )
     {
         _held = new HeldFunds(chain, ledger, deposits);
         _chain = chain;
         _ledger = ledger;
         _onChain = chain.Open(ledger, _held);
-        _time = requests.Time;
-        _grains = requests.Grains;
-        _writer = new PaymentWriter(requests.Grains, requests.Members, authorities, chain, _onChain, ledger, _held, _time);
-        _screening = new PaymentScreening(requests.Screenings, _onChain, ledger, _writer, _time);
-        _signing = new PaymentSigning(requests, _onChain, ledger, _screening);
+        _time = time;
+        _grains = grains;
+        _writer = new PaymentWriter(grains, members, authorities, chain, _onChain, ledger, _held, _time);
+        _screening = new PaymentScreening(screenings, _onChain, ledger, _writer, _time);
+        _signing = new PaymentSigning(grains, requests, _onChain, ledger, _screening, _time);
         _sending = new PaymentSending(_grains, _onChain, ledger, chain.PollInterval, _time);
-        _batches = new BatchSigning(requests, ledger, _signing, _sending);
+        _batches = new BatchSigning(requests, ledger, _signing, _sending, _time);
         _finality = new FinalityCheck(chain, ledger, _time);
         _finalBlock = new SharedAnswer<Nothing>(chain.PollInterval, _time);
         _looking = new PaymentLooking(chain, _onChain, ledger, _finality, _signing, _sending, _writer);

@@ -13,7 +13,7 @@ internal sealed partial class PaymentSigning
     /// <summary>The payments that a poll takes further, in the order of their numbers.</summary>
     public List<Payment> Due()
     {
-        var now = desk.Time.GetUtcNow();
+        var now = time.GetUtcNow();
         var isWaiting = ledger
             .UnderWay.Where(payment => payment.Pending() is not null)
             .ToLookup(payment =>

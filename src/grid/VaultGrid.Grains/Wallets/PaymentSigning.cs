@@ -13,12 +13,19 @@ namespace VaultGrid.Grains.Wallets;
 /// Brings an account's transactions to their signatures. Each step starts from what is stored of payment and request, so any may be
 /// repeated after a crash.
 /// </summary>
-internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onChain, AccountLedger ledger, PaymentScreening screening)
+internal sealed partial class PaymentSigning(
+    IGrainFactory grains,
+    WalletRequests requests,
+    IChainAccount onChain,
+    AccountLedger ledger,
+    PaymentScreening screening,
+    TimeProvider time
+)
 {
     // What only time cures: a delay of the rules, a limit that is used up. Each try is a line of the audit log.
     private static readonly TimeSpan RefusedPause = TimeSpan.FromMinutes(1);
 
-    private readonly RequestTurns _turns = new();
+    private readonly RequestLocks _locks = new();
 
     /// <summary>
     /// Takes the transaction that waits for its signature as far as it can go: files its request, has it carried out once it is approved,
@@ -31,7 +38,7 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
     {
         if (payment.Pending() is not { } version || payment.IsCarried())
             return payment;
-        var now = desk.Time.GetUtcNow();
+        var now = time.GetUtcNow();
         return payment.Phase() switch
         {
             Included => await WithdrawAsync(payment, "it is in a block already", cancellationToken),
@@ -56,9 +63,9 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
         async Task<Payment> WithOpenRequestAsync(Func<RequestRecord, Task<Payment>> sign)
         {
             var id = version.RequestId!.Value;
-            using var turn = await _turns.TakeAsync(id, cancellationToken);
+            using var held = await _locks.TakeAsync(id, cancellationToken);
             _waiting.Remove(id);
-            var record = await desk.FindAsync(id, cancellationToken);
+            var record = await requests.FindAsync(id, cancellationToken);
             if (record.Report is { State: not RequestState.Open } closed)
                 return await CloseAsync(payment, version, closed);
             return !isNews && WasJustRefused(record.Report, now) ? Waits(payment, id) : await sign(record);
@@ -74,9 +81,11 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
     {
         var version = payment.Pending()!;
         var id = version.RequestId!.Value;
-        using var turn = await _turns.TakeAsync(id, cancellationToken);
+        using var held = await _locks.TakeAsync(id, cancellationToken);
         await MarkLostAnswerAsync(payment, version, cancellationToken);
-        var withdrawn = await desk.GrainOf(id).WithdrawAsync(SubmissionOf(payment, version), "the key has a new policy", cancellationToken);
+        var withdrawn = await requests
+            .GrainOf(id)
+            .WithdrawAsync(SubmissionOf(payment, version), "the key has a new policy", cancellationToken);
         if (withdrawn.Refusal?.ToRefusal().Code.IsRetriable() is true)
             return;
         if (withdrawn.Value is { } ended && EndedByItself(ended))
@@ -113,12 +122,12 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
             return payment;
 
         // Whoever found the request closed before the payment is changed would drop it, and keep its id.
-        using var turn = freesId && version.RequestId is { } closing ? await _turns.TakeAsync(closing, cancellationToken) : default;
+        using var turn = freesId && version.RequestId is { } closing ? await _locks.TakeAsync(closing, cancellationToken) : default;
         if (freesId && await MarkLostAnswerAsync(payment, version, cancellationToken) is { Versions: [{ MayBeSigned: true }] } doubted)
             return doubted;
         if (
             version.RequestId is { } id
-            && (await desk.GrainOf(id).WithdrawAsync(SubmissionOf(payment, version), why, cancellationToken)).Value is { } ended
+            && (await requests.GrainOf(id).WithdrawAsync(SubmissionOf(payment, version), why, cancellationToken)).Value is { } ended
             && EndedByItself(ended)
         )
             return await CloseAsync(payment, version, ended);
@@ -133,7 +142,7 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
     {
         if (payment.Pending() is not { RequestId: { } id } version || payment.IsCarried())
             return;
-        var closed = await desk.GrainOf(id).WithdrawAsync(SubmissionOf(payment, version), why, cancellationToken);
+        var closed = await requests.GrainOf(id).WithdrawAsync(SubmissionOf(payment, version), why, cancellationToken);
         if (closed.Value is { State: RequestState.Done } done)
             await CloseAsync(payment, version, done);
     }
@@ -170,8 +179,7 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
     private static SubmitRequest SubmissionOf(Payment payment, PaymentVersion version) =>
         new(version.Request, RequestOf(version).Subject is SigningSubject.Document ? version.Transaction : default, payment.Caller);
 
-    private bool IsAcrossSites(PaymentVersion version) =>
-        !desk.SharedKeys.Sites.All.IsEmpty && desk.SharedKeys.IsAcrossSites(RequestOf(version));
+    private bool IsAcrossSites(PaymentVersion version) => requests.HasOtherSites && requests.IsAcrossSites(RequestOf(version));
 
     // An answer may be lost. Across sites no refusal shows that other holders didn't sign.
     private bool MayBeSignedDespite(Refused refused, PaymentVersion version) =>
@@ -199,7 +207,7 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
     {
         var id = version.RequestId!.Value;
         if (record.Report is null)
-            return (await desk.SubmitAsync(id, SubmissionOf(payment, version), cancellationToken)).Refusal is { } unfiled
+            return (await requests.SubmitAsync(id, SubmissionOf(payment, version), cancellationToken)).Refusal is { } unfiled
                 ? await NoteAsync(payment, version, unfiled.Detail)
                 : Waits(payment, id);
         if (record is { Approvals.IsEmpty: true, HasLapsed: false })
@@ -216,7 +224,7 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
                 return await AdvanceAsync(placed, isNews: true, cancellationToken);
         }
 
-        var answer = await desk.GrainOf(id).ExecuteAsync(cancellationToken);
+        var answer = await requests.GrainOf(id).ExecuteAsync(cancellationToken);
         if (answer.Value is { } done)
             return await CloseAsync(payment, version, done);
 
@@ -229,10 +237,10 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
     private async Task<Payment> SignCoveredAsync(Payment payment, PaymentVersion version, CancellationToken cancellationToken)
     {
         var approved = version.ApprovedIn!.Value;
-        var first = await desk.WithoutLapsedAsync(await desk.Records.FindAsync(approved, cancellationToken), cancellationToken);
+        var first = await requests.FindWithoutLapsedAsync(approved, cancellationToken);
         var command = new ExecuteRequest(SubmissionOf(payment, version), first.Approvals);
         if (
-            (await desk.GrainOf(version.RequestId!.Value).ExecuteApprovedAsync(command, cancellationToken))
+            (await requests.GrainOf(version.RequestId!.Value).ExecuteApprovedAsync(command, cancellationToken))
                 .ToOutcome()
                 .Is(out var done, out var refusal)
         )
@@ -252,9 +260,9 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
         CancellationToken cancellationToken
     )
     {
-        if (await desk.Policies.FindAsync(desk.Grains, RequestOf(version), cancellationToken) is not { } policy)
+        if (await requests.FindPolicyAsync(RequestOf(version), cancellationToken) is not { } policy)
             return default;
-        var approvers = desk.Screen.Recall(approvals).Admins;
+        var approvers = requests.ApproversOf(approvals);
         var counted = ApprovalCheck.WhoCounts(approvers, policy);
         var (lack, delay) = LackOf(policy, payment, version, counted);
         return (lack is not null && counted.Length < approvers.Length ? $"{lack}; {policy.Passkeys!.Condition}" : lack, delay);
@@ -272,7 +280,7 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
 
         var (request, address) = (RequestOf(version), ledger.Account.Address);
         var reading = SigningReader.Read(request.Subject, request.Path, version.Transaction.Span, rules.Book).Value.SeenBy(address);
-        var claim = new RuleClaim { Approvers = approvers, Now = desk.Time.GetUtcNow() };
+        var claim = new RuleClaim { Approvers = approvers, Now = time.GetUtcNow() };
         if (rules.Judge(reading, address, policy.Quorum) is not Judgement.Permitted permitted)
             return default;
         return permitted.Settlement.Decide(claim, _ => true) switch
@@ -291,7 +299,7 @@ internal sealed partial class PaymentSigning(RequestDesk desk, IChainAccount onC
     // Anybody with the right may have had the request carried out, and lost the answer.
     private async Task<Payment> MarkLostAnswerAsync(Payment payment, PaymentVersion version, CancellationToken cancellationToken) =>
         version.RequestId is { } id
-        && (await desk.Records.FindAsync(id, cancellationToken)).Report?.Refusal is { } refused
+        && (await requests.FindStoredAsync(id, cancellationToken)).Report?.Refusal is { } refused
         && MayBeSignedDespite(refused, version)
             ? await MarkPerhapsSignedAsync(payment, version)
             : await ledger.GetAsync(payment.Id);

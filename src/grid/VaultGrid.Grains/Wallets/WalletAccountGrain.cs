@@ -1,6 +1,7 @@
 using Orleans.Concurrency;
-using VaultGrid.Grains.Approvals;
 using VaultGrid.Grains.Authorities;
+using VaultGrid.Grains.Clusters.Synchronisation;
+using VaultGrid.Grains.Screenings;
 
 namespace VaultGrid.Grains.Wallets;
 
@@ -13,8 +14,11 @@ internal sealed partial class WalletAccountGrain(
     IWalletStore store,
     IDepositStore deposits,
     WalletChains chains,
-    RequestDesk requests,
+    WalletRequests requests,
+    ScreeningDesk screenings,
+    MemberList members,
     AuthoritiesView authorities,
+    TimeProvider time,
     ILogger<WalletAccountGrain> logger
 ) : Grain, IWalletAccountGrain
 {
@@ -122,9 +126,9 @@ internal sealed partial class WalletAccountGrain(
             return AccountDesk.NoAccount(Name);
         if (!chains.Find(account.Chain).Is(out var chain, out var refusal))
             return refusal;
-        var ledger = new AccountLedger(store, account, requests.Time, logger);
+        var ledger = new AccountLedger(store, account, time, logger);
         await ledger.RefreshAsync();
-        return _desk ??= new AccountDesk(chain, ledger, requests, authorities, deposits);
+        return _desk ??= new AccountDesk(chain, ledger, GrainFactory, requests, screenings, members, authorities, deposits, time);
     }
 
     private async Task FollowAsync(CancellationToken cancellationToken)

@@ -21,6 +21,9 @@ public sealed class OtherSites(ImmutableArray<OtherSite> all, IClusterGateways g
     /// <summary>True for a node that is at no other site.</summary>
     public bool IsLocal(NodeId node) => !_byCluster.ContainsKey(node.Cluster);
 
+    /// <summary>True where another site has one of the request's clusters.</summary>
+    internal bool HaveClusterOf(Request request) => request.Clusters?.All.Any(_byCluster.ContainsKey) is true;
+
     /// <summary>True for a resharing that leaves a site without a share. A site that is null is this one.</summary>
     internal bool IsLeftOut(OtherSite? site, CeremonyPlan plan) =>
         plan.Kind == CeremonyKind.Reshare
@@ -30,10 +33,12 @@ public sealed class OtherSites(ImmutableArray<OtherSite> all, IClusterGateways g
     internal static string Elsewhere(ClusterId cluster) => $"cluster {cluster} belongs to another site: ask that site";
 
     /// <summary>A node's enclave, here or at another site.</summary>
-    public IEnclavePort Enclave(IGrainFactory grains, NodeId node) =>
-        !IsLocal(node) ? gateways.To(grains, node.Cluster).Enclave(node)
-        : all.IsEmpty ? grains.Enclave(node)
-        : new OwnPort(grains, node);
+    public IEnclavePort Enclave(IGrainFactory grains, NodeId node)
+    {
+        if (!IsLocal(node))
+            return gateways.To(grains, node.Cluster).Enclave(node);
+        return all.IsEmpty ? grains.Enclave(node) : new OwnPort(grains, node);
+    }
 
     // The bridge has to know which ceremonies this site carries.
     private sealed class OwnPort(IGrainFactory grains, NodeId node) : IEnclavePort

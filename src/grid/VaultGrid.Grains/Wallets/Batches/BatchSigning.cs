@@ -6,7 +6,13 @@ namespace VaultGrid.Grains.Wallets;
 /// Brings an account's batches on an EVM chain to their signatures: files the request, has each payout signed once it has its approvals,
 /// and closes the request after the last. Each step starts from what is stored, so any may be repeated after a crash.
 /// </summary>
-internal sealed class BatchSigning(RequestDesk desk, AccountLedger ledger, PaymentSigning signing, PaymentSending sending)
+internal sealed class BatchSigning(
+    WalletRequests requests,
+    AccountLedger ledger,
+    PaymentSigning signing,
+    PaymentSending sending,
+    TimeProvider time
+)
 {
     // Without a new approval only time helps: a delay of the rules, a limit that is used up. Each try is a line of the audit log.
     private static readonly TimeSpan Pause = TimeSpan.FromMinutes(1);
@@ -30,7 +36,7 @@ internal sealed class BatchSigning(RequestDesk desk, AccountLedger ledger, Payme
                     await SignAsync(batch, cancellationToken);
                 if (Waiting(batch).Count > 0)
                     continue;
-                await desk.GrainOf(batch.Request).ExecuteAsync(cancellationToken);
+                await requests.GrainOf(batch.Request).ExecuteAsync(cancellationToken);
                 _open.Remove(batch);
             }
 
@@ -54,7 +60,7 @@ internal sealed class BatchSigning(RequestDesk desk, AccountLedger ledger, Payme
         var batch = (await ledger.FindBatchAsync(id)).StillStored();
         _open.TryAdd(new BatchPlace(batch.Id, batch.RequestId, Carrier: null), null);
         var command = new SubmitRequest(batch.Request, batch.Document, batch.Caller);
-        return (await desk.SubmitAsync(batch.RequestId, command, cancellationToken)).Refusal?.ToRefusal();
+        return (await requests.SubmitAsync(batch.RequestId, command, cancellationToken)).Refusal?.ToRefusal();
     }
 
     private static bool IsWaiting(Payment payout) => payout.Phase() is PaymentPhase.AwaitsBatch;
@@ -64,7 +70,7 @@ internal sealed class BatchSigning(RequestDesk desk, AccountLedger ledger, Payme
 
     private async Task SignAsync(BatchPlace batch, CancellationToken cancellationToken)
     {
-        var record = await desk.FindAsync(batch.Request, cancellationToken);
+        var record = await requests.FindAsync(batch.Request, cancellationToken);
         if (record.Report is null)
         {
             if (await FileAsync(batch.Id, cancellationToken) is { } unfiled)
@@ -79,7 +85,7 @@ internal sealed class BatchSigning(RequestDesk desk, AccountLedger ledger, Payme
             return;
         }
 
-        var (now, verdicts) = (desk.Time.GetUtcNow(), _verdicts);
+        var (now, verdicts) = (time.GetUtcNow(), _verdicts);
         if (
             record is { Approvals.IsEmpty: true, HasLapsed: false }
             || (_open[batch] is { } last && last.Version == record.Version && now.IsWithin(Pause, last.At))

@@ -13,14 +13,14 @@ internal sealed partial class PaymentSigning
     /// <returns>False where the grid could not answer, and is worth asking again soon.</returns>
     public async Task<bool> SignItemAsync(Payment payout, ImmutableArray<GivenApproval> approvals, CancellationToken cancellationToken)
     {
-        using var turn = await _turns.TakeAsync(payout.Versions[0].RequestId!.Value, cancellationToken);
+        using var held = await _locks.TakeAsync(payout.Versions[0].RequestId!.Value, cancellationToken);
         return await SignUnderAsync(payout, approvals, cancellationToken);
     }
 
     /// <summary>Drops a payout of a rejected batch, unless its item was signed before.</summary>
     public async Task EndItemAsync(Payment payout, RequestReport rejected, CancellationToken cancellationToken)
     {
-        using var turn = await _turns.TakeAsync(payout.Versions[0].RequestId!.Value, cancellationToken);
+        using var held = await _locks.TakeAsync(payout.Versions[0].RequestId!.Value, cancellationToken);
         await EndUnderAsync(payout, rejected, cancellationToken);
     }
 
@@ -29,8 +29,8 @@ internal sealed partial class PaymentSigning
         var version = payout.Versions[0];
         var id = version.RequestId!.Value;
         var command = new ExecuteRequest(SubmissionOf(payout, version), approvals);
-        var answer = await desk.GrainOf(id).ExecuteApprovedAsync(command, cancellationToken);
-        if ((answer.Value ?? (await desk.Records.FindAsync(id, cancellationToken)).Report) is { State: not RequestState.Open } closed)
+        var answer = await requests.GrainOf(id).ExecuteApprovedAsync(command, cancellationToken);
+        if ((answer.Value ?? (await requests.FindStoredAsync(id, cancellationToken)).Report) is { State: not RequestState.Open } closed)
         {
             await CloseAsync(payout, version, closed);
             return true;
@@ -48,10 +48,11 @@ internal sealed partial class PaymentSigning
         var version = payout.Versions[0];
         var id = version.RequestId!.Value;
         await MarkLostAnswerAsync(payout, version, cancellationToken);
-        var item = (await desk.Records.FindAsync(id, cancellationToken)).Report;
+        var item = (await requests.FindStoredAsync(id, cancellationToken)).Report;
         if (item is { State: RequestState.Open })
             item = (
-                await desk.GrainOf(id)
+                await requests
+                    .GrainOf(id)
                     .WithdrawAsync(
                         SubmissionOf(payout, version),
                         payout.Batch is null ? "its request was rejected" : "its batch was rejected",

@@ -34,7 +34,7 @@ internal sealed partial class PaymentSigning
     )
     {
         var version = payment.Versions[0];
-        if (await WalletKeepers.MissingAsync(desk.Grains, RequestOf(version), cancellationToken) is [_, ..] missing)
+        if (await WalletKeepers.MissingAsync(grains, RequestOf(version), cancellationToken) is [_, ..] missing)
         {
             return new Refusal(
                 RefusalCode.GridUnavailable,
@@ -50,13 +50,13 @@ internal sealed partial class PaymentSigning
             payment = begun;
         }
 
-        if (delay > TimeSpan.Zero && desk.Time.GetUtcNow() < payment.DelayEnds)
+        if (delay > TimeSpan.Zero && time.GetUtcNow() < payment.DelayEnds)
             return new Refusal(
                 RefusalCode.PolicyWaiting,
                 $"it is approved, and its permit has it wait until {UtcTime.Format(payment.DelayEnds.Value)}"
             );
 
-        if (await screening.HindranceAsync(payment, desk.Screen.Recall(approvals).Admins, cancellationToken) is { } unscreened)
+        if (await screening.HindranceAsync(payment, requests.ApproversOf(approvals), cancellationToken) is { } unscreened)
             return unscreened;
 
         await ledger.Siblings.RefreshAsync();
@@ -81,13 +81,13 @@ internal sealed partial class PaymentSigning
     {
         var first = payment.Versions[0];
         var probe = PaymentTerms.Under(first, first with { Transaction = Nonces.OutOfReach(first) });
-        var (grain, submission) = (desk.GrainOf(probe.RequestId!.Value), SubmissionOf(payment, probe));
+        var (grain, submission) = (requests.GrainOf(probe.RequestId!.Value), SubmissionOf(payment, probe));
         var refusal = (await grain.ExecuteApprovedAsync(new ExecuteRequest(submission, approvals), cancellationToken)).Refusal?.ToRefusal();
         await grain.WithdrawAsync(submission, "it only began a delay", cancellationToken);
         if (refusal is { Code: not RefusalCode.PolicyWaiting } && refusal.Code.IsRetriable())
             return refusal;
 
-        var end = desk.Time.GetUtcNow() + (refusal?.Code == RefusalCode.PolicyWaiting ? delay + DelayMargin : TimeSpan.Zero);
+        var end = time.GetUtcNow() + (refusal?.Code == RefusalCode.PolicyWaiting ? delay + DelayMargin : TimeSpan.Zero);
         return await ledger.ChangeAsync(payment.Id, current => current with { DelayEnds = end });
     }
 
@@ -102,7 +102,7 @@ internal sealed partial class PaymentSigning
     // As a batch's item: the approvals, and a rejection, are those of the request that people saw.
     private async Task<Payment> SignRenumberedAsync(Payment payment, CancellationToken cancellationToken)
     {
-        var record = await desk.FindAsync(payment.RenumberedFrom()!.Value, cancellationToken);
+        var record = await requests.FindAsync(payment.RenumberedFrom()!.Value, cancellationToken);
         if (record.Report?.IsRejected() is true)
             await EndUnderAsync(payment, record.Report, cancellationToken);
         else
@@ -114,7 +114,7 @@ internal sealed partial class PaymentSigning
     private async Task<Payment> CloseApprovedAsync(Payment payment, CancellationToken cancellationToken)
     {
         if (payment.RenumberedFrom() is { } approved && !payment.NeedsRequest())
-            await desk.GrainOf(approved).ExecuteAsync(cancellationToken);
+            await requests.GrainOf(approved).ExecuteAsync(cancellationToken);
         return payment;
     }
 }

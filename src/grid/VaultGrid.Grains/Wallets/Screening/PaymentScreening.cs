@@ -6,7 +6,7 @@ namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
 /// Has an account's payments screened from when they are ordered, and keeps on each where that stands. It only spares payments a nonce and
-/// enclaves a refusal: whatever it misses, the payment's request asks for (<c>RequestHandling.Screening.cs</c>).
+/// enclaves a refusal: whatever it misses, the payment's request asks for (<see cref="Approvals.RequestScreening"/>).
 /// </summary>
 internal sealed class PaymentScreening(
     ScreeningDesk desk,

@@ -1,6 +1,7 @@
 using System.Text;
 using VaultGrid.Enclave.Contracts;
 using VaultGrid.Grains.Approvals;
+using VaultGrid.Grains.Authorities;
 using VaultGrid.Grains.Wallets;
 using VaultGrid.Model.Certificates;
 using VaultGrid.Model.Json;
@@ -10,12 +11,18 @@ namespace VaultGrid.Grains.Screenings;
 /// <summary>
 /// Takes a verdict. Enclaves and sweepers verify it again; the check here keeps a false one from taking a true one's place.
 /// </summary>
-internal sealed class VerdictIntake(RequestDesk desk)
+internal sealed class VerdictIntake(
+    IGrainFactory grains,
+    ScreeningDesk screenings,
+    PolicyView policies,
+    AuthoritiesView authorities,
+    TimeProvider time
+)
 {
     public async Task<Outcome<ScreeningCase>> TakeAsync(Hash256 key, Hash256 sheet, GivenVerdict given, CancellationToken cancellationToken)
     {
         var unknown = new Refusal(RefusalCode.ResourceUnknown, $"nothing of this key waits for a verdict on {sheet}");
-        if (await desk.Screenings.FindAsync(sheet, cancellationToken) is not { } found || found.Key != key)
+        if (await screenings.FindAsync(sheet, cancellationToken) is not { } found || found.Key != key)
             return unknown;
         if (!(await VerifyAsync(found, given, cancellationToken)).Is(out var verdict, out var refusal))
             return refusal;
@@ -28,10 +35,10 @@ internal sealed class VerdictIntake(RequestDesk desk)
         if (found.Deposit is not { } deposit)
             return await AddAsync(sheet, verdict, cancellationToken) is { } decided ? decided : unknown;
 
-        var watcher = desk.Grains.GetGrain<IChainWatcherGrain>(deposit.Chain);
+        var watcher = grains.GetGrain<IChainWatcherGrain>(deposit.Chain);
         if ((await watcher.JudgeAsync(deposit.Id, verdict, cancellationToken)).Refusal is { } unjudged)
             return unjudged.ToRefusal();
-        return await desk.Screenings.FindAsync(sheet, cancellationToken) is { } judged ? judged : unknown;
+        return await screenings.FindAsync(sheet, cancellationToken) is { } judged ? judged : unknown;
     }
 
     private static Refusal? CheckReason(GivenVerdict verdict)
@@ -55,7 +62,7 @@ internal sealed class VerdictIntake(RequestDesk desk)
 
     private async Task<Outcome<GivenVerdict>> VerifyAsync(ScreeningCase found, GivenVerdict verdict, CancellationToken cancellationToken)
     {
-        var now = desk.Time.GetUtcNow();
+        var now = time.GetUtcNow();
         if (CheckReason(verdict) is { } unfit)
             return unfit;
         var statement = verdict.StatementOn(found.Screening.Id);
@@ -65,11 +72,11 @@ internal sealed class VerdictIntake(RequestDesk desk)
                 "the verdict is older than the question, or dated ahead: compare the clocks, and sign it anew"
             );
         if (
-            await desk.Policies.InForceAsync(desk.Grains, found.Key, found.Clusters, cancellationToken) is not { } policy
-            || await desk.SharedKeys.Authorities.GetAsync(desk.Grains, fresh: true, cancellationToken) is not { } trusted
+            await policies.InForceAsync(grains, found.Key, found.Clusters, cancellationToken) is not { } policy
+            || await authorities.GetAsync(grains, fresh: true, cancellationToken) is not { } trusted
         )
             return new Refusal(RefusalCode.GridUnavailable, "the key's policy can't be read now; repeat the call");
-        if (!desk.SharedKeys.Authorities.Certificates.Parse(verdict.Certificate.Span).Is(out var signer, out var refusal))
+        if (!authorities.Certificates.Parse(verdict.Certificate.Span).Is(out var signer, out var refusal))
             return refusal;
 
         var releases = found.Deposit is not null && verdict.Clears && signer.Role == CertificateRole.Admin;
@@ -93,8 +100,8 @@ internal sealed class VerdictIntake(RequestDesk desk)
     {
         var about = (found.Deposit?.Id ?? found.Payment) is { } id ? $"{found.Account} {id}" : $"- {found.Request}";
         var action = JournalLine.Area + (verdict.Clears ? "cleared" : "refused");
-        var grid = await desk.Grains.GetGrain<IGridGrain>(IGridGrain.Key).GetNodesAsync(cancellationToken);
-        return await new NoteWriter(desk.Grains, desk.Time).WriteAsync(
+        var grid = await grains.GetGrain<IGridGrain>(IGridGrain.Key).GetNodesAsync(cancellationToken);
+        return await new NoteWriter(grains, time).WriteAsync(
             ComparedLogs.KeepersOf(found.Clusters, grid, absent: []),
             new WalletNotesCall([new(action, Cut($"{verdict.By} {about} {verdict.Reason}"), found.Screening.Id)])
         );
@@ -102,7 +109,7 @@ internal sealed class VerdictIntake(RequestDesk desk)
 
     private async Task<ScreeningCase?> AddAsync(Hash256 sheet, GivenVerdict verdict, CancellationToken cancellationToken)
     {
-        var decided = await desk.Screenings.ChangeAsync(
+        var decided = await screenings.ChangeAsync(
             sheet,
             stored => stored?.Screening.Awaits(verdict) is true ? stored with { Screening = stored.Screening.With(verdict) } : stored,
             cancellationToken
@@ -110,9 +117,9 @@ internal sealed class VerdictIntake(RequestDesk desk)
 
         // The screener doesn't wait for the signature. An account also finds a verdict at its next round.
         if (decided is { Account: { } account, Payment: { } payment })
-            desk.Grains.GetGrain<IWalletAccountGrain>(account).WakeAsync(payment, CancellationToken.None).Ignore();
+            grains.GetGrain<IWalletAccountGrain>(account).WakeAsync(payment, CancellationToken.None).Ignore();
         else if (decided?.Request is { } request)
-            desk.Grains.GetGrain<IWalletBridgeGrain>(IGridGrain.Key).NoticeApprovalAsync(request, CancellationToken.None).Ignore();
+            grains.GetGrain<IWalletBridgeGrain>(IGridGrain.Key).NoticeApprovalAsync(request, CancellationToken.None).Ignore();
         return decided;
     }
 }

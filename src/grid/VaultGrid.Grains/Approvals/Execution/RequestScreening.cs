@@ -1,55 +1,52 @@
+using VaultGrid.Grains.Custodies;
 using VaultGrid.Grains.Screenings;
 using VaultGrid.Model.Effects;
 
 namespace VaultGrid.Grains.Approvals;
 
-/// <content>
+/// <summary>
 /// Brings screeners' clearances along with a signature. An enclave says when one is lacking, so nobody is asked about what only a stranger
 /// wants, or what the rules refuse anyway.
-/// </content>
-internal sealed partial class RequestHandling
+/// </summary>
+internal sealed class RequestScreening(IGrainFactory grains, ScreeningDesk screenings, PolicyView policies, TimeProvider time)
 {
     // A request goes on by itself, or is executed again. A caller has only its call.
-    private static readonly TimeSpan CallersPatience = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan MaxCallerWait = TimeSpan.FromSeconds(10);
 
-    private async Task<Attempt> AttemptAsync(
+    /// <summary>Calls <paramref name="signWith"/> with the clearances at hand, and again once those that were lacking have come.</summary>
+    public async Task<Attempt> SignAsync(
+        StoredRequest stored,
         RequestReport report,
-        ImmutableArray<GivenApproval> approvals,
+        Func<IEnumerable<GivenApproval>, Task<Attempt>> signWith,
         CancellationToken cancellationToken
     )
     {
-        if (Document.Request is not SignRequest sign)
-            return await BringAsync(report, approvals, cancellationToken);
-
-        var asked = desk.Screenings.IsScreened(sign.Key) ? await CaseAsync(report, sign, cancellationToken) : null;
-        var brought = asked is null ? null : (await desk.Screenings.FindAsync(asked.Screening.Id, cancellationToken))?.Screening;
-        var attempt = await BringAsync(report, [.. approvals, .. ClearancesOf(brought)], cancellationToken);
+        var sign = (SignRequest)stored.Request;
+        var asked = screenings.IsScreened(sign.Key) ? await CaseAsync(stored, report, sign, cancellationToken) : null;
+        var brought = asked is null ? null : (await screenings.FindAsync(asked.Screening.Id, cancellationToken))?.Screening;
+        var attempt = await signWith(ClearancesOf(brought));
         if (attempt.Outcome.Refusal is not { Code: RefusalCode.ScreeningWaits } waits)
             return attempt;
 
         if (asked is null)
         {
-            if ((asked = await CaseAsync(report, sign, cancellationToken)) is null)
+            asked = await CaseAsync(stored, report, sign, cancellationToken);
+            if (asked is null)
                 return attempt;
-            desk.Screenings.NoteScreened(sign.Key);
-            if ((await desk.Screenings.FindAsync(asked.Screening.Id, cancellationToken))?.Screening.State == ScreeningState.Cleared)
-                return await AttemptAsync(report, approvals, cancellationToken);
+            screenings.NoteScreened(sign.Key);
+            if ((await screenings.FindAsync(asked.Screening.Id, cancellationToken))?.Screening.State == ScreeningState.Cleared)
+                return await SignAsync(stored, report, signWith, cancellationToken);
         }
 
-        var screening = await desk.Screenings.AskAsync(
-            asked with
-            {
-                Screening = Narrowed(asked.Screening, brought, waits, report),
-            },
-            cancellationToken
-        );
+        asked = asked with { Screening = Narrowed(asked.Screening, brought, waits, report) };
+        var screening = await screenings.AskAsync(asked, cancellationToken);
         if (CallDocument.Is(report.Request.Span))
-            screening = await desk.Screenings.AwaitAsync(screening, CallersPatience, cancellationToken);
+            screening = await screenings.AwaitAsync(screening, MaxCallerWait, cancellationToken);
         if (screening.Hindrance() is { } hindrance)
             return attempt with { Outcome = hindrance };
         return brought is { State: ScreeningState.Cleared } && screening.Asked == brought.Asked
             ? attempt
-            : await BringAsync(report, [.. approvals, .. ClearancesOf(screening)], cancellationToken);
+            : await signWith(ClearancesOf(screening));
     }
 
     private static IEnumerable<GivenApproval> ClearancesOf(Screening? screening) =>
@@ -71,37 +68,47 @@ internal sealed partial class RequestHandling
     }
 
     // Null where no verdict can be needed, or the silo can't read what is asked.
-    private async Task<ScreeningCase?> CaseAsync(RequestReport report, SignRequest sign, CancellationToken cancellationToken)
+    private async Task<ScreeningCase?> CaseAsync(
+        StoredRequest stored,
+        RequestReport report,
+        SignRequest sign,
+        CancellationToken cancellationToken
+    )
     {
         var policy =
             sign.Policy == default
-                ? await desk.Policies.InForceAsync(desk.Grains, sign.Key, ClustersOf(report), cancellationToken)
-                : await desk.Policies.FindAsync(desk.Grains, sign, cancellationToken);
+                ? await policies.InForceAsync(grains, sign.Key, stored.Clusters, cancellationToken)
+                : await policies.FindAsync(grains, sign, cancellationToken);
         if (policy?.Rules is not { Screeners.IsEmpty: false } rules)
             return null;
-        var (subject, document, spent) = (sign.Subject, report.Document, default(SigningReading));
+        var subject = sign.Subject;
+        var document = report.Document;
+        SigningReading? spent = null;
 
         // As enclaves do: a replacement has the approved transaction's effects.
         if (ReplacementDocument.Parse(report.Request.Span).Then(replacement => replacement.Read()).Is(out var approved, out _))
         {
             if (approved.FillsGap || !SigningReader.Read(subject, sign.Path, document.Span, rules.Book).Is(out spent, out _))
                 return null;
-            (subject, document) = (approved.Subject, approved.Bytes);
+            subject = approved.Subject;
+            document = approved.Bytes;
         }
 
         if (!SigningReader.Read(subject, sign.Path, document.Span, rules.Book).Is(out var reading, out _))
             return null;
-        var sheet = ScreeningSheet.Of(sign.Key, spent is null ? reading : spent with { Effects = reading.Effects }, Document).ToBytes();
+        var sheet = ScreeningSheet
+            .Of(sign.Key, spent is null ? reading : spent with { Effects = reading.Effects }, stored.Document)
+            .ToBytes();
         ImmutableArray<string> screeners = [.. rules.Rules.Select(rule => rule.Screener).OfType<string>().Distinct()];
         return new ScreeningCase
         {
-            Screening = new Screening(ScreeningSheet.HashOf(sheet), screeners, Now),
+            Screening = new Screening(ScreeningSheet.HashOf(sheet), screeners, time.GetUtcNow()),
             Sheet = sheet,
             Key = sign.Key,
-            Clusters = ClustersOf(report),
+            Clusters = stored.Clusters,
             Effects = [.. reading.Effects.Select(effect => effect.Text)],
             Purpose = sign.Purpose is "" ? null : sign.Purpose,
-            Request = id,
+            Request = stored.Id,
             Expires = sign.Expires,
         };
     }

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 
-namespace VaultGrid.Grains.Approvals;
+namespace VaultGrid.Grains.Custodies;
 
 /// <summary>
 /// The keys that have signed as copied or dealt keys in this silo. A request doesn't name its key's custody, and a custody never changes,
@@ -8,7 +8,7 @@ namespace VaultGrid.Grains.Approvals;
 /// </summary>
 internal sealed class UnsharedKeys
 {
-    private const int Limit = 64 * 1024;
+    private const int MaxKeys = 64 * 1024;
 
     private readonly ConcurrentDictionary<Hash256, bool> _keys = new();
 
@@ -16,7 +16,7 @@ internal sealed class UnsharedKeys
 
     public void Add(Hash256 key)
     {
-        if (_keys.TryAdd(key, true) && _keys.Count > Limit)
+        if (!Contains(key) && _keys.TryAdd(key, true) && _keys.Count > MaxKeys)
             _keys.Clear();
     }
 }

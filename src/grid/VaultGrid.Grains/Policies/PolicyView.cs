@@ -1,15 +1,15 @@
 using System.Collections.Concurrent;
 using VaultGrid.Enclave.Contracts;
-using VaultGrid.Grains.SharedKeys;
+using VaultGrid.Grains.Sites;
 using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Grains.Approvals;
 
 /// <summary>Policies that this silo has seen, by their hash: a hash never changes its meaning. For early answers only.</summary>
-internal sealed class PolicyView(SharedKeyDesk shared)
+internal sealed class PolicyView(OtherSites sites)
 {
     // In bytes of documents: a policy with an address book weighs as much as a hundred without.
-    private const long Limit = 8 * 1024 * 1024;
+    private const long MaxBytes = 8 * 1024 * 1024;
 
     private readonly ConcurrentDictionary<Hash256, KeyPolicy> _known = new();
     private long _bytes;
@@ -22,13 +22,13 @@ internal sealed class PolicyView(SharedKeyDesk shared)
 
         if (KeyOf(request) is { } key && await OfSharedKeyAsync(grains, request, key, cancellationToken) is { } inForce)
             return inForce;
-        foreach (var cluster in (request.Clusters?.All ?? [request.Cluster]).Where(cluster => shared.Sites.Of(cluster) is null))
+        foreach (var cluster in (request.Clusters?.All ?? [request.Cluster]).Where(cluster => sites.Of(cluster) is null))
         {
             if (Take(request.Policy, await AskAsync(grains, request, cluster, cancellationToken)) is { } policy)
                 return policy;
         }
 
-        return KeyOf(request) is null && shared.IsAcrossSites(request)
+        return KeyOf(request) is null && sites.HaveClusterOf(request)
             ? await OfSiteAsync(grains, SiteApprovals.SitesOf(request)[0], cancellationToken)
             : null;
     }
@@ -43,7 +43,7 @@ internal sealed class PolicyView(SharedKeyDesk shared)
     {
         var document = (await grains.GetGrain<ISharedKeyGrain>(key.ToString()).GetPolicyAsync(cancellationToken)).Value?.Document
             ?? default;
-        foreach (var cluster in clusters.Where(cluster => document.IsEmpty && shared.Sites.Of(cluster) is null))
+        foreach (var cluster in clusters.Where(cluster => document.IsEmpty && sites.Of(cluster) is null))
             document = await OfClusterKeyAsync(grains, cluster, key, cancellationToken);
         var hash = Hash256.Of("policy", document.Span);
         return _known.GetValueOrDefault(hash) ?? Take(hash, document);
@@ -86,7 +86,7 @@ internal sealed class PolicyView(SharedKeyDesk shared)
         var policy = Take(request.Policy, news.Document);
 
         // Another site may have changed it. A client's own call names no policy.
-        return policy is null && request.Policy != default && shared.IsAcrossSites(request)
+        return policy is null && request.Policy != default && sites.HaveClusterOf(request)
             ? Take(request.Policy, (await grain.GetAsync(cancellationToken)).Value?.PolicyDocument ?? default)
             : policy;
     }
@@ -96,7 +96,7 @@ internal sealed class PolicyView(SharedKeyDesk shared)
     {
         if (_known.TryGetValue(site.Policy, out var known))
             return known;
-        foreach (var id in site.Clusters.OrderBy(id => shared.Sites.Of(id) is not null))
+        foreach (var id in site.Clusters.OrderBy(id => sites.Of(id) is not null))
         {
             var cluster = grains.GetGrain<IClusterGrain>(id.ToString());
             if (Take(site.Policy, (await cluster.GetAdminsAsync(site.Policy, cancellationToken)).Value?.Document ?? default) is { } kept)
@@ -133,7 +133,7 @@ internal sealed class PolicyView(SharedKeyDesk shared)
 
     private KeyPolicy Remember(Hash256 hash, KeyPolicy policy, int bytes)
     {
-        if (Interlocked.Add(ref _bytes, bytes) > Limit)
+        if (Interlocked.Add(ref _bytes, bytes) > MaxBytes)
         {
             _known.Clear();
             Interlocked.Exchange(ref _bytes, bytes);

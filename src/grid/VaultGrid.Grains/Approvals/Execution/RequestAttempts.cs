@@ -1,0 +1,51 @@
+using VaultGrid.Grains.Custodies;
+
+namespace VaultGrid.Grains.Approvals;
+
+/// <summary>Brings a request to its executor, with what else it needs: screeners' clearances, or the quorums of enough sites.</summary>
+internal sealed class RequestAttempts(
+    RequestExecutors executors,
+    RequestScreening screening,
+    SiteTallies siteTallies,
+    ApprovalScreen screen
+)
+{
+    public Task<Attempt> MakeAsync(
+        StoredRequest stored,
+        RequestReport report,
+        ImmutableArray<GivenApproval> approvals,
+        CancellationToken cancellationToken
+    )
+    {
+        return stored.Request is SignRequest ? screening.SignAsync(stored, report, WithAsync, cancellationToken) : WithAsync([]);
+
+        Task<Attempt> WithAsync(IEnumerable<GivenApproval> clearances) =>
+            ExecuteAsync(stored, new ApprovedRequest(report, stored.Request, [.. approvals, .. clearances], stored), cancellationToken);
+    }
+
+    private async Task<Attempt> ExecuteAsync(StoredRequest stored, ApprovedRequest approved, CancellationToken cancellationToken)
+    {
+        var executor = await executors.ForAsync(approved.Request, cancellationToken);
+        if (executor.NeedsSiteQuorums && await CheckSitesAsync(stored.Document, approved.Approvals, cancellationToken) is { } lacking)
+            return lacking;
+
+        var attempt = await executor.ExecuteAsync(approved, cancellationToken);
+        if (attempt.Session is { } session)
+            stored.Sessions.Add(session);
+        return attempt;
+    }
+
+    private async Task<Attempt?> CheckSitesAsync(
+        RequestDocument document,
+        ImmutableArray<GivenApproval> approvals,
+        CancellationToken cancellationToken
+    )
+    {
+        if (await siteTallies.OfAsync(document.Request, cancellationToken) is not { } tally)
+            return null;
+        var approvers = screen.Recall(approvals).Admins;
+        if (tally.AreEnough(approvers) || await executors.IsInForceAsync(document, cancellationToken))
+            return null;
+        return new Attempt(tally.Refuse(approvers), tally.Lacking(approvers));
+    }
+}

@@ -1,0 +1,74 @@
+using VaultGrid.Enclave.Contracts;
+using VaultGrid.Grains.Approvals;
+using VaultGrid.Grains.Clusters;
+using VaultGrid.Grains.Customers;
+
+namespace VaultGrid.Grains.Custodies;
+
+/// <summary>
+/// Has one node of a cluster carry a request out: for keys of which every node has a copy, and for the cluster's own records.
+/// The synchronisation brings a change to the other nodes.
+/// </summary>
+internal sealed class CopiedKeyExecutor(
+    IGrainFactory grains,
+    HolderBook holders,
+    NodeRoute routing,
+    PolicyView policies,
+    UnsharedKeys unshared
+) : IRequestExecutor
+{
+    public async Task<Attempt> ExecuteAsync(ApprovedRequest approved, CancellationToken cancellationToken)
+    {
+        var request = approved.Request;
+        var outcome = request is SignRequest sign
+            ? await SignAsync(sign, approved.ToCall(), cancellationToken)
+            : await KeyAllowance.WithinAsync(
+                grains,
+                request.Cluster,
+                request,
+                () => ChangeAsync(approved, cancellationToken),
+                cancellationToken
+            );
+        if (!outcome.Is(out var served, out var refusal))
+            return new Attempt(refusal, []);
+        if (request is SignRequest signed)
+            unshared.Add(signed.Key);
+        return new Attempt(NodeResults.Of(served, request, approved.Report), []);
+    }
+
+    private async Task<Outcome<Served<Performed>>> SignAsync(SignRequest request, PerformCall call, CancellationToken cancellationToken)
+    {
+        var routes = new RoutedCall(grains, request.Cluster);
+        if (request.Keepers is { Nodes: [var keeper] })
+            return await routes.AskAsync([keeper.Node], call, cancellationToken);
+        var isCounted = await IsCountedAsync(request, cancellationToken);
+        var route = await holders.RouteAsync(grains, request, isCounted, cancellationToken);
+        if (route.IsEmpty)
+            route = await routes.RouteAsync(
+                nodes => new SigningRoutes(routing, nodes, _ => true).For(request.Key, isCounted),
+                cancellationToken
+            );
+        if (!isCounted)
+            return await routes.AskAsync(route, call, cancellationToken);
+
+        var outcome = await routes.AskAsync(holders.Signers.Prefer(request, route), call, cancellationToken);
+        if (outcome.Is(out var served, out _))
+            holders.Signers.Remember(request, served.Node);
+        return outcome;
+    }
+
+    // A client's own call names no policy, and is always under rules. A policy that the grid hasn't seen yet may have totals too.
+    private async ValueTask<bool> IsCountedAsync(SignRequest request, CancellationToken cancellationToken) =>
+        request.Policy == default || await policies.FindAsync(grains, request, cancellationToken) is null or { Rules.HasTotals: true };
+
+    private async Task<Outcome<Served<Performed>>> ChangeAsync(ApprovedRequest approved, CancellationToken cancellationToken)
+    {
+        var routes = new RoutedCall(grains, approved.Request.Cluster);
+        var route = await routes.RouteAsync(nodes => routing.For(approved.Request, nodes), cancellationToken);
+        if (approved.Tried.Node is { } tried && route.Contains(tried))
+            route = route.Remove(tried).Insert(0, tried);
+        if (route is [var first, ..] && first != approved.Tried.Node)
+            await approved.Tried.SaveAsync(first);
+        return await routes.AskAsync(route, approved.ToCall(), cancellationToken);
+    }
+}
