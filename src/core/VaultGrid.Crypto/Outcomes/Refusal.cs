@@ -5,6 +5,9 @@ namespace VaultGrid;
 /// <param name="Detail">One lower-case sentence for people: what was wrong, where, and what to do. Nothing decides by it.</param>
 public sealed record Refusal(RefusalCode Code, string Detail)
 {
+    /// <summary>The cluster's number, if a silo refused because that cluster is another site's. REST answers don't carry it.</summary>
+    public uint? ForeignCluster { get; init; }
+
     /// <inheritdoc/>
     public override string ToString() => $"{Code.Name()}: {Detail}";
 }

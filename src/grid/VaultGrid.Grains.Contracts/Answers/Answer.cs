@@ -8,18 +8,25 @@ namespace VaultGrid.Grains;
 public sealed record Answer<T>([property: Id(0)] T? Value, [property: Id(1)] Refused? Refusal)
     where T : class
 {
+    /// <summary>More about the refusal; null for most.</summary>
+    [Id(2)]
+    public RefusalFacts? Facts { get; init; }
+
     /// <summary>Packs a value.</summary>
     public static implicit operator Answer<T>(T value) => new(value, null);
 
     /// <summary>Packs a refusal.</summary>
-    public static implicit operator Answer<T>(Refusal refusal) => new(null, Refused.Of(refusal));
+    public static implicit operator Answer<T>(Refusal refusal) =>
+        new(null, Refused.Of(refusal)) { Facts = refusal is { ForeignCluster: { } cluster } ? new() { ForeignCluster = cluster } : null };
 
     /// <summary>Packs an outcome.</summary>
     public static implicit operator Answer<T>(Outcome<T> outcome) => outcome.Is(out var value, out var refusal) ? value : refusal;
 
     /// <summary>Unpacks it.</summary>
-    public Outcome<T> ToOutcome() =>
-        Refusal is { } refusal
-            ? refusal.ToRefusal()
-            : Value ?? throw new InvalidOperationException("This answer is neither a value nor a refusal.");
+    public Outcome<T> ToOutcome()
+    {
+        if (Refusal is { } refusal)
+            return refusal.ToRefusal() with { ForeignCluster = Facts?.ForeignCluster };
+        return Value ?? throw new InvalidOperationException("This answer is neither a value nor a refusal.");
+    }
 }

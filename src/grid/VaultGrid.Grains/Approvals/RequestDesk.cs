@@ -47,7 +47,7 @@ internal sealed class RequestDesk(
         CancellationToken cancellationToken
     )
     {
-        if (LeftToWallet.Is(answer))
+        if (answer.Facts is { IsLeftToWallet: true })
         {
             await payments.WakeAsync(request, cancellationToken);
             answer = await grains.Request(request).ExecuteAsync(cancellationToken);

@@ -38,7 +38,9 @@ internal sealed class ClusterBridgeGrain(
     private bool IsAtOtherSite => shared.Sites.Of(_cluster) is not null;
 
     private Refusal NoCluster =>
-        new(RefusalCode.ClusterUnknown, IsAtOtherSite ? OtherSites.Elsewhere(_cluster) : $"the grid has no cluster {_cluster}");
+        IsAtOtherSite
+            ? OtherSites.Elsewhere(RefusalCode.ClusterUnknown, _cluster)
+            : new(RefusalCode.ClusterUnknown, $"the grid has no cluster {_cluster}");
 
     private IClusterGrain Cluster => GrainFactory.GetGrain<IClusterGrain>(_cluster.ToString());
 

@@ -96,7 +96,7 @@ internal sealed class TrustBridgeGrain(
         EnterAsync<SessionKeyReport>(async () =>
         {
             if (!sites.IsLocal(node))
-                return new Refusal(RefusalCode.EnclaveDetached, OtherSites.Elsewhere(node.Cluster));
+                return OtherSites.Elsewhere(RefusalCode.EnclaveDetached, node.Cluster);
             return (await GrainFactory.Enclave(node).AskAsync(new SessionKeyCall(), cancellationToken)).Is(out var signed, out var refusal)
                 ? new SessionKeyReport(node, signed.Statement, signed.Certificate, signed.Signature)
                 : refusal;

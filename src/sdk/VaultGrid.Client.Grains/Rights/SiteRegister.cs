@@ -27,17 +27,17 @@ internal sealed class SiteRegister(IGrainFactory grains, TimeProvider time)
         return outcome;
     }
 
-    /// <summary>The refusal with the site's name, where it says that a cluster is another site's.</summary>
+    /// <summary>The refusal with the site's name, if it is about another site's cluster.</summary>
     public async ValueTask<Refusal> NameSiteAsync(Refusal refusal, CancellationToken cancellationToken)
     {
-        const string Unnamed = "belongs to another site";
-        if (!Says(Unnamed) || !(await ListAsync(cancellationToken).ConfigureAwait(false)).Is(out var list, out _))
+        if (
+            refusal.ForeignCluster is not { } cluster
+            || !(await ListAsync(cancellationToken).ConfigureAwait(false)).Is(out var list, out _)
+        )
             return refusal;
-        return list.Sites.FirstOrDefault(site => site.Clusters.Any(cluster => Says($"cluster {cluster} {Unnamed}"))) is { } owner
-            ? new Refusal(refusal.Code, refusal.Detail.Replace(Unnamed, $"belongs to site '{owner.Name}'", StringComparison.Ordinal))
-            : refusal;
-
-        bool Says(string words) => refusal.Detail.Contains(words, StringComparison.Ordinal);
+        if (list.Sites.FirstOrDefault(site => site.Clusters.Any(own => own.Number == cluster)) is not { } owner)
+            return refusal;
+        return refusal with { Detail = refusal.Detail.Replace("another site", $"site '{owner.Name}'", StringComparison.Ordinal) };
     }
 
     private sealed record Copy(SiteList List, long Asked);

@@ -11,6 +11,18 @@ namespace VaultGrid.Grains.Approvals;
 /// </remarks>
 internal sealed class IndirectSigning(RequestExecutors executors, RequestRecords records, IRequestPayments payments, TimeProvider time)
 {
+    // Never stored. Older silos recognise it by its wording; where they refuse without the facts, the wallet's poll finds the approvals.
+    private static readonly Answer<RequestReport> LeftToWallet = new(
+        null,
+        new Refused(
+            RefusalCode.ApprovalQuorum.Name(),
+            "the wallet has this payment signed once it has its approvals; 'vaultgrid wallet status' says what it waits for"
+        )
+    )
+    {
+        Facts = new() { IsLeftToWallet = true },
+    };
+
     public async ValueTask<bool> AppliesAsync(StoredRequest stored, RequestReport report, CancellationToken cancellationToken) =>
         KeepersOf(stored, report) is not null || await executors.SignsByItemAsync(stored.Request, cancellationToken);
 
@@ -30,7 +42,7 @@ internal sealed class IndirectSigning(RequestExecutors executors, RequestRecords
         return use switch
         {
             RequestUse.SignAsApproved => null,
-            RequestUse.LeftToWallet => LeftToWallet.Answer,
+            RequestUse.LeftToWallet => LeftToWallet,
             RequestUse.Signed => await CloseSignedAsync(stored, report, keepers.Nodes[0].Node),
             RequestUse.None => await CloseUnsignedAsync(stored, report, "no payment of the wallet waits for this request"),
             _ => throw new InvalidOperationException("An unlisted use."),

@@ -30,7 +30,8 @@ public sealed class OtherSites(ImmutableArray<OtherSite> all, IClusterGateways g
         && !plan.Receivers.Any(place => place < plan.Members.Count && Of(plan.Members[place].Node.Cluster)?.Name == site?.Name);
 
     /// <summary>Why a call about another site's cluster is refused. The relay adds the site's name for callers who may see it.</summary>
-    internal static string Elsewhere(ClusterId cluster) => $"cluster {cluster} belongs to another site: ask that site";
+    internal static Refusal Elsewhere(RefusalCode code, ClusterId cluster) =>
+        new(code, $"cluster {cluster} belongs to another site: ask that site") { ForeignCluster = cluster.Number };
 
     /// <summary>A node's enclave, here or at another site.</summary>
     public IEnclavePort Enclave(IGrainFactory grains, NodeId node)

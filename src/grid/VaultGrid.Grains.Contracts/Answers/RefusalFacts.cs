@@ -1,0 +1,17 @@
+namespace VaultGrid.Grains;
+
+/// <summary>
+/// What a program needs to know of a refusal beyond its code. It is no part of <see cref="Refused"/>, because that is stored, and older
+/// silos refuse stored members that they don't know. They also send no facts, so an answer must be usable without them.
+/// </summary>
+[GenerateSerializer, Immutable, Alias("vg.answer.facts.v1")]
+public sealed record RefusalFacts
+{
+    /// <summary>True if the request is a payment's, which the wallet has signed once it has its approvals.</summary>
+    [Id(0)]
+    public bool IsLeftToWallet { get; init; }
+
+    /// <inheritdoc cref="Refusal.ForeignCluster"/>
+    [Id(1)]
+    public uint? ForeignCluster { get; init; }
+}
