@@ -31,14 +31,20 @@ internal sealed class EnclaveProgram : IDisposable
     /// <summary>The files that declare a type, or the type that it is nested in; none for what the compiler generated.</summary>
     public IEnumerable<SourceFile> FilesOf(TypeDefinition type)
     {
-        var space = Outermost(type).Namespace;
-        if (!space.StartsWith("VaultGrid", StringComparison.Ordinal) || NameOf(type).StartsWith('<'))
-            return [];
         var project = type.Module == Module ? Project : type.Module.Assembly.Name.Name;
         if (!_declarations.TryGetValue(project, out var declared))
             _declarations[project] = declared = SourceFile.ByDeclaredType(project);
+        return FilesOf(type, declared);
+    }
+
+    /// <summary>The same among the declarations of any project.</summary>
+    public static IEnumerable<SourceFile> FilesOf(TypeDefinition type, ILookup<string, SourceFile> declared)
+    {
+        var space = Outermost(type).Namespace;
+        if (!space.StartsWith("VaultGrid", StringComparison.Ordinal) || NameOf(type).StartsWith('<'))
+            return [];
         var files = declared[$"{space}.{NameOf(type)}"];
-        Assert.True(files.Any(), $"No file of {project} declares {type.FullName}: build again.");
+        Assert.True(files.Any(), $"No file declares {type.FullName}: build again.");
         return files;
     }
 
