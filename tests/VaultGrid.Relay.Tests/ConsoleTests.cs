@@ -244,6 +244,7 @@ public sealed class ConsoleTests(RelayFixture fixture) : IClassFixture<RelayFixt
             Filled.Of<RequestStatus>() with
             {
                 Request = request.Utf8,
+                Document = null,
                 State = "open",
                 Approvers = [Admin, "vaultgrid://admin/9"],
             },
