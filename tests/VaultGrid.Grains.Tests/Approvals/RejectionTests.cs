@@ -1,6 +1,7 @@
 namespace VaultGrid.Grains.Tests;
 
 /// <summary>Rejections through the silo, with real enclaves: two clusters of three nodes, and two of three administrators.</summary>
+[OnLoop]
 public sealed class RejectionTests(RejectionTests.Clusters clusters) : IClassFixture<RejectionTests.Clusters>
 {
     private static CancellationToken Cancellation => VaultSite.Cancellation;

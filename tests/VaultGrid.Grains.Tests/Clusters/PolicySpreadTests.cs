@@ -4,6 +4,7 @@ using VaultGrid.Silo.Engine.State;
 namespace VaultGrid.Grains.Tests.Clusters;
 
 /// <summary>A change of a policy reaches every node through the silo, or the grid says which nodes lack it.</summary>
+[OnLoop]
 public sealed class PolicySpreadTests
 {
     private static readonly NodeId One = NodeId.Parse("1/1"),

@@ -3,6 +3,7 @@ using VaultGrid.Model.Certificates;
 namespace VaultGrid.Grains.Tests.Expiries;
 
 /// <summary>What a grid announces, and to whom. Each test has clients of its own.</summary>
+[OnLoop]
 public sealed class ExpiryTests(ExpiryTests.OneNode fixture) : IClassFixture<ExpiryTests.OneNode>
 {
     private static CancellationToken Cancellation => VaultSite.Cancellation;

@@ -5,6 +5,7 @@ using VaultGrid.Grains.Tests.Sessions;
 namespace VaultGrid.Grains.Tests.KeyAudits;
 
 /// <summary>Audits of keys through grains and real enclave processes.</summary>
+[OnLoop]
 public sealed class KeyAuditTests
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;

@@ -1,6 +1,7 @@
 namespace VaultGrid.Grains.Tests.Keys;
 
 /// <summary>A deleted key is destroyed on every node that holds it, whoever was away, and comes back from none.</summary>
+[OnLoop]
 public sealed class KeyDeletionTests
 {
     private static readonly (string, string) Often = ("VaultGrid:Grains:CheckEvery", "00:00:00.100");
@@ -21,7 +22,7 @@ public sealed class KeyDeletionTests
         Assert.Equal(RefusalCode.KeyUnknown, (await site.ExecuteAsync(site.SignRequest(1))).Code());
 
         // Its approvals run out before the third is there again, with its copy.
-        await VaultSite.UntilAsync("it runs out", () => Task.FromResult(DateTimeOffset.UtcNow > delete.Expires));
+        await VaultSite.UntilAsync("it runs out", () => Task.FromResult(TestClock.Now > delete.Expires));
         await site.Enclaves[2].StartAsync();
         await VaultSite.UntilAsync("the third destroys its copy", async () =>
             (await site.Grid.GetNodeAsync(site.Enclaves[2].Node, Cancellation)).Value is { Phase: "member", Keys.Count: 0 }
@@ -59,7 +60,7 @@ public sealed class KeyDeletionTests
 
         // A silo that starts anew goes on with it, also after the approvals have run out.
         if (isExpired)
-            await VaultSite.UntilAsync("it runs out", () => Task.FromResult(DateTimeOffset.UtcNow > delete.Expires));
+            await VaultSite.UntilAsync("it runs out", () => Task.FromResult(TestClock.Now > delete.Expires));
         await site.StopSiloAsync();
         await site.Enclave("2/1").StartAsync();
         await site.StartSiloAsync();

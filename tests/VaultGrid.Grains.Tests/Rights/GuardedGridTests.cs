@@ -4,6 +4,7 @@ using VaultGrid.Client.Operations;
 namespace VaultGrid.Grains.Tests;
 
 /// <summary>What callers of two customers get of one grid.</summary>
+[OnLoop]
 public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : IClassFixture<GuardedGridTests.Customers>
 {
     private const string Denied = "the grid's rights don't grant";

@@ -8,6 +8,7 @@ using VaultGrid.Model.Certificates;
 namespace VaultGrid.Grains.Tests.Sessions;
 
 /// <summary>A call that the key's policy doesn't permit is the caller's fault, whoever holds the key.</summary>
+[OnLoop]
 public sealed class DeniedCallTests(DeniedCallTests.Clusters clusters) : IClassFixture<DeniedCallTests.Clusters>
 {
     private static readonly byte[] Text = "not permitted"u8.ToArray();
@@ -96,7 +97,7 @@ public sealed class DeniedCallTests(DeniedCallTests.Clusters clusters) : IClassF
             Cluster = VaultSite.Cluster,
             Clusters = among,
             Parameters = CallBody.HashOf(parameters),
-            Expires = DateTimeOffset.FromUnixTimeSeconds(DateTimeOffset.UtcNow.ToUnixTimeSeconds()) + CallBody.LongestLife,
+            Expires = DateTimeOffset.FromUnixTimeSeconds(TestClock.Now.ToUnixTimeSeconds()) + CallBody.LongestLife,
             Nonce = RandomNumberGenerator.GetBytes(CallBody.NonceLength),
             AnswerKey = answerKey.PublicKey.Bytes.ToArray(),
         }.ToBytes();

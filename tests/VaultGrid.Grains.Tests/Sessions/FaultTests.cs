@@ -5,6 +5,7 @@ namespace VaultGrid.Grains.Tests.Sessions;
 /// <summary>
 /// Enclaves that die, stall or refuse in the middle of a session: another combination signs, and the journal says who it was.
 /// </summary>
+[OnLoop]
 public sealed class FaultTests
 {
     [Fact]

@@ -6,6 +6,7 @@ using System.Globalization;
 namespace VaultGrid.Grains.Tests.Sessions;
 
 /// <summary>What is measured and traced of a session, and that it says nothing of what is signed.</summary>
+[OnLoop]
 public sealed class ObservedTests
 {
     [Fact]

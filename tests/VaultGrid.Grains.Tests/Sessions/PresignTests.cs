@@ -1,6 +1,7 @@
 namespace VaultGrid.Grains.Tests.Sessions;
 
 /// <summary>Sessions that were prepared: used once, kept up, given up where an enclave has forgotten them.</summary>
+[OnLoop]
 public sealed class PresignTests
 {
     [Fact]

@@ -3,6 +3,7 @@ namespace VaultGrid.Grains.Tests.Sessions;
 /// <summary>
 /// Keys that clusters hold together, through grains and real enclave processes: dealt, shown, copied, used, their policy changed.
 /// </summary>
+[OnLoop]
 public sealed class TogetherTests
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;

@@ -48,7 +48,7 @@ public sealed class EcdsaLifeTests : IAsyncLifetime
         }
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Total_outlives_a_refresh_and_a_restart_and_so_does_the_wait_after_a_resharing()
     {
         const ulong Milliether = 1_000_000_000_000_000;
@@ -107,7 +107,7 @@ public sealed class EcdsaLifeTests : IAsyncLifetime
         }
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Audits_have_each_holder_sign_and_suspect_the_one_whose_parts_are_wrong()
     {
         var key = await EcdsaKey.GenerateAsync(Site, 3, 1);

@@ -6,6 +6,7 @@ using VaultGrid.Model.Wire;
 namespace VaultGrid.Grains.Tests.SharedKeys;
 
 /// <summary>An <c>ecdsa</c> key signs whatever f holders answer, and tells who failed where that can be known.</summary>
+[OnLoop]
 public sealed class FaultySignerTests(EcdsaSite fixture) : IClassFixture<EcdsaSite>, IDisposable
 {
     private static readonly ConcurrentDictionary<int, Task<EcdsaKey>> Keys = new();

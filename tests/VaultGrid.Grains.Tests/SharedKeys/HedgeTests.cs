@@ -8,7 +8,7 @@ namespace VaultGrid.Grains.Tests.SharedKeys;
 /// <summary>Slow holders: a second try begins beside a slow one, and a silent holder is asked last.</summary>
 public sealed class HedgeTests
 {
-    [Fact]
+    [Fact, OnLoop]
     public async Task Only_holders_that_a_later_try_overtook_are_late()
     {
         var way = new LostMessages();
@@ -47,7 +47,7 @@ public sealed class HedgeTests
         }
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Where_all_holders_are_slow_only_eight_signatures_get_a_second_try()
     {
         const int Callers = 12;
@@ -80,7 +80,7 @@ public sealed class HedgeTests
         await VaultSite.UntilAsync("the second tries begin", () => Task.FromResult(Volatile.Read(ref opened) >= Openings));
 
         // Time for tries that must not begin. A slow machine can only hide them.
-        await Task.Delay(TimeSpan.FromMilliseconds(500), VaultSite.Cancellation);
+        await Task.Delay(TimeSpan.FromMilliseconds(500), TestClock.Current, VaultSite.Cancellation);
         var whileSlow = Volatile.Read(ref opened);
         free.SetResult();
 
@@ -88,7 +88,7 @@ public sealed class HedgeTests
         Assert.Equal(Openings, whileSlow);
     }
 
-    [Fact]
+    [Fact, OnLoop]
     public async Task Refused_certificate_of_one_holder_is_not_final_while_the_others_are_slow()
     {
         var way = new LostMessages();
@@ -113,7 +113,7 @@ public sealed class HedgeTests
         // The first two are asked first. While the others are slow, only those two are left for a try beside theirs.
         way.Holds = (node, kind) =>
             kind == EnclaveCallKind.OpenSession && node != bad && node != peer
-                ? Task.Delay(TimeSpan.FromSeconds(1), VaultSite.Cancellation)
+                ? Task.Delay(TimeSpan.FromSeconds(1), TestClock.Current, VaultSite.Cancellation)
                 : Task.CompletedTask;
 
         var signed = await SignAsync(site, key, policy);

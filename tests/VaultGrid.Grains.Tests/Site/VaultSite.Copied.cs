@@ -19,6 +19,9 @@ internal sealed partial class VaultSite
     )
     {
         var original = await Originals.GetOrAdd(clusters, _ => new(() => BuildOriginalAsync(clusters))).Value;
+
+        // Each world of the loop begins at the same instant, before the original was built.
+        await Wait.UntilAsync("the original lies in the past", () => TestClock.Now > original.Built);
         var site = Unstarted(clusters, nodes: 1, original.Admins, configure, settings);
         await OrDisposeAsync(site, async () =>
         {
@@ -36,8 +39,8 @@ internal sealed partial class VaultSite
         await site.StopSiloAsync();
         foreach (var enclave in site.Enclaves)
             await enclave.KillAsync();
-        return new Original(site.Admins, key.KeyId, new DirectorySnapshot(site._directory));
+        return new Original(site.Admins, key.KeyId, new DirectorySnapshot(site._directory), TestClock.Now);
     }
 
-    private sealed record Original(TestGrid Admins, KeyId Key, DirectorySnapshot Files);
+    private sealed record Original(TestGrid Admins, KeyId Key, DirectorySnapshot Files, DateTimeOffset Built);
 }

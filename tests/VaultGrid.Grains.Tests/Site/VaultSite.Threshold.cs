@@ -18,6 +18,7 @@ internal sealed partial class VaultSite
         params (string Key, string Value)[] settings
     )
     {
+        using var loop = new LoopLease();
         var site = Unstarted(clusters, nodes, new TestGrid(TestClock.Now.AddDays(-1), clusters: clusters), configure, settings);
         await OrDisposeAsync(site, async () =>
         {

@@ -20,6 +20,7 @@ internal sealed partial class VaultSite : IAsyncDisposable
     private readonly Dictionary<string, string?> _settings;
     private readonly List<(NodeId Node, string Socket)> _attached;
     private readonly CallOrder _order = new();
+    private readonly LoopLease _loop = new();
     private WebApplication? _silo;
     private SimulatedSilo? _simulated;
     private string? _connection;
@@ -72,6 +73,7 @@ internal sealed partial class VaultSite : IAsyncDisposable
     /// <summary>Starts enclaves and silo; nobody is provisioned.</summary>
     public static async Task<VaultSite> StartAsync(int nodes, params (string Key, string Value)[] settings)
     {
+        using var loop = new LoopLease();
         var directory = Directory.CreateTempSubdirectory("vgs-");
         var enclaves = Enumerable
             .Range(1, nodes)
@@ -100,7 +102,7 @@ internal sealed partial class VaultSite : IAsyncDisposable
     }
 
     private static SiteEnclave NewEnclave(DirectoryInfo directory, NodeId node, (string Key, string Value)[] settings) =>
-        OnLoopAttribute.World is { } world
+        LoopLease.World is { } world
             ? new EnclaveOnLoop(world, directory.FullName, node, settings.Contains(Witnessed))
             : new EnclaveProcess(directory.FullName, node)
             {
@@ -144,7 +146,7 @@ internal sealed partial class VaultSite : IAsyncDisposable
             settings[$"VaultGrid:Enclaves:{i}:Socket"] = _attached[i].Socket;
         }
 
-        if (OnLoopAttribute.World is { } world)
+        if (LoopLease.World is { } world)
             _simulated = new SimulatedSilo(world, new SimulatedDatabase(world, SiloFolder), SimulatedAt);
         _silo = _simulated?.Build(settings, _order.Attach + Configure) ?? SiloHost.Build(null, settings, _order.Attach + Configure);
         await _silo.StartAsync(Cancellation);
@@ -265,6 +267,7 @@ internal sealed partial class VaultSite : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
+        using var loop = _loop;
         if (_silo is not null)
             await StopSiloAsync();
         foreach (var enclave in Enclaves)
