@@ -50,12 +50,21 @@ public sealed class NamedDocumentTests : IDisposable
     public void All_agree_on_its_own_document_on_another_and_on_none(string name)
     {
         var (request, own) = SampleDocuments.For(Samples[name], variant: 1);
-        var another = own is [] ? [1] : SampleDocuments.For(Samples[name], variant: 2).Document;
 
         AssertAll(Verdict.Accepted, request, own);
-        AssertAll(Verdict.Refused, request, another);
-        AssertAll(own is [] ? Verdict.Accepted : Verdict.Refused, request, []);
+        if (own is [])
+        {
+            AssertNobodyTakes(request, [1]);
+            return;
+        }
+
+        AssertAll(Verdict.Refused, request, SampleDocuments.For(Samples[name], variant: 2).Document);
+        AssertAll(Verdict.Refused, request, []);
     }
+
+    [Theory, InlineData("change-root"), InlineData("restore-share"), InlineData("restore-shared-key")]
+    public void Summary_that_needs_no_document_is_given_without_one_and_says_so(string name) =>
+        Assert.Equal(Verdict.Unchecked, InSdk(Samples[name], null, packages: null));
 
     [Theory, InlineData("restore-share"), InlineData("restore-shared-key")]
     public void Command_line_does_not_call_a_backup_unchecked(string name)
@@ -83,7 +92,7 @@ public sealed class NamedDocumentTests : IDisposable
         return RequestDecisions.File(asked, new SubmitRequest(asked.Utf8, document, "caller"), Now).Refusal?.Code;
     }
 
-    private static Verdict InSdk(Request request, byte[] document, IPackageReader? packages)
+    private static Verdict InSdk(Request request, byte[]? document, IPackageReader? packages)
     {
         if (!RequestSummary.Of(request, document, KnownNames.Usual, packages).Is(out var lines, out var refusal))
             return refusal.Code == RefusalCode.RequestAction ? Verdict.Unchecked : Verdict.Refused;
@@ -104,16 +113,29 @@ public sealed class NamedDocumentTests : IDisposable
         Assert.Equal(expected == Verdict.Refused, InSdk(request, document, PackageReader.Instance) == Verdict.Refused);
     }
 
-    private Verdict AtCommandLine(Request request, byte[] document)
+    // Released scripts and programs pass a document with every request, so those that only read leave it aside.
+    private void AssertNobodyTakes(Request request, byte[] unnamed)
+    {
+        Assert.NotNull(SilosRefusal(request, unnamed));
+        Assert.Null(Read(request, unnamed).Document);
+        Assert.Equal(InSdk(request, null, packages: null), InSdk(request, unnamed, packages: null));
+    }
+
+    private RequestFile Read(Request request, byte[] document)
     {
         var file = new RequestFile(RequestDocument.Of(request), document);
         var path = Path.Combine(_folder.FullName, "request.json");
         var documentPath = RequestFile.DocumentPath(path, request);
         File.WriteAllBytes(path, file.Request.Utf8.Span);
         File.WriteAllBytes(documentPath, file.DocumentFileBytes());
+        return RequestFile.Read(path, documentPath);
+    }
+
+    private Verdict AtCommandLine(Request request, byte[] document)
+    {
         try
         {
-            Assert.Equal(document, RequestFile.Read(path, documentPath).Document ?? []);
+            Assert.Equal(document, Read(request, document).Document ?? []);
             return Verdict.Accepted;
         }
         catch (CommandEndedException ended) when (ended.Exit == ExitCode.Refused)

@@ -20,8 +20,7 @@ internal sealed record RequestFile(RequestDocument Request, byte[]? Document)
     public static RequestFile Read(string path, string? documentPath = null)
     {
         var request = RequestDocument.Parse(InputFile.Utf8(path)).OrEnd(path);
-        var kind = request.Request.NamedDocument()?.Kind;
-        if (kind is null && !File.Exists(documentPath))
+        if (request.Request.NamedDocument()?.Kind is not { } kind)
             return new RequestFile(request, null);
 
         documentPath ??= DocumentPath(path, request.Request);

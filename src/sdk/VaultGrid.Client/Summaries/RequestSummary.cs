@@ -16,7 +16,7 @@ public static class RequestSummary
 
     /// <summary>
     /// The lines; <c>request.malformed</c> for another document than the request names, <c>request.action</c> for a deal or a key's backup,
-    /// which the command line alone reads. For backups of shares, a warning says that the document is unchecked.
+    /// which the command line alone reads. For backups of shares, and a Root that isn't given, a warning says that it is unchecked.
     /// </summary>
     public static Outcome<ImmutableArray<SummaryLine>> Of(Request request, byte[]? document, KnownNames names) =>
         Of(request, document, names, packages: null);
@@ -25,12 +25,25 @@ public static class RequestSummary
     public static Outcome<ImmutableArray<SummaryLine>> Of(Request request, byte[]? document, KnownNames names, IPackageReader? packages)
     {
         ArgumentNullException.ThrowIfNull(request);
-        if (!request.CheckDocument(document, packages).Is(out var match, out var refusal))
+        if (!Match(request, document, packages).Is(out var match, out var refusal))
             return refusal;
         if (!Describe(request, document, names).Is(out var lines, out refusal))
             return refusal;
         return match == DocumentMatch.Unchecked ? lines.Add(new SummaryLine(SummaryLine.WarningLabel, UncheckedWarning)) : lines;
     }
+
+    // A document that no line is made of may be left out, and one that the request doesn't name is not looked at.
+    private static Outcome<DocumentMatch> Match(Request request, byte[]? document, IPackageReader? packages) =>
+        request.NamedDocument()?.Kind switch
+        {
+            null => DocumentMatch.Exact,
+            DocumentKind.Root
+            or DocumentKind.Deal
+            or DocumentKind.KeyBackup
+            or DocumentKind.ShareBackup
+            or DocumentKind.SharedKeyBackup when document is null => DocumentMatch.Unchecked,
+            _ => request.CheckDocument(document, packages),
+        };
 
     private static Outcome<ImmutableArray<SummaryLine>> Describe(Request request, byte[]? document, KnownNames names)
     {
