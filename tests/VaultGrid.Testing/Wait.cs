@@ -4,12 +4,13 @@ namespace VaultGrid.Testing;
 public static class Wait
 {
     private static readonly TimeSpan UsualPatience = TimeSpan.FromMinutes(2);
-    private static readonly TimeSpan UsualPause = TimeSpan.FromMilliseconds(20);
+    private static readonly TimeSpan MinPause = TimeSpan.FromMilliseconds(20);
+    private static readonly TimeSpan MaxPause = TimeSpan.FromMilliseconds(100);
 
     /// <summary>Asks until it is so.</summary>
     /// <param name="what">Called on failure, so it can add what was seen last.</param>
     /// <param name="patience">The deadline: two minutes, unless the test claims a shorter one or waits for long work.</param>
-    /// <param name="pause">Between two questions: 20 ms, unless a question is costly or its answer short-lived.</param>
+    /// <param name="pause">Between two questions: 20 to 100 ms, unless a question is costly or its answer short-lived.</param>
     public static async Task UntilAsync(Func<string> what, Func<Task<bool>> isSo, TimeSpan? patience = null, TimeSpan? pause = null)
     {
         var clock = TestClock.Current;
@@ -17,7 +18,7 @@ public static class Wait
         {
             if (clock.GetElapsedTime(started) > (patience ?? UsualPatience))
                 Assert.Fail($"not in time: {what()}");
-            await Task.Delay(pause ?? UsualPause, clock, TestContext.Current.CancellationToken);
+            await Task.Delay(pause ?? PauseAfter(clock.GetElapsedTime(started)), clock, TestContext.Current.CancellationToken);
         }
     }
 
@@ -45,4 +46,7 @@ public static class Wait
         T? fault = null;
         return UntilAsync(() => $"{what}: {fault}", async () => (fault = await findFault()) is null, patience, pause);
     }
+
+    // Asking takes the processors from what is awaited, so a long wait asks less often.
+    private static TimeSpan PauseAfter(TimeSpan waited) => new(Math.Clamp(waited.Ticks / 10, MinPause.Ticks, MaxPause.Ticks));
 }

@@ -110,7 +110,7 @@ internal sealed class TestAccount(WalletSite site, WalletAccountStatus status)
             if (isSo(payment))
                 return true;
             Assert.False(PaymentStates.IsEnd(payment.State), Words());
-            if (mines && (mined != payment.State || look % 50 == 0))
+            if (mines && (mined != payment.State || look % 25 == 0))
                 await (
                     status.ExtendedPublicKey is null
                         ? site.Chain.MineAsync(3)

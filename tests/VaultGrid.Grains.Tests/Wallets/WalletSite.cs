@@ -20,7 +20,8 @@ public sealed class WalletTurns : ICollectionFixture<WalletSite>;
 /// <inheritdoc cref="WalletTurns"/>
 public sealed class WalletSite : IAsyncLifetime
 {
-    private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(50);
+    // Each account that a test leaves with an open payment goes on polling beside all later tests.
+    private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(100);
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("vg-wallet-");
     private int _accounts;

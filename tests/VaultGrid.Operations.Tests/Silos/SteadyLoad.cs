@@ -63,7 +63,7 @@ internal sealed class SteadyLoad(LocalVaultGrid grid, KeyStatus key, int callers
             // Without a pause while answers are counted, and so up to each fault; in between that would only take the processors from silos
             // that start.
             if (!_isCounting)
-                await Task.Delay(2 * Pause, CancellationToken.None);
+                await Task.Delay(5 * Pause, CancellationToken.None);
             var request = grid.Requests.Sign(
                 key,
                 DerivationPath.Parse("m/84'/0'/0'/0/0").Value,
