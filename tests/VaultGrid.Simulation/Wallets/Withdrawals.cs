@@ -100,6 +100,7 @@ internal sealed class Withdrawals(Desk desk)
             Amount = "1",
             Unlisted = true,
             GivesWay = givesWay ? true : null,
+            FillGaps = number % 2 == 1 ? true : null,
         };
         if (isListed && desk.IsScreened)
             Listed.Add(order.To);
@@ -124,6 +125,7 @@ internal sealed class Withdrawals(Desk desk)
             if (desk.Estate.Replaced > 0 && payment.Detail?.Contains("waits for its keeper", StringComparison.Ordinal) is true)
                 payment = await Wallet.CancelAsync(one.Account, one.Id, new(), default).OrSetback();
             await AuthoriseAsync(one, payment);
+            await ApproveFillerAsync(payment);
             throw new SetbackException($"{payment.State} {payment.Detail}".TrimEnd());
         }
 
@@ -166,6 +168,13 @@ internal sealed class Withdrawals(Desk desk)
         {
             await (await PayerAsync()).SignAsync(payment, default).OrSetback();
         }
+    }
+
+    // Where no approvals cover a gap, the transfer that fills it has a request of its own.
+    private async Task ApproveFillerAsync(PaymentStatus blocked)
+    {
+        if (blocked.BlockedBy is { Payment: { } id, RequestId: { } request } && !_all.Exists(one => one.Id == id))
+            await desk.Estate.Admins.ApproveAsync(desk.Estate.Home, request);
     }
 
     private async Task<OwnCallPayer> PayerAsync() =>
