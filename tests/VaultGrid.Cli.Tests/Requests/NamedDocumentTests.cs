@@ -62,9 +62,15 @@ public sealed class NamedDocumentTests : IDisposable
         AssertAll(Verdict.Refused, request, []);
     }
 
-    [Theory, InlineData("change-root"), InlineData("restore-share"), InlineData("restore-shared-key")]
-    public void Summary_that_needs_no_document_is_given_without_one_and_says_so(string name) =>
-        Assert.Equal(Verdict.Unchecked, InSdk(Samples[name], null, packages: null));
+    [Fact]
+    public void Reformatted_document_is_told_from_another_one()
+    {
+        var (request, own) = SampleDocuments.For(Samples["change-policy"], variant: 1);
+        byte[] saved = [.. own, (byte)'\n'];
+
+        Assert.Equal(RefusalCode.PolicyMalformed, RequestSummary.Of(request, saved, KnownNames.Usual).Refusal?.Code);
+        Assert.Equal(RefusalCode.PolicyMalformed, RequestFile.Of(RequestDocument.Of(request), saved).Refusal?.Code);
+    }
 
     [Theory, InlineData("restore-share"), InlineData("restore-shared-key")]
     public void Command_line_does_not_call_a_backup_unchecked(string name)
@@ -109,8 +115,11 @@ public sealed class NamedDocumentTests : IDisposable
         Assert.Equal(request is BackupKeyRequest ? RefusalCode.RequestAction : code, SilosRefusal(request, document));
 
         var needsReader = request is DealKeyRequest or RestoreKeyRequest or RestoreShareRequest or RestoreSharedKeyRequest;
-        Assert.Equal(needsReader && document is not [] ? Verdict.Unchecked : expected, InSdk(request, document, packages: null));
-        Assert.Equal(expected == Verdict.Refused, InSdk(request, document, PackageReader.Instance) == Verdict.Refused);
+
+        // Released programs ask for these summaries without the document.
+        var isLeftOut = document is [] && (needsReader || request is ChangeRootRequest);
+        Assert.Equal(needsReader || isLeftOut ? Verdict.Unchecked : expected, InSdk(request, document, packages: null));
+        Assert.Equal(expected == Verdict.Refused && !isLeftOut, InSdk(request, document, PackageReader.Instance) == Verdict.Refused);
     }
 
     // Released scripts and programs pass a document with every request, so those that only read leave it aside.

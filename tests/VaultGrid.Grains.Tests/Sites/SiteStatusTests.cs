@@ -27,11 +27,11 @@ public sealed class SiteStatusTests(TestSites sites) : IAsyncDisposable
         var (node, cancellation) = (sites.Nodes[1], VaultSite.Cancellation);
         const string Unnamed = "cluster 2 belongs to another site: ask that site";
         Assert.Equal(
-            new Refusal(RefusalCode.ClusterUnknown, Unnamed) { ForeignCluster = 2 },
+            new Refusal(RefusalCode.ClusterUnknown, Unnamed),
             (await sites[1].Grid.SynchroniseAsync(node.Cluster, cancellation)).Refusal
         );
         Assert.Equal(
-            new Refusal(RefusalCode.EnclaveDetached, Unnamed) { ForeignCluster = 2 },
+            new Refusal(RefusalCode.EnclaveDetached, Unnamed),
             (await sites[1].Grid.Trusts.GetSessionKeyAsync(node, cancellation)).Refusal
         );
 

@@ -1,3 +1,6 @@
+using VaultGrid.Model.Certificates;
+using VaultGrid.Model.Rights;
+
 namespace VaultGrid.Model;
 
 /// <summary>Is this the document that the request names? All ask here but enclaves, which check on their own.</summary>
@@ -42,6 +45,24 @@ public static class DocumentCheck
         }
 
         Refusal NotNamed(string what) => Malformed($"this is not the {what} that the request names ({named.Hash})");
+    }
+
+    /// <summary>
+    /// The same for whoever shows the document, and so has to read it. A parser's refusal comes first: it tells a file that an editor has
+    /// reformatted from another one.
+    /// </summary>
+    public static Outcome<DocumentMatch> CheckShownDocument(this Request request, byte[] document, IPackageReader? packages = null)
+    {
+        ArgumentNullException.ThrowIfNull(request);
+        var unread = request.NamedDocument()?.Kind switch
+        {
+            DocumentKind.Policy => KeyPolicy.Parse(document).Refusal,
+            DocumentKind.Membership => MembershipRecord.Parse(document).Refusal,
+            DocumentKind.Rights => GridRights.Parse(document).Refusal,
+            DocumentKind.Trust => TrustBody.Parse(document, new CertificateCache()).Refusal,
+            _ => null,
+        };
+        return unread ?? request.CheckDocument(document, packages);
     }
 
     private static Outcome<Hash256> RootOf(SignRequest request, ReadOnlySpan<byte> items) =>

@@ -122,7 +122,7 @@ internal sealed partial class PaymentSigning(
             return payment;
 
         // Whoever found the request closed before the payment is changed would drop it, and keep its id.
-        using var turn = freesId && version.RequestId is { } closing ? await _locks.TakeAsync(closing, cancellationToken) : default;
+        using var held = freesId && version.RequestId is { } closing ? await _locks.TakeAsync(closing, cancellationToken) : default;
         if (freesId && await MarkLostAnswerAsync(payment, version, cancellationToken) is { Versions: [{ MayBeSigned: true }] } doubted)
             return doubted;
         if (

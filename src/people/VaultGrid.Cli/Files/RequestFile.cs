@@ -1,7 +1,5 @@
 using VaultGrid.Client;
 using VaultGrid.Enclave.Contracts;
-using VaultGrid.Model.Certificates;
-using VaultGrid.Model.Rights;
 
 namespace VaultGrid.Cli.Files;
 
@@ -31,11 +29,9 @@ internal sealed record RequestFile(RequestDocument Request, byte[]? Document)
     /// <summary>Refuses another document than the request names, and one that can't be shown.</summary>
     public static Outcome<RequestFile> Of(RequestDocument request, byte[] document)
     {
-        if (request.Request.CheckDocument(document, PackageReader.Instance).Refusal is { } wrong)
+        if (request.Request.CheckShownDocument(document, PackageReader.Instance).Refusal is { } wrong)
             return wrong;
-        if (request.Request.NamedDocument() is not { } named)
-            return new RequestFile(request, null);
-        return WhyUnreadable(named.Kind, document) is { } unread ? unread : new RequestFile(request, document);
+        return new RequestFile(request, request.Request.NamedDocument() is null ? null : document);
     }
 
     /// <summary>Where a request's document lies: beside it, with the ending that its kind of file has.</summary>
@@ -84,15 +80,4 @@ internal sealed record RequestFile(RequestDocument Request, byte[]? Document)
         var utf8 = SavedText.ToUtf8(file);
         return kind == DocumentKind.Trust ? DocumentFile.Read(TrustBodyKind, utf8.AsSpan().TrimEnd("\r\n"u8)).OrEnd(path) : utf8;
     }
-
-    // These are hashed unread, and a request can name any bytes.
-    private static Refusal? WhyUnreadable(DocumentKind kind, byte[] document) =>
-        kind switch
-        {
-            DocumentKind.Policy => KeyPolicy.Parse(document).Refusal,
-            DocumentKind.Membership => MembershipRecord.Parse(document).Refusal,
-            DocumentKind.Rights => GridRights.Parse(document).Refusal,
-            DocumentKind.Trust => TrustBody.Parse(document, new CertificateCache()).Refusal,
-            _ => null,
-        };
 }

@@ -25,7 +25,7 @@ public static class RequestSummary
     public static Outcome<ImmutableArray<SummaryLine>> Of(Request request, byte[]? document, KnownNames names, IPackageReader? packages)
     {
         ArgumentNullException.ThrowIfNull(request);
-        if (!Match(request, document, packages).Is(out var match, out var refusal))
+        if (!Match(request, document ?? [], packages).Is(out var match, out var refusal))
             return refusal;
         if (!Describe(request, document, names).Is(out var lines, out refusal))
             return refusal;
@@ -33,7 +33,7 @@ public static class RequestSummary
     }
 
     // A document that no line is made of may be left out, and one that the request doesn't name is not looked at.
-    private static Outcome<DocumentMatch> Match(Request request, byte[]? document, IPackageReader? packages) =>
+    private static Outcome<DocumentMatch> Match(Request request, byte[] document, IPackageReader? packages) =>
         request.NamedDocument()?.Kind switch
         {
             null => DocumentMatch.Exact,
@@ -41,8 +41,8 @@ public static class RequestSummary
             or DocumentKind.Deal
             or DocumentKind.KeyBackup
             or DocumentKind.ShareBackup
-            or DocumentKind.SharedKeyBackup when document is null => DocumentMatch.Unchecked,
-            _ => request.CheckDocument(document, packages),
+            or DocumentKind.SharedKeyBackup when document is [] => DocumentMatch.Unchecked,
+            _ => request.CheckShownDocument(document, packages),
         };
 
     private static Outcome<ImmutableArray<SummaryLine>> Describe(Request request, byte[]? document, KnownNames names)

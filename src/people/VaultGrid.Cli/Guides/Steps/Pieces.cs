@@ -2,7 +2,6 @@ using VaultGrid.Cli.Backups;
 using VaultGrid.Cli.Files;
 using VaultGrid.Cli.Guides.Places;
 using VaultGrid.Cli.Hsm;
-using VaultGrid.Client;
 using VaultGrid.Enclave.Contracts;
 using VaultGrid.Model.Wire;
 
@@ -31,7 +30,7 @@ internal sealed class Pieces(Turn turn, Func<NodeId, Hash256> deviceOf, IReadOnl
     {
         foreach (var node in Nodes)
         {
-            var said = await turn.Run.Grid.GetSessionKeyAsync(node, turn.Run.Cancellation).OrEnd();
+            var said = await turn.Run.GetSessionKeyAsync(node).OrEnd();
             await NodeSignature.CheckAsync(turn.Run, new(said.Statement, said.Certificate, said.Signature), node, "the session key");
             var writer = new WireWriter();
             SignedStatement.Write(writer, new SignedStatement(said.Statement, said.Certificate, said.Signature));
