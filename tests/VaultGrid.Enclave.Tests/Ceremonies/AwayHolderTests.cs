@@ -169,7 +169,7 @@ public sealed class AwayHolderTests
         }
 
         // One known voter may lie: then it is a version like any other, and those in between come first.
-        var reshare = await grid.Reshare(current, first.Routes.Evidence!, ["1/2", "1/3", "1/4", "2/4"], 1).RunAsync();
+        var reshare = await grid.Reshare(current, first.Evidence, ["1/2", "1/3", "1/4", "2/4"], 1).RunAsync();
         await grid["2/2"].RefusesAsync(RefusalCode.StateStale, new LearnVersionCall(reshare.Certified, null, default, []));
         await grid["2/2"].AskAsync(new LearnVersionCall(current, null, default, []));
         Assert.Equal(

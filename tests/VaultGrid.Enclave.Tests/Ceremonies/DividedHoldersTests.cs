@@ -15,7 +15,7 @@ public sealed class DividedHoldersTests
         var first = await grid.Generate(KeyKind.Ed25519).RunAsync();
         var (refresh, reshare) = (
             grid.Refresh(first.Certified, grid.RefreshRequest(first.Certified)),
-            grid.Reshare(first.Certified, first.Routes.Evidence!, grid.All, 1)
+            grid.Reshare(first.Certified, first.Evidence, grid.All, 1)
         );
 
         // Two seal new shares, the other two deal their old ones.
@@ -70,7 +70,7 @@ public sealed class DividedHoldersTests
         var refresh = grid.Refresh(first.Certified, grid.RefreshRequest(first.Certified));
         refresh.Tamper = (message, _) => message is { Kind: CeremonyMessageKind.Acknowledgement, From: 3 } ? [] : [message];
         await refresh.OpenAsync();
-        while (!refresh.Routes.IsQuiet)
+        while (!refresh.IsQuiet)
             await refresh.RoundAsync(propose: false);
         for (byte place = 0; place < 3; place++)
             await refresh.AskAsync(
@@ -85,7 +85,7 @@ public sealed class DividedHoldersTests
         refresh.Tamper = null;
         await refresh.RecoverAsync();
         await refresh.CarryAsync();
-        Assert.All(Enumerable.Range(0, 4), place => Assert.Equal(CeremonyStage.Voting, refresh.Routes.StageOf((byte)place)));
+        Assert.All(Enumerable.Range(0, 4), place => Assert.Equal(CeremonyStage.Voting, refresh.StageOf((byte)place)));
         await grid["1/1"].RefusesAsync(RefusalCode.StateConflict, new CloseCeremonyCall(refresh.Plan.Id));
 
         Assert.True(await grid.WithdrawAsync(refresh));
@@ -144,7 +144,7 @@ public sealed class DividedHoldersTests
         await using var grid = await SharedGrid.StartAsync(clusters: 2, nodesPerCluster: 4);
         string[] old = ["1/1", "1/2", "2/1", "2/2"];
         var first = await grid.Generate(KeyKind.Ed25519, nodes: old).RunAsync();
-        var reshare = grid.Reshare(first.Certified, first.Routes.Evidence!, ["1/3", "1/4", "2/3", "2/4"], 1);
+        var reshare = grid.Reshare(first.Certified, first.Evidence, ["1/3", "1/4", "2/3", "2/4"], 1);
         reshare.Tamper = (message, _) => message.Kind == CeremonyMessageKind.Share ? [] : [message];
         await reshare.RunAsync();
         await grid["1/1"].AskAsync(new SettleCeremonyCall(await reshare.OpeningAsync(), []));
@@ -164,7 +164,7 @@ public sealed class DividedHoldersTests
         spoiled.Tamper = (message, _) => TestCeremony.IsVote(message) ? [] : [message];
         spoiled.Silent.Add("2/2");
         await spoiled.RunAsync();
-        var namesake = grid.Reshare(other.Certified, other.Routes.Evidence!, [.. grid.All], 1).WithId(spoiled.Plan.Id);
+        var namesake = grid.Reshare(other.Certified, other.Evidence, [.. grid.All], 1).WithId(spoiled.Plan.Id);
         await grid["2/2"].AskAsync(await namesake.OpeningAsync());
 
         spoiled.Silent.Clear();

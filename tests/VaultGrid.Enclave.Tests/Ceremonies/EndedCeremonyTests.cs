@@ -76,7 +76,7 @@ public sealed class EndedCeremonyTests
     {
         await using var grid = await SharedGrid.StartAsync(nodesPerCluster: 3);
         var key = await grid.Generate(KeyKind.FrostSecp256k1, nodes: ["1/1", "1/2", "2/1", "2/2"]).RunAsync();
-        var over = grid.Reshare(key.Certified, key.Routes.Evidence!, ["1/2", "2/1", "2/2", "2/3"], 1);
+        var over = grid.Reshare(key.Certified, key.Evidence, ["1/2", "2/1", "2/2", "2/3"], 1);
         var opening = await over.OpeningAsync();
 
         // The other names another device for the new holder, whose withdrawal doesn't count there.

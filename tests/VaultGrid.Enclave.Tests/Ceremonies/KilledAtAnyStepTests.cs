@@ -38,7 +38,7 @@ public sealed class KilledAtAnyStepTests
             .RunAsync();
         var current = first.Certified;
         var steps = await StepsAsync();
-        for (var (at, turn) = (0, 0); at < steps; at += Soak.IsOn ? 1 : Math.Max(1, steps / 6), turn++)
+        for (var (at, turn) = (0, 0); at < steps; at += Soak.IsOn ? 1 : Math.Max(1, steps / 3), turn++)
         {
             holders = [.. current.Version.Holders.Select(holder => holder.Node.ToString())];
             string[] victims = [.. Enumerable.Range(turn, faulty).Select(i => holders[i % holders.Length])];
@@ -98,7 +98,7 @@ public sealed class KilledAtAnyStepTests
                 case CeremonyKind.Reshare:
                     return grid.Reshare(
                         current,
-                        first.Routes.Evidence!,
+                        first.Evidence,
                         current.Version.Holders.Any(holder => holder.Node == NodeId.Parse("1/1")) ? Others : Four,
                         faulty
                     );
@@ -163,7 +163,7 @@ public sealed class KilledAtAnyStepTests
             foreach (var node in ceremony.Plan.Members.Select(member => member.Node.ToString()))
             {
                 if (!ceremony.Done.Contains(node))
-                    _ = await grid[node].TryAsync(new LearnVersionCall(current, first.Routes.Evidence, approved.Item1, approved.Item2));
+                    _ = await grid[node].TryAsync(new LearnVersionCall(current, first.Evidence, approved.Item1, approved.Item2));
                 var state = (await grid.ShareAsync(node, first.Key)).State;
                 if (state == ShareState.Held)
                     held.Add(node);

@@ -66,7 +66,7 @@ public sealed class LapsedVoteTests : IAsyncLifetime
 
     private async Task<(string? Enclave, string? Client)> VerdictsAsync(IReadOnlyList<VersionVote> votes)
     {
-        var (certified, evidence) = (_first.Certified with { Votes = votes }, _first.Routes.Evidence!);
+        var (certified, evidence) = (_first.Certified with { Votes = votes }, _first.Evidence);
         var (versionBytes, evidenceBytes) = (new WireWriter(), new WireWriter());
         CertifiedVersion.Write(versionBytes, certified);
         KeyEvidence.Write(evidenceBytes, evidence);

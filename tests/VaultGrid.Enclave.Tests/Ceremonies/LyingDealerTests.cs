@@ -20,7 +20,7 @@ public sealed class LyingDealerTests
         await ceremony.CarryAsync();
         Assert.Equal(["1/1", "1/2", "2/1"], ceremony.Done);
         Assert.Equal(["2/2"], ceremony.Culprits);
-        Assert.All(ceremony.Routes.Faults, fault => Assert.Equal(2, fault.Evidence.Count));
+        Assert.All(ceremony.Faults, fault => Assert.Equal(2, fault.Evidence.Count));
     }
 
     [Theory, InlineData(false), InlineData(true)]
@@ -67,15 +67,16 @@ public sealed class LyingDealerTests
         await using var grid = await SharedGrid.StartAsync();
         var ceremony = grid.Generate(KeyKind.FrostSecp256k1);
         ceremony.Silent.Add("2/2");
+        var forged = new List<CeremonyMessage>();
         for (byte party = 1; party <= 3; party++)
         {
             for (byte variant = 0; variant < 8; variant++)
             {
                 // A vote is a party and its signature, a dealing has a version before them and a body between.
-                ceremony.Inject(
+                forged.Add(
                     new CeremonyMessage(CeremonyMessageKind.ListVote, 3, CeremonyMessage.All, new byte[] { party, 0, 0, 0, 1, variant })
                 );
-                ceremony.Inject(
+                forged.Add(
                     new CeremonyMessage(
                         CeremonyMessageKind.Dealing,
                         3,
@@ -86,7 +87,11 @@ public sealed class LyingDealerTests
             }
         }
 
-        await ceremony.RunAsync();
+        // An honest coordinator would not carry so many.
+        await ceremony.OpenAsync();
+        for (byte place = 0; place < 3; place++)
+            await ceremony.AskAsync(place, new StepCeremonyCall(ceremony.Plan.Id, forged, [], CeremonyProposal.None));
+        await ceremony.CarryAsync();
         Assert.Equal(["1/1", "1/2", "2/1"], ceremony.Done);
     }
 

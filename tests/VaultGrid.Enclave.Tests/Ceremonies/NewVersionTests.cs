@@ -67,7 +67,7 @@ public sealed class NewVersionTests
             for (var round = 0; round < 12 && refresh.Done.Count < 4; round++)
             {
                 await refresh.RoundAsync(propose: round > 8);
-                if (refresh.Routes.IsQuiet && refresh.Done.Count < 4)
+                if (refresh.IsQuiet && refresh.Done.Count < 4)
                     await refresh.RecoverAsync();
             }
 
@@ -91,8 +91,7 @@ public sealed class NewVersionTests
     {
         await using var grid = await SharedGrid.StartAsync(clusters: 2, nodesPerCluster: 5);
         var first = await grid.Generate(KeyKind.Ed25519, nodes: ["1/1", "1/2", "2/1", "2/2"]).RunAsync();
-        var reshare = await grid.Reshare(first.Certified, first.Routes.Evidence!, ["1/2", "1/3", "1/4", "2/2", "2/3", "2/4", "2/5"], 2)
-            .RunAsync();
+        var reshare = await grid.Reshare(first.Certified, first.Evidence, ["1/2", "1/3", "1/4", "2/2", "2/3", "2/4", "2/5"], 2).RunAsync();
         Assert.Equal(["1/2", "1/3", "1/4", "2/2", "2/3", "2/4", "2/5"], reshare.Done.Order());
         foreach (var old in (string[])["1/1", "2/1"])
         {
@@ -121,7 +120,7 @@ public sealed class NewVersionTests
         var birth = grid.Generate(KeyKind.Ed25519, nodes: ["1/1", "1/2", "2/1", "2/2"]);
         birth.Silent.Add("2/2");
         await birth.RunAsync();
-        var reshare = grid.Reshare(birth.Certified, birth.Routes.Evidence!, ["1/1", "1/2", "2/1", "2/3"], 1);
+        var reshare = grid.Reshare(birth.Certified, birth.Evidence, ["1/1", "1/2", "2/1", "2/3"], 1);
         await grid["2/2"].RefusesAsync(RefusalCode.StateConflict, await reshare.OpeningAsync());
         await reshare.RunAsync();
         Assert.Equal(["1/1", "1/2", "2/1", "2/3"], reshare.Done);

@@ -30,7 +30,7 @@ public sealed class NothingLeftTests
         await using var grid = await SharedGrid.StartAsync(clusters: 2, nodesPerCluster: 3);
         var policy = grid.Policy(KeyKind.Ed25519);
         var first = await grid.Generate(KeyKind.Ed25519, policy: policy, nodes: ["1/1", "1/2", "2/1", "2/2"]).RunAsync();
-        var reshare = await grid.Reshare(first.Certified, first.Routes.Evidence!, ["1/2", "2/1", "2/2", "2/3"], 1).RunAsync();
+        var reshare = await grid.Reshare(first.Certified, first.Evidence, ["1/2", "2/1", "2/2", "2/3"], 1).RunAsync();
         var ceremony = ((CorePort)grid["1/1"].Port).Ceremony(reshare.Plan.Id);
         var share = ((CorePort)grid["1/1"].Port).State.Keys.Find(first.Key).Value.Shared!.Secret!;
         Assert.NotEqual(0, HeldSecrets.In(ceremony));
@@ -56,7 +56,7 @@ public sealed class NothingLeftTests
         string[] fresh = ["1/3", "1/4", "2/3", "2/4"];
         var policy = grid.Policy(KeyKind.Ed25519);
         var first = await grid.Generate(KeyKind.Ed25519, policy: policy, nodes: ["1/1", "1/2", "2/1", "2/2"]).RunAsync();
-        var reshare = grid.Reshare(first.Certified, first.Routes.Evidence!, fresh, 1);
+        var reshare = grid.Reshare(first.Certified, first.Evidence, fresh, 1);
         reshare.Tamper = (message, _) => message.Kind == CeremonyMessageKind.Vote ? [] : [message];
         await reshare.RunAsync();
         var delete = grid.DeleteRequest(first.Key, policy);
@@ -65,7 +65,7 @@ public sealed class NothingLeftTests
             // They have never heard of the key itself.
             var ceremony = ((CorePort)grid[id].Port).Ceremony(reshare.Plan.Id);
             await grid[id].RefusesAsync(RefusalCode.KeyUnknown, delete);
-            await grid[id].AskAsync(new LearnVersionCall(first.Certified, first.Routes.Evidence, default, []));
+            await grid[id].AskAsync(new LearnVersionCall(first.Certified, first.Evidence, default, []));
             Assert.NotEqual(0, HeldSecrets.In(ceremony));
             await grid[id].AskAsync(delete);
             Assert.Equal(0, HeldSecrets.In(ceremony));

@@ -24,7 +24,7 @@ public sealed class PlannedPolicyTests(ResharingSite site) : IClassFixture<Resha
 
         var reshare = await Shared.Reshare(key.Version, key.Old, NextHolders, 1).WithId(id).RunAsync();
 
-        Assert.False(reshare.Routes.Certified is { } next && await RemovedQuorumSignsAsync(key, next));
+        Assert.False(reshare.Coordinator.Certified is { } next && await RemovedQuorumSignsAsync(key, next));
         Assert.Empty(reshare.Done);
     }
 

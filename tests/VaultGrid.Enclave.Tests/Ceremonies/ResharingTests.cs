@@ -14,7 +14,7 @@ public sealed class ResharingTests
     {
         await using var grid = await SharedGrid.StartAsync(clusters: 2, nodesPerCluster: 4);
         var first = await grid.Generate(KeyKind.Ed25519, nodes: Old).RunAsync();
-        var reshare = grid.Reshare(first.Certified, first.Routes.Evidence!, Fresh, 1);
+        var reshare = grid.Reshare(first.Certified, first.Evidence, Fresh, 1);
         reshare = reshare.With(
             reshare.Plan,
             await grid.DirectoryAsync(reshare.Plan.Members.Where(member => !Old.Skip(present).Contains(member.Node.ToString())))
@@ -46,7 +46,7 @@ public sealed class ResharingTests
 
         // Another one is dead: three of the four have to deal.
         string[] next = ["1/1", "1/3", "2/2", "2/3"];
-        var reshare = grid.Reshare(refresh.Certified, first.Routes.Evidence!, next, 1);
+        var reshare = grid.Reshare(refresh.Certified, first.Evidence, next, 1);
         reshare.Silent.Add("2/1");
         await reshare.RunAsync();
         Assert.Empty(reshare.Done);
@@ -64,7 +64,7 @@ public sealed class ResharingTests
     {
         await using var grid = await SharedGrid.StartAsync(clusters: 2, nodesPerCluster: 4);
         var first = await grid.Generate(KeyKind.Ed25519, nodes: Old).RunAsync();
-        var reshare = grid.Reshare(first.Certified, first.Routes.Evidence!, Fresh, 1);
+        var reshare = grid.Reshare(first.Certified, first.Evidence, Fresh, 1);
         reshare.Silent.UnionWith(["2/2", "2/4"]);
         reshare.Tamper = (message, _) => message.Kind == CeremonyMessageKind.Vote ? [] : [message];
         await reshare.RunAsync();
@@ -88,7 +88,7 @@ public sealed class ResharingTests
         var first = await grid.Generate(KeyKind.Ed25519, nodes: Old).RunAsync();
         TestCeremony[] ceremonies =
         [
-            grid.Reshare(first.Certified, first.Routes.Evidence!, Fresh, 1),
+            grid.Reshare(first.Certified, first.Evidence, Fresh, 1),
             grid.Refresh(first.Certified, grid.RefreshRequest(first.Certified)),
         ];
         if (isLate)
@@ -106,8 +106,7 @@ public sealed class ResharingTests
         await using var grid = await SharedGrid.StartAsync(clusters: 2, nodesPerCluster: 4);
         var first = await grid.Generate(KeyKind.Ed25519, nodes: Old).RunAsync();
         Assert.Equal(Fresh, (await grid.Generate(KeyKind.Ed25519, nodes: Fresh).RunAsync()).Done);
-        await grid["1/3"]
-            .RefusesAsync(RefusalCode.KeyExists, await grid.Reshare(first.Certified, first.Routes.Evidence!, Fresh, 1).OpeningAsync());
+        await grid["1/3"].RefusesAsync(RefusalCode.KeyExists, await grid.Reshare(first.Certified, first.Evidence, Fresh, 1).OpeningAsync());
     }
 
     [Fact]
@@ -115,7 +114,7 @@ public sealed class ResharingTests
     {
         await using var grid = await SharedGrid.StartAsync(clusters: 2, nodesPerCluster: 4);
         var first = await grid.Generate(KeyKind.Ed25519, nodes: Old).RunAsync();
-        var reshare = grid.Reshare(first.Certified, first.Routes.Evidence!, Fresh, 1);
+        var reshare = grid.Reshare(first.Certified, first.Evidence, Fresh, 1);
         TestCeremony[] late = [reshare, grid.Refresh(first.Certified, grid.RefreshRequest(first.Certified))];
         grid.Enclaves.Time.Advance(TimeSpan.FromHours(2));
         grid.Grid.Now = grid.Enclaves.Time.GetUtcNow();

@@ -101,7 +101,7 @@ public sealed class ShareGuardTests : IAsyncLifetime
     [Fact]
     public void The_witness_of_a_birth_is_one_of_the_nodes_that_the_request_names()
     {
-        var evidence = _first.Routes.Evidence!;
+        var evidence = _first.Evidence;
         Assert.Null(Evidence().Verify(evidence, State).Refusal);
         var (stranger, birth) = (Device("1/9"), evidence.Birth);
         var signature = stranger.SignBytes(ApprovedRecord.Statement(birth.Request.Span, birth.Document.Span, birth.Time));
@@ -132,12 +132,7 @@ public sealed class ShareGuardTests : IAsyncLifetime
         Assert.Equal(RefusalCode.SessionMismatch, Verify([.. votes[..2], votes[2] with { Signature = votes[1].Signature }]).Refusal?.Code);
 
         Outcome<Protocols.SharedKey> Verify(VersionVote[] brought) =>
-            Evidence()
-                .Verify(
-                    new CertifiedVersion(version, brought),
-                    BirthRecord.Parse(_first.Routes.Evidence!.Birth.Document.Span).Value,
-                    State
-                );
+            Evidence().Verify(new CertifiedVersion(version, brought), BirthRecord.Parse(_first.Evidence.Birth.Document.Span).Value, State);
     }
 
     private VaultState State => ((CorePort)_grid["1/1"].Port).State;

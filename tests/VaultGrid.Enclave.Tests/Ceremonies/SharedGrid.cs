@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using VaultGrid.Enclave.Contracts.Coordinating;
 using VaultGrid.Model.Certificates;
 using VaultGrid.Protocols.Frost;
 
@@ -257,17 +258,12 @@ internal sealed class SharedGrid(int clusters, int nodesPerCluster, bool witness
     public TestCeremony Help(TestCeremony with, string starved, params string[] helpers) =>
         new(
             this,
-            with.Plan with
-            {
-                Id = new Hash256(RandomNumberGenerator.GetBytes(32)),
-                Kind = CeremonyKind.Repair,
-                Key = default,
-                Version = with.Plan.Hash(),
-                Request = default,
-                Members = [Holder(starved), .. helpers.Select(Holder)],
-                Dealers = [.. Enumerable.Range(1, helpers.Length).Select(i => (byte)i)],
-                Receivers = [0],
-            },
+            StarvedReceivers.RepairOf(
+                with.Plan,
+                new Hash256(RandomNumberGenerator.GetBytes(32)),
+                Holder(starved),
+                [.. helpers.Select(Holder)]
+            ),
             null
         );
 

@@ -320,7 +320,7 @@ public sealed class SharedRestoreTests(ResharingSite site) : IClassFixture<Resha
 
     private static void AssertStopped(TestCeremony restore, string by, RefusalCode code)
     {
-        Assert.Null(restore.Routes.Certified);
+        Assert.Null(restore.Coordinator.Certified);
         Assert.Equal(code, restore.FirstRefusals[by].Code);
     }
 

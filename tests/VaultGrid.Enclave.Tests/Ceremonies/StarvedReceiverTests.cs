@@ -13,7 +13,14 @@ public sealed class StarvedReceiverTests
     {
         await using var grid = await SharedGrid.StartAsync(clusters: 2, nodesPerCluster: 4);
         var ceremony = Starving(grid.Generate(KeyKind.FrostSecp256k1, 2, nodes: Holders));
-        await ceremony.RunAsync();
+        await ceremony.OpenAsync();
+        await ceremony.CarryAsync(proposals: 0);
+        while (!ceremony.IsQuiet)
+            await ceremony.RoundAsync(propose: false);
+
+        // It says what it holds before the dealers are chosen. Any later, and it needs the help of the next test.
+        await ceremony.AskAsync(0, ceremony.NextStep(0) with { Proposal = new CeremonyProposal(CeremonyProposalKind.Acknowledge, []) });
+        await ceremony.CarryAsync();
         Assert.Equal(Holders[..5], ceremony.Done.Order());
         foreach (var id in Holders[..5])
             Assert.Equal(ShareState.Held, (await grid.ShareAsync(id, ceremony.Key)).State);
@@ -31,7 +38,7 @@ public sealed class StarvedReceiverTests
         Assert.Empty(refresh.Done);
         Assert.Equal(
             [CeremonyStage.Acknowledging, CeremonyStage.Voting, CeremonyStage.Voting, CeremonyStage.Voting, CeremonyStage.Voting],
-            Enumerable.Range(0, 5).Select(place => refresh.Routes.StageOf((byte)place)!.Value)
+            Enumerable.Range(0, 5).Select(place => refresh.StageOf((byte)place)!.Value)
         );
 
         // Nobody helps who has no share of it, nobody is helped who needs none, and not by fewer or others than f + 1 holders.

@@ -57,7 +57,7 @@ public sealed class VerifiedKeyTests
             );
             var (versionBytes, evidence) = (new WireWriter(), new WireWriter());
             CertifiedVersion.Write(versionBytes, certified);
-            KeyEvidence.Write(evidence, real.Routes.Evidence!);
+            KeyEvidence.Write(evidence, real.Evidence);
             var authorities = TrustedAuthorities
                 .Pin(grid.Grid.Root.Der)
                 .Then(root => AuthorityBundle.Parse(grid.Grid.Bundle()).Then(bundle => root.TryAdd(bundle, now)))

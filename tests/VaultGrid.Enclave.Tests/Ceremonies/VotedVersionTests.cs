@@ -34,7 +34,7 @@ public sealed class VotedVersionTests
         {
             if (isRestarted)
                 grid.Enclaves.Restart(id);
-            await grid[id].AskAsync(new LearnVersionCall(birth.Certified, birth.Routes.Evidence, default, []));
+            await grid[id].AskAsync(new LearnVersionCall(birth.Certified, birth.Evidence, default, []));
         }
 
         Assert.True(await grid.SignsAsync(KeyKind.Ed25519, birth.Certified, "1/1", "1/2"));
@@ -79,7 +79,7 @@ public sealed class VotedVersionTests
         await refresh.CarryAsync(proposals: 0);
         Assert.Equal(
             [CeremonyStage.Voting, CeremonyStage.Voting, CeremonyStage.Acknowledging, CeremonyStage.Acknowledging],
-            Enumerable.Range(0, 4).Select(place => refresh.Routes.StageOf((byte)place)!.Value)
+            Enumerable.Range(0, 4).Select(place => refresh.StageOf((byte)place)!.Value)
         );
         foreach (var id in grid.All)
         {
@@ -205,13 +205,13 @@ public sealed class VotedVersionTests
         await using var grid = await SharedGrid.StartAsync(clusters: 2, nodesPerCluster: 4);
         string[] fresh = ["1/3", "1/4", "2/3", "2/4"];
         var first = await grid.Generate(KeyKind.Ed25519, nodes: ["1/1", "1/2", "2/1", "2/2"]).RunAsync();
-        var reshare = grid.Reshare(first.Certified, first.Routes.Evidence!, fresh, 1);
+        var reshare = grid.Reshare(first.Certified, first.Evidence, fresh, 1);
         reshare.Tamper = (message, to) => TestCeremony.IsVote(message) && to.Node != NodeId.Parse("1/3") ? [] : [message];
         await reshare.RunAsync();
         Assert.Equal(["1/3"], reshare.Done);
         foreach (var id in fresh.Skip(1))
         {
-            await grid[id].AskAsync(new LearnVersionCall(first.Certified, first.Routes.Evidence, default, []));
+            await grid[id].AskAsync(new LearnVersionCall(first.Certified, first.Evidence, default, []));
             if (isRestarted)
                 grid.Enclaves.Restart(id);
             await grid[id].AskAsync(new LearnVersionCall(reshare.Certified, null, default, []));
@@ -272,7 +272,7 @@ public sealed class VotedVersionTests
             var (node, policy) = (NodeId.Parse(id), grid.Grid.KeyPolicy("shared"));
             var other = grid.Grid.CreateKey(policy, node.Index, cluster: node.Cluster.Number);
             await grid[id].RefusesAsync(RefusalCode.KeyExists, grid.Grid.Approved(other, policy.ToUtf8()));
-            await grid[id].AskAsync(new LearnVersionCall(birth.Certified, birth.Routes.Evidence, default, []));
+            await grid[id].AskAsync(new LearnVersionCall(birth.Certified, birth.Evidence, default, []));
         }
 
         Assert.True(await grid.SignsAsync(KeyKind.Ed25519, birth.Certified, "2/1", "2/2"));
@@ -305,7 +305,7 @@ public sealed class VotedVersionTests
         await using var grid = await SharedGrid.StartAsync(clusters: 2, nodesPerCluster: 4);
         var first = await grid.Generate(KeyKind.Ed25519, nodes: ["1/1", "1/2", "2/1", "2/2"]).RunAsync();
         string[] fresh = ["1/3", "1/4", "2/3", "2/4"];
-        var reshare = grid.Reshare(first.Certified, first.Routes.Evidence!, fresh, 1);
+        var reshare = grid.Reshare(first.Certified, first.Evidence, fresh, 1);
         var there = reshare.Plan.Members.Where(member => !fresh.Skip(present).Contains(member.Node.ToString()));
         reshare = reshare.With(reshare.Plan, await grid.DirectoryAsync(there));
         reshare.Silent.UnionWith(fresh);
@@ -315,7 +315,7 @@ public sealed class VotedVersionTests
                 mayGiveUp ? null : RefusalCode.StateConflict,
                 (await grid[id].TryAsync(new CloseCeremonyCall(reshare.Plan.Id))).Refusal?.Code
             );
-        var other = await grid.Reshare(first.Certified, first.Routes.Evidence!, ["1/1", "1/3", "2/1", "2/3"], 1).RunAsync();
+        var other = await grid.Reshare(first.Certified, first.Evidence, ["1/1", "1/3", "2/1", "2/3"], 1).RunAsync();
         Assert.Equal(mayGiveUp ? 4 : 0, other.Done.Intersect(["1/1", "1/3", "2/1", "2/3"]).Count());
     }
 
@@ -325,7 +325,7 @@ public sealed class VotedVersionTests
         await using var grid = await SharedGrid.StartAsync(clusters: 2, nodesPerCluster: 4);
         string[] fresh = ["1/3", "1/4", "2/3", "2/4"];
         var first = await grid.Generate(KeyKind.Ed25519, nodes: ["1/1", "1/2", "2/1", "2/2"]).RunAsync();
-        var reshare = grid.Reshare(first.Certified, first.Routes.Evidence!, fresh, 1);
+        var reshare = grid.Reshare(first.Certified, first.Evidence, fresh, 1);
         reshare.Tamper = (message, _) => message.Kind == CeremonyMessageKind.Vote ? [] : [message];
         await reshare.RunAsync();
 

@@ -229,7 +229,7 @@ public sealed class DemandedShareTests : IAsyncLifetime
         return kind switch
         {
             CeremonyKind.Refresh => _grid.Refresh(made.Certified, _grid.RefreshRequest(made.Certified)),
-            CeremonyKind.Reshare => _grid.Reshare(made.Certified, made.Routes.Evidence!, _grid.All, faulty: 1),
+            CeremonyKind.Reshare => _grid.Reshare(made.Certified, made.Evidence, _grid.All, faulty: 1),
             _ => _grid.Repair(made.Certified, Last, "1/1", "1/2"),
         };
     }

@@ -28,7 +28,7 @@ public sealed class NamedHolderTests
         var first = await grid.Generate(KeyKind.Ed25519, nodes: ["1/1", "1/2", "1/3"]).RunAsync();
         await ImpersonateAsync(grid, "1/4");
 
-        var reshare = grid.Reshare(first.Certified, first.Routes.Evidence!, grid.All, 1);
+        var reshare = grid.Reshare(first.Certified, first.Evidence, grid.All, 1);
 
         await grid["1/1"].RefusesAsync(RefusalCode.NodeNotMember, await reshare.OpeningAsync());
     }
@@ -56,9 +56,8 @@ public sealed class NamedHolderTests
         await ImpersonateAsync(grid, "1/2", "1/3", "1/4");
         var forged = await WithoutFirstAsync(grid.Generate(KeyKind.Ed25519));
 
-        await grid["1/1"]
-            .RefusesAsync(RefusalCode.NodeNotMember, new LearnVersionCall(forged.Certified, forged.Routes.Evidence, default, []));
-        await grid["1/1"].AskAsync(new LearnVersionCall(real.Certified, real.Routes.Evidence, default, []));
+        await grid["1/1"].RefusesAsync(RefusalCode.NodeNotMember, new LearnVersionCall(forged.Certified, forged.Evidence, default, []));
+        await grid["1/1"].AskAsync(new LearnVersionCall(real.Certified, real.Evidence, default, []));
         Assert.Equal(ShareState.Missing, (await grid.ShareAsync("1/1", real.Key)).State);
     }
 
@@ -68,8 +67,8 @@ public sealed class NamedHolderTests
         await using var grid = await PinnedAsync(clusters: 1, nodes: 4);
         await ImpersonateAsync(grid, "1/2", "1/3", "1/4");
         var planted = await grid.Generate(KeyKind.Ed25519, nodes: ["1/2", "1/3", "1/4"]).RunAsync();
-        await grid["1/1"].AskAsync(new LearnVersionCall(planted.Certified, planted.Routes.Evidence, default, []));
-        var reshare = await WithoutFirstAsync(grid.Reshare(planted.Certified, planted.Routes.Evidence!, grid.All, 1));
+        await grid["1/1"].AskAsync(new LearnVersionCall(planted.Certified, planted.Evidence, default, []));
+        var reshare = await WithoutFirstAsync(grid.Reshare(planted.Certified, planted.Evidence, grid.All, 1));
         var approved = await reshare.OpeningAsync();
 
         await grid["1/1"].RefusesAsync(RefusalCode.NodeNotMember, new LearnVersionCall(reshare.Certified, null, default, []));
@@ -81,7 +80,7 @@ public sealed class NamedHolderTests
     {
         await using var grid = await SharedGrid.StartAsync(clusters: 2, nodesPerCluster: 4);
         var first = await grid.Generate(KeyKind.Ed25519, nodes: ["1/1", "1/2", "1/3", "1/4"]).RunAsync();
-        var reshare = await WithoutFirstAsync(grid.Reshare(first.Certified, first.Routes.Evidence!, ["2/1", "2/2", "2/3"], 1));
+        var reshare = await WithoutFirstAsync(grid.Reshare(first.Certified, first.Evidence, ["2/1", "2/2", "2/3"], 1));
         var approved = await reshare.OpeningAsync();
         await Pinning.PinAsync(grid["1/1"]);
 

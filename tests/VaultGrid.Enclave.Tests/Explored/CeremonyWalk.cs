@@ -27,7 +27,7 @@ internal sealed class CeremonyWalk : IAsyncDisposable
 
     private CeremonyWalk(SharedGrid grid, TestCeremony first, Random random, string seed)
     {
-        (_grid, _current, _evidence, _random, _seed, _nodes) = (grid, first.Certified, first.Routes.Evidence!, random, seed, [.. grid.All]);
+        (_grid, _current, _evidence, _random, _seed, _nodes) = (grid, first.Certified, first.Evidence, random, seed, [.. grid.All]);
         foreach (var node in _nodes)
             RestartNode(node);
     }
@@ -102,16 +102,16 @@ internal sealed class CeremonyWalk : IAsyncDisposable
                 await ceremony.AskAsync(place, await ceremony.OpeningAsync());
                 break;
             case Act.Bring:
-                await BringAsync(ceremony, place, CeremonyProposal.None);
+                await BringAsync(ceremony, place);
                 break;
             case Act.Lose:
-                ceremony.Routes.For(place);
+                ceremony.NextStep(place);
                 break;
             case Act.Repeat:
                 await ceremony.AskAsync(place, new CeremonyStatusCall(ceremony.Plan.Id));
                 break;
             case Act.Propose:
-                await BringAsync(ceremony, place, ceremony.Routes.Proposal(place));
+                await ProposeAsync(ceremony, place);
                 break;
             case Act.Close:
                 _ = await _grid[node].TryAsync(new CloseCeremonyCall(ceremony.Plan.Id));
@@ -138,7 +138,7 @@ internal sealed class CeremonyWalk : IAsyncDisposable
             case Act.Kill:
                 // It dies in the next write, if there is one.
                 _kills[node] = Enum.GetValues<SaveStep>()[_random.Next(4)];
-                await BringAsync(ceremony, place, ceremony.Routes.Proposal(place));
+                await ProposeAsync(ceremony, place);
                 if (!_kills.Remove(node))
                     RestartNode(node);
                 break;
@@ -147,11 +147,17 @@ internal sealed class CeremonyWalk : IAsyncDisposable
         }
     }
 
-    private async Task BringAsync(TestCeremony ceremony, byte place, CeremonyProposal proposal) =>
-        await ceremony.AskAsync(
-            place,
-            new StepCeremonyCall(ceremony.Plan.Id, ceremony.Routes.For(place), await _grid.DirectoryAsync(ceremony.Plan.Members), proposal)
-        );
+    private async Task BringAsync(TestCeremony ceremony, byte place) =>
+        await ceremony.AskAsync(place, ceremony.NextStep(place) with { Directory = await _grid.DirectoryAsync(ceremony.Plan.Members) });
+
+    // To one member alone, so that the next may be proposed something else.
+    private Task ProposeAsync(TestCeremony ceremony, byte place)
+    {
+        var coordinator = ceremony.Coordinator;
+        coordinator.Proposals.Consider(coordinator.Members);
+        coordinator.ProposeTo(coordinator.Members[place]);
+        return BringAsync(ceremony, place);
+    }
 
     private void RestartNode(string node)
     {
@@ -174,7 +180,7 @@ internal sealed class CeremonyWalk : IAsyncDisposable
         foreach (
             var certified in Parts()
                 .Select(part => part.Certified)
-                .Concat(_ceremonies.Select(ceremony => ceremony.Routes.Certified).OfType<CertifiedVersion>())
+                .Concat(_ceremonies.Select(ceremony => ceremony.Coordinator.Certified).OfType<CertifiedVersion>())
         )
             Same(_versions, certified.Version.Number, certified.Version.Hash(), "two versions have one number");
         foreach (var node in _nodes)
@@ -193,7 +199,7 @@ internal sealed class CeremonyWalk : IAsyncDisposable
             ?? 0;
         Assert.True(most > _current.Version.Faulty, $"{most} shares fit each other\n{this}");
         var accused = _ceremonies
-            .SelectMany(ceremony => ceremony.Routes.Faults.Select(fault => $"{ceremony.Plan.Members[fault.Place].Node} {fault.Check}"))
+            .SelectMany(ceremony => ceremony.Faults.Select(fault => $"{ceremony.Plan.Members[fault.Place].Node} {fault.Check}"))
             .ToArray();
         Assert.True(accused.Length == 0, $"{string.Join(", ", accused)}: nobody lies\n{this}");
         _states.Add(string.Join(" | ", _nodes.Select(Describe).Order()));
@@ -214,7 +220,7 @@ internal sealed class CeremonyWalk : IAsyncDisposable
             await _grid.SettleAsync(_ceremonies.Single(other => other != chosen));
             await _grid.SettleAsync(chosen);
             await chosen.RecoverAsync();
-            var sealers = _nodes.Where((_, place) => chosen.Routes.StageOf((byte)place) >= CeremonyStage.Voting).ToArray();
+            var sealers = _nodes.Where((_, place) => chosen.StageOf((byte)place) >= CeremonyStage.Voting).ToArray();
             foreach (var node in _nodes.Except(sealers))
                 await _grid.Help(chosen, node, sealers[..2]).RunAsync();
             await chosen.RecoverAsync();

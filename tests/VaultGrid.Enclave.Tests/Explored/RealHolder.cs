@@ -70,7 +70,7 @@ internal sealed class RealHolder : IAsyncDisposable
             var ceremony =
                 kind == CeremonyKind.Refresh
                     ? grid.Refresh(key.Certified, grid.RefreshRequest(key.Certified))
-                    : grid.Reshare(key.Certified, key.Routes.Evidence!, grid.All, 1);
+                    : grid.Reshare(key.Certified, key.Evidence, grid.All, 1);
             others.Add(await OtherHolders.RecordAsync(grid, ceremony));
             grid.Enclaves.Store(partner).Stop();
             partners[partner] = grid.Enclaves.Store(partner).Copy();

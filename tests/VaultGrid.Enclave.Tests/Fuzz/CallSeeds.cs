@@ -175,7 +175,7 @@ internal sealed class CallSeeds
             _ = await shared["2/2"].AskAsync(new DescribeHoldingCall(made.Key));
             var vouch = new VouchCall(made.Key, made.Certified.Version.Hash(), HolderSite.PolicyOf(made).Hash());
             var voucher = new PolicyVoucher(made.Certified.Version, vouch.Policy, [await shared["1/1"].AskAsync(vouch)]);
-            await shared["2/2"].AskAsync(new LearnVersionCall(made.Certified, made.Routes.Evidence, default, []) { Voucher = voucher });
+            await shared["2/2"].AskAsync(new LearnVersionCall(made.Certified, made.Evidence, default, []) { Voucher = voucher });
             var input = VaultGrid.Protocols.Dise.DiseInput.Of("desk"u8, made.Key).Value;
             seeds.Add(new DescribeShareCall(made.Key), QuorumCertificate.Of(made.Key, []).ToBytes());
             seeds.Add(new DescribeShareCall(made.Key), new WireWriter().U8(1).Bytes(input.ToBytes()).Bytes(new byte[60]).ToArray());
@@ -204,7 +204,7 @@ internal sealed class CallSeeds
             );
             seeds.Add(new DescribeShareCall(made.Key), new ReplacementDocument(asked, asked, made.Key).ToBytes());
             var opened = new DealtBackup(said, said, [new OpenedPiece(1, made.Key, asked)]);
-            seeds.Add(new DescribeShareCall(made.Key), new SharedRestoreDocument(made.Routes.Evidence!, [opened]).ToBytes());
+            seeds.Add(new DescribeShareCall(made.Key), new SharedRestoreDocument(made.Evidence, [opened]).ToBytes());
             var refresh = await shared.Refresh(made.Certified, shared.RefreshRequest(made.Certified)).OpeningAsync();
             seeds.Add(new SettleCeremonyCall(refresh, [said]), new CeremonyStanding(made.Key, made.Key, made.Key, default).ToBytes());
 #pragma warning disable CS0618 // Released programs may still read the obsolete call.

@@ -44,7 +44,7 @@ public sealed class HolderSite : IAsyncLifetime
     {
         ceremony.Silent.Add("1/4");
         await ceremony.RunAsync();
-        await Away.AskAsync(new LearnVersionCall(ceremony.Certified, ceremony.Routes.Evidence, default, []));
+        await Away.AskAsync(new LearnVersionCall(ceremony.Certified, ceremony.Evidence, default, []));
         return ceremony;
     }
 
@@ -55,7 +55,7 @@ public sealed class HolderSite : IAsyncLifetime
         return ceremony.RunAsync();
     }
 
-    internal static KeyPolicy PolicyOf(TestCeremony key) => KeyPolicy.Parse(key.Routes.Evidence!.FirstPolicy.Span).Value;
+    internal static KeyPolicy PolicyOf(TestCeremony key) => KeyPolicy.Parse(key.Evidence.FirstPolicy.Span).Value;
 
     /// <summary>A certified device whose key the test has.</summary>
     internal LyingDevice Device(string id) => new(Grid.Leaf(Grid.Clusters[0], CertificateIdentity.Device(NodeId.Parse(id))));

@@ -7,7 +7,7 @@ public sealed class LearnedKeyGuardTests(HolderSite site) : IClassFixture<Holder
     public async Task The_birth_is_what_administrators_approved()
     {
         var key = await site.Generate().RunAsync();
-        var (evidence, record) = (key.Routes.Evidence!, key.Routes.Evidence!.Birth);
+        var (evidence, record) = (key.Evidence, key.Evidence.Birth);
         var birth = BirthRecord.Parse(record.Document.Span).Value;
 
         await RefusesAsync(RefusalCode.RequestMalformed, key, evidence with { Birth = record with { Request = record.Request[..^1] } });
@@ -91,14 +91,14 @@ public sealed class LearnedKeyGuardTests(HolderSite site) : IClassFixture<Holder
         await site.Outsider.RefusesAsync(RefusalCode.KeyUnknown, Learning(version with { Key = root.Hash }), "no shared key");
         Refused.With(RefusalCode.SessionMismatch, SharedEvidenceCheck.Public(version, root.Birth), "this kind");
 
-        LearnVersionCall Learning(KeyVersion told) => new(key.Certified with { Version = told }, key.Routes.Evidence, default, []);
+        LearnVersionCall Learning(KeyVersion told) => new(key.Certified with { Version = told }, key.Evidence, default, []);
     }
 
     [Fact]
     public async Task Each_policy_was_approved_under_the_one_before()
     {
         var key = await site.Generate().RunAsync();
-        var (evidence, change) = (key.Routes.Evidence!, await ChangePolicyAsync(site.Holder, key, 2));
+        var (evidence, change) = (key.Evidence, await ChangePolicyAsync(site.Holder, key, 2));
         await RefusesAsync(RefusalCode.StateConflict, key, evidence with { Changes = [change, change] }, "replaces another policy");
         await site.Outsider.AskAsync(new LearnVersionCall(key.Certified, evidence, default, []));
         var another = KeyPolicy.Parse(change.Document.Span).Value with { Quorum = 3 };
@@ -136,7 +136,7 @@ public sealed class LearnedKeyGuardTests(HolderSite site) : IClassFixture<Holder
         await RefusesAsync(
             RefusalCode.SessionMismatch,
             key,
-            other.Routes.Evidence! with
+            other.Evidence with
             {
                 Changes = [await ChangePolicyAsync(site.Holder, other, 2), await ChangePolicyAsync(site.Holder, other, 2)],
             }

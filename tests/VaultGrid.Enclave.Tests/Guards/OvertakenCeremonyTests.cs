@@ -27,25 +27,17 @@ public sealed class OvertakenCeremonyTests(HolderSite site) : IClassFixture<Hold
         await HolderSite.VotedAsync(site.Refresh(key));
 
         await site.Holder.RefusesAsync(RefusalCode.StateConflict, await left.OpeningAsync(), "gone over");
-        await site.Holder.RefusesAsync(
-            RefusalCode.StateConflict,
-            new StepCeremonyCall(left.Plan.Id, left.Routes.For(0), [], CeremonyProposal.None),
-            "gone over"
-        );
+        await site.Holder.RefusesAsync(RefusalCode.StateConflict, left.NextStep(0), "gone over");
     }
 
     [Fact]
     public async Task Whoever_has_dealt_its_share_and_halted_says_no_more()
     {
         var key = await site.Generate().RunAsync();
-        var reshare = await site.Shared.Reshare(key.Certified, key.Routes.Evidence!, HolderSite.Holders, 1).OpenAsync();
+        var reshare = await site.Shared.Reshare(key.Certified, key.Evidence, HolderSite.Holders, 1).OpenAsync();
         await site.Holder.AskAsync(new SettleCeremonyCall(await reshare.OpeningAsync(), []));
 
-        await site.Holder.RefusesAsync(
-            RefusalCode.StateConflict,
-            new StepCeremonyCall(reshare.Plan.Id, reshare.Routes.For(0), [], CeremonyProposal.None),
-            "settling"
-        );
+        await site.Holder.RefusesAsync(RefusalCode.StateConflict, reshare.NextStep(0), "settling");
         await site.Holder.RefusesAsync(RefusalCode.StateConflict, new CeremonyStatusCall(reshare.Plan.Id), "settling");
     }
 

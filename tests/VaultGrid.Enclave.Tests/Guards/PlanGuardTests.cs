@@ -110,7 +110,7 @@ public sealed class PlanGuardTests(HolderSite site) : IClassFixture<HolderSite>
     public async Task A_new_holder_verifies_the_key_that_comes_to_it()
     {
         var key = await site.Generate().RunAsync();
-        var (opening, evidence, certified) = (await Reshare(key).OpeningAsync(), key.Routes.Evidence!, key.Certified);
+        var (opening, evidence, certified) = (await Reshare(key).OpeningAsync(), key.Evidence, key.Certified);
 
         await site.Outsider.RefusesAsync(RefusalCode.InputMalformed, opening with { Document = opening.Document[..^1] });
         await site.Outsider.RefusesAsync(
@@ -178,8 +178,7 @@ public sealed class PlanGuardTests(HolderSite site) : IClassFixture<HolderSite>
         );
     }
 
-    private TestCeremony Reshare(TestCeremony key) =>
-        site.Shared.Reshare(key.Certified, key.Routes.Evidence!, ["1/1", "1/2", "1/3", "1/5"], 1);
+    private TestCeremony Reshare(TestCeremony key) => site.Shared.Reshare(key.Certified, key.Evidence, ["1/1", "1/2", "1/3", "1/5"], 1);
 
     private static OpenCeremonyCall For(OpenCeremonyCall opening, PerformCall approved) =>
         opening with

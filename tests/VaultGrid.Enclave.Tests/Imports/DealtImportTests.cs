@@ -203,7 +203,7 @@ public sealed class DealtImportTests : IAsyncLifetime
     {
         await import.CarryAsync(proposals: 0);
         Assert.Equal(code, import.Refusals["1/1"].Code);
-        Assert.Equal(CeremonyStage.Dealing, import.Routes.StageOf(1));
+        Assert.Equal(CeremonyStage.Dealing, import.StageOf(1));
     }
 
     // Signed by a member's own device key, for 1/1: encryptions of two unrelated numbers, or zeros.

@@ -28,7 +28,7 @@ public sealed class ImportTests(ImportSite site) : IClassFixture<ImportSite>
             ceremony.Silent.Add("1/1");
         await ceremony.CarryAsync();
         if (!isDealerTold)
-            await site["1/1"].AskAsync(new LearnVersionCall(ceremony.Certified, ceremony.Routes.Evidence, default, []));
+            await site["1/1"].AskAsync(new LearnVersionCall(ceremony.Certified, ceremony.Evidence, default, []));
 
         site.AssertImported(request, ceremony);
         Assert.Null(site["1/1"].Inside.State.WrapKeyFor(request.KeyId));
@@ -42,13 +42,13 @@ public sealed class ImportTests(ImportSite site) : IClassFixture<ImportSite>
         var import = site.Ceremony(request);
         import.Silent.Add("2/2");
         await import.RunAsync();
-        await site["2/2"].AskAsync(new LearnVersionCall(import.Certified, import.Routes.Evidence, default, []));
+        await site["2/2"].AskAsync(new LearnVersionCall(import.Certified, import.Evidence, default, []));
         await site.Shared.Repair(import.Certified, "2/2", "1/1", "2/1").RunAsync();
         import.Silent.Clear();
         site.AssertImported(request, import);
 
         var refresh = await site.Shared.Refresh(import.Certified, site.Shared.RefreshRequest(import.Certified)).RunAsync();
-        await site.Shared.Reshare(refresh.Certified, import.Routes.Evidence!, ["2/1", "3/1", "3/2"], 1).RunAsync();
+        await site.Shared.Reshare(refresh.Certified, import.Evidence, ["2/1", "3/1", "3/2"], 1).RunAsync();
         var key = site["3/2"].Inside.Key(import.Key);
         Assert.Equal((3u, request.Origin), (key.Material.Version, key.Birth.Imported));
         Assert.Equal(request.Account.PublicKey, key.Material.PublicKeyAt(DerivationPath.Master).Value.PublicKey);

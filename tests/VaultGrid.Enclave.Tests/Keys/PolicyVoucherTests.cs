@@ -18,7 +18,7 @@ public sealed class PolicyVoucherTests(HolderSite site) : IClassFixture<HolderSi
     {
         const int Kept = PolicyHistory.HandoverBytes + (2 * PolicyHistory.RecentBytes);
         var key = await site.Generate().RunAsync();
-        var (evidence, sizes) = (key.Routes.Evidence!, new List<int>());
+        var (evidence, sizes) = (key.Evidence, new List<int>());
         for (var done = 0; done < Soak.Rounds(600); done += 100)
         {
             evidence = await HandOverAsync(key, 100);

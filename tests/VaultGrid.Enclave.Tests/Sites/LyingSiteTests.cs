@@ -25,7 +25,7 @@ public sealed class LyingSiteTests : IAsyncLifetime
         var statement = VersionVote.Statement(version);
         var votes = liars.Select((liar, place) => new VersionVote((byte)(place + 1), liar.Certificate, liar.SignBytes(statement)));
 
-        var forged = new LearnVersionCall(new CertifiedVersion(version, [.. votes]), key.Routes.Evidence, default, []);
+        var forged = new LearnVersionCall(new CertifiedVersion(version, [.. votes]), key.Evidence, default, []);
 
         await _sites[4].RefusesAsync(RefusalCode.ApprovalQuorum, forged, "this site's administrators approved");
         await _sites[4].AskAsync(forged with { Certified = key.Certified });
@@ -35,7 +35,7 @@ public sealed class LyingSiteTests : IAsyncLifetime
     public async Task A_node_becomes_a_holder_by_a_resharing_that_it_missed_only_if_its_site_approved()
     {
         var key = await _sites.KeyAsync();
-        var evidence = key.Routes.Evidence!;
+        var evidence = key.Evidence;
         var away = await (await _sites.ReshareAsync(key.Certified, evidence, ["2/1", "3/1", "4/1", "5/1"], 2, 3, 4)).RunAsync();
         await _sites[1].AskAsync(new LearnVersionCall(away.Certified, null, default, []));
         await TakesOnlyIfApprovedAsync(5, away, RefusalCode.StateStale);
@@ -58,7 +58,7 @@ public sealed class LyingSiteTests : IAsyncLifetime
         var key = await _sites.KeyAsync();
         var (lost, fresh) = (Shared.Holder("4/1"), await _sites.ReplaceAsync(4));
         var replace = _sites.Approved(SiteGrid.RequestOf(Shared.ReplaceRequest(key.Key, lost, fresh)), 1, 2, 3, 4);
-        await _sites[4].AskAsync(new LearnVersionCall(key.Certified, key.Routes.Evidence, default, []));
+        await _sites[4].AskAsync(new LearnVersionCall(key.Certified, key.Evidence, default, []));
         var (one, four) = (await _sites[1].RecordOfAsync(replace), await _sites[4].RecordOfAsync(replace));
         var stranger = Grid.Stranger("3/1").Witnesses(replace, one.Time);
         var repair = Shared.Repair(key.Certified, "4/1", "1/1", "2/1");

@@ -117,7 +117,7 @@ public sealed class SilentLiarTests : IAsyncLifetime
     private async Task<TestCeremony> DivideAsync(bool isResharing, int voters, bool isThirdAway = false)
     {
         var spoiled = isResharing
-            ? await _sites.ReshareAsync(_key.Certified, _key.Routes.Evidence!, SiteGrid.Holders, 1, 2, 3, 4)
+            ? await _sites.ReshareAsync(_key.Certified, _key.Evidence, SiteGrid.Holders, 1, 2, 3, 4)
             : _sites.Refresh(_key.Certified, 1, 2, 3, 4);
         spoiled.Tamper = (message, to) =>
             TestCeremony.IsVote(message)
@@ -142,7 +142,7 @@ public sealed class SilentLiarTests : IAsyncLifetime
 
     private async Task RemoveAsync(CertifiedVersion current)
     {
-        var removal = await _sites.ReshareAsync(current, _key.Routes.Evidence!, Honest, 1, 2, 3);
+        var removal = await _sites.ReshareAsync(current, _key.Evidence, Honest, 1, 2, 3);
         removal.Silent.Add("4/1");
         Assert.Equal(Honest, (await removal.RunAsync()).Done);
         Assert.True(await Shared.SignsAsync(KeyKind.Ed25519, removal.Certified, "2/1", "3/1"));

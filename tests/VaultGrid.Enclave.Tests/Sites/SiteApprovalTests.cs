@@ -21,7 +21,7 @@ public sealed class SiteApprovalTests(SiteGrid sites) : IClassFixture<SiteGrid>
         await sites[4].AskAsync(new LearnVersionCall(second.Certified, null, default, []));
         Assert.Contains("4/1", (await Shared.Repair(second.Certified, "4/1", "1/1", "2/1").RunAsync()).Done);
 
-        var third = await (await sites.ReshareAsync(second.Certified, first.Routes.Evidence!, Moved, 2, 3, 4, 5)).RunAsync();
+        var third = await (await sites.ReshareAsync(second.Certified, first.Evidence, Moved, 2, 3, 4, 5)).RunAsync();
         Assert.Equal(Moved, third.Done);
         await sites[1].AskAsync(new LearnVersionCall(third.Certified, null, default, []));
         Assert.Equal(ShareState.Released, (await Shared.ShareAsync("1/1", first.Key)).State);
@@ -58,7 +58,7 @@ public sealed class SiteApprovalTests(SiteGrid sites) : IClassFixture<SiteGrid>
     public async Task Two_sites_get_no_share_dealt_and_cannot_consent_for_a_third()
     {
         var key = await sites.KeyAsync();
-        var reshare = await sites.ReshareAsync(key.Certified, key.Routes.Evidence!, ["1/1", "2/1", "5/1"], 1, 2, 5);
+        var reshare = await sites.ReshareAsync(key.Certified, key.Evidence, ["1/1", "2/1", "5/1"], 1, 2, 5);
         HashSet<CeremonyMessageKind> said = [];
         reshare.Tamper = (message, _) =>
         {
@@ -75,7 +75,7 @@ public sealed class SiteApprovalTests(SiteGrid sites) : IClassFixture<SiteGrid>
     public async Task No_share_is_dealt_to_new_holders_of_whom_too_few_have_approved()
     {
         var key = await sites.KeyAsync();
-        var reshare = await sites.ReshareAsync(key.Certified, key.Routes.Evidence!, ["1/1", "2/1", "5/1"], 1, 2, 3, 4);
+        var reshare = await sites.ReshareAsync(key.Certified, key.Evidence, ["1/1", "2/1", "5/1"], 1, 2, 3, 4);
         var said = Overhear(reshare);
 
         await reshare.RunAsync();
@@ -89,11 +89,11 @@ public sealed class SiteApprovalTests(SiteGrid sites) : IClassFixture<SiteGrid>
         // Clusters 1 to 3 have the same administrators, who make the key and share it with site 4.
         await using var own = await SiteGrid.StartAsync(together: 3);
         var first = await own.Generate(KeyKind.Ed25519, SiteGrid.Holders[..3], 1).RunAsync();
-        var second = await (await own.ReshareAsync(first.Certified, first.Routes.Evidence!, SiteGrid.Holders, 1, 4)).RunAsync();
+        var second = await (await own.ReshareAsync(first.Certified, first.Evidence, SiteGrid.Holders, 1, 4)).RunAsync();
         var third = await own.Refresh(second.Certified, 1, 4).RunAsync();
         own.Shared.Enclaves.Restart("4/1");
 
-        var alone = await own.ReshareAsync(third.Certified, first.Routes.Evidence!, SiteGrid.Holders, request => own.Alone(request, 4));
+        var alone = await own.ReshareAsync(third.Certified, first.Evidence, SiteGrid.Holders, request => own.Alone(request, 4));
         var said = Overhear(alone);
         await alone.RunAsync();
 
@@ -107,11 +107,11 @@ public sealed class SiteApprovalTests(SiteGrid sites) : IClassFixture<SiteGrid>
         await using var own = await SiteGrid.StartAsync(together: 4);
         var first = await own.Generate(KeyKind.Ed25519, 1).RunAsync();
         await own.SplitOffAsync(4);
-        var second = await (await own.ReshareAsync(first.Certified, first.Routes.Evidence!, Moved, 1, 5)).RunAsync();
+        var second = await (await own.ReshareAsync(first.Certified, first.Evidence, Moved, 1, 5)).RunAsync();
         await own[4].AskAsync(new LearnVersionCall(second.Certified, null, default, []));
         Assert.Contains("4/1", (await own.Shared.Repair(second.Certified, "4/1", "2/1", "3/1").RunAsync()).Done);
 
-        var alone = await own.ReshareAsync(second.Certified, first.Routes.Evidence!, Moved, request => own.Alone(request, 4));
+        var alone = await own.ReshareAsync(second.Certified, first.Evidence, Moved, request => own.Alone(request, 4));
         var said = Overhear(alone);
         await alone.RunAsync();
 
@@ -122,7 +122,7 @@ public sealed class SiteApprovalTests(SiteGrid sites) : IClassFixture<SiteGrid>
     public async Task A_request_that_leaves_the_other_sites_out_gets_no_share_dealt()
     {
         var key = await sites.KeyAsync();
-        var reshare = await sites.ReshareAsync(key.Certified, key.Routes.Evidence!, SiteGrid.Holders, request => sites.Alone(request, 1));
+        var reshare = await sites.ReshareAsync(key.Certified, key.Evidence, SiteGrid.Holders, request => sites.Alone(request, 1));
         var said = Overhear(reshare);
 
         await reshare.RunAsync();
@@ -135,7 +135,7 @@ public sealed class SiteApprovalTests(SiteGrid sites) : IClassFixture<SiteGrid>
     {
         await using var own = await SiteGrid.StartAsync();
         var key = await own.KeyAsync();
-        var reshare = await own.ReshareAsync(key.Certified, key.Routes.Evidence!, SiteGrid.Holders, 1, 2, 3);
+        var reshare = await own.ReshareAsync(key.Certified, key.Evidence, SiteGrid.Holders, 1, 2, 3);
         await own[1].AskAsync(await reshare.OpeningAsync());
         await own[2].AskAsync(await reshare.OpeningAsync());
         own.Pass(TimeSpan.FromHours(2));

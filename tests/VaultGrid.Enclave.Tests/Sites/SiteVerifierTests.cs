@@ -13,7 +13,7 @@ public sealed class SiteVerifierTests(SiteGrid sites) : IClassFixture<SiteGrid>
     public async Task Two_honest_sites_are_enough_while_one_lies_and_one_is_paused()
     {
         var key = await sites.KeyAsync(KeyKind.Taproot);
-        var shown = ShownSites.Of(sites, key.Routes.Evidence!);
+        var shown = ShownSites.Of(sites, key.Evidence);
         shown.Lies[1] = stated => new StatedKey(stated.Birth, KeyStanding.Deleted);
         shown.Paused.Add(2);
         var verifier = shown.Verifier();
@@ -33,7 +33,7 @@ public sealed class SiteVerifierTests(SiteGrid sites) : IClassFixture<SiteGrid>
         var key = await sites.KeyAsync();
         var other = HolderSite.PolicyOf(key) with { Number = 9, Predecessor = key.Key };
         ClusterId[] clusters = isShownAlone ? [All[0]] : All;
-        var shown = ShownSites.Of(sites, key.Routes.Evidence!);
+        var shown = ShownSites.Of(sites, key.Evidence);
         shown.Lies[1] = stated => stated with { Policy = other.Hash(), PolicyNumber = 9, Clusters = clusters, Needed = 1 };
         var verifier = shown.Verifier();
 
@@ -46,7 +46,7 @@ public sealed class SiteVerifierTests(SiteGrid sites) : IClassFixture<SiteGrid>
     public async Task The_creation_of_another_key_counts_for_nothing_in_evidence_or_in_a_statement()
     {
         var (key, other) = (await sites.KeyAsync(), await sites.KeyAsync());
-        var shown = ShownSites.Of(sites, other.Routes.Evidence!);
+        var shown = ShownSites.Of(sites, other.Evidence);
         var policy = HolderSite.PolicyOf(key);
         Refused.With(RefusalCode.GridUnverified, await shown.Verifier().VerifyPolicyAsync(key.Key, All, policy, Cancellation), "that made");
 
@@ -63,8 +63,8 @@ public sealed class SiteVerifierTests(SiteGrid sites) : IClassFixture<SiteGrid>
     public async Task A_reshared_key_takes_the_word_of_two_sites()
     {
         var key = await sites.KeyAsync();
-        await (await sites.ReshareAsync(key.Certified, key.Routes.Evidence!, ["1/1", "4/1", "5/1"], 1, 2, 3, 4, 5)).RunAsync();
-        var shown = ShownSites.Of(sites, key.Routes.Evidence!);
+        await (await sites.ReshareAsync(key.Certified, key.Evidence, ["1/1", "4/1", "5/1"], 1, 2, 3, 4, 5)).RunAsync();
+        var shown = ShownSites.Of(sites, key.Evidence);
         ClusterId[] clusters = [All[0], All[3], new(5)];
         shown.Down.Add(1);
         Assert.Null((await shown.Verifier().VerifyPolicyAsync(key.Key, clusters, HolderSite.PolicyOf(key), Cancellation)).Refusal);
@@ -82,7 +82,7 @@ public sealed class SiteVerifierTests(SiteGrid sites) : IClassFixture<SiteGrid>
         var key = await sites.KeyAsync();
         var refresh = await sites.Refresh(key.Certified, 1, 2, 3).RunAsync();
         var request = RequestDocument.Parse((await refresh.OpeningAsync()).Request.Span).Value;
-        var shown = ShownSites.Of(sites, key.Routes.Evidence!);
+        var shown = ShownSites.Of(sites, key.Evidence);
         shown.Down.Add(4);
         shown.Lies[1] = stated => new StatedKey(stated.Birth, KeyStanding.Deleted);
         var verifier = shown.Verifier();
@@ -98,9 +98,9 @@ public sealed class SiteVerifierTests(SiteGrid sites) : IClassFixture<SiteGrid>
     public async Task A_site_cannot_show_a_key_of_its_own_as_the_one_that_all_created()
     {
         var key = await sites.KeyAsync(KeyKind.Taproot);
-        var request = RequestDocument.Parse(key.Routes.Evidence!.Birth.Request.Span).Value;
-        var own = BirthRecord.Parse(key.Routes.Evidence.Birth.Document.Span).Value with { Kind = KeyKind.Bip32, Fingerprint = key.Key };
-        var shown = ShownSites.Of(sites, key.Routes.Evidence);
+        var request = RequestDocument.Parse(key.Evidence.Birth.Request.Span).Value;
+        var own = BirthRecord.Parse(key.Evidence.Birth.Document.Span).Value with { Kind = KeyKind.Bip32, Fingerprint = key.Key };
+        var shown = ShownSites.Of(sites, key.Evidence);
         shown.Lies[1] = _ => new StatedKey(own, KeyStanding.Held)
         {
             Policy = own.Policy,
@@ -123,7 +123,7 @@ public sealed class SiteVerifierTests(SiteGrid sites) : IClassFixture<SiteGrid>
     public async Task A_site_pins_no_deletion_by_a_request_that_leaves_the_others_out(bool isPinned, bool showsCreation)
     {
         var key = await sites.KeyAsync();
-        var (shown, policy) = (ShownSites.Of(sites, key.Routes.Evidence!), HolderSite.PolicyOf(key));
+        var (shown, policy) = (ShownSites.Of(sites, key.Evidence), HolderSite.PolicyOf(key));
         var pins = shown.Verifier().Pins;
         if (isPinned)
             Assert.Null((await shown.Verifier(pins).VerifyPolicyAsync(key.Key, All, policy, Cancellation)).Refusal);

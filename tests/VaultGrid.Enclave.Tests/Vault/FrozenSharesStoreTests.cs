@@ -33,7 +33,7 @@ public sealed class FrozenSharesStoreTests
         await grid["1/1"].AskAsync(new LearnVersionCall(without.Certified, null, default, []));
 
         var moved = await grid.Generate(KeyKind.Bls, policy: grid.Policy(KeyKind.Bls, "released"), nodes: four).RunAsync();
-        var away = await grid.Reshare(moved.Certified, moved.Routes.Evidence!, ["1/2", "1/3", "2/1", "2/2"], 1).RunAsync();
+        var away = await grid.Reshare(moved.Certified, moved.Evidence, ["1/2", "1/3", "2/1", "2/2"], 1).RunAsync();
         var opening = await away.OpeningAsync();
         await grid["1/1"].AskAsync(new LearnVersionCall(away.Certified, null, opening.Request, opening.Approvals));
 

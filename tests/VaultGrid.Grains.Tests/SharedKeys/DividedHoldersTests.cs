@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using VaultGrid.Enclave.Contracts.Coordinating;
 using VaultGrid.Grains.SharedKeys;
 
 namespace VaultGrid.Grains.Tests.SharedKeys;
@@ -95,27 +96,23 @@ public sealed class DividedHoldersTests
             1
         );
         var directory = await Task.WhenAll(members.Select(async member => (await site.AskAsync(member.Node, new SessionKeyCall())).Value));
-        var routes = new CeremonyRoutes(plan);
-        for (byte place = 0; place < members.Count; place++)
-            await AskAsync(place, new OpenCeremonyCall(plan.ToBytes(), directory, approved.Request, approved.Approvals, document));
+        var opening = new OpenCeremonyCall(plan.ToBytes(), directory, approved.Request, approved.Approvals, document);
+        var coordinator = new CeremonyCoordinator(plan, opening, blame: _ => { });
+        foreach (var member in coordinator.Members)
+            await AskAsync(member, opening);
         for (var round = 0; round < 6; round++)
         {
-            for (byte place = 0; place < members.Count; place++)
-                await AskAsync(
-                    place,
-                    new StepCeremonyCall(
-                        plan.Id,
-                        [.. routes.For(place).Where(message => brings(message, place))],
-                        [],
-                        CeremonyProposal.None
-                    )
-                );
+            foreach (var member in coordinator.Members)
+            {
+                var step = coordinator.NextStep(member);
+                await AskAsync(member, step with { Messages = [.. step.Messages.Where(message => brings(message, member.Place))] });
+            }
         }
 
-        async Task AskAsync(byte place, EnclaveCall<CeremonyAnswer> call)
+        async Task AskAsync(CeremonyMember member, EnclaveCall<CeremonyAnswer> call)
         {
-            if ((await site.AskAsync(members[place].Node, call)).Is(out var answer, out _))
-                routes.Take(place, answer);
+            if ((await site.AskAsync(member.Node, call)).Is(out var answer, out _))
+                coordinator.Take(member, answer, check: (_, told, _) => told);
         }
     }
 }

@@ -1,4 +1,4 @@
-using VaultGrid.Grains.SharedKeys;
+using VaultGrid.Enclave.Contracts.Coordinating;
 
 namespace VaultGrid.Grains.Tests.SharedKeys;
 
@@ -28,24 +28,20 @@ public sealed class ProposalTests
         var post = new CeremonyPost(_plan);
         foreach (var place in Everybody)
             Assert.True(post.Take(place, [Acknowledgement(place)]).IsNew);
-        CeremonyMember[] members =
-        [
-            .. Everybody.Select(place => new CeremonyMember(place, _plan.Members[place].Node)
-            {
-                IsOpen = true,
-                Stage = CeremonyStage.Acknowledging,
-            }),
-        ];
-        Assert.Equal(Everybody, Proposed(new CeremonyProposals(_plan, 1, post, ProposedDealers.None), members));
+        var members = Acknowledging();
+        Assert.Equal(Everybody, Proposed(new CeremonyProposals(_plan, 1, post), members));
 
         // The first silo knew three acknowledgements and proposed their dealers; one member was asked and has not answered since.
-        var before = new ProposedDealers(default, new byte[] { 0, 1, 2 });
-        (members[3].Stage, members[3].IsOpen, members[3].MayHaveVoted) = (null, false, true);
-        var proposals = new CeremonyProposals(_plan, 1, post, before);
+        members[3] = new CeremonyMember(3, members[3].Node);
+        var proposals = new CeremonyProposals(_plan, 1, post);
+        proposals.Recall([], [0, 1, 2]);
+        foreach (var member in members[..3])
+            proposals.OnAnswered(member);
         Assert.Equal([0, 1, 2], Proposed(proposals, members));
-        Assert.True(proposals.Now.IsSame(before));
+        Assert.Empty(proposals.List);
+        Assert.Equal([0, 1, 2], proposals.Version);
 
-        members[3].MayHaveVoted = false;
+        proposals.OnAnswered(members[3]);
         Assert.Equal(Everybody, Proposed(proposals, members));
     }
 
@@ -56,20 +52,14 @@ public sealed class ProposalTests
         var post = new CeremonyPost(_plan);
         foreach (var place in Everybody)
             _ = post.Take(place, [Acknowledgement(place, place == 3 ? 3 : 4)]);
-        CeremonyMember[] members =
-        [
-            .. Everybody.Select(place => new CeremonyMember(place, _plan.Members[place].Node)
-            {
-                IsOpen = true,
-                Stage = CeremonyStage.Acknowledging,
-            }),
-        ];
-        members[0].Stage = CeremonyStage.Voting;
-        var proposals = new CeremonyProposals(_plan, 1, post, ProposedDealers.None);
+        var members = Acknowledging();
+        members[0].OnAnswered(CeremonyStage.Voting, []);
+        var proposals = new CeremonyProposals(_plan, 1, post);
         Assert.Equal(Everybody, Proposed(proposals, members));
 
         // However long the other two honest ones are away.
-        members[1].IsOpen = members[2].IsOpen = false;
+        members[1].Reopen();
+        members[2].Reopen();
         for (var again = 0; again < 50; again++)
             Assert.Equal(Everybody, Proposed(proposals, members));
     }
@@ -90,6 +80,14 @@ public sealed class ProposalTests
         );
         Assert.Equal(post.For(0, 0, 100).Messages, post.Public);
         Assert.Equal(16, post.Count);
+    }
+
+    private CeremonyMember[] Acknowledging()
+    {
+        CeremonyMember[] members = [.. Everybody.Select(place => new CeremonyMember(place, _plan.Members[place].Node))];
+        foreach (var member in members)
+            member.OnAnswered(CeremonyStage.Acknowledging, []);
+        return members;
     }
 
     private static IReadOnlyList<byte> Proposed(CeremonyProposals proposals, CeremonyMember[] members)

@@ -1,4 +1,5 @@
 using VaultGrid.Enclave.Contracts;
+using VaultGrid.Enclave.Contracts.Coordinating;
 using VaultGrid.Grains.Keys;
 
 namespace VaultGrid.Grains.SharedKeys;
@@ -14,15 +15,17 @@ internal sealed partial class CeremonyGrain
         var report = kept.State.Report! with
         {
             State = CeremonyReport.Done,
-            Key = plan.IsBirth ? courier.Certified!.Version.Key : plan.Key,
+            Key = plan.IsBirth ? courier.Coordinator.Certified!.Version.Key : plan.Key,
         };
-        if (courier.Certified is { } certified)
+        if (courier.Coordinator.Certified is { } certified)
         {
             report = report with { Version = certified.Version.Number };
             var namesHolders = order.Kind is CeremonyKinds.Reshare or CeremonyKinds.Restore;
             var learn = new LearnSharedKey(
                 EnclaveDocuments.Of(certified),
-                (RestoredFrom(plan, order)?.Evidence ?? courier.Evidence) is { } evidence ? EnclaveDocuments.Of(evidence) : default,
+                (RestoredFrom(plan, order)?.Evidence ?? courier.Coordinator.Evidence) is { } evidence
+                    ? EnclaveDocuments.Of(evidence)
+                    : default,
                 order.Kind,
                 namesHolders ? order.Request : default,
                 namesHolders ? order.Approvals : []
@@ -59,15 +62,15 @@ internal sealed partial class CeremonyGrain
                 GrainFactory,
                 plan,
                 kept.State.Order!.Request,
-                courier.Members.Where(member => member.Refusal?.Code == RefusalCode.StateConflict).Select(member => member.Node)
+                courier.Members.Where(member => member.IsBoundElsewhere).Select(member => member.Node)
             );
 
         // Whoever has voted, or dealt its share, can't go back, since others may build on it: the same plan is carried on, by the reminder
         // and by whoever asks for the key or name again.
-        if (!isFree && !await IsOverAsync(courier, plan, before))
+        if (!isFree && !await IsOverAsync(courier.Coordinator, plan, before))
             return;
         var advice = plan.Kind == CeremonyKind.Import ? ". A dealer deals once for a request, so make a new one" : "";
-        var refusal = await WhyNotAsync(courier, plan)
+        var refusal = await WhyNotAsync(courier.Coordinator.Roster, plan)
             ?? new Refusal(RefusalCode.SessionAborted, $"too few members did their part in time; who is missing is named{advice}");
         var avoid = plan.Kind == CeremonyKind.Repair ? Avoid(courier, plan) : kept.State.Avoid;
         await EndAsync(
@@ -83,9 +86,9 @@ internal sealed partial class CeremonyGrain
     }
 
     // Holders that missed the version in force refuse only until the grid has brought it to them, so their refusals must end no request.
-    private async Task<Refusal?> WhyNotAsync(CeremonyCourier courier, CeremonyPlan plan)
+    private async Task<Refusal?> WhyNotAsync(CeremonyRoster roster, CeremonyPlan plan)
     {
-        var refusal = courier.WhyNot();
+        var refusal = roster.WhyNot();
         if (refusal is null || plan.Kind is not (CeremonyKind.Refresh or CeremonyKind.Reshare))
             return refusal;
         var key = GrainFactory.GetGrain<ISharedKeyGrain>(plan.Key.ToString());
@@ -96,7 +99,7 @@ internal sealed partial class CeremonyGrain
             .. shares.Holders.Where(holder => holder.State is ShareReport.Behind or ShareReport.Missing).Select(holder => holder.Node),
         ];
         var isRepairable = shares.Holders.Count(holder => holder.State is ShareReport.Held or ShareReport.Behind) > shares.Faulty;
-        if (!isRepairable || courier.WhyNot(lagging) is not null)
+        if (!isRepairable || roster.WhyNot(lagging) is not null)
             return refusal;
         key.TendAsync(CancellationToken.None).Ignore();
         return new Refusal(
@@ -107,11 +110,11 @@ internal sealed partial class CeremonyGrain
 
     // Holders that are divided between two ceremonies can finish neither: the other one is settled, or this one. True where this one is
     // over.
-    private async Task<bool> IsOverAsync(CeremonyCourier courier, CeremonyPlan plan, ImmutableArray<CeremonyOrder> before)
+    private async Task<bool> IsOverAsync(CeremonyCoordinator coordinator, CeremonyPlan plan, ImmutableArray<CeremonyOrder> before)
     {
         var state = kept.State;
         var opening = OpeningOf(state.Order! with { Plan = state.Plan, Document = state.Document });
-        var isStuck = plan.Kind is CeremonyKind.Refresh or CeremonyKind.Reshare && courier.IsStuck;
+        var isStuck = plan.Kind is CeremonyKind.Refresh or CeremonyKind.Reshare && coordinator.Stalls.IsStuck;
         var others = before.Where(order => isStuck && !PublicBytes.Equal(order.Request.Span, opening.Request.Span)).ToList();
 
         // Two sites must not each end the other's: the request with the lesser hash stays, unless the other can't be ended.
@@ -126,7 +129,7 @@ internal sealed partial class CeremonyGrain
             return false;
         }
 
-        var own = isStuck && !courier.IsChosen && !(isTied && outranks) ? await SettleAsync(opening) : null;
+        var own = isStuck && !coordinator.IsChosen && !(isTied && outranks) ? await SettleAsync(opening) : null;
         if (own is { IsOver: true })
             return true;
         if (own?.Chosen is { } chosen)
@@ -169,7 +172,7 @@ internal sealed partial class CeremonyGrain
     {
         // Who did its part in the end was slow, at most.
         foreach (var member in courier.Members.Where(member => member.IsDone))
-            courier.Blames.Forget(member.Node, CeremonyCourier.Silent);
+            courier.Blames.Forget(member.Node, CeremonyBlame.Silent);
         foreach (var absent in courier.Members.Where(member => member.Stage is null))
             courier.Blames.Add(absent.Node, absent.Refusal?.Code.Name() ?? RefusalCode.EnclaveDetached.Name());
         report = report with

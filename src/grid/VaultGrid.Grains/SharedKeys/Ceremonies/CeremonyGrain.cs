@@ -95,7 +95,7 @@ internal sealed partial class CeremonyGrain([Kept("ceremony")] Kept<CeremonyStat
         if (order.Key is null || order.Approvals.Length < known.Length || order.Approvals.All(IsKnown))
             return;
         await kept.WriteAsync(state => state with { Order = state.Order! with { Approvals = order.Approvals } }, cancellationToken);
-        _courier?.Approve(OpeningOf(order).Approvals);
+        _courier?.Coordinator.Approve(OpeningOf(order).Approvals);
     }
 
     // A share can be lost twice; what failed may succeed once whoever was away is back. What was done stays done.
@@ -164,10 +164,9 @@ internal sealed partial class CeremonyGrain([Kept("ceremony")] Kept<CeremonyStat
         var opening = OpeningOf(order with { Plan = state.Plan, Document = state.Document });
         var isTakenOver = !order.Plan.IsEmpty && !plan.IsBirth && IsAcrossSites(plan);
         var proposed = state.Proposed ?? (isTakenOver ? await CeremonyTurn.SealedAsync(desk, GrainFactory, plan, _stopping.Token) : null);
-        var courier = _courier = new CeremonyCourier(desk, GrainFactory, plan, opening, DealersFaulty(plan, state.Document))
+        var courier = _courier = new CeremonyCourier(desk, GrainFactory, plan, opening, isChosen)
         {
             Proposed = proposed ?? ProposedDealers.None,
-            IsChosen = isChosen,
             CatchUp = plan.Kind is CeremonyKind.Refresh or CeremonyKind.Reshare ? () => CatchUpAsync(order) : null,
             Remember = now =>
                 kept.WriteAsync(
@@ -221,13 +220,6 @@ internal sealed partial class CeremonyGrain([Kept("ceremony")] Kept<CeremonyStat
         GrainFactory.GetGrain<ISharedKeyGrain>(order.Key!.Value.ToString()).TendAsync(CancellationToken.None).Ignore();
         _ = await OtherInTurnAsync(order);
     }
-
-    // A resharing's old holders have an f of their own: it stands in the version that new holders are brought.
-    private static int DealersFaulty(CeremonyPlan plan, ReadOnlyMemory<byte> document) =>
-        plan.IsFixed ? plan.Dealers.Count - 1
-        : plan.Kind == CeremonyKind.Reshare && EnclaveDocuments.ForNewHolder(document.Span).Is(out var current, out _)
-            ? current.Version.Faulty
-        : plan.Faulty;
 
     private static OpenCeremonyCall OpeningOf(CeremonyOrder order) =>
         new(

@@ -1,3 +1,5 @@
+using VaultGrid.Enclave.Contracts.Coordinating;
+
 namespace VaultGrid.Grains.SharedKeys;
 
 /// <summary>

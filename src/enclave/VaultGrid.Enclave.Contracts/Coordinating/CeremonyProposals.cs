@@ -1,32 +1,46 @@
-using VaultGrid.Enclave.Contracts;
-
-namespace VaultGrid.Grains.SharedKeys;
+namespace VaultGrid.Enclave.Contracts.Coordinating;
 
 /// <summary>
-/// What a courier proposes once it has become quiet. An enclave votes for one list and one version, ever: what an honest one may have voted
-/// for is proposed to everybody until it is certain that none has. Used on the turns of one activation.
+/// What a coordinator proposes after a quiet round. An enclave votes for one list and one version, ever: what an honest one may have voted
+/// for is proposed to everybody until it is certain that none has.
 /// </summary>
 /// <param name="plan">The ceremony.</param>
 /// <param name="dealersFaulty">f of those who deal.</param>
 /// <param name="post">What has been said.</param>
-/// <param name="before">What was proposed before a silo's death.</param>
-internal sealed class CeremonyProposals(CeremonyPlan plan, int dealersFaulty, CeremonyPost post, ProposedDealers before)
+internal sealed class CeremonyProposals(CeremonyPlan plan, int dealersFaulty, CeremonyPost post)
 {
-    // So often the same is proposed to those who seem to have voted, no more of them than can lie; then something else.
-    private const int Patience = 6;
+    // Tries of one proposal while no more members seem to have voted for it than can lie.
+    private const int MaxTries = 6;
 
-    private byte[] _list = before.List.ToArray();
-    private IReadOnlyList<byte> _version = before.Version.ToArray();
+    // The places of members that were proposed a version and have not answered since.
+    private readonly HashSet<byte> _mayHaveVoted = [];
     private int _listTries;
     private int _versionTries;
-    private int _turn;
+    private int _choice;
     private int _heard;
 
-    /// <summary>True where a version was proposed before now.</summary>
-    public bool HasVersion => _version.Count > 0;
+    /// <summary>The dealers whose commitments make the list of a new key; empty if none is proposed.</summary>
+    public IReadOnlyList<byte> List { get; private set; } = [];
 
-    /// <summary>What is proposed now.</summary>
-    public ProposedDealers Now => new(_list, _version.ToArray());
+    /// <summary>The dealers whose dealings make the version; empty if none is proposed.</summary>
+    public IReadOnlyList<byte> Version { get; private set; } = [];
+
+    /// <summary>Goes on with what an earlier coordinator proposed, and may have sent to anybody.</summary>
+    public void Recall(IReadOnlyList<byte> list, IReadOnlyList<byte> version)
+    {
+        List = list;
+        Version = version;
+        if (version.Count > 0)
+            _mayHaveVoted.UnionWith(plan.Receivers);
+    }
+
+    public void OnSent(CeremonyMember member, CeremonyProposal proposal)
+    {
+        if (proposal.Kind == CeremonyProposalKind.Version)
+            _mayHaveVoted.Add(member.Place);
+    }
+
+    public void OnAnswered(CeremonyMember member) => _mayHaveVoted.Remove(member.Place);
 
     /// <summary>Looks at what has come by now.</summary>
     /// <param name="members">The members, as they answered last.</param>
@@ -45,12 +59,9 @@ internal sealed class CeremonyProposals(CeremonyPlan plan, int dealersFaulty, Ce
     public CeremonyProposal For(CeremonyStage? stage) =>
         stage switch
         {
-            CeremonyStage.Committing or CeremonyStage.Listing when _list.Length > 0 => new CeremonyProposal(
-                CeremonyProposalKind.List,
-                _list
-            ),
+            CeremonyStage.Committing or CeremonyStage.Listing when List.Count > 0 => new CeremonyProposal(CeremonyProposalKind.List, List),
             CeremonyStage.Dealing => new CeremonyProposal(CeremonyProposalKind.Acknowledge, []),
-            CeremonyStage.Acknowledging => new CeremonyProposal(CeremonyProposalKind.Version, _version),
+            CeremonyStage.Acknowledging => new CeremonyProposal(CeremonyProposalKind.Version, Version),
             _ => CeremonyProposal.None,
         };
 
@@ -59,15 +70,16 @@ internal sealed class CeremonyProposals(CeremonyPlan plan, int dealersFaulty, Ce
     private void ConsiderList(IReadOnlyList<CeremonyMember> members)
     {
         var voters = post.From(CeremonyMessageKind.ListVote).Count;
-        if (_list.Length > 0 && (voters > plan.Faulty || ++_listTries < Patience))
+        if (List.Count > 0 && (voters > plan.Faulty || ++_listTries < MaxTries))
             return;
         post.Close(CeremonyMessageKind.Commit, false);
         byte[] listed =
         [
             .. post.From(CeremonyMessageKind.Commit).Where(dealer => members.Count(member => Lacks(member, dealer)) <= plan.Faulty).Order(),
         ];
-        (_list, _listTries) = (listed.Length >= DealerChoice.QuorumOf(plan.Dealers.Count, dealersFaulty) ? listed : [], 0);
-        post.Close(CeremonyMessageKind.Commit, _list.Length > 0);
+        List = listed.Length >= DealerChoice.QuorumOf(plan.Dealers.Count, dealersFaulty) ? listed : [];
+        _listTries = 0;
+        post.Close(CeremonyMessageKind.Commit, List.Count > 0);
     }
 
     private bool Lacks(CeremonyMember member, byte dealer) =>
@@ -77,41 +89,42 @@ internal sealed class CeremonyProposals(CeremonyPlan plan, int dealersFaulty, Ce
     {
         var receivers = plan.Receivers.Select(place => members[place]).ToList();
         var voters = receivers.Count(member => member.Stage >= CeremonyStage.Voting);
-        var unsure = receivers.Count(member => !(member.Stage >= CeremonyStage.Voting) && member.MayHaveVoted);
+        var unsure = receivers.Count(member => !(member.Stage >= CeremonyStage.Voting) && _mayHaveVoted.Contains(member.Place));
 
         // While too few are there to end it nothing shows that what was proposed is no good.
         if (
-            _version.Count > 0
+            Version.Count > 0
             && voters + unsure > 0
             && receivers.Count(member => member.IsOpen) < DealerChoice.QuorumOf(receivers.Count, plan.Faulty)
         )
             return;
-        if (_version.Count > 0 && (voters > plan.Faulty || (voters + unsure > 0 && ++_versionTries < Patience)))
+        if (Version.Count > 0 && (voters > plan.Faulty || (voters + unsure > 0 && ++_versionTries < MaxTries)))
             return;
-        if (_version.Count > 0)
-            _turn = post.Count == _heard ? _turn + 1 : 0;
-        (_heard, _versionTries) = (post.Count, 0);
+        if (Version.Count > 0)
+            _choice = post.Count == _heard ? _choice + 1 : 0;
+        _heard = post.Count;
+        _versionTries = 0;
 
         // An acknowledgement that more members were brought and still wait for than can lie is not signed by its sender.
         var all = post.Acknowledged();
         var good = all.Where(said => members.Count(member => LacksAcknowledgement(member, said.Key, all)) <= plan.Faulty).ToDictionary();
-        if (_version.Count == 0 && voters > 0 && Unasked(good) is { } everybody)
+        if (Version.Count == 0 && voters > 0 && Unasked(good) is { } everybody)
         {
-            _version = everybody;
+            Version = everybody;
             return;
         }
 
         var minimum = DealerChoice.MinimumOf(plan.Dealers.Count, dealersFaulty);
-        _version = DealerChoice.Of(plan, good, minimum, _turn) is { Count: > 0 } chosen
+        Version = DealerChoice.Of(plan, good, minimum, _choice) is { Count: > 0 } chosen
             ? chosen
-            : DealerChoice.Of(plan, all, minimum, _turn);
+            : DealerChoice.Of(plan, all, minimum, _choice);
     }
 
     // Whoever has sealed a share before anything was proposed has taken all dealings, and every honest receiver has acknowledged them:
     // whatever a liar acknowledges by now.
     private IReadOnlyList<byte>? Unasked(Dictionary<byte, IReadOnlySet<byte>> acknowledged)
     {
-        var dealers = _list.Length > 0 ? _list : plan.Dealers;
+        var dealers = List.Count > 0 ? List : plan.Dealers;
         return acknowledged.Count(said => !said.Value.IsSupersetOf(dealers)) <= plan.Faulty ? dealers : null;
     }
 

@@ -1,11 +1,10 @@
-using VaultGrid.Enclave.Contracts;
 using VaultGrid.Model.Wire;
 
-namespace VaultGrid.Grains.SharedKeys;
+namespace VaultGrid.Enclave.Contracts.Coordinating;
 
 /// <summary>
-/// What a proposal rests on, for the courier after this one. Honest members say everything again; a liar doesn't, and whoever was away
-/// could then never agree with a version that others have sealed on the strength of its dealing or acknowledgement.
+/// What a proposal rests on, for the next coordinator. Honest members say everything again; a liar doesn't, and whoever was away could then
+/// never agree with a version that others have sealed on the strength of its dealing or acknowledgement.
 /// </summary>
 /// <param name="Keys">The members' statements of their session keys, with the certificates that verify their messages.</param>
 /// <param name="Messages">What they said to all.</param>

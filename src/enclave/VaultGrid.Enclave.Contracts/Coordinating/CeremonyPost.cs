@@ -1,8 +1,7 @@
 using System.Runtime.InteropServices;
-using VaultGrid.Enclave.Contracts;
 using VaultGrid.Model.Wire;
 
-namespace VaultGrid.Grains.SharedKeys;
+namespace VaultGrid.Enclave.Contracts.Coordinating;
 
 /// <summary>
 /// Everything that members of a ceremony have said, each message once, in one order for all; and what can be seen of it from outside. Pure.
@@ -30,7 +29,8 @@ internal sealed class CeremonyPost(CeremonyPlan plan)
     /// </returns>
     public (bool IsNew, bool IsWrong) Take(byte from, IReadOnlyList<CeremonyMessage> messages)
     {
-        var (news, wrong) = (false, false);
+        var news = false;
+        var wrong = false;
         foreach (var message in messages)
         {
             if (message.From != from || !IsAddressed(message))
@@ -85,13 +85,13 @@ internal sealed class CeremonyPost(CeremonyPlan plan)
     /// <summary>What is for a member, from the message with a number on; at most so many.</summary>
     /// <param name="member">Its place.</param>
     /// <param name="brought">How many messages it was brought.</param>
-    /// <param name="limit">How many at most.</param>
+    /// <param name="max">How many at most.</param>
     /// <returns>The messages, and how many it has been brought with them.</returns>
-    public (IReadOnlyList<CeremonyMessage> Messages, int Brought) For(byte member, int brought, int limit)
+    public (IReadOnlyList<CeremonyMessage> Messages, int Brought) For(byte member, int brought, int max)
     {
         var some = new List<CeremonyMessage>();
         var next = brought;
-        for (; next < _messages.Count && some.Count < limit; next++)
+        for (; next < _messages.Count && some.Count < max; next++)
         {
             var message = _messages[next];
             if (message.From != member && (message.To == member || message.To == CeremonyMessage.All))
@@ -100,6 +100,8 @@ internal sealed class CeremonyPost(CeremonyPlan plan)
 
         return (some, next);
     }
+
+    public bool HasAnyFor(CeremonyMember member) => For(member.Place, member.Brought, 1).Messages.Count > 0;
 
     /// <summary>Who has said something of a kind.</summary>
     public IReadOnlySet<byte> From(CeremonyMessageKind kind) =>

@@ -9,6 +9,7 @@ namespace VaultGrid.Enclave.Contracts;
 /// <see cref="For"/> it and take the answer. Where it has become quiet before all are done and no more answers can be waited for, step each
 /// member that isn't with its <see cref="Proposal"/>. Hand <see cref="Certified"/> to whoever is not done in the end.
 /// </remarks>
+[Obsolete("Silos coordinate ceremonies without this class. It will be removed.")]
 public sealed class CeremonyRoutes
 {
     private readonly CeremonyPlan _plan;
