@@ -19,6 +19,9 @@ internal sealed partial record Page(string Name, string Text)
     /// <summary>The text outside of code blocks.</summary>
     public string Prose => Fenced().Replace(Text, "");
 
+    /// <summary>The page after which this one runs, in the same shell.</summary>
+    public string? Follows => (Needs("continues") ?? Needs("shares"))?[0];
+
     public static Page Named(string name) => All.Single(page => page.Name == name);
 
     /// <summary>The words of the comment <c>name: …</c>; null where the page has none.</summary>
@@ -28,11 +31,19 @@ internal sealed partial record Page(string Name, string Text)
             : null;
 
     /// <summary>This page, then those that continue it.</summary>
-    public IEnumerable<Page> WithSequels() =>
-        All.Where(page => page.Needs("continues")?[0] == Name).SelectMany(page => page.WithSequels()).Prepend(this);
+    public IEnumerable<Page> WithSequels() => All.Where(page => page.Follows == Name).SelectMany(page => page.WithSequels()).Prepend(this);
 
     /// <summary>The same, after the page that this one begins by running once more.</summary>
     public IEnumerable<Page> InOneShell() => Needs("after") is [var before] ? WithSequels().Prepend(Named(before)) : WithSequels();
+
+    /// <summary>What a reader does. A page that shares another's grid leaves out the blocks with which both begin.</summary>
+    public IEnumerable<Block> Steps(IReadOnlyList<Page> shell)
+    {
+        List<Block> done = Needs("shares") is [var name] ? [.. shell.Single(page => page.Name == name).Steps(shell)] : [];
+        return Blocks()
+            .Where(block => block.Runs || block.Has("file"))
+            .SkipWhile((block, place) => place < done.Count && done[place].Text == block.Text && done[place].Output == block.Output);
+    }
 
     /// <exception cref="FormatException">A block is marked in a way that would keep it from being checked.</exception>
     public List<Block> Blocks()

@@ -90,7 +90,7 @@ internal sealed class PageRun(Page first, Action<string>? transcript = null)
     private async Task<string?> FirstFaultAsync(DirectoryInfo folder)
     {
         var pages = WithFreePorts();
-        var blocks = pages.SelectMany(page => page.Blocks()).Where(block => block.Runs || block.Has("file")).ToList();
+        var blocks = pages.SelectMany(page => page.Steps(pages)).ToList();
         if (blocks.Count == 0)
             return null;
 

@@ -11,13 +11,12 @@ public sealed class PageTests(ITestOutputHelper output)
     private static readonly string[]? Chosen = Environment.GetEnvironmentVariable("VAULTGRID_PAGE")?.Split(',');
 
     public static TheoryData<string> Pages =>
-        [.. from page in Page.All where page.Needs("continues") is null && page.Name != Readme && IsChosen(page) select page.Name];
+        [.. from page in Page.All where page.Follows is null && page.Name != Readme && IsChosen(page) select page.Name];
 
     [Fact]
     public void No_page_is_left_out_by_continuing_one_that_does_not_run() =>
         Assert.Empty(
-            Page.All.Except(Page.All.Where(page => page.Needs("continues") is null).SelectMany(page => page.WithSequels()))
-                .Select(page => page.Name)
+            Page.All.Except(Page.All.Where(page => page.Follows is null).SelectMany(page => page.WithSequels())).Select(page => page.Name)
         );
 
     [Fact, Quick]
