@@ -179,5 +179,6 @@ public sealed class WalletSite : IAsyncLifetime
         foreach (var part in new IAsyncDisposable?[] { Node, BitcoinNode, Faucet, Chain, Site }.OfType<IAsyncDisposable>())
             await part.DisposeAsync();
         _folder.Delete(recursive: true);
+        Assert.Equal("", UnlistedMoves.Take());
     }
 }

@@ -158,7 +158,7 @@ internal sealed partial class PaymentSigning(
         {
             if (await ledger.Siblings.AdmitAsync(payment, signed.Hash!) is { } taken)
                 return taken;
-            payment = await ledger.ChangeAsync(payment.Id, current => current.WithSignature(signed));
+            payment = await StoreSignatureAsync(payment, signed);
             if (payment.LastSigned()?.Hash == signed.Hash)
                 return payment;
         }
@@ -304,6 +304,9 @@ internal sealed partial class PaymentSigning(
             ? await MarkPerhapsSignedAsync(payment, version)
             : await ledger.GetAsync(payment.Id);
 
+    private Task<Payment> StoreSignatureAsync(Payment payment, PaymentVersion signed) =>
+        ledger.ChangeAsync(payment.Id, current => current.WithSignature(signed, version => Nonces.NonceOf(version)));
+
     private Task<Payment> MarkPerhapsSignedAsync(Payment payment, PaymentVersion version) =>
         ledger.ChangeAsync(payment.Id, current => current.Awaits(version) ? current.PerhapsSigned() : current);
 
@@ -333,7 +336,7 @@ internal sealed partial class PaymentSigning(
         }
 
         return onChain.Verify(version, SignedOf(version, report).Span) is { } signed
-            ? ledger.ChangeAsync(payment.Id, current => current.WithSignature(signed))
+            ? StoreSignatureAsync(payment, signed)
             : ledger.ChangeAsync(payment.Id, current =>
                 current.Without(version, $"request {report.RequestId} did not sign this transaction")
             );

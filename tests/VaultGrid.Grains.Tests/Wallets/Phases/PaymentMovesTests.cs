@@ -67,6 +67,19 @@ public sealed class PaymentMovesTests
         Assert.Equal([$"{nameof(PaymentDecisions)}.cs"], setters.Select(Path.GetFileName));
     }
 
+    [Fact]
+    public void Payment_that_is_signed_while_it_gives_way_holds_its_transactions_nonce() =>
+        Assert.All(In(PaymentPhase.GivesWay).Select(WithSignature), signed => Assert.True(signed is { GivesWay: false, Nonce: 77 }));
+
+    [Fact]
+    public void Payment_whose_nonce_is_free_again_says_that_it_waits_for_approvals() =>
+        Assert.All(In(PaymentPhase.SpentBeforeRequest).SelectMany(spent => Outcomes(spent, PaymentTrigger.Missing)), freed =>
+            Assert.Equal("waits for approvals", freed.Detail)
+        );
+
+    private static Payment WithSignature(Payment payment) =>
+        payment.WithSignature(payment.Versions[^1] with { Hash = "0x2", Raw = new byte[1] }, nonceOf: _ => 77);
+
     // A condition here is one that the decision's caller checks. The simulator's lives try those callers.
     private static IEnumerable<Payment> Outcomes(Payment payment, PaymentTrigger trigger) =>
         trigger switch
@@ -94,7 +107,7 @@ public sealed class PaymentMovesTests
             ],
             PaymentTrigger.Placed => [one => one.Placed(7, Requested), one => one.Placed(8, WithOtherNonce)],
             PaymentTrigger.Displaced => [one => one.Displaced(Requested, Requested), one => one.Displaced(WithOtherNonce, Requested)],
-            PaymentTrigger.Signed => [one => one.WithSignature(one.Versions[^1] with { Hash = "0x2", Raw = new byte[1] })],
+            PaymentTrigger.Signed => [WithSignature],
             PaymentTrigger.Withdrawn =>
             [
                 one => one.Without(one.Versions[^1], "expired"),

@@ -22,6 +22,8 @@ internal interface INonceAccount : IChainAccount
     /// <summary>As <see cref="IChainAccount.DraftAsync"/>, for a payment that has given way: its transaction with a free nonce.</summary>
     Task<Outcome<Func<Draft>>> PlaceAsync(Payment payment, CancellationToken cancellationToken);
 
+    ulong NonceOf(PaymentVersion version);
+
     /// <summary>A transaction with a nonce that its account never reaches, and each time with another.</summary>
     ReadOnlyMemory<byte> OutOfReach(PaymentVersion version);
 

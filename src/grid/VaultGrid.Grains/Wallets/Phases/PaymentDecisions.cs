@@ -61,14 +61,16 @@ internal static class PaymentDecisions
         return payment with { GivesWay = true, Nonce = null, Versions = [approved] };
     }
 
-    /// <summary>A transaction is signed.</summary>
-    public static Payment WithSignature(this Payment payment, PaymentVersion signed)
+    /// <summary>A transaction is signed. A payment that gave way now holds that transaction's nonce, by which it is followed.</summary>
+    public static Payment WithSignature(this Payment payment, PaymentVersion signed, Func<PaymentVersion, ulong> nonceOf)
     {
         if (!payment.Awaits(signed))
             return payment;
         return payment with
         {
             Versions = payment.Versions.SetItem(payment.Versions.Length - 1, signed),
+            Nonce = payment.GivesWay ? nonceOf(signed) : payment.Nonce,
+            GivesWay = false,
             State = payment.State == PaymentState.Included ? payment.State : PaymentState.AwaitsNode,
             Detail = null,
             Hindrance = null,
@@ -286,7 +288,7 @@ internal static class PaymentDecisions
             PaymentPhase.SpentBeforeCaller or PaymentPhase.SpentBeforeRequest => payment with
             {
                 State = PaymentState.AwaitsSignature,
-                Detail = WaitsForCaller,
+                Detail = payment.NeedsCaller() ? WaitsForCaller : WaitsForApprovals,
             },
             PaymentPhase.Unknown => payment.Unmined(null),
             PaymentPhase.Sent when !payment.CanBeSent() => payment.Unmined(null),

@@ -163,6 +163,8 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
         });
     }
 
+    public ulong NonceOf(PaymentVersion version) => EthereumTransaction.DecodeUnsigned(version.Transaction.Span).Value.Nonce;
+
     public ReadOnlyMemory<byte> OutOfReach(PaymentVersion version)
     {
         var nonce = long.MaxValue - RandomNumberGenerator.GetInt32(int.MaxValue);
