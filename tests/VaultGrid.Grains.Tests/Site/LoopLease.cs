@@ -21,12 +21,16 @@ internal sealed class LoopLease : IDisposable
 
     public void Dispose()
     {
-        if (World is null || !Held.Remove(this) || Held.Count > 0)
+        if (World is not { } world || !Held.Remove(this))
             return;
-        using var ended = World;
-        World = null;
-        TestClock.Current = TimeProvider.System;
-        if (ended.Failure.IsCompleted)
-            Assert.Fail(ended.Failure.Result.How);
+        if (Held.Count == 0)
+        {
+            World = null;
+            TestClock.Current = TimeProvider.System;
+            world.Dispose();
+        }
+
+        if (world.Failure.IsCompleted)
+            Assert.Fail(world.Failure.Result.How);
     }
 }
