@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using System.Collections.Concurrent;
 using System.Net.Sockets;
+using VaultGrid.Enclave.Contracts;
 using VaultGrid.Enclave.Contracts.Framing;
 
 namespace VaultGrid.Demo;

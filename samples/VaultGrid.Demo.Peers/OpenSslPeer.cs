@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Net;
-using VaultGrid.Crypto;
 
 namespace VaultGrid.Demo;
 

@@ -18,10 +18,7 @@ public sealed class AddonTests
 
         var naming = ProjectsIn(Repository.PathOf("src")).Except(addons).SelectMany(project => FilesNaming(addonTypes, project));
 
-        Assert.Equal(
-            ["VaultGrid.Cli/CommandLine.cs", "VaultGrid.LocalGrid/Devices/LocalRegistry.cs", "VaultGrid.Relay/Hosting/RelayAddons.cs"],
-            naming.Order(StringComparer.Ordinal)
-        );
+        Assert.Equal(["VaultGrid.Cli/CommandLine.cs", "VaultGrid.Relay/Hosting/RelayAddons.cs"], naming.Order(StringComparer.Ordinal));
     }
 
     [Fact]

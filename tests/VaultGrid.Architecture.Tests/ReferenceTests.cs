@@ -54,15 +54,7 @@ public sealed class ReferenceTests
             "VaultGrid.Client.Grains",
             "VaultGrid.Enclave.Contracts",
         ],
-        ["VaultGrid.LocalGrid"] =
-        [
-            "VaultGrid.Dpk",
-            "VaultGrid.Chain",
-            "VaultGrid.Ceremony",
-            "VaultGrid.Client",
-            "VaultGrid.Client.Secrets",
-            "VaultGrid.Dealer",
-        ], // it plays all parts on one machine, the dealer's too
+        ["VaultGrid.LocalGrid"] = ["VaultGrid.Chain", "VaultGrid.Ceremony", "VaultGrid.Client", "VaultGrid.Client.Secrets"],
         ["VaultGrid.Cli"] =
         [
             "VaultGrid.Agent",

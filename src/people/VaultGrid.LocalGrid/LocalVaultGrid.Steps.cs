@@ -58,14 +58,6 @@ public sealed partial class LocalVaultGrid
         await Task.WhenAll(Clusters.Select(cluster => NameDevicesAsync(cluster, null, cancellationToken))).ConfigureAwait(false);
     }
 
-    /// <summary>Certifies the empty enclave that runs in a lost node's place, and has the administrators name it.</summary>
-    public async Task ReplaceAsync(NodeId node, CancellationToken cancellationToken)
-    {
-        await CertifyAsync(node, cancellationToken).ConfigureAwait(false);
-        var status = await Client.GetClusterAsync(node.Cluster, cancellationToken).ConfigureAwait(false);
-        await NameDevicesAsync(node.Cluster, Steps.Done(status, $"cluster {node.Cluster}"), cancellationToken).ConfigureAwait(false);
-    }
-
     /// <summary>Gives each cluster a key of <see cref="LocalGridOptions.Custody"/>.</summary>
     public async Task CreateKeysAsync(KeyId key, CancellationToken cancellationToken)
     {
@@ -191,15 +183,7 @@ public sealed partial class LocalVaultGrid
     }
 
     /// <summary>A further client of the relay under the same certificate, for instance one that makes no second attempts.</summary>
-    public VaultGridClient NewClient(int retries) =>
-        VaultGridClient
-            .Create(
-                new VaultGridClientOptions { Address = Address, Retries = retries },
-                _identity!,
-                new KnownAuthorities(Ceremony.Trusted()),
-                _time
-            )
-            .Value;
+    public VaultGridClient NewClient(int retries) => Connect(Identity, retries);
 
     /// <summary>The use of shared keys through some door, under the local client's certificate.</summary>
     public SharedKeyCaller NewCaller(ISharedKeyGrid door) => new(door, Identity, new KnownAuthorities(Ceremony.Trusted()), _time);
@@ -215,13 +199,6 @@ public sealed partial class LocalVaultGrid
             )
             .Value;
 
-    /// <summary>The use of Domains under a client's certificate.</summary>
-    public DomainClient Domains(VaultGridClient client, TlsIdentity identity)
-    {
-        ArgumentNullException.ThrowIfNull(client);
-        return new DomainClient(client.Trusts, identity, new KnownAuthorities(Ceremony.Trusted()), _time);
-    }
-
     /// <summary>The device keys of nodes, from their enclaves' logs; null if a node isn't here or shows none.</summary>
     internal NamedDevices? DevicesOf(IReadOnlyList<NodeId> nodes)
     {
@@ -229,12 +206,9 @@ public sealed partial class LocalVaultGrid
         return keys.Count == nodes.Count ? NamedDevices.Of(keys) : null;
     }
 
-    private static IEnumerable<PathPattern> Patterns(params string[] texts) =>
-        texts.Select(text =>
-            PathPattern.TryParse(text, out var pattern) ? pattern : throw new InvalidOperationException("A fixed pattern.")
-        );
+    internal void Say(string what) => _options.Progress?.Report(what);
 
-    private async Task NameDevicesAsync(ClusterId cluster, ClusterStatus? before, CancellationToken cancellationToken)
+    internal async Task NameDevicesAsync(ClusterId cluster, ClusterStatus? before, CancellationToken cancellationToken)
     {
         NodeId[] members = [.. Nodes.Select(node => node.Id).Where(node => node.Cluster == cluster)];
         var (write, read) = MembershipRecord.Witnesses(members.Length);
@@ -253,15 +227,19 @@ public sealed partial class LocalVaultGrid
         await SynchroniseAsync(cluster, cancellationToken).ConfigureAwait(false);
     }
 
+    private static IEnumerable<PathPattern> Patterns(params string[] texts) =>
+        texts.Select(text =>
+            PathPattern.TryParse(text, out var pattern) ? pattern : throw new InvalidOperationException("A fixed pattern.")
+        );
+
     private async Task<bool> AnswersAsync(CancellationToken cancellationToken)
     {
         // A relay on its own would wait for its silo for ever.
         if (_options.Inside is null && Silos.FirstOrDefault(silo => !silo.IsRunning) is { } ended)
             throw ended.Failed("ended");
-        return (await Client.GetGridAsync(cancellationToken).ConfigureAwait(false)).Is(out var grid, out var refusal)
-                ? grid.Clusters.Sum(cluster => cluster.Nodes) >= Nodes.Count
-            : refusal.Code.IsRetriable() ? false
-            : throw Relay.Failed($"refuses its own client: {refusal}");
+        if ((await Client.GetGridAsync(cancellationToken).ConfigureAwait(false)).Is(out var grid, out var refusal))
+            return grid.Clusters.Sum(cluster => cluster.Nodes) >= Nodes.Count;
+        return refusal.Code.IsRetriable() ? false : throw Relay.Failed($"refuses its own client: {refusal}");
     }
 
     private int NodesOf(ClusterId cluster) => Nodes.Count(node => node.Id.Cluster == cluster);
@@ -271,6 +249,4 @@ public sealed partial class LocalVaultGrid
         _identity = Ceremony.Identity(Ceremony.ClientCertificateFile, Ceremony.ClientKeyFile);
         _client = NewClient(retries: 2);
     }
-
-    private void Say(string what) => _options.Progress?.Report(what);
 }

@@ -7,7 +7,7 @@ namespace VaultGrid.LocalGrid;
 /// </summary>
 public sealed partial class LocalVaultGrid : IAsyncDisposable
 {
-    private const int MostSilos = 9;
+    private const int MaxSilos = 9;
 
     private readonly LocalGridOptions _options;
     private readonly TimeProvider _time;
@@ -99,13 +99,17 @@ public sealed partial class LocalVaultGrid : IAsyncDisposable
     public TlsIdentity Identity => _identity ?? throw new InvalidOperationException("The grid has not been started.");
 
     /// <summary>Keys that nodes generate together.</summary>
-    public LocalSharedKeys SharedKeys => new(this, NewCaller(Client.SharedKeys), _options.Quorum);
+    public LocalSharedKeys SharedKeys => new(this, NewCaller(Client.SharedKeys));
 
     /// <summary>Requests, approvals and their execution.</summary>
     public LocalRequests Requests => new(Ceremony, Client, _time);
 
     /// <summary>Trusts, their signing and sealing.</summary>
     public LocalTrusts Trusts => new(Client.Trusts);
+
+    internal int Quorum => _options.Quorum;
+
+    internal TimeProvider Time => _time;
 
     /// <summary>Holds the CA ceremony, or opens the one of the grid that was left in the directory; starts nothing.</summary>
     /// <exception cref="LocalGridException">
@@ -115,8 +119,8 @@ public sealed partial class LocalVaultGrid : IAsyncDisposable
     {
         ArgumentNullException.ThrowIfNull(options);
         ArgumentNullException.ThrowIfNull(time);
-        if (options.Silos is < 1 or > MostSilos)
-            throw new LocalGridException($"a grid on this machine has 1 to {MostSilos} silos, not {options.Silos}");
+        if (options.Silos is < 1 or > MaxSilos)
+            throw new LocalGridException($"a grid on this machine has 1 to {MaxSilos} silos, not {options.Silos}");
         var directory = GridDirectory.Take(options.Directory);
         try
         {

@@ -1,6 +1,7 @@
 using VaultGrid.Agent;
 using VaultGrid.Client;
 using VaultGrid.Crypto;
+using VaultGrid.LocalGrid;
 using VaultGrid.Model;
 
 namespace VaultGrid.Cli.Tests.Lying;

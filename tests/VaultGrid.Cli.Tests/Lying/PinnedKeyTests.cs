@@ -3,6 +3,7 @@ using VaultGrid.Client;
 using VaultGrid.Client.Secrets;
 using VaultGrid.Crypto;
 using VaultGrid.Enclave.Contracts;
+using VaultGrid.LocalGrid;
 using VaultGrid.Model;
 
 namespace VaultGrid.Cli.Tests.Lying;

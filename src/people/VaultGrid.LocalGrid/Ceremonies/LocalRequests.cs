@@ -1,22 +1,18 @@
 using System.Security.Cryptography;
 using VaultGrid.Model.Certificates;
-using VaultGrid.Model.Rights;
 
 namespace VaultGrid.LocalGrid;
 
 /// <summary>Writes requests of a grid on this machine, has its administrators approve them and executes them through the relay.</summary>
 public sealed class LocalRequests
 {
-    private const int Patience = 4;
+    private const int MinRetries = 4;
 
     private static readonly TimeSpan Life = TimeSpan.FromHours(1);
 
-    private readonly LocalCeremony _ceremony;
-    private readonly IVaultGrid _grid;
     private readonly TimeProvider _time;
 
-    internal LocalRequests(LocalCeremony ceremony, IVaultGrid grid, TimeProvider time) =>
-        (_ceremony, _grid, _time) = (ceremony, grid, time);
+    internal LocalRequests(LocalCeremony ceremony, IVaultGrid grid, TimeProvider time) => (Ceremony, Grid, _time) = (ceremony, grid, time);
 
     /// <summary>A fresh request id.</summary>
     public static RequestId NewId() => RequestId.At(TimeProvider.System.GetUtcNow(), RandomNumberGenerator.GetBytes(16));
@@ -25,7 +21,11 @@ public sealed class LocalRequests
     public DateTimeOffset Expires => DateTimeOffset.FromUnixTimeSeconds(_time.GetUtcNow().ToUnixTimeSeconds()) + Life;
 
     /// <summary>The number of the Admin CA's list.</summary>
-    public ulong Revocations => _ceremony.Trusted().ListNumber(CertificateRole.AdminCa, null, _time.GetUtcNow())!.Value;
+    public ulong Revocations => Ceremony.Trusted().ListNumber(CertificateRole.AdminCa, null, _time.GetUtcNow())!.Value;
+
+    internal LocalCeremony Ceremony { get; }
+
+    internal IVaultGrid Grid { get; }
 
     /// <summary>The request to put a membership record in force.</summary>
     public RequestDocument Members(MembershipRecord record, string purpose)
@@ -35,7 +35,7 @@ public sealed class LocalRequests
         {
             Id = NewId(),
             Cluster = record.Cluster,
-            Policy = _ceremony.AdminsPolicy.Hash(),
+            Policy = Ceremony.AdminsPolicy.Hash(),
             Revocations = Revocations,
             Expires = Expires,
             Purpose = purpose,
@@ -54,36 +54,13 @@ public sealed class LocalRequests
             {
                 Id = NewId(),
                 Cluster = maker.Cluster,
-                Policy = _ceremony.AdminsPolicy.Hash(),
+                Policy = Ceremony.AdminsPolicy.Hash(),
                 Revocations = Revocations,
                 Expires = Expires,
                 Purpose = $"new key {policy.KeyId}",
                 KeyId = policy.KeyId,
                 Kind = KeyKind.Bip32,
                 Node = maker.Index,
-                FirstPolicy = policy.Hash(),
-            }
-        );
-    }
-
-    /// <summary>The request that several clusters import a key that was dealt to them.</summary>
-    public RequestDocument Deal(KeyPolicy policy, Hash256 manifest, IReadOnlyList<ClusterId> clusters)
-    {
-        ArgumentNullException.ThrowIfNull(policy);
-        ArgumentNullException.ThrowIfNull(clusters);
-        return RequestDocument.Of(
-            new DealKeyRequest
-            {
-                Id = NewId(),
-                Cluster = clusters[0],
-                Clusters = ClusterSet.Of(clusters.Select(cluster => cluster.Number)),
-                Policy = _ceremony.AdminsPolicy.Hash(),
-                Revocations = Revocations,
-                Expires = Expires,
-                Purpose = $"new key {policy.KeyId} of several clusters",
-                KeyId = policy.KeyId,
-                Kind = KeyKind.ThresholdEcdsa,
-                Manifest = manifest,
                 FirstPolicy = policy.Hash(),
             }
         );
@@ -98,7 +75,7 @@ public sealed class LocalRequests
             {
                 Id = NewId(),
                 Cluster = cluster,
-                Policy = _ceremony.AdminsPolicy.Hash(),
+                Policy = Ceremony.AdminsPolicy.Hash(),
                 Revocations = Revocations,
                 Expires = Expires,
                 Purpose = trust.IsBootstrap ? "first start" : "the operators take over",
@@ -108,64 +85,9 @@ public sealed class LocalRequests
         );
     }
 
-    /// <summary>The request for one signature.</summary>
-    public RequestDocument Sign(KeyStatus key, DerivationPath path, SigningSubject subject, string purpose)
-    {
-        ArgumentNullException.ThrowIfNull(key);
-        return RequestDocument.Of(
-            new SignRequest
-            {
-                Id = NewId(),
-                Cluster = key.Threshold?.Clusters[0] ?? key.Cluster,
-                Clusters = key.Threshold is { } shared ? ClusterSet.Of(shared.Clusters.Select(cluster => cluster.Number)) : null,
-                Policy = key.Policy,
-                Revocations = Revocations,
-                Expires = Expires,
-                Purpose = purpose,
-                Key = key.Key,
-                Path = path,
-                Subject = subject,
-            }
-        );
-    }
-
     /// <summary>Approvals of the first so many administrators.</summary>
     public IReadOnlyList<Approval> Approve(RequestDocument request, int count) =>
-        [.. _ceremony.Admins.Take(count).Select(admin => admin.Approve(request))];
-
-    /// <summary>The same for a request that the grid has filed, ready to be handed in.</summary>
-    public async Task<IReadOnlyList<RequestApproval>> ApproveFiledAsync(RequestId request, int count, CancellationToken cancellationToken)
-    {
-        var filed = Steps.Done(await _grid.GetRequestAsync(request, cancellationToken).ConfigureAwait(false), $"request {request}");
-        return
-        [
-            .. Approve(RequestDocument.Parse(filed.Request!.Value.Span).Value, count)
-                .Select(approval => new RequestApproval(approval.Certificate, approval.Signature)),
-        ];
-    }
-
-    /// <summary>Adds lines to the rights in force, each as it stands behind <c>grant</c>.</summary>
-    public async Task GrantAsync(IEnumerable<string> grants, CancellationToken cancellationToken)
-    {
-        var inForce = Steps.Done(await _grid.GetRightsAsync(cancellationToken).ConfigureAwait(false), "the rights");
-        var lines = GridRights.Parse(inForce.Document!.Value.Span).Value.Lines;
-        var next = GridRights
-            .Create(inForce.Number + 1, [.. lines, .. grants.Select(grant => RightsLine.Understand($"grant {grant}").Value)])
-            .Value;
-        var request = new ChangeRightsRequest
-        {
-            Id = NewId(),
-            Cluster = inForce.Cluster!.Value,
-            Policy = _ceremony.AdminsPolicy.Hash(),
-            Revocations = Revocations,
-            Expires = Expires,
-            Purpose = "more rights",
-            Rights = next.Hash(),
-            Replaces = inForce.Rights,
-        };
-        _ = await DoAsync(RequestDocument.Of(request), next.ToUtf8(), _ceremony.AdminsPolicy.Quorum, cancellationToken)
-            .ConfigureAwait(false);
-    }
+        [.. Ceremony.Admins.Take(count).Select(admin => admin.Approve(request))];
 
     /// <summary>Files and executes a request under approvals.</summary>
     public Task<Outcome<RequestStatus>> ExecuteAsync(
@@ -176,7 +98,7 @@ public sealed class LocalRequests
     )
     {
         ArgumentNullException.ThrowIfNull(request);
-        return _grid.ExecuteApprovedAsync(
+        return Grid.ExecuteApprovedAsync(
             new RequestSubmission(request.Utf8, document is null ? default(ReadOnlyMemory<byte>?) : document),
             [.. approvals.Select(approval => new RequestApproval(approval.Certificate, approval.Signature))],
             cancellationToken
@@ -204,7 +126,7 @@ public sealed class LocalRequests
         for (
             var again = 0;
             outcome.Refusal?.Code == RefusalCode.GridUnavailable
-                && (again < Patience || await GoesOnAsync(request, cancellationToken).ConfigureAwait(false));
+                && (again < MinRetries || await GoesOnAsync(request, cancellationToken).ConfigureAwait(false));
             again++
         )
             outcome = await ExecuteAsync(request, document, given, cancellationToken).ConfigureAwait(false);
@@ -221,11 +143,11 @@ public sealed class LocalRequests
     }
 
     private async Task<bool> GoesOnAsync(RequestDocument request, CancellationToken cancellationToken) =>
-        (await _grid.SharedKeys.GetCeremonyAsync(request.Hash, cancellationToken).ConfigureAwait(false)).Is(out var ceremony, out _)
+        (await Grid.SharedKeys.GetCeremonyAsync(request.Hash, cancellationToken).ConfigureAwait(false)).Is(out var ceremony, out _)
         && ceremony.State != "failed";
 
     private async Task<string> BlamedAsync(RequestDocument request, CancellationToken cancellationToken) =>
-        (await _grid.SharedKeys.GetCeremonyAsync(request.Hash, cancellationToken).ConfigureAwait(false)).Is(out var ceremony, out _)
+        (await Grid.SharedKeys.GetCeremonyAsync(request.Hash, cancellationToken).ConfigureAwait(false)).Is(out var ceremony, out _)
         && ceremony.Blamed.Count > 0
             ? $"; blamed: {string.Join(", ", ceremony.Blamed.Select(blame => $"{blame.Node} {blame.Why}"))}"
             : "";

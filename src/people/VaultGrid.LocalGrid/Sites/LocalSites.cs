@@ -9,7 +9,7 @@ public sealed class LocalSites : IAsyncDisposable
     /// <summary>The greatest number of sites.</summary>
     public const int Most = 9;
 
-    private const int MostAdmins = 9;
+    private const int MaxAdmins = 9;
 
     private readonly LocalSitesOptions _options;
     private readonly GridDirectory _directory;
@@ -26,17 +26,11 @@ public sealed class LocalSites : IAsyncDisposable
     /// <summary>Every site, by number.</summary>
     public IReadOnlyList<LocalVaultGrid> All => _sites;
 
-    /// <summary>The nodes of all sites.</summary>
-    public IReadOnlyList<LocalNode> Nodes => [.. _sites.SelectMany(site => site.Nodes)];
-
     /// <summary>The addresses of the sites' relays.</summary>
     public IReadOnlyList<Uri> Addresses => [.. _sites.Select(site => site.Address)];
 
     /// <summary>Pins that name the administrators of every site.</summary>
     public string PinsFile => _sites[0].Ceremony.PinsFile;
-
-    /// <summary>Shared keys across the sites.</summary>
-    public LocalSitesKeys Keys => new(this);
 
     /// <summary>The site with a number, from 1.</summary>
     public LocalVaultGrid this[int number] => _sites[number - 1];
@@ -95,37 +89,6 @@ public sealed class LocalSites : IAsyncDisposable
     public Task KeepUpAsync(CancellationToken cancellationToken) =>
         Together.UntilFirstEndsAsync(end => _sites.Select(site => site.KeepUpAsync(end)), cancellationToken);
 
-    /// <summary>The site of a cluster.</summary>
-    public LocalVaultGrid Of(ClusterId cluster) => _sites.Single(site => site.Clusters.Contains(cluster));
-
-    /// <summary>The first node of every site, as holders of which so many may be malicious.</summary>
-    public HolderSet Holders(int faulty) =>
-        Steps.Done(HolderSet.Of(_sites.Select(site => site.Nodes[0].Id), faulty), $"({_sites.Count}, {faulty})");
-
-    /// <summary>The device keys of nodes, from their enclaves' logs.</summary>
-    public NamedDevices Devices(IEnumerable<NodeId> nodes) =>
-        NamedDevices.Of([
-            .. nodes.Select(node =>
-                Of(node.Cluster).Node(node).DeviceKey ?? throw new LocalGridException($"node {node} has no device key")
-            ),
-        ]);
-
-    /// <summary>Approvals of the administrators' quorum of each site with one of these numbers; of all sites if none is given.</summary>
-    public IReadOnlyList<Approval> Approve(RequestDocument request, params int[] numbers) =>
-        [
-            .. (numbers is [_, ..] ? numbers.Select(number => this[number]) : _sites).SelectMany(site =>
-                site.Requests.Approve(request, site.Ceremony.AdminsPolicy.Quorum)
-            ),
-        ];
-
-    /// <summary>Ends a site's silo and deletes its database. Its enclaves go on, and the local client founds it anew.</summary>
-    public async Task WipeDatabaseAsync(int number)
-    {
-        await this[number].KillSiloAsync().ConfigureAwait(false);
-        System.IO.Directory.Delete(this[number].StateDirectory, recursive: true);
-        this[number].NameFounder();
-    }
-
     /// <summary>Stops every site, and removes what was made in a temporary place or never finished.</summary>
     public async ValueTask DisposeAsync()
     {
@@ -158,10 +121,10 @@ public sealed class LocalSites : IAsyncDisposable
         if (number > 1)
             options = options with { Port = 0, MetricsPort = null, ConsolePort = each.ConsolePort is null ? null : 0 };
         options = _options.OfSite?.Invoke(number, options) ?? options;
-        return options is { Clusters: 1, SmallClusters: 0, Silos: 1, Database: null, Postgres: false, Admins: <= MostAdmins }
+        return options is { Clusters: 1, SmallClusters: 0, Silos: 1, Database: null, Postgres: false, Admins: <= MaxAdmins }
             ? options
             : throw new LocalGridException(
-                $"a site on this machine has one cluster, one silo on SQLite, and up to {MostAdmins} administrators"
+                $"a site on this machine has one cluster, one silo on SQLite, and up to {MaxAdmins} administrators"
             );
     }
 

@@ -1,5 +1,6 @@
 using VaultGrid.Client;
 using VaultGrid.Crypto;
+using VaultGrid.LocalGrid;
 using VaultGrid.Model;
 
 namespace VaultGrid.Cli.Tests.Lying.Sites;

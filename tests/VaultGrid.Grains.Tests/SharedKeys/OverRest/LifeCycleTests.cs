@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using VaultGrid.LocalGrid;
 
 namespace VaultGrid.Grains.Tests.SharedKeys.OverRest;
 

@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using VaultGrid.Client.Secrets;
+using VaultGrid.LocalGrid;
 
 namespace VaultGrid.Grains.Tests.SharedKeys.OverRest;
 

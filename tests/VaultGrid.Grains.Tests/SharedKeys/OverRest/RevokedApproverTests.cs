@@ -1,3 +1,5 @@
+using VaultGrid.LocalGrid;
+
 namespace VaultGrid.Grains.Tests.SharedKeys.OverRest;
 
 /// <summary>An administrator is revoked between approval and execution. The grid is this class's own.</summary>
