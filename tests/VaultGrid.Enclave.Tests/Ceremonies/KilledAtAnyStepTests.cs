@@ -38,6 +38,7 @@ public sealed class KilledAtAnyStepTests
             .RunAsync();
         var current = first.Certified;
         var steps = await StepsAsync();
+        Assert.NotEqual(0, steps);
         for (var (at, turn) = (0, 0); at < steps; at += Soak.IsOn ? 1 : Math.Max(1, steps / 3), turn++)
         {
             holders = [.. current.Version.Holders.Select(holder => holder.Node.ToString())];

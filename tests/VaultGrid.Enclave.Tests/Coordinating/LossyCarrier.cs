@@ -16,6 +16,8 @@ internal sealed class LossyCarrier(SharedGrid grid, TestCeremony ceremony, Rando
 
     public List<CeremonyBlame> Blames { get; } = [];
 
+    public HashSet<Mishap> Met { get; } = [];
+
     /// <summary>Returns the last coordinator.</summary>
     public async Task<CeremonyCoordinator> RunAsync()
     {
@@ -81,7 +83,9 @@ internal sealed class LossyCarrier(SharedGrid grid, TestCeremony ceremony, Rando
 
     private async Task<Outcome<CeremonyAnswer>> AskWithMishapAsync(CeremonyMember member, EnclaveCall<CeremonyAnswer> call)
     {
-        Mishap? mishap = random.Next(5) == 0 && _mishaps.TryDequeue(out var next) ? next : null;
+        Mishap? mishap = random.Next(3) == 0 && _mishaps.TryDequeue(out var next) ? next : null;
+        if (mishap is { } met)
+            Met.Add(met);
         if (mishap == Mishap.CallIsLost)
             return Lost;
         if (mishap == Mishap.MemberRestarts)

@@ -18,14 +18,17 @@ public sealed class LossyCeremonyTests
         if (seed % 2 == 1)
             ceremony.Silent.Add("1/2");
         var random = new Random(seed);
-        Mishap[] mishaps = [.. Enum.GetValues<Mishap>(), .. Enum.GetValues<Mishap>()];
+        var mishaps = Enum.GetValues<Mishap>();
         random.Shuffle(mishaps);
-        var carrier = new LossyCarrier(grid, ceremony, random, mishaps);
+        var carrier = new LossyCarrier(grid, ceremony, random, [.. mishaps, .. mishaps]);
 
         var coordinator = await carrier.RunAsync();
 
         var members = coordinator.Members.Select(member => $"{member.Node} {member.State} {member.Stage} {member.Refusal}");
         Assert.True(coordinator.IsOver(out var hasSucceeded) && hasSucceeded, string.Join('\n', members));
+
+        // Among a soak's seeds, a few end before their mishaps.
+        Assert.True(Soak.IsOn || carrier.Met.SetEquals(mishaps), $"it met only {string.Join(", ", carrier.Met)}");
         var version = coordinator.Certified!;
         Assert.DoesNotContain(carrier.Blames, blame => blame.IsProven);
         var holders = await HoldersOfAsync(

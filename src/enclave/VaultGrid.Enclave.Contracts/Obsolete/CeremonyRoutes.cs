@@ -2,14 +2,13 @@ namespace VaultGrid.Enclave.Contracts;
 
 /// <summary>
 /// What a coordinator of a ceremony does, without the carrying: messages to whom they are for, and after a deadline what to propose to
-/// whom. It holds no secret and decides nothing; all of it can be put together anew from the members' status.
+/// whom. It holds no secret and decides nothing; all of it can be put together anew from the members' status. No silo runs it.
 /// </summary>
 /// <remarks>
 /// Open every member's part and <see cref="Take"/> the answers; then, as long as <see cref="IsQuiet"/> is false, bring each member what is
 /// <see cref="For"/> it and take the answer. Where it has become quiet before all are done and no more answers can be waited for, step each
 /// member that isn't with its <see cref="Proposal"/>. Hand <see cref="Certified"/> to whoever is not done in the end.
 /// </remarks>
-[Obsolete("Silos coordinate ceremonies without this class. It will be removed.")]
 public sealed class CeremonyRoutes
 {
     private readonly CeremonyPlan _plan;
