@@ -9,7 +9,7 @@ public sealed class StarvedReceiverTests
     private static readonly string[] Holders = ["1/1", "1/2", "1/3", "1/4", "2/1", "2/2", "2/3"];
 
     [Fact]
-    public async Task Whoever_a_dealer_starves_is_left_a_choice_in_which_it_is_not()
+    public async Task Starved_receiver_that_acknowledges_in_time_gets_a_version_without_that_dealer()
     {
         await using var grid = await SharedGrid.StartAsync(clusters: 2, nodesPerCluster: 4);
         var ceremony = Starving(grid.Generate(KeyKind.FrostSecp256k1, 2, nodes: Holders));
