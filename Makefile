@@ -84,7 +84,7 @@ picture: ## photograph the console of a development grid, as docs/console.png
 
 simulate: setup ## run lives of a grid under a simulated clock: the listed ones, SEEDS=N new ones, or VAULTGRID_SEED=… again
 	@eng/build tests/VaultGrid.Simulation/VaultGrid.Simulation.csproj
-	@eng/simulate $(if $(SEEDS),--seeds $(SEEDS),$(VAULTGRID_SEED))
+	@eng/simulate $(if $(SEEDS),--seeds $(SEEDS))
 
 ROUNDS ?= 200
 HOURS ?= 1

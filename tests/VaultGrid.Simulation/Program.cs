@@ -9,4 +9,4 @@ if (args is [Worker.Argument])
     return 0;
 }
 
-return await new SimulateCommand().Parse(args).InvokeAsync();
+return await new SimulateCommand().RunAsync(args, Console.Error);

@@ -18,7 +18,7 @@ public sealed class PlanTests
 
     [Theory]
     [InlineData("-1", "no number")]
-    [InlineData("3/refresh", "a cluster key has no step 'refresh', but attend, ")]
+    [InlineData("3/refresh", "a cluster key has no step 'refresh'; its steps are attend, ")]
     [InlineData("5/pay:x", "'x' is no number")]
     public void Plan_that_cannot_be_lived_is_refused_with_the_cause(string text, string cause) =>
         Assert.Contains(cause, Assert.Throws<FormatException>(() => Plan.Parse(text)).Message, StringComparison.Ordinal);
@@ -51,4 +51,25 @@ public sealed class PlanTests
     }
 
     private static LifeReport Ended(Promise? broken) => new(broken is { } promise ? new Failure(promise, "") : null, 0, 0, [], "");
+
+    [Theory]
+    [InlineData("--seeds 0", "--seeds takes a number from 1"), InlineData("--workers x", "--workers takes a number")]
+    [InlineData("--from 7", "--from needs --seeds"), InlineData("5 --seeds 2", "not both"), InlineData("--seed 2", "no option --seed")]
+    public async Task Wrong_usage_is_told_from_a_failed_life(string arguments, string cause)
+    {
+        await using var error = new StringWriter();
+
+        Assert.Equal(2, await new SimulateCommand().RunAsync(arguments.Split(' '), error));
+        Assert.Contains(cause, error.ToString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Interrupted_run_blames_no_life()
+    {
+        await using var told = new StringWriter();
+        var run = new Exploration(told, shrinks: 0, new CancellationToken(canceled: true));
+
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => run.RunAsync([new(Plan.Draw(5))], workers: 1));
+        Assert.Equal("simulate: 0 lives, 0 mishaps, 0 payments; 0 failed, 0 known failures", told.ToString().TrimEnd());
+    }
 }

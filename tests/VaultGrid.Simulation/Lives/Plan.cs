@@ -53,7 +53,7 @@ internal sealed record Plan(int Seed, IReadOnlyList<Step> Steps)
         var kinds = StepKinds.Work.Concat(StepKinds.Mishaps).Where(kind => kind.Fits(setup)).ToList();
         var found = kinds.Find(kind => kind.Name == parts[0])
             ?? throw new FormatException(
-                $"a {setup.Name} has no step '{parts[0]}', but {string.Join(", ", kinds.Select(kind => kind.Name))}"
+                $"a {setup.Name} has no step '{parts[0]}'; its steps are {string.Join(", ", kinds.Select(kind => kind.Name))}"
             );
         return new Step(found, parts is [_, var number] ? Number(number) : place + 1);
     }

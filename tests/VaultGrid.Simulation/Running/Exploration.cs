@@ -6,9 +6,9 @@ namespace VaultGrid.Simulation;
 /// <summary>Runs lives side by side, tells of those that surprise, and closes with one line of numbers.</summary>
 /// <param name="output">Takes lines from any thread.</param>
 /// <param name="shrinks">How many failures are shrunk: each takes a life for every step.</param>
-internal sealed class Exploration(TextWriter output, int shrinks)
+internal sealed class Exploration(TextWriter output, int shrinks, CancellationToken interruption = default)
 {
-    private const int ProgressEvery = 25;
+    private const int ProgressEvery = 10;
 
     private readonly ConcurrentQueue<(int Mishaps, int Payments, bool IsKnown, bool IsSurprise)> _ended = [];
     private int _failures;
@@ -17,14 +17,23 @@ internal sealed class Exploration(TextWriter output, int shrinks)
     public async Task<bool> RunAsync(IReadOnlyList<ListedLife> lives, int workers)
     {
         var waiting = new ConcurrentQueue<ListedLife>(lives);
-        await Task.WhenAll(Enumerable.Range(0, workers).Select(_ => WorkAsync(waiting, lives.Count)));
+        var working = Task.WhenAll(Enumerable.Range(0, workers).Select(_ => WorkAsync(waiting, lives.Count)));
+
+        // An interrupted run also says how far it came.
+        await working.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         var (known, surprises) = (_ended.Count(life => life.IsKnown), _ended.Count(life => life.IsSurprise));
         await output.WriteLineAsync(
             $"simulate: {_ended.Count} lives, {_ended.Sum(life => life.Mishaps)} mishaps, {_ended.Sum(life => life.Payments)} payments; "
                 + $"{surprises} failed, {known} known failures"
         );
+        await working;
         return surprises == 0;
     }
+
+    private static string[] KnownLike(LifeReport report) =>
+        report.Failure is { Promise: var promise } && ListedLife.All().Any(known => known.Breaks == promise)
+            ? [$"known-failures.txt has lives that break {promise}: compare their stories with that of this one"]
+            : [];
 
     private static async Task<string> SaveAsync(Plan plan, LifeReport report)
     {
@@ -37,7 +46,7 @@ internal sealed class Exploration(TextWriter output, int shrinks)
 
     private async Task WorkAsync(ConcurrentQueue<ListedLife> waiting, int all)
     {
-        using var worker = new Worker();
+        using var worker = new Worker(interruption);
         while (waiting.TryDequeue(out var life))
         {
             var report = await worker.LiveAsync(life.Plan);
@@ -64,6 +73,7 @@ internal sealed class Exploration(TextWriter output, int shrinks)
         string[] lines =
         [
             .. isShrunk || isOnly ? report.Story : [],
+            .. KnownLike(report),
             $"every call: {await SaveAsync(plan, report)}",
             $"again: VAULTGRID_SEED={plan} make simulate",
         ];

@@ -6,45 +6,91 @@ namespace VaultGrid.Simulation;
 /// <summary>The command line behind <c>make simulate</c>.</summary>
 internal sealed class SimulateCommand : RootCommand
 {
-    private readonly Argument<string[]> _lives = new("lives") { Description = "SEED or SEED/STEP,STEP…; a single one tells its story" };
-    private readonly Option<ushort?> _seeds = new("--seeds") { Description = "Run so many new seeds instead of the listed lives" };
-    private readonly Option<int?> _from = new("--from") { Description = "The first of them; else it is drawn" };
-    private readonly Option<ushort> _shrink = new("--shrink") { Description = "Shrink so many failures", DefaultValueFactory = _ => 1 };
-    private readonly Option<ushort?> _workers = new("--workers") { Description = "Lives at a time; else one for each processor" };
+    private const int Misused = 2;
+    private const int Interrupted = 130;
+    private const int MaxCount = 100_000;
+
+    private readonly Argument<string[]> _lives = new("lives")
+    {
+        Description = "SEED or SEED/STEP,STEP…, else VAULTGRID_SEED; a single one tells its story",
+    };
+    private readonly Option<int?> _seeds = Number("--seeds", "Run so many new seeds instead of the listed lives", min: 1);
+    private readonly Option<int?> _from = Number("--from", "The first of them; else it is drawn", min: 0, int.MaxValue - MaxCount);
+    private readonly Option<int?> _shrink = Number("--shrink", "Shrink so many failures; else one", min: 0);
+    private readonly Option<int?> _workers = Number("--workers", "Lives at a time; else one for each processor", min: 1);
 
     public SimulateCommand()
-        : base("Runs lives of a grid under a simulated clock. Exit code 1: a life didn't end as expected. 2: a life can't be read.")
+        : base(
+            "Runs lives of a grid under a simulated clock. Exit code 1: a life didn't end as expected. 2: wrong usage. 130: interrupted."
+                + $"\n\nWork: {string.Join(", ", StepKinds.Work.Select(kind => kind.Name))}"
+                + $"\n\nMishaps: {string.Join(", ", StepKinds.Mishaps.Select(kind => kind.Name))}"
+        )
     {
         Add(_lives);
         foreach (var option in (Option[])[_seeds, _from, _shrink, _workers])
             Add(option);
-        SetAction(RunAsync);
+        SetAction(ExploreAsync);
     }
 
-    private async Task<int> RunAsync(ParseResult given)
+    public async Task<int> RunAsync(string[] arguments, TextWriter error)
     {
-        List<ListedLife> lives;
+        var given = Parse(arguments);
         try
         {
-            lives = [.. Choose(given)];
+            if (given.Errors is [var wrong, ..])
+                throw new FormatException(wrong.Message);
+            return await given.InvokeAsync(new InvocationConfiguration { EnableDefaultExceptionHandler = false });
         }
         catch (FormatException unread)
         {
-            await Console.Error.WriteLineAsync($"simulate: error: {unread.Message}");
-            return 2;
+            await error.WriteLineAsync($"simulate: error: {unread.Message}");
+            return Misused;
         }
+        catch (OperationCanceledException)
+        {
+            await error.WriteLineAsync("simulate: interrupted");
+            return Interrupted;
+        }
+    }
 
-        var run = new Exploration(Console.Out, given.GetValue(_shrink));
-        return await run.RunAsync(lives, Math.Max(1, given.GetValue(_workers) ?? Environment.ProcessorCount)) ? 0 : 1;
+    private static Option<int?> Number(string name, string description, int min, int max = MaxCount) =>
+        new(name)
+        {
+            Description = description,
+            CustomParser = given =>
+            {
+                if (!int.TryParse(given.Tokens[0].Value, out var number) || number < min || number > max)
+                    given.AddError($"{name} takes a number from {min} to {max}");
+                return number;
+            },
+        };
+
+    private async Task<int> ExploreAsync(ParseResult given, CancellationToken interruption)
+    {
+        List<ListedLife> lives = [.. Choose(given)];
+        var seeds = given.GetValue(_seeds) is null ? "" : $", from seed {lives[0].Plan.Seed}";
+        await Console.Error.WriteLineAsync($"lives to run: {lives.Count}{seeds}");
+        var run = new Exploration(Console.Out, given.GetValue(_shrink) ?? 1, interruption);
+        return await run.RunAsync(lives, given.GetValue(_workers) ?? Environment.ProcessorCount) ? 0 : 1;
     }
 
     private IEnumerable<ListedLife> Choose(ParseResult given)
     {
-        if (given.GetValue(_lives) is [_, ..] named)
-            return named.Select(text => new ListedLife(Plan.Parse(text)));
-        if (given.GetValue(_seeds) is not { } count)
-            return ListedLife.All();
-        long first = given.GetValue(_from) ?? RandomNumberGenerator.GetInt32(1_000_000_000);
-        return Enumerable.Range(0, count).Select(place => new ListedLife(Plan.Parse($"{first + place}")));
+        var named = given.GetValue(_lives) ?? [];
+        if (Array.Find(named, word => word.StartsWith("--", StringComparison.Ordinal)) is { } unknown)
+            throw new FormatException($"there is no option {unknown}: see --help");
+        if (given.GetValue(_seeds) is { } count)
+        {
+            if (named is not [])
+                throw new FormatException("name lives or give --seeds, not both");
+            var first = given.GetValue(_from) ?? RandomNumberGenerator.GetInt32(1_000_000_000);
+            return Enumerable.Range(first, count).Select(seed => new ListedLife(Plan.Draw(seed)));
+        }
+
+        if (given.GetValue(_from) is not null)
+            throw new FormatException("--from needs --seeds");
+        if (named is [] && Environment.GetEnvironmentVariable("VAULTGRID_SEED") is { Length: > 0 } chosen)
+            named = [chosen];
+        return named is [] ? ListedLife.All() : named.Select(text => new ListedLife(Plan.Parse(text)));
     }
 }

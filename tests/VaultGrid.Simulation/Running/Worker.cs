@@ -4,7 +4,7 @@ using System.Text.Json;
 namespace VaultGrid.Simulation;
 
 /// <summary>A process with a loop. It reads a plan from each line of its input, and answers with a line of JSON.</summary>
-internal sealed class Worker : IDisposable
+internal sealed class Worker(CancellationToken interruption = default) : IDisposable
 {
     public const string Argument = "--worker";
 
@@ -13,6 +13,8 @@ internal sealed class Worker : IDisposable
 
     // Real time, for a loop that never rests: its clock would never reach the end.
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(10);
+
+    private static readonly TimeSpan SignalDelay = TimeSpan.FromSeconds(1);
 
     private Process? _process;
     private DirectoryInfo? _folder;
@@ -30,14 +32,18 @@ internal sealed class Worker : IDisposable
 
     public async Task<LifeReport> LiveAsync(Plan plan)
     {
+        interruption.ThrowIfCancellationRequested();
         if (++_lived % Lives == 0)
             Dispose();
         _process ??= Start();
         await _process.StandardInput.WriteLineAsync(plan.ToString());
-        var answer = _process.StandardOutput.ReadLineAsync();
-        await ((Task)answer.WaitAsync(Patience)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        var answer = _process.StandardOutput.ReadLineAsync(CancellationToken.None).AsTask();
+        await ((Task)answer.WaitAsync(Patience, interruption)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (answer.IsCompleted && await answer is { } json)
             return JsonSerializer.Deserialize<LifeReport>(json)!;
+
+        // The signal that interrupts a run may reach its workers first. That is no life's failure.
+        await Task.Delay(SignalDelay, interruption);
         var failure = new Failure(Promise.NoFault, answer.IsCompleted ? "its process has died" : "its process never rests");
         Dispose();
         return new LifeReport(failure, 0, 0, [], "");
