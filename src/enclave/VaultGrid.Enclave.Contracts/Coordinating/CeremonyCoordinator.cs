@@ -107,6 +107,10 @@ internal sealed class CeremonyCoordinator
 
         foreach (var message in minutes.Messages)
             _ = Post.Take(message.From, [message]);
+
+        // As when the list was proposed: members that saw a later commitment would vote for another list, and neither would win.
+        if (list.Count > 0 && Post.From(CeremonyMessageKind.Commit).IsSupersetOf(list))
+            Post.Close(CeremonyMessageKind.Commit, true);
     }
 
     /// <summary>Opens members with these approvals from now on: another site's administrators have approved since.</summary>
