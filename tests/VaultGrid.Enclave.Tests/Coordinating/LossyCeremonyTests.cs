@@ -24,6 +24,10 @@ public sealed class LossyCeremonyTests
 
         var coordinator = await carrier.RunAsync();
 
+        // The ordinary seeds must end at the first try.
+        if (Soak.IsOn && coordinator.Members.All(member => member.Stage == CeremonyStage.Listing))
+            coordinator = await BeginAnewAsync(grid, coordinator, random);
+
         var members = coordinator.Members.Select(member => $"{member.Node} {member.State} {member.Stage} {member.Refusal}");
         Assert.True(coordinator.IsOver(out var hasSucceeded) && hasSucceeded, string.Join('\n', members));
 
@@ -48,6 +52,14 @@ public sealed class LossyCeremonyTests
         return seed % 3 == 1
             ? grid.Refresh(birth.Certified, grid.RefreshRequest(birth.Certified))
             : grid.Reshare(birth.Certified, birth.Evidence, ["1/2", "1/3", "1/4", "1/5"], 1);
+    }
+
+    // A coordinator can't know what one before it has carried, so the votes for a new key's list may split. Nobody has dealt by then.
+    private static async Task<CeremonyCoordinator> BeginAnewAsync(SharedGrid grid, CeremonyCoordinator stalled, Random random)
+    {
+        var closed = await Task.WhenAll(Holders.Select(node => grid[node].TryAsync(new CloseCeremonyCall(stalled.Plan.Id))));
+        Assert.True(stalled.IsKeyFree(closed));
+        return await new LossyCarrier(grid, grid.Generate(KeyKind.Ed25519, nodes: Holders), random, []).RunAsync();
     }
 
     // As in a grid, whoever missed the last votes is brought the certificate.
