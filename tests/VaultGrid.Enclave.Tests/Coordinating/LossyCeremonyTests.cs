@@ -1,3 +1,5 @@
+using VaultGrid.Enclave.Contracts.Coordinating;
+
 namespace VaultGrid.Enclave.Tests;
 
 /// <summary>The silos' coordinator and real enclaves, without Orleans or a real clock.</summary>
