@@ -90,6 +90,16 @@ public sealed class PayoutFlowTests(PayoutFlowTests.Fixture fixture) : IClassFix
     }
 
     [Fact]
+    public async Task Payment_that_gives_way_takes_no_signature_from_its_caller()
+    {
+        await OrderAsync("large");
+
+        var brought = await Wallet.SubmitSignedAsync(_account.Name, "large", new SignedPayment(new byte[] { 2 }), Cancellation);
+
+        Assert.Contains("no nonce until it is approved", brought.Refusal?.Detail, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Client_takes_keepers_only_for_an_order_that_gives_way_and_then_no_nonce()
     {
         var large = await OrderAsync("large");

@@ -154,6 +154,10 @@ internal sealed partial class PaymentSigning(
             return new Refusal(RefusalCode.WalletSignature, "a batch's transaction is signed under its approvals, and not brought");
         if (payment.IsInquiry())
             return new Refusal(RefusalCode.WalletSignature, "the payment has no nonce until it is cleared, and its order is repeated");
+
+        // Another payment may have taken its draft's nonce, and have the very same bytes.
+        if (payment.Phase() is GivesWay)
+            return new Refusal(RefusalCode.WalletSignature, "the payment has no nonce until it is approved; the wallet then has it signed");
         if (payment.Pending() is { } version && onChain.Verify(version, bytes.Span) is { } signed)
         {
             if (await ledger.Siblings.AdmitAsync(payment, signed.Hash!) is { } taken)
