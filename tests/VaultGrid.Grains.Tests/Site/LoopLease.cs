@@ -21,16 +21,10 @@ internal sealed class LoopLease : IDisposable
 
     public void Dispose()
     {
-        if (World is not { } world || !Held.Remove(this))
+        if (World is null || !Held.Remove(this) || Held.Count > 0)
             return;
-        if (Held.Count == 0)
-        {
-            World = null;
-            TestClock.Current = TimeProvider.System;
-            world.Dispose();
-        }
-
-        if (world.Failure.IsCompleted)
-            Assert.Fail(world.Failure.Result.How);
+        World.Dispose();
+        World = null;
+        TestClock.Current = TimeProvider.System;
     }
 }

@@ -23,5 +23,10 @@ internal sealed class OnLoopAttribute : BeforeAfterTestAttribute, ITraitAttribut
         _running = new LoopLease();
     }
 
-    public override void After(MethodInfo methodUnderTest, IXunitTest test) => Interlocked.Exchange(ref _running, null)?.Dispose();
+    public override void After(MethodInfo methodUnderTest, IXunitTest test)
+    {
+        using var ended = Interlocked.Exchange(ref _running, null);
+        if (LoopLease.World?.Failure is { IsCompleted: true } failure)
+            Assert.Fail(failure.Result.How);
+    }
 }
