@@ -42,6 +42,12 @@ internal sealed partial class SharedKeyGrain
             command.Only is null && records.Length > 0 && (isAgreed || document.Request is DeleteKeyRequest or RepairShareRequest);
         ImmutableArray<NodeId> done = [.. records.Select(record => record.Node)];
         var told = isAgreed && document.Request is ChangePolicyRequest ? await AskEvidenceAsync(done, key, blames, cancellationToken) : [];
+        if (document.Request is ChangePolicyRequest && told.Count == 0)
+        {
+            _isPolicyInDoubt = true;
+            _rest = 1;
+        }
+
         if (isBegun)
             await kept.WriteAsync(
                 state => Witnessed(state, command, told, blames).WithCarriedOut(command, records, key.Version),

@@ -94,7 +94,7 @@ internal sealed partial class SharedKeyGrain
     {
         var (key, census, _) = survey;
         Turns.Begin();
-        var isInStep = !IsAcrossSites(key) || await SpreadPolicyAsync(survey, cancellationToken);
+        var isInStep = !MayChangeUnseen(key) || await SpreadPolicyAsync(survey, cancellationToken);
         var isUnbound = !IsAcrossSites(key) || await FinishLeftAsync(survey, cancellationToken);
 
         var holders = census.ToReports(key.Version);
@@ -122,7 +122,7 @@ internal sealed partial class SharedKeyGrain
         return isInStep && isUnbound && !isDue && holders.All(holder => holder.State == ShareReport.Held);
     }
 
-    // The site that coordinated a change may be gone. True where all holders have the same policy.
+    // Whoever coordinated a change may be gone, or have given up. True where all holders have the same policy.
     private async Task<bool> SpreadPolicyAsync(Survey survey, CancellationToken cancellationToken)
     {
         var (key, told) = (survey.Key, survey.Holdings.Told);

@@ -14,7 +14,12 @@ internal sealed partial class SharedKeyGrain
     private bool _hasOwnEvidence;
     private int _evidenceTurn;
 
+    // A change of policy that was told as failed may take effect all the same: answers get lost, and a step waits for its witnesses.
+    private bool _isPolicyInDoubt;
+
     private bool IsAcrossSites(KnownKey key) => desk.IsAcrossSites(key.Nodes);
+
+    private bool MayChangeUnseen(KnownKey key) => IsAcrossSites(key) || _isPolicyInDoubt;
 
     // A grid that is alone finds its keys at its clusters' checks: every other key's first signature asks here too.
     private async ValueTask<Outcome<KnownKey>> FindAsync(CancellationToken cancellationToken)
@@ -53,9 +58,9 @@ internal sealed partial class SharedKeyGrain
         return Known().Value;
     }
 
-    // Nobody else changes a key of one grid, so there its holders are only asked how they are.
+    // Nobody else changes a key of one grid, so there its holders are usually only asked how they are.
     private async Task<Survey> SurveyAsync(KnownKey key, CancellationToken cancellationToken) =>
-        IsAcrossSites(key)
+        MayChangeUnseen(key)
             ? await CatchUpAsync(key, cancellationToken)
             : _lastSurvey = new Survey(
                 key,
@@ -77,6 +82,8 @@ internal sealed partial class SharedKeyGrain
             await LearnPolicyAsync(holdings, census, key, cancellationToken);
             await LearnChangesAsync(holdings, key, cancellationToken);
         }
+
+        _isPolicyInDoubt |= holdings.Told.Any(said => said.PolicyNumber > key.Policy.Number);
 
         // Other holders or devices speak for the key now.
         var now = Known().Value;
