@@ -12,6 +12,27 @@ internal sealed partial class SharedKeyGrain
             return refusal;
         if (!RequestDocument.Parse(command.Request.Span).Is(out var document, out refusal))
             return refusal;
+        try
+        {
+            return await PerformAtHoldersAsync(command, document, key, cancellationToken);
+        }
+        finally
+        {
+            if (document.Request is ChangePolicyRequest change && Known().Value.Policy.Hash() == change.Replaces)
+            {
+                _isPolicyInDoubt = true;
+                _rest = 1;
+            }
+        }
+    }
+
+    private async Task<Answer<SharesPerformed>> PerformAtHoldersAsync(
+        PerformOnShares command,
+        RequestDocument document,
+        KnownKey key,
+        CancellationToken cancellationToken
+    )
+    {
         if (IsAcrossSites(key))
             key = (await CatchUpAsync(key, cancellationToken)).Key;
         if (IsAcrossSites(key) && document.Request is ChangePolicyRequest)
@@ -42,12 +63,6 @@ internal sealed partial class SharedKeyGrain
             command.Only is null && records.Length > 0 && (isAgreed || document.Request is DeleteKeyRequest or RepairShareRequest);
         ImmutableArray<NodeId> done = [.. records.Select(record => record.Node)];
         var told = isAgreed && document.Request is ChangePolicyRequest ? await AskEvidenceAsync(done, key, blames, cancellationToken) : [];
-        if (document.Request is ChangePolicyRequest && told.Count == 0)
-        {
-            _isPolicyInDoubt = true;
-            _rest = 1;
-        }
-
         if (isBegun)
             await kept.WriteAsync(
                 state => Witnessed(state, command, told, blames).WithCarriedOut(command, records, key.Version),

@@ -83,7 +83,8 @@ internal sealed partial class SharedKeyGrain
             await LearnChangesAsync(holdings, key, cancellationToken);
         }
 
-        _isPolicyInDoubt |= holdings.Told.Any(said => said.PolicyNumber > key.Policy.Number);
+        // An earlier activation may have asked for a change that only a silent holder has.
+        _isPolicyInDoubt |= holdings.Told.Length < key.Nodes.Count || holdings.Told.Any(said => said.PolicyNumber > key.Policy.Number);
 
         // Other holders or devices speak for the key now.
         var now = Known().Value;
