@@ -11,7 +11,8 @@ public sealed class ConsoleTests(ITestOutputHelper output)
     [Fact]
     public async Task People_look_at_the_grid_and_approve_in_a_browser()
     {
-        using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(8));
+        // Only against a hang: beside other jobs on two cores, the browser takes eight minutes.
+        using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(20));
         var settings = new Dictionary<string, string>
         {
             ["VaultGrid:Grains:Sessions:Presign"] = "0",
