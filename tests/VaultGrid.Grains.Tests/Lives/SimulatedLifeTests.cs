@@ -12,7 +12,7 @@ public sealed class SimulatedLifeTests
         var first = Seeded.New(out _).Next(1_000_000_000);
         var drawn = Enumerable.Range(first, Soak.IsOn ? 500 : 0).Select(seed => new ListedLife(Plan.Draw(seed)));
 
-        var isAsListed = await new Exploration(told, shrinks: Soak.IsOn ? 1 : 0).RunAsync([.. ListedLife.All(), .. drawn], workers: 1);
+        var isAsListed = await new Exploration(told, shrinks: Soak.IsOn ? 1 : 0).RunAsync([.. ListedLife.All(), .. drawn], workers: 2);
 
         Assert.True(isAsListed, told.ToString());
     }

@@ -18,9 +18,8 @@ public sealed class CeremonyChaosTests(ITestOutputHelper output)
     // Four times as long as these ceremonies wait before they go on without a member.
     private const int LongestOutageMilliseconds = 800;
 
-    // Shuffled and dealt round by round; an ordinary run has each kind once. Enclaves have the shares, and are back in a moment; a
-    // silo takes seconds.
-    private static readonly Fault[] FaultsOfALongRun =
+    // Shuffled and dealt round by round. Enclaves have the shares, and are back in a moment; a silo takes seconds.
+    private static readonly Fault[] Faults =
     [
         .. Enumerable.Repeat(Fault.Enclave, 10),
         .. Enumerable.Repeat(Fault.TwoEnclaves, 6),
@@ -50,9 +49,9 @@ public sealed class CeremonyChaosTests(ITestOutputHelper output)
     {
         if (PostgresServer.Programs is null)
             Assert.Skip("PostgreSQL is not installed");
-        var asked = Setting("VAULTGRID_CHAOS_ROUNDS");
-        var faults = asked is null ? Enum.GetValues<Fault>() : [.. FaultsOfALongRun];
-        var rounds = asked ?? faults.Length;
+        var rounds = Setting("VAULTGRID_CHAOS_ROUNDS") ?? 0;
+        Assert.SkipWhen(rounds == 0, "'make chaos' and SOAK=1 run this. Otherwise the simulator's lives kill ceremonies.");
+        Fault[] faults = [.. Faults];
         var seed = Setting("VAULTGRID_CHAOS_SEED") ?? Environment.TickCount;
         output.WriteLine($"seed {seed}, {rounds} rounds");
 #pragma warning disable CA5394 // reproducible faults, not a secret
