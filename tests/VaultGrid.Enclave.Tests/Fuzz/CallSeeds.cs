@@ -62,6 +62,8 @@ internal sealed class CallSeeds
         _ = await one.AskAsync(new RecordsFromCall(0));
         _ = await one.AskAsync(grid.Approved(grid.DeleteKey(key, next)));
         _ = await one.AskAsync(new WalletNotesCall([new JournalLine("wallet.freed", "treasury WD-1 1 -", key)]));
+        _ = await one.AskAsync(new AppendLedgerCall("treasury", default, [key.ToArray()]));
+        _ = await one.AskAsync(new LedgersCall());
         seeds.Add(new AuditMergedCall(1, 0, [key]), new CorePort(first.Core!).State.Deleted.ToBytes());
         seeds.Add(new AuditCheckpointCall(2, key, 1, [key]), AlarmCounters.None.Raise(key, [two.Id], KeyRing.Empty).ToBytes());
         seeds.Add(new CheckKeyCall(key), WitnessBook.None.With(new(key, 1, key)).Value.ToBytes());

@@ -188,4 +188,10 @@ public enum EnclaveCallKind : byte
 
     /// <summary><see cref="DescribeHostCall"/>.</summary>
     DescribeHost = 80,
+
+    /// <summary><see cref="AppendLedgerCall"/>.</summary>
+    AppendLedger = 81,
+
+    /// <summary><see cref="LedgersCall"/>.</summary>
+    Ledgers = 82,
 }

@@ -56,6 +56,7 @@ internal sealed class EnclaveCore : IDisposable
             shares,
             new WitnessModule(services),
             new AuditModule(services),
+            new LedgerModule(vault.Folder),
             new StatementModule(services.Clock, keys.Use),
             new RejectionModule(services.Clock, services.Certificates, ceremonies.Table),
         ];

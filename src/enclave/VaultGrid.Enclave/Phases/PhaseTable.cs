@@ -58,6 +58,9 @@ internal static class PhaseTable
             (Member, State or PeerEvidence) => true,
             (Retired, AuditEntries) => true,
             (Member, AuditCheckpoint or AuditMerged or WalletNotes) => true,
+
+            // Ledgers need no key: a held node keeps their majority, and a retired one hands them over.
+            (Member or Held or Retired, AppendLedger or Ledgers) => true,
             (Certified or Member or Held, Witness or Witnesses or EnclaveCallKind.SessionKey) => true,
             (Certified or Member or Held, Reject or Rejected) => true,
             _ => false,
