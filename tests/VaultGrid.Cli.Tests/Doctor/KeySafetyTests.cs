@@ -76,9 +76,9 @@ public sealed class KeySafetyTests : IAsyncLifetime
     private async Task BackupCountsWithEnoughSharesOfOneVersionAsync()
     {
         await _user.RunAsync($"vaultgrid key backup funds {Two} --out first");
-        await _user.TestBackupAsync("first/*-share-1.backup");
-        await _user.FindsAsync("backups", "warning key funds: the backup is tested in part: 1 of the 2");
-        await _user.TestBackupAsync("first/*-share-2.backup");
+        await _user.TestBackupAsync("first/*-share-[12].backup");
+        await _user.FindsAsync("backups", "warning key funds: the backup is tested in part: 2 of the 3");
+        await _user.TestBackupAsync("first/*-share-3.backup");
         await _user.FindsAsync("backups", "ok key funds:");
 
         // Neither a refresh, nor a newer backup that is tested in part, takes that away.
@@ -112,7 +112,7 @@ public sealed class KeySafetyTests : IAsyncLifetime
         sites[0].Has("keys", "ok key funds:");
         sites[0].Has("spares", "failed key funds: can lose no holder: has 2 of 3, and needs 2; 1/3 was replaced");
         Assert.Equal(1, exit);
-        Assert.Matches(@"funds +shared +at-risk +0 +1/3 +tested", (await _user.RunAsync("vaultgrid grid status")).Output);
+        Assert.Matches(@"funds +shared +at-risk +0 +1/3 +outdated", (await _user.RunAsync("vaultgrid grid status")).Output);
         await ScrapesAsync("spare_holders{key=\"funds\"} 0");
 
         await _user.EnactAsync("vaultgrid hsm refresh funds");

@@ -205,6 +205,9 @@ internal sealed class CallSeeds
                 new RequestPart(new ReplacementDocument(asked, asked, made.Key).ToBytes(), asked, 1).ToBytes()
             );
             seeds.Add(new DescribeShareCall(made.Key), new ReplacementDocument(asked, asked, made.Key).ToBytes());
+            var openings = new ShareOpenings([new(made.Key, 1, made.Certified.Version.Holders[0])]);
+            seeds.Add(new DescribeShareCall(made.Key), openings.ToBytes());
+            seeds.Add(new DescribeShareCall(made.Key), new OpeningsQuestion(made.Key).ToBytes());
             var opened = new DealtBackup(said, said, [new OpenedPiece(1, made.Key, asked)]);
             seeds.Add(new DescribeShareCall(made.Key), new SharedRestoreDocument(made.Evidence, [opened]).ToBytes());
             var refresh = await shared.Refresh(made.Certified, shared.RefreshRequest(made.Certified)).OpeningAsync();

@@ -48,13 +48,53 @@ public sealed class SafetyRuleTests
 
     [Fact]
     public void Shares_of_different_versions_do_not_add_up() =>
-        Assert.Equal(KeySafety.Untested, Cover(own: 3, Test("1/1", version: 1), Test("1/2", version: 2), Test("1/1", version: 1)).State);
+        Assert.Equal(KeySafety.Untested, Cover(own: 3, Test("1/1", version: 1), Test("1/2", version: 2), Test("1/3", version: 1)).State);
 
     [Theory]
     [InlineData(365, KeySafety.Tested)]
     [InlineData(366, KeySafety.Overdue)]
     public void Backup_is_as_old_as_the_oldest_test_that_it_needs(int days, string state) =>
-        Assert.Equal(state, Cover(own: 3, Test("1/3", 1, daysAgo: 900), Test("1/1", 1, days), Test("1/2", 1)).State);
+        Assert.Equal(state, Cover(own: 3, Test("1/4", 1, daysAgo: 900), Test("1/3", 1), Test("1/1", 1, days), Test("1/2", 1)).State);
+
+    [Fact]
+    public void Backup_is_not_tested_on_the_word_of_holders_of_which_one_may_lie() =>
+        Assert.Equal(KeySafety.Untested, Cover(own: 3, Test("1/1", version: 1), Test("1/2", version: 1)).State);
+
+    [Theory]
+    [InlineData("1 2 3 4", 1, KeySafety.Tested)]
+    [InlineData("1 2 9", 1, KeySafety.Outdated)]
+    [InlineData("1 2 3 4 5", 2, KeySafety.Outdated)]
+    public void Backup_is_outdated_once_a_device_has_left_or_f_has_risen(string devices, int faulty, string state)
+    {
+        static IEnumerable<ShareHolderReport> Holders(string devices) =>
+            devices
+                .Split(' ')
+                .Select(
+                    (device, place) =>
+                        new ShareHolderReport(
+                            NodeId.Parse($"1/{place + 1}"),
+                            ShareReport.Held,
+                            Hash256.Sha256([(byte)device[0]]),
+                            false,
+                            default
+                        )
+                );
+        var then = Holders("1 2 3").ToList();
+        var records = new BackupRecords(Made, [.. then.Select(holder => Test($"{holder.Node}", version: 1))])
+        {
+            Versions = [new(Hash256.Sha256([1]), 1, [.. then.Select(holder => holder.Node)], [.. then.Select(holder => holder.Device)])],
+        };
+
+        Assert.Equal(state, BackupCover.OfShares(records, new(Policy, faulty, [.. Holders(devices)]), own: 3, Now).State);
+    }
+
+    [Fact]
+    public void Backup_that_an_older_silo_has_noted_is_outdated_by_the_keys_last_versions()
+    {
+        var shares = new SharesReport(Policy, Faulty: 1, []) { Outdated = [Hash256.Sha256([1])] };
+
+        Assert.Equal(KeySafety.Outdated, BackupCover.OfShares(new(Made, [Test("1/1", version: 1)]), shares, own: 1, Now).State);
+    }
 
     [Fact]
     public void Backups_of_shares_that_name_no_policy_are_not_enough() => Assert.Equal(KeySafety.Outdated, Cover(own: 3).State);
@@ -65,7 +105,7 @@ public sealed class SafetyRuleTests
         var cover = Cover(own: 1, Test("1/1", version: 1));
 
         Assert.Equal(KeySafety.Tested, cover.State);
-        Assert.Contains("it takes 2 shares of one version from all sites", cover.Summary, StringComparison.Ordinal);
+        Assert.Contains("it takes 3 shares of one version from all sites", cover.Summary, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -9,7 +9,7 @@ internal sealed class KeyJudge(World world) : INonceWitness
     private readonly HashSet<string> _nonces = [];
     private readonly Dictionary<uint, Hash256> _versions = [];
     private readonly Dictionary<Hash256, ulong> _policies = [];
-    private readonly Dictionary<(Hash256 Device, Hash256 Version), byte> _opened = [];
+    private readonly Dictionary<(Hash256 Device, Hash256 Version), byte> _seen = [];
 
     public HashSet<Hash256> RejectedPolicies { get; } = [];
 
@@ -30,16 +30,28 @@ internal sealed class KeyJudge(World world) : INonceWitness
         _policies[device] = policy;
         if (RejectedPolicies.Contains(key.Policies.CurrentHash))
             world.Break(Promise.NoRejectedPolicy, $"node {state.Node} has a policy in force that the administrators rejected");
+        if (key.Material is Share { State: ShareState.Held } held)
+            Saw(state.Self, held.Certified.Version, held.Index);
         if (key.Material is Share share && Differs(_versions, share.Version, share.VersionHash))
             world.Break(Promise.OneVersionPerNumber, $"node {state.Node} has a second version {share.Version}");
     }
 
-    /// <summary>A device has dealt a share of a backup. With f = 1, a second one gives it the key.</summary>
-    public void Opened(NodeId node, Hash256 device, ShareBackup backup)
+    /// <summary>A quorum has opened a share for a device. It may be the liar, so that counts whatever it does with the pieces.</summary>
+    public void Opened(KeyHolder device, ShareBackup backup) => Saw(device, backup.Certified.Version, backup.Share);
+
+    /// <summary>The same in a test.</summary>
+    public void Tested(KeyHolder device, ShareBackup backup, KeyVersion inForce)
     {
-        var version = backup.Certified.Version;
-        if (Differs(_opened, (device, version.Hash()), backup.Share))
-            world.Break(Promise.SharesStayApart, $"node {node} has opened two shares of version {version.Number}");
+        Opened(device, backup);
+        if (inForce.Holders.All(holder => holder.Node != device.Node))
+            world.Break(Promise.SharesStayApart, $"a test gives node {device.Node}, which is no holder, its old share back");
+    }
+
+    // With f = 1, a second share is the key.
+    private void Saw(KeyHolder device, KeyVersion version, byte share)
+    {
+        if (Differs(_seen, (device.Device, version.Hash()), share))
+            world.Break(Promise.SharesStayApart, $"node {device.Node} has seen two shares of version {version.Number}");
     }
 
     private static bool Differs<TKey, TValue>(Dictionary<TKey, TValue> first, TKey key, TValue value)

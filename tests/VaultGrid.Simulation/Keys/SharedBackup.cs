@@ -1,3 +1,5 @@
+using VaultGrid.Model.Certificates;
+
 namespace VaultGrid.Simulation;
 
 /// <summary>The files of one version's shares, as <c>key backup</c> takes and <c>key restore</c> deals them.</summary>
@@ -24,7 +26,7 @@ internal sealed record SharedBackup(KeyVersion Version, KeyEvidence Evidence, IR
 
     public async Task RestoreAsync(Estate estate, ToldKey? known, IReadOnlyList<NodeId> holders)
     {
-        var (admins, dealers, shares) = (estate.Admins, DealersAmong(holders), new List<DealtBackup>());
+        var (admins, dealers, shares) = (estate.Admins, DealersAmong(estate, holders), new List<DealtBackup>());
         foreach (var (file, node) in dealers)
             shares.Add(new DealtBackup(file, await estate.SessionKeyAsync(node), []));
         var document = new SharedRestoreDocument(NewestOf(known?.Evidence), shares);
@@ -52,18 +54,43 @@ internal sealed record SharedBackup(KeyVersion Version, KeyEvidence Evidence, IR
             },
             holders
         );
+        admins.NoteOpenings(SharedRestore.Of(request, document.ToBytes()));
         await admins.EnactAsync(estate.Home, request, (document with { Shares = shares.ConvertAll(Opened) }).ToBytes());
         foreach (var (file, node) in dealers)
-        {
             estate.World.Trace.Tell($"node {node} has dealt share {Read(file).Share} of version {Version.Number} from the backup");
-            estate.Judge.Opened(node, request.DeviceOf(node), Read(file));
-        }
 
         DealtBackup Opened(DealtBackup share)
         {
             var box = Read(share.Backup);
+            estate.Judge.Opened(DeviceOf(share.SessionKey), box);
             return share with { Pieces = admins.Open(box.Pieces, box.Header(), share.SessionKey, RequestDocument.Of(request).Hash) };
         }
+    }
+
+    /// <summary>As <c>key open</c> and <c>key backup verify</c>. False where the backup is outdated.</summary>
+    public async Task<bool> TestAsync(Estate estate)
+    {
+        var inForce = (await ToldKey.AskAsync(estate.Home, Version.Key)).Version;
+        foreach (var file in Files)
+        {
+            var box = Read(file);
+            var session = await estate.SessionKeyAsync(box.Node);
+            if (BackupLife.CheckOpener(box, DeviceOf(session), inForce).Refusal is not null)
+                continue;
+            estate.Judge.Tested(DeviceOf(session), box, inForce);
+            var document = new RestoreDocument(file, estate.Admins.Open(box.Pieces, box.Header(), session));
+            var site = estate.Sites.Single(site => site.Cluster == box.Node.Cluster);
+            await site.Grid.VerifyBackupAsync(box.Node, new(document.ToBytes()), default).OrSetback();
+            estate.World.Trace.Tell($"node {box.Node} has tested share {box.Share} of version {Version.Number}");
+        }
+
+        return !BackupLife.IsOutdated(Version, inForce);
+    }
+
+    private static KeyHolder DeviceOf(SignedStatement sessionKey)
+    {
+        var certificate = RoleCertificate.Parse(sessionKey.Certificate.Span).Value;
+        return new KeyHolder(certificate.Identity.Node!.Value, certificate.Key.Hash);
     }
 
     private static ShareBackup Read(SignedStatement file) => ShareBackup.Parse(file.Statement.Span).Value;
@@ -76,11 +103,13 @@ internal sealed record SharedBackup(KeyVersion Version, KeyEvidence Evidence, IR
         return Evidence with { Changes = [.. Evidence.Changes, .. later] };
     }
 
-    // A share goes to its own node if that stays a holder, and else to one that had none.
-    private List<(SignedStatement File, NodeId Node)> DealersAmong(IReadOnlyList<NodeId> holders)
+    private List<(SignedStatement File, NodeId Node)> DealersAmong(Estate estate, IReadOnlyList<NodeId> holders)
     {
-        var stays = Files.ToLookup(file => holders.Contains(Read(file).Node));
-        var dealers = stays[true].Select(file => (file, Read(file).Node)).Concat(stays[false].Zip(holders.Except(Holders)));
-        return [.. dealers.Take(Version.Faulty + 1)];
+        var files = Files.ToDictionary(file => Read(file).Share);
+        var devices = holders.Select(node => new KeyHolder(node, estate.Devices[node]));
+        var chosen = RestoreDealers.Choose(Version, [.. files.Keys], [.. devices], estate.Admins.Opened);
+        return chosen.Count > Version.Faulty
+            ? [.. chosen.Select(dealer => (files[dealer.Share], dealer.Node))]
+            : throw new SetbackException("too few of these holders may open one of these files");
     }
 }

@@ -28,6 +28,15 @@ internal sealed class SharedKey(Estate estate, KeyPolicy first, KeyKind kind, in
 
     public override async Task BackUpAsync() => _backup = await SharedBackup.TakeAsync(Estate, Key);
 
+    /// <summary>The yearly test, which ends with a new backup if the safe's is outdated.</summary>
+    public async Task TestBackupAsync()
+    {
+        if (await _backup!.TestAsync(Estate))
+            return;
+        await BackUpAsync();
+        await _backup.TestAsync(Estate);
+    }
+
     public async Task RefreshAsync(Site site)
     {
         var told = await ToldKey.AskAsync(site, Key);

@@ -13,6 +13,7 @@ internal static class StepKinds
         new("change-policy", 1, setup => !setup.HasOwnKey, (scene, dice) => scene.Key.ChangePolicyAsync(scene.SomeSite(dice))),
         new("reject-policy", 1, setup => !setup.HasWallet, (scene, dice) => scene.Key.RejectPolicyAsync(scene.SomeSite(dice))),
         new("back-up-key", 1, setup => !setup.HasWallet, (scene, _) => scene.Key.BackUpAsync()),
+        new("test-backup", 0, IsSharedAlone, (scene, _) => scene.Shared.TestBackupAsync()),
         new("refresh", 3, IsShared, (scene, dice) => scene.Shared.RefreshAsync(scene.SomeSite(dice))),
         new("reshare", 2, IsSharedAlone, (scene, dice) => scene.Shared.ReshareAsync(scene.SomeSite(dice), dice)),
         new("restore-key", 1, IsSharedAlone, (scene, dice) => scene.Shared.RestoreAsync(dice)),

@@ -81,6 +81,17 @@ internal sealed class Administrators
             await site.Grid.ApproveAsync(id, yes, default).OrSetback();
     }
 
+    /// <summary>Who was given which share, as <c>key open</c> records it.</summary>
+    public HashSet<ShareOpening> Opened { get; } = [];
+
+    /// <summary>What <c>key open</c> does before it opens pieces for a restore.</summary>
+    public void NoteOpenings(Outcome<SharedRestore> asked)
+    {
+        if (!asked.Then(restore => ShareOpening.Check(restore, Opened)).Is(out _, out var refusal))
+            throw new SetbackException($"the administrators open nothing: {refusal.Detail}");
+        Opened.UnionWith(ShareOpening.In(asked.Value));
+    }
+
     /// <summary>A quorum opens its pieces of a backup for one enclave.</summary>
     public OpenedPiece[] Open(IReadOnlyList<BackupPiece> pieces, byte[] header, SignedStatement sessionKey, Hash256? restore = null)
     {

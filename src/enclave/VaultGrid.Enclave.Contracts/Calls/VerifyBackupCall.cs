@@ -4,7 +4,9 @@ namespace VaultGrid.Enclave.Contracts;
 
 /// <summary>Opens a backup as a restore would, and keeps nothing. Answers a <see cref="BackupProof"/>.</summary>
 /// <remarks>It needs no approval: only a quorum can make the pieces, and nothing changes but the audit log.</remarks>
-/// <param name="Document">A <see cref="RestoreDocument"/> whose pieces were opened for this enclave.</param>
+/// <param name="Document">
+/// A <see cref="RestoreDocument"/> whose pieces were opened for this enclave, or an <see cref="OpeningsQuestion"/>.
+/// </param>
 public sealed record VerifyBackupCall(ReadOnlyMemory<byte> Document) : EnclaveCall<SignedStatement>
 {
     /// <inheritdoc/>

@@ -44,12 +44,8 @@ public sealed class SharedRestore
         if (backups.Length != document.Shares.Count || !AreShares(backups, request))
             return Unfit("it must have f + 1 different shares of the backup that the request names, one for each dealer");
 
-        // Whoever held a share of that version may have kept it, and with a second would have more of the key than a holder may.
-        var held = backups[0].Certified.Version.Holders.Select(holder => holder.Node).ToList();
-        if (request.Dealers.Zip(backups).Any(dealt => held.Contains(dealt.First) && held[dealt.Second.Share - 1] != dealt.First))
-            return Unfit("a node that held a share of that version opens no other");
-        if (request.Policies is not null && SiteApprovals.SitesOf(request).FirstOrDefault(GetsTooMany) is { } site)
-            return Unfit($"the site of {site} would know more than f shares of that version");
+        if (ShareOpening.Excess(request, backups, earlier: []) is { } excess)
+            return Unfit(excess);
 
         var (evidence, certificates) = (document.Evidence, new CertificateCache());
         if (
@@ -63,13 +59,6 @@ public sealed class SharedRestore
         return PolicyLine.LeadsOn(evidence, backups[0].Policy ?? Hash256.Of("policy", evidence.FirstPolicy.Span), certificates)
             ? new SharedRestore(request, document, backups, policy)
             : Unfit("its policy is neither the backup's, nor one that was approved after that");
-
-        bool GetsTooMany(RequestSite site)
-        {
-            var had = held.Index().Where(each => site.Clusters.Contains(each.Item.Cluster)).Select(each => each.Index + 1).ToList();
-            var opens = request.Dealers.Zip(backups).Where(dealt => site.Clusters.Contains(dealt.First.Cluster));
-            return had.Union(opens.Select(dealt => (int)dealt.Second.Share)).Count() > Math.Max(had.Count, backups.Length - 1);
-        }
     }
 
     private static bool AreShares(ShareBackup[] backups, RestoreSharedKeyRequest request) =>

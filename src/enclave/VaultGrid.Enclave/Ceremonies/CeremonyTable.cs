@@ -54,7 +54,7 @@ internal sealed partial class CeremonyTable(
                     return taken;
                 live.TrySetAside(false);
             }
-            else if (!(plan.IsOfPending ? BeginPending(call, plan, vault.State) : Begin(call, vault.State)).Is(out live, out refusal))
+            else if (!(plan.IsOfPending ? BeginPending(call, plan, vault.State) : Begin(call, context)).Is(out live, out refusal))
             {
                 return refusal;
             }
@@ -301,9 +301,12 @@ internal sealed partial class CeremonyTable(
         return true;
     }
 
-    private Outcome<LiveCeremony> Begin(OpenCeremonyCall call, VaultState state)
+    private Outcome<LiveCeremony> Begin(OpenCeremonyCall call, CallContext context)
     {
+        var state = context.State;
         if (!gate.Check(call, isApproved: false, state).Is(out var opening, out var refusal))
+            return refusal;
+        if (opening.Restore is { } restore && !OpenedShares.Admit(restore, context).Is(out _, out refusal))
             return refusal;
         if (opening.Subject.IsOver(vault.Coming))
             return new Refusal(

@@ -3,10 +3,12 @@ namespace VaultGrid.Enclave;
 /// <summary>Tests backups of keys and of shares: opens one exactly as a restore does, wipes what it held, and signs that it did.</summary>
 internal sealed class BackupTesting(EnclaveClock clock, Standing standing, KeyRestoring keys, BackupOpening opening)
 {
-    /// <summary>Answers a signed <see cref="BackupProof"/>; nothing changes but the audit log.</summary>
+    /// <summary>Answers a signed <see cref="BackupProof"/>, or <see cref="ShareOpenings"/>; nothing changes but the audit log.</summary>
     public Outcome<SignedStatement> Verify(VerifyBackupCall call, CallContext context)
     {
         var state = context.State;
+        if (OpeningsQuestion.Parse(call.Document.Span).Is(out var question, out _))
+            return Signed(OpenedShares.Of(question.Version, state).ToBytes(), state);
         if (!standing.Member(state).Then(_ => RestoreDocument.Parse(call.Document.Span)).Is(out var document, out var refusal))
             return refusal;
         var opened = ShareBackup.Parse(document.Backup.Statement.Span).Is(out var share, out _)
@@ -18,8 +20,11 @@ internal sealed class BackupTesting(EnclaveClock clock, Standing standing, KeyRe
         var numbers = string.Join(',', document.Pieces.Select(piece => piece.Number));
         context.Note(new AuditNote("backup.verify") { Key = tested.Key, Subject = $"{tested.Backup} pieces {numbers}" });
         var proof = new BackupProof(state.Node, clock.NowInSeconds, tested.Key, Hash256.Sha256(call.Document.Span)).ToBytes();
-        return new SignedStatement(proof, state.Certificate!.Der, state.Identity!.Key!.Sign(proof));
+        return Signed(proof, state);
     }
+
+    private static SignedStatement Signed(byte[] statement, VaultState state) =>
+        new(statement, state.Certificate!.Der, state.Identity!.Key!.Sign(statement));
 
     private Outcome<(Hash256 Key, Hash256 Backup)> OpenKey(ClusterKeyBackup backup, IReadOnlyList<OpenedPiece> pieces, VaultState state)
     {
@@ -31,18 +36,17 @@ internal sealed class BackupTesting(EnclaveClock clock, Standing standing, KeyRe
         return (backup.Key, backup.Hash());
     }
 
-    // Of any version, but only this node's own: no enclave is to see two shares.
     private Outcome<(Hash256 Key, Hash256 Backup)> OpenShare(ShareBackup backup, IReadOnlyList<OpenedPiece> pieces, VaultState state)
     {
         var key = backup.Certified.Version.Key;
-        if (backup.Node != state.Node)
-            return new Refusal(RefusalCode.StateConflict, $"the backup is of the share of node {backup.Node}, and is tested there");
-        if (
-            !state
-                .Keys.FindShared(key)
-                .Then(found => opening.Open(backup, found.Share.Key.Group, pieces))
-                .Is(out var share, out var refusal)
-        )
+        var opened = state
+            .Keys.FindShared(key)
+            .Then(found =>
+                BackupLife
+                    .CheckOpener(backup, state.Self, found.Share.Certified.Version)
+                    .Then(_ => opening.Open(backup, found.Share.Key.Group, pieces))
+            );
+        if (!opened.Is(out var share, out var refusal))
             return refusal;
         share.Dispose();
         return (key, backup.Hash());

@@ -56,6 +56,9 @@ internal sealed class StoreSections
 
         /// <summary><c>RejectedRequests</c>, a section of <c>Evidence/</c>.</summary>
         Rejected = 5,
+
+        /// <summary><c>OpenedShares</c>, a section of <c>Backups/</c>.</summary>
+        Openings = 6,
     }
 
     /// <summary>Adds a section; an empty one is none.</summary>

@@ -9,7 +9,12 @@ public sealed record SharesReport(
     [property: Id(0)] Hash256 Policy,
     [property: Id(1)] int Faulty,
     [property: Id(2)] ImmutableArray<ShareHolderReport> Holders
-);
+)
+{
+    /// <summary>Those of the key's last versions whose backups are outdated; null from an older silo.</summary>
+    [Id(9)]
+    public ImmutableArray<Hash256>? Outdated { get; init; }
+}
 
 /// <summary>A holder as it last answered.</summary>
 /// <param name="Node">The node.</param>

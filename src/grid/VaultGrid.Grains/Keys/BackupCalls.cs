@@ -23,7 +23,7 @@ internal static class BackupCalls
         return (request, new PerformCall(command.Request, approvals, command.Document));
     }
 
-    /// <summary>Has a node open a backup, and notes that it could.</summary>
+    /// <summary>Has a node open a backup, and notes that it could; or passes an <see cref="OpeningsQuestion"/> on.</summary>
     public static async Task<Answer<NodeStatement>> VerifyAsync(
         IGrainFactory grains,
         NodeId node,
@@ -33,7 +33,8 @@ internal static class BackupCalls
     {
         if (!(await grains.Enclave(node).AskAsync(new VerifyBackupCall(document), cancellationToken)).Is(out var proof, out var refusal))
             return refusal;
-        await grains.NoteOpenedAsync(RestoreDocument.Parse(document.Span).Value.Backup, cancellationToken);
+        if (RestoreDocument.Parse(document.Span).Is(out var tested, out _))
+            await grains.NoteOpenedAsync(tested.Backup, cancellationToken);
         return Of(proof);
     }
 

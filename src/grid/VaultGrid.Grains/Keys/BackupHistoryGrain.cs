@@ -6,6 +6,7 @@ namespace VaultGrid.Grains.Keys;
 internal sealed class BackupHistoryGrain(
     [Kept("backup-history")] Kept<BackupHistoryState> kept,
     [Kept("bound-backups")] Kept<BoundBackups> bound,
+    [Kept("backed-up-versions")] Kept<BackedUpVersions> versions,
     TimeProvider time
 ) : Grain, IBackupHistoryGrain
 {
@@ -16,7 +17,7 @@ internal sealed class BackupHistoryGrain(
     public Task<BackupHistoryReport> GetAsync(CancellationToken cancellationToken) => Task.FromResult(Last);
 
     public Task<BackupRecords> GetRecordsAsync(CancellationToken cancellationToken) =>
-        Task.FromResult(new BackupRecords(Last, bound.State.All));
+        Task.FromResult(new BackupRecords(Last, bound.State.All) { Versions = versions.State.All });
 
     public Task NoteMadeAsync(ImmutableArray<NodeStatement> backups, CancellationToken cancellationToken) =>
         Task.WhenAll(
@@ -46,10 +47,14 @@ internal sealed class BackupHistoryGrain(
     private static ImmutableArray<BackupEventReport> With(ImmutableArray<BackupEventReport> events, BackupEventReport next) =>
         [.. events.Where(known => known.Part != next.Part).Append(next).OrderBy(known => known.Part, StringComparer.Ordinal)];
 
-    private Task BindAsync(IEnumerable<NodeStatement> backups, bool isTested, CancellationToken cancellationToken)
+    private async Task BindAsync(ImmutableArray<NodeStatement> backups, bool isTested, CancellationToken cancellationToken)
     {
+        var shares = backups.Select(backup => ShareBackup.Parse(backup.Statement.Span)).Where(share => share.Refusal is null).ToList();
+        if (shares.ConvertAll(share => share.Value.Certified.Version) is [_, ..] backedUp)
+            await versions.WriteAsync(state => state.With(backedUp, bound.State), cancellationToken);
+
         var named = backups.Select(backup => BoundOf(backup, isTested)).OfType<BoundBackup>();
-        return bound.WriteAsync(state => named.Aggregate(state, (all, next) => all.With(next)), cancellationToken);
+        await bound.WriteAsync(state => named.Aggregate(state, (all, next) => all.With(next)), cancellationToken);
     }
 
     // Null for a share whose backup names no policy: it isn't enough to bring the key back.

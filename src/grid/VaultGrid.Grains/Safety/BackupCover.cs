@@ -1,3 +1,5 @@
+using VaultGrid.Enclave.Contracts;
+
 namespace VaultGrid.Grains.Safety;
 
 /// <summary>Whether a key has a tested backup for its policy in force. Pure.</summary>
@@ -8,6 +10,7 @@ internal sealed record BackupCover(string State, string Summary, string? Remedy)
 {
     private const string Test = "open it with 'vaultgrid key open', and test it with 'vaultgrid key backup verify'";
     private const string Make = "run 'vaultgrid key backup', and test it with 'vaultgrid key backup verify'";
+    private const string Renew = $"{Make}; then destroy the old one";
 
     private static readonly TimeSpan Year = TimeSpan.FromDays(365);
     private static readonly BackupCover NoRecord = new(KeySafety.None, "no backup", Make);
@@ -42,15 +45,22 @@ internal sealed record BackupCover(string State, string Summary, string? Remedy)
         return Judge(records, [.. current.Where(backup => backup.Policy == policy && parts.Contains(backup.Part))], parts.Count, now);
     }
 
-    /// <summary>Of a shared key: f + 1 shares of any one version. Each site knows only of its own, so it answers for those.</summary>
+    /// <summary>Of a shared key: 2f + 1 shares of one version whose holders have all stayed. Each site answers for its own.</summary>
     /// <param name="records">What the grid remembers.</param>
     /// <param name="shares">The key's policy and holders.</param>
     /// <param name="own">How many of the holders are at this site.</param>
     /// <param name="now">The time.</param>
     public static BackupCover OfShares(BackupRecords records, SharesReport shares, int own, DateTimeOffset now)
     {
-        var needed = shares.Faulty + 1;
-        var cover = Judge(records, [.. records.Bound.Where(backup => backup.Policy == shares.Policy)], Math.Min(needed, own), now);
+        var bound = records.Bound.Where(backup => backup.Policy == shares.Policy).ToList();
+        var current = bound.FindAll(backup => !IsOutdated(backup, records, shares));
+        if (current.Count == 0 && bound.Count > 0)
+            return new(KeySafety.Outdated, "the holders have changed, so the backup can't be tested; it still restores", Renew);
+
+        // A backup from before f was lowered takes more files.
+        var faulty = current.Select(backup => VersionOf(backup, records)?.Faulty).Max() ?? shares.Faulty;
+        var needed = BackupLife.SharesToTest(faulty);
+        var cover = Judge(records, current, Math.Min(needed, own), now);
         return own >= needed
             ? cover
             : cover with
@@ -59,14 +69,25 @@ internal sealed record BackupCover(string State, string Summary, string? Remedy)
             };
     }
 
+    private static BackedUpVersion? VersionOf(BoundBackup backup, BackupRecords records) =>
+        records.Versions?.FirstOrDefault(version => version.Hash == backup.Version);
+
+    // Of a backup that an older silo has noted, only the key's last versions tell the holders.
+    private static bool IsOutdated(BoundBackup backup, BackupRecords records, SharesReport shares)
+    {
+        if (VersionOf(backup, records) is not { } version)
+            return shares.Outdated?.Any(outdated => outdated == backup.Version) is true;
+        var then = version.Nodes.Zip(version.Devices, (node, device) => new KeyHolder(node, device));
+        var now = shares.Holders.Select(holder => new KeyHolder(holder.Node, holder.Device));
+        return BackupLife.IsOutdated(then, version.Faulty, now, shares.Faulty);
+    }
+
     private static bool IsEmpty(BackupRecords records) => records.Last is { Made.IsEmpty: true, Tested.IsEmpty: true };
 
-    private static BackupCover Judge(BackupRecords records, IReadOnlyList<BoundBackup> current, int needed, DateTimeOffset now)
+    private static BackupCover Judge(BackupRecords records, List<BoundBackup> current, int needed, DateTimeOffset now)
     {
         if (current.Count == 0)
-            return IsEmpty(records)
-                ? NoRecord
-                : new(KeySafety.Outdated, "no backup is bound to the policy in force", $"{Make}; then destroy the old one");
+            return IsEmpty(records) ? NoRecord : new(KeySafety.Outdated, "no backup is bound to the policy in force", Renew);
 
         // For each version, when each of its parts was last tested, the latest first. Shares of different versions don't add up.
         var versions = current

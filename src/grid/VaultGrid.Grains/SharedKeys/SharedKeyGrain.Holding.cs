@@ -1,3 +1,5 @@
+using VaultGrid.Enclave.Contracts;
+
 namespace VaultGrid.Grains.SharedKeys;
 
 /// <content>Tells who has the shares. Tending asks the holders anyway, so watching a key's safety adds no calls to enclaves.</content>
@@ -34,6 +36,11 @@ internal sealed partial class SharedKeyGrain
                         census.CertificateOf(share.Node)
                     )
             );
-        return new SharesReport(key.Policy.Hash(), key.Version.Faulty, [.. holders]);
+        var outdated =
+            from learnt in kept.State.Versions
+            let version = EnclaveDocuments.Certified(learnt.Certified.Span).Value.Version
+            where BackupLife.IsOutdated(version.Holders, version.Faulty, key.Holders, key.Version.Faulty)
+            select version.Hash();
+        return new SharesReport(key.Policy.Hash(), key.Version.Faulty, [.. holders]) { Outdated = [.. outdated] };
     }
 }

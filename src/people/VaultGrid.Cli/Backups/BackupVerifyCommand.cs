@@ -55,26 +55,36 @@ internal sealed class BackupVerifyCommand : KeyVerb
             tests.Add((share, await VerifyAsync(run, box, pieces, $"share {share} of version {backup.Version.Number} of key")));
         }
 
-        var enough = tests.Count >= backup.Needed && backup.Evidence is not null;
+        var needed = BackupLife.SharesToTest(backup.Version.Faulty);
+        var isOutdated = (await PresentHolders.AskAsync(run, backup)).IsBackupOutdated;
+        var shortfall = Shortfall(backup, tests.Count, isOutdated);
         var json = tests[0].Report.Json.DeepClone().AsObject();
         json["shares"] = new JsonArray([.. tests.Select(test => (JsonNode)(int)test.Share)]);
-        json["enough"] = enough;
+        json["enough"] = shortfall is null;
+        json["outdated"] = isOutdated;
 
-        // A test of fewer files than the key needs succeeds where all of them open.
-        var report = new Report(json)
-        {
-            Exit = tests.Count >= Math.Min(backup.Needed, backup.Shares.Count) ? ExitCode.Done : ExitCode.Refused,
-        };
+        // A test of fewer files than are enough succeeds where all of them open.
+        var report = new Report(json) { Exit = tests.Count >= Math.Min(needed, backup.Shares.Count) ? ExitCode.Done : ExitCode.Refused };
         tests.ForEach(test => report.AddAll(test.Report.Parts));
         foreach (var untested in backup.Shares.Where(kept => !tests.Exists(test => test.Share == kept.Number)))
             report.Line($"untested: {untested.Path}, for which too few pieces were opened");
         return report.Line(
-            enough
-                ? $"the backup is enough: any {backup.Needed} of these shares hold '{backup.Policy!.KeyId}', with its policy {backup.Policy.Number}"
-            : backup.Evidence is null
-                ? "these files lack the key's creation record and policies: make a new backup with 'vaultgrid key backup'"
-            : $"the key comes back from {backup.Needed} shares of one version: give all of their files to test them in one sitting"
+            shortfall
+                ?? $"the backup is enough: any {backup.Needed} of these shares hold '{backup.Policy!.KeyId}', with its policy {backup.Policy.Number}"
         );
+    }
+
+    private static string? Shortfall(SharedBackup backup, int tested, bool isOutdated)
+    {
+        const string Renew = "make a new backup with 'vaultgrid key backup'";
+        if (backup.Evidence is null)
+            return $"these files lack the key's creation record and policies: {Renew}";
+        if (isOutdated)
+            return $"the backup is outdated, since the key's holders have changed; it still restores, but {Renew}";
+        var needed = BackupLife.SharesToTest(backup.Version.Faulty);
+        return tested < needed
+            ? $"the key comes back from {backup.Needed} shares, and {backup.Version.Faulty} of the holders may lie: test {needed} of one version"
+            : null;
     }
 
     // A Domain has no pieces: an HSM of its Trust shows that it opens the document by using its master key.

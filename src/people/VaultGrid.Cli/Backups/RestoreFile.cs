@@ -25,6 +25,8 @@ internal sealed class RestoreFile
         ];
     }
 
+    public SharedRestore Restore => _restore;
+
     public RestoreSharedKeyRequest Request => _restore.Request;
 
     /// <summary>The shares, each with its dealer.</summary>

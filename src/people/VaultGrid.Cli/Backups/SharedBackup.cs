@@ -1,5 +1,3 @@
-using VaultGrid.Cli.Files;
-using VaultGrid.Cli.Hsm;
 using VaultGrid.Enclave.Contracts;
 
 namespace VaultGrid.Cli.Backups;
@@ -40,28 +38,62 @@ internal sealed record SharedBackup(IReadOnlyList<KeptShare> Shares)
                 "add the other files that 'vaultgrid key backup' wrote with them"
             );
 
-    /// <summary>The backups among some files, the best of each key first: enough shares, the newest policy, the newest version.</summary>
+    /// <summary>The backups among some files, the best first: enough shares, the newest policy, no damage, the newest version.</summary>
     public static IReadOnlyList<SharedBackup> Among(IEnumerable<KeptShare> shares) =>
         [
             .. shares
                 .GroupBy(share => (Version: share.File.Backup.Certified.Version.Hash(), share.File.Backup.Policy))
-                .Select(same => new SharedBackup([.. same.DistinctBy(share => share.Number).OrderBy(share => share.Number)]))
-                .OrderByDescending(backup => (backup.IsEnough, backup.Policy?.Number ?? 0, backup.Version.Number)),
+                .Select(Of)
+                .OrderByDescending(backup =>
+                    (backup.IsEnough, backup.Policy?.Number ?? 0, !backup.Shares.Any(share => share.IsDamaged), backup.Version.Number)
+                ),
         ];
 
-    /// <summary>The best backup of each key in a directory; other kinds of backups are passed over.</summary>
+    /// <summary>The best backup of each key in a directory; other kinds of backups and damaged files are passed over.</summary>
     public static IReadOnlyList<SharedBackup> In(string directory)
     {
         var paths = Directory.Exists(directory)
             ? Directory.EnumerateFiles(directory, "*.backup").Order(StringComparer.Ordinal).ToList()
             : [];
-        return [.. Among(paths.Where(BackupFile.IsShare).Select(KeptShare.Read)).DistinctBy(backup => backup.Version.Key)];
+        return [.. Among(Salvaged(paths)).DistinctBy(backup => backup.Version.Key)];
     }
 
     /// <summary>The best backup among files of one key. The user is told of those that are left aside.</summary>
-    public static SharedBackup Read(Invocation run, IEnumerable<string> paths)
+    public static SharedBackup Read(Invocation run, IEnumerable<string> paths) => Best(run, paths.Select(KeptShare.Read));
+
+    /// <summary>The same for a restore, which takes a damaged file only if the others are too few.</summary>
+    public static SharedBackup Salvage(Invocation run, IReadOnlyList<string> paths)
     {
-        var backups = Among(paths.Select(KeptShare.Read));
+        if (Salvaged(paths) is not [_, ..] shares)
+            return Read(run, paths);
+        var best = Best(run, shares);
+        foreach (var path in paths.Except(shares.Where(share => !share.IsDamaged).Select(share => share.Path)))
+        {
+            var fate = best.Shares.Any(share => share.Path == path) ? "may not open, but the others are too few" : "is passed over";
+            run.Screen.Progress($"warning: {path} is damaged, or no backup of a share: it {fate}");
+        }
+
+        return best;
+    }
+
+    // Damage may have hit the key's hash, and must not pass for another key.
+    private static List<KeptShare> Salvaged(IEnumerable<string> paths)
+    {
+        var keys = paths.Select(KeptShare.Salvage).OfType<KeptShare>().GroupBy(share => share.File.Backup.Certified.Version.Key);
+        return [.. keys.Where(same => same.Any(share => !share.IsDamaged || share.File.Evidence is not null)).SelectMany(same => same)];
+    }
+
+    private static SharedBackup Of(IEnumerable<KeptShare> sameVersion)
+    {
+        var shares = sameVersion.OrderBy(share => (share.Number, share.IsDamaged)).DistinctBy(share => share.Number).ToList();
+        var all = new SharedBackup(shares);
+        var intact = shares.FindAll(share => !share.IsDamaged);
+        return intact.Count >= all.Needed ? new SharedBackup(intact) : all;
+    }
+
+    private static SharedBackup Best(Invocation run, IEnumerable<KeptShare> shares)
+    {
+        var backups = Among(shares);
         var best = backups[0];
         if (backups.FirstOrDefault(other => other.Version.Key != best.Version.Key) is { } foreign)
             throw CommandEndedException.Usage(
@@ -74,13 +106,4 @@ internal sealed record SharedBackup(IReadOnlyList<KeptShare> Shares)
             );
         return best;
     }
-}
-
-/// <summary>The backup of one share, and where it lies.</summary>
-internal sealed record KeptShare(string Path, ShareBackupFile File)
-{
-    public byte Number => File.Backup.Share;
-
-    public static KeptShare Read(string path) =>
-        new(path, ShareBackupFile.Parse(InputFile.Bytes(path, SigningSubject.Document.Limit)).OrEnd(path));
 }

@@ -62,6 +62,7 @@ internal sealed class GridRebuildCommand()
             joining.Operator("ask for the restore", () => second.IsWritten, second.WriteAsync),
             second.Approve("approve the restore", () => joining.VerifyAsAdmin(shared.SelectMany(each => each.Plan.Holders.Nodes))),
             Finish.With(turn, "restore the keys", nodes, RestoreAsync),
+            .. new FreshBackups(turn, nodes, joining.ConnectAsync).Steps(),
         ];
 
         Motion Restore(FolderBackup backup) =>
@@ -131,8 +132,9 @@ internal sealed class GridRebuildCommand()
                 "the wallet stands still until 'vaultgrid wallet repair --accept-lacks': unless the database is current, first compare your "
                     + "orders with the chain, as docs/restored.md says, or a repeated id is paid twice"
             );
-            turn.Ask("back up each key that 'vaultgrid grid status' doesn't show as tested");
-            turn.Ask("erase all copies of the folder, which holds the backups");
+            await new BackupRenewal(turn, nodes).RunAsync(backups.Shared);
+            turn.Ask("at the end, back up each key that 'vaultgrid grid status' doesn't show as tested");
+            turn.Ask("at the end, erase all copies of the folder, which holds the backups");
         }
     }
 

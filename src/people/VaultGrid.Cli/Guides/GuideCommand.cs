@@ -87,8 +87,13 @@ internal abstract class GuideCommand : LeafCommand
             && !step.IsDoneBy(me);
     }
 
-    private static int NextOf(IReadOnlyList<Step> steps) =>
-        steps[^1].IsComplete ? steps.Count : steps.TakeWhile(step => step.IsComplete).Count();
+    private static int NextOf(IReadOnlyList<Step> steps)
+    {
+        if (steps[^1].IsComplete)
+            return steps.Count;
+        var passed = steps.ToList().FindLastIndex(step => step.IsMilestone && step.IsComplete) + 1;
+        return passed + steps.Skip(passed).TakeWhile(step => step.IsComplete).Count();
+    }
 
     private Report Answer(Turn turn, IReadOnlyList<Step> steps)
     {

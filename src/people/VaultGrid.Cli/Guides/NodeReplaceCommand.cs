@@ -1,3 +1,4 @@
+using VaultGrid.Cli.Backups;
 using VaultGrid.Cli.Guides.Hosts;
 using VaultGrid.Cli.Guides.Places;
 using VaultGrid.Cli.Guides.Replacing;
@@ -51,7 +52,8 @@ internal sealed class NodeReplaceCommand()
                 AskAsync
             ),
             replacement.Agenda.Approve("compare the device key, and approve it", Verify),
-            Finish.With(turn, "have the members give it their keys and its shares", nodes, replacement.ExecuteAsync),
+            Finish.With(turn, "have the members give it their keys and its shares", nodes, ReplaceAsync),
+            .. new FreshBackups(turn, nodes, connect: () => Task.CompletedTask).Steps(),
         ];
 
         bool IsPrepared() => admins is not null && File.Exists(turn.Folder.Bundle);
@@ -72,6 +74,12 @@ internal sealed class NodeReplaceCommand()
         {
             await nodes.InstallAsync();
             await replacement.AskAsync();
+        }
+
+        async Task ReplaceAsync()
+        {
+            await replacement.ExecuteAsync();
+            await new BackupRenewal(turn, nodes).RunAsync(SharedBackup.In(turn.Home[OwnDirectory.Kit]));
         }
 
         void Verify()

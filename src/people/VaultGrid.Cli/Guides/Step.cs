@@ -16,6 +16,9 @@ internal sealed record Step(string What, IReadOnlyList<Participant> Who, Func<Pa
     /// <summary>True where those who weren't waited for can do their part at any later time.</summary>
     public bool StaysOpen { get; init; }
 
+    /// <summary>True where nothing before it is due again once it is done.</summary>
+    public bool IsMilestone { get; init; }
+
     public bool IsComplete => IsEnough?.Invoke() ?? Who.All(IsDoneBy);
 
     public IEnumerable<Participant> Missing => Who.Where(participant => !IsDoneBy(participant));

@@ -27,9 +27,12 @@ internal sealed class PieceOpening : OptionGroup
     );
     private readonly Option<string> _out = Inputs.Required("--out FILE", "Where the opened piece goes, sealed to the node's enclave");
 
-    /// <summary>Opens the administrator's piece of each box. Shares whose nodes don't answer are left out, while one does.</summary>
-    public Task<Report> OpenAsync(Invocation run, IReadOnlyList<BackupBox> boxes) =>
-        OpenAsync(run, boxes, () => SessionKeysAsync(run, boxes));
+    /// <summary>Opens the administrator's piece of a cluster's key.</summary>
+    public Task<Report> OpenAsync(Invocation run, BackupBox box) => OpenAsync(run, [box], () => SessionKeysAsync(run, [box], null));
+
+    /// <summary>Opens their piece of each share. One whose node is silent or no holder any more is left out, while another opens.</summary>
+    public Task<Report> OpenAsync(Invocation run, SharedBackup backup) =>
+        OpenAsync(run, backup.Boxes, async () => await SessionKeysAsync(run, backup.Boxes, await PresentHolders.AskAsync(run, backup)));
 
     /// <summary>Opens them for the dealers of a restore, whose session keys came with the request.</summary>
     public Task<Report> OpenAsync(Invocation run, RestoreFile restore) => OpenAsync(run, restore.Boxes, async () =>
@@ -37,6 +40,10 @@ internal sealed class PieceOpening : OptionGroup
             var sessions = restore.VerifiedSessions(run.Now);
             foreach (var (box, session) in sessions)
                 await CheckAttestedAsync(run, restore.Request.DeviceOf(box.Node), session);
+
+            // Before any piece exists: whether the restore is ever executed can't be known here.
+            PinnedOpenings.Check(run, restore.Restore);
+            PinnedOpenings.Add(run, ShareOpening.In(restore.Restore));
             return sessions;
         });
 
@@ -98,13 +105,17 @@ internal sealed class PieceOpening : OptionGroup
 
     private static async Task<List<(BackupBox Box, SessionKeyStatement Session)>> SessionKeysAsync(
         Invocation run,
-        IReadOnlyList<BackupBox> boxes
+        IReadOnlyList<BackupBox> boxes,
+        PresentHolders? holders
     )
     {
         var (sessions, silent) = (new List<(BackupBox, SessionKeyStatement)>(), 0);
         foreach (var box in boxes)
         {
             var answer = await SessionKeys.AskAsync(run, box.Node);
+            var device = answer.Then(offered => RoleCertificate.Parse(offered.Certificate.Span));
+            if (device.Is(out var certificate, out _) && holders?.Objection(box, certificate.Key.Hash) is { } objection)
+                answer = objection;
             if (answer.Refusal is { } refusal && ++silent < boxes.Count)
             {
                 run.Screen.Progress($"note: {box.Path} is left out, since node {box.Node} can't open it: {refusal.Detail}");

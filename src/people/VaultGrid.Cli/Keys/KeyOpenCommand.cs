@@ -35,12 +35,9 @@ internal sealed class KeyOpenCommand : KeyVerb
         if (custody == KeyCustody.Domain)
             throw CommandEndedException.Usage("a Domain's document has no pieces to open", "'vaultgrid key restore' takes it as it is");
         CheckOptions(run, custody);
-        return _opening.OpenAsync(
-            run,
-            custody == KeyCustody.Shared
-                ? SharedBackup.Read(run, paths).Boxes
-                : [KeyBackupFile.Read(KeyBackupFile.Single(paths), run.Get(_node)).Box]
-        );
+        return custody == KeyCustody.Shared
+            ? _opening.OpenAsync(run, SharedBackup.Read(run, paths))
+            : _opening.OpenAsync(run, KeyBackupFile.Read(KeyBackupFile.Single(paths), run.Get(_node)).Box);
     }
 
     // The pieces are this administrator's consent to the request's holders and policy, so they see it as an approver does.
@@ -56,6 +53,9 @@ internal sealed class KeyOpenCommand : KeyVerb
 
         RestorePins.Check(run, file);
         var shown = RequestText.Report(file, run.Now, new RequestView(new ReadingContext()));
+        PinnedOpenings.Check(run, restore.Restore);
+        foreach (var warning in PinnedOpenings.Warnings(run, restore.Restore))
+            shown.Line(warning);
         Confirmation.AskBeforeOpening(run, shown, run.Get(_yes), "open your piece for these enclaves?");
         return _opening.OpenAsync(run, restore);
     }

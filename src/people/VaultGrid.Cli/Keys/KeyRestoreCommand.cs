@@ -23,6 +23,10 @@ internal sealed class KeyRestoreCommand : KeyVerb
     private readonly Option<string?> _admins = AdminsInForce.Option();
     private readonly HolderOptions _holders = HolderOptions.ForRestore();
     private readonly SiteAdminsOption _sites = new();
+    private readonly Option<string[]> _opened = Inputs.Repeated(
+        "--opened FILE",
+        "An administrator's record of which nodes were given which shares; it is added to yours"
+    );
     private readonly RequestOptions _request = new();
 
     public KeyRestoreCommand(string name, string example, KeyCustody? only = null)
@@ -30,14 +34,15 @@ internal sealed class KeyRestoreCommand : KeyVerb
     {
         Offer(ForClusters, [_node]);
         Offer(ForPolicies, [_pieces], needs: ForClusters);
-        Offer([KeyCustody.Shared], [.. _holders.All, _sites.Option]);
+        Offer([KeyCustody.Shared], [.. _holders.All, _sites.Option, _opened]);
         Offer(ForPolicies, [_admins, .. _request.All]);
     }
 
     protected override Task<Report> RunAsync(Invocation run)
     {
-        var custody = Only ?? (run.IsGiven(_node) ? KeyCustody.Copied : KeyBackupFile.CustodyOf(run.Get(_backup)[0]));
+        var custody = Only ?? (run.IsGiven(_node) ? KeyCustody.Copied : CustodyOf(run.Get(_backup)));
         CheckOptions(run, custody);
+        PinnedOpenings.Add(run, [.. run.Get(_opened).SelectMany(PinnedOpenings.In)]);
         return custody switch
         {
             KeyCustody.Domain => StoreDomainAsync(run),
@@ -46,6 +51,10 @@ internal sealed class KeyRestoreCommand : KeyVerb
             _ => RestoreKeyAsync(run),
         };
     }
+
+    // The first of a shared key's files may be the damaged one.
+    private static KeyCustody CustodyOf(string[] paths) =>
+        paths.Any(path => KeptShare.Salvage(path) is not null) ? KeyCustody.Shared : KeyBackupFile.CustodyOf(paths[0]);
 
     private string BackupOf(Invocation run) =>
         run.Get(_backup) is [var path]

@@ -30,7 +30,7 @@ internal sealed record FolderBackup(string Path, SignedStatement Statement, Clus
 
     public static IReadOnlyList<FolderBackup> In(SharedFolder folder, IReadOnlyList<NodeId> nodes)
     {
-        var backups = folder.Find("*.backup").Where(path => !BackupFile.IsShare(path)).Select(path => Read(path, nodes)).ToList();
+        var backups = folder.Find("*.backup").Where(path => !IsShare(folder, path)).Select(path => Read(path, nodes)).ToList();
         return backups.GroupBy(backup => backup.Stem).FirstOrDefault(same => same.Count() > 1) is { } twice
             ? throw CommandEndedException.Usage(
                 $"{string.Join(" and ", twice.Select(backup => backup.Path))} are backups of one key",
@@ -38,4 +38,12 @@ internal sealed record FolderBackup(string Path, SignedStatement Statement, Clus
             )
             : backups;
     }
+
+    // A share's file that is damaged beyond reading is known by its name, as long as another of its key can be read.
+    private static bool IsShare(SharedFolder folder, string path) =>
+        BackupFile.IsShare(path)
+        || (
+            System.IO.Path.GetFileName(path).Split("-share-") is [var stem, _]
+            && folder.Find($"{stem}-share-*.backup").Any(BackupFile.IsShare)
+        );
 }

@@ -2,19 +2,18 @@ using System.Text.Json.Nodes;
 
 namespace VaultGrid.Cli.Guides.Steps;
 
-/// <summary>A guide's last step, the operator's.</summary>
+/// <summary>The operator's step that ends a guide, or its work on the nodes.</summary>
 internal static class Finish
 {
-    private const string Mark = "finished";
-
     /// <param name="turn">The run.</param>
     /// <param name="what">What is done.</param>
     /// <param name="nodes">The new nodes, whose device keys the end is recorded with.</param>
     /// <param name="work">The work.</param>
     /// <param name="tidy">Runs once the end is recorded.</param>
-    public static Step With(Turn turn, string what, NewNodes nodes, Func<Task> work, Action? tidy = null)
+    /// <param name="mark">The name under which it is recorded.</param>
+    public static Step With(Turn turn, string what, NewNodes nodes, Func<Task> work, Action? tidy = null, string mark = "finished")
     {
-        return Step.Of(Participant.Operator, what, IsDone, FinishAsync);
+        return Step.Of(Participant.Operator, what, IsDone, FinishAsync) with { IsMilestone = true };
 
         // The operator believes only their own note, whether the folder says more or less.
         bool IsDone() =>
@@ -22,17 +21,17 @@ internal static class Finish
             && (
                 turn.Me == Participant.Operator
                     ? turn.Home.Noted(Participant.Operator, Note()) == State()
-                    : turn.Folder.IsMarked(Mark, State())
+                    : turn.Folder.IsMarked(mark, State())
             );
 
-        string Note() => $"{Mark} {turn.Folder.Ceremony}";
+        string Note() => $"{mark} {turn.Folder.Ceremony}";
 
         string State() => $"finished with {nodes.First.Key.Hash}";
 
         async Task FinishAsync()
         {
             await work();
-            turn.Folder.Mark(Mark, State());
+            turn.Folder.Mark(mark, State());
             turn.Home.Note(Participant.Operator, Note(), State());
             tidy?.Invoke();
         }

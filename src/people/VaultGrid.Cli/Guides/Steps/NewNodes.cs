@@ -123,6 +123,9 @@ internal sealed class NewNodes(Turn turn, IReadOnlyList<NodeId> nodes)
         });
     }
 
+    /// <summary>True for the device of one of them.</summary>
+    public bool Has(Enclave.Contracts.KeyHolder holder) => nodes.Contains(holder.Node) && Read(holder.Node)?.Key.Hash == holder.Device;
+
     public DeviceRequest RequestOf(NodeId node) =>
         Read(node) ?? throw CommandEndedException.Usage($"{turn.Folder.NodePath(node, "csr")} is missing or damaged");
 
@@ -197,6 +200,7 @@ internal sealed class NewNodes(Turn turn, IReadOnlyList<NodeId> nodes)
         );
         successors.ForEach(each => desk.RevokeOthers(each.Identity, each.Key));
         _ = desk.WriteBundle(unsigned.Select(node => CertificateIdentity.ClusterAuthority(node.Cluster)).Distinct());
+        BackupRenewal.HandOutCertificates(turn, desk);
         foreach (var (node, certified) in unsigned.Zip(issued))
         {
             DurableFile.Write(turn.Folder.NodePath(node, "pem"), certified.FullChainPem);
