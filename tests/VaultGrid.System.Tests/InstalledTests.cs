@@ -62,7 +62,7 @@ public sealed class InstalledTests(InstalledTests.Clone clone) : IClassFixture<I
         );
         Assert.Contains("0x02f8", await RunAsync(Path.Combine(prefix, "bin"), FirstSignature), StringComparison.Ordinal);
 
-        // Machine code, and the very bytes that were compiled for these tests in another folder.
+        // Machine code, and the very bytes that were linked for these tests in another folder. A soak has compiled them again too.
         var measurement = await Command.RunAsync(Repository.PathOf(".build", "enclave", "vaultgrid-enclave"), ["measure"]);
         Assert.Equal(measurement.Output, await RunAsync(Path.Combine(prefix, "bin"), "vaultgrid-enclave measure"));
     }
@@ -116,6 +116,12 @@ public sealed class InstalledTests(InstalledTests.Clone clone) : IClassFixture<I
     /// <summary>A clone of this repository, made over its URL; what is built in it disturbs no other test.</summary>
     public sealed class Clone : IAsyncLifetime
     {
+        // The native compiler has no switch to skip it, but leaves an object file alone that is newer than its inputs.
+        private const string TakeCompiled = """
+            cp --parents .build/obj/*/release/{*.dll,*.pdb,*.xml,refint/*,native/*} "$0" &&
+            touch -d tomorrow "$0"/.build/obj/*/release/native/*.{o,exports}
+            """;
+
         private readonly string _folder = Directory.CreateTempSubdirectory("vaultgrid-clone-").FullName;
 
         public string Feed => Path.Combine(_folder, "artifacts", "packages");
@@ -133,12 +139,8 @@ public sealed class InstalledTests(InstalledTests.Clone clone) : IClassFixture<I
             if (Soak.IsOn)
                 return;
 
-            // Outside a soak it takes what the compiler made of the same sources for these tests, and does everything else itself.
-            var copied = await Command.RunAsync(
-                "bash",
-                ["-c", "cp --parents .build/obj/*/release/{*.dll,*.pdb,*.xml,refint/*} \"$0\"", _folder],
-                Repository.Root
-            );
+            // Outside a soak it takes what the compilers made of the same sources for these tests, and does everything else itself.
+            var copied = await Command.RunAsync("bash", ["-c", TakeCompiled, _folder], Repository.Root);
             Assert.True(copied.ExitCode == 0, copied.Error);
         }
 
