@@ -22,6 +22,9 @@ internal sealed partial class EnclaveGrain(
     // A hung enclave costs each status call this long, and not the whole timeout: they wait in line at the node's and the cluster's grain.
     private static readonly TimeSpan SilentTimeout = TimeSpan.FromMilliseconds(250);
 
+    // The search for RSA primes takes a random time, often seconds. Orleans ends a call after 30.
+    private static readonly TimeSpan KeyGenerationTimeout = TimeSpan.FromSeconds(25);
+
     private int _underWay;
 
     // A status call that outlived its timeout, and is still waiting for its answer.
@@ -48,7 +51,7 @@ internal sealed partial class EnclaveGrain(
             message = await CollateralFolder.AddToAsync(message, options.Value.CollateralDirectory, logger, cancellationToken);
             var outcome = (EnclaveCallKind)message.Kind is EnclaveCallKind.Status or EnclaveCallKind.Ping or EnclaveCallKind.DescribeHost
                 ? await AskStatusAsync(port, node, message, cancellationToken)
-                : await AskAsync(port, node, message, options.Value.EnclaveTimeout, cancellationToken);
+                : await AskAsync(port, node, message, TimeoutOf(message), cancellationToken);
             if (outcome.Refusal is { Code: RefusalCode.NodeUnattested })
                 outcome = await AttestedAsync(port, id, message, cancellationToken);
             if (outcome.Refusal is { Code: RefusalCode.WitnessPending })
@@ -62,6 +65,12 @@ internal sealed partial class EnclaveGrain(
             instruments.OnEnded(node);
         }
     }
+
+    private TimeSpan TimeoutOf(EnclaveMessage message) =>
+        MayGenerateRsaKey((EnclaveCallKind)message.Kind) ? KeyGenerationTimeout : options.Value.EnclaveTimeout;
+
+    private static bool MayGenerateRsaKey(EnclaveCallKind kind) =>
+        kind is EnclaveCallKind.Provision or EnclaveCallKind.ChainKey or EnclaveCallKind.CreateDomain or EnclaveCallKind.RotateDomain;
 
     // The call is made again even if no evidence was awaited: another call's courier may just have brought it.
     private async Task<Outcome<EnclaveReply>> AttestedAsync(
@@ -77,7 +86,7 @@ internal sealed partial class EnclaveGrain(
                 node,
                 cancellationToken
             );
-            var outcome = await AskAsync(port, node.ToString(), message, options.Value.EnclaveTimeout, cancellationToken);
+            var outcome = await AskAsync(port, node.ToString(), message, TimeoutOf(message), cancellationToken);
             if (!wasAwaited || attempt == EvidenceAttempts || outcome.Refusal is not { Code: RefusalCode.NodeUnattested })
                 return outcome;
         }
@@ -98,7 +107,7 @@ internal sealed partial class EnclaveGrain(
             var done = await new WitnessCourier(GrainFactory).RunAsync(node, cancellationToken);
             if (done.Call == call && !done.Answer.IsEmpty)
                 return new EnclaveReply(done.Answer);
-            pending = await AskAsync(port, node.ToString(), message, options.Value.EnclaveTimeout, cancellationToken);
+            pending = await AskAsync(port, node.ToString(), message, TimeoutOf(message), cancellationToken);
             if (pending.Refusal is not { Code: RefusalCode.WitnessPending })
                 return pending;
         }
