@@ -60,6 +60,9 @@ public sealed record LocalGridOptions
     /// <value>Software.</value>
     public LocalAdapter Adapter { get; init; } = LocalAdapter.Software;
 
+    /// <summary>Whether a node's changes and starts wait for the others of its cluster, as in production.</summary>
+    public bool HasWitnesses { get; init; } = true;
+
     /// <summary>
     /// A program that runs in each enclave's place with the same arguments, for tests. Its nodes are provisioned on any adapter.
     /// </summary>

@@ -35,6 +35,7 @@ public sealed partial class LocalVaultGrid
 
     private async Task GoOnAsync(KeyId? key, CancellationToken cancellationToken)
     {
+        await Task.WhenAll(Clusters.Select(cluster => WitnessStartsAsync(cluster, cancellationToken))).ConfigureAwait(false);
         await RenewListsAsync(cancellationToken).ConfigureAwait(false);
         if (key is not { } name)
             return;

@@ -128,9 +128,12 @@ public sealed partial class LocalVaultGrid
             );
     }
 
-    /// <summary>Starts a killed node's enclave again and waits for its socket.</summary>
-    public Task RestartAsync(NodeId node, CancellationToken cancellationToken) =>
-        Node(node).StartAsync(_options.StepTimeout, cancellationToken);
+    /// <summary>Starts a killed node's enclave again and, if the silo runs, has its start witnessed.</summary>
+    public async Task RestartAsync(NodeId node, CancellationToken cancellationToken)
+    {
+        await Node(node).StartAsync(_options.StepTimeout, cancellationToken).ConfigureAwait(false);
+        await WitnessStartsAsync(node.Cluster, cancellationToken).ConfigureAwait(false);
+    }
 
     /// <summary>Starts every silo that does not run (again) and waits until the relay answers and knows every node's place.</summary>
     public async Task StartSiloAsync(CancellationToken cancellationToken)
@@ -240,6 +243,15 @@ public sealed partial class LocalVaultGrid
         if ((await Client.GetGridAsync(cancellationToken).ConfigureAwait(false)).Is(out var grid, out var refusal))
             return grid.Clusters.Sum(cluster => cluster.Nodes) >= Nodes.Count;
         return refusal.Code.IsRetriable() ? false : throw Relay.Failed($"refuses its own client: {refusal}");
+    }
+
+    // A silo carries the witnesses' statements when it finds a node held. Unasked, it would do so at its next check.
+    private async Task WitnessStartsAsync(ClusterId cluster, CancellationToken cancellationToken)
+    {
+        if (NodesOf(cluster) == 1 || (_options.Inside is null && Silos.Any(silo => !silo.IsRunning)))
+            return;
+        using var once = NewClient(retries: 0);
+        _ = await once.GetClusterAsync(cluster, cancellationToken).ConfigureAwait(false);
     }
 
     private int NodesOf(ClusterId cluster) => Nodes.Count(node => node.Id.Cluster == cluster);

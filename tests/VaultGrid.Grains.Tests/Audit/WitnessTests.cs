@@ -9,7 +9,7 @@ public sealed class WitnessTests
     [Fact]
     public async Task A_cluster_whose_nodes_witness_each_other_is_formed_restarted_and_signs()
     {
-        await using var site = await VaultSite.StartWithKeyAsync(3, VaultSite.Witnessed);
+        await using var site = await VaultSite.StartWithKeyAsync(3);
         (await site.ExecuteAsync(site.SignRequest())).EnsureDone();
         var disk = site.Enclaves[0].Copy();
         var next = site.Admins.KeyPolicy(after: site.Policy);
@@ -17,23 +17,23 @@ public sealed class WitnessTests
 
         // All at once: each answers the others before its own start is complete.
         await Task.WhenAll(site.Enclaves.Select(enclave => enclave.KillAsync()));
-        await Task.WhenAll(site.Enclaves.Select(enclave => enclave.StartAsync()));
+        await Task.WhenAll(site.Enclaves.Select(enclave => enclave.LaunchAsync()));
         var cluster = (await site.Grid.GetClusterAsync(VaultSite.Cluster, VaultSite.Cancellation)).Value;
         Assert.All(cluster.Nodes, node => Assert.Equal("member", node.Phase));
 
         await site.Enclaves[0].KillAsync();
         site.Enclaves[0].PutBack(disk);
-        await site.Enclaves[0].StartAsync();
+        await site.Enclaves[0].LaunchAsync();
         Assert.Equal("held", (await site.Grid.GetNodeAsync(site.Enclaves[0].Node, VaultSite.Cancellation)).Value.Phase);
     }
 
     [Fact]
     public async Task A_hung_node_holds_up_no_status_call_while_a_restarted_node_waits_for_it()
     {
-        await using var site = await VaultSite.StartWithKeyAsync(3, VaultSite.Witnessed);
+        await using var site = await VaultSite.StartWithKeyAsync(3);
         site.Enclaves[0].Pause();
         await site.Enclaves[1].KillAsync();
-        await site.Enclaves[1].StartAsync();
+        await site.Enclaves[1].LaunchAsync();
 
         // One after the other at the status timeout, they would take 24 s.
         var asking = Enumerable.Range(0, 12).Select(_ => site.Grid.GetClusterAsync(VaultSite.Cluster, VaultSite.Cancellation));
@@ -45,7 +45,7 @@ public sealed class WitnessTests
     [Fact]
     public async Task Who_publishes_lists_hears_which_node_hangs_and_which_waits_for_it()
     {
-        await using var site = await VaultSite.StartWithKeyAsync(2, VaultSite.Witnessed);
+        await using var site = await VaultSite.StartWithKeyAsync(2);
         site.Enclaves[0].Pause();
         var newer = site.Admins.Bundle(site.Admins.Clusters[0].List(2, TestClock.Now.AddMinutes(-5)));
         var published = await site.Grid.PublishAuthoritiesAsync(VaultSite.Pem(newer), VaultSite.Cancellation);

@@ -26,6 +26,25 @@ public sealed class NodeTests
     }
 
     [Fact]
+    public async Task A_node_that_searches_long_for_RSA_primes_is_waited_for()
+    {
+        Assert.SkipWhen(LoopLease.World is null, "Only an enclave on the loop can be slowed down.");
+        await using var site = await VaultSite.StartWithKeyAsync(1);
+        var slow = (EnclaveOnLoop)site.Enclaves[0];
+        slow.Pause();
+        var made = site.Grid.Trusts.NewHsmKeyAsync(
+            TrustId.FromRandom(new byte[16]),
+            new HsmKeyRequest(slow.Node, "rsa3072"),
+            VaultSite.Cancellation
+        );
+
+        await Task.Delay(TimeSpan.FromSeconds(20), TestClock.Current, VaultSite.Cancellation);
+        slow.Simulated.Resume();
+
+        Assert.Null((await made).Refusal);
+    }
+
+    [Fact]
     public async Task A_node_that_returns_is_brought_what_it_missed()
     {
         await using var site = await VaultSite.StartWithKeyAsync(3);
@@ -49,7 +68,11 @@ public sealed class NodeTests
     [Fact]
     public async Task The_regular_check_notices_a_node_that_returned()
     {
-        await using var site = await VaultSite.StartWithKeyAsync(2, ("VaultGrid:Grains:CheckEvery", "00:00:00.100"));
+        await using var site = await VaultSite.StartWithKeyAsync(
+            2,
+            ("VaultGrid:Grains:CheckEvery", "00:00:00.100"),
+            VaultSite.WithoutWitnesses
+        );
         await site.Enclaves[1].KillAsync();
         var second = site.Admins.KeyPolicy("second");
         (await site.ExecuteAsync(site.Admins.CreateKey(second), second.ToUtf8())).EnsureDone();
@@ -87,7 +110,7 @@ public sealed class NodeTests
     [Fact]
     public async Task A_revoked_node_gets_no_key()
     {
-        await using var site = await VaultSite.StartAsync(2);
+        await using var site = await VaultSite.StartAsync(2, VaultSite.WithoutWitnesses);
         var requests = await Task.WhenAll(site.Enclaves.Select(enclave => site.ProvisionAsync(enclave.Node)));
         var devices = requests.Select(request => site.Admins.Device(request.Value.Request.Span)).ToList();
         for (var i = 0; i < 2; i++)

@@ -9,7 +9,7 @@ public sealed class PinnedCatchUpTests
     [Fact]
     public async Task Node_catches_up_on_administrators_whom_a_new_member_witnessed()
     {
-        await using var site = await VaultSite.StartAsync(3, ("VaultGrid:Grains:CheckEvery", "00:30:00"));
+        await using var site = await VaultSite.StartAsync(3, ("VaultGrid:Grains:CheckEvery", "00:30:00"), VaultSite.WithoutWitnesses);
         await site.CertifyAllAsync();
         var (away, joiner, grid) = (NodeId.Parse("1/2"), NodeId.Parse("1/3"), site.Admins);
         var first = await NameAsync(site, null, grid.AdminPolicy, 1, 2);

@@ -48,7 +48,7 @@ public sealed class PolicySpreadTests
     [Fact]
     public async Task Node_that_is_away_is_named_until_it_catches_up_at_the_cost_of_two_changes()
     {
-        await using var site = await StartAsync();
+        await using var site = await StartAsync(VaultSite.WithoutWitnesses);
         await site.Enclave("1/2").KillAsync();
         var (policy, done) = (site.Policy, default(RequestStatus));
         for (var i = 0; i < 8; i++)
@@ -82,7 +82,7 @@ public sealed class PolicySpreadTests
     [Fact]
     public async Task Node_that_missed_administrators_keys_and_deletions_is_behind_until_it_is_removed()
     {
-        await using var site = await StartAsync();
+        await using var site = await StartAsync(VaultSite.WithoutWitnesses);
         await site.Enclave("1/2").KillAsync();
         Assert.Null((await site.Grid.SynchroniseAsync(VaultSite.Cluster, Cancellation)).Refusal);
 
@@ -113,7 +113,7 @@ public sealed class PolicySpreadTests
     [Fact]
     public async Task Node_with_an_outdated_policy_is_not_asked_to_sign()
     {
-        await using var site = await StartAsync();
+        await using var site = await StartAsync(VaultSite.WithoutWitnesses);
         await site.Enclave("1/2").KillAsync();
         await ChangeAsync(site, site.Key, site.Policy, site.Policy.Next());
         await site.Enclave("1/1").KillAsync();
@@ -126,7 +126,7 @@ public sealed class PolicySpreadTests
     [Fact]
     public async Task Node_with_an_outdated_policy_is_not_asked_for_a_competing_change()
     {
-        await using var site = await StartAsync();
+        await using var site = await StartAsync(VaultSite.WithoutWitnesses);
         await site.Enclave("1/2").KillAsync();
         await ChangeAsync(site, site.Key, site.Policy, site.Policy.Next());
         await site.Enclave("1/1").KillAsync();
@@ -244,7 +244,7 @@ public sealed class PolicySpreadTests
     public async Task Holders_that_all_missed_a_policy_do_not_sign_under_the_old_one()
     {
         var noTending = ("VaultGrid:Grains:SharedKeys:TendEvery", "00:10:00");
-        await using var site = await VaultSite.StartClustersAsync(1, 4, null, NoChecks, noTending);
+        await using var site = await VaultSite.StartClustersAsync(1, 4, null, NoChecks, noTending, VaultSite.WithoutWitnesses);
         var (key, policy) = await site.MakeSharedAsync("shared");
         await Task.WhenAll(site.Enclaves.Skip(2).Select(enclave => enclave.KillAsync()));
         await ChangeAsync(site, key, policy, policy.Next());
@@ -280,9 +280,9 @@ public sealed class PolicySpreadTests
         Assert.Equal(serializer.Serialize(key).ToString(), serializer.Serialize(key with { Kind = "bip32" }).ToString());
     }
 
-    private async Task<VaultSite> StartAsync()
+    private async Task<VaultSite> StartAsync(params (string, string)[] settings)
     {
-        var site = await VaultSite.StartClustersAsync(1, 2, _calls.Attach, NoChecks);
+        var site = await VaultSite.StartClustersAsync(1, 2, _calls.Attach, [NoChecks, .. settings]);
         await site.MakeKeyAsync();
         return site;
     }

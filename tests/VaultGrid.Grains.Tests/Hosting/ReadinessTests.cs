@@ -12,7 +12,7 @@ public sealed class ReadinessTests
     [Fact]
     public async Task A_silo_is_ready_while_its_enclaves_serve_and_not_while_one_is_away_or_held()
     {
-        await using var site = await VaultSite.StartWithKeyAsync(3, VaultSite.Witnessed);
+        await using var site = await VaultSite.StartWithKeyAsync(3);
         await site.Grid.SynchroniseAsync(VaultSite.Cluster, Cancellation);
         await VaultSite.UntilAsync("it is ready", async () => await site.UnreadyAsync() is null);
 
@@ -22,10 +22,10 @@ public sealed class ReadinessTests
         // Nobody is there to say that its store is the newest.
         await site.Enclaves[1].KillAsync();
         await site.Enclaves[2].KillAsync();
-        await site.Enclaves[0].StartAsync();
+        await site.Enclaves[0].LaunchAsync();
         Assert.Contains("node 1/1 is held", (await site.UnreadyAsync())?.Detail, StringComparison.Ordinal);
 
-        await Task.WhenAll(site.Enclaves[1].StartAsync(), site.Enclaves[2].StartAsync());
+        await Task.WhenAll(site.Enclaves[1].LaunchAsync(), site.Enclaves[2].LaunchAsync());
         await site.Grid.SynchroniseAsync(VaultSite.Cluster, Cancellation);
         await VaultSite.UntilAsync("it is ready", async () => await site.UnreadyAsync() is null);
         (await site.ExecuteAsync(site.SignRequest())).EnsureDone();

@@ -15,7 +15,7 @@ public sealed class CountedPaymentTests
     [Fact]
     public async Task A_payment_of_a_cluster_key_is_counted_on_one_node()
     {
-        await using var site = await VaultSite.StartAsync(2);
+        await using var site = await VaultSite.StartAsync(2, VaultSite.WithoutWitnesses);
         await site.CertifyAllAsync();
         await site.MakeMembersAsync(1, 2);
         var policy = site.Admins.KeyPolicy() with

@@ -11,7 +11,7 @@ public sealed class TogetherTests
     [Fact]
     public async Task A_key_is_dealt_through_grains_shown_copied_to_every_node_and_signs_with_any_two_of_three_clusters()
     {
-        await using var site = await VaultSite.StartClustersAsync(3, 2);
+        await using var site = await VaultSite.StartClustersAsync(3, 2, null, VaultSite.WithoutWitnesses);
         var key = await site.DealAsync(2);
         Assert.Equal("threshold-ecdsa", key.Kind);
         Assert.Equal(2, key.Threshold!.Needed);

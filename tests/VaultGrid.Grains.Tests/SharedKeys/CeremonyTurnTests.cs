@@ -41,7 +41,7 @@ public sealed class CeremonyTurnTests
     public async Task A_new_key_that_was_made_while_nobody_heard_of_it_is_what_its_request_answers()
     {
         var lost = new LostMessages { LosesEnds = true };
-        await using var site = await VaultSite.StartClustersAsync(1, 4, lost.Attach, Impatient);
+        await using var site = await VaultSite.StartClustersAsync(1, 4, lost.Attach, Impatient, VaultSite.WithoutWitnesses);
         var (request, policy) = site.GenerateShared("unheard", KeyKind.Ed25519);
         Assert.NotNull((await site.ExecuteAsync(request, policy.ToUtf8())).Refusal);
         lost.LosesEnds = false;
@@ -151,7 +151,8 @@ public sealed class CeremonyTurnTests
             5,
             null,
             Impatient[1],
-            ("VaultGrid:Grains:SharedKeys:CeremonyWait", "00:00:00.500")
+            ("VaultGrid:Grains:SharedKeys:CeremonyWait", "00:00:00.500"),
+            VaultSite.WithoutWitnesses
         );
         var (key, _) = await site.MakeSharedAsync("returning");
         _ = await site.DoAsync(site.ReshareShared(await site.VersionAsync(key), [.. Enumerable.Range(2, 4).Select(LeavingTests.Node)]));
@@ -174,7 +175,8 @@ public sealed class CeremonyTurnTests
             4,
             lost.Attach,
             Impatient[1],
-            ("VaultGrid:Grains:SharedKeys:CeremonyWait", "00:00:00.500")
+            ("VaultGrid:Grains:SharedKeys:CeremonyWait", "00:00:00.500"),
+            VaultSite.WithoutWitnesses
         );
         var (key, policy) = await site.MakeSharedAsync("deserted");
         var refresh = site.RefreshShared(await site.VersionAsync(key));

@@ -50,7 +50,14 @@ public sealed class LeavingTests
     [Fact]
     public async Task A_store_that_is_put_back_keeps_no_share_of_a_key_that_was_deleted_or_went_to_others()
     {
-        await using var site = await VaultSite.StartClustersAsync(1, 5, null, Often, ("VaultGrid:Grains:CheckEvery", "00:00:00.200"));
+        await using var site = await VaultSite.StartClustersAsync(
+            1,
+            5,
+            null,
+            Often,
+            ("VaultGrid:Grains:CheckEvery", "00:00:00.200"),
+            VaultSite.WithoutWitnesses
+        );
         var ((deleted, policy), (moved, _), enclave) = (
             await site.MakeSharedAsync("deleted"),
             await site.MakeSharedAsync("moved"),

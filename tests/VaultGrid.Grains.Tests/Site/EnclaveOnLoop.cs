@@ -10,7 +10,7 @@ internal sealed class EnclaveOnLoop : SiteEnclave
 
     public SimulatedEnclave Simulated { get; }
 
-    public override Task StartAsync()
+    public override Task LaunchAsync()
     {
         Simulated.Start();
         return Task.CompletedTask;

@@ -9,7 +9,7 @@ internal sealed class EnclaveProcess(string directory, NodeId node) : SiteEnclav
     private Process? _process;
 
     /// <summary>Whether its steps and starts wait for witnesses.</summary>
-    public bool Witnesses { get; init; }
+    public bool Witnesses { get; init; } = true;
 
     /// <summary>
     /// Whether it keeps a record of the nonces that it spends: the product's enclave, started by a program that only tests have.
@@ -23,7 +23,7 @@ internal sealed class EnclaveProcess(string directory, NodeId node) : SiteEnclav
     public override IReadOnlyList<SpentNonce> SpentNonces() =>
         File.Exists(Nonces) ? [.. File.ReadAllLines(Nonces).Select(SpentNonce.Parse)] : [];
 
-    public override async Task StartAsync()
+    public override async Task LaunchAsync()
     {
         var start = new ProcessStartInfo(
             RecordsNonces

@@ -20,6 +20,8 @@ internal abstract class SiteEnclave
     /// <summary>How it has ended by itself; null while it runs, or if a test killed it.</summary>
     public virtual string? Ending => null;
 
+    public Func<Task> AfterStart { get; set; } = () => Task.CompletedTask;
+
     protected string Folder { get; }
 
     /// <summary>The nonces that it has spent, in order, whatever killed it in between.</summary>
@@ -61,7 +63,14 @@ internal abstract class SiteEnclave
         }
     }
 
-    public abstract Task StartAsync();
+    public async Task StartAsync()
+    {
+        await LaunchAsync();
+        await AfterStart();
+    }
+
+    /// <summary>Starts it, and leaves it held where it waits for witnesses.</summary>
+    public abstract Task LaunchAsync();
 
     /// <summary>Kills it, and starts a new machine under the old name.</summary>
     public async Task StartEmptyAsync()

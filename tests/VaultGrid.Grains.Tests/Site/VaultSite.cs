@@ -2,6 +2,7 @@ using System.Globalization;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using VaultGrid.Client.Grains;
+using VaultGrid.Grains.Enclaves;
 using VaultGrid.Model.Certificates;
 using VaultGrid.Silo.Health;
 using VaultGrid.Silo.Hosting;
@@ -29,6 +30,9 @@ internal sealed partial class VaultSite : IAsyncDisposable
     {
         (_directory, Enclaves, _settings) = (directory, enclaves, settings);
         _attached = [.. enclaves.Select(enclave => (enclave.Node, enclave.Socket))];
+        if (!settings.ContainsKey(WithoutWitnesses.Key))
+            foreach (var enclave in enclaves)
+                enclave.AfterStart = () => WitnessStartsAsync(enclave.Node.Cluster);
     }
 
     public static CancellationToken Cancellation => TestContext.Current.CancellationToken;
@@ -61,8 +65,10 @@ internal sealed partial class VaultSite : IAsyncDisposable
 
     public Hash256 Key { get; private set; }
 
-    /// <summary>Among the settings: the enclaves' steps and starts wait for witnesses.</summary>
-    public static (string Key, string Value) Witnessed => ("witnesses", "");
+    /// <summary>
+    /// Among the settings, for tests in which a node acts or restarts while its witnesses are away, as one with a version guard may.
+    /// </summary>
+    public static (string Key, string Value) WithoutWitnesses => ("unwitnessed", "");
 
     /// <summary>Among the settings: state is in a PostgreSQL database, not in SQLite files.</summary>
     public static (string Key, string Value) OnPostgres => ("postgres", "");
@@ -79,11 +85,7 @@ internal sealed partial class VaultSite : IAsyncDisposable
             .Range(1, nodes)
             .Select(index => NewEnclave(directory, new NodeId(Cluster, (uint)index), settings))
             .ToImmutableArray();
-        var site = new VaultSite(
-            directory,
-            enclaves,
-            settings.Where(setting => setting != Witnessed).ToDictionary(pair => pair.Key, pair => (string?)pair.Value)
-        );
+        var site = new VaultSite(directory, enclaves, settings.ToDictionary(pair => pair.Key, pair => (string?)pair.Value));
         await OrDisposeAsync(site, site.StartAllAsync);
         return site;
     }
@@ -103,10 +105,10 @@ internal sealed partial class VaultSite : IAsyncDisposable
 
     private static SiteEnclave NewEnclave(DirectoryInfo directory, NodeId node, (string Key, string Value)[] settings) =>
         LoopLease.World is { } world
-            ? new EnclaveOnLoop(world, directory.FullName, node, settings.Contains(Witnessed))
+            ? new EnclaveOnLoop(world, directory.FullName, node, !settings.Contains(WithoutWitnesses))
             : new EnclaveProcess(directory.FullName, node)
             {
-                Witnesses = settings.Contains(Witnessed),
+                Witnesses = !settings.Contains(WithoutWitnesses),
                 RecordsNonces = settings.Contains(RecordsNonces),
             };
 
@@ -122,6 +124,14 @@ internal sealed partial class VaultSite : IAsyncDisposable
             await site.DisposeAsync();
             throw;
         }
+    }
+
+    // The silo's next check would do this, but tests put that off.
+    private async Task WitnessStartsAsync(ClusterId cluster)
+    {
+        var members = Enclaves.Where(enclave => enclave.Node.Cluster == cluster).ToList();
+        if (_silo is not null && members.Count > 1)
+            await Task.WhenAll(members.Select(member => new WitnessCourier(Grains).RunAsync(member.Node, Cancellation)));
     }
 
     private async Task StartAllAsync()

@@ -50,6 +50,10 @@ internal sealed class GridUpCommand()
     private readonly Option<string> _adapter = Inputs
         .Optional("--adapter", "What the enclaves rest on; hardware is emulated by SoftHSM2 and swtpm", "software")
         .Among("software", "pkcs11", "tpm");
+    private readonly Option<bool> _withoutWitnesses = Inputs.Flag(
+        "--without-witnesses",
+        "Let a node start while others of its cluster are down; a store that was put back goes unnoticed"
+    );
     private readonly Option<string?> _image = Inputs.Optional(
         "--image DIR",
         "Boot the last node of cluster 1 under QEMU, from what 'make image' has made"
@@ -160,6 +164,7 @@ internal sealed class GridUpCommand()
             Custody = Enum.Parse<KeyCustody>(run.Get(_custody), ignoreCase: true),
             Image = run.Get(_image) ?? grid.Image,
             Port = run.IsGiven(_port) ? run.Get(_port) : grid.Port,
+            HasWitnesses = !run.Get(_withoutWitnesses),
             HasNames = true,
             ConsolePort = run.Get(_consolePort),
             MetricsPort = run.Get(_metricsPort),

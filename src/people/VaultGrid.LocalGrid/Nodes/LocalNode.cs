@@ -33,8 +33,15 @@ public sealed class LocalNode
         Process = new LocalProcess(
             name,
             options.EnclaveProgram ?? LocalProgram.Find(LocalProgram.Enclave),
-            // Nodes of a rehearsal are stopped and started one by one, whoever else is up.
-            ["run", "--store", Store, "--socket", socket, "--without-witnesses", .. _hardware.Switches],
+            [
+                "run",
+                "--store",
+                Store,
+                "--socket",
+                socket,
+                .. options.HasWitnesses ? (string[])[] : ["--without-witnesses"],
+                .. _hardware.Switches,
+            ],
             log,
             new Dictionary<string, string>(_hardware.Variables) { ["DOTNET_TieredPGO"] = "0" }
         );
