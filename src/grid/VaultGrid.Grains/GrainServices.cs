@@ -101,7 +101,10 @@ public static class GrainServices
     private static void AddWallet(IServiceCollection services)
     {
         services.AddSingleton<IRequestPayments, RequestPayments>();
-        services.AddSingleton<IMergeListener, JournalListener>();
+        services.AddSingleton<LedgerHolders>();
+        services.AddSingleton<LedgerKeepers>();
+        services.AddSingleton<ForgottenAccounts>();
+        services.AddSingleton<JournalIndex>();
         services.AddSingleton<VerdictIntake>();
         services.AddSingleton<WalletRequests>();
     }

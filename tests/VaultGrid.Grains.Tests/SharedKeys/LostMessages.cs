@@ -21,6 +21,9 @@ internal sealed class LostMessages
     /// <summary>What a call waits for on its way, by the node that it is for.</summary>
     public Func<NodeId, EnclaveCallKind, Task>? Holds { get; set; }
 
+    /// <summary>Which nodes know no ledgers, as enclaves of 0.4.0.</summary>
+    public Func<NodeId, bool>? LacksLedgers { get; set; }
+
     /// <summary>Told of each session that a node is asked to open.</summary>
     public Action<SessionPlan>? SeesSession { get; set; }
 
@@ -48,6 +51,8 @@ internal sealed class LostMessages
         {
             if (owner.Holds is { } holds)
                 await holds(node, kind).WaitAsync(cancellationToken);
+            if (kind is EnclaveCallKind.AppendLedger or EnclaveCallKind.Ledgers && owner.LacksLedgers?.Invoke(node) is true)
+                return new Refusal(RefusalCode.InputUnsupported, "this enclave doesn't know the call");
             var isOfSession = kind is EnclaveCallKind.OpenSession or EnclaveCallKind.StepSession;
             if (isOfSession && owner.IsDown?.Invoke(node) is true)
                 return new Refusal(RefusalCode.EnclaveDetached, "the call was lost");

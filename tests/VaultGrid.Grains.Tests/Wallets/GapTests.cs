@@ -165,7 +165,7 @@ public sealed class GapTests(WalletSite site) : WalletTests(site)
             var stored = (await store.FindAccountAsync(account.Name, Cancellation))!;
             var payment = (await store.FindPaymentAsync(account.Name, id, Cancellation))!;
             var late = payment with { Versions = [payment.Versions[0] with { Expires = payment.Ordered }] };
-            return await store.CommitAsync(stored with { Version = stored.Version + 1 }, [late]);
+            return await store.CommitAsync(new(stored, [late])) is not null;
         });
         await Site.Site.Service<IGrainFactory>().GetGrain<IWalletAccountGrain>(account.Name).WakeAsync(null, Cancellation);
     }

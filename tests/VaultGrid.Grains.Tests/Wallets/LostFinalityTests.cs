@@ -67,13 +67,11 @@ public sealed class LostFinalityTests(WalletSite site) : WalletTests(site)
         var account = await OpenAsync();
         var old = await account.PayAsync(account.Order("old"), Final);
         var store = Site.Site.Service<IWalletStore>();
-        var stored = (await store.FindAccountAsync(account.Name, Cancellation))!;
         var bare = (await store.FindPaymentAsync(account.Name, "old", Cancellation))!.WithoutBytes();
-        Assert.True(await store.CommitAsync(stored with { FinalBlock = null, WatchedUntil = null, Version = stored.Version + 1 }, [bare]));
+        await store.ChangeAsync(account.Name, stored => stored with { FinalBlock = null, WatchedUntil = null }, bare);
         await Site.Site.StopSiloAsync();
         await LoseAsync(old);
         await Site.Site.StartSiloAsync();
-        await Site.UntilComparedAsync();
 
         await account.PayAsync(account.Order("next", "2"), Signed);
         await account.UntilItSaysAsync("next", "waits for payment old");

@@ -27,6 +27,36 @@ public sealed class MovedAccountTests(WalletSite site) : WalletTests(site)
         Assert.Equal(("1", "1"), (await old.ReceivedAsync(), await moved.ReceivedAsync()));
     }
 
+    [Fact]
+    public async Task Account_that_is_opened_again_with_the_moved_key_keeps_its_ids_and_addresses()
+    {
+        var move = await PrepareAsync("kept", Ether);
+        var account = await Site.OpenAsync(opening => opening with { KeyId = move.Old, Path = null });
+        var paid = await account.PayAsync(account.Order("before"), Final);
+        var given = (await Site.Wallet.GetAddressAsync(account.Name, "alice", null, Cancellation)).Value;
+        await account.SendAsync("open");
+        await Site.Site.DoAsync(move.Request, move.Policy.ToUtf8());
+        var again = new AccountOpening
+        {
+            Name = account.Name,
+            Chain = "local",
+            Cluster = VaultSite.Cluster,
+            KeyId = move.Policy.KeyId,
+        };
+
+        Assert.Equal(RefusalCode.WalletConflict, (await Site.Wallet.OpenAccountAsync(again, Cancellation)).Code());
+        await account.CancelAsync("open");
+        Assert.Equal(RefusalCode.WalletConflict, (await Site.Wallet.OpenAccountAsync(again with { Path = "m/0/1" }, Cancellation)).Code());
+        Assert.Equal("m/0/0", (await Site.Wallet.OpenAccountAsync(again, Cancellation)).Value.Path);
+
+        Assert.Equal(paid.Hash, (await account.SendAsync("before")).Hash);
+        await account.PayAsync(account.Order("after"), Final);
+        var kept = (await Site.Wallet.GetAddressAsync(account.Name, "alice", null, Cancellation)).Value;
+        Assert.Equal((given.Address, given.Path.Replace(Ether, "m", StringComparison.Ordinal)), (kept.Address, kept.Path));
+        var stored = await Site.Site.Service<Grains.Wallets.IWalletStore>().FindAccountAsync(account.Name, Cancellation);
+        Assert.Equal(4, Assert.Single(stored!.Ledger!.Rosters).Seats.Length);
+    }
+
     [Theory, InlineData(84), InlineData(49)]
     public async Task Old_and_new_account_take_each_coin_once(int purpose)
     {

@@ -152,6 +152,7 @@ public sealed class PaymentFaultTests(WalletSite site) : WalletTests(site)
         await Site.Chain.MineAsync(1);
         Assert.Equal(RefusalCode.ChainUnavailable, (await account.CancelAsync("past", new() { FreeId = true })).Code());
 
+        var turns = new ConcurrentExclusiveSchedulerPair().ExclusiveScheduler;
         var (twin, ledger) = await TwinAsync(account);
         await ledger.ChangeAsync("past", payment =>
             payment with
@@ -159,9 +160,9 @@ public sealed class PaymentFaultTests(WalletSite site) : WalletTests(site)
                 Versions = [payment.Versions[0] with { Expires = DateTimeOffset.UnixEpoch }],
             }
         );
-        await twin.WakeAsync("past", Cancellation);
+        await Task.Factory.StartNew(() => twin.WakeAsync("past", Cancellation), Cancellation, default, turns).Unwrap();
         Site.Node.IsDown = false;
-        await twin.WakeAsync("past", Cancellation);
+        await Task.Factory.StartNew(() => twin.WakeAsync("past", Cancellation), Cancellation, default, turns).Unwrap();
         Assert.Equal(Unknown, (await account.GetAsync("past")).State);
         Assert.Equal(RefusalCode.WalletConflict, (await account.CancelAsync("past", new() { FreeId = true })).Code());
 

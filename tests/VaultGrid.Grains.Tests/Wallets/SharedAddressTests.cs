@@ -105,9 +105,7 @@ public sealed class SharedAddressTests(WalletSite site) : WalletTests(site)
         var store = Site.Site.Service<IWalletStore>();
         var stored = (await store.FindPaymentAsync(one.Name, "invoice", Cancellation))!;
         var twin = stored with { Account = two.Name, State = PaymentState.Sent };
-        Assert.True(
-            await store.CommitAsync((await store.FindAccountAsync(two.Name, Cancellation))! with { Version = 1, Payments = 1 }, [twin])
-        );
+        await store.ChangeAsync(two.Name, account => account with { Payments = 1 }, twin);
         await Site.Site.Grains.GetGrain<IWalletAccountGrain>(two.Name).WakeAsync(null, Cancellation);
 
         await one.UntilAsync("invoice", Final);

@@ -118,7 +118,7 @@ public sealed class WaitingTests(WalletSite site) : WalletTests(site)
         var account = await Site.OpenAsync();
         await account.PayAsync(account.Order("stranded"), Final);
         var store = Site.Site.Service<IWalletStore>();
-        var moved = (await store.FindAccountAsync(account.Name, Cancellation))! with { Name = "removed", Chain = "eip155:5" };
+        var moved = (await store.FindAccountAsync(account.Name, Cancellation))! with { Name = "removed", Chain = "eip155:5", Version = 0 };
         var sent = (await store.FindPaymentAsync(account.Name, "stranded", Cancellation))! with
         {
             Account = moved.Name,
@@ -127,12 +127,12 @@ public sealed class WaitingTests(WalletSite site) : WalletTests(site)
             Receipt = null,
         };
         await store.AddAsync(moved, "eip155:5 removed");
-        Assert.True(await store.CommitAsync(moved with { Version = 1 }, [sent]));
+        await store.ChangeAsync(moved.Name, stored => stored, sent);
 
         var shown = (await Site.Wallet.GetPaymentAsync(moved.Name, sent.Id, Cancellation)).Value;
         var listed = (await Site.Wallet.ListPaymentsAsync(moved.Name, new PageQuery(), Cancellation)).Value.Items[0];
         Assert.All([shown, listed], payment => Assert.Contains("VaultGrid:Chains", payment.Detail, StringComparison.Ordinal));
-        Assert.True(await store.CommitAsync(moved with { Version = 2 }, [sent with { State = PaymentState.Dropped }]));
+        await store.ChangeAsync(moved.Name, stored => stored, sent with { State = PaymentState.Dropped });
     }
 
     [Fact]

@@ -115,26 +115,7 @@ public sealed class WalletSite : IAsyncLifetime
         return Chain.AutomineAsync(true);
     }
 
-    /// <summary>Restarts the silo, and waits until its wallet takes orders.</summary>
-    public async Task RestartSiloAsync()
-    {
-        await Site.RestartSiloAsync();
-        await UntilComparedAsync();
-    }
-
-    /// <summary>A new silo refuses orders until it has compared the logs. Here those have many tests' notes, and take long.</summary>
-    public async Task UntilComparedAsync()
-    {
-        foreach (var cluster in Site.Enclaves.Select(enclave => enclave.Node.Cluster).Distinct())
-        {
-            WalletHold? hold = null;
-            await Wait.UntilAsync(
-                () => $"the wallet is held: {hold}",
-                async () => (hold = await Site.Grains.Journal().CheckAsync([cluster], rereads: false, VaultSite.Cancellation)) is null,
-                TestAccount.Patience
-            );
-        }
-    }
+    public Task RestartSiloAsync() => Site.RestartSiloAsync();
 
     public KeyPolicy Policy(string name, string mark = "'", PolicyRules? rules = null, KeyPolicy? after = null) =>
         TestGrid.Policy(

@@ -1,3 +1,4 @@
+using VaultGrid.Grains.Wallets;
 using VaultGrid.Silo.Engine.State;
 using VaultGrid.Silo.Hosting;
 using VaultGrid.Silo.Storage;
@@ -61,15 +62,7 @@ public sealed class WalletStoreTests
         var store = new WalletStore(tables, new GridStateSerializer(GrainAssemblies.All));
         PaymentState[] states = [default, PaymentState.Unknown, PaymentState.Final];
         await store.AddAsync(Account("one"), "chain 0xa 1");
-        await store.CommitAsync(
-            Account("one") with
-            {
-                Version = 1,
-            },
-            [.. states.Select((state, at) => Paid($"p{at}", at) with { State = state })],
-            batch: null,
-            events: []
-        );
+        await store.CommitAsync(new(Account("one"), [.. states.Select((state, at) => Paid($"p{at}", at) with { State = state })]));
         var fill = File.ReadLines(upgrade).Single(line => line.Contains("UPDATE wallet_payment SET state", StringComparison.Ordinal));
 
         await tables.WriteAsync([new("UPDATE wallet_payment SET state = NULL"), new(fill.TrimEnd(';'))], Cancellation);
@@ -87,8 +80,24 @@ public sealed class WalletStoreTests
         await store.AddAsync(Account("same-place"), "chain 0xa 1");
         Assert.Equal(["one", "other"], (await store.ListAccountsAsync("", 10, Cancellation)).Select(account => account.Name));
 
-        Assert.True(await store.CommitAsync(one with { Version = 1 }, [Paid("first", 1)], Batch("March"), events: []));
-        Assert.False(await store.CommitAsync(one with { Version = 1 }, [Paid("second", 2)], Batch("April"), events: []));
+        var first = await store.CommitAsync(new(one, [Paid("first", 1)]) { Batch = Batch("March"), Notes = [Note(1), Note(1)] });
+        Assert.Null(await store.CommitAsync(new(one, [Paid("second", 2)]) { Batch = Batch("April"), Notes = [Note(2)] }));
+        Assert.NotEqual(first!.Version, (await store.CommitAsync(new(other, []) { Place = "chain 0xb 2" }))!.Version);
+        Assert.Equal("other", Assert.Single(await store.ListAtAsync("chain", "0xb", Cancellation)).Name);
+
+        Assert.False(await store.AddJournalAsync(VaultSite.Cluster, before: 5, after: 9, [Note(3)]));
+        Assert.True(await store.AddJournalAsync(VaultSite.Cluster, before: 0, after: 5, [Note(4)]));
+        Assert.False(await store.AddJournalAsync(VaultSite.Cluster, before: 0, after: 7, [Note(5)]));
+        Assert.True(await store.AddJournalAsync(VaultSite.Cluster, before: 5, after: 9, []));
+        Assert.Equal(9, await store.FindJournalEndAsync(VaultSite.Cluster, Cancellation));
+        Assert.Equal(
+            [
+                [1],
+                [4],
+            ],
+            await store.ListNotesAsync("one", new(long.MaxValue, 0), 10, Cancellation)
+        );
+
         Assert.Equal("March", (await store.FindBatchAsync("one", "MARCH", Cancellation))?.Id);
         Assert.Null(await store.FindBatchAsync("one", "April", Cancellation));
         Assert.Equal("first", Assert.Single(await store.ListPaymentsAsync("one", long.MaxValue, 10, Cancellation)).Id);
@@ -100,6 +109,8 @@ public sealed class WalletStoreTests
         Assert.True(await store.ClaimAsync(one, "0x1"));
         Assert.False(await store.ClaimAsync(other, "0x1"));
     }
+
+    private static StoredNote Note(byte number) => new("one", new(long.MaxValue, number), new[] { number });
 
     private static PayoutBatch Batch(string id) =>
         new()

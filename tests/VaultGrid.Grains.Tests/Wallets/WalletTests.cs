@@ -11,11 +11,7 @@ public abstract class WalletTests(WalletSite site) : IAsyncLifetime
 
     protected WalletSite Site => site;
 
-    public async ValueTask InitializeAsync()
-    {
-        await site.ResetAsync();
-        await site.UntilComparedAsync();
-    }
+    public async ValueTask InitializeAsync() => await site.ResetAsync();
 
     public ValueTask DisposeAsync()
     {

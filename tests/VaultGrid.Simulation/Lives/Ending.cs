@@ -25,7 +25,7 @@ internal sealed class Ending(Scene scene, Task work)
         // The backend doesn't wait for the operator.
         _ = World.WatchAsync(scene.RepeatOrdersAsync);
         await World.SleepAsync(3);
-        if (scene is { Business: not null, Estate: { AwaitsSpare: true, Lost.Count: 1, Replaced: 0 } })
+        if (scene is { Business: not null, Estate: { AwaitsSpare: true, Sites.Count: 1, Lost.Count: 1, Replaced: 0 } })
             await UntilAsync(Promise.WalletOutlivesOneNode, () => scene.Business.RepairAsync(mayAcceptLacks: false), attends: false);
         await UntilAsync(Promise.GridIsMended, scene.AttendAsync, attends: false);
         if (scene.Key is SharedKey shared)

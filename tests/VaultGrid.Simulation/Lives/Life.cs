@@ -60,6 +60,7 @@ internal sealed class Life
     {
         World.Trace.Tell($"{(step.Kind.IsMishap ? "MISHAP" : "work")} {step}");
         var why = await step.Kind.RunAsync(_scene, dice).WhyNot();
+        _scene.Business?.Judge.Check();
         if (!step.Kind.IsMishap)
             World.Trace.Tell(why is null ? $"{step} is done" : $"{step} is given up: {why}");
     }

@@ -62,7 +62,7 @@ internal sealed class Scene
         await ReplaceNodesAsync();
         await Key.MendAsync();
         if (Business is not null)
-            await Business.RepairAsync(mayAcceptLacks: Estate.Replaced > 0);
+            await Business.RepairAsync(mayAcceptLacks: 2 * Estate.Replaced >= Estate.Home.Enclaves.Count);
     }
 
     private async Task ReplaceNodesAsync()

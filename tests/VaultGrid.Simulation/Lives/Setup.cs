@@ -33,5 +33,18 @@ internal sealed record Setup(string Name, KeyKind Kind, int Holders, int Nodes)
 
     public bool HasOwnKey { get; init; }
 
-    public static Setup Of(int seed) => All[seed % All.Length];
+    /// <summary>The ten thousands give some wallets a fourth holder, or other sites.</summary>
+    public static Setup Of(int seed) =>
+        (All[seed % All.Length], seed / 10_000 % 10) switch
+        {
+            ({ HasWallet: true } wallet, 1 or 2) => wallet with { Name = $"{wallet.Name} with four holders", Holders = 4, Nodes = 4 },
+            ({ HasWallet: true, HasOwnKey: false } wallet, 3) => wallet with
+            {
+                Name = $"{wallet.Name} across four sites",
+                Holders = 4,
+                Nodes = 1,
+                Sites = 4,
+            },
+            var (usual, _) => usual,
+        };
 }

@@ -19,7 +19,16 @@ internal sealed class EnclaveWire(World world, TimeProvider silo, SimulatedEncla
         var answer = world.Network.Loses(way) ? Lost : enclave.Answer(kind, body);
         var isLost = world.Network.Loses(way);
         world.Trace.Call($"{way}: {answer.Refusal?.ToString() ?? "ok"}{(isLost ? ", and the answer is lost" : "")}");
-        if (kind is not (EnclaveCallKind.Status or EnclaveCallKind.Ping or EnclaveCallKind.AuditEntries or EnclaveCallKind.DescribeShare))
+        if (
+            kind
+            is not (
+                EnclaveCallKind.Status
+                or EnclaveCallKind.Ping
+                or EnclaveCallKind.AuditEntries
+                or EnclaveCallKind.DescribeShare
+                or EnclaveCallKind.Ledgers
+            )
+        )
             world.OnActed();
         await world.Network.TravelAsync(way, silo);
         return isLost ? Lost : answer;

@@ -33,6 +33,13 @@ internal sealed class ChainJudge(Desk desk, Withdrawals withdrawals, Deposits de
             return;
         if (times > 1)
             desk.World.Break(Promise.IdPaidOnce, $"the chain has {times} payouts for {one.Id}");
+        var sent = desk.Chain.Sent.PlacesOf(one.Order.To);
+        if (times > sent.Count)
+            desk.World.Break(Promise.NoFault, $"the chain has a payout for {one.Id} that no silo was seen to send");
+        if (sent.Exists(places => sent.Exists(others => !places.Intersect(others).Any())))
+            desk.World.Break(Promise.IdPaidOnce, $"two transactions were sent for {one.Id} that can both be mined");
+        if (sent.Count > 0 && one.End is PaymentStates.Dropped or Withdrawal.Refused)
+            desk.World.Break(Promise.EndIsTrue, $"{one.Id} was called {one.End}, and a transaction was sent for it");
         if (one.End is not null && times != (one.End == PaymentStates.Final ? 1 : 0))
             desk.World.Break(Promise.EndIsTrue, $"{one.Id} was called {one.End}, and the chain has {times} payouts for it");
     }

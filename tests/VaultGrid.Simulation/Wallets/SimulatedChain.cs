@@ -38,7 +38,7 @@ internal sealed class SimulatedChain
         }
 
         site.Configure += services =>
-            services.AddKeyedSingleton<HttpMessageHandler>(WalletComposition.Section, (silo, _) => HandlerOf(silo));
+            services.AddKeyedSingleton<HttpMessageHandler>(WalletComposition.Section, (silo, _) => Sent.Before(HandlerOf(silo)));
         world.Trace.Tell($"blockchain nodes: {nodes}{(isBitcoin || hasTraces ? "" : ", without traces")}");
 
         void Set(string name, object value) =>
@@ -46,6 +46,8 @@ internal sealed class SimulatedChain
     }
 
     public MemoryChain Ledger { get; }
+
+    public SentTransactions Sent { get; } = new();
 
     public bool IsBitcoin => Ledger is MemoryBitcoin;
 

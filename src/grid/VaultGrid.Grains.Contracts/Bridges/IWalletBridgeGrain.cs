@@ -74,7 +74,7 @@ public interface IWalletBridgeGrain : IGrainWithStringKey
     [Alias("repair")]
     Task<Answer<WalletAccount>> RepairAsync(string account, CancellationToken cancellationToken);
 
-    /// <inheritdoc cref="IWalletJournalGrain.RepairAsync"/>
+    /// <inheritdoc cref="IWalletLedgersGrain.RepairAsync"/>
     [Alias("repair-all")]
     Task<Answer<WalletRepairReport>> RepairAllAsync(bool acceptsLacks, CancellationToken cancellationToken);
 

@@ -26,7 +26,7 @@ public sealed record WatchedAddress(
     [Id(6), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public bool? NeedsProof { get; init; }
 
-    /// <summary>True for a deposit address that the journal doesn't have yet, and that nobody is given until it has.</summary>
+    /// <summary>True for a deposit address that the ledger doesn't have yet, and that nobody is given until it has.</summary>
     [Id(7), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public bool? NeedsNote { get; init; }
 }

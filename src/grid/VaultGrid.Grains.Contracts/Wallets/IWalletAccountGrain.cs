@@ -30,13 +30,45 @@ public interface IWalletAccountGrain : IGrainWithStringKey
     [Alias("repair")]
     Task<Answer<WalletAccount>> RepairAsync(CancellationToken cancellationToken);
 
-    /// <summary>Takes back payments that its database has forgotten. Each id comes with all its notes, the oldest first.</summary>
-    [Alias("recover")]
-    Task<Answer<Nothing>> RecoverAsync(ImmutableArray<PaymentNote> notes, CancellationToken cancellationToken);
+    /// <summary>A payment. That there is none, or that it was dropped, is told only on the word of a majority.</summary>
+    [Alias("payment")]
+    Task<Answer<Payment>> GetPaymentAsync(string id, CancellationToken cancellationToken);
 
-    /// <summary>Refuses where the chain shows a use of its key that none of its payments explains, and says which.</summary>
-    [Alias("explain")]
-    Task<Answer<Nothing>> ExplainChainAsync(CancellationToken cancellationToken);
+    /// <summary>The same for a batch.</summary>
+    [Alias("batch")]
+    Task<Answer<BatchReport>> GetBatchAsync(string id, CancellationToken cancellationToken);
+
+    /// <summary>Takes the key or the fingerprint with which it was opened again.</summary>
+    [Alias("revise")]
+    Task<Answer<WalletAccount>> ReviseAsync(WalletAccount origin, CancellationToken cancellationToken);
+
+    /// <summary>Reads its ledger, unless it has since its row last went back or was loaded.</summary>
+    [Alias("catch-up")]
+    Task<Answer<Nothing>> CatchUpAsync(CancellationToken cancellationToken);
+
+    /// <summary>The same, but it waits only for a moment. Tells whether the account waits or refills, and nothing of its holders.</summary>
+    [Alias("glance")]
+    Task<LedgerReport> GlanceAsync(CancellationToken cancellationToken);
+
+    /// <summary>Reads a majority of its ledger's holders now, takes in what the database lacks, and has its drops noted.</summary>
+    [Alias("confirm")]
+    Task<Answer<Nothing>> ConfirmAsync(CancellationToken cancellationToken);
+
+    /// <summary>Makes notes about its deposit addresses firm. What they say is stored already.</summary>
+    [Alias("note")]
+    Task<Answer<Nothing>> NoteAsync(ImmutableArray<WalletNote> notes, CancellationToken cancellationToken);
+
+    /// <summary>Makes its payments what firm notes say, and counts those that were otherwise.</summary>
+    [Alias("take-back")]
+    Task<Answer<RecoveredAccountReport>> TakeBackAsync(ImmutableArray<WalletNote> notes, CancellationToken cancellationToken);
+
+    /// <summary>Brings the database and its ledger's holders up to date, and hands the ledger over. Long work goes on afterwards.</summary>
+    [Alias("tend")]
+    Task<Answer<Nothing>> TendLedgerAsync(bool acceptsLacks, CancellationToken cancellationToken);
+
+    /// <summary>A repair has told what came back, so the next one doesn't.</summary>
+    [Alias("acknowledge")]
+    Task AcknowledgeRefillAsync(CancellationToken cancellationToken);
 
     /// <summary>Goes on with its payments; with the named one at once.</summary>
     [Alias("wake")]

@@ -48,7 +48,7 @@ public sealed record WalletAccount
     [Id(9)]
     public ulong FinalNonces { get; init; }
 
-    /// <summary>Counts the changes of the account and its payments. A change is stored only by who knows the one before.</summary>
+    /// <summary>Drawn anew with each change, which only who knows the one before stores. A count could recur after a restore.</summary>
     [Id(10)]
     public long Version { get; init; }
 
@@ -72,13 +72,21 @@ public sealed record WalletAccount
     [Id(15)]
     public string? ImportedPath { get; init; }
 
-    /// <summary>The dropped payments whose events wait until the journal has them.</summary>
+    /// <summary>The dropped payments whose events wait until their notes are firm.</summary>
     [Id(16)]
     public ImmutableArray<UntoldDrop> Untold { get; init; } = [];
 
     /// <summary>The version of its newest events. It follows the clock, so it goes on growing after a restore of the database.</summary>
     [Id(17)]
     public long EventVersion { get; init; }
+
+    /// <summary>What the database knows of its ledger. Null in the rows of 0.4.0, and for a deposit address.</summary>
+    [Id(18)]
+    public LedgerState? Ledger { get; init; }
+
+    /// <summary>Counts the changes of what opens it again, such as its key.</summary>
+    [Id(19)]
+    public int Revision { get; init; }
 }
 
 /// <summary>A payment, by its id and its number.</summary>

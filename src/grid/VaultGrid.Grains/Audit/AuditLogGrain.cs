@@ -8,9 +8,7 @@ namespace VaultGrid.Grains.Audit;
 /// Merges a cluster's audit logs. It runs behind signing and never in its way: what is late today is merged tomorrow, and an enclave
 /// forgets nothing.
 /// </summary>
-internal sealed partial class AuditLogGrain(IAuditStore store, IMergeListener listener, TimeProvider time, ILogger<AuditLogGrain> logger)
-    : Grain,
-        IAuditLogGrain
+internal sealed partial class AuditLogGrain(IAuditStore store, TimeProvider time, ILogger<AuditLogGrain> logger) : Grain, IAuditLogGrain
 {
     private const int RoundsAtOnce = 16;
     private static readonly TimeSpan CheckpointEvery = TimeSpan.FromMinutes(1);
@@ -49,7 +47,6 @@ internal sealed partial class AuditLogGrain(IAuditStore store, IMergeListener li
     {
         var nodes = (await GrainFactory.GetGrain<IGridGrain>(IGridGrain.Key).GetNodesAsync(cancellationToken)).Of(_cluster);
         var ended = new Dictionary<NodeId, LogStanding>();
-        var continued = new HashSet<NodeId>();
         for (var round = 0; round < RoundsAtOnce && ended.Count < nodes.Length; round++)
         {
             var log = await store.LoadAsync(_cluster, cancellationToken);
@@ -62,13 +59,7 @@ internal sealed partial class AuditLogGrain(IAuditStore store, IMergeListener li
                     trees[node] = (part.TreeSize, part.TreeRoot);
                 if (part is null || !merge.Take(node, part))
                     ended[node] = StandingOf(node, answer, merge);
-                if (part is not null && Chain(part) is { } chain && Has(log, chain) && !merge.HasFinding(chain))
-                    continued.Add(node);
             }
-
-            if (HasLostLogs(log, merge, nodes, continued.Count))
-                await listener.NoticeLostLogsAsync(_cluster, cancellationToken);
-            await listener.NoticeEntriesAsync(_cluster, merge.Append.Before, merge.Entries, cancellationToken);
 
             // Another activation may have been at it for a moment: then this round is begun anew from what it left.
             if (merge.HasNews && !await store.AppendAsync(_cluster, merge.Append, cancellationToken))
@@ -80,18 +71,6 @@ internal sealed partial class AuditLogGrain(IAuditStore store, IMergeListener li
 
         return new AuditProgress([.. nodes.Select(node => new LogProgress(node, ended.GetValueOrDefault(node, LogStanding.Behind)))]);
     }
-
-    // A new chain comes while fewer than half of the known nodes continue theirs: those few may have missed notes while they were down.
-    // Silent nodes count as lost, since a new chain seems to go on once it is merged.
-    private static bool HasLostLogs(StoredAuditLog log, AuditMerge merge, ImmutableArray<NodeId> nodes, int continued)
-    {
-        if (log.Chains.Count == 0 || merge.Ends.Keys.All(chain => Has(log, chain)))
-            return false;
-        var known = nodes.Count(node => log.Chains.Any(chain => chain.Node == node));
-        return continued == 0 || continued * 2 < known;
-    }
-
-    private static bool Has(StoredAuditLog log, Hash256 chain) => log.Chains.Any(known => known.Chain == chain);
 
     // An enclave that is not provisioned or not certified has nothing to take in. In a lost node's place it can't speak for that one's log.
     private static LogStanding StandingOf(NodeId node, Outcome<AuditPart> answer, AuditMerge merge) =>

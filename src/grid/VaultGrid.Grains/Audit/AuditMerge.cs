@@ -19,7 +19,6 @@ public sealed class AuditMerge
     private readonly List<(int, ulong, Hash256)> _nodes = [];
     private readonly Dictionary<Hash256, AuditChainReport> _changed = [];
     private readonly Dictionary<Hash256, (ulong Number, ulong Position)> _ends = [];
-    private readonly List<AuditEntry> _entries = [];
 
     /// <param name="log">The log so far.</param>
     public AuditMerge(StoredAuditLog log)
@@ -34,9 +33,6 @@ public sealed class AuditMerge
 
     /// <summary>The last entry taken in of each chain: its number there, and its position in the merged log.</summary>
     public IReadOnlyDictionary<Hash256, (ulong Number, ulong Position)> Ends => _ends;
-
-    /// <summary>The entries that were taken in.</summary>
-    public IReadOnlyList<AuditEntry> Entries => _entries;
 
     /// <summary>What is to be stored.</summary>
     public AuditAppend Append => new(_before, _tree.Size, _tree.Edge, _batches, _nodes, [.. _changed.Values]);
@@ -124,7 +120,6 @@ public sealed class AuditMerge
         if (!batch.Follow(chain).Is(out var entries, out var refusal))
             return refusal;
         _batches.Add(new StoredAuditBatch(_tree.Size, known.Chain, entries[0].Number, batch));
-        _entries.AddRange(entries);
         foreach (var entry in batch.Entries)
             _tree.Append(AuditLog.Leaf(known.Chain, entry.Span), Complete);
         _ends[known.Chain] = (chain.Number, _tree.Size - 1);

@@ -7,4 +7,7 @@ public static class RandomIds
 {
     /// <summary>128 random bits.</summary>
     public static Guid Next() => new(RandomNumberGenerator.GetBytes(16));
+
+    /// <summary>A positive number of 62 random bits.</summary>
+    public static long NextMark() => (BitConverter.ToInt64(RandomNumberGenerator.GetBytes(sizeof(long))) >>> 2) + 1;
 }

@@ -15,13 +15,15 @@ internal sealed partial class WalletBridgeGrain
         EnterBatchAsync(account, command.Id, grain => grain.CancelBatchAsync(command, cancellationToken));
 
     public Task<Answer<BatchReport>> GetBatchAsync(string account, string batch, CancellationToken cancellationToken) =>
-        EnterBatchAsync(account, batch, async _ =>
-            await Payouts.ReportAsync(store, account, batch, cancellationToken) is { } found && found.Batch.Id == batch
+        EnterBatchAsync(account, batch, async grain =>
+            await Payouts.ReportAsync(store, account, batch, cancellationToken) is { } found
+            && found.Batch.Id == batch
+            && await NeedNoLedgerAsync(account, found.Payouts, cancellationToken)
                 ? found with
                 {
                     Payouts = [.. found.Payouts.Select(Told)],
                 }
-                : Payouts.NoBatch(account, batch)
+                : await grain.GetBatchAsync(batch, cancellationToken)
         );
 
     private async Task<Answer<BatchReport>> EnterBatchAsync(

@@ -77,10 +77,11 @@ internal sealed partial class WalletBridgeGrain(BridgeAdmission admission, IWall
         );
 
     public Task<Answer<Payment>> GetPaymentAsync(string account, string payment, CancellationToken cancellationToken) =>
-        EnterAsync<Payment>(account, payment, async _ =>
+        EnterAsync<Payment>(account, payment, async grain =>
             await store.FindPaymentAsync(account, payment, cancellationToken) is { } found
+            && await NeedNoLedgerAsync(account, [found], cancellationToken)
                 ? Told(found)
-                : AccountDesk.NoPayment(account, payment)
+                : await grain.GetPaymentAsync(payment, cancellationToken)
         );
 
     public Task<Answer<Payment>> FindPaymentAsync(RequestId request, CancellationToken cancellationToken) =>
@@ -109,7 +110,7 @@ internal sealed partial class WalletBridgeGrain(BridgeAdmission admission, IWall
         EnterAsync(account, null, grain => grain.RepairAsync(cancellationToken));
 
     public Task<Answer<WalletRepairReport>> RepairAllAsync(bool acceptsLacks, CancellationToken cancellationToken) =>
-        admission.RunAsync(Door, () => GrainFactory.Journal().RepairAsync(acceptsLacks, cancellationToken));
+        admission.RunAsync(Door, () => GrainFactory.Ledgers().RepairAsync(acceptsLacks, cancellationToken));
 
     public async Task NoticeApprovalAsync(RequestId request, CancellationToken cancellationToken)
     {
@@ -139,10 +140,28 @@ internal sealed partial class WalletBridgeGrain(BridgeAdmission admission, IWall
                     return refusal;
                 var payments = await listBelow(below);
                 List<Payment> listed = [.. payments.Select(payment => Told(payment.WithoutBytes()))];
-                return WalletPages.Cut(listed, limit, payment => Paging.CursorOf(payment.Number));
+                var page = WalletPages.Cut(listed, limit, payment => Paging.CursorOf(payment.Number));
+
+                // A drop is left out for the moment in which the ledger may still overrule it.
+                var row = listed.Exists(payment => payment.IsDroppedOrder())
+                    ? await store.FindAccountAsync(account, cancellationToken)
+                    : null;
+                return row is null ? page : page with { Items = page.Items.RemoveAll(row.IsUntold) };
             },
             cancellationToken
         );
+
+    // Whatever a caller may take for a no goes through the account, which has its ledger's word for it.
+    private async Task<bool> NeedNoLedgerAsync(string name, ImmutableArray<Payment> payments, CancellationToken cancellationToken)
+    {
+        if (
+            !payments.Any(payment => payment.IsDroppedOrder() || payment.NeedsCaller())
+            || chains.Find(payments[0].Chain).Refusal is not null
+        )
+            return true;
+        return !payments.Any(payment => payment.IsDroppedOrder())
+            && await store.FindAccountAsync(name, cancellationToken) is { Key: not null };
+    }
 
     // Nobody follows a payment whose chain is not in the settings, so nobody has stored what it waits for.
     private Payment Told(Payment payment) =>
@@ -156,7 +175,9 @@ internal sealed partial class WalletBridgeGrain(BridgeAdmission admission, IWall
     private Task<Answer<T>> ReadAsync<T>(string account, Func<WalletAccount, Task<Answer<T>>> read, CancellationToken cancellationToken)
         where T : class =>
         EnterAsync(account, null, async _ =>
-            await store.FindAccountAsync(account, cancellationToken) is { } found ? await read(found) : AccountDesk.NoAccount(account)
+            (await GrainFactory.FindAccountAsync(store, account, cancellationToken)).Is(out var found, out var _)
+                ? await read(found)
+                : AccountDesk.NoAccount(account)
         );
 
     private async Task<Answer<T>> EnterAsync<T>(string account, string? payment, Func<IWalletAccountGrain, Task<Answer<T>>> call)

@@ -20,6 +20,10 @@ public sealed class MemberList(IGrainFactory grains)
         return [.. reports.Where(report => report.Phase != NodeReport.Retired && membership?.Nodes.Contains(report.Node.Index) != false)];
     }
 
+    /// <summary>The newest membership record of these nodes; null where none tells it.</summary>
+    public async Task<MembershipRecord?> NewestAsync(ImmutableArray<NodeReport> reports, CancellationToken cancellationToken) =>
+        reports.MaxBy(report => report.MembershipNumber)?.Membership is { } hash ? await FindAsync(hash, reports, cancellationToken) : null;
+
     private async Task<MembershipRecord?> FindAsync(Hash256 hash, ImmutableArray<NodeReport> reports, CancellationToken cancellationToken)
     {
         if (_known.TryGetValue(hash, out var known))

@@ -22,7 +22,7 @@ internal sealed partial class AccountDesk
             return;
         }
 
-        if (await HoldAsync(cancellationToken) is not null)
+        if (await HoldAsync() is not null)
             return;
 
         // The chain was not asked while it waited for people. Where its nonce is gone, it is not signed any more.
@@ -37,8 +37,8 @@ internal sealed partial class AccountDesk
     public async Task<Refusal?> FollowAsync(CancellationToken cancellationToken)
     {
         var isRound = _polls++ % PollsPerRound == 0;
-        if (await _grains.Journal().CheckAsync(_ledger.Account.Clusters, rereads: false, cancellationToken) is { } hold)
-            return hold.IsRecovered ? await _looking.PollAsync(isRound, cancellationToken) : null;
+        if (await _notes.CatchUpAsync() is not null)
+            return null;
 
         if (_ledger.Open.Any(payment => payment.State == PaymentState.AwaitsNode))
             await _ledger.Siblings.RefreshAsync();

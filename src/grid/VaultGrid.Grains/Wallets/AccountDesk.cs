@@ -11,7 +11,8 @@ namespace VaultGrid.Grains.Wallets;
 /// </summary>
 internal sealed partial class AccountDesk
 {
-    private readonly IGrainFactory _grains;
+    private readonly Hash256? _key;
+    private readonly IAccountNotes _notes;
     private readonly ChainLink _chain;
     private readonly AccountLedger _ledger;
     private readonly IChainAccount _onChain;
@@ -36,6 +37,7 @@ internal sealed partial class AccountDesk
         MemberList members,
         AuthoritiesView authorities,
         IDepositStore deposits,
+        LedgerKeepers keepers,
         TimeProvider time
     )
     {
@@ -44,11 +46,12 @@ internal sealed partial class AccountDesk
         _ledger = ledger;
         _onChain = chain.Open(ledger, _held);
         _time = time;
-        _grains = grains;
+        _key = ledger.Account.Key;
+        _notes = ledger.Account.Parent is null ? keepers.For(ledger, chain, TakeBackAsync) : new ParentsNotes(grains, ledger);
         _writer = new PaymentWriter(grains, members, authorities, chain, _onChain, ledger, _held, _time);
         _screening = new PaymentScreening(screenings, _onChain, ledger, _writer, _time);
         _signing = new PaymentSigning(grains, requests, _onChain, ledger, _screening, _time);
-        _sending = new PaymentSending(_grains, _onChain, ledger, chain.PollInterval, _time);
+        _sending = new PaymentSending(_notes, _onChain, ledger, chain.PollInterval, _time);
         _batches = new BatchSigning(requests, ledger, _signing, _sending, _time);
         _finality = new FinalityCheck(chain, ledger, _time);
         _finalBlock = new SharedAnswer<Nothing>(chain.PollInterval, _time);

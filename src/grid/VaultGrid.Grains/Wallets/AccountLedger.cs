@@ -51,6 +51,15 @@ internal sealed partial class AccountLedger(IWalletStore store, WalletAccount ac
             return true;
         });
 
+    /// <summary>The same without waiting for commits, where the database has the row that this activation knows.</summary>
+    public async Task CheckAsync()
+    {
+        var known = Account.Version;
+        var stored = (await store.FindAccountAsync(Account.Name, CancellationToken.None))?.Version;
+        if (!_isCurrent || (stored != known && stored != Account.Version))
+            await RefreshAsync();
+    }
+
     /// <summary>A payment, ended or not.</summary>
     public async ValueTask<Payment?> FindAsync(string id) =>
         _isCurrent && _underWay.ById.TryGetValue(id, out var known)
@@ -200,36 +209,46 @@ internal sealed partial class AccountLedger(IWalletStore store, WalletAccount ac
             {
                 await LoadAsync();
                 var (answer, next, changed) = await decide();
-                if ((changed.Length == 0 && next == Account) || await CommitAsync(next with { Version = Account.Version + 1 }, changed))
+                if ((changed.Length == 0 && next == Account) || await CommitAsync(new(next, changed)))
                     return answer;
             }
 
             throw new InconsistentStateException($"Another activation keeps changing the account '{Account.Name}'.");
         });
 
-    private async Task<bool> CommitAsync(WalletAccount next, Payment[] changed, PayoutBatch? batch = null)
+    private async Task<bool> CommitAsync(AccountChange change)
     {
-        changed = WithCarried(changed);
+        var changed = WithCarried([.. change.Payments]);
         var now = time.GetUtcNow();
-        var told = await FindUntoldAsync(Account.Untold.Except(next.Untold));
-        next = WithUntold(next, changed) with { EventVersion = Math.Max(Account.EventVersion + 1, now.ToUnixTimeMilliseconds()) };
-        var events = WalletEvents.Of(Account, next, _underWay.ById, [.. changed.Where(payment => !payment.IsDroppedOrder()), .. told], now);
-        var isStored = false;
+        var told = await FindUntoldAsync(Account.Untold.Except(change.Account.Untold));
+        var isUntold = changed.ToLookup(payment => payment.IsDroppedOrder() && !change.Noted.Contains(payment.Id));
+        var next = WithUntold(change.Account, changed, isUntold[true]) with
+        {
+            EventVersion = Math.Max(Account.EventVersion + 1, now.ToUnixTimeMilliseconds()),
+        };
+        change = WithDraft(change with { Account = next, Payments = changed });
+        var events = WalletEvents.Of(Account, change.Account, _underWay.ById, [.. isUntold[false], .. told], now);
+        WalletAccount? stored = null;
         try
         {
-            isStored = await store.CommitAsync(next, changed, batch, events);
+            stored = await store.CommitAsync(change with { Events = events });
         }
         finally
         {
             // After a fault, too: perhaps the answer was lost, not the write.
-            _isCurrent = isStored;
+            _isCurrent = stored is not null;
         }
 
-        if (!isStored)
+        if (stored is null)
             return false;
-        Account = next;
+        Account = stored;
+        foreach (var note in change.Notes)
+            Draft.Unsaved.Remove(note.Place);
         foreach (var payment in changed)
+        {
+            TrackSignature(payment);
             _underWay.Put(payment);
+        }
 
         return true;
     }
@@ -242,6 +261,9 @@ internal sealed partial class AccountLedger(IWalletStore store, WalletAccount ac
         var stored = (await store.FindAccountAsync(Account.Name, CancellationToken.None)).StillStored();
         var payments = await store.ListUnderWayAsync(Account.Name, CancellationToken.None);
         Account = stored;
+        Draft = new LedgerDraft(stored.Ledger ?? new());
+        Unnoted.Clear();
+        Surprises++;
         _underWay = new PaymentsUnderWay(payments);
         _isCurrent = true;
     }

@@ -30,42 +30,40 @@ internal sealed class AccountOpener(IGrainFactory grains, IWalletStore store, Wa
 
         if (
             await store.FindAccountAsync(account.Name, cancellationToken) is null
-            && (await grains.Journal().AdmitAsync(account, cancellationToken)).Refusal is { } unadmitted
+            && (await grains.Ledgers().RecallAsync(account, cancellationToken)).Refusal is { } forgotten
         )
-            return unadmitted.ToRefusal();
-        await store.AddAsync(account, PlaceOf(account));
-        return await store.FindAccountAsync(account.Name, cancellationToken) switch
-        {
-            null => new Refusal(
-                RefusalCode.WalletConflict,
-                $"{account.Address} on {account.Chain} is an account under another name already"
-            ),
-            var stored when PlaceOf(stored) != PlaceOf(account) => new Refusal(
-                RefusalCode.WalletConflict,
-                $"another account has the name '{account.Name}'"
-            ),
-            var stored when account.MasterFingerprint is { } master && master != stored.MasterFingerprint => await SetFingerprintAsync(
-                stored,
-                master,
-                cancellationToken
-            ),
-            var stored => stored,
-        };
+            return forgotten.ToRefusal();
+        await store.AddAsync(account with { Ledger = new() }, account.Place());
+        if (await store.FindAccountAsync(account.Name, cancellationToken) is not { } stored)
+            return PlaceIsTaken(account);
+        if (stored.Place() != account.Place())
+            return await MoveAsync(stored, account, cancellationToken);
+
+        // The fingerprint is only a hint for signers, so opening the account again may add or correct it.
+        if (account.MasterFingerprint is { } master && master != stored.MasterFingerprint)
+            return (
+                await grains.Account(account.Name).ReviseAsync(stored with { MasterFingerprint = master }, cancellationToken)
+            ).ToOutcome();
+
+        // It opens also while its holders are away, and gets its ledger when they are back.
+        if (stored.Ledger is not { IsSeeded: true })
+            _ = await grains.Account(account.Name).CatchUpAsync(cancellationToken);
+        return stored;
     }
 
-    // The fingerprint is only a hint for signers, so opening the account again may add or correct it.
-    private async Task<Outcome<WalletAccount>> SetFingerprintAsync(WalletAccount stored, uint master, CancellationToken cancellationToken)
+    private static Refusal PlaceIsTaken(WalletAccount account) =>
+        new(RefusalCode.WalletConflict, $"{account.Address} on {account.Chain} is an account under another name already");
+
+    // Only a key of the grid shows that it has the address. A claim in another cluster may be another customer's, and stays theirs.
+    private async Task<Outcome<WalletAccount>> MoveAsync(WalletAccount stored, WalletAccount moved, CancellationToken cancellationToken)
     {
-        var changed = stored with { MasterFingerprint = master, Version = stored.Version + 1 };
-        if (!await store.CommitAsync(changed, []))
-            return new Refusal(RefusalCode.GridUnavailable, "a payment has just changed the account; open it again");
-        await grains.GetGrain<IWalletAccountGrain>(stored.Name).WakeAsync(null, cancellationToken);
-        return changed;
+        var isOthersClaim = stored.Key is null && stored.Clusters.Except(moved.Clusters).Any();
+        if (moved.Key is null || moved.LedgerName() != stored.LedgerName() || isOthersClaim)
+            return new Refusal(RefusalCode.WalletConflict, $"another account has the name '{moved.Name}'");
+        if ((await store.ListSiblingsAsync(stored, cancellationToken)).Any(other => other.Place() == moved.Place()))
+            return PlaceIsTaken(moved);
+        return (await grains.Account(moved.Name).ReviseAsync(moved, cancellationToken)).ToOutcome();
     }
-
-    // Anybody can claim an address as their own. That must keep neither its key's holders nor another customer from opening it.
-    private static string PlaceOf(WalletAccount account) =>
-        $"{account.Chain} {account.Address} {account.Key?.ToString() ?? $"own {string.Join(',', account.Clusters)}"}";
 
     private static WalletAccount Describe(OpenAccount command, ChainLink chain, DerivationPath path, AccountAddress address) =>
         new()

@@ -1,5 +1,3 @@
-using VaultGrid.Grains.Events;
-
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>Accounts and their payments, in tables of their own: an account's grain holds only those that are under way.</summary>
@@ -10,15 +8,17 @@ public interface IWalletStore
     /// <param name="place">Its chain, its address and whose it is, with a blank after each of the first two.</param>
     Task AddAsync(WalletAccount account, string place);
 
-    /// <summary>
-    /// Stores an account's next version with the payments that it changes and their events, all or nothing. False where the stored
-    /// version is not the one before.
-    /// </summary>
-    Task<bool> CommitAsync(WalletAccount account, IReadOnlyList<Payment> payments, params IReadOnlyList<NewEvent> events) =>
-        CommitAsync(account, payments, batch: null, events);
+    /// <summary>Stores a change, all or nothing. Answers the account with its new version; null where another version is stored.</summary>
+    Task<WalletAccount?> CommitAsync(AccountChange change);
 
-    /// <summary>The same, with the batch that new payments are the payouts of. It takes the place of one with its id.</summary>
-    Task<bool> CommitAsync(WalletAccount account, IReadOnlyList<Payment> payments, PayoutBatch? batch, IReadOnlyList<NewEvent> events);
+    /// <summary>A ledger's notes of one term, from a number on.</summary>
+    Task<IReadOnlyList<byte[]>> ListNotesAsync(string ledger, NotePlace from, int limit, CancellationToken cancellationToken);
+
+    /// <summary>How far a cluster's audit log was searched for notes of 0.4.0.</summary>
+    Task<long> FindJournalEndAsync(ClusterId cluster, CancellationToken cancellationToken);
+
+    /// <summary>Stores such notes and how far the search has come. False unless it had come to <paramref name="before"/>.</summary>
+    Task<bool> AddJournalAsync(ClusterId cluster, long before, long after, IReadOnlyList<StoredNote> notes);
 
     /// <summary>One batch, whatever the case of its id.</summary>
     Task<PayoutBatch?> FindBatchAsync(string account, string id, CancellationToken cancellationToken);
@@ -28,6 +28,9 @@ public interface IWalletStore
 
     /// <summary>Accounts in order of name, without the hidden ones of deposit addresses.</summary>
     Task<IReadOnlyList<WalletAccount>> ListAccountsAsync(string after, int limit, CancellationToken cancellationToken);
+
+    /// <summary>The accounts of an address.</summary>
+    Task<IReadOnlyList<WalletAccount>> ListAtAsync(string chain, string address, CancellationToken cancellationToken);
 
     /// <summary>The other accounts of the same address on the same chain.</summary>
     Task<IReadOnlyList<WalletAccount>> ListSiblingsAsync(WalletAccount account, CancellationToken cancellationToken);

@@ -69,7 +69,11 @@ internal sealed partial class PaymentSending
         _noted.IntersectWith(hashes);
         foreach (var hash in _tried.Keys.Except(hashes).ToList())
             _tried.Remove(hash);
-        return sendable.FindAll(payment => !IsUnsent(payment));
+
+        // One whose place was spent before its turn has no note. If the place becomes free again, it is new.
+        return sendable.FindAll(payment =>
+            !IsUnsent(payment) && (payment.State != PaymentState.Unknown || _tried.ContainsKey(HashOf(payment)))
+        );
     }
 
     // What nodes keep refusing is offered less and less often.

@@ -4,10 +4,10 @@ namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
 /// Hands an account's signed transactions to the nodes in the order of their nonces, or else of their orders. It sends only what is
-/// stored and what the journal has, and the same bytes as often as it takes. New transactions never wait for those that are sent again.
+/// stored and what a firm note has, and the same bytes as often as it takes. New transactions never wait for those that are sent again.
 /// </summary>
 internal sealed partial class PaymentSending(
-    IGrainFactory grains,
+    IAccountNotes notes,
     IChainAccount onChain,
     AccountLedger ledger,
     TimeSpan pollInterval,
@@ -50,7 +50,7 @@ internal sealed partial class PaymentSending(
 
     /// <summary>Has a transaction noted that is in a block before the wallet has sent it: its signer may have.</summary>
     public Task<Refusal?> NoteMinedAsync(Payment payment, string hash) =>
-        grains.NoteAsync(ledger.Account, payment.State == PaymentState.AwaitsNode ? NotesOf(payment, hash) : []);
+        NoteAsync(payment.State == PaymentState.AwaitsNode ? [payment] : [], _ => hash);
 
     private static string HashOf(Payment payment) => payment.LastSigned()!.Hash!;
 
@@ -96,11 +96,11 @@ internal sealed partial class PaymentSending(
         _progress = new(TaskCreationOptions.RunContinuationsAsynchronously);
     }
 
-    // False where the journal doesn't take them now. The next poll tries again.
+    // False where their notes are not firm now. The next poll tries again.
     private async Task<bool> NoteAsync(List<Payment> unsent)
     {
         var unnoted = unsent.FindAll(payment => !_noted.Contains(HashOf(payment)));
-        if (await grains.NoteAsync(ledger.Account, unnoted.SelectMany(payment => NotesOf(payment, hash: null))) is { } refusal)
+        if (await NoteAsync(unnoted, HashOf) is { } refusal)
         {
             await ledger.ChangeAsync([
                 .. unnoted.Select(payment => (payment, payment with { Detail = $"it is not sent yet: {refusal.Detail}" })),
@@ -112,8 +112,16 @@ internal sealed partial class PaymentSending(
         return true;
     }
 
-    private IEnumerable<WalletNote> NotesOf(Payment payment, string? hash) =>
-        ledger.WithPayouts(payment).Select(payout => payout.ToNote(hash));
+    private async Task<Refusal?> NoteAsync(List<Payment> payments, Func<Payment, string> hashOf)
+    {
+        var written = new List<WalletNote>();
+        foreach (var payment in payments)
+            written.Add(await ledger.Notes.OfAsync([payment, .. ledger.WithPayouts(payment).Where(Payouts.IsCarried)], hashOf(payment)));
+        var refusal = await notes.NoteAsync(written);
+        if (refusal is null)
+            ledger.Unnoted.ExceptWith(payments.Select(hashOf));
+        return refusal;
+    }
 
     private async Task<List<SendAnswer>> OfferAsync(List<Payment> some)
     {

@@ -14,6 +14,7 @@ internal sealed partial class WalletAccountGrain(
     IWalletStore store,
     IDepositStore deposits,
     WalletChains chains,
+    LedgerKeepers keepers,
     WalletRequests requests,
     ScreeningDesk screenings,
     MemberList members,
@@ -22,6 +23,9 @@ internal sealed partial class WalletAccountGrain(
     ILogger<WalletAccountGrain> logger
 ) : Grain, IWalletAccountGrain
 {
+    // A watcher that waits for a refill keeps that from adding addresses.
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
+
     private AccountDesk? _desk;
     private IGrainTimer? _following;
     private RefusalCode? _trouble;
@@ -56,11 +60,37 @@ internal sealed partial class WalletAccountGrain(
     public Task<Answer<BatchReport>> CancelBatchAsync(ReplacePayment command, CancellationToken cancellationToken) =>
         ChangeAsync(desk => desk.CancelBatchAsync(command, cancellationToken), cancellationToken);
 
-    public Task<Answer<Nothing>> RecoverAsync(ImmutableArray<PaymentNote> notes, CancellationToken cancellationToken) =>
-        AtDeskAsync(desk => desk.RecoverAsync(notes, cancellationToken), cancellationToken);
+    public Task<Answer<Payment>> GetPaymentAsync(string id, CancellationToken cancellationToken) =>
+        ChangeAsync(desk => desk.GetAsync(id), cancellationToken);
 
-    public Task<Answer<Nothing>> ExplainChainAsync(CancellationToken cancellationToken) =>
-        AtDeskAsync(desk => desk.ExplainChainAsync(cancellationToken), cancellationToken);
+    public Task<Answer<BatchReport>> GetBatchAsync(string id, CancellationToken cancellationToken) =>
+        ChangeAsync(desk => desk.GetBatchAsync(id), cancellationToken);
+
+    public Task<Answer<WalletAccount>> ReviseAsync(WalletAccount origin, CancellationToken cancellationToken) =>
+        AtDeskAsync(desk => desk.ReviseAsync(origin), cancellationToken);
+
+    public Task<Answer<Nothing>> CatchUpAsync(CancellationToken cancellationToken) => TryAsync(desk => desk.HoldAsync(), cancellationToken);
+
+    public async Task<LedgerReport> GlanceAsync(CancellationToken cancellationToken) =>
+        (await AtDeskAsync<LedgerReport>(async desk => await desk.GlanceAsync(Moment), cancellationToken)).Value ?? new(Name);
+
+    public Task<Answer<Nothing>> ConfirmAsync(CancellationToken cancellationToken) =>
+        TryAsync(async desk => await desk.ConfirmAsync() ?? await desk.TellAsync(), cancellationToken);
+
+    public Task<Answer<Nothing>> NoteAsync(ImmutableArray<WalletNote> notes, CancellationToken cancellationToken) =>
+        TryAsync(desk => desk.Keeper!.NoteAsync(notes), cancellationToken);
+
+    public Task<Answer<RecoveredAccountReport>> TakeBackAsync(ImmutableArray<WalletNote> notes, CancellationToken cancellationToken) =>
+        AtDeskAsync(desk => desk.TakeBackAsync(notes, cancellationToken), cancellationToken);
+
+    public Task<Answer<Nothing>> TendLedgerAsync(bool acceptsLacks, CancellationToken cancellationToken) =>
+        TryAsync(desk => desk.Keeper!.TendAsync(acceptsLacks), cancellationToken);
+
+    public async Task AcknowledgeRefillAsync(CancellationToken cancellationToken)
+    {
+        if ((await OpenAsync(cancellationToken)).Is(out var desk, out _))
+            await desk.Keeper!.AcknowledgeAsync();
+    }
 
     public Task WakeAsync(string? payment, CancellationToken cancellationToken) =>
         AtDeskAsync<Nothing>(
@@ -72,26 +102,11 @@ internal sealed partial class WalletAccountGrain(
             cancellationToken
         );
 
-    private static ImmutableArray<Payment> PaymentsOf(object answer) =>
-        answer switch
-        {
-            Payment payment => [payment],
-            BatchReport batch => batch.Payouts,
-            _ => [],
-        };
+    private Task<Answer<Nothing>> TryAsync(Func<AccountDesk, Task<Refusal?>> work, CancellationToken cancellationToken) =>
+        AtDeskAsync<Nothing>(async desk => await work(desk) is { } refusal ? refusal : Nothing.Value, cancellationToken);
 
     private Task<Answer<T>> ChangeAsync<T>(Func<AccountDesk, Task<Outcome<T>>> command, CancellationToken cancellationToken)
-        where T : class =>
-        AtDeskAsync<T>(
-            async desk =>
-            {
-                if (await desk.HoldAsync(cancellationToken) is { } hold)
-                    return hold;
-                var outcome = await command(desk);
-                return await desk.UntoldAsync(outcome.Is(out var answer, out _) ? PaymentsOf(answer) : []) is { } untold ? untold : outcome;
-            },
-            cancellationToken
-        );
+        where T : class => AtDeskAsync(desk => desk.AnswerAsync(() => command(desk)), cancellationToken);
 
     private async Task<Answer<T>> AtDeskAsync<T>(Func<AccountDesk, Task<Outcome<T>>> command, CancellationToken cancellationToken)
         where T : class
@@ -120,22 +135,25 @@ internal sealed partial class WalletAccountGrain(
 
     private async ValueTask<Outcome<AccountDesk>> OpenAsync(CancellationToken cancellationToken)
     {
-        if (_desk is not null)
+        if (_desk is { HasMoved: false })
             return _desk;
-        if (await store.FindAccountAsync(Name, cancellationToken) is not { } account)
-            return AccountDesk.NoAccount(Name);
-        if (!chains.Find(account.Chain).Is(out var chain, out var refusal))
+        if (!(await GrainFactory.FindAccountAsync(store, Name, cancellationToken)).Is(out var account, out var refusal))
+            return refusal;
+        if (!chains.Find(account.Chain).Is(out var chain, out refusal))
             return refusal;
         var ledger = new AccountLedger(store, account, time, logger);
         await ledger.RefreshAsync();
-        return _desk ??= new AccountDesk(chain, ledger, GrainFactory, requests, screenings, members, authorities, deposits, time);
+        if (_desk is not { HasMoved: false })
+            _desk = new AccountDesk(chain, ledger, GrainFactory, requests, screenings, members, authorities, deposits, keepers, time);
+        return _desk;
     }
 
     private async Task FollowAsync(CancellationToken cancellationToken)
     {
         try
         {
-            var trouble = await _desk!.FollowAsync(cancellationToken);
+            if ((await OpenAsync(cancellationToken)).Is(out var desk, out var trouble))
+                trouble = await desk.FollowAsync(cancellationToken);
             if (trouble is not null && trouble.Code != _trouble)
                 LogBlind(logger, Name, trouble.Detail);
             _trouble = trouble?.Code;

@@ -6,6 +6,7 @@ namespace VaultGrid.Grains.Wallets;
 internal static class WalletEvents
 {
     private const string LostBlock = "lost-block";
+    private const string Database = "database";
 
     /// <param name="before">The account as it is stored.</param>
     /// <param name="after">Its next version.</param>
@@ -36,7 +37,19 @@ internal static class WalletEvents
             events.Add(NewEvent.AlarmRaised(after.Name, after.EventVersion, now, AlarmOf(after)));
         if (after.Alarm is null && before.Alarm is not null)
             events.Add(NewEvent.AlarmCleared(after.Name, after.EventVersion, now, AlarmOf(before)));
+        events.AddRange(OfRefill(before.Ledger?.Refilled, after, now));
         return events;
+    }
+
+    private static IEnumerable<NewEvent> OfRefill(Refilled? before, WalletAccount account, DateTimeOffset now)
+    {
+        if (account.Ledger?.Refilled is not { } after || after == before)
+            yield break;
+        var notice = new AlarmNotice(Database, $"the database went back, and '{account.Name}' takes what it lacks from its ledger");
+        if (before is not { IsComplete: false })
+            yield return NewEvent.AlarmRaised(account.Name, account.EventVersion, now, notice);
+        if (after.IsComplete)
+            yield return NewEvent.AlarmCleared(account.Name, account.EventVersion, now, notice);
     }
 
     private static IEnumerable<string> TypesOf(Payment? before, Payment after)

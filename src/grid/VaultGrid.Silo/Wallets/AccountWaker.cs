@@ -30,8 +30,8 @@ internal sealed partial class AccountWaker(
     private async Task WakeAllAsync(CancellationToken cancellationToken)
     {
         var accounts = await store.ListBusyAsync(cancellationToken);
-        var hold = await grains.GetGrain<IWalletJournalGrain>(IGridGrain.Key).CheckAllAsync(cancellationToken);
-        alarms.Set(accounts.Count(account => account.Alarm is not null), hold is not null);
+        var ledgers = await grains.GetGrain<IWalletLedgersGrain>(IGridGrain.Key).GetAsync(fresh: false, cancellationToken);
+        alarms.Set(accounts.Count(account => account.Alarm is not null), ledgers.Accounts.Any(ledger => ledger.Waits is not null));
         var parallel = new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancellationToken };
         await Parallel.ForEachAsync(accounts, parallel, WakeAsync);
     }

@@ -58,6 +58,13 @@ internal sealed class DepositRows(IGrainStorageSerializer serializer)
             Record(address)
         );
 
+    public static SqlStatement RemovalOf(WatchedAddress address) =>
+        new(
+            "DELETE FROM wallet_address WHERE account = @account AND reference = @reference",
+            ("@account", address.Account),
+            ("@reference", address.Reference)
+        );
+
     public SqlStatement ChangeOf(WatchedAddress address) =>
         new(
             "UPDATE wallet_address SET record = @record WHERE address = @address AND chain = @chain AND account = @account",

@@ -16,6 +16,8 @@ internal sealed class DepositStore(ISqlTables tables, IGrainStorageSerializer se
     public Task<bool> CommitAsync(WatchChange change) =>
         tables.TryWriteAsync(_rows.Guard(change.State), [.. _rows.Of(change)], CancellationToken.None);
 
+    public Task RemoveAddressesAsync(IReadOnlyList<WatchedAddress> addresses) => WriteAsync(addresses, DepositRows.RemovalOf);
+
     // In one order, so that two silos which add the same addresses don't wait for each other's rows.
     public Task AddAddressesAsync(IReadOnlyList<WatchedAddress> addresses) => WriteAsync(addresses, _rows.Of);
 

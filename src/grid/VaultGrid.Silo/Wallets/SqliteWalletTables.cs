@@ -160,5 +160,15 @@ internal sealed class SqliteWalletTables(string file) : SqliteTablesWithFeed(fil
             ALTER TABLE wallet_movement ADD COLUMN screening TEXT;
             CREATE INDEX wallet_deposit_screened ON wallet_movement (account, screening, address) WHERE screening IS NOT NULL;
             """,
+        """
+            CREATE TABLE wallet_note (
+                ledger TEXT NOT NULL,
+                term INTEGER NOT NULL,
+                number INTEGER NOT NULL,
+                record BLOB NOT NULL,
+                PRIMARY KEY (ledger, term, number)
+            ) STRICT;
+            CREATE TABLE wallet_journal (cluster INTEGER PRIMARY KEY, searched INTEGER NOT NULL) STRICT;
+            """,
     ];
 }

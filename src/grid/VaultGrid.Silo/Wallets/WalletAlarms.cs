@@ -16,7 +16,7 @@ internal sealed class WalletAlarms(IMeterFactory meters) : IHostedService
         meter.CreateObservableGauge(
             "vaultgrid.wallet.held",
             () => _isHeld ? 1 : 0,
-            description: "1 while the wallet stands still because its database went back, or may have."
+            description: "1 while an account waits for its ledger."
         );
         meter.CreateObservableGauge(
             "vaultgrid.wallet.alarms",

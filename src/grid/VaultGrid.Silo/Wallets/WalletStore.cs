@@ -1,6 +1,5 @@
 using Orleans.Storage;
 using VaultGrid.Grains;
-using VaultGrid.Grains.Events;
 using VaultGrid.Grains.Wallets;
 using VaultGrid.Silo.Events;
 using VaultGrid.Silo.Storage;
@@ -26,26 +25,41 @@ internal sealed class WalletStore(ISqlTables tables, IGrainStorageSerializer ser
             CancellationToken.None
         );
 
-    public Task<bool> CommitAsync(
-        WalletAccount account,
-        IReadOnlyList<Payment> payments,
-        PayoutBatch? batch,
-        IReadOnlyList<NewEvent> events
-    ) =>
-        tables.TryWriteAsync(
-            new(
-                """
-                UPDATE wallet_account SET version = @version, watched = @watched, record = @record
-                WHERE name = @name AND version = @version - 1
-                """,
-                ("@name", account.Name),
-                ("@version", account.Version),
-                ("@watched", account is not { WatchedUntil: null, Alarm: null, Untold.IsEmpty: true }),
-                Record(account)
-            ),
-            [.. payments.SelectMany(Statements), .. Statements(batch), .. events.Select(news => EventRows.Insert(news, serializer))],
-            CancellationToken.None
+    public async Task<WalletAccount?> CommitAsync(AccountChange change)
+    {
+        var account = change.Account with { Version = RandomIds.NextMark() };
+        var guard = new SqlStatement(
+            "UPDATE wallet_account SET version = @version, watched = @watched, record = @record WHERE name = @name AND version = @before",
+            ("@name", account.Name),
+            ("@before", change.Account.Version),
+            ("@version", account.Version),
+            ("@watched", account is not { WatchedUntil: null, Alarm: null, Untold.IsEmpty: true }),
+            Record(account)
         );
+        List<SqlStatement> statements =
+        [
+            .. change.Payments.SelectMany(payment => Statements(payment, change.Noted.Contains(payment.Id))),
+            .. Statements(change.Batch),
+            .. change.Notes.Select(NoteRows.Insert),
+            .. change.Events.Select(news => EventRows.Insert(news, serializer)),
+        ];
+        if (change.Place is { } place)
+            statements.Add(new("UPDATE wallet_account SET place = @place WHERE name = @name", ("@place", place), ("@name", account.Name)));
+        return await tables.TryWriteAsync(guard, statements, CancellationToken.None) ? account : null;
+    }
+
+    public async Task<IReadOnlyList<byte[]>> ListNotesAsync(
+        string ledger,
+        NotePlace from,
+        int limit,
+        CancellationToken cancellationToken
+    ) => await tables.ListAsync(NoteRows.List(ledger, from, limit), row => row.GetBlob(0), cancellationToken);
+
+    public async Task<long> FindJournalEndAsync(ClusterId cluster, CancellationToken cancellationToken) =>
+        (await tables.ListAsync(NoteRows.JournalEnd(cluster), row => row.GetInt64(0), cancellationToken)).SingleOrDefault();
+
+    public Task<bool> AddJournalAsync(ClusterId cluster, long before, long after, IReadOnlyList<StoredNote> notes) =>
+        tables.TryWriteAsync(NoteRows.MoveJournalEnd(cluster, before, after), [.. notes.Select(NoteRows.Insert)], CancellationToken.None);
 
     public async Task<bool> ClaimAsync(WalletAccount account, string hash)
     {
@@ -59,17 +73,11 @@ internal sealed class WalletStore(ISqlTables tables, IGrainStorageSerializer ser
         return (await OneAsync<WalletAccount>(first, CancellationToken.None))?.Name == account.Name;
     }
 
-    // '!' follows the blank, so the range has just the places that begin with this chain and address.
+    public Task<IReadOnlyList<WalletAccount>> ListAtAsync(string chain, string address, CancellationToken cancellationToken) =>
+        AllAsync<WalletAccount>(AccountsAt(chain, address, except: ""), cancellationToken);
+
     public Task<IReadOnlyList<WalletAccount>> ListSiblingsAsync(WalletAccount account, CancellationToken cancellationToken) =>
-        AllAsync<WalletAccount>(
-            new(
-                "SELECT record FROM wallet_account WHERE place > @after AND place < @before AND name <> @name",
-                ("@after", $"{account.Chain} {account.Address} "),
-                ("@before", $"{account.Chain} {account.Address}!"),
-                ("@name", account.Name)
-            ),
-            cancellationToken
-        );
+        AllAsync<WalletAccount>(AccountsAt(account.Chain, account.Address, except: account.Name), cancellationToken);
 
     public Task<WalletAccount?> FindAccountAsync(string name, CancellationToken cancellationToken) =>
         OneAsync<WalletAccount>(new("SELECT record FROM wallet_account WHERE name = @name", ("@name", name)), cancellationToken);
@@ -178,6 +186,15 @@ internal sealed class WalletStore(ISqlTables tables, IGrainStorageSerializer ser
             cancellationToken
         );
 
+    // '!' follows the blank, so the range has just the places that begin with this chain and address.
+    private static SqlStatement AccountsAt(string chain, string address, string except) =>
+        new(
+            "SELECT record FROM wallet_account WHERE place > @after AND place < @before AND name <> @name",
+            ("@after", $"{chain} {address} "),
+            ("@before", $"{chain} {address}!"),
+            ("@name", except)
+        );
+
     // ACCOUNT_INDEX pays from a deposit address of ACCOUNT.
     private static (string, object?) BookedTo(string account) => ("@booked_to", account.Split('_')[0]);
 
@@ -204,7 +221,7 @@ internal sealed class WalletStore(ISqlTables tables, IGrainStorageSerializer ser
         );
     }
 
-    private IEnumerable<SqlStatement> Statements(Payment payment)
+    private IEnumerable<SqlStatement> Statements(Payment payment, bool isNoted)
     {
         yield return new(
             """
@@ -223,7 +240,7 @@ internal sealed class WalletStore(ISqlTables tables, IGrainStorageSerializer ser
             ("@final_block", payment.HasEnded() && payment.Receipt is { } receipt ? (long)receipt.BlockNumber : -1L),
             Record(payment)
         );
-        foreach (var hash in HashesToClaim(payment))
+        foreach (var hash in isNoted ? payment.Versions.Select(version => version.Hash).OfType<string>() : HashesToClaim(payment))
         {
             yield return Claim(payment.Chain, hash, payment.Account);
             if (payment.Sweep is not null)

@@ -16,6 +16,18 @@ public interface IWalletLedgersGrain : IGrainWithStringKey
     /// <summary>Has every account catch up. One whose majority doesn't answer goes on with what survives, if that is accepted.</summary>
     [Alias("repair")]
     Task<Answer<WalletRepairReport>> RepairAsync(bool acceptsLacks, CancellationToken cancellationToken);
+
+    /// <summary>An account that the database lacks: opened again from its ledger, or <c>resource.unknown</c> by the nodes' word.</summary>
+    [Alias("find")]
+    Task<Answer<WalletAccount>> FindAsync(string account, CancellationToken cancellationToken);
+
+    /// <summary>Before an account is opened: brings back the forgotten ones that have its name or its address.</summary>
+    [Alias("recall")]
+    Task<Answer<Nothing>> RecallAsync(WalletAccount account, CancellationToken cancellationToken);
+
+    /// <summary>Has the notes that enclaves of 0.4.0 keep in their audit logs copied into the database.</summary>
+    [Alias("index-journal")]
+    Task<Answer<Nothing>> IndexJournalAsync(CancellationToken cancellationToken);
 }
 
 /// <summary>The ledgers of a site.</summary>

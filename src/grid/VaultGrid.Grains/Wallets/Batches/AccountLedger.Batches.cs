@@ -40,15 +40,15 @@ internal sealed partial class AccountLedger
                     return refusal;
                 if (await FindTakenAsync(made.Payouts.Select(payout => payout.Id)) is { } taken)
                     return taken;
-                var next = made.Payouts.Aggregate(Account, With) with { Version = Account.Version + 1 };
-                if (await CommitAsync(next, [.. made.Payouts], made.Batch))
+                var next = made.Payouts.Aggregate(Account, With);
+                if (await CommitAsync(new(next, [.. made.Payouts]) { Batch = made.Batch }))
                     return null;
             }
 
             throw new InconsistentStateException($"Another activation keeps changing the account '{Account.Name}'.");
         });
 
-    // A carried payout is among the changed ones only where it is new, or reopened with its carrier.
+    // A carried payout is among the changed ones only where it is new, noted, or reopened with its carrier.
     private Payment[] WithCarried(Payment[] changed)
     {
         var carriers = changed.Where(payment => payment.Batch?.Carrier == payment.Id).ToDictionary(payment => payment.Batch!);
@@ -56,17 +56,19 @@ internal sealed partial class AccountLedger
             return changed;
         var carried = changed
             .Concat(_underWay.ById.Values)
-            .Where(payment => payment.IsCarried() && carriers.ContainsKey(payment.Batch!))
             .DistinctBy(payment => payment.Id)
+            .Where(Follows)
             .OrderBy(payment => payment.Number);
 
         // A refused payee's id stays taken, or it would spoil the next batch too.
         return
         [
             .. changed
-                .Where(payment => !payment.IsCarried())
+                .Where(payment => !Follows(payment))
                 .Concat(carried.Select(payout => payout.Mirroring(carriers[payout.Batch!])))
                 .Select(payout => payout.IsBlamedBy(payout.Screening) ? payout with { FreesId = false } : payout),
         ];
+
+        bool Follows(Payment payment) => payment.IsCarried() && carriers.ContainsKey(payment.Batch!);
     }
 }

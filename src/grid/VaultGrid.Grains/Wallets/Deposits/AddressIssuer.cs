@@ -26,13 +26,13 @@ internal sealed class AddressIssuer(
     {
         if (Check(references) is { } malformed)
             return malformed;
-        if (await grains.HoldOfAsync(account, cancellationToken) is { } hold)
+        if (await grains.HoldOfAsync(account.Name, cancellationToken) is { } hold)
             return hold;
         if (!(await DeriverAsync(cancellationToken)).Is(out var derive, out var refusal))
             return refusal;
 
         var issued = new Dictionary<string, WatchedAddress>();
-        for (var attempt = 0; await MissingAsync() is [_, ..] missing; attempt++)
+        for (var attempt = 0; await UnissuedAsync() is [_, ..] missing; attempt++)
         {
             if (attempt == DepositPaths.Attempts)
                 return new Refusal(RefusalCode.WalletConflict, $"all addresses of '{missing[0]}' are taken: give it another reference");
@@ -50,7 +50,7 @@ internal sealed class AddressIssuer(
         await store.ChangeAddressesAsync([.. fresh.Select(address => address with { NeedsNote = null })]);
         return new WalletPage<WatchedAddress>([.. references.Select(reference => issued[reference])]);
 
-        async Task<List<string>> MissingAsync()
+        async Task<List<string>> UnissuedAsync()
         {
             foreach (var address in await store.FindIssuedAsync(account.Name, references.Except(issued.Keys), cancellationToken))
                 issued[address.Reference!] = address;
@@ -58,26 +58,35 @@ internal sealed class AddressIssuer(
         }
     }
 
-    /// <summary>Gives references the addresses that the journal has for them. Answers them as they are stored.</summary>
-    public async Task<Outcome<Dictionary<string, WatchedAddress>>> RecoverAsync(AddressNote[] notes, CancellationToken cancellationToken)
+    /// <summary>The notes whose references have no address, or another that nobody was given.</summary>
+    public async Task<List<AddressNote>> MissingAsync(IReadOnlyList<AddressNote> notes, CancellationToken cancellationToken)
     {
-        var stored = await StoredAsync();
-        var missing = notes.Where(note => !stored.ContainsKey(note.Reference)).Select(note => (note.Reference, note.Index)).ToList();
-        if (missing.Count == 0)
-            return stored;
-        if (!(await DeriverAsync(cancellationToken)).Then(derive => derive(missing)).Is(out var derived, out var refusal))
+        var stored = (await store.FindIssuedAsync(account.Name, notes.Select(note => note.Reference), cancellationToken)).ToLookup(
+            address => address.Reference
+        );
+        return
+        [
+            .. notes
+                .DistinctBy(note => note.Reference)
+                .Where(note => stored[note.Reference].All(address => address.NeedsNote is true && NoteOf(address).Index != note.Index)),
+        ];
+    }
+
+    /// <summary>Gives references their missing addresses, unless another customer was given those since. Answers how many.</summary>
+    public async Task<Outcome<int>> RecoverAsync(IReadOnlyList<AddressNote> missing, CancellationToken cancellationToken)
+    {
+        var places = missing.Select(note => (note.Reference, note.Index));
+        if (!(await DeriverAsync(cancellationToken)).Then(derive => derive(places)).Is(out var derived, out var refusal))
             return refusal;
+        List<WatchedAddress> rivals =
+        [
+            .. await store.FindIssuedAsync(account.Name, missing.Select(note => note.Reference), cancellationToken),
+            .. await store.FindAddressesAsync(derived.Select(one => one.Address), cancellationToken),
+        ];
+        await store.RemoveAddressesAsync(rivals.FindAll(rival => rival.NeedsNote is true && rival.Account == account.Name));
         if (await AddAsync(derived, cancellationToken) is { } unwatched)
             return unwatched;
-        stored = await StoredAsync();
-        return notes.FirstOrDefault(note => !stored.ContainsKey(note.Reference)) is { } taken
-            ? new Refusal(RefusalCode.WalletConflict, $"the address of '{taken.Reference}' is watched for somebody else by now")
-            : stored;
-
-        async Task<Dictionary<string, WatchedAddress>> StoredAsync() =>
-            (await store.FindIssuedAsync(account.Name, notes.Select(note => note.Reference), cancellationToken)).ToDictionary(address =>
-                address.Reference!
-            );
+        return missing.Count - (await MissingAsync(missing, cancellationToken)).Count;
     }
 
     /// <summary>Opens the hidden account that has swept a deposit address, where the database has forgotten it.</summary>
@@ -91,7 +100,7 @@ internal sealed class AddressIssuer(
         return null;
     }
 
-    private static AddressNote NoteOf(WatchedAddress address) =>
+    public static AddressNote NoteOf(WatchedAddress address) =>
         new()
         {
             Account = address.Account,

@@ -13,7 +13,8 @@ internal sealed partial class ChainWatcher(
     IWalletStore accounts,
     IReconciliationStore reconciliations,
     AccountTokens tokens,
-    TimeProvider time
+    TimeProvider time,
+    ForgottenTransfers? forgotten = null
 )
 {
     private const int BlocksAtOnce = 8;
@@ -21,7 +22,7 @@ internal sealed partial class ChainWatcher(
     // Further behind than this, it goes to the head first. Full nodes keep the states of 128 blocks.
     private const ulong MostBehind = 32;
 
-    private readonly MovementFinder _finder = new(chain, store, accounts, tokens);
+    private readonly MovementFinder _finder = new(chain, store, accounts, tokens, forgotten);
     private readonly AddressBooks _books = new(store, reconciliations);
     private readonly DecimalsCheck _decimals = new(chain);
     private readonly DepositScreening _screening = new(store, accounts, tokens);

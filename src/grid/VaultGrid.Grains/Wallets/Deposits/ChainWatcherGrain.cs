@@ -59,7 +59,8 @@ internal sealed partial class ChainWatcherGrain(
             accounts,
             reconciliations,
             new AccountTokens(chain, accounts, GrainFactory),
-            time
+            time,
+            new ForgottenTransfers(GrainFactory, accounts)
         );
         if (command is not null && await command(watcher) is { } refused)
             return refused;
@@ -108,7 +109,7 @@ internal sealed partial class ChainWatcherGrain(
         {
             for (var hasMore = true; hasMore && !cancellationToken.IsCancellationRequested; )
             {
-                var step = await GrainFactory.Journal().CheckAllAsync(cancellationToken) is { } hold ? hold.ToRefusal() : await take();
+                var step = await take();
                 if (step.Refusal is { } trouble && trouble.Code != loop.Trouble?.Code)
                     LogHeldUp(logger, Chain, trouble.Detail);
                 (loop.Trouble, hasMore) = (step.Refusal, step is { Refusal: null, Value: true });

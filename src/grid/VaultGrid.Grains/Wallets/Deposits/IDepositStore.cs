@@ -24,6 +24,9 @@ public interface IDepositStore
     /// <summary>Stores new records of deposit addresses.</summary>
     Task ChangeAddressesAsync(IReadOnlyList<WatchedAddress> addresses);
 
+    /// <summary>Removes deposit addresses that nobody was given.</summary>
+    Task RemoveAddressesAsync(IReadOnlyList<WatchedAddress> addresses);
+
     /// <summary>An address of an account, if it is watched.</summary>
     Task<WatchedAddress?> FindAddressAsync(string chain, string address, string account, CancellationToken cancellationToken);
 

@@ -8,7 +8,13 @@ namespace VaultGrid.Grains.Wallets;
 /// Finds what a block moves on watched addresses. The block's addresses are looked up in the store after the block was read, so the work
 /// doesn't grow with their number, and an address that a customer can know is never missed.
 /// </summary>
-internal sealed class MovementFinder(ChainLink chain, IDepositStore store, IWalletStore accounts, AccountTokens tokens)
+internal sealed class MovementFinder(
+    ChainLink chain,
+    IDepositStore store,
+    IWalletStore accounts,
+    AccountTokens tokens,
+    ForgottenTransfers? forgotten
+)
 {
     /// <summary>The id of the movement that takes the place of one which was lost after it was final.</summary>
     public static string IdAfter(string lost) => IdOf($"after {lost}");
@@ -36,6 +42,9 @@ internal sealed class MovementFinder(ChainLink chain, IDepositStore store, IWall
         }
 
         found.AddRange(await SpendsAsync(block, found, cancellationToken));
+        var deposits = found.FindAll(movement => movement.Kind == MovementKind.Deposit);
+        if (forgotten is not null && deposits.Count > 0 && await forgotten.RuleOutAsync(deposits, cancellationToken) is { } unsure)
+            return unsure;
         return await ClassifyAsync(found, cancellationToken);
     }
 

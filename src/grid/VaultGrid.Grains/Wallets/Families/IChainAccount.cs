@@ -49,8 +49,8 @@ internal interface IChainAccount
     /// </summary>
     ulong? FirstUnsignedNonce();
 
-    /// <summary>What the chain has taken from the account that no payment explains, as far as the ledger alone can tell.</summary>
-    Task<Refusal?> FindUnexplainedAsync(CancellationToken cancellationToken) => Task.FromResult<Refusal?>(null);
+    /// <summary>True where two payments have the same nonce, or a coin in common.</summary>
+    bool ExcludeEachOther(Payment one, Payment other) => one.Nonce is not null && one.Nonce == other.Nonce;
 
     /// <summary>Hands a signed transaction to the nodes.</summary>
     Task<SendAnswer> SendAsync(PaymentVersion version, CancellationToken cancellationToken);

@@ -227,11 +227,11 @@ internal static class PaymentDecisions
             Hindrance = null,
         };
 
-    /// <summary>The journal has noted its drop, which the database has forgotten.</summary>
+    /// <summary>The ledger has noted its drop, which the database has forgotten.</summary>
     public static Payment RecoveredAsDropped(this Payment payment, PaymentFate fate, string why) =>
         payment.Dropped(why, freesId: fate == PaymentFate.Freed, isAbandoned: fate == PaymentFate.Abandoned);
 
-    /// <summary>The journal has noted signed transactions that the database has forgotten.</summary>
+    /// <summary>The ledger has noted signed transactions that the database has forgotten.</summary>
     public static Payment RecoveredAsSent(this Payment payment, ulong? nonce, IEnumerable<PaymentVersion> forgotten) =>
         payment with
         {
@@ -295,7 +295,7 @@ internal static class PaymentDecisions
             _ => payment,
         };
 
-    // The journal keeps no bytes, nor did earlier versions of the wallet once a payment had ended.
+    // The journal of 0.4.0 kept no bytes, nor did earlier versions of the wallet once a payment had ended.
     private static Payment Unmined(this Payment payment, string? detail) =>
         payment.CanBeSent()
             ? payment with

@@ -42,6 +42,6 @@ internal enum PaymentTrigger
     /// <summary>The chain has lost its final block.</summary>
     Reopened,
 
-    /// <summary>The journal has news of it that a restored database lacks.</summary>
+    /// <summary>The ledger has news of it that a restored database lacks.</summary>
     Recovered,
 }

@@ -101,8 +101,11 @@ internal sealed class VerdictIntake(
         var about = (found.Deposit?.Id ?? found.Payment) is { } id ? $"{found.Account} {id}" : $"- {found.Request}";
         var action = JournalLine.Area + (verdict.Clears ? "cleared" : "refused");
         var grid = await grains.GetGrain<IGridGrain>(IGridGrain.Key).GetNodesAsync(cancellationToken);
+        var nodes = found.Clusters.SelectMany(cluster => grid.Of(cluster)).ToList();
+        if (nodes.Count == 0 && grid.Nodes is [var first, ..])
+            nodes.AddRange(grid.Of(first.Cluster));
         return await new NoteWriter(grains, time).WriteAsync(
-            ComparedLogs.KeepersOf(found.Clusters, grid, absent: []),
+            nodes,
             new WalletNotesCall([new(action, Cut($"{verdict.By} {about} {verdict.Reason}"), found.Screening.Id)])
         );
     }

@@ -164,6 +164,8 @@ internal sealed partial class UtxoAccount(
 
     public ulong? FirstUnsignedNonce() => null;
 
+    public bool ExcludeEachOther(Payment one, Payment other) => ChangeChains.InputsOf(one).Intersect(ChangeChains.InputsOf(other)).Any();
+
     public Task<Outcome<Func<Payment, Task<Sighting?>>>> LookAsync(CancellationToken cancellationToken)
     {
         // Asked once for all payments of a look, and only if one of them waits in a pool.

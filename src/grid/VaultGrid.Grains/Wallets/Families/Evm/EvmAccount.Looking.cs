@@ -28,19 +28,6 @@ internal sealed partial class EvmAccount
         return new Func<Payment, Task<Sighting?>>(async payment => await FindAsync(payment, look, cancellationToken));
     }
 
-    public async Task<Refusal?> FindUnexplainedAsync(CancellationToken cancellationToken)
-    {
-        if (!(await MinedAsync(cancellationToken)).Is(out var mined, out var refusal))
-            return refusal;
-        var known = FirstBeside(ledger.Holding().Where(payment => payment.LastSigned() is not null), ledger.Account.FinalNonces);
-        return mined <= known
-            ? null
-            : new Refusal(
-                RefusalCode.WalletConflict,
-                $"{_address} has used the nonces {known} to {mined - 1}, and the wallet doesn't know what they paid"
-            );
-    }
-
     private async Task<Sighting> FindAsync(Payment payment, Look look, CancellationToken cancellationToken)
     {
         var mined = look.Mined;

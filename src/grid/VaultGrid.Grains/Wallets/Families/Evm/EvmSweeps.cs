@@ -10,7 +10,7 @@ namespace VaultGrid.Grains.Wallets;
 /// </summary>
 internal sealed class EvmSweeps(
     EvmChain chain,
-    Asset coin,
+    EvmLink link,
     SweepTerms terms,
     SweepPayments payments,
     IWalletStore wallet,
@@ -59,14 +59,14 @@ internal sealed class EvmSweeps(
                 return null;
         }
 
-        var payer = await wallet.AddPayerAsync(terms.Account, first.Address, first.Path);
+        var payer = await wallet.AddPayerAsync(terms.Account, first.Address, MovedAddresses.PathOf(first.Path, terms.Account, link));
         return sweep with { Payer = payer.Name, From = payer.Address, Path = payer.Path };
     }
 
     public async Task<Sweep> OrderAsync(Sweep sweep, Payment? topUp, CancellationToken cancellationToken)
     {
         var from = AddressOf(sweep.From!);
-        var asset = sweep.Asset.Contract is { } token ? new Asset(sweep.Asset.Symbol, sweep.Asset.Decimals, AddressOf(token)) : coin;
+        var asset = sweep.Asset.Contract is { } token ? new Asset(sweep.Asset.Symbol, sweep.Asset.Decimals, AddressOf(token)) : link.Coin;
         if (!(await chain.BalanceAsync(from, cancellationToken: cancellationToken)).Is(out var coins, out var refusal))
             return sweep.Refused(refusal, topUp);
         if (!(await chain.BalanceAsync(from, asset, cancellationToken: cancellationToken)).Is(out var held, out refusal))
@@ -91,7 +91,7 @@ internal sealed class EvmSweeps(
         var transfer = new OrderPayment(sweep.Id, terms.To, asset.Format(amount), terms.Order.Caller, sweep.Asset.Contract)
         {
             Purpose = $"sweeps deposits of {account.Name}",
-            FeeCeiling = coin.Format(ceiling),
+            FeeCeiling = link.Coin.Format(ceiling),
         }.Within(new SweepStep(sweep.Id, terms.To == account.Address ? account.Path : null, []), time.GetUtcNow());
         sweep = sweep with { State = SweepState.Moving, Detail = null };
         return await payments.OrderAsync(sweep.Payer, transfer, cancellationToken) is { } refused ? sweep.Refused(refused, topUp) : sweep;
@@ -106,7 +106,7 @@ internal sealed class EvmSweeps(
 
     private async Task<Sweep> TopUpAsync(Sweep sweep, Payment? topUp, UInt256 lacking, CancellationToken cancellationToken)
     {
-        var (order, lack) = (terms.Order, $"{sweep.From} lacks the {coin.Symbol} for the fee");
+        var (order, lack) = (terms.Order, $"{sweep.From} lacks the {link.Coin.Symbol} for the fee");
         if (topUp is not null || sweep.IsOutOfTopUps)
         {
             return order.Retry
@@ -129,7 +129,7 @@ internal sealed class EvmSweeps(
         if (sweep.GasAccount is null)
             return sweep with { Detail = $"{lack}: name a gas account" };
 
-        var gas = new OrderPayment(sweep.TopUpId(), sweep.From!, coin.Format(lacking), order.Caller)
+        var gas = new OrderPayment(sweep.TopUpId(), sweep.From!, link.Coin.Format(lacking), order.Caller)
         {
             Purpose = $"gas for {sweep.Id} of {sweep.Account}",
         }.Within(new SweepStep(sweep.Id, sweep.Path, []), time.GetUtcNow());

@@ -11,7 +11,7 @@ public abstract record WalletNote
     public required string Account { get; init; }
 }
 
-/// <summary>What an account is. It comes before the account's other notes, so that it is opened again as it was.</summary>
+/// <summary>What an account is, in the journal of 0.4.0. It comes before the account's other notes.</summary>
 [GenerateSerializer, Immutable, Alias("vg.wallet.note.account.v1")]
 public sealed record AccountNote : WalletNote
 {
@@ -64,7 +64,7 @@ public sealed record AddressNote : WalletNote
     public required ulong FirstBlock { get; init; }
 }
 
-/// <summary>A payment's transaction is sent, or the payment has ended without a block.</summary>
+/// <summary>In the journal of 0.4.0: a payment's transaction is sent, or the payment has ended without a block.</summary>
 [GenerateSerializer, Immutable, Alias("vg.wallet.note.payment.v1")]
 public sealed record PaymentNote : WalletNote
 {

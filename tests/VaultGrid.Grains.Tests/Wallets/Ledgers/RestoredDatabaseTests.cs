@@ -5,14 +5,14 @@ using static VaultGrid.Client.PaymentStates;
 
 namespace VaultGrid.Grains.Tests.Wallets;
 
-/// <summary>The database goes back while enclaves and chains go on. A hold stops all accounts, so this site is not shared.</summary>
+/// <summary>The database goes back while enclaves and chains go on. That befalls all accounts, so this site is not shared.</summary>
 public sealed class RestoredDatabaseTests(WalletSite site) : IClassFixture<WalletSite>, IAsyncLifetime
 {
     private static CancellationToken Cancellation => VaultSite.Cancellation;
 
     public async ValueTask InitializeAsync() => await site.ResetAsync();
 
-    public async ValueTask DisposeAsync() => await RepairAsync(acceptsLacks: true);
+    public async ValueTask DisposeAsync() => await RepairAsync();
 
     [Fact]
     public async Task An_id_that_the_database_has_forgotten_is_not_paid_again()
@@ -23,25 +23,31 @@ public sealed class RestoredDatabaseTests(WalletSite site) : IClassFixture<Walle
         var version = (await account.EventsAsync())[^1].Version;
         await site.Site.RestoreDatabaseAsync(backup);
 
-        var held = (await account.TryAsync(account.Order("WD-1"))).Refusal!;
-        Assert.Equal(RefusalCode.GridUnavailable, held.Code);
-        Assert.Contains("vaultgrid wallet repair", held.Detail, StringComparison.Ordinal);
-        await site.Site.RestartSiloAsync();
-        Assert.Equal(RefusalCode.GridUnavailable, (await account.TryAsync(account.Order("WD-2"))).Code());
-        await VaultSite.UntilAsync("monitoring hears", () => Task.FromResult(site.Site.Gauge("vaultgrid.wallet.held").Values.Sum() == 1));
+        Assert.Equal(paid.Hash, (await account.SendAsync("WD-1")).Hash);
 
         var repair = await RepairAsync();
         Assert.False(repair.IsHeld);
         Assert.Contains(new RecoveredAccount(account.Name, Sent: 1, Dropped: 0, Addresses: 0), repair.Accounts);
         var found = await account.UntilAsync("WD-1", Final);
-        Assert.Equal((paid.Hash, paid.To, paid.Amount, paid.Fee), (found.Hash, found.To, found.Amount, found.Fee));
+        Assert.Equal(
+            (paid.Hash, paid.To, paid.Amount, paid.Fee, paid.Purpose),
+            (found.Hash, found.To, found.Amount, found.Fee, found.Purpose)
+        );
         Assert.Equal(Final, (await account.SendAsync("WD-1")).State);
         Assert.Equal(RefusalCode.WalletConflict, (await account.TryAsync(account.Order("WD-1", "2"))).Code());
         Assert.True((await account.EventsAsync())[^1].Version > version);
 
         await account.PayAsync(account.Order("WD-2", "0.5"), Final);
         Assert.Equal("1.5", await account.ReceivedAsync());
-        var alarms = await site.Site.Grid.Events.ListAsync(new EventQuery { Types = ["alarm"], Limit = PageQuery.LimitMax }, Cancellation);
+        var alarms = await site.Site.Grid.Events.ListAsync(
+            new EventQuery
+            {
+                Account = account.Name,
+                Types = ["alarm"],
+                Limit = PageQuery.LimitMax,
+            },
+            Cancellation
+        );
         Assert.Equal(
             [(EventTypes.AlarmRaised, "database"), (EventTypes.AlarmCleared, "database")],
             alarms.Value.Items.TakeLast(2).Select(news => (news.Type, news.Data.Alarm!.Kind))
@@ -63,7 +69,7 @@ public sealed class RestoredDatabaseTests(WalletSite site) : IClassFixture<Walle
         await account.ApproveAsync(paid);
         await account.PayAsync(account.Order("moved", "2"), Final);
 
-        // Twice, since the second time the logs also have the notes of the first repair.
+        // Twice, since the second time the ledger also has what was noted after the first.
         for (var restores = 0; restores < 2; restores++)
         {
             await site.Site.RestoreDatabaseAsync(backup);
@@ -96,8 +102,7 @@ public sealed class RestoredDatabaseTests(WalletSite site) : IClassFixture<Walle
         await site.Site.RestoreDatabaseAsync(backup);
         await RepairAsync();
 
-        await account.UntilItSaysAsync("slow", "only its hash");
-        Assert.Equal(RefusalCode.WalletConflict, (await account.SpeedUpAsync("slow")).Code());
+        Assert.Null((await account.SpeedUpAsync("slow")).Refusal);
         Assert.Equal(1, (await account.SendAsync("next")).Nonce);
         await account.UntilAsync("slow", Cancelled);
         Assert.Equal("0", await account.ReceivedAsync());
@@ -114,7 +119,6 @@ public sealed class RestoredDatabaseTests(WalletSite site) : IClassFixture<Walle
         await site.Chain.MineAsync(8);
         await site.Site.RestoreDatabaseAsync(backup);
 
-        Assert.Equal(RefusalCode.GridUnavailable, (await site.Wallet.GetAddressAsync(account.Name, "bob", null, Cancellation)).Code());
         Assert.Contains(new RecoveredAccount(account.Name, Sent: 0, Dropped: 0, Addresses: 1), (await RepairAsync()).Accounts);
         var found = await FinalDepositAsync(account);
         Assert.Equal((credited.Id, "alice", address), (found.Id, found.Reference, found.Address));
@@ -140,6 +144,7 @@ public sealed class RestoredDatabaseTests(WalletSite site) : IClassFixture<Walle
             await account.UntilAsync("one", Final);
             await account.UntilAsync("two", Final);
             Assert.Equal(statement, await PaidAsync());
+            Assert.Equal(2, (await site.Wallet.GetBatchAsync(account.Name, "b", Cancellation)).Value.Payouts.Count);
         }
 
         async Task<List<string>> PaidAsync() =>
@@ -158,8 +163,7 @@ public sealed class RestoredDatabaseTests(WalletSite site) : IClassFixture<Walle
         await site.Site.RestoreDatabaseAsync(backup);
         Assert.False((await RepairAsync()).IsHeld);
 
-        Assert.Contains("child may spend its change", (await account.CancelAsync("parent")).Refusal?.Detail, StringComparison.Ordinal);
-        Assert.Equal(RefusalCode.ChainFunds, (await account.TryAsync(account.Order("next", "0.1"))).Code());
+        Assert.Contains("up to child", (await account.CancelAsync("parent")).Refusal?.Detail, StringComparison.Ordinal);
         Assert.Equal(child.Hash, (await account.SendAsync("child", "0.2")).Hash);
         await account.UntilAsync("parent", Final);
         Assert.Equal(child.Hash, (await account.UntilAsync("child", Final)).Hash);
@@ -167,23 +171,13 @@ public sealed class RestoredDatabaseTests(WalletSite site) : IClassFixture<Walle
     }
 
     [Fact]
-    public async Task The_hold_lasts_until_a_forgotten_account_is_open_again_and_every_node_was_read()
+    public async Task A_forgotten_account_opens_again_by_itself_and_no_other_takes_its_name_or_address()
     {
         var backup = await site.Site.BackUpDatabaseAsync();
         var account = await site.OpenAsync();
         await account.PayAsync(account.Order("WD-1"), Final);
-        await site.Site.Enclaves[^1].KillAsync();
         await site.Site.RestoreDatabaseAsync(backup);
 
-        var repair = await RepairAsync();
-        Assert.True(repair.IsHeld);
-        Assert.Collection(
-            repair.Lacks,
-            lack => Assert.StartsWith($"node {site.Site.Enclaves[^1].Node} doesn't answer", lack, StringComparison.Ordinal),
-            lack => Assert.StartsWith($"account '{account.Name}'", lack, StringComparison.Ordinal)
-        );
-
-        await site.Site.Enclaves[^1].StartAsync();
         var wrong = new AccountOpening
         {
             Name = account.Name,
@@ -193,33 +187,31 @@ public sealed class RestoredDatabaseTests(WalletSite site) : IClassFixture<Walle
             Path = "m/44'/60'/0'/0/901",
         };
         foreach (var opening in new[] { wrong, wrong with { Name = "renamed", Path = account.Status.Path } })
-        {
-            var refusal = (await site.Wallet.OpenAccountAsync(opening, Cancellation)).Refusal!;
-            Assert.Contains($"of the key 1/treasury {account.Status.Path}", refusal.Detail, StringComparison.Ordinal);
-        }
-
-        await site.OpenAsync(opening => opening with { Name = account.Name, Path = account.Status.Path });
-        Assert.Equal(RefusalCode.GridUnavailable, (await account.TryAsync(account.Order("WD-1"))).Code());
-        await VaultSite.UntilAsync("the node is read", async () => !(await RepairAsync()).IsHeld);
+            Assert.Equal(RefusalCode.WalletConflict, (await site.Wallet.OpenAccountAsync(opening, Cancellation)).Code());
         await account.UntilAsync("WD-1", Final);
     }
 
     [Fact]
-    public async Task Nothing_is_sent_or_told_as_dropped_before_an_enclave_has_noted_it()
+    public async Task Nothing_is_sent_or_told_as_dropped_before_a_majority_has_noted_it()
     {
         using var key = PrivateKey.Generate();
         var account = await site.OpenAsync(opening => opening with { KeyId = null, OwnKey = EthereumAddress.Of(key.PublicKey).ToString() });
         var transaction = EthereumTransaction.DecodeUnsigned((await account.SendAsync("paid")).Unsigned!.Value.Span).Value;
         await account.SendAsync("refunded");
-        await Task.WhenAll(site.Site.Enclaves.Select(enclave => enclave.KillAsync()));
+        await site.Site.Enclaves[1].KillAsync();
 
         await account.SubmitAsync("paid", transaction.EncodeSigned(key.Sign(transaction.SigningHash.ToArray())));
-        await account.UntilItSaysAsync("paid", "no enclave takes the wallet's note");
+        await account.UntilItSaysAsync("paid", "waits for a majority");
         Assert.Equal(RefusalCode.GridUnavailable, (await account.CancelAsync("refunded")).Code());
         Assert.Equal("0", await account.ReceivedAsync());
         Assert.Empty(await EndsAsync(account));
+        Assert.Equal(RefusalCode.GridUnavailable, (await site.Wallet.GetPaymentAsync(account.Name, "refunded", Cancellation)).Code());
+        Assert.Equal(RefusalCode.GridUnavailable, (await site.Wallet.GetPaymentAsync(account.Name, "never", Cancellation)).Code());
+        Assert.Equal(RefusalCode.GridUnavailable, (await account.TryAsync(account.Order("too-much", "1000"))).Code());
+        Assert.True((await RepairAsync()).IsHeld);
+        await VaultSite.UntilAsync("monitoring hears", () => Task.FromResult(site.Site.Gauge("vaultgrid.wallet.held").Values.Sum() == 1));
 
-        await Task.WhenAll(site.Site.Enclaves.Select(enclave => enclave.StartAsync()));
+        await site.Site.Enclaves[1].StartAsync();
         await account.UntilAsync("paid", Final);
         Assert.Equal(["paid payment.final", "refunded payment.dropped"], await EndsAsync(account));
     }
@@ -270,58 +262,10 @@ public sealed class RestoredDatabaseTests(WalletSite site) : IClassFixture<Walle
         Assert.Equal(Dropped, (await account.SendAsync("WD-1")).State);
     }
 
-    [Fact]
-    public async Task A_node_that_missed_a_note_cannot_vouch_alone_and_another_cluster_not_at_all()
-    {
-        var account = await site.OpenAsync();
-        var backup = await site.Site.BackUpDatabaseAsync();
-        Assert.False((await RepairAsync()).IsHeld);
-        await site.Site.Enclaves[1].KillAsync();
-        await account.PayAsync(account.Order("WD-1"), Final);
-        await site.Site.Enclaves[0].KillAsync();
-        await site.Site.RestoreDatabaseAsync(backup);
-        Assert.Contains("nodes 1/1, 1/2:", (await account.TryAsync(account.Order("WD-1"))).Refusal!.Detail, StringComparison.Ordinal);
-
-        await site.Site.Enclaves[1].StartAsync();
-        await VaultSite.UntilAsync("only the other is lacking", async () => (await RepairAsync()) is { IsHeld: true, Lacks: [_] });
-        Assert.Contains("nodes 1/1:", (await account.TryAsync(account.Order("WD-1"))).Refusal!.Detail, StringComparison.Ordinal);
-
-        await site.Site.Enclaves[0].StartAsync();
-        await VaultSite.UntilAsync("the note is found", async () => !(await RepairAsync()).IsHeld);
-        await account.UntilAsync("WD-1", Final);
-    }
-
-    [Fact]
-    public async Task A_node_that_an_operator_does_without_holds_no_later_start_until_it_is_back()
-    {
-        var account = await site.OpenAsync();
-        await site.Site.Enclaves[1].KillAsync();
-        await site.Site.RestartSiloAsync();
-        Assert.Equal(RefusalCode.GridUnavailable, (await account.TryAsync(account.Order("WD-1"))).Code());
-
-        Assert.False((await RepairAsync(acceptsLacks: true)).IsHeld);
-        await site.Site.RestartSiloAsync();
-        await account.PayAsync(account.Order("WD-1"), Final);
-        await site.Site.Enclaves[1].StartAsync();
-        var nodes = site.Site.Enclaves;
-        await VaultSite.UntilAsync("a start waits for it again", async () =>
-        {
-            // The journal looks for it in the background, once a second.
-            await Task.Delay(TimeSpan.FromSeconds(2), Cancellation);
-            await site.Site.Grains.GetGrain<IWalletJournalGrain>(IGridGrain.Key).CheckAllAsync(Cancellation);
-            await Task.Delay(TimeSpan.FromSeconds(1), Cancellation);
-            await nodes[1].KillAsync();
-            await site.Site.RestartSiloAsync();
-            var refusal = (await account.TryAsync(account.Order("WD-1"))).Refusal;
-            await nodes[1].StartAsync();
-            return refusal is not null;
-        });
-    }
-
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task A_failover_under_a_running_silo_is_noticed(bool hasRestarted)
+    public async Task A_failover_under_a_running_silo_needs_nobody(bool hasRestarted)
     {
         var account = await site.OpenAsync();
         var backup = await site.Site.BackUpDatabaseAsync();
@@ -331,10 +275,7 @@ public sealed class RestoredDatabaseTests(WalletSite site) : IClassFixture<Walle
         await account.SendAsync("WD-1");
         site.Site.RewindDatabase(backup);
 
-        Assert.Equal(RefusalCode.GridUnavailable, (await account.TryAsync(account.Order("WD-1"))).Code());
-        await VaultSite.UntilAsync("it is repaired", async () =>
-            await site.Wallet.RepairAsync(new WalletRepairOrder(), Cancellation) is { Refusal: null, Value.IsHeld: false }
-        );
+        Assert.NotNull((await account.GetAsync("WD-1")).Hash);
         await account.UntilAsync("WD-1", Final);
         await site.Site.RestartSiloAsync();
     }
@@ -367,8 +308,7 @@ public sealed class RestoredDatabaseTests(WalletSite site) : IClassFixture<Walle
                 .Order(StringComparer.Ordinal),
         ];
 
-    private async Task<WalletRepairStatus> RepairAsync(bool acceptsLacks = false) =>
-        (await site.Wallet.RepairAsync(new WalletRepairOrder { AcceptLacks = acceptsLacks }, Cancellation)).Value;
+    private async Task<WalletRepairStatus> RepairAsync() => (await site.Wallet.RepairAsync(new WalletRepairOrder(), Cancellation)).Value;
 
     private async Task<DepositStatus> FinalDepositAsync(TestAccount account)
     {

@@ -1,0 +1,55 @@
+using VaultGrid.Grains.Clusters.Synchronisation;
+using VaultGrid.Grains.Sites;
+
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>Finds the nodes that are to hold an account's ledger, by the enclaves' records.</summary>
+internal sealed class LedgerHolders(IGrainFactory grains, MemberList members, OtherSites sites)
+{
+    /// <summary>Those at this site that hold its key; else its cluster's members. Refused where no record tells that now.</summary>
+    public async Task<Outcome<ImmutableArray<NodeId>>> OfAsync(WalletAccount account)
+    {
+        var clusters = account.Clusters;
+        if (account.Key is not null)
+        {
+            if ((await WalletKey.FindAsync(grains, account, known: null, CancellationToken.None)).Is(out var key, out var refusal))
+                clusters = key.Clusters;
+            else if (refusal.Code.IsRetriable() || account.Ledger is { Rosters.IsEmpty: false })
+                return refusal;
+            if (key?.Version?.Holders.Select(holder => holder.Node).Where(sites.IsLocal).ToList() is [_, ..] holders)
+                return InOrder(holders);
+        }
+
+        var attached = (await grains.AttachedAsync()).Nodes.Select(node => node.Cluster).Distinct().ToList();
+        if (clusters.Any(attached.Contains))
+            return await MembersAsync(clusters.Where(attached.Contains));
+
+        // Without a cluster here, it stays with the one that it has, or takes the first.
+        var seated = LedgerRules.NodesOf(account.Ledger?.Rosters ?? []).Select(node => node.Cluster);
+        return await MembersAsync(seated.Where(attached.Contains).Concat(attached).Take(1));
+    }
+
+    /// <summary>The same, or else those that hold it now.</summary>
+    public async Task<ImmutableArray<NodeId>> OrSeatedAsync(WalletAccount account) =>
+        (await OfAsync(account)).Is(out var holders, out _) ? holders : InOrder(LedgerRules.NodesOf(account.Ledger?.Rosters ?? []));
+
+    private static ImmutableArray<NodeId> InOrder(IEnumerable<NodeId> nodes) =>
+        [.. nodes.OrderBy(node => node.Cluster.Number).ThenBy(node => node.Index)];
+
+    private async Task<Outcome<ImmutableArray<NodeId>>> MembersAsync(IEnumerable<ClusterId> clusters)
+    {
+        var nodes = new List<NodeId>();
+        foreach (var cluster in clusters)
+        {
+            var reports = await grains.GetGrain<IClusterGrain>(cluster.ToString()).GetNodesAsync(CancellationToken.None);
+            if (await members.NewestAsync(reports.Nodes, CancellationToken.None) is { } membership)
+                nodes.AddRange(membership.Nodes.Select(index => new NodeId(cluster, index)));
+            else
+                nodes.AddRange(reports.Nodes.Where(last => last.Membership is not null).Select(last => last.Node));
+        }
+
+        return nodes.Count > 0
+            ? InOrder(nodes)
+            : new Refusal(RefusalCode.GridUnavailable, "no member of a cluster answers that could hold the account's ledger: start them");
+    }
+}

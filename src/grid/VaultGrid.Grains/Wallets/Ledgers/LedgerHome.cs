@@ -1,0 +1,21 @@
+using VaultGrid.Enclave.Contracts;
+using VaultGrid.Grains.Enclaves;
+
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>An account's row and this site's enclaves.</summary>
+internal sealed class LedgerHome(IGrainFactory grains, IWalletStore store, AccountLedger row) : ILedgerHome
+{
+    private readonly string _name = row.Account.LedgerName();
+
+    public WalletAccount Origin => row.Account.Origin();
+
+    public async Task<ImmutableArray<NodeId>> NodesAsync() => (await grains.AttachedAsync()).Nodes;
+
+    public Task<Outcome<LedgerPage>> AppendAsync(NodeId node, LedgerPosition at, IReadOnlyList<ReadOnlyMemory<byte>> records) =>
+        grains.Enclave(node).AskAsync(new AppendLedgerCall(_name, at, records), CancellationToken.None);
+
+    public Task<IReadOnlyList<LedgerRecord>> ListAsync(NotePlace from, int limit) => store.ListRecordsAsync(row.Account.Name, from, limit);
+
+    public Task<bool> SaveAsync(LedgerDraft draft) => row.SaveAsync(draft);
+}

@@ -1,0 +1,105 @@
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>Makes an account's database and its ledger say the same. Any part of it may be repeated.</summary>
+internal sealed class LedgerRefill(AccountLedger row, NoteIntake intake, NoteCheck check, AccountJournal journal, LedgerSeed seed)
+{
+    /// <summary>Makes notes firm whose content the database has, behind all that it has taken.</summary>
+    public static async Task<Refusal?> AppendKnownAsync(LedgerLog log, IEnumerable<WalletNote> notes)
+    {
+        if (!(await log.AppendAsync(notes)).Is(out var firm, out var refusal))
+            return refusal;
+        log.Draft.State = log.Draft.State with { Taken = firm };
+        return null;
+    }
+
+    /// <param name="log">The ledger.</param>
+    /// <param name="leads">True to be its writer afterwards. Otherwise a majority is read.</param>
+    /// <param name="acceptsLacks">True passes over what can't be taken back.</param>
+    public async Task<Refusal?> RunAsync(LedgerLog log, bool leads, bool acceptsLacks = false)
+    {
+        var draft = log.Draft;
+        if (await TakeInAsync(log, await (leads ? log.LeadAsync() : log.ReadAsync()), acceptsLacks) is { } behind)
+            return behind;
+
+        var isRevised = (await log.Tree.TermOfAsync(draft.State.Taken)).Origin.Revision < row.Account.Revision;
+        if (isRevised || draft.State is not { IsSeeded: true, Strays: [] })
+        {
+            var refusal = await TakeInAsync(log, await log.LeadAsync(), acceptsLacks)
+                ?? await SeedAsync(log, acceptsLacks)
+                ?? await SalvageAsync(log, acceptsLacks);
+            if (refusal is not null)
+                return refusal;
+        }
+
+        return await intake.FinishAsync(draft);
+    }
+
+    /// <summary>The same while enclaves of 0.4.0 keep the notes.</summary>
+    public async Task<Refusal?> FromJournalAsync(LedgerDraft draft) =>
+        await journal.TakeInAsync(draft, acceptsLacks: false) ?? await intake.FinishAsync(draft);
+
+    private async Task<Refusal?> TakeInAsync(LedgerLog log, Outcome<NotePlace> found, bool acceptsLacks)
+    {
+        var draft = log.Draft;
+        if (!found.Is(out var firm, out var refusal) || firm == draft.State.Taken)
+            return refusal;
+
+        // The newest origin first: an account's earlier key may be gone.
+        var term = await log.Tree.TermOfAsync(firm);
+        if (term.Origin.Revision > row.Account.Revision)
+            await row.ChangeAccountAsync(account => account.With(term.Origin));
+        var way = await log.Tree.WayAsync(draft.State.Taken, firm);
+        if (way.LeavesStrays)
+            log.Tree.KeepStray(draft.State.Taken);
+        draft.State = draft.State with { Rosters = term.Rosters };
+        await foreach (var page in way.Pages)
+        {
+            var notes = log.Tree.Open(page);
+            if (await intake.TakeAsync(notes, draft, acceptsLacks) is { } untaken)
+                return untaken;
+            draft.State = draft.State with { Taken = page[^1].Place, IsSeeded = draft.State.IsSeeded || notes.OfType<SeededNote>().Any() };
+        }
+
+        return null;
+    }
+
+    private async Task<Refusal?> SeedAsync(LedgerLog log, bool acceptsLacks)
+    {
+        var draft = log.Draft;
+        if (draft.State.IsSeeded)
+            return null;
+        draft.State = draft.State with { IsBehind = true };
+        if (await journal.TakeInAsync(draft, acceptsLacks) is { } unread)
+            return unread;
+        await foreach (var notes in seed.OfAsync(row.Account).Chunk(NoteTree.PageLength))
+        {
+            // The commit shows that the database has not gone back while they were read.
+            if (!await row.SaveAsync(draft))
+                return LedgerWords.Overtaken;
+            if (await AppendKnownAsync(log, notes) is { } refusal)
+                return refusal;
+        }
+
+        draft.State = draft.State with { IsSeeded = true, Journals = [] };
+        return null;
+    }
+
+    // A holder that was given up has come back. What only it knows is noted again, unless the account has decided otherwise since.
+    private async Task<Refusal?> SalvageAsync(LedgerLog log, bool acceptsLacks)
+    {
+        var draft = log.Draft;
+        foreach (var stray in draft.State.Strays)
+        {
+            await foreach (var page in (await log.Tree.WayAsync(draft.State.Taken, stray)).Pages)
+            {
+                var notes = await check.UncontestedAsync(log.Tree.Open(page));
+                if (await TakeInAsync(log, await log.AppendAsync(notes), acceptsLacks) is { } refusal)
+                    return refusal;
+            }
+
+            draft.State = draft.State with { Strays = draft.State.Strays.Remove(stray) };
+        }
+
+        return null;
+    }
+}

@@ -1,0 +1,48 @@
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>The notes of all that an account did before it had a ledger, read from the database.</summary>
+internal sealed class LedgerSeed(IWalletStore store, IDepositStore deposits)
+{
+    private const int Page = 256;
+
+    private static CancellationToken Never => CancellationToken.None;
+
+    public async IAsyncEnumerable<WalletNote> OfAsync(WalletAccount account)
+    {
+        await foreach (var note in PaymentsAsync(account))
+            yield return note;
+        for (
+            var after = "";
+            await deposits.ListAddressesAsync(account.Name, after, Page, Never) is [.., var last] page;
+            after = last.Reference!
+        )
+        {
+            foreach (var address in page.Select(AddressIssuer.NoteOf))
+            {
+                yield return address;
+                if (await store.FindAccountAsync(WalletNames.OfDepositAddress(account.Name, address.Index), Never) is not { } payer)
+                    continue;
+                await foreach (var note in PaymentsAsync(payer))
+                    yield return note;
+            }
+        }
+
+        yield return new SeededNote { Account = account.Name };
+    }
+
+    private async IAsyncEnumerable<WalletNote> PaymentsAsync(WalletAccount account)
+    {
+        var writer = new PayoutNotes(store);
+        for (var after = 0L; after < account.Payments; after += Page)
+        {
+            var newestFirst = await store.ListPaymentsAsync(account.Name, after + Page + 1, Page, Never);
+            foreach (var payment in newestFirst.Where(payment => payment.Number > after).Reverse())
+            {
+                if (payment.HasEnded())
+                    yield return await writer.OfAsync([payment]);
+                foreach (var version in payment.Versions.Where(version => version.Hash is not null && !payment.HasEnded()))
+                    yield return await writer.OfAsync([payment], version.Hash);
+            }
+        }
+    }
+}

@@ -1,0 +1,20 @@
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>
+/// What an activation has learnt of a ledger since it loaded the account's row. It is stored with the account's next commit, and thrown
+/// away when the row turns out to be another.
+/// </summary>
+internal sealed class LedgerDraft(LedgerState stored)
+{
+    public LedgerState State { get; set; } = stored;
+
+    /// <summary>The notes that the database may lack.</summary>
+    public Dictionary<NotePlace, LedgerRecord> Unsaved { get; } = [];
+
+    public void Add(LedgerRecord note)
+    {
+        Unsaved.TryAdd(note.Place, note);
+        if (note.Place.IsAfter(State.Tip))
+            State = State with { Tip = note.Place };
+    }
+}
