@@ -1,7 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using VaultGrid.Grains.Approvals;
-using VaultGrid.Grains.Audit;
 using VaultGrid.Grains.Authorities;
 using VaultGrid.Grains.Bridges;
 using VaultGrid.Grains.Clusters;

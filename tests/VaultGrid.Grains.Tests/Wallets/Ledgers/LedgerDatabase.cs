@@ -1,0 +1,76 @@
+using VaultGrid.Enclave.Contracts;
+using VaultGrid.Grains.Wallets;
+using VaultGrid.Silo.Engine.State;
+using VaultGrid.Silo.Hosting;
+
+namespace VaultGrid.Grains.Tests.Wallets;
+
+/// <summary>A database with its silo. It can go back to any of its commits, and to being empty.</summary>
+internal sealed class LedgerDatabase : ILedgerHome
+{
+    private static readonly GridStateSerializer Serializer = new(GrainAssemblies.All);
+
+    private readonly LedgerWorld _world;
+    private readonly List<(LedgerState State, ImmutableDictionary<NotePlace, LedgerRecord> Notes)> _commits = [(new(), [])];
+
+    public LedgerDatabase(LedgerWorld world)
+    {
+        _world = world;
+        Log = Load();
+    }
+
+    public LedgerLog Log { get; private set; }
+
+    /// <summary>The nodes that its silo doesn't reach.</summary>
+    public List<NodeId> CutOff { get; set; } = [];
+
+    public WalletAccount Origin { get; } =
+        new()
+        {
+            Name = "hot",
+            Chain = "chain",
+            Address = "0xa",
+            Path = "m",
+        };
+
+    public void Restart() => Log = Load();
+
+    public void GoBack()
+    {
+        _commits.Add(_world.Dice.Of(_commits));
+        Restart();
+    }
+
+    /// <summary>Answers the log up to a firm note, and commits that.</summary>
+    public async Task<List<NotePlace>> TakeAsync(NotePlace firm)
+    {
+        var way = await Log.Tree.WayAsync(NotePlace.Start, firm);
+        Log.Draft.State = Log.Draft.State with { Taken = firm };
+        await SaveAsync(Log.Draft);
+        return await way.Pages.SelectMany(page => page).Select(note => note.Place).ToListAsync();
+    }
+
+    public Task<ImmutableArray<NodeId>> NodesAsync() => Task.FromResult(_world.Files.Keys.ToImmutableArray());
+
+    public async Task<Outcome<LedgerPage>> AppendAsync(NodeId node, LedgerPosition at, IReadOnlyList<ReadOnlyMemory<byte>> records) =>
+        CutOff.Contains(node) ? new Refusal(RefusalCode.EnclaveDetached, "it is cut off") : await _world.AppendAsync(node, at, records);
+
+    public Task<IReadOnlyList<LedgerRecord>> ListAsync(NotePlace from, int limit) =>
+        Task.FromResult<IReadOnlyList<LedgerRecord>>([
+            .. _commits[^1]
+                .Notes.Values.Where(note => note.Value == from.Term && note.Number >= from.Number)
+                .OrderBy(note => note.Number)
+                .Take(limit),
+        ]);
+
+    public Task<bool> SaveAsync(LedgerDraft draft)
+    {
+        if (draft != Log.Draft)
+            return Task.FromResult(false);
+        _commits.Add((draft.State, _commits[^1].Notes.SetItems(draft.Unsaved)));
+        draft.Unsaved.Clear();
+        return Task.FromResult(true);
+    }
+
+    private LedgerLog Load() => new(this, new LedgerDraft(_commits[^1].State), Serializer, _world.Clock);
+}
