@@ -41,7 +41,7 @@ public sealed class CeremonyTurnTests
     public async Task A_new_key_that_was_made_while_nobody_heard_of_it_is_what_its_request_answers()
     {
         var lost = new LostMessages { LosesEnds = true };
-        await using var site = await VaultSite.StartClustersAsync(1, 4, lost.Attach, Impatient, VaultSite.WithoutWitnesses);
+        await using var site = await VaultSite.StartClustersAsync(1, 4, lost.Attach, [.. Impatient, VaultSite.WithoutWitnesses]);
         var (request, policy) = site.GenerateShared("unheard", KeyKind.Ed25519);
         Assert.NotNull((await site.ExecuteAsync(request, policy.ToUtf8())).Refusal);
         lost.LosesEnds = false;
