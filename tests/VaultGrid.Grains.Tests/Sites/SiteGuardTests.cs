@@ -76,6 +76,8 @@ public sealed class SiteGuardTests(TestSites sites) : IAsyncDisposable
 
         Assert.Equal(RefusalCode.CallerRefused, await CodeAsync(RelayOf(1), backup));
         Assert.Equal(RefusalCode.CallerRefused, await CodeAsync(RelayOf(1), new RecordsFromCall(0)));
+        Assert.Equal(RefusalCode.CallerRefused, await CodeAsync(RelayOf(1), new LedgersCall()));
+        Assert.Equal(RefusalCode.CallerRefused, await CodeAsync(RelayOf(1), new AppendLedgerCall("hot", default, [])));
         Assert.Equal(RefusalCode.CallerRefused, await CodeAsync(RelayOf(1), new StateCall(new StateQuery(new byte[32]))));
         Assert.Equal(RefusalCode.CallerRefused, await CodeAsync(RelayOf(1), sites.Admins.Approved(sites.Admins.Retire(1, key))));
         var forwarded = await ((VaultGridClient)RelayOf(1)).OnBehalfOf(CertificateIdentity.Client("ops").Value).GetGridAsync(Cancellation);

@@ -18,8 +18,13 @@ internal sealed partial class AuditLogGrain(IAuditStore store, TimeProvider time
     // An entry of each chain that its enclave has yet to hear is merged.
     private readonly Dictionary<Hash256, (ulong Number, ulong Position)> _merged = [];
     private ClusterId _cluster;
+    private ulong _size;
     private DateTimeOffset _checkpointed = DateTimeOffset.MinValue;
     private string _lastFindings = "";
+
+    private MergeOrders Orders => field ??= new(GrainFactory, store, _cluster);
+
+    private MergeReplay Replay => field ??= new(Orders);
 
     public override Task OnActivateAsync(CancellationToken cancellationToken)
     {
@@ -29,7 +34,7 @@ internal sealed partial class AuditLogGrain(IAuditStore store, TimeProvider time
 
     public async Task<AuditLogReport> PullAsync(CancellationToken cancellationToken)
     {
-        var trees = new Dictionary<NodeId, (ulong Size, Hash256 Root)>();
+        var trees = new Dictionary<NodeId, Checkpoint>();
         await MergeAsync(trees, cancellationToken);
         var log = await store.LoadAsync(_cluster, cancellationToken);
         Tell(log);
@@ -43,21 +48,34 @@ internal sealed partial class AuditLogGrain(IAuditStore store, TimeProvider time
 
     public Task<AuditProgress> CatchUpAsync(CancellationToken cancellationToken) => MergeAsync([], cancellationToken);
 
-    private async Task<AuditProgress> MergeAsync(Dictionary<NodeId, (ulong Size, Hash256 Root)> trees, CancellationToken cancellationToken)
+    private async Task<AuditProgress> MergeAsync(Dictionary<NodeId, Checkpoint> trees, CancellationToken cancellationToken)
     {
         var nodes = (await GrainFactory.GetGrain<IGridGrain>(IGridGrain.Key).GetNodesAsync(cancellationToken)).Of(_cluster);
         var ended = new Dictionary<NodeId, LogStanding>();
         for (var round = 0; round < RoundsAtOnce && ended.Count < nodes.Length; round++)
         {
             var log = await store.LoadAsync(_cluster, cancellationToken);
+
+            // The database has gone back: no log is at its end, and the last entries may get other positions.
+            if (log.Size < _size)
+            {
+                ended.Clear();
+                _merged.Clear();
+            }
+
             var merge = new AuditMerge(log);
             var behind = nodes.Except(ended.Keys);
             var parts = await Task.WhenAll(behind.Select(async node => (Node: node, Part: await AskAsync(node, merge, cancellationToken))));
             foreach (var (node, answer) in parts)
             {
                 if (answer.Is(out var part, out _))
-                    trees[node] = (part.TreeSize, part.TreeRoot);
-                if (part is null || !merge.Take(node, part))
+                    trees[node] = new(part.TreeSize, part.TreeRoot);
+            }
+
+            var isReplayed = await Replay.TakeAsync(merge, trees, parts.ToDictionary(), cancellationToken);
+            foreach (var (node, answer) in isReplayed ? [] : parts)
+            {
+                if (!answer.Is(out var part, out _) || !merge.Take(node, part))
                     ended[node] = StandingOf(node, answer, merge);
             }
 
@@ -67,6 +85,9 @@ internal sealed partial class AuditLogGrain(IAuditStore store, TimeProvider time
             else
                 foreach (var (chain, end) in merge.Ends)
                     _merged.TryAdd(chain, end);
+            _size = merge.Size;
+            if (isReplayed && merge.Size == log.Size)
+                return new AuditProgress([.. nodes.Select(node => new LogProgress(node, LogStanding.Silent))]);
         }
 
         return new AuditProgress([.. nodes.Select(node => new LogProgress(node, ended.GetValueOrDefault(node, LogStanding.Behind)))]);
@@ -76,7 +97,7 @@ internal sealed partial class AuditLogGrain(IAuditStore store, TimeProvider time
     private static LogStanding StandingOf(NodeId node, Outcome<AuditPart> answer, AuditMerge merge) =>
         answer.Refusal?.Code switch
         {
-            null when Chain(answer.Value) is { } chain => merge.HasFinding(chain) ? LogStanding.Diverged : LogStanding.Merged,
+            null when AuditMerge.ChainOf(answer.Value) is { } chain => merge.HasFinding(chain) ? LogStanding.Diverged : LogStanding.Merged,
             null or RefusalCode.PhaseRefused when merge.Known(node) is null => LogStanding.Merged,
             RefusalCode.AuditUnknown => LogStanding.Pruned,
             _ => LogStanding.Silent,
@@ -88,7 +109,7 @@ internal sealed partial class AuditLogGrain(IAuditStore store, TimeProvider time
         Hash256? chain = _chainOf.TryGetValue(node, out var seen) ? seen : merge.Known(node);
         var from = chain is { } known ? merge.Wanted(known) : 1;
         var outcome = await GrainFactory.Enclave(node).AskAsync(new AuditEntriesCall(from), cancellationToken);
-        if (!outcome.Is(out var part, out _) || Chain(part) is not { } its)
+        if (!outcome.Is(out var part, out _) || AuditMerge.ChainOf(part) is not { } its)
             return outcome;
 
         // Another enclave in the old one's place is asked again, for what its own chain lacks.
@@ -98,16 +119,11 @@ internal sealed partial class AuditLogGrain(IAuditStore store, TimeProvider time
             : await GrainFactory.Enclave(node).AskAsync(new AuditEntriesCall(merge.Wanted(its)), cancellationToken);
     }
 
-    private static Hash256? Chain(AuditPart part) =>
-        !part.Certificate.IsEmpty && Model.Certificates.RoleCertificate.Parse(part.Certificate.Span).Is(out var certificate, out _)
-            ? new Hash256(certificate.Key.SpkiHash.Span)
-            : null;
-
     // Every enclave is shown each checkpoint, with the proof that it extends the last that this enclave has seen: none would sign for a log
     // that was rewritten.
     private async Task CheckpointAsync(
         StoredAuditLog log,
-        Dictionary<NodeId, (ulong Size, Hash256 Root)> trees,
+        Dictionary<NodeId, Checkpoint> trees,
         CancellationToken cancellationToken
     )
     {
@@ -116,6 +132,8 @@ internal sealed partial class AuditLogGrain(IAuditStore store, TimeProvider time
         if (size == 0 || now.IsWithin(CheckpointEvery, _checkpointed))
             return;
         var tree = new AuditTree(store, _cluster);
+        if (!await KeepOrderAsync(log, tree, size, trees, cancellationToken))
+            return;
         Hash256? root = null;
         foreach (var (node, seen) in trees)
         {
@@ -134,6 +152,24 @@ internal sealed partial class AuditLogGrain(IAuditStore store, TimeProvider time
         }
 
         _checkpointed = now;
+    }
+
+    // True also if there is nothing to keep: the checkpoint isn't new, or the enclaves will refuse it.
+    private async Task<bool> KeepOrderAsync(
+        StoredAuditLog log,
+        AuditTree tree,
+        ulong size,
+        Dictionary<NodeId, Checkpoint> trees,
+        CancellationToken cancellationToken
+    )
+    {
+        if (trees.Count == 0)
+            return false;
+        var last = trees.Values.MaxBy(seen => seen.Size);
+        if (last.Size >= size || (last.Size > 0 && last.Root != await tree.RootAsync(last.Size, cancellationToken)))
+            return true;
+        var next = new Checkpoint(size, await tree.RootAsync(size, cancellationToken));
+        return await Orders.KeepAsync(trees.Keys, log, last, next, cancellationToken);
     }
 
     // An enclave whose log may not grow for ever lets go only what it was proven that this one has.

@@ -37,6 +37,8 @@ public sealed class AuditMerge
     /// <summary>What is to be stored.</summary>
     public AuditAppend Append => new(_before, _tree.Size, _tree.Edge, _batches, _nodes, [.. _changed.Values]);
 
+    internal ulong Size => _tree.Size;
+
     /// <summary>A chain that a node had; null where none of its is merged. A node that was replaced has another one by now.</summary>
     public Hash256? Known(NodeId node) => _chains.Values.FirstOrDefault(chain => chain.Node == node)?.Chain;
 
@@ -81,6 +83,18 @@ public sealed class AuditMerge
         }
 
         return part.Batches.Count > 0 && known.Number < part.Last;
+    }
+
+    internal static Hash256? ChainOf(AuditPart part) =>
+        !part.Certificate.IsEmpty && RoleCertificate.Parse(part.Certificate.Span).Is(out var certificate, out _)
+            ? new Hash256(certificate.Key.SpkiHash.Span)
+            : null;
+
+    /// <summary>Says why a chain doesn't go on, if any of it is merged. Its next entry ends the finding.</summary>
+    internal void Find(Hash256 chain, string finding)
+    {
+        if (_chains.TryGetValue(chain, out var known))
+            Find(known, finding);
     }
 
     // Batches in order, from the first that reaches over the end of what is merged, as many at once as a row should have entries.

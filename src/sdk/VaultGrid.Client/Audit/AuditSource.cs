@@ -84,8 +84,9 @@ public sealed record AuditSource(
             unseen.Remove(next.Value.Chain);
         }
 
+        List<string> findings = [.. Log.Chains.Where(chain => chain.Finding is not null).Select(chain => $"node {chain.Node}: {chain.Finding}")];
         if (!verifier.End(Log.Size, Log.Root).Is(out _, out var refusal))
-            return refusal;
+            return refusal with { Detail = string.Join("; ", findings.Prepend(refusal.Detail)) };
         if (Log.Chains.FirstOrDefault(chain => unseen.Contains(chain.Chain)) is { } empty)
             return new Refusal(RefusalCode.AuditTruncated, $"node {empty.Node}: all {empty.Number} entries are missing");
         return new AuditVerdict(
@@ -93,7 +94,7 @@ public sealed record AuditSource(
             verifier.Root,
             verifier.Checkpoints,
             [.. Log.Chains.Where(chain => Ends.All(end => end.Chain != chain.Chain)).Select(chain => chain.Node)],
-            [.. Log.Chains.Where(chain => chain.Finding is not null).Select(chain => $"node {chain.Node}: {chain.Finding}")]
+            findings
         );
     }
 
