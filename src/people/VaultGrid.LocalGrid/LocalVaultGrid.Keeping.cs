@@ -29,6 +29,8 @@ public sealed partial class LocalVaultGrid
         await FormClustersAsync(cancellationToken).ConfigureAwait(false);
         if (key is { } name)
             await CreateKeysAsync(name, cancellationToken).ConfigureAwait(false);
+        if (_options.Database is not null)
+            LeftGrid.MarkOutsideDatabase(Directory);
         if (_options.Directory is not null)
             _directory.Keep();
     }

@@ -47,10 +47,13 @@ public sealed partial class LocalVaultGrid
         // The metrics port is the first one's: one machine, one port.
         var options = number == 0 ? _options : _options with { MetricsPort = null };
         var name = number == 0 ? "silo" : string.Create(CultureInfo.InvariantCulture, $"silo-{number + 1}");
-        var health = FreePort.Take();
-        var silo = MakeProcess(name, LocalProgram.Silo, SiloConfiguration.Together(name, nodes, Connection, health, options));
-        _healthPorts.Add(silo, health);
+        var ports = (Silo: PortOf("SiloPort"), Gateway: PortOf("GatewayPort"), Health: FreePort.Take());
+        var silo = MakeProcess(name, LocalProgram.Silo, SiloConfiguration.Together(name, nodes, Connection, ports, options));
+        _healthPorts.Add(silo, ports.Health);
         return silo;
+
+        // At its old address, a silo knows that its entry in the membership table is dead, and doesn't wait for it.
+        int PortOf(string setting) => (IsLeft && number == 0 ? LeftGrid.SiloPortIn(Directory, setting) : null) ?? FreePort.Take();
     }
 
     private async Task StartInsideAsync(ISiloInside inside, CancellationToken cancellationToken)

@@ -27,6 +27,10 @@ internal sealed class GridUpCommand()
         "--directory DIR",
         "Where the files go, and stay: a grid that was left there goes on [default: a temporary directory, removed at the end]"
     );
+    private readonly Option<string?> _database = Inputs.Optional(
+        "--database CONNECTION",
+        "Keep the state in this PostgreSQL database, empty at first: 'Host=…;Username=…;Database=…' [default: as before, or SQLite files]"
+    );
     private readonly Option<KeyId> _key = Inputs.KeyOption("--key", "Name of the key made in each cluster", "treasury");
     private readonly Option<string> _custody = Inputs
         .Optional(
@@ -88,6 +92,8 @@ internal sealed class GridUpCommand()
             throw CommandEndedException.Usage("--metrics-port is 1 to 65535");
         if (run.Get(_chainPort) is < 0 or > 65535)
             throw CommandEndedException.Usage("--chain-port is 0 to 65535");
+        if (run.Get(_database) is { } database && !database.Contains('=', StringComparison.Ordinal))
+            throw CommandEndedException.Usage("--database is a connection string, such as 'Host=localhost;Username=me;Database=grid'");
         try
         {
             var leftSites = run.Get(_directory) is { } directory ? LeftSites.Find(directory) : null;
@@ -115,13 +121,14 @@ internal sealed class GridUpCommand()
         }
         catch (LocalGridException failed)
         {
-            throw new CommandEndedException(ExitCode.Refused, "grid.failed", failed.Message);
+            var hint = run.IsGiven(_database) ? "the database must be running, and be empty or this grid's own" : null;
+            throw new CommandEndedException(ExitCode.Refused, "grid.failed", failed.Message, hint);
         }
     }
 
     private async Task<Report> RunSitesAsync(Invocation run, LocalSitesOptions? left)
     {
-        if (Array.Find<Option>([_clusters, _key, _custody, _bootstrap, _chain, _chainPort, _image], run.IsGiven) is { } other)
+        if (Array.Find<Option>([_clusters, _key, _custody, _bootstrap, _chain, _chainPort, _image, _database], run.IsGiven) is { } other)
             throw CommandEndedException.Usage($"{other.Name} is for a grid on its own, not for sites: leave it out");
         if (run.IsGiven(_sites) && run.Get(_sites) is < 2 or > LocalSites.Most)
             throw CommandEndedException.Usage($"--sites is 2 to {LocalSites.Most}");
@@ -162,6 +169,7 @@ internal sealed class GridUpCommand()
             Nodes = run.IsGiven(_nodes) ? run.Get(_nodes) : grid.Nodes,
             Adapter = run.IsGiven(_adapter) ? Enum.Parse<LocalAdapter>(run.Get(_adapter), ignoreCase: true) : grid.Adapter,
             Custody = Enum.Parse<KeyCustody>(run.Get(_custody), ignoreCase: true),
+            Database = run.Get(_database) ?? grid.Database,
             Image = run.Get(_image) ?? grid.Image,
             Port = run.IsGiven(_port) ? run.Get(_port) : grid.Port,
             HasWitnesses = !run.Get(_withoutWitnesses),

@@ -21,7 +21,8 @@ public static class LeftGrid
         var ceremony = Path.Combine(directory, "ceremony");
         if (!File.Exists(ConfigurationOf(directory)) || !File.Exists(LocalCeremony.PolicyIn(ceremony)) || IsUnfinished(directory))
             return null;
-        if (Setting(directory, "Storage", "Kind")?.ToString() != "sqlite")
+        var hasDatabase = File.Exists(OutsideDatabaseMarkOf(directory));
+        if (!hasDatabase && Setting(directory, "Storage", "Kind")?.ToString() != "sqlite")
             throw new LocalGridException(
                 $"the grid in {directory} had its state in a PostgreSQL that went with it, and can't go on: name another directory"
             );
@@ -36,6 +37,7 @@ public static class LeftGrid
         return new LocalGridOptions
         {
             Directory = directory,
+            Database = hasDatabase ? Setting(directory, "Storage", "Connection")?.ToString() : null,
             Site = first == 1 ? null : new SitePlace(first, first, null),
             Clusters = large,
             Nodes = clusters[0],
@@ -51,10 +53,17 @@ public static class LeftGrid
     }
 
     /// <summary>The port at which its relay was.</summary>
-    internal static int? PortIn(string directory) => Setting(directory, "Relay", "Port")?.GetValue<int>();
+    internal static int? PortIn(string directory) => RelaySetting(directory, "Port")?.GetValue<int>();
 
     /// <summary>The port at which its console was.</summary>
-    internal static int? ConsolePortIn(string directory) => Setting(directory, "Relay", "LocalConsole")?["Port"]?.GetValue<int>();
+    internal static int? ConsolePortIn(string directory) => RelaySetting(directory, "LocalConsole")?["Port"]?.GetValue<int>();
+
+    /// <summary>A port of its first silo's membership, if that is still free.</summary>
+    internal static int? SiloPortIn(string directory, string name) =>
+        Setting(directory, "Membership", name)?.GetValue<int>() is { } port && FreePort.IsFree(port) ? port : null;
+
+    /// <summary>Notes that the grid's PostgreSQL is the user's, and outlasts it.</summary>
+    internal static void MarkOutsideDatabase(string directory) => DurableFile.Write(OutsideDatabaseMarkOf(directory), "");
 
     /// <summary>Marks a directory as one where a grid is being made.</summary>
     internal static void Begin(string directory) => DurableFile.Write(Path.Combine(directory, Unfinished), "");
@@ -82,6 +91,8 @@ public static class LeftGrid
 
     private static string ConfigurationOf(string directory) => Path.Combine(directory, "silo", "silo.json");
 
+    private static string OutsideDatabaseMarkOf(string directory) => Path.Combine(directory, "silo", "outside-database");
+
     private static NodeId NodeIn(string directory)
     {
         var name = Path.GetFileName(directory);
@@ -90,9 +101,16 @@ public static class LeftGrid
             : throw new LocalGridException($"{directory} is no node's directory");
     }
 
-    private static JsonNode? Setting(string directory, string section, string name)
+    private static JsonNode? RelaySetting(string directory, string name)
     {
-        var file = ConfigurationOf(directory);
+        var apart = Path.Combine(directory, "relay", "relay.json");
+        return SettingIn(File.Exists(apart) ? apart : ConfigurationOf(directory), "Relay", name);
+    }
+
+    private static JsonNode? Setting(string directory, string section, string name) => SettingIn(ConfigurationOf(directory), section, name);
+
+    private static JsonNode? SettingIn(string file, string section, string name)
+    {
         try
         {
             return JsonNode.Parse(File.ReadAllText(file))?["VaultGrid"]?[section]?[name];

@@ -21,14 +21,14 @@ internal static class SiloConfiguration
     /// <summary>
     /// For one of several silos: PostgreSQL, the enclaves' sockets, ports for the relay, other silos and whoever asks whether it is ready.
     /// </summary>
-    public static string Together(string name, IEnumerable<LocalNode> nodes, string connection, int healthPort, LocalGridOptions options) =>
+    public static string Together(string name, IEnumerable<LocalNode> nodes, string connection, (int Silo, int Gateway, int Health) ports, LocalGridOptions options) =>
         File(
             new JsonObject
             {
                 ["Name"] = name,
                 ["Storage"] = Postgres(connection),
-                ["Health"] = new JsonObject { ["Port"] = healthPort },
-                ["Membership"] = new JsonObject { ["SiloPort"] = FreePort.Take(), ["GatewayPort"] = FreePort.Take() },
+                ["Health"] = new JsonObject { ["Port"] = ports.Health },
+                ["Membership"] = new JsonObject { ["SiloPort"] = ports.Silo, ["GatewayPort"] = ports.Gateway },
                 ["Enclaves"] = Enclaves(nodes),
             },
             Telemetry(options, options.MetricsPort)
