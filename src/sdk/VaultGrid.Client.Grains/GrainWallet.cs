@@ -89,6 +89,12 @@ internal sealed partial class GrainWallet(IGrainFactory grains, string caller) :
     public Task<Outcome<WalletAccountStatus>> RepairAccountAsync(string account, CancellationToken cancellationToken) =>
         GrainDoor.AskAsync(() => Door.RepairAsync(account, cancellationToken), Mapping.ToStatus);
 
+    public Task<Outcome<WalletLedgers>> GetLedgersAsync(CancellationToken cancellationToken) =>
+        GrainDoor.AskAsync(() => Door.GetLedgersAsync(cancellationToken), Mapping.ToStatus);
+
+    public Task<Outcome<LedgerStatus>> GetLedgerAsync(string account, CancellationToken cancellationToken) =>
+        GrainDoor.AskAsync(() => Door.GetLedgerAsync(account, cancellationToken), Mapping.ToStatus);
+
     public Task<Outcome<WalletRepairStatus>> RepairAsync(WalletRepairOrder order, CancellationToken cancellationToken) =>
         GrainDoor.AskAsync(() => Door.RepairAllAsync(order.AcceptLacks is true, cancellationToken), Mapping.ToStatus);
 

@@ -76,14 +76,18 @@ public partial interface IWallet
             new Refusal(RefusalCode.InputUnsupported, "this implementation of IWallet repairs no accounts")
         );
 
+    /// <summary>Asks the nodes how all accounts' ledgers stand: which accounts wait and why, and which holders lag.</summary>
+    Task<Outcome<WalletLedgers>> GetLedgersAsync(CancellationToken cancellationToken) => NoLedgers<WalletLedgers>();
+
+    /// <summary>How one account's ledger stood at the grid's last check, some seconds ago.</summary>
+    Task<Outcome<LedgerStatus>> GetLedgerAsync(string account, CancellationToken cancellationToken) => NoLedgers<LedgerStatus>();
+
     /// <summary>
-    /// After a restore of the database: takes back the payments and deposit addresses that enclaves have noted since the backup, and lets
-    /// the wallet go on. Without a hold it changes nothing.
+    /// Has the database catch up with all ledgers now, as it does by itself, and tells what came back. While a long refill runs, the answer
+    /// is <c>grid.unavailable</c>, and <see cref="GetLedgersAsync"/> shows the progress.
     /// </summary>
     Task<Outcome<WalletRepairStatus>> RepairAsync(WalletRepairOrder order, CancellationToken cancellationToken) =>
-        Task.FromResult<Outcome<WalletRepairStatus>>(
-            new Refusal(RefusalCode.InputUnsupported, "this implementation of IWallet keeps no journal")
-        );
+        NoLedgers<WalletRepairStatus>();
 
     /// <summary>Builds and checks a batch of payouts, and keeps nothing.</summary>
     Task<Outcome<BatchStatus>> PreviewBatchAsync(string account, BatchOrder order, CancellationToken cancellationToken) => NoBatches();
@@ -101,6 +105,10 @@ public partial interface IWallet
         ReplacementOrder order,
         CancellationToken cancellationToken
     ) => NoBatches();
+
+    private static Task<Outcome<T>> NoLedgers<T>()
+        where T : notnull =>
+        Task.FromResult<Outcome<T>>(new Refusal(RefusalCode.InputUnsupported, "this implementation of IWallet keeps no ledgers"));
 
     private static Task<Outcome<BatchStatus>> NoBatches() =>
         Task.FromResult<Outcome<BatchStatus>>(new Refusal(RefusalCode.InputUnsupported, "this implementation of IWallet has no batches"));

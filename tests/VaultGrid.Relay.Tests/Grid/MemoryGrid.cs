@@ -425,6 +425,12 @@ internal sealed class MemoryGrid(string authorities) : IVaultGridProvider
             CancellationToken cancellationToken
         ) => grid.ReplyAsync<BatchStatus>(caller, [account, batch, order], cancellationToken);
 
+        public Task<Outcome<WalletLedgers>> GetLedgersAsync(CancellationToken cancellationToken) =>
+            grid.ReplyAsync<WalletLedgers>(caller, [], cancellationToken);
+
+        public Task<Outcome<LedgerStatus>> GetLedgerAsync(string account, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<LedgerStatus>(caller, [account], cancellationToken);
+
         public Task<Outcome<WalletRepairStatus>> RepairAsync(WalletRepairOrder order, CancellationToken cancellationToken) =>
             grid.ReplyAsync<WalletRepairStatus>(caller, [order], cancellationToken);
 

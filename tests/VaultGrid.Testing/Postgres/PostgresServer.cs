@@ -31,14 +31,7 @@ public sealed class PostgresServer : IAsyncDisposable
     /// <exception cref="InvalidOperationException">A PostgreSQL program failed; its output is in the message.</exception>
     public static async Task<PostgresServer> StartAsync(bool safe = false)
     {
-        var directory = Directory.CreateTempSubdirectory("vg-pg-");
-        await RunAsync("chmod", ["700", directory.FullName]);
-        if (Environment.UserName == "root")
-        {
-            await RunAsync("chown", [Owner, directory.FullName]);
-        }
-
-        var server = new PostgresServer(directory, safe);
+        var server = new PostgresServer(await MakeDirectoryAsync(), safe);
         await RunAsync(
             Program("initdb"),
             ["-D", server.Data, "-U", Owner, "-A", "trust", "-E", "UTF8", "--no-locale", "--no-sync"],
@@ -64,7 +57,7 @@ public sealed class PostgresServer : IAsyncDisposable
             {
                 ready.TrySetException(new InvalidOperationException("PostgreSQL ended before it was ready."));
             }
-            else if (line.Data.Contains("ready to accept connections", StringComparison.Ordinal))
+            else if (line.Data.Contains("ready to accept", StringComparison.Ordinal))
             {
                 ready.TrySetResult();
             }
@@ -76,6 +69,41 @@ public sealed class PostgresServer : IAsyncDisposable
 
     /// <summary>Ends it without a goodbye: connections break, and the next start recovers.</summary>
     public Task CrashAsync() => EndAsync("-QUIT");
+
+    /// <summary>Starts a server that follows this one by streaming replication.</summary>
+    public async Task<PostgresServer> StartReplicaAsync()
+    {
+        var replica = new PostgresServer(await MakeDirectoryAsync(), _safe);
+        await RunAsync(
+            Program("pg_basebackup"),
+            ["-h", _directory.FullName, "-U", Owner, "-D", replica.Data, "--write-recovery-conf", "--no-sync", "--checkpoint=fast"],
+            unprivileged: true
+        );
+        await replica.StartAgainAsync();
+        return replica;
+    }
+
+    /// <summary>Waits until this replica has all that its primary has committed by now.</summary>
+    public async Task CatchUpAsync(PostgresServer primary)
+    {
+        await primary.QueryAsync("CHECKPOINT");
+        var written = await primary.QueryAsync("SELECT pg_current_wal_flush_lsn()");
+        await Wait.UntilAsync("the replica follows", async () =>
+            await QueryAsync($"SELECT pg_last_wal_replay_lsn() >= '{written}'") == "t"
+        );
+    }
+
+    /// <summary>From now on this replica lags.</summary>
+    public Task StopFollowingAsync() => QueryAsync("ALTER SYSTEM SET primary_conninfo = ''", "SELECT pg_reload_conf()");
+
+    /// <summary>The primary crashes, and this replica is promoted and takes its address.</summary>
+    public async Task TakeOverAsync(PostgresServer primary)
+    {
+        await primary.CrashAsync();
+        await QueryAsync("SELECT pg_promote()");
+        File.Delete(primary.Socket);
+        File.CreateSymbolicLink(primary.Socket, Socket);
+    }
 
     /// <summary>Makes an empty database and gives the connection string to it.</summary>
     public async Task<string> CreateDatabaseAsync(string name)
@@ -94,6 +122,20 @@ public sealed class PostgresServer : IAsyncDisposable
 
     private string Data => Path.Combine(_directory.FullName, "data");
 
+    private string Socket => Path.Combine(_directory.FullName, ".s.PGSQL.5432");
+
+    private static async Task<DirectoryInfo> MakeDirectoryAsync()
+    {
+        var directory = Directory.CreateTempSubdirectory("vg-pg-");
+        await RunAsync("chmod", ["700", directory.FullName]);
+        if (Environment.UserName == "root")
+            await RunAsync("chown", [Owner, directory.FullName]);
+        return directory;
+    }
+
+    private Task<string> QueryAsync(params string[] commands) =>
+        RunAsync(Program("psql"), ["-h", _directory.FullName, "-U", Owner, "-XqAt", .. commands.Select(sql => $"--command={sql}")]);
+
     private async Task EndAsync(string signal)
     {
         await RunAsync("kill", [signal, _process!.Id.ToString(System.Globalization.CultureInfo.InvariantCulture)]);
@@ -105,7 +147,7 @@ public sealed class PostgresServer : IAsyncDisposable
     private static string Program(string name) =>
         Path.Combine(Programs ?? throw new InvalidOperationException("PostgreSQL is not installed: install the package postgresql."), name);
 
-    private static async Task RunAsync(string program, string[] arguments, bool unprivileged = false)
+    private static async Task<string> RunAsync(string program, string[] arguments, bool unprivileged = false)
     {
         using var process = Start(program, arguments, unprivileged);
         var output = process.StandardOutput.ReadToEndAsync();
@@ -115,6 +157,8 @@ public sealed class PostgresServer : IAsyncDisposable
         {
             throw new InvalidOperationException($"{program} failed: {await output}{await error}");
         }
+
+        return (await output).Trim();
     }
 
     private static Process Start(string program, string[] arguments, bool unprivileged)

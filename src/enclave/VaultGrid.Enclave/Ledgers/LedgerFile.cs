@@ -9,6 +9,7 @@ internal sealed class LedgerFile(string path)
 {
     private readonly Lock _gate = new();
     private LedgerPosition? _end;
+    private bool _hasWarned;
 
     // Where a reader found no sound note.
     private LedgerPosition? _damage;
@@ -67,6 +68,7 @@ internal sealed class LedgerFile(string path)
         LedgerRecords.Create(path);
         _end = default(LedgerPosition);
         _damage = null;
+        _hasWarned = false;
     }
 
     private LedgerPosition? EndOf(LedgerRecords records)
@@ -94,9 +96,12 @@ internal sealed class LedgerFile(string path)
         return Damaged();
     }
 
-    private Refusal Damaged() =>
-        new(
-            RefusalCode.StoreTampered,
-            $"the node's file ledgers/{Path.GetFileName(path)} is damaged: move it away while the other holders are up, and it is refilled"
-        );
+    private Refusal Damaged()
+    {
+        var why = $"the file ledgers/{Path.GetFileName(path)} is damaged: move it away while the other holders are up, and it is refilled";
+        if (!_hasWarned)
+            Notices.Say($"error: {why}");
+        _hasWarned = true;
+        return new Refusal(RefusalCode.StoreTampered, why);
+    }
 }

@@ -78,6 +78,14 @@ public interface IWalletBridgeGrain : IGrainWithStringKey
     [Alias("repair-all")]
     Task<Answer<WalletRepairReport>> RepairAllAsync(bool acceptsLacks, CancellationToken cancellationToken);
 
+    /// <summary>How all ledgers stand, after the nodes were asked.</summary>
+    [Alias("ledgers")]
+    Task<Answer<LedgersReport>> GetLedgersAsync(CancellationToken cancellationToken);
+
+    /// <summary>How an account's ledger stood at the last check.</summary>
+    [Alias("ledger")]
+    Task<Answer<LedgerReport>> GetLedgerAsync(string account, CancellationToken cancellationToken);
+
     /// <summary>A request has one more approval. Where this is lost, its account finds out at its next look.</summary>
     [Alias("approved"), OneWay]
     Task NoticeApprovalAsync(RequestId request, CancellationToken cancellationToken);

@@ -121,11 +121,7 @@ internal sealed partial class AuditLogGrain(IAuditStore store, TimeProvider time
 
     // Every enclave is shown each checkpoint, with the proof that it extends the last that this enclave has seen: none would sign for a log
     // that was rewritten.
-    private async Task CheckpointAsync(
-        StoredAuditLog log,
-        Dictionary<NodeId, Checkpoint> trees,
-        CancellationToken cancellationToken
-    )
+    private async Task CheckpointAsync(StoredAuditLog log, Dictionary<NodeId, Checkpoint> trees, CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow();
         var size = log.Size - (log.Size % AuditLog.CheckpointStep);

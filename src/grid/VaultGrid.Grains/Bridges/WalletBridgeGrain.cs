@@ -11,6 +11,8 @@ internal sealed partial class WalletBridgeGrain(BridgeAdmission admission, IWall
 {
     private const string Door = "wallet";
 
+    private IWalletLedgersGrain Ledgers => GrainFactory.GetGrain<IWalletLedgersGrain>(IGridGrain.Key);
+
     public Task<Answer<WalletPage<WalletChainReport>>> ListChainsAsync(CancellationToken cancellationToken) =>
         Task.FromResult<Answer<WalletPage<WalletChainReport>>>(
             new WalletPage<WalletChainReport>([
@@ -30,6 +32,25 @@ internal sealed partial class WalletBridgeGrain(BridgeAdmission admission, IWall
 
     public Task<Answer<WalletAccount>> GetAccountAsync(string account, CancellationToken cancellationToken) =>
         ReadAsync(account, found => Task.FromResult<Answer<WalletAccount>>(found), cancellationToken);
+
+    public Task<Answer<LedgersReport>> GetLedgersAsync(CancellationToken cancellationToken) =>
+        admission.RunAsync<LedgersReport>(Door, async () => await Ledgers.GetAsync(fresh: true, cancellationToken));
+
+    public Task<Answer<LedgerReport>> GetLedgerAsync(string account, CancellationToken cancellationToken)
+    {
+        // The account may be newer than the last check.
+        return ReadAsync<LedgerReport>(
+            account,
+            async found =>
+                (await FindAsync(found, fresh: false) ?? await FindAsync(found, fresh: true)) is { } ledger
+                    ? ledger
+                    : new Refusal(RefusalCode.GridUnavailable, $"the ledger of account '{account}' was not checked yet; repeat the call"),
+            cancellationToken
+        );
+
+        async Task<LedgerReport?> FindAsync(WalletAccount of, bool fresh) =>
+            (await Ledgers.GetAsync(fresh, cancellationToken)).Accounts.FirstOrDefault(ledger => ledger.Account == (of.Parent ?? of.Name));
+    }
 
     public Task<Answer<WalletPage<PayeeReport>>> GetAddressBookAsync(string account, CancellationToken cancellationToken) =>
         ReadAsync<WalletPage<PayeeReport>>(

@@ -8,18 +8,20 @@ namespace VaultGrid.Cli.Wallets;
 internal sealed class WalletRepairCommand()
     : LeafCommand(
         "repair",
-        "End an alarm: the wallet's after a restore of the database, or an account's after the loss of a final block",
+        "End an account's alarm after the loss of a final block, or wait until a restored database is refilled",
         "vaultgrid wallet repair treasury"
     )
 {
+    private static readonly TimeSpan ProgressEvery = TimeSpan.FromSeconds(2);
+
     private readonly Argument<string?> _account = Inputs.Argument<string?>(
         "ACCOUNT",
-        "The account whose final payments are compared with the chain; without it, the database is compared with the enclaves' logs",
+        "The account whose final payments are compared with the chain; without it, the database is compared with the nodes' ledgers",
         ArgumentArity.ZeroOrOne
     );
     private readonly Option<bool> _accept = Inputs.Flag(
         "--accept-lacks",
-        "Go on without the nodes and accounts that are lacking; an id that only they know can be paid again"
+        "Go on although most of an account's holders are lost for good; only the chain then shows what they knew"
     );
 
     protected override Task<Report> RunAsync(Invocation run) =>
@@ -39,7 +41,7 @@ internal sealed class WalletRepairCommand()
     private async Task<Report> RepairAllAsync(Invocation run)
     {
         var order = new WalletRepairOrder { AcceptLacks = run.Get(_accept) ? true : null };
-        var repair = await run.Grid.Wallet.RepairAsync(order, run.Cancellation).OrEnd();
+        var repair = await RepairPatientlyAsync(run, order);
         var json = JsonSerializer.SerializeToNode(repair, VaultGridJson.Answers.WalletRepairStatus)!;
         var isDone = !repair.IsHeld && (repair.Lacks.Count == 0 || order.AcceptLacks is true);
         var report = new Report(json) { Exit = isDone ? ExitCode.Done : ExitCode.Refused };
@@ -49,19 +51,45 @@ internal sealed class WalletRepairCommand()
             report.Field("lacking", lack);
         if (!isDone)
             return report
-                .Line($"the wallet {(repair.IsHeld ? "stands still" : "goes on")}: mend what is lacking, and repeat this command")
-                .Line("if that is lost for good, compare with the chain as docs/restored.md says, and only then give --accept-lacks");
-        return report
-            .Line(OutcomeOf(repair))
-            .Line("not noted, so compare after a restore: orders that were never sent, and accounts that were only opened or watched");
+                .Line("other accounts go on, and so do these once you have mended what is lacking")
+                .Line("if that is lost for good, read docs/restored.md, and only then give --accept-lacks");
+        return report.Line(OutcomeOf(repair)).Line("orders that were never sent are in no ledger: after a restore, repeat them");
+    }
+
+    // A refill may take longer than a call.
+    private static async Task<WalletRepairStatus> RepairPatientlyAsync(Invocation run, WalletRepairOrder order)
+    {
+        var wallet = run.Grid.Wallet;
+        while (true)
+        {
+            while (await ShowRefillsAsync(run))
+                await Task.Delay(ProgressEvery, run.Time, run.Cancellation);
+            var repair = await wallet.RepairAsync(order, run.Cancellation);
+            if (repair.Refusal?.Code != RefusalCode.GridUnavailable)
+                return repair.OrEnd();
+
+            // The refill may just have ended.
+            if (!await ShowRefillsAsync(run))
+                return await wallet.RepairAsync(order, run.Cancellation).OrEnd();
+        }
+    }
+
+    private static async Task<bool> ShowRefillsAsync(Invocation run)
+    {
+        if (!(await run.Grid.Wallet.GetLedgersAsync(run.Cancellation)).Is(out var ledgers, out _))
+            return false;
+        var refilled = ledgers.Accounts.Where(ledger => ledger.Refill is not null).ToList();
+        foreach (var ledger in refilled)
+            run.Screen.Progress($"{ledger.Account}: {LedgerText.Words(ledger.Refill!)}");
+        return refilled.Count > 0;
     }
 
     private static string OutcomeOf(WalletRepairStatus repair) =>
         repair switch
         {
             { Lacks.Count: > 0 } =>
-                "the wallet goes on without what is lacking: an id that it has forgotten is paid again if it is repeated",
-            { Noticed: null } => "the database has all that the logs show; an account that is opened later may still hold the wallet",
+                "the wallet goes on without what is lacking: an order that equals a forgotten transaction waits for 'vaultgrid wallet adopt'",
+            { Noticed: null } => "the database has all that the ledgers show",
             _ => "the wallet has these back, and goes on; deposits follow as the watcher catches up",
         };
 

@@ -21,7 +21,13 @@ internal static class SiloConfiguration
     /// <summary>
     /// For one of several silos: PostgreSQL, the enclaves' sockets, ports for the relay, other silos and whoever asks whether it is ready.
     /// </summary>
-    public static string Together(string name, IEnumerable<LocalNode> nodes, string connection, (int Silo, int Gateway, int Health) ports, LocalGridOptions options) =>
+    public static string Together(
+        string name,
+        IEnumerable<LocalNode> nodes,
+        string connection,
+        (int Silo, int Gateway, int Health) ports,
+        LocalGridOptions options
+    ) =>
         File(
             new JsonObject
             {

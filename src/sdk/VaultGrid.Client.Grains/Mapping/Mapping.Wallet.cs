@@ -15,6 +15,10 @@ internal static partial class Mapping
 
     public static partial WalletRepairStatus ToStatus(WalletRepairReport repair);
 
+    public static partial WalletLedgers ToStatus(LedgersReport ledgers);
+
+    public static partial LedgerStatus ToStatus(LedgerReport ledger);
+
     // The stored account's other members are the wallet's own bookkeeping.
     [MapperRequiredMapping(RequiredMappingStrategy.Target)]
     [MapProperty(nameof(WalletAccount.Clusters), nameof(WalletAccountStatus.Clusters), Use = nameof(ClustersInOrder))]

@@ -84,7 +84,10 @@ public sealed record AuditSource(
             unseen.Remove(next.Value.Chain);
         }
 
-        List<string> findings = [.. Log.Chains.Where(chain => chain.Finding is not null).Select(chain => $"node {chain.Node}: {chain.Finding}")];
+        List<string> findings =
+        [
+            .. Log.Chains.Where(chain => chain.Finding is not null).Select(chain => $"node {chain.Node}: {chain.Finding}"),
+        ];
         if (!verifier.End(Log.Size, Log.Root).Is(out _, out var refusal))
             return refusal with { Detail = string.Join("; ", findings.Prepend(refusal.Detail)) };
         if (Log.Chains.FirstOrDefault(chain => unseen.Contains(chain.Chain)) is { } empty)

@@ -77,6 +77,8 @@ namespace VaultGrid.Client.Json;
 [JsonSerializable(typeof(Page<ReconciliationStatus>), TypeInfoPropertyName = "ReconciliationPage")]
 [JsonSerializable(typeof(AccountOpening))]
 [JsonSerializable(typeof(WalletAccountStatus))]
+[JsonSerializable(typeof(WalletLedgers))]
+[JsonSerializable(typeof(LedgerStatus))]
 [JsonSerializable(typeof(WalletRepairOrder))]
 [JsonSerializable(typeof(WalletRepairStatus))]
 [JsonSerializable(typeof(SweepOrder))]

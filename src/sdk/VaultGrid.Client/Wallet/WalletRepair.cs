@@ -3,12 +3,12 @@ namespace VaultGrid.Client;
 /// <summary>Asks for the repair of a wallet whose database went back.</summary>
 public sealed record WalletRepairOrder
 {
-    /// <summary>True ends the hold despite what it lacks. An id that only the missing part knows can then be paid again.</summary>
+    /// <summary>True lets accounts go on whose holders are mostly lost for good. Only the chain then shows what those knew.</summary>
     public bool? AcceptLacks { get; init; }
 }
 
 /// <summary>What the repair of the wallet has found.</summary>
-/// <param name="IsHeld">True where the wallet still stands still.</param>
+/// <param name="IsHeld">True while an account waits.</param>
 /// <param name="Accounts">The accounts of which enclaves have noted something since the backup.</param>
 /// <param name="Lacks">What could not be read or taken back, each with its way out.</param>
 public sealed record WalletRepairStatus(bool IsHeld, IReadOnlyList<RecoveredAccount> Accounts, IReadOnlyList<string> Lacks)

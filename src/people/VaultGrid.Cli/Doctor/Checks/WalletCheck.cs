@@ -1,26 +1,37 @@
+using VaultGrid.Cli.Wallets;
 using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Doctor.Checks;
 
-/// <summary>The wallet doesn't stand still for its database. Only the feed tells of that without an order.</summary>
+/// <summary>No account waits for its ledger, and every holder has all notes.</summary>
 internal static class WalletCheck
 {
     private const string Subject = "the wallet";
 
-    public static async Task<IEnumerable<Finding>> ExamineAsync(SiteSurvey site)
-    {
-        var query = new EventQuery { Types = [EventTypes.AlarmRaised, EventTypes.AlarmCleared] };
-        GridEvent? last = null;
-        EventPage? page = null;
-        do
-        {
-            if (!(await site.Grid.Events.ListAsync(query with { After = page?.Next }, site.Run.Cancellation)).Is(out page, out var refusal))
-                return [Finding.Unchecked(Subject, refusal)];
-            last = page.Items.LastOrDefault(told => told.Data.Alarm?.Kind == "database") ?? last;
-        } while (page.More);
+    public static async Task<IEnumerable<Finding>> ExamineAsync(SiteSurvey site) =>
+        Finding.Of(Subject, await site.Grid.Wallet.GetLedgersAsync(site.Run.Cancellation), Judge);
 
-        return last?.Type == EventTypes.AlarmRaised
-            ? [Finding.Failed(Subject, "it stands still: its database may lack payments", "run 'vaultgrid wallet repair'")]
-            : [Finding.Ok(Subject, "no alarm about its database")];
+    public static IEnumerable<Finding> Judge(WalletLedgers ledgers) =>
+        ledgers
+            .Lacks.Select(lack => Finding.Failed(Subject, lack, "mend that, and the account comes back by itself"))
+            .Concat(ledgers.Accounts.Select(FaultOf).OfType<Finding>())
+            .DefaultIfEmpty(Finding.Ok(Subject, "no account waits, and no holder lags"));
+
+    private static Finding? FaultOf(LedgerStatus ledger)
+    {
+        var subject = $"account {ledger.Account}";
+        return ledger switch
+        {
+            { Refill: { } refill } => Finding.Warning(subject, LedgerText.Words(refill), "wait: it goes on by itself"),
+            { Waits: { } why } => Finding.Failed(subject, $"it waits: {why}", "it goes on by itself when the cause is gone"),
+            { Holders: [] } => Finding.Warning(subject, "its nodes keep no ledger yet", "upgrade the enclaves (docs/upgrade.md)"),
+            { Lagging: [_, ..] nodes } => Finding.Warning(
+                subject,
+                $"its ledger lags at node {string.Join(", ", nodes)}",
+                "start or upgrade the node, and it catches up; if it runs, its log names a damaged file"
+            ),
+            { IsHandedOver: false } => Finding.Warning(subject, "its ledger is being handed over", "keep the former holders running"),
+            _ => null,
+        };
     }
 }

@@ -69,9 +69,25 @@ internal static class WalletOperations
         Call = (grid, account, cancel) => grid.Wallet.RepairAccountAsync(account, cancel),
     };
 
+    public static readonly Operation<Done, WalletLedgers> GetLedgers = new(Group)
+    {
+        Summary = "Asks the nodes how all ledgers stand: which accounts wait and why, and which holders lag.",
+        Route = Get("/wallet/ledgers"),
+        Needs = _ => On(Right.See, RightsScope.Grid),
+        Call = (grid, _, cancel) => grid.Wallet.GetLedgersAsync(cancel),
+    };
+
+    public static readonly Operation<string, LedgerStatus> GetLedger = new(Group)
+    {
+        Summary = "How an account's ledger stood at the last check.",
+        Route = Get("/wallet/accounts/{account}/ledger", Ids.Account),
+        Needs = account => new OnAccount(Right.See, account),
+        Call = (grid, account, cancel) => grid.Wallet.GetLedgerAsync(account, cancel),
+    };
+
     public static readonly Operation<WalletRepairOrder, WalletRepairStatus> RepairWallet = new(Group)
     {
-        Summary = "Takes back what a restored database has forgotten, and lets the wallet go on.",
+        Summary = "Has the database catch up with the ledgers now, or accepts that most holders are lost.",
         Route = IdempotentPost("/wallet/repair", Body<WalletRepairOrder>()),
         Needs = _ => On(Right.Operate, RightsScope.Grid),
         Call = (grid, body, cancel) => grid.Wallet.RepairAsync(body, cancel),

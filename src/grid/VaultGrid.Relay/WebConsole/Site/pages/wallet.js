@@ -31,6 +31,7 @@ import {
 } from '../wallet/accounts.js';
 import { balanceTiles } from '../wallet/balances.js';
 import { depositTable, watcherState } from '../wallet/deposits.js';
+import { ledgerOf, ledgerState } from '../wallet/ledger.js';
 import { paymentTable } from '../wallet/payments.js';
 import { screeningCard, screeningsOf } from '../wallet/screenings.js';
 
@@ -115,6 +116,7 @@ async function one(visit) {
     account.alarm && alarm(account),
     card(
       'Balances',
+      later(visit.live(() => ledgerOf(account), ledgerState, BALANCES_EVERY_MS)),
       later(visit.live(() => balancesOf(account), balanceTiles, BALANCES_EVERY_MS)),
       ownAddress(account),
     ),
