@@ -22,6 +22,7 @@ internal static class Suite
         ["transit"],
         ["wallet"],
         ["payouts"],
+        ["refill"],
         ["deposits"],
         ["dpk"],
         ["events"],
@@ -120,6 +121,8 @@ internal static class Suite
             await PaymentRows.MeasureAsync(report, effort, cancellationToken);
         if (groups.Contains("payouts"))
             await PayoutRows.MeasureAsync(report, effort, cancellationToken);
+        if (groups.Contains("refill"))
+            await RefillRows.MeasureAsync(report, effort, cancellationToken);
         if (groups.Contains("deposits"))
             await WatcherRows.MeasureAsync(report, effort, cancellationToken);
         if (groups.Contains("orleans"))
