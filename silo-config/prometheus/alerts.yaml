@@ -96,7 +96,7 @@ groups:
         expr: max(vaultgrid_wallet_held) > 0
         for: 1m
         labels: { severity: critical }
-        annotations: { summary: "The wallet stands still: its database went back, or may have" }
+        annotations: { summary: "An account waits for its ledger, and pays nothing" }
       - alert: VaultGridWebhookDisabled
         expr: max(vaultgrid_webhooks_disabled) > 0
         labels: { severity: warning }

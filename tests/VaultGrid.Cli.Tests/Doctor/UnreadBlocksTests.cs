@@ -28,6 +28,7 @@ public sealed class UnreadBlocksTests : IDisposable
         await using var grid = await LyingGrid.StartAsync(new LocalGridOptions { Nodes = 1 }.WithChain("local", settings));
         using var user = new GridUser(grid);
         await user.RunAsync($"vaultgrid wallet open own --chain local --own-key {Address} && vaultgrid wallet watch own");
+        await user.FindsAsync("wallet", "ok the wallet: no account waits");
         await user.FindsAsync("deposits", "ok chain eip155:31337");
 
         node.Lie("eth_getBlockReceipts", _ => new JsonArray());

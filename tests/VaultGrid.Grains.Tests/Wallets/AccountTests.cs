@@ -86,7 +86,7 @@ public sealed class AccountTests(WalletSite site) : WalletTests(site)
             "grant all to client/next on key 1/other"
         );
         Assert.Equal(
-            "FindPayment GetAccount GetAddressBook GetBalances GetBatch GetPayment GetWatch "
+            "FindPayment GetAccount GetAddressBook GetBalances GetBatch GetLedger GetPayment GetWatch "
                 + "ListAccounts ListChains ListPayments ListReconciliations ListSweeps Preview",
             await OpenToAsync("client/see")
         );

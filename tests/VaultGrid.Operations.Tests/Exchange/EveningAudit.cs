@@ -168,7 +168,7 @@ internal sealed class EveningAudit(ExchangeSite site, Customers customers)
     public async Task<string?> UnnoticedAsync()
     {
         var notices = (await site.Sample.GetAsync("notices?limit=1000000")).AsArray();
-        Assert.DoesNotContain(notices, notice => (string?)notice!["type"] == EventTypes.AlarmRaised && (string?)notice["account"] != "");
+        await site.Staff.CheckAlarmsAsync();
         var told = notices.Count(notice => (string?)notice!["type"] == EventTypes.DepositFinal && (string?)notice["customer"] != "");
         var final = 0;
         foreach (var chain in site.Chains)

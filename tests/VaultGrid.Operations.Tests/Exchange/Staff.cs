@@ -63,9 +63,22 @@ internal sealed class Staff(ExchangeSite site)
         site.Policy = next;
     }
 
+    /// <summary>No account has had an alarm, except for a refill. Asked before each restore too, which forgets events.</summary>
+    public async Task CheckAlarmsAsync()
+    {
+        var query = new EventQuery { Types = [EventTypes.AlarmRaised], Limit = PageQuery.LimitMax };
+        var alarms = await Wait.ForAsync(
+            "the feed answers",
+            async () => (await site.Grid.Client.Events.ListAsync(query, Token)).Is(out var page, out _) ? page : null,
+            ExchangeSite.Patience
+        );
+        Assert.DoesNotContain(alarms.Items, alarm => alarm.Account is not null && alarm.Data.Alarm!.Kind != "database");
+    }
+
     /// <summary>Stops the silos, restores a backup of their database, and starts them.</summary>
     public async Task RestoreAsync(int backup)
     {
+        await CheckAlarmsAsync();
         await Task.WhenAll(site.Grid.Silos.Append(site.Grid.Relay).Select(process => process.KillAsync()));
         await site.Database.RestoreAsync(backup);
         await site.Grid.StartSiloAsync(Token);
@@ -80,7 +93,7 @@ internal sealed class Staff(ExchangeSite site)
         );
     }
 
-    /// <summary>Runs <c>vaultgrid wallet repair</c> until the hold is over.</summary>
+    /// <summary>Runs <c>vaultgrid wallet repair</c> until the database is refilled.</summary>
     public Task RepairAsync()
     {
         var ceremony = site.Grid.Ceremony;
@@ -96,7 +109,7 @@ internal sealed class Staff(ExchangeSite site)
             .. new[] { LocalProgram.Find(LocalProgram.Cli), "wallet", "repair" },
         ];
         return Wait.WhileFaultyAsync(
-            "wallet repair ends the hold",
+            "wallet repair succeeds",
             async () =>
             {
                 await StartDeadSilosAsync();

@@ -34,6 +34,15 @@ step('a stopped watcher needs somebody, and its page says what to do', async () 
   await sees('vaultgrid wallet watch treasury --resume');
 });
 
+step('an account that waits for its ledger needs somebody, and its page says why', async () => {
+  const ledger = { ...(await rest(`${ACCOUNT}/ledger`)), waits: 'it lacks most holders' };
+  await answering({ [`GET ${ACCOUNT}/ledger`]: ledger }, async () => {
+    await open('');
+    await follow('pays nothing now');
+    await sees('This account pays nothing now. It lacks most holders');
+  });
+});
+
 step('a list that nears its end needs somebody, and the page says what to do', async () => {
   await open('clusters');
   await sees('What expires next');

@@ -1,7 +1,7 @@
 namespace VaultGrid.Model;
 
 /// <summary>
-/// The ids of the payments that return a refused deposit. The id says what a payment is for, so the wallet's journal knows it too.
+/// The ids of the payments that return a refused deposit. The id says what a payment is for, so the account's ledger knows it too.
 /// </summary>
 public static class DepositReturns
 {

@@ -4,7 +4,7 @@ using VaultGrid.Model.Wire;
 namespace VaultGrid.Enclave.Contracts;
 
 /// <summary>
-/// Has lines of the wallet's journal written into the audit log, where they outlast the silos' database. They are the silo's word: the
+/// Has lines of the wallet written into the audit log, where they outlast the silos' database. They are the silo's word: the
 /// enclave keeps them in order, and decides nothing by them.
 /// </summary>
 /// <param name="Lines">At most <see cref="Limit"/>. No line of another call comes between them.</param>

@@ -128,10 +128,8 @@ internal sealed class GridRebuildCommand()
             turn.Ask(
                 $"have every client run 'vaultgrid pins forget --cluster N --keep-policies' for cluster {string.Join(", ", grid.Clusters)}"
             );
-            turn.Ask(
-                "the wallet stands still until 'vaultgrid wallet repair --accept-lacks': unless the database is current, first compare your "
-                    + "orders with the chain, as docs/restored.md says, or a repeated id is paid twice"
-            );
+            await LedgerHandOver.AwaitAsync(turn, [.. grid.Nodes]);
+            turn.Ask("the wallet's ledgers were lost with the nodes: before backends repeat their orders, follow docs/restored.md");
             await new BackupRenewal(turn, nodes).RunAsync(backups.Shared);
             turn.Ask("at the end, back up each key that 'vaultgrid grid status' doesn't show as tested");
             turn.Ask("at the end, erase all copies of the folder, which holds the backups");

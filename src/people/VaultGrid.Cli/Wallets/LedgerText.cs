@@ -42,7 +42,7 @@ internal static class LedgerText
         {
             { Refill: not null } => "refilling",
             { Waits: not null } => "waiting",
-            { IsHandedOver: false, Holders.Count: > 0 } => "handing over",
+            { IsHandedOver: false } => "handing over",
             _ => "ready",
         };
 

@@ -23,7 +23,7 @@ internal static class WalletCheck
         return ledger switch
         {
             { Refill: { } refill } => Finding.Warning(subject, LedgerText.Words(refill), "wait: it goes on by itself"),
-            { Waits: { } why } => Finding.Failed(subject, $"it waits: {why}", "it goes on by itself when the cause is gone"),
+            { Waits: { } why } => Finding.Failed(subject, why, "it goes on by itself when the cause is gone"),
             { Holders: [] } => Finding.Warning(subject, "its nodes keep no ledger yet", "upgrade the enclaves (docs/upgrade.md)"),
             { Lagging: [_, ..] nodes } => Finding.Warning(
                 subject,

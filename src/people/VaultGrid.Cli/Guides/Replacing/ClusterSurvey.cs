@@ -17,9 +17,6 @@ internal sealed class ClusterSurvey(MembershipRecord members, IReadOnlyList<Node
     public IReadOnlyList<NodeId> Absent { get; } =
     [.. members.Members().Except(replaced).Except(nodes.Where(node => node.Phase is "member" or "held").Select(node => node.Node))];
 
-    /// <summary>True where more than half of the members are replaced or absent.</summary>
-    public bool HasLostMost => (replaced.Count + Absent.Count) * 2 > members.Nodes.Length;
-
     /// <summary>The survivors whose start the new enclaves can't complete.</summary>
     public IReadOnlyList<HeldStore> Held =>
         members.Nodes.Length - Absent.Count - 1 >= Math.Max(members.ReadWitnesses, members.WriteWitnesses)

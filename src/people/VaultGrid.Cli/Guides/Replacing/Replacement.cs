@@ -74,9 +74,7 @@ internal sealed class Replacement
         foreach (var node in cluster.Absent)
             _turn.Ask($"node {node} doesn't answer, and may not know of this change: start it, or replace it too");
         _turn.Ask($"if a Trust names node {string.Join(", ", cluster.Replaced)}, write the next Trust");
-        if (cluster.HasLostMost)
-            _turn.Ask("most nodes were lost or down, so the wallet may stand still: 'vaultgrid wallet repair' says what to do");
-        _turn.Ask("back up the database: a new node has none of the wallet's notes");
+        await LedgerHandOver.AwaitAsync(_turn, cluster.Replaced);
     }
 
     private async Task<ReplacementPlan> NeededAsync(ClusterSurvey cluster)

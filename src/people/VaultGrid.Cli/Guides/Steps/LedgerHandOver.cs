@@ -26,7 +26,7 @@ internal static class LedgerHandOver
             }
 
             foreach (var ledger in ledgers.Where(ledger => ledger.Waits is not null))
-                turn.Ask($"account '{ledger.Account}' waits: {ledger.Waits}");
+                turn.Ask($"account '{ledger.Account}' pays nothing now: {ledger.Waits}");
         });
 
     /// <summary>False also for a ledger without its majority: only a person can say that the nodes are lost for good.</summary>

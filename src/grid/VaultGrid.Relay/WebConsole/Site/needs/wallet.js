@@ -4,6 +4,7 @@ import { badge } from '../ui/layout.js';
 import { count, said, sentence } from '../ui/text.js';
 import { HOUR, msUntil, relative } from '../ui/time.js';
 import { listAccounts, openPaymentsOf, watchOf } from '../wallet/accounts.js';
+import { ledgerOf } from '../wallet/ledger.js';
 import { inShort, paymentPage } from '../wallet/payments.js';
 import { detailOf } from '../words.js';
 
@@ -24,7 +25,10 @@ export async function askAccounts() {
   const accounts = [];
 
   // One after the other, so that a desk with many accounts stays within a caller's limits at the relay.
-  for (const account of page.items) accounts.push({ payments: [], ...account, ...(await orProblem(lookAt(account))) });
+  for (const account of page.items) {
+    const [{ waits }, seen] = await Promise.all([ledgerOf(account), orProblem(lookAt(account))]);
+    accounts.push({ payments: [], ...account, waits, ...seen });
+  }
   return { accounts, hasMore: Boolean(page.next) };
 }
 
@@ -49,12 +53,13 @@ function paymentNeed(payment) {
   };
 }
 
-function accountNeeds({ name, alarm, problem, payments }) {
+function accountNeeds({ name, alarm, waits, problem, payments }) {
   const troubled = payments.filter(troubleOf).sort((one, other) => Date.parse(one.ordered) - Date.parse(other.ordered));
   const others = troubled.length - PAYMENTS_SHOWN;
   const need = (tone, title, about) => ({ tone, icon: 'alert', path: `wallet/${name}`, title, about: sentence(about) });
   return [
     alarm && need('bad', ['The chain has lost a final payment of ', said(name)], alarm),
+    waits && need('bad', [said(name), ' pays nothing now'], waits),
     problem && need('warn', ['Nothing is known of ', said(name), ' now'], problem.message),
     ...troubled.slice(0, PAYMENTS_SHOWN).map(paymentNeed),
     others > 0 && need('warn', [`${count(others, 'more payment')} stuck in `, said(name)]),

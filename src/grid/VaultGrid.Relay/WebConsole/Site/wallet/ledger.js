@@ -8,7 +8,6 @@ import { accountPath } from './accounts.js';
 export const ledgerOf = account => get(`${accountPath(account.name)}/ledger`).catch(() => ({ lagging: [] }));
 
 export function ledgerState({ refill, waits, lagging }) {
-  if (refill) return notice('warn', `This account waits: the database has ${refill.taken} of ${refill.total} notes back.`);
-  if (waits) return notice('bad', sentence(`this account waits: ${waits}`));
-  return lagging.length > 0 && notice('warn', `Its ledger lags at node ${lagging.join(', ')}.`);
+  if (waits) return notice(refill ? 'warn' : 'bad', 'This account pays nothing now. ', sentence(waits));
+  return lagging.length > 0 && notice('warn', sentence(`its ledger lags at node ${lagging.join(', ')}.`));
 }
