@@ -45,6 +45,18 @@ internal sealed class MergeOrders(IGrainFactory grains, IAuditStore store, Clust
         return isAnySilent ? null : [];
     }
 
+    /// <summary>True if one of the nodes is of 0.4.0, and keeps no ledgers.</summary>
+    public async Task<bool> IsAnyOlderAsync(IEnumerable<NodeId> nodes, CancellationToken cancellationToken)
+    {
+        foreach (var node in nodes)
+        {
+            if ((await grains.Enclave(node).AskAsync(new LedgersCall(), cancellationToken)).Refusal?.Code == RefusalCode.InputUnsupported)
+                return true;
+        }
+
+        return false;
+    }
+
     // Backwards by the roots, which passes over orders whose checkpoint was never shown.
     private static List<MergeRun>? Join(Dictionary<Checkpoint, MergeOrder> orders, ulong from, Checkpoint to)
     {

@@ -35,13 +35,16 @@ internal sealed class MergeReplay(MergeOrders orders)
         var before = merge.Size;
         if (TakeRuns(merge, found.Runs, answers) is not { } stuck || merge.Size > before)
             return merge.Size > before;
-        if (answers.TryGetValue(stuck.Node, out var answer) && MayReturn(answer))
+
+        // Beside enclaves of 0.4.0 the wallet finds forgotten payments in this log, which must then not wait.
+        var mayReturn = answers.TryGetValue(stuck.Node, out var answer) && MayReturn(answer);
+        if (mayReturn && !await orders.IsAnyOlderAsync(seen.Keys, cancellationToken))
         {
             merge.Find(stuck.Chain, "the database went back, and the log needs entries that only this node has: start it");
             return true;
         }
 
-        merge.Find(stuck.Chain, "the database went back, and this node no longer has the entries that it forgot");
+        merge.Find(stuck.Chain, "the database went back, and the log goes on without entries that only this node had");
         found.Runs.Clear();
         return false;
     }
