@@ -57,7 +57,7 @@ internal sealed class SharedKey(Estate estate, KeyPolicy first, KeyKind kind, in
     public override async Task MendAsync()
     {
         var told = await ToldKey.FindAsync(Home, Key);
-        if (told is null || (await SharesAsync()).Count(share => share.State == "held") <= told.Version.Faulty)
+        if (told is null || NeedsRestore(await StatusAsync()))
         {
             await RestoreInTimeAsync(told?.Nodes ?? _backup!.Holders);
             return;
@@ -71,10 +71,28 @@ internal sealed class SharedKey(Estate estate, KeyPolicy first, KeyKind kind, in
             HolderReplaced?.Invoke();
         }
 
-        foreach (var share in (await SharesAsync()).Where(share => share.State != "held"))
+        foreach (var share in (await StatusAsync()).Holders.Where(share => share.State != "held"))
             await EndsAsync($"the repair of {share.Node}", Home.Grid.SharedKeys.RepairAsync(Key, share.Node, default));
         if ((await ToldKey.AskAsync(Home, Key)).Version.Holders.Any(holder => holder.Device != Estate.Devices[holder.Node]))
-            await EndsAsync("the refresh that voids the lost share", Home.Grid.SharedKeys.RefreshAsync(Key, default));
+            await VoidLostSharesAsync();
+    }
+
+    /// <summary>The holders have the version in force, and nobody keeps a share of a ceremony.</summary>
+    public async Task DemandWholeAsync()
+    {
+        var (version, shares) = ((await ToldKey.AskAsync(Home, Key)).Version, (await StatusAsync()).Holders);
+        if (version.Holders.FirstOrDefault(holder => holder.Device != Estate.Devices[holder.Node]) is { } lost)
+            throw new SetbackException($"the share of the lost machine of node {lost.Node} still counts");
+        if (shares.FirstOrDefault(share => share.State != "held") is { } lacking)
+            throw new SetbackException($"node {lacking.Node} is {lacking.State}");
+
+        var question = new Model.Wire.WireWriter();
+        new BindingCeremonyCall(Key, null).Write(question);
+        if (
+            Estate.Enclaves.FirstOrDefault(one => one.Answer(EnclaveCallKind.BindingCeremony, question.Written).Refusal is null) is
+            { } bound
+        )
+            throw new SetbackException($"node {bound.Node} is still bound by a ceremony");
     }
 
     protected override async Task<(KeyPolicy Policy, IReadOnlyList<NodeId> Holders)> DescribeAsync(Site site)
@@ -82,6 +100,10 @@ internal sealed class SharedKey(Estate estate, KeyPolicy first, KeyKind kind, in
         var told = await ToldKey.AskAsync(site, Key);
         return (KeyPolicy.Parse(told.Evidence.Policy.Span).Value, told.Nodes);
     }
+
+    // As the guide's KeySurvey.
+    private static bool NeedsRestore(SharedKeyStatus key) =>
+        key.Holders.Count(share => share.State == "held") <= key.Faulty || key.Binding is { CanEnd: false };
 
     private static async Task EndsAsync(string what, Task<Outcome<CeremonyStatus>> call)
     {
@@ -92,13 +114,28 @@ internal sealed class SharedKey(Estate estate, KeyPolicy first, KeyKind kind, in
     // Often those that are furthest from the first holders, which chance alone would hardly give.
     private List<NodeId> DrawHolders(Dice dice) => dice.OneIn(3) ? [.. AllNodes.TakeLast(holders)] : dice.Some(holders, AllNodes);
 
-    private async Task<IReadOnlyList<ShareStatus>> SharesAsync() => (await Home.Grid.SharedKeys.GetAsync(Key, default).OrSetback()).Holders;
+    private Task<SharedKeyStatus> StatusAsync() => Home.Grid.SharedKeys.GetAsync(Key, default).OrSetback();
+
+    // As the guide's KeyRefreshes: administrators approve a refresh only after the holders have refused the one that needs no request.
+    private async Task VoidLostSharesAsync()
+    {
+        var held = Home.Grid.SharedKeys.RefreshAsync(Key, default);
+        var isRefused = (await held).Is(out var ceremony, out _) && ceremony.Refusal?.Code == RefusalCode.StateConflict.Name();
+        if (isRefused && (await StatusAsync()).Binding is null)
+        {
+            Estate.World.Trace.Tell($"the operator has a refresh approved: {ceremony!.Refusal!.Detail}");
+            await RefreshAsync(Home);
+            return;
+        }
+
+        await EndsAsync("the refresh that voids the lost share", held);
+    }
 
     private async Task RestoreInTimeAsync(IReadOnlyList<NodeId> nodes)
     {
         var now = Estate.World.Clock.Elapsed;
         if (now - (_beyondRepairSince ??= now) < BeforeRestoring)
-            throw new SetbackException("too few holders have their shares");
+            throw new SetbackException("too few holders have their shares, or are free");
         await RestoreAsync(_backup!, nodes);
         _beyondRepairSince = null;
     }

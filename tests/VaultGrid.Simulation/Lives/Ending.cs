@@ -29,7 +29,11 @@ internal sealed class Ending(Scene scene, Task work)
             await UntilAsync(Promise.WalletOutlivesOneNode, () => scene.Business.RepairAsync(mayAcceptLacks: false), attends: false);
         await UntilAsync(Promise.GridIsMended, scene.AttendAsync, attends: false);
         if (scene.Key is SharedKey shared)
+        {
             await UntilAsync(Promise.RefreshEnds, () => shared.RefreshAsync(scene.Estate.Home));
+            await UntilAsync(Promise.GridIsMended, shared.DemandWholeAsync);
+        }
+
         if (scene.Business is { } business)
             await DemandOfAsync(business);
         else

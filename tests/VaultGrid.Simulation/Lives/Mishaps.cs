@@ -10,7 +10,12 @@ internal sealed class Mishaps(Estate estate)
     private World World => estate.World;
 
     /// <summary>Cuts short all that still lasts.</summary>
-    public void End() => _calm.SetResult();
+    public void End()
+    {
+        _calm.SetResult();
+        foreach (var enclave in estate.Enclaves)
+            enclave.AfterStep = null;
+    }
 
     /// <summary>Switches something on, and after a drawn time off.</summary>
     public async Task LastAsync(string what, Dice dice, Action<bool> set)
@@ -57,6 +62,16 @@ internal sealed class Mishaps(Estate estate)
     }
 
     public void LoseNodes(Dice dice, int count) => dice.Some(count, estate.Enclaves).ForEach(Lose);
+
+    public void LoseAtWord(Dice dice)
+    {
+        var enclave = dice.Of(estate.Enclaves);
+        LastWord.Await(enclave, dice, stage =>
+        {
+            World.Trace.Tell($"node {enclave.Node} says its last word: {stage}");
+            Lose(enclave);
+        });
+    }
 
     public void Lose(SimulatedEnclave enclave)
     {

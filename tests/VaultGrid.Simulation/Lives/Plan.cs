@@ -18,6 +18,8 @@ internal sealed record Plan(int Seed, IReadOnlyList<Step> Steps)
     /// <summary>Each seed switches kinds off: a fault that takes three of one kind is rare where all kinds compete.</summary>
     public static Plan Draw(int seed)
     {
+        if (KeyPlans.Has(seed))
+            return KeyPlans.Draw(seed);
         var dice = new Dice((ulong)seed).For("plan");
         var (work, mishaps) = (Urn(StepKinds.Work, kinds: 5), Urn(StepKinds.Mishaps, kinds: dice.Between(2, 5)));
         work.AddRange(StepKinds.Work.Where(kind => kind.IsInEveryLife && kind.Fits(Setup.Of(seed))));

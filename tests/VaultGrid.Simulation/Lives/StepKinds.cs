@@ -37,6 +37,7 @@ internal static class StepKinds
         new("lose-node", 4, Any, (scene, dice) => scene.Mishaps.LoseNodes(dice, 1)),
         new("lose-two-nodes", 1, Any, (scene, dice) => scene.Mishaps.LoseNodes(dice, 2)),
         new("lose-node-in-repair", 2, IsShared, LoseNodeInRepairAsync),
+        new("lose-at-word", 0, IsShared, (scene, dice) => scene.Mishaps.LoseAtWord(dice)),
         new("older-disk", 1, IsOneSite, (scene, dice) => scene.Mishaps.PutDiskBack(dice)),
         new("kill-silo", 4, Any, (scene, dice) => scene.Mishaps.KillSiloAsync(dice)),
         new("fail-commits", 2, Any, (scene, dice) => scene.Mishaps.FailCommitsAsync(dice)),
@@ -56,13 +57,13 @@ internal static class StepKinds
         new("wrong-answer", 4, HasWallet, AnswerWrongly),
     ];
 
+    public static bool IsSharedAlone(Setup setup) => IsShared(setup) && !setup.HasWallet;
+
     private static bool Any(Setup setup) => true;
 
     private static bool IsOneSite(Setup setup) => setup.Sites == 1;
 
     private static bool IsShared(Setup setup) => setup.Kind.IsShared();
-
-    private static bool IsSharedAlone(Setup setup) => IsShared(setup) && !setup.HasWallet;
 
     private static bool HasWallet(Setup setup) => setup.HasWallet;
 

@@ -21,6 +21,9 @@ internal sealed class SimulatedEnclave(World world, NodeId node, DirectoryInfo d
 
     public Liar? Liar { get; set; }
 
+    /// <summary>Sees its answer to each step of a ceremony, and says what the silo gets.</summary>
+    public Func<ReadOnlyMemory<byte>, Outcome<ReadOnlyMemory<byte>>>? AfterStep { get; set; }
+
     public bool IsRunning => _running is not null;
 
     /// <summary>Ends when it isn't paused.</summary>
@@ -85,6 +88,8 @@ internal sealed class SimulatedEnclave(World world, NodeId node, DirectoryInfo d
         Watcher?.Invoke(vault.State);
         if (answer.Refusal?.Code == RefusalCode.EnclaveFault)
             world.Break(Promise.NoFault, $"node {node} fails in a {kind} call");
+        if (kind == EnclaveCallKind.StepCeremony && AfterStep is not null)
+            answer = answer.Then(AfterStep);
         return Liar?.Change(kind, answer) ?? answer;
     }
 }

@@ -65,6 +65,10 @@ public sealed record SharedKeyReport
     /// <summary>The path in the old key or wallet that is an imported key's <c>m</c>.</summary>
     [Id(14)]
     public string? ImportedPath { get; init; }
+
+    /// <summary>The ceremony that keeps the key from its next version; null for none.</summary>
+    [Id(15)]
+    public BindingReport? Binding { get; init; }
 }
 
 /// <summary>A holder of a share.</summary>

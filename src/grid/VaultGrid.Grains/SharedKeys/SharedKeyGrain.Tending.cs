@@ -14,6 +14,7 @@ internal sealed partial class SharedKeyGrain
     private int _rested;
     private int? _untilTurn;
     private long _alerts;
+    private uint _sweptRestore;
 
     private SiteTurns Turns => field ??= new(desk);
 
@@ -71,6 +72,7 @@ internal sealed partial class SharedKeyGrain
             await kept.WriteAsync(state => state.WithForgotten(key.Version), cancellationToken);
         _hasRemembered = true;
         await RenewVoucherAsync(cancellationToken);
+        await NoteOutsidersAsync(cancellationToken);
         await TellFormerAsync(key, cancellationToken);
         await CarryOutPendingAsync(cancellationToken);
         if (kept.State.IsOver)
@@ -120,6 +122,17 @@ internal sealed partial class SharedKeyGrain
         if (isDue && Turns.HasCome($"refresh {key.Version.Number}", key.Nodes))
             _ = await RefreshAsync(cancellationToken);
         return isInStep && isUnbound && !isDue && holders.All(holder => holder.State == ShareReport.Held);
+    }
+
+    // A restore may have overtaken a ceremony whose receivers have sealed shares. Those would still fit a stolen one.
+    private async Task NoteOutsidersAsync(CancellationToken cancellationToken)
+    {
+        if (kept.State.History is not [.., { Made: CeremonyKinds.Restore } restored] || restored.Number == _sweptRestore)
+            return;
+        var bound = await new KeyBindings(desk, GrainFactory, Known().Value.Version).FindOutsidersAsync(cancellationToken);
+        if (bound.Count > 0)
+            await kept.WriteAsync(state => state.WithFormer(bound, Known().Value.Version), cancellationToken);
+        _sweptRestore = restored.Number;
     }
 
     // Whoever coordinated a change may be gone, or have given up. True where all holders have the same policy.

@@ -39,10 +39,15 @@ internal sealed partial class SharedKeyGrain(
     {
         if (!(await FindAsync(cancellationToken)).Is(out var key, out var refusal))
             return refusal;
-        var census = ShareCensus.Destroyed(key);
-        if (!kept.State.IsOver || kept.State.MayHaveSharesLeft(key.Version))
-            (key, census, _) = await SurveyAsync(key, cancellationToken);
-        return ReportOf(key) with { Holders = census.ToReports(key.Version), IsRefreshDue = census.IsRefreshDue(key.Version) };
+        if (kept.State.IsOver && !kept.State.MayHaveSharesLeft(key.Version))
+            return ReportOf(key) with { Holders = ShareCensus.Destroyed(key).ToReports(key.Version) };
+        (key, var census, var holdings) = await SurveyAsync(key, cancellationToken);
+        return ReportOf(key) with
+        {
+            Holders = census.ToReports(key.Version),
+            IsRefreshDue = census.IsRefreshDue(key.Version),
+            Binding = await new KeyBindings(desk, GrainFactory, key.Version).FindAsync(census, holdings, cancellationToken),
+        };
     }
 
     public async Task<Answer<SharedKeyReport>> GetKnownAsync(CancellationToken cancellationToken) =>

@@ -86,7 +86,11 @@ internal sealed record SharedKeyState
             InTurn = null,
         };
         if (learnt.Made == CeremonyKinds.Restore)
+        {
             next = next with { Pending = Pending.RemoveAll(command => RequestOf(command) is RepairShareRequest), Replacements = [] };
+            next = next.WithFormer(ProspectiveHolders(), version);
+        }
+
         return next.WithFormer(NodesOf(Certified), version).Settled(version);
     }
 
@@ -145,6 +149,21 @@ internal sealed record SharedKeyState
     /// <summary>True where more holders than can lie have carried a command out.</summary>
     public bool IsAgreed(PerformOnShares command, KeyVersion version) => SignersOf(command) > version.Faulty;
 
+    /// <summary>With nodes that may have a share: those that the version in force leaves out are to be told so.</summary>
+    public SharedKeyState WithFormer(IEnumerable<NodeId> held, KeyVersion version)
+    {
+        var holders = version.Holders.Select(holder => holder.Node).ToHashSet();
+        var left = held.Where(node => !holders.Contains(node)).ToHashSet();
+        return this with
+        {
+            Former =
+            [
+                .. Former.Where(holder => !holders.Contains(holder.Node) && !left.Contains(holder.Node)),
+                .. left.Select(node => new FormerHolder(node, IsTold: false)),
+            ],
+        };
+    }
+
     /// <summary>After former holders have learnt that they hold nothing any more.</summary>
     public SharedKeyState WithTold(IReadOnlyCollection<NodeId> nodes) =>
         this with
@@ -198,6 +217,10 @@ internal sealed record SharedKeyState
         && KeyPolicy.Parse(EnclaveDocuments.Evidence(learnt.Evidence.Span).Value.Policy.Span).Value.Number
             > KnownKey.Of(this, "").Value.Policy.Number;
 
+    // Old holders may have dealt their shares to new ones by now, who know nothing of the key yet.
+    private ImmutableArray<NodeId> ProspectiveHolders() =>
+        InTurn is { } order && RequestOf(order.Request) is ReshareKeyRequest reshare ? reshare.Holders.Nodes : [];
+
     private int SignersOf(PerformOnShares command)
     {
         var hash = command.Hash();
@@ -217,20 +240,6 @@ internal sealed record SharedKeyState
         return WithFormer(version.Holders.Select(holder => holder.Node), current.Version).Settled(current.Version);
     }
 
-    private SharedKeyState WithFormer(IEnumerable<NodeId> held, KeyVersion version)
-    {
-        var holders = version.Holders.Select(holder => holder.Node).ToHashSet();
-        var left = held.Where(node => !holders.Contains(node)).ToHashSet();
-        return this with
-        {
-            Former =
-            [
-                .. Former.Where(holder => !holders.Contains(holder.Node) && !left.Contains(holder.Node)),
-                .. left.Select(node => new FormerHolder(node, IsTold: false)),
-            ],
-        };
-    }
-
     // Fresh devices that the version doesn't name, and the deletion, concern whoever becomes a holder later, too. Of a deleted key nothing
     // else is asked any more.
     private SharedKeyState Settled(KeyVersion version)
@@ -247,12 +256,8 @@ internal sealed record SharedKeyState
         };
         next = next with { IsDeleted = IsDeleted || next.Deletion is not null };
 
-        // Old holders may have dealt their shares to new ones by now, who know nothing of the key yet.
-        if (next is { IsDeleted: true, InTurn: { } order })
-            next = (next with { InTurn = null }).WithFormer(
-                RequestOf(order.Request) is ReshareKeyRequest reshare ? reshare.Holders.Nodes : [],
-                version
-            );
+        if (next is { IsDeleted: true, InTurn: not null })
+            next = (next with { InTurn = null }).WithFormer(ProspectiveHolders(), version);
 
         // Whoever lacks several policies learns them from the key's evidence, with the newest.
         var overtaken = pending[typeof(ChangePolicyRequest)].SkipLast(1);

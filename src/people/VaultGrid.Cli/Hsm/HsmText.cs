@@ -25,6 +25,8 @@ internal static class HsmText
             .AddAll(KeyText.Origin(key.Imported is true));
         if (key.IsRefreshDue)
             report.Field("refresh", "due");
+        if (key.Binding is { } binding)
+            report.Field("ceremony", $"{BindingText.Cause(binding)} ({binding.Ceremony})");
         report.Table(
             ["share", "node", "state", "version"],
             key.Holders.Select(holder =>

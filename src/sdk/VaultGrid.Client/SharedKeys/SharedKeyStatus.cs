@@ -60,6 +60,9 @@ public sealed record SharedKeyStatus
 
     /// <summary>True if the key existed before it was shared (docs/moving.md). Null for every other.</summary>
     public bool? Imported { get; init; }
+
+    /// <summary>The ceremony that has to end before another refresh or resharing can. Left out where there is none.</summary>
+    public BindingStatus? Binding { get; init; }
 }
 
 /// <summary>A holder of a share.</summary>

@@ -114,7 +114,8 @@ internal sealed partial class CeremonyGrain
     {
         var state = kept.State;
         var opening = OpeningOf(state.Order! with { Plan = state.Plan, Document = state.Document });
-        var isStuck = plan.Kind is CeremonyKind.Refresh or CeremonyKind.Reshare && coordinator.Stalls.IsStuck;
+        var isStuck =
+            plan.Kind is CeremonyKind.Refresh or CeremonyKind.Reshare && (coordinator.Stalls.IsStuck || await HasLostMemberAsync(plan));
         var others = before.Where(order => isStuck && !PublicBytes.Equal(order.Request.Span, opening.Request.Span)).ToList();
 
         // Two sites must not each end the other's: the request with the lesser hash stays, unless the other can't be ended.
@@ -142,6 +143,10 @@ internal sealed partial class CeremonyGrain
         await ResumeLaterAsync();
         return false;
     }
+
+    // Nobody waits for a device that is gone, such as an old holder's in a resharing, where the receivers can settle without it.
+    private async Task<bool> HasLostMemberAsync(CeremonyPlan plan) =>
+        await MemberCensus.AskAsync(desk, GrainFactory, plan, _stopping.Token) is { Lost.IsEmpty: false, HasReceiverQuorum: true };
 
     private async Task<CeremonySettlement> SettleAsync(OpenCeremonyCall opening)
     {

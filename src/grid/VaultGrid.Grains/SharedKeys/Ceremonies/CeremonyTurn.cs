@@ -40,13 +40,19 @@ internal static class CeremonyTurn
                 continue;
             }
 
+            if (
+                held.Value is { State: CeremonyReport.Running }
+                && await CheckCanEndAsync(grains, name, order, cancellationToken) is { } endless
+            )
+                return endless;
             if (held.Value is not { State: CeremonyReport.Failed, Before.IsEmpty: false } blocked)
                 return held;
             if (tries++ == Most || !await EndsAsync(grains, blocked.Before, cancellationToken))
-                return new Refusal(
-                    RefusalCode.GridUnavailable,
-                    "holders are bound by another ceremony of this key, which goes on and has to end first; execute the request again"
-                );
+                return await CheckCanEndAsync(grains, name, order, cancellationToken)
+                    ?? new Refusal(
+                        RefusalCode.GridUnavailable,
+                        "holders are bound by another ceremony of this key, which goes on and has to end first; execute the request again"
+                    );
         }
     }
 
@@ -123,6 +129,25 @@ internal static class CeremonyTurn
         && report.Refusal?.ToRefusal().Code == RefusalCode.StateConflict
             ? report.Members.Count(member => member.Stage.Length == 0)
             : null;
+
+    // Nobody is told to execute a request again that waits for what can't end. A restore waits for no ceremony but its own.
+    private static async Task<Refusal?> CheckCanEndAsync(
+        IGrainFactory grains,
+        Hash256 name,
+        CeremonyOrder order,
+        CancellationToken cancellationToken
+    )
+    {
+        if (order.Key is not { } key)
+            return null;
+        var binding = (await grains.GetGrain<ISharedKeyGrain>(key.ToString()).GetAsync(cancellationToken)).Value?.Binding;
+        if (binding is not { CanEnd: false } || (order.Kind == CeremonyKinds.Restore && binding.Ceremony != name))
+            return null;
+        return new Refusal(
+            RefusalCode.StateConflict,
+            "the holders are bound by a ceremony that can't end: a new restore of the key frees them (docs/hsm.md)"
+        );
+    }
 
     private static async Task<bool> EndsAsync(
         IGrainFactory grains,

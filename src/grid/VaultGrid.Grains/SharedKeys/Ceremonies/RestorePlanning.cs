@@ -33,6 +33,10 @@ internal sealed class RestorePlanning(SharedKeyDesk desk, IGrainFactory grains)
                     + "doesn't follow: take a backup that was made under the newest policy"
             );
 
+    // The last honest holder and a liar look alike here, so people decide. A node that doesn't answer has no say.
+    private static Refusal OnWordOf(NodeId node, Refusal objection) =>
+        new(objection.Code, $"{objection.Detail}. If the administrators never enacted that, node {node} lies: stop it, and replace it");
+
     private async Task<Refusal?> AskCatalogueAsync(SharedRestore restore, CancellationToken cancellationToken)
     {
         var key = grains.GetGrain<ISharedKeyGrain>(restore.Request.Key.ToString());
@@ -51,14 +55,16 @@ internal sealed class RestorePlanning(SharedKeyDesk desk, IGrainFactory grains)
         var nodes = attached.Nodes.Union(restore.Request.Holders.Nodes).ToList();
         var shares = await Task.WhenAll(nodes.Select(node => desk.ShareAsync(grains, node, restore.Request.Key, cancellationToken)));
         if (Array.FindIndex(shares, told => told.Is(out var share, out _) && share.State == ShareState.Deleted) is >= 0 and var place)
-            return Deleted(restore, $"node {nodes[place]}");
+            return OnWordOf(nodes[place], Deleted(restore, $"node {nodes[place]}"));
 
         var statuses = await Task.WhenAll(nodes.Select(node => desk.AskAsync(grains, node, new StatusCall(), cancellationToken)));
         var objections =
             from told in nodes.Zip(statuses)
             from key in told.Second.Refusal is null ? told.Second.Value.Keys : []
             where key.Key == restore.Request.Key
-            select Superseded(restore, $"node {told.First}", key.PolicyNumber, key.Policy);
-        return objections.FirstOrDefault(objection => objection is not null);
+            let objection = Superseded(restore, $"node {told.First}", key.PolicyNumber, key.Policy)
+            where objection is not null
+            select OnWordOf(told.First, objection);
+        return objections.FirstOrDefault();
     }
 }

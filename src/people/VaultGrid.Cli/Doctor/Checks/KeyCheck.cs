@@ -1,3 +1,4 @@
+using VaultGrid.Cli.Hsm;
 using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Doctor.Checks;
@@ -48,8 +49,17 @@ internal static class KeyCheck
         yield return lacking is []
             ? Finding.Ok(subject, Whole)
             : Finding.Warning(subject, $"share of {string.Join(", ", lacking)}", WayOut);
-        if (key.IsRefreshDue)
+        if (key.Binding is { } binding)
+            yield return Bound(subject, binding);
+        else if (key.IsRefreshDue)
             yield return Finding.Warning(subject, "its policy's refresh is due", "run 'vaultgrid hsm refresh' (docs/hsm.md)");
+    }
+
+    private static Finding Bound(string subject, BindingStatus binding)
+    {
+        var cause = BindingText.Cause(binding);
+        var wayOut = $"{BindingText.WayOut(binding)} (docs/hsm.md)";
+        return binding.CanEnd ? Finding.Warning(subject, cause, wayOut) : Finding.Failed(subject, cause, wayOut);
     }
 
     private static Finding Domains(string subject, ChainStatus lineage) =>

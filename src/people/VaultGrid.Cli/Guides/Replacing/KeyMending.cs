@@ -10,7 +10,7 @@ namespace VaultGrid.Cli.Guides.Replacing;
 /// Makes the new nodes' shared keys whole. It goes by what the holders say, and notes nothing, so it can be stopped anywhere. A key that
 /// can't be mended doesn't hold up the others.
 /// </summary>
-internal sealed class KeyMending(Turn turn, ClusterSurvey cluster, Agenda agenda, ShareRepairs repairs)
+internal sealed class KeyMending(Turn turn, ClusterSurvey cluster, Agenda agenda, ShareRepairs repairs, KeyRefreshes refreshes)
 {
     private const string RestoreAcrossSites =
         "have the other sites start their holders; if those are lost too, replace them, and restore the key with 'vaultgrid key restore'";
@@ -48,7 +48,7 @@ internal sealed class KeyMending(Turn turn, ClusterSurvey cluster, Agenda agenda
                 problem.Exit,
                 problem.Code,
                 $"'{first}' is not as safe as before: {problem.Message}",
-                problem.Hint is null ? "run this again" : $"{problem.Hint}; then run this again"
+                $"{problem.Hint ?? "mend what 'vaultgrid doctor' finds"}; then run this again"
             );
         var safety = await KeySafetyText.AskAsync(turn.Run.Grid, turn.Run.Cancellation).OrEnd();
         CheckNoneIsMissing(safety.ExceptBy(keys.Select(key => key.Status.Key), key => key.Key));
@@ -110,6 +110,10 @@ internal sealed class KeyMending(Turn turn, ClusterSurvey cluster, Agenda agenda
         if (key.Lost.Count > 0)
             return;
         await repairs.CompleteAsync(key);
+        if (key.NeedsRestore)
+            return;
+        if (key is { NeedsRefresh: true, CanVote: true })
+            await refreshes.RunAsync(agenda, key);
         key = await ReadAsync();
         if (!key.IsWhole && (key.CanVote || !key.NeedsRefresh))
             throw Problem(RefusalCode.StateStale, key.Unverified?.Detail ?? "not all holders have the newest version yet", null);
@@ -117,10 +121,26 @@ internal sealed class KeyMending(Turn turn, ClusterSurvey cluster, Agenda agenda
         Task<KeySurvey> ReadAsync() => KeySurvey.ReadAsync(turn.Run, cluster, hash);
     }
 
+    // The holders still have their shares, so it isn't too late for a backup.
+    private string HowToRestore(KeySurvey key) =>
+        key.IsAcrossSites
+            ? "restore it with 'vaultgrid key restore', which the sites have to approve"
+            : $"{BringBackup}, or make them there with 'vaultgrid key backup {key.Status.KeyId}'";
+
     private CommandEndedException ProblemOf(KeySurvey key)
     {
         var (status, silent) = (key.Status, string.Join(", ", key.Silent));
         var startThem = $"start node {silent}, or replace it too, with a new folder";
+        if (key.CanBeRepaired && status.Binding is { CanEnd: false } endless)
+            return Problem(RefusalCode.StateConflict, $"it is {BindingText.Cause(endless)}", key.CanVote ? HowToRestore(key) : startThem);
+        if (refreshes.NeedsRequest(key))
+            return Problem(
+                RefusalCode.ApprovalQuorum,
+                "the lost share counts until a refresh, which the sites have to approve",
+                $"write the request with 'vaultgrid hsm refresh {status.Key}', and have it approved and executed"
+            );
+        if (key is { CanBeRepaired: true, Lost: [], Status.Binding: { } binding })
+            return Problem(RefusalCode.GridUnavailable, $"it is {BindingText.Cause(binding)}", BindingText.WayOut(binding));
         if (_problems.TryGetValue(status.Key, out var failure))
             return failure;
         if (!key.CanBeRepaired)

@@ -4,9 +4,14 @@ using VaultGrid.Cli.Guides.Steps;
 
 namespace VaultGrid.Cli.Guides.Replacing;
 
-/// <summary>Shared keys of which too few holders are left: they come back from the backups in the operator's own directory.</summary>
+/// <summary>
+/// Shared keys of which too few holders are left, or whose holders are bound by a ceremony that can't end. They come back from the backups
+/// in the operator's own directory.
+/// </summary>
 internal sealed class KeyRestores(Turn turn, IReadOnlyList<PlannedRestore> planned, KeyPolicy? admins)
 {
+    private const string IfHeldUp = "start the nodes that are down, and run this again; if one is lost, replace it with a new folder";
+
     private CommandEndedException? _missing;
 
     public IEnumerable<Motion> Motions => planned.Select(restore => restore.MotionOf(turn, admins, () => BackupOf(restore)));
@@ -15,7 +20,7 @@ internal sealed class KeyRestores(Turn turn, IReadOnlyList<PlannedRestore> plann
 
     /// <summary>The restores that can be done now.</summary>
     /// <param name="cluster">The cluster.</param>
-    /// <param name="beyondRepair">The keys that the grid lists, and that their holders can't repair.</param>
+    /// <param name="beyondRepair">The keys that the grid lists, and that their holders can't repair or can't refresh.</param>
     public async Task<IReadOnlyList<PlannedRestore>> NeededAsync(ClusterSurvey cluster, IEnumerable<KeySurvey> beyondRepair)
     {
         var needed = beyondRepair
@@ -67,7 +72,8 @@ internal sealed class KeyRestores(Turn turn, IReadOnlyList<PlannedRestore> plann
             }
             catch (CommandEndedException failed)
             {
-                first ??= failed;
+                first ??=
+                    failed.Code == RefusalCode.GridUnavailable.Name() ? new(failed.Exit, failed.Code, failed.Message, IfHeldUp) : failed;
             }
         }
 

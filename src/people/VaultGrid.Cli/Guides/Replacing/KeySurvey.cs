@@ -65,13 +65,19 @@ internal sealed class KeySurvey
     /// </summary>
     public bool CanBeRepaired => Left > Status.Faulty && Unverified?.Code != RefusalCode.SessionMismatch;
 
+    /// <summary>True where nothing but a restore gives the key all its holders and a new version.</summary>
+    public bool NeedsRestore => !CanBeRepaired || Status.Binding is { CanEnd: false };
+
+    public PlannedRefresh Refresh => new(Status.KeyId, Status.Key, Status.VersionHash);
+
     /// <summary>True while the share of a lost device would still count.</summary>
     public bool NeedsRefresh => !Holders.SequenceEqual(_version.Holders);
 
     /// <summary>True where enough holders are there to vote for a new version.</summary>
     public bool CanVote => Silent.Count <= (Status.Holders.Count > 3 * Status.Faulty ? Status.Faulty : 0);
 
-    public bool IsWhole => Unverified is null && Lost.Count == 0 && Lacking.Count == 0 && !NeedsRefresh;
+    public bool IsWhole =>
+        Unverified is null && Lost.Count == 0 && Lacking.Count == 0 && !NeedsRefresh && Status.Binding is not { CanEnd: false };
 
     public static async Task<KeySurvey> ReadAsync(Invocation run, ClusterSurvey cluster, Hash256 key)
     {
@@ -83,13 +89,16 @@ internal sealed class KeySurvey
         };
     }
 
-    /// <summary>The shared keys in use of which a replaced node is a holder.</summary>
+    /// <summary>The shared keys in use of which a replaced node is a holder, or was about to become one.</summary>
     public static async Task<IReadOnlyList<KeySurvey>> ReadAllAsync(Invocation run, ClusterSurvey cluster)
     {
         var all = await Listing.AllAsync(page => run.Grid.SharedKeys.ListAsync(page, run.Cancellation), new SharedKeyQuery()).OrEnd();
         var surveys = new List<KeySurvey>();
-        foreach (var key in all.Where(key => key.State == "in-use" && key.Holders.Any(share => cluster.Replaced.Contains(share.Node))))
+        foreach (var key in all.Where(key => key.State == "in-use" && NodesOf(key).Intersect(cluster.Replaced).Any()))
             surveys.Add(await ReadAsync(run, cluster, key.Key));
         return surveys;
     }
+
+    private static IEnumerable<NodeId> NodesOf(SharedKeyStatus key) =>
+        key.Holders.Select(share => share.Node).Concat(key.Binding?.Lost ?? []);
 }

@@ -13,6 +13,7 @@ internal sealed class Replacement
     private readonly HeldSurvivors _survivors;
     private readonly ShareRepairs _repairs;
     private readonly KeyRestores _restores;
+    private readonly KeyRefreshes _refreshes;
 
     /// <summary>As the folder has it.</summary>
     public Replacement(Turn turn, NewNodes nodes, NewMembers members, KeyPolicy? admins)
@@ -23,7 +24,12 @@ internal sealed class Replacement
         (_turn, _nodes, _members, _admins, _plan) = (turn, nodes, members, admins, plan);
         (_survivors, _repairs) = (new HeldSurvivors(turn, plan.Held, admins), new ShareRepairs(turn, plan.Shares, admins));
         _restores = new KeyRestores(turn, plan.Restores, admins);
-        Agenda = new Agenda(turn, admins, [.. _survivors.Motions, members.Motion, .. _repairs.Motions, .. _restores.Motions]);
+        _refreshes = new KeyRefreshes(turn, plan.Refreshes, admins);
+        Agenda = new Agenda(
+            turn,
+            admins,
+            [.. _survivors.Motions, members.Motion, .. _repairs.Motions, .. _restores.Motions, .. _refreshes.Motions]
+        );
     }
 
     public Agenda Agenda { get; }
@@ -47,7 +53,7 @@ internal sealed class Replacement
         await _survivors.RestoreAroundAsync(Agenda, before, () => _members.ExecuteAsync(Agenda, before));
 
         var cluster = await _members.AwaitAsync();
-        var mending = new KeyMending(_turn, cluster, Agenda, _repairs);
+        var mending = new KeyMending(_turn, cluster, Agenda, _repairs, _refreshes);
         try
         {
             await _restores.ExecuteAsync(Agenda);
@@ -60,7 +66,7 @@ internal sealed class Replacement
         // The lists come last: until a key is refreshed, the new nodes may need the lost ones' votes to accept its version.
         await _nodes.PublishAsync();
         var needed = await NeededAsync(cluster);
-        if (!_plan.Covers(needed) || needed.Restores.Count > 0)
+        if (!_plan.Covers(needed) || needed.Restores.Count > 0 || needed.Refreshes.Count > 0)
         {
             // A restore that is still needed has not worked, whatever the grid answered.
             foreach (var motion in new KeyRestores(_turn, needed.Restores, _admins).Motions)
@@ -79,9 +85,19 @@ internal sealed class Replacement
 
     private async Task<ReplacementPlan> NeededAsync(ClusterSurvey cluster)
     {
-        var keys = await KeySurvey.ReadAllAsync(_turn.Run, cluster);
-        var mended = keys.Where(key => !key.IsAcrossSites).ToLookup(key => key.CanBeRepaired);
-        return new(cluster.Held, [.. mended[true].SelectMany(key => key.Lost)], await _restores.NeededAsync(cluster, mended[false]));
+        var keys = (await KeySurvey.ReadAllAsync(_turn.Run, cluster)).Where(key => !key.IsAcrossSites).ToList();
+        var restores = await _restores.NeededAsync(cluster, keys.Where(key => key.NeedsRestore));
+
+        // A key that can't be restored yet gets its holders back at least.
+        var repaired = keys.Where(key => key.CanBeRepaired)
+            .ExceptBy(restores.Select(restore => restore.Key), key => key.Status.Key)
+            .ToList();
+        return new(
+            cluster.Held,
+            [.. repaired.SelectMany(key => key.Lost)],
+            restores,
+            [.. repaired.Where(_refreshes.NeedsRequest).Select(key => key.Refresh)]
+        );
     }
 
     private async Task AskAsync(ReplacementPlan plan)

@@ -10,7 +10,8 @@ namespace VaultGrid.Cli.Guides.Replacing;
 internal sealed record ReplacementPlan(
     IReadOnlyList<HeldStore> Held,
     IReadOnlyList<LostShare> Shares,
-    IReadOnlyList<PlannedRestore> Restores
+    IReadOnlyList<PlannedRestore> Restores,
+    IReadOnlyList<PlannedRefresh> Refreshes
 )
 {
     private const string FileName = "plan.txt";
@@ -22,7 +23,8 @@ internal sealed record ReplacementPlan(
         return new(
             [.. lines.Select(HeldStore.Read).OfType<HeldStore>().DistinctBy(held => held.Node)],
             [.. lines.Select(LostShare.Read).OfType<LostShare>().DistinctBy(share => (share.Key, share.Node))],
-            [.. lines.Select(PlannedRestore.Read).OfType<PlannedRestore>().DistinctBy(restore => restore.Key)]
+            [.. lines.Select(PlannedRestore.Read).OfType<PlannedRestore>().DistinctBy(restore => restore.Key)],
+            [.. lines.Select(PlannedRefresh.Read).OfType<PlannedRefresh>().DistinctBy(refresh => refresh.Key)]
         );
     }
 
@@ -35,6 +37,7 @@ internal sealed record ReplacementPlan(
                 Held.Select(held => held.Line)
                     .Concat(Shares.Select(share => share.Line))
                     .Concat(Restores.Select(restore => restore.Line))
+                    .Concat(Refreshes.Select(refresh => refresh.Line))
                     .Select(line => $"{line}\n")
             )
         );
@@ -71,5 +74,22 @@ internal sealed record LostShare(KeyId Name, Hash256 Key, NodeId Node, Hash256 D
         && Hash256.TryParse(words[4], out var device)
         && Hash256.TryParse(words[5], out var replaces)
             ? new(name, key, node, device, replaces)
+            : null;
+}
+
+/// <summary>A refresh that needs a request of its own.</summary>
+/// <param name="Name">The key's name.</param>
+/// <param name="Key">Its hash.</param>
+/// <param name="Replaces">The hash of the version in force.</param>
+internal sealed record PlannedRefresh(KeyId Name, Hash256 Key, Hash256 Replaces)
+{
+    public string Line => $"refresh-key {Name} {Key} {Replaces}";
+
+    public static PlannedRefresh? Read(string[] words) =>
+        words is ["refresh-key", _, _, _]
+        && KeyId.TryParse(words[1], out var name)
+        && Hash256.TryParse(words[2], out var key)
+        && Hash256.TryParse(words[3], out var replaces)
+            ? new(name, key, replaces)
             : null;
 }

@@ -1,12 +1,12 @@
 using VaultGrid.Cli.Guides.Places;
 using VaultGrid.Cli.Guides.Steps;
+using VaultGrid.Cli.Hsm;
 using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Guides.Replacing;
 
 /// <summary>
-/// Shares that other holders repair, and the refresh that voids the lost ones. One approval of <c>repair-share</c> covers both, and names
-/// no version, so a refresh in the meantime doesn't spoil it.
+/// Shares that other holders repair. The approval of <c>repair-share</c> names no version, so a refresh in the meantime doesn't spoil it.
 /// </summary>
 internal sealed class ShareRepairs(Turn turn, IReadOnlyList<LostShare> planned, KeyPolicy? admins)
 {
@@ -35,19 +35,15 @@ internal sealed class ShareRepairs(Turn turn, IReadOnlyList<LostShare> planned, 
         var (grid, hash) = (turn.Run.Grid.SharedKeys, key.Status.Key);
         foreach (var node in key.Lacking)
             CheckDone(await grid.RepairAsync(hash, node, turn.Run.Cancellation), $"the repair of the share of node {node}");
-        if (!key.NeedsRefresh || !key.CanVote)
-            return;
-        CheckDone(await grid.RefreshAsync(hash, turn.Run.Cancellation), "the refresh");
-        turn.Did($"refreshed '{key.Status.KeyId}'");
     }
 
     // Ceremonies fail while holders are still learning of each other's new devices, so every failure is worth another try.
-    private static void CheckDone(Outcome<CeremonyStatus> held, string what)
+    public static void CheckDone(Outcome<CeremonyStatus> held, string what)
     {
         if (held.Is(out var ceremony, out var refusal) && ceremony.State == "done")
             return;
         var why = refusal?.Detail ?? ceremony!.Refusal?.Detail ?? "it goes on";
-        var hint = ceremony is null ? null : $"'vaultgrid hsm ceremony {ceremony.Ceremony}' shows who holds it up";
+        var hint = ceremony is null ? null : BindingText.WhoHoldsUp(ceremony.Ceremony);
         throw new CommandEndedException(ExitCode.Refused, RefusalCode.StateStale.Name(), $"{what} has not ended: {why}", hint);
     }
 

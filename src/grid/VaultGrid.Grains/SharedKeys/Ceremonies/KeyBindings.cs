@@ -1,0 +1,82 @@
+using VaultGrid.Enclave.Contracts;
+
+namespace VaultGrid.Grains.SharedKeys;
+
+/// <summary>
+/// Finds the ceremony that keeps a key from its next version, and judges whether it can end (Refresh/SPEC.md, "Lost members"). That is only
+/// advice for people: no enclave relies on it.
+/// </summary>
+/// <param name="desk">Asks the enclaves.</param>
+/// <param name="grains">The enclaves and the ceremonies.</param>
+/// <param name="version">The version in force.</param>
+internal sealed class KeyBindings(SharedKeyDesk desk, IGrainFactory grains, KeyVersion version)
+{
+    // A refresh ends without so many holders. With n ≥ 3f + 1 that is f, so liars alone can't call for a restore.
+    private int Spare => version.Holders.Count - DealerChoice.QuorumOf(version.Holders.Count, version.Faulty);
+
+    /// <summary>Null where enough holders are free.</summary>
+    public async Task<BindingReport?> FindAsync(ShareCensus shares, HoldingCensus holdings, CancellationToken cancellationToken)
+    {
+        var free = holdings.Told.Where(said => said.Ceremony == default).Select(said => said.Node);
+        var unknown = shares.Told.Where(told => told.Said is not null).Select(told => told.Node).Except(free);
+        var openings = await Task.WhenAll(unknown.Select(node => AskAsync(node, cancellationToken)));
+        var plans = openings.OfType<OpenCeremonyCall>().Select(CurrentPlanOf).OfType<CeremonyPlan>().ToList();
+        if (plans.Count <= Spare)
+            return null;
+
+        var ofHolders = new List<BindingReport>();
+        foreach (var same in plans.GroupBy(plan => plan.Hash()).OrderByDescending(same => same.Count()))
+            ofHolders.AddRange(Enumerable.Repeat(await JudgeAsync(same.First(), cancellationToken), same.Count()));
+        var canEnd = ofHolders.Count(binding => !binding.CanEnd) <= Spare;
+        return ofHolders.First(binding => binding.CanEnd == canEnd);
+    }
+
+    /// <summary>The nodes that are no holders, and keep a share from a ceremony of the key that never ended.</summary>
+    public async Task<IReadOnlyList<NodeId>> FindOutsidersAsync(CancellationToken cancellationToken)
+    {
+        var attached = await grains.GetGrain<IGridGrain>(IGridGrain.Key).GetNodesAsync(cancellationToken);
+        var others = attached.Nodes.Except(version.Holders.Select(holder => holder.Node)).ToList();
+        var openings = await Task.WhenAll(others.Select(node => AskAsync(node, cancellationToken)));
+        return [.. others.Where((_, place) => openings[place] is not null)];
+    }
+
+    private async Task<OpenCeremonyCall?> AskAsync(NodeId node, CancellationToken cancellationToken)
+    {
+        var answer = await desk.AskAsync(grains, node, new BindingCeremonyCall(version.Key, null), cancellationToken);
+        return answer.Is(out var opening, out _) ? opening : null;
+    }
+
+    // A holder that is bound by the ceremony of an older version is free once it hears of this one.
+    private CeremonyPlan? CurrentPlanOf(OpenCeremonyCall opening)
+    {
+        if (!CeremonyPlan.Parse(opening.Plan.Span).Is(out var plan, out _) || plan.Receivers.Any(place => place >= plan.Members.Count))
+            return null;
+        if (RequestDocument.Parse(opening.Request.Span).Is(out var document, out _) && document.Request is RestoreSharedKeyRequest restore)
+            return restore.ShareVersion > version.Number ? plan : null;
+        return plan.Version == version.Hash() ? plan : null;
+    }
+
+    private async Task<BindingReport> JudgeAsync(CeremonyPlan plan, CancellationToken cancellationToken)
+    {
+        var name = plan.Request == default ? CeremonyTurn.NameOfRefresh(plan.Version) : plan.Request;
+        var members = await MemberCensus.AskAsync(desk, grains, plan, cancellationToken);
+        var carried = (await grains.GetGrain<ICeremonyGrain>(name.ToString()).GetAsync(cancellationToken)).Value;
+        return new BindingReport(name, members.Silent, members.Lost, CanEnd(members, carried));
+    }
+
+    private bool CanEnd(MemberCensus members, CeremonyReport? carried)
+    {
+        if (!members.HasReceiverQuorum)
+            return false;
+        if (!members.Silent.IsEmpty)
+            return true;
+
+        // Everybody who is left answers. A restore is never settled, and no other request carries it on.
+        var isOverdue = desk.Time.GetUtcNow() - carried?.Started > desk.Options.CeremonyDeadline;
+        if (members.Plan.Kind == CeremonyKind.Restore)
+            return members.Lost.IsEmpty && !isOverdue && carried is { State: not CeremonyReport.Failed };
+
+        // A holder that was away can't join a plan that names a replaced device, so the settlement may lack it for good.
+        return members.Lost.IsEmpty || !isOverdue;
+    }
+}

@@ -1,0 +1,23 @@
+using VaultGrid.Model.Wire;
+
+namespace VaultGrid.Simulation;
+
+/// <summary>Loses a node with the answer in which it reaches a drawn stage of a ceremony. That answer may still arrive.</summary>
+internal static class LastWord
+{
+    public static void Await(SimulatedEnclave enclave, Dice dice, Action<CeremonyStage> lose)
+    {
+        var stage = dice.Of(CeremonyStage.Dealing, CeremonyStage.Acknowledging, CeremonyStage.Voting, CeremonyStage.Done);
+        var isHeard = !dice.OneIn(3);
+        enclave.AfterStep = answer =>
+        {
+            var reader = new WireReader(answer.Span);
+            var reached = CeremonyAnswer.Read(ref reader).Stage;
+            if (reached < stage)
+                return answer;
+            enclave.AfterStep = null;
+            lose(reached);
+            return isHeard ? answer : new Refusal(RefusalCode.EnclaveDetached, $"node {enclave.Node} is down");
+        };
+    }
+}
