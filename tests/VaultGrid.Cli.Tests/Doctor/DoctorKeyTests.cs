@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using VaultGrid.Cli.Tests.Lying;
 
 namespace VaultGrid.Cli.Tests.Doctor;
@@ -42,6 +43,29 @@ public sealed class DoctorKeyTests(DoctorGrid grid) : DoctorTest(grid)
         await User.RunAsync($"vaultgrid request execute {change}");
 
         await User.FindsAsync("quorums", "ok key 2/petty:");
+    }
+
+    [Fact]
+    public async Task Ceremony_that_binds_the_holders_warns_and_fails_once_it_cannot_end()
+    {
+        await User.EnactAsync($"vaultgrid key create bound --custody shared --scheme taproot --holders 1/1,1/2,1/3 --quorum 2 {Three}");
+
+        Bind(silent: ["1/3"], lost: []);
+        await User.FindsAsync("keys", "warning key bound: bound by a ceremony that can't end without node 1/3");
+        Grid.BeHonest();
+
+        Bind(silent: [], lost: ["1/3"]);
+        await User.FindsAsync("keys", "failed key bound: bound by a ceremony that can't end, since it has lost node 1/3");
+
+        void Bind(JsonArray silent, JsonArray lost) => Grid.Relay.Change("GET /shared-keys", page => page["items"]!
+                    .AsArray()
+                    .Single(key => (string?)key!["keyId"] == "bound")!["binding"] = new JsonObject
+                {
+                    ["ceremony"] = $"0x{new string('1', 64)}",
+                    ["silent"] = silent.DeepClone(),
+                    ["lost"] = lost.DeepClone(),
+                    ["canEnd"] = lost.Count == 0,
+                });
     }
 
     [Fact]

@@ -14,7 +14,7 @@ internal sealed class Mishaps(Estate estate)
     {
         _calm.SetResult();
         foreach (var enclave in estate.Enclaves)
-            enclave.AfterStep = null;
+            enclave.Intercept = null;
     }
 
     /// <summary>Switches something on, and after a drawn time off.</summary>

@@ -2,7 +2,7 @@ namespace VaultGrid.Simulation;
 
 /// <summary>Work or a mishap that a life may draw.</summary>
 /// <param name="Name">As traces and plans spell it.</param>
-/// <param name="Weight">How often it is drawn, beside others of its table. With 0, only <see cref="KeyPlans"/> draws it.</param>
+/// <param name="Weight">How often it is drawn, beside others of its table. With 0, a life has it only by name.</param>
 /// <param name="Fits">The setups that have it.</param>
 /// <param name="RunAsync">Does it. Later steps don't wait for its end.</param>
 internal sealed record StepKind(string Name, int Weight, Func<Setup, bool> Fits, Func<Scene, Dice, Task> RunAsync)

@@ -38,6 +38,7 @@ internal static class StepKinds
         new("lose-two-nodes", 1, Any, (scene, dice) => scene.Mishaps.LoseNodes(dice, 2)),
         new("lose-node-in-repair", 2, IsShared, LoseNodeInRepairAsync),
         new("lose-at-word", 0, IsShared, (scene, dice) => scene.Mishaps.LoseAtWord(dice)),
+        new("veto-restore", 0, IsSharedAlone, (scene, dice) => FalseVeto.PlayAsync(scene, scene.Shared, dice)),
         new("older-disk", 1, IsOneSite, (scene, dice) => scene.Mishaps.PutDiskBack(dice)),
         new("kill-silo", 4, Any, (scene, dice) => scene.Mishaps.KillSiloAsync(dice)),
         new("fail-commits", 2, Any, (scene, dice) => scene.Mishaps.FailCommitsAsync(dice)),

@@ -9,13 +9,15 @@ internal static class LastWord
     {
         var stage = dice.Of(CeremonyStage.Dealing, CeremonyStage.Acknowledging, CeremonyStage.Voting, CeremonyStage.Done);
         var isHeard = !dice.OneIn(3);
-        enclave.AfterStep = answer =>
+        enclave.Intercept = (kind, answer) =>
         {
+            if (kind != EnclaveCallKind.StepCeremony)
+                return answer;
             var reader = new WireReader(answer.Span);
             var reached = CeremonyAnswer.Read(ref reader).Stage;
             if (reached < stage)
                 return answer;
-            enclave.AfterStep = null;
+            enclave.Intercept = null;
             lose(reached);
             return isHeard ? answer : new Refusal(RefusalCode.EnclaveDetached, $"node {enclave.Node} is down");
         };

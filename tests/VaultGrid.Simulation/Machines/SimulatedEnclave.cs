@@ -21,8 +21,8 @@ internal sealed class SimulatedEnclave(World world, NodeId node, DirectoryInfo d
 
     public Liar? Liar { get; set; }
 
-    /// <summary>Sees its answer to each step of a ceremony, and says what the silo gets.</summary>
-    public Func<ReadOnlyMemory<byte>, Outcome<ReadOnlyMemory<byte>>>? AfterStep { get; set; }
+    /// <summary>Sees each of its answers, and says what the silo gets.</summary>
+    public Func<EnclaveCallKind, ReadOnlyMemory<byte>, Outcome<ReadOnlyMemory<byte>>>? Intercept { get; set; }
 
     public bool IsRunning => _running is not null;
 
@@ -88,8 +88,8 @@ internal sealed class SimulatedEnclave(World world, NodeId node, DirectoryInfo d
         Watcher?.Invoke(vault.State);
         if (answer.Refusal?.Code == RefusalCode.EnclaveFault)
             world.Break(Promise.NoFault, $"node {node} fails in a {kind} call");
-        if (kind == EnclaveCallKind.StepCeremony && AfterStep is not null)
-            answer = answer.Then(AfterStep);
+        if (Intercept is not null && answer.Is(out var honest, out _))
+            answer = Intercept(kind, honest);
         return Liar?.Change(kind, answer) ?? answer;
     }
 }

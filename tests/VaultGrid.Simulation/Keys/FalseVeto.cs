@@ -1,0 +1,29 @@
+using VaultGrid.Model.Wire;
+
+namespace VaultGrid.Simulation;
+
+/// <summary>A holder stops a restore by saying that the key was deleted. The operator does what the refusal says.</summary>
+internal static class FalseVeto
+{
+    public static async Task PlayAsync(Scene scene, SharedKey key, Dice dice)
+    {
+        var node = dice.Of((await ToldKey.AskAsync(scene.Estate.Home, key.Key)).Nodes);
+        var liar = scene.Estate.Enclaves.Single(enclave => enclave.Node == node);
+        liar.Intercept = (kind, answer) => kind == EnclaveCallKind.DescribeShare ? AsDeleted(answer) : answer;
+        var why = await key.RestoreAsync(dice).WhyNot();
+        liar.Intercept = null;
+        if (why?.Contains($"node {node} lies: stop it", StringComparison.Ordinal) is not true)
+            scene.World.Break(Promise.GridIsMended, $"the restore names no way round node {node}: {why}");
+        scene.Mishaps.Lose(liar);
+    }
+
+    private static ReadOnlyMemory<byte> AsDeleted(ReadOnlyMemory<byte> answer)
+    {
+        var reader = new WireReader(answer.Span);
+        var signed = SignedStatement.Read(ref reader);
+        var lie = ShareStatement.Parse(signed.Statement.Span).Value with { State = ShareState.Deleted };
+        var writer = new WireWriter();
+        SignedStatement.Write(writer, signed with { Statement = lie.ToBytes() });
+        return writer.ToArray();
+    }
+}
