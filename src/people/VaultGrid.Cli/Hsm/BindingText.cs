@@ -24,7 +24,7 @@ internal static class BindingText
         };
 
     public static string WhoHoldsUp(Hash256 ceremony) =>
-        $"'vaultgrid hsm ceremony {ceremony}' shows who holds it up: restart that node, or replace it";
+        $"'vaultgrid hsm ceremony {ceremony}' shows who holds it up: if that lasts beyond its deadline, replace that node";
 
     private static string Nodes(IEnumerable<NodeId> nodes) => $"node {string.Join(", ", nodes)}";
 }
