@@ -9,6 +9,7 @@ internal static class KeyPlans
     private static readonly string[] Operations =
     [
         "back-up-key",
+        "test-backup",
         "restore-key",
         "refresh",
         "reshare",

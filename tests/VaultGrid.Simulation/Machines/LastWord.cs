@@ -11,7 +11,7 @@ internal static class LastWord
         var isHeard = !dice.OneIn(3);
         enclave.Intercept = (kind, answer) =>
         {
-            if (kind != EnclaveCallKind.StepCeremony)
+            if (kind is not (EnclaveCallKind.OpenCeremony or EnclaveCallKind.StepCeremony))
                 return answer;
             var reader = new WireReader(answer.Span);
             var reached = CeremonyAnswer.Read(ref reader).Stage;

@@ -93,7 +93,12 @@ internal sealed partial class CeremonyTable(
 
         // Without a competing ceremony the step runs outside the table's lock, so other keys needn't wait. A competitor that opens
         // meanwhile either waits for this step, or changes Turn so that the step is refused.
-        return live.Step(call, turn, state, context);
+        var stepped = live.Step(call, turn, state, context);
+
+        // A restore overtakes ceremonies that bind this enclave. Their sealed shares go with the old one, since they may fit a stolen one.
+        if (live is { Plan.Kind: CeremonyKind.Restore, IsDone: true })
+            EndOver();
+        return stepped;
     }
 
     /// <summary>Where a ceremony is.</summary>
