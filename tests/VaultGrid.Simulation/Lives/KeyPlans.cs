@@ -11,7 +11,6 @@ internal static class KeyPlans
         "back-up-key",
         "test-backup",
         "restore-key",
-        "away-in-restore",
         "refresh",
         "reshare",
         "lose-node,attend",
