@@ -59,7 +59,7 @@ function build(sources) {
 
 // The first test that fails among those of the mistake's part of the library; what is shared is tried with all.
 function noticing(mistake) {
-  const parts = mistake?.file.match(/^(Dkls|Frost|Dealing)\//)?.slice(1) ?? ["Dkls", "Frost", "Dealing"];
+  const parts = mistake?.file.match(/^(Dkls|Frost|Dealing|Refresh|Repair|ThresholdEcdsa)\//)?.slice(1) ?? ["Dkls", "Frost", "Dealing", "Refresh", "Repair", "ThresholdEcdsa"];
   for (const classes of ["Transcript", "Wiping", "LieTable", ""]) {
     const filter = parts.flatMap((part) => ["-class", `${TESTS}.${part}.${classes}*`]);
     const program = [`${COPY}/.build/bin/${TESTS}/release/${TESTS}.dll`, "-noColor", "-stopOnFail", ...filter];

@@ -18,7 +18,7 @@ internal static class StartupHook
         var (input, output) = (Console.In, Console.Out);
         var state = (byte[])
             Assembly
-                .Load("vaultgrid-enclave")
+                .Load(Path.GetFileNameWithoutExtension(VaultGrid.Guards.Watching.ListIn(AppContext.BaseDirectory)))
                 .GetType($"{VaultGrid.Guards.Watching.Namespace}.{VaultGrid.Guards.Watching.Type}")!
                 .GetField("State")!
                 .GetValue(null)!;

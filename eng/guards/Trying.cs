@@ -14,9 +14,7 @@ internal static class Trying
 
     public static int Run(string tests, string results, string[] switches)
     {
-        var sites = File.ReadAllLines(Path.Combine(Path.GetDirectoryName(tests)!, "vaultgrid-enclave.guards"))
-            .Select(line => line.Split('\t'))
-            .ToArray();
+        var sites = File.ReadAllLines(Watching.ListIn(Path.GetDirectoryName(tests)!)).Select(line => line.Split('\t')).ToArray();
         var reached = Reached(tests, results, switches);
         foreach (var site in Enumerable.Range(0, sites.Length).Where(site => !reached.Contains(site)))
             Say("no test reaches", sites[site]);

@@ -14,6 +14,9 @@ internal static class Watching
     public const string Type = "Guards",
         Namespace = "VaultGrid.Watched";
 
+    /// <summary>The list of the one watched assembly in a folder of tests.</summary>
+    public static string ListIn(string folder) => Directory.GetFiles(folder, "*.guards").Single();
+
     public static int Run(string path)
     {
         using var resolver = new DefaultAssemblyResolver();
@@ -33,6 +36,7 @@ internal static class Watching
             return 0;
 
         var (state, refuses, reach) = Define(module);
+        var passes = Verdicts.Define(refuses, reach);
         var sites = new List<string>();
         foreach (
             var method in module
@@ -44,9 +48,16 @@ internal static class Watching
         {
             var file = method.DebugInformation.SequencePoints[0].Document.Url.Replace('\\', '/');
             var found = Sites(method).ToArray();
-            if (found.Length == 0)
+            var verdicts = Verdicts.In(method).ToArray();
+            if (found.Length + verdicts.Length == 0)
                 continue;
             method.Body.SimplifyMacros();
+            foreach (var (call, point) in verdicts)
+            {
+                Verdicts.Watch(method.Body, call, sites.Count, passes);
+                List(point.StartLine, point.EndLine, isGuard: true);
+            }
+
             foreach (var site in found)
             {
                 Insert(method.Body, site.Call, sites.Count, Instruction.Create(OpCodes.Call, reach));
@@ -58,19 +69,13 @@ internal static class Watching
                         Instruction.Create(OpCodes.Call, refuses),
                         Instruction.Create(OpCodes.Brfalse, way)
                     );
-                sites.Add(
-                    string.Join(
-                        '\t',
-                        sites.Count,
-                        Short(file),
-                        site.Line,
-                        Statement(file, site.Line, site.LastLine),
-                        site.Otherwise is null ? "always" : "guard"
-                    )
-                );
+                List(site.Line, site.LastLine, isGuard: site.Otherwise is not null);
             }
 
             method.Body.OptimizeMacros();
+
+            void List(int line, int lastLine, bool isGuard) =>
+                sites.Add(string.Join('\t', sites.Count, Short(file), line, Statement(file, line, lastLine), isGuard ? "guard" : "always"));
         }
 
         Begin(module, state, sites.Count);
@@ -114,6 +119,20 @@ internal static class Watching
                 true,
             MethodReference { Name: ".ctor", DeclaringType.Name: "Refusal" or "ProblemResult" or "RelayStartException" } => true,
             MethodReference { Name: "Problem", Parameters: [{ ParameterType.Name: "Refusal" }] } => true,
+
+            // The protocols' refusals are faults. They count only in the assembly that defines them.
+            MethodDefinition { Name: ".ctor", DeclaringType.BaseType.Name: "ProtocolFault" or "SessionFault" or "SignerFault" } => true,
+            MethodDefinition
+            {
+                ReturnType.Name: "SessionFault" or "SignerFault" or "SessionStep",
+                Name: "Abort" or "Accuse" or "Malformed" or "Refuse" or "Refused" or "Unlinked",
+            } maker => Verdicts.IsOfProtocols(maker),
+            MethodReference
+            {
+                Name: "op_Implicit",
+                DeclaringType: { Name: "StepResult`1", Scope: ModuleDefinition },
+                Parameters: [{ ParameterType.Name: "Refusal" or "ProtocolFault" }],
+            } => true,
 
             // One that words refusals for several checks; one that may answer null is a check itself.
             MethodDefinition { ReturnType.Name: "Refusal", HasBody: true, Body.Instructions: var body } => body.Any(one =>
@@ -270,10 +289,21 @@ internal static class Watching
 
     private static string Short(string file) => string.Join('/', file.Split('/')[^2..]);
 
+    // The symbols of a measured assembly have /_/ for the repository, in which this runs.
+    private static string OnDisk(string file)
+    {
+        if (file is not ['/', '_', '/', .. var inRepository])
+            return file;
+        var folder = new DirectoryInfo(".");
+        while (!File.Exists(Path.Combine(folder.FullName, inRepository)))
+            folder = folder.Parent ?? throw new FileNotFoundException("Run this inside the repository.", inRepository);
+        return Path.Combine(folder.FullName, inRepository);
+    }
+
     // The statement on one line, however it is wrapped, after its condition if that stands on the line before.
     private static string Statement(string file, int first, int last)
     {
-        var lines = File.ReadAllLines(file);
+        var lines = File.ReadAllLines(OnDisk(file));
         var hasCondition = first > 1 && lines[first - 2].TrimStart().StartsWith("if (", StringComparison.Ordinal);
         var statement = lines[(hasCondition ? first - 2 : first - 1)..last].Select(line => line.Trim());
         return string.Join('\n', statement).Replace("(\n", "(").Replace("\n)", ")").Replace('\n', ' ');

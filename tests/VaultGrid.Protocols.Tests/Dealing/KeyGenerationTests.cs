@@ -25,6 +25,7 @@ public sealed class KeyGenerationTests
     [InlineData("ristretto255", 3, 1)]
     [InlineData("BLS12-381-G1", 4, 1)]
     [InlineData("secp256k1", 7, 2)]
+    [ByChance]
     public void Honest_parties_get_shares_of_one_key(string name, int n, int f)
     {
         var random = Seeded.New(out var seed);
@@ -34,6 +35,7 @@ public sealed class KeyGenerationTests
     }
 
     [Theory, MemberData(nameof(CheatsOnTheGrid))]
+    [ByChance]
     public void With_f_cheaters_the_honest_finish_or_the_cheaters_are_named(int n, int f, Cheat cheat)
     {
         var random = Seeded.New(out var seed);
@@ -73,6 +75,7 @@ public sealed class KeyGenerationTests
     [Theory]
     [InlineData(4, 1)]
     [InlineData(3, 1)]
+    [ByChance]
     public void Every_party_may_restart_between_any_two_steps(int n, int f)
     {
         var random = Seeded.New(out var seed);
@@ -82,6 +85,7 @@ public sealed class KeyGenerationTests
     }
 
     [Fact]
+    [ByChance]
     public void Whoever_missed_the_ceremony_computes_its_public_result()
     {
         var random = Seeded.New(out _);
@@ -100,6 +104,7 @@ public sealed class KeyGenerationTests
     }
 
     [Fact]
+    [ByChance]
     public void The_chain_code_is_the_hash_of_the_transcript()
     {
         var run = Ceremonies.Generate(PrimeGroup.Secp256k1, 3, 1, Seeded.New(out _)).Run();

@@ -126,10 +126,35 @@ public sealed class DiseTests
         Assert.NotEqual(DiseInput.Of([1, 2], hash).Value.ToElement(), DiseInput.Of([1], hash).Value.ToElement());
         Assert.NotNull(DiseEvaluation.From(SecretBytes.Take(new byte[97])).Refusal);
         Assert.NotNull(DiseEvaluation.From(SecretBytes.Take(new byte[96])).Refusal);
+        Assert.NotNull(DiseEvaluation.From(SecretBytes.Take([.. Enumerable.Repeat((byte)0xff, 97)])).Refusal);
         Assert.Equal(
             "DiseEvaluation(redacted)",
             DiseEvaluation.Of(Ceremonies.Shares(PrimeGroup.Ristretto255, 4, 1)[new(1)], DiseInput.Of([1], hash).Value).ToString()
         );
+    }
+
+    [Fact]
+    public void Evaluation_at_a_place_that_nobody_holds_does_not_count()
+    {
+        var shares = Ceremonies.SeededShares(PrimeGroup.Ristretto255, 4, 1);
+        var fifth = Ceremonies.SeededShares(PrimeGroup.Ristretto255, 5, 1)[new(5)];
+        var ciphertext = Encrypt(shares, shares.Values.Take(2), [1]);
+        using var decryption = new DiseDecryption(shares[new(1)].Key, ciphertext);
+        Assert.Null(decryption.Combiner.Add(DiseEvaluation.Of(shares[new(1)], ciphertext.Input)).Fault);
+
+        Four.AssertRefused("holds no share", decryption.Combiner.Add(DiseEvaluation.Of(fifth, ciphertext.Input)).Fault);
+        Assert.IsType<ProtocolFault.Missing>(decryption.Finish().Fault);
+    }
+
+    [Fact]
+    public void Encryption_takes_an_identity_and_a_message_within_the_limit()
+    {
+        var key = Ceremonies.SeededShares(PrimeGroup.Ristretto255, 4, 1)[new(1)].Key;
+        using var tooLong = new SecretBytes(DiseCiphertext.MaximumMessage + 1);
+        using var message = new SecretBytes(1);
+
+        Assert.Equal(RefusalCode.InputTooLarge, DiseEncryption.Start(key, Alice, tooLong).Refusal?.Code);
+        Assert.Equal(RefusalCode.InputMalformed, DiseEncryption.Start(key, [], message).Refusal?.Code);
     }
 
     private static DiseCiphertext Encrypt(IReadOnlyDictionary<PartyIndex, KeyShare> shares, IEnumerable<KeyShare> holders, byte[] message)

@@ -16,6 +16,7 @@ public sealed class NewSharesTests
     [InlineData(3, 1, 4, 1, (3 * 3) + 6)]
     [InlineData(4, 1, 7, 2, (3 * 6) + 35)]
     [InlineData(7, 2, 3, 1, (3 * 35) + 3)]
+    [ByChance]
     public async Task Every_set_signs_after_generation_refresh_repair_and_resharing(int n, int f, int nextN, int nextF, int signatures)
     {
         var random = Seeded.New(out var seed);

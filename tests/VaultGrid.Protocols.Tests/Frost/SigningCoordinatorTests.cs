@@ -33,6 +33,7 @@ public sealed class SigningCoordinatorTests
     }
 
     [Theory, MemberData(nameof(Everything))]
+    [ByChance]
     public void It_finishes_with_any_f_plus_one_honest_parties(int n, int f, Manner manner, bool offersNext)
     {
         for (var round = 0; round < 5; round++)
@@ -61,6 +62,7 @@ public sealed class SigningCoordinatorTests
     }
 
     [Fact]
+    [ByChance]
     public void With_fewer_than_f_plus_one_left_it_says_so_and_names_them()
     {
         var shares = Ceremonies.Shares(PrimeGroup.Secp256k1, 3, 1);

@@ -51,6 +51,7 @@ public sealed class NewVersionTests
     }
 
     [Theory, MemberData(nameof(Refreshes))]
+    [ByChance]
     public void A_refresh_keeps_the_key_and_changes_every_share(int n, int f, Cheat? cheat)
     {
         var random = Seeded.New(out var seed);
@@ -73,6 +74,7 @@ public sealed class NewVersionTests
     }
 
     [Theory, MemberData(nameof(Reshares))]
+    [ByChance]
     public void A_resharing_keeps_the_key_for_another_set(int n, int f, int n2, int f2, Cheat? cheat)
     {
         var random = Seeded.New(out var seed);
@@ -98,6 +100,7 @@ public sealed class NewVersionTests
     }
 
     [Fact]
+    [ByChance]
     public void A_version_is_committed_by_2f_plus_1_sealed_statements()
     {
         var random = Seeded.New(out var seed);

@@ -15,6 +15,7 @@ public sealed class SettlementTests
     private static readonly Hash256 OfAnotherRequest = Hash256.Sha256([3]);
 
     [Theory, InlineData(4, 1, 3000), InlineData(5, 1, 500), InlineData(7, 2, 500)]
+    [ByChance]
     public void Honest_receivers_reach_one_outcome_without_the_liars_whatever_was_done_to_them(int parties, int faulty, int runs)
     {
         var (random, ends) = (Seeded.New(out var seed), new HashSet<bool>());

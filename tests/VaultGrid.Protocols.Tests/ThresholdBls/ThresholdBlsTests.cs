@@ -29,6 +29,19 @@ public sealed class ThresholdBlsTests
         }
     }
 
+    // Two shares of a polynomial of degree 2 are each right, and give another key.
+    [Fact]
+    public void Signature_of_good_parts_that_does_not_verify_is_withheld()
+    {
+        using var polynomial = SecretPolynomial.Random(PrimeGroup.Bls12381G1, 2);
+        var shares = Ceremonies.Shares(polynomial, 4, 1);
+        var message = new BlsMessagePoint("message"u8);
+        var combiner = new BlsCombiner(shares.Values.First().Key, message);
+        Assert.All(shares.Values.Take(2), share => Assert.True(combiner.Add(BlsSigner.Sign(share, message))));
+
+        Four.AssertRefused("withheld", combiner.Combine().Fault);
+    }
+
     [Fact]
     public void Bad_parts_are_named_and_others_take_their_place()
     {

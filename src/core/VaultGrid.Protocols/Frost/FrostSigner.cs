@@ -30,13 +30,7 @@ internal sealed class FrostSigner(
             return Aborted(new SessionFault.Refused(underivable));
         input.Witness?.Spent(header, place, mine.ToBytes(), message.Approval);
         if (!pool.SignPart(key, SigningPackage.Of(message.Message, commitments)).Is(out var part, out var refused))
-            return new SessionStep.Aborts(
-                new SessionFault.Refused(
-                    refused is ProtocolFault.Refused { Refusal: var why }
-                        ? why
-                        : new Refusal(RefusalCode.InputMalformed, "the commitments to nonces make no session")
-                )
-            );
+            return new SessionStep.Aborts(new SessionFault.Refused(((ProtocolFault.Refused)refused).Refusal));
         return new SessionStep.Ends([
             new RoundMessage(header, FrostProtocol.ShareRound, (byte)place, RoundMessage.Coordinator, header.Hash, part.ToBytes()),
         ]);

@@ -81,10 +81,9 @@ public sealed class SigningKey
     {
         if (!Suite.EvenY || _isFinal)
             return new Refusal(RefusalCode.InputUnsupported, "only a taproot key that is not tweaked yet has an output");
-        if (!XOnlyPublicKey.Parse(Encoded).Is(out var internalKey, out var refusal))
-            return refusal;
+        var internalKey = XOnlyPublicKey.Parse(Encoded).Value;
         var tweak = merkleRoot is { } root ? TapHash.Tweak(internalKey, root) : TapHash.Tweak(internalKey);
-        if (!Suite.Group.DecodeScalar(tweak.AsSpan()).Is(out var t, out refusal))
+        if (!Suite.Group.DecodeScalar(tweak.AsSpan()).Is(out var t, out var refusal))
             return refusal;
         var (factor, offset) = (Signed(_factor), Signed(_offset) + t);
         var output = PublicKey + Suite.Group.Generator.MultiplyVarTime(t);

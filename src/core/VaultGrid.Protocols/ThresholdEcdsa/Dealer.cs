@@ -100,7 +100,7 @@ public static class Dealer
         return shares;
     }
 
-    private static DealStatement Publish(
+    internal static DealStatement Publish(
         ShareTable table,
         PaillierPrivateKey paillier,
         SecretScalar[] shares,
