@@ -22,11 +22,21 @@ public sealed class ChainJudgeTests(RegtestNode bitcoin) : IClassFixture<Regtest
 
     [Fact]
     public Task Signed_solana_messages_do_what_was_shown_and_stay_within_the_rules() =>
-        JudgeAsync(async random => new JudgedSharedKeys(await SharedGrid.StartAsync(), random), "solana.mjs", Soak.Rounds(16), []);
+        JudgeAsync(StartSharedAsync, "solana.mjs", Soak.Rounds(16), []);
 
     // No node of Tron runs here, so this one is judged by what its builder was asked for.
     [Fact]
     public Task Tronweb_agrees_with_what_was_shown_and_signed() => JudgeAsync("tron.mjs", Soak.Rounds(20));
+
+    [Fact]
+    public Task Transactions_under_one_approval_exclude_each_other() =>
+        JudgeAsync("one-approval.mjs", Soak.Rounds(36), "ethereum", "bitcoin", "tron");
+
+    [Fact]
+    public Task Solana_transactions_under_one_approval_exclude_each_other() =>
+        JudgeAsync(StartSharedAsync, "one-approval.mjs", Soak.Rounds(24), ["solana"]);
+
+    private static async Task<IJudgedKeys> StartSharedAsync(Random random) => new JudgedSharedKeys(await SharedGrid.StartAsync(), random);
 
     private static Task JudgeAsync(string script, int rounds, params string[] more) =>
         JudgeAsync(_ => JudgedClusterKeys.StartAsync(), script, rounds, more);

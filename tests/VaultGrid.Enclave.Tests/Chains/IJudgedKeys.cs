@@ -10,6 +10,9 @@ internal interface IJudgedKeys : IAsyncDisposable
     /// <summary>What requests name; null for one cluster.</summary>
     ClusterSet? Clusters { get; }
 
+    /// <summary>Who keeps a nonce; null where the keys sign nothing that has keepers.</summary>
+    NonceKeepers? Keepers => null;
+
     Task<Hash256> CreateAsync(KeyPolicy policy);
 
     /// <summary>The account at a path as scripts take it: an extended key, or else an address.</summary>

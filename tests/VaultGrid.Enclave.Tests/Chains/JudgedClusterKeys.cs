@@ -19,6 +19,8 @@ internal sealed class JudgedClusterKeys : IJudgedKeys
 
     public ClusterSet? Clusters => null;
 
+    public NonceKeepers Keepers => new([new KeeperNode(_node.Id, new CorePort(_store.Core!).State.Self.Device)], Grid.In(TimeSpan.Zero));
+
     public static async Task<IJudgedKeys> StartAsync()
     {
         var keys = new JudgedClusterKeys(new ManualTime());

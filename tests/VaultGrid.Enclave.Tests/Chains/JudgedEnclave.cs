@@ -11,6 +11,7 @@ internal sealed class JudgedEnclave(IJudgedKeys keys)
     private readonly TestGrid _grid = keys.Grid;
     private readonly SharedClient _client = new(keys.Grid, "payouts");
     private readonly SharedClient _screen = new(keys.Grid, "screen");
+    private readonly Dictionary<string, PerformCall> _approvals = [];
     private Hash256 _lastSheet;
     private int _keys;
     private Hash256 _key;
@@ -116,24 +117,34 @@ internal sealed class JudgedEnclave(IJudgedKeys keys)
         };
     }
 
-    // The desk is administrator 1 alone, and the quorum the two others: each asker satisfies only the permits that are written for it.
+    // A script names an approval to ask under it again.
     private PerformCall Approved(Asked asked, SigningSubject.Document subject, byte[] document)
     {
-        UInt256? ceiling = UInt256.TryParse(asked.FeeCeiling ?? "", out var most) ? most : null;
-        var request = RequestDocument.Of(
-            _grid.Sign(_key, _policy, subject, asked.Path) with
-            {
-                FeeCeiling = ceiling,
-                Clusters = keys.Clusters,
-            }
-        );
-        var admins = asked.Asker == "desk" ? _grid.Admins.Take(1) : _grid.Admins.Skip(1);
-        var call = new PerformCall(request.Utf8, [.. admins.Select(admin => _grid.Approve(request, admin))], document);
+        var call = _approvals.GetValueOrDefault(asked.Approval ?? "") ?? Approve(asked, subject, document);
+        if (asked.Approval is { } name)
+            _approvals[name] = call;
         if (asked.Replacement is null)
             return call;
 
         var next = BytesOf(asked.Replacement);
-        return call with { Request = new ReplacementDocument(request.Utf8, document, Hash256.Sha256(next)).ToBytes(), Document = next };
+        var replacement = new ReplacementDocument(call.Request, call.Document, Hash256.Sha256(next));
+        return call with { Request = replacement.ToBytes(), Document = next };
+    }
+
+    // The desk is administrator 1 alone, and the quorum the two others: each asker satisfies only the permits that are written for it.
+    private PerformCall Approve(Asked asked, SigningSubject.Document subject, byte[] document)
+    {
+        UInt256? ceiling = UInt256.TryParse(asked.FeeCeiling ?? "", out var most) ? most : null;
+        var request = RequestDocument.Of(
+            _grid.Sign(_key, _policy, asked.HasKeepers ? new SigningSubject.EthereumTransaction(document) : subject, asked.Path) with
+            {
+                FeeCeiling = ceiling,
+                Clusters = keys.Clusters,
+                Keepers = asked.HasKeepers ? keys.Keepers : null,
+            }
+        );
+        var admins = asked.Asker == "desk" ? _grid.Admins.Take(1) : _grid.Admins.Skip(1);
+        return new PerformCall(request.Utf8, [.. admins.Select(admin => _grid.Approve(request, admin))], asked.HasKeepers ? [] : document);
     }
 
     private sealed record Question(NewKey? Create, Asked? Sign);
@@ -156,7 +167,9 @@ internal sealed class JudgedEnclave(IJudgedKeys keys)
         string? FeeCeiling,
         string? Replacement,
         string? PayeePath,
-        string? Verdict
+        string? Verdict,
+        string? Approval,
+        bool HasKeepers
     );
 
     private sealed record Signature(string Digest, string Bytes);

@@ -57,14 +57,18 @@ public sealed class NonceKeeperTests : IAsyncLifetime
         await Node.RefusesAsync(RefusalCode.RequestMalformed, Instead(Approve(Payment(Approved, to: null)), Payment(12, to: null)));
     }
 
-    [Theory, InlineData(true), InlineData(false)]
-    public async Task Payment_without_a_chain_id_is_signed_with_the_approved_nonce_only(bool hasKeepers)
+    [Fact]
+    public async Task Payment_without_a_chain_id_has_no_replacement_and_no_keepers()
     {
-        var approved = Approve(Unbound(Approved, price: 100), named => hasKeepers ? named : null);
-        Assert.IsType<Performed.Signed>(await Node.AskAsync(approved));
-        Assert.IsType<Performed.Signed>(await Node.AskAsync(Instead(approved, Unbound(Approved, price: 200))));
+        var (kept, unkept) = (Approve(Unbound(Approved, price: 100)), Approve(Unbound(Approved, price: 100), _ => null));
+        Assert.IsType<Performed.Signed>(await Node.AskAsync(unkept));
+        await Node.RefusesAsync(RefusalCode.RequestMalformed, kept, "name no keepers");
 
-        await Node.RefusesAsync(RefusalCode.RequestMalformed, Instead(approved, Unbound(Approved + 1, price: 100)));
+        foreach (var approved in (PerformCall[])[kept, unkept])
+        {
+            await Node.RefusesAsync(RefusalCode.RequestMalformed, Instead(approved, Unbound(Approved, price: 200)), "second payment");
+            await Node.RefusesAsync(RefusalCode.RequestMalformed, Instead(approved, Unbound(Approved + 1, price: 100)), "second payment");
+        }
 
         static LegacyTransaction Unbound(ulong nonce, ulong price) =>
             new()

@@ -165,3 +165,12 @@ export function drawTransaction(world, lifetime, instructions, flaw) {
 }
 
 export const flaws = ["price without a limit", "price with a byte behind it", "too large", "lookup table"];
+
+// docs/formats.md, "Solana".
+export function documentOf(transaction, proof, cosigners) {
+  const u32 = (number) => Buffer.from(number.toString(16).padStart(8, "0"), "hex");
+  const field = (value) => Buffer.concat([u32(value.length), Buffer.from(value)]);
+  const bytes = chance(50) ? transaction.messageBytes : kit.getTransactionEncoder().encode(transaction);
+  const framed = [Buffer.from("VaultGrid/v1/solana\0"), field(bytes), field(proof), u32(cosigners.length), ...cosigners.map(field)];
+  return `0x${(proof || cosigners.length > 0 ? Buffer.concat(framed) : Buffer.from(bytes)).toString("hex")}`;
+}

@@ -4,7 +4,7 @@ import * as kit from "@solana/kit";
 import { createKey, json, sign } from "./enclave.mjs";
 import { Books, askers, drawRules, drawVerdict, moneyUnits, openRules, writeRules } from "./rules.mjs";
 import { below, chance, count, demand, note, pick, playRounds, several, sum } from "./run.mjs";
-import { drawActions, drawLifetime, drawTransaction, flaws, units } from "./solana-requests.mjs";
+import { documentOf, drawActions, drawLifetime, drawTransaction, flaws, units } from "./solana-requests.mjs";
 import { World, blocked, clients, mints } from "./solana-world.mjs";
 
 const paths = [0, 1, 2].map((index) => `m/44/501/0/0/${index}`);
@@ -20,15 +20,6 @@ const terms = {
   forbids: [{ kinds: ["any"], to: "blocked" }, { kinds: ["ownership"] }],
   money: { symbol: "USD", unit: 2n * moneyUnits, prices: { SOL: 10n * moneyUnits, GOLD: moneyUnits } },
 };
-
-// docs/formats.md, "Solana".
-function documentOf(transaction, proof, cosigners) {
-  const u32 = (number) => Buffer.from(number.toString(16).padStart(8, "0"), "hex");
-  const field = (value) => Buffer.concat([u32(value.length), Buffer.from(value)]);
-  const bytes = chance(50) ? transaction.messageBytes : kit.getTransactionEncoder().encode(transaction);
-  const framed = [Buffer.from("VaultGrid/v1/solana\0"), field(bytes), field(proof), u32(cosigners.length), ...cosigners.map(field)];
-  return `0x${(proof || cosigners.length > 0 ? Buffer.concat(framed) : Buffer.from(bytes)).toString("hex")}`;
-}
 
 // One key under its rules.
 class Round {

@@ -5,6 +5,7 @@ namespace VaultGrid.Model.Effects;
 /// <summary>
 /// What may take an approved transaction's place without new approvals, up to the approved fee: the same payment with another fee, so that
 /// a stuck one goes on, or a cancellation, which pays nobody and uses up what the first one would have. Only one of them can happen.
+/// So a transaction whose <see cref="SigningReading.Spends"/> is empty has no replacement, in any family.
 /// </summary>
 public static class Replacement
 {
@@ -47,13 +48,15 @@ public static class Replacement
         ArgumentNullException.ThrowIfNull(next);
         if (!ChainFamilies.Of(first.Chain).Is(out var family, out var refusal))
             return refusal;
+        if (first.Spends.IsEmpty)
+            return Refused($"could be a second payment: {family.WhyNothingIsSpent}");
         if (next.Fee > approved.Request.FeeCeiling)
             return Refused(
                 $"may cost {Coins(next.Fee)}, more than the approved fee ceiling of {Coins(approved.Request.FeeCeiling!.Value)}"
             );
 
         // One that leaves an input out could happen beside the first. Where keepers are named, they sign only one of the two.
-        if (!IsNonceKept(approved, first) && !first.Spends.ToHashSet().SetEquals(next.Spends))
+        if (approved.Request.Keepers is null && !first.Spends.ToHashSet().SetEquals(next.Spends))
             return Refused("uses up something else than the approved one: both could happen");
         if (!family.JudgeReplacement(approved, first, bytes, next, signer).Is(out var cancels, out refusal))
             return refusal;
@@ -61,10 +64,6 @@ public static class Replacement
 
         string Coins(UInt256 fee) => BriefText.Amount(fee, first.Chain, Effect.Coin, TokenBook.BuiltIn);
     }
-
-    // Keepers remember what a transaction spends. One without a chain id spends nothing, so they can't tell its nonces apart.
-    internal static bool IsNonceKept(ApprovedTransaction approved, SigningReading first) =>
-        approved.Request.Keepers is not null && !first.Spends.IsEmpty;
 
     internal static Refusal Refused(string why) => new(RefusalCode.RequestMalformed, $"what is to replace the approved transaction {why}");
 }

@@ -31,6 +31,9 @@ public abstract partial class ChainFamily
     /// <summary>The tokens that need nobody's approval.</summary>
     internal virtual IEnumerable<Token> WellKnownTokens => [];
 
+    /// <summary>Why a transaction's <see cref="SigningReading.Spends"/> is empty, for whoever wants to replace it.</summary>
+    internal virtual string WhyNothingIsSpent => $"{Name} has no nonce that keeps both from happening";
+
     /// <summary>True for the name of one of its chains, in its one spelling.</summary>
     public abstract bool IsChain(string chain);
 

@@ -31,6 +31,12 @@ internal sealed class NonceKeeper(EnclaveClock clock)
         CallContext context
     )
     {
+        if (reading.Spends.IsEmpty)
+            return new Refusal(
+                RefusalCode.RequestMalformed,
+                "keepers can't keep the nonce of a transaction without a chain id: give it one, or name no keepers"
+            );
+
         var request = (SignRequest)document.Request;
         var keepers = request.Keepers!;
         var self = new KeeperNode(context.State.Node, context.State.Self.Device);

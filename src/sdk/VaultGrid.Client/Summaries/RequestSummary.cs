@@ -81,10 +81,7 @@ public static class RequestSummary
                         $"{payee}, says the requester; it counts only for a permit with a path behind 'to', and proves nothing here"
                     );
                 if (sign.FeeCeiling is { } ceiling)
-                    Add(
-                        "fee ceiling",
-                        $"{Coins(ceiling, ChainsOf(sign, document).First())}: up to that fee it may be sped up or cancelled without new approvals"
-                    );
+                    Add("fee ceiling", CeilingText(ceiling, sign, document));
                 AddGaps(sign, document, Add);
                 if (sign.Keepers is { } keepers)
                     Add("gives way", $"its nonce may change until it is approved; it is signed only once, by nodes {keepers.NodesText}");
@@ -198,6 +195,14 @@ public static class RequestSummary
         return lines.ToImmutable();
     }
 
+    private static string CeilingText(UInt256 ceiling, SignRequest request, byte[]? document)
+    {
+        var amount = Coins(ceiling, ChainsOf(request, document).First());
+        return RequestReadings.Of(request, document, TokenBook.BuiltIn).Any(reading => reading.Spends.IsEmpty)
+            ? $"{amount}, without effect: this transaction can't be replaced, since both could happen"
+            : $"{amount}: up to that fee it may be sped up or cancelled without new approvals";
+    }
+
     private static string Coins(UInt256 amount, string chain) => BriefText.Amount(amount, chain, Effect.Coin, TokenBook.BuiltIn);
 
     private static IEnumerable<string> ChainsOf(SignRequest request, byte[]? document) =>
@@ -254,7 +259,7 @@ public static class RequestSummary
             add("quorum", $"{trust.Quorum} of {trust.Operators.Length}");
     }
 
-    private static void AddSubject(SignRequest request, byte[]? document, KnownNames names, Action<string, object?> add)
+    internal static void AddSubject(SignRequest request, byte[]? document, KnownNames names, Action<string, object?> add)
     {
         switch (request.Subject)
         {

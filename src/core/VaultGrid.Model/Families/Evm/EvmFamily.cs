@@ -55,6 +55,8 @@ public sealed partial class EvmFamily : ChainFamily
             TokenOf(11155111, "0x1c7D4B196Cb0C7B01d743Fbc6116a902379C7238", "USDC", 6),
         ];
 
+    internal override string WhyNothingIsSpent => "without a chain id, each can happen on another chain; have a new request approved";
+
     /// <inheritdoc/>
     public override bool IsChain(string chain) => NumberOf(chain) is > 0 and <= EthereumChain.MaxNumber;
 
@@ -116,7 +118,7 @@ public sealed partial class EvmFamily : ChainFamily
             EthereumTransaction.DecodeUnsigned(approved.Bytes.Span).Value,
             EthereumTransaction.DecodeUnsigned(bytes).Value,
             EthereumAddress.Of(PublicKey.Parse(signer).Value),
-            Replacement.IsNonceKept(approved, first)
+            isNonceKept: approved.Request.Keepers is not null
         );
 
     private static Token TokenOf(ulong chain, string contract, string symbol, int decimals, bool isWrappedCoin = false) =>

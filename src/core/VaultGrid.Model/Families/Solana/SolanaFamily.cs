@@ -37,6 +37,8 @@ public sealed class SolanaFamily : SignOnlyFamily
             new(Chain, "Es9vMFrzaCERmJfrF4H2FYD4KCoNkY11McCe8BenwNYB", "USDT", 6),
         ];
 
+    internal override string WhyNothingIsSpent => "only a proven durable nonce keeps both from happening";
+
     // The rent of eight token accounts, and a high price.
     private protected override string DefaultFee => "0.05";
 
@@ -85,8 +87,6 @@ public sealed class SolanaFamily : SignOnlyFamily
         ReadOnlySpan<byte> signer
     )
     {
-        if (first.Spends.IsEmpty)
-            return Replacement.Refused("is a second payment: only a proven durable nonce keeps both from happening");
         var (before, after) = (TransactionOf(approved.Bytes.Span).Value.Message, TransactionOf(bytes).Value.Message);
         if (before.Signers[0] != after.Signers[0] || next.Parts.ExceptBy(first.Parts.Select(part => part.Path), part => part.Path).Any())
             return Replacement.Refused("has another fee payer, or is signed by another account");
