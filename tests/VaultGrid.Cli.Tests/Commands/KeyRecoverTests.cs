@@ -13,6 +13,7 @@ public sealed class KeyRecoverTests
     [InlineData("kinds")]
     [InlineData("files")]
     [InlineData("people")]
+    [InlineData("signing")]
     public Task Script_does_what_it_says(string name) =>
         ScriptRun.CheckAsync(
             Repository.PathOf("tests", "VaultGrid.Cli.Tests", "testdata", "recovery", name + ".txt"),

@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using VaultGrid.Crypto.Bitcoin;
 
 namespace VaultGrid.Model;
 
@@ -29,6 +30,15 @@ public readonly record struct TaprootTweak
 
     /// <summary>The output that commits to scripts.</summary>
     public static TaprootTweak Scripts(Hash256 merkleRoot) => new(true, merkleRoot);
+
+    /// <summary>The output that this makes of a key; null where the key signs as it is.</summary>
+    public TaprootOutput? OutputOf(XOnlyPublicKey key) =>
+        this switch
+        {
+            { MerkleRoot: { } scripts } => TaprootOutput.Of(key, scripts),
+            { IsOutput: true } => TaprootOutput.Of(key),
+            _ => null,
+        };
 
     /// <summary>Reads the text form.</summary>
     public static bool TryParse([NotNullWhen(true)] string? text, out TaprootTweak tweak)

@@ -115,12 +115,7 @@ internal sealed class KeySigner(NodeCache nodes)
     /// <summary>The key with which an account signs for a taproot output, or for a script.</summary>
     public static SchnorrKeyPair TaprootPair(ExtendedPrivateKey account, TaprootTweak tweak)
     {
-        var output = tweak switch
-        {
-            { MerkleRoot: { } scripts } => TaprootOutput.Of(account.PublicKey.ToXOnly(), scripts),
-            { IsOutput: true } => TaprootOutput.Of(account.PublicKey.ToXOnly()),
-            _ => null,
-        };
+        var output = tweak.OutputOf(account.PublicKey.ToXOnly());
         return output is null
             ? SchnorrKeyPair.Of(account.PrivateKey)
             : SchnorrKeyPair.Tweaked(account.PrivateKey, output.Tweak.AsSpan()).Value;

@@ -18,6 +18,10 @@ internal static class Confirmation
     public static void AskBeforeRecovery(Invocation run, Report what, bool yes, string question) =>
         Ask(run, what, yes, question, ("a recovery", "recovered"), "read what is shown, then give --yes");
 
+    /// <summary>The same before such a key signs.</summary>
+    public static void AskBeforeSigning(Invocation run, Report what, bool yes, string question) =>
+        Ask(run, what, yes, question, ("a signature", "signed"), "read what is shown, then give --yes");
+
     /// <summary>The same before an administrator's pieces are sealed to a person.</summary>
     public static void AskBeforeHandingOver(Invocation run, Report what, bool yes, string question) =>
         Ask(run, what, yes, question, ("the recipient", "handed over"), "give --fingerprint with what the recipient has told you");

@@ -66,7 +66,7 @@ internal sealed class KeySignCommand : LeafCommand
     private void Check(Invocation run)
     {
         if (!run.IsGiven(_resume))
-            _input.Check(run);
+            _input.Check(run, instead: _resume);
         else if (_input.All.Append(_request.Purpose).FirstOrDefault(run.IsGiven) is { } other)
             throw CommandEndedException.Usage($"--resume takes no {other.Name}: the request says what is signed");
         if (run.IsGiven(_request.Expires) && !run.IsGiven(_request.Purpose))

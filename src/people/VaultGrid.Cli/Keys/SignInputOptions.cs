@@ -28,12 +28,20 @@ internal sealed class SignInputOptions : OptionGroup
 
     private IEnumerable<Option> Sources => [.. _message.All, _digest, _transaction, _psbt];
 
-    public void Check(Invocation run)
+    public Option Path => _path;
+
+    /// <summary>The option that means something only to a key's rules.</summary>
+    public Option PayeePath => _payeePath;
+
+    /// <summary>Ends the command unless one thing to sign is given.</summary>
+    /// <param name="run">The command's run.</param>
+    /// <param name="instead">An option of the command that takes the place of all of them.</param>
+    public void Check(Invocation run, Option? instead = null)
     {
-        if (Sources.Count(run.IsGiven) != 1)
-            throw CommandEndedException.Usage(
-                $"give exactly one of {string.Join(", ", Sources.Select(option => option.Name))}, or --resume"
-            );
+        if (Sources.Count(run.IsGiven) == 1)
+            return;
+        var names = string.Join(", ", Sources.Select(option => option.Name));
+        throw CommandEndedException.Usage($"give exactly one of {names}{(instead is null ? "" : $", or {instead.Name}")}");
     }
 
     public SignInput Read(Invocation run, KeyDescription key)

@@ -7,8 +7,6 @@ namespace VaultGrid.Dealing;
 /// <param name="hasHardened">True for a cluster key. The grid never derived a hardened child of any other.</param>
 internal sealed class RootKey(ExtendedPrivateKey root, bool hasHardened) : WholeKey
 {
-    public override ExtendedPublicKey Extended => root.ToPublic();
-
     /// <summary>Takes a root of a cluster key or a dealt key, if it is the one that the creation record names.</summary>
     public static Outcome<WholeKey> Of(ExtendedPrivateKey root, BackupSet set)
     {
@@ -24,12 +22,17 @@ internal sealed class RootKey(ExtendedPrivateKey root, bool hasHardened) : Whole
 
     public override KeyFileText ToText() => KeyFileText.Xprv(root);
 
+    public override ExtendedPublicKey? ExtendedAt(DerivationPath path)
+    {
+        if (!ChildAt(path).Is(out var child, out _))
+            return null;
+        using (child)
+            return child.ToPublic();
+    }
+
     private protected override Outcome<SecretScalar> Derive(DerivationPath path)
     {
-        // A wallet would derive it, and show an address that never had the funds.
-        if (!hasHardened && path.Steps.ContainsAnyInRange(DerivationPath.Hardened, uint.MaxValue))
-            return new Refusal(RefusalCode.InputUnsupported, $"this key has no hardened children: write {path} without the ' marks");
-        if (!root.Derive(path).Is(out var child, out var refusal))
+        if (!ChildAt(path).Is(out var child, out var refusal))
             return refusal;
         using (child)
         {
@@ -40,4 +43,12 @@ internal sealed class RootKey(ExtendedPrivateKey root, bool hasHardened) : Whole
     }
 
     private protected override void Release() => root.Dispose();
+
+    private Outcome<ExtendedPrivateKey> ChildAt(DerivationPath path)
+    {
+        // A wallet would derive it, and show an address that never had the funds.
+        if (!hasHardened && path.Steps.ContainsAnyInRange(DerivationPath.Hardened, uint.MaxValue))
+            return new Refusal(RefusalCode.InputUnsupported, $"this key has no hardened children: write {path} without the ' marks");
+        return root.Derive(path);
+    }
 }

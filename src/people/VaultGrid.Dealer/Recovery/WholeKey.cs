@@ -8,7 +8,10 @@ public abstract class WholeKey : IDisposable
     private protected WholeKey() { }
 
     /// <summary>The key as the root of a BIP-32 tree; null in other groups than secp256k1.</summary>
-    public virtual ExtendedPublicKey? Extended => null;
+    public ExtendedPublicKey? Extended => ExtendedAt(DerivationPath.Master);
+
+    /// <summary>The same at a path; also null where the grid has no key there.</summary>
+    public virtual ExtendedPublicKey? ExtendedAt(DerivationPath path) => null;
 
     /// <summary>The whole key, in the form that other programs import.</summary>
     public abstract KeyFileText ToText();
@@ -20,6 +23,14 @@ public abstract class WholeKey : IDisposable
     /// <summary>The public key at a path, computed from the private key, in its group's encoding.</summary>
     /// <returns>The key, or <c>input.unsupported</c>: the grid has no key at such a path.</returns>
     public Outcome<GroupElement> PublicKeyAt(DerivationPath path) => At(path, secret => secret.TimesGenerator());
+
+    /// <summary>Signs as the grid would have. ECDSA gives r ‖ s ‖ recovery id.</summary>
+    /// <param name="path">The account that signs.</param>
+    /// <param name="algorithm">A raw algorithm of the key's group, other than P-256's.</param>
+    /// <param name="data">The message, or for ECDSA its digest.</param>
+    /// <param name="tweak">For Taproot, which key of the account signs.</param>
+    public Outcome<byte[]> Sign(DerivationPath path, SigningAlgorithm algorithm, ReadOnlyMemory<byte> data, TaprootTweak? tweak) =>
+        At(path, secret => RawSignatures.Make(secret, algorithm, data.Span, tweak ?? TaprootTweak.None));
 
     /// <summary>Wipes the key.</summary>
     public void Dispose()

@@ -38,6 +38,23 @@ public sealed record KeyDescription
 
     /// <summary>True for a shared key that existed before it was shared: whoever stole it then still has it.</summary>
     public bool Imported { get; init; }
+
+    /// <summary>Describes a key by its kind alone: with all of that kind's algorithms, and no policy.</summary>
+    public static KeyDescription Of(KeyReference reference, string name, KeyKind kind) =>
+        new()
+        {
+            Reference = reference,
+            Name = name,
+            Custody = kind.Custody(),
+            Type = PolicyKeyState.TypeOf(kind),
+            Algorithms = [.. kind.Algorithms().Select(KeyAlgorithm.Of)],
+            Derivation = (kind.HasChildKeys(), kind.Custody()) switch
+            {
+                (false, _) => KeyDerivation.None,
+                (_, KeyCustody.Copied) => KeyDerivation.Hardened,
+                _ => KeyDerivation.NonHardened,
+            },
+        };
 }
 
 /// <summary>The curve or cipher of a key, and the encoding of its public key.</summary>

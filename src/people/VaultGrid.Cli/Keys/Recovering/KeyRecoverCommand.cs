@@ -8,8 +8,7 @@ namespace VaultGrid.Cli.Keys.Recovering;
 /// <summary>The way to a key's funds when there is no grid: the one command that writes a private key of a vault into a file.</summary>
 internal sealed class KeyRecoverCommand : LeafCommand
 {
-    private readonly BackupInputs _backups = new();
-    private readonly PieceInputs _pieces = new();
+    private readonly RecoveryInputs _recovery = new();
     private readonly Option<DerivationPath?> _path = Inputs.Path("Write only the private key of this address, in hex");
     private readonly Option<bool> _yes = Inputs.Flag("--yes", "Don't ask before the key is put together");
     private readonly Option<string> _out = Inputs.Required(
@@ -22,7 +21,11 @@ internal sealed class KeyRecoverCommand : LeafCommand
             "recover",
             "Put a key together from its backups, without a grid, and write it as wallets import it",
             "vaultgrid key recover recovery/funds-* --admin-key admin-1.key --admin-key admin-3.key --out funds.xprv"
-        ) => Subcommands.Add(new RecoveryPieceCommand());
+        )
+    {
+        Subcommands.Add(new RecoveryPieceCommand());
+        Subcommands.Add(new RecoverySignCommand());
+    }
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
@@ -30,15 +33,10 @@ internal sealed class KeyRecoverCommand : LeafCommand
         if (file.Length > 0 && (OutputFiles.IsStream(file) || OutputFiles.IsStream(Path.GetFullPath(file))))
             throw CommandEndedException.Usage("a private key is written only into a file", "name a new file, such as one in /dev/shm");
         _ = OutputFiles.Check(file);
-        _pieces.Check(run);
-        var set = _backups.Read(run);
-        _ = OrEnd(KeyRecovery.CheckComplete(set));
+        var set = _recovery.ReadBackups(run);
         Confirmation.AskBeforeRecovery(run, Warning(set, file), run.Get(_yes), "put the key together?");
 
-        void Warn(string fault) => run.Screen.Progress($"warning: {fault}");
-        using var pieces = new OpenedPieces(set, Warn);
-        _pieces.AddTo(pieces, run);
-        using var key = OrEnd(KeyRecovery.Recover(set, pieces, Warn));
+        using var key = _recovery.Recover(run, set);
         var path = run.Get(_path);
         using var text = path is null ? key.ToText() : key.ToText(path).OrEnd("--path");
         var report = RecoveredText.Report(set, key, path, text.Form, file);
@@ -54,17 +52,4 @@ internal sealed class KeyRecoverCommand : LeafCommand
             .Describe(new Report(new JsonObject()), set)
             .Line($"Whoever reads {file} can spend all that this key holds: no policy, quorum or audit log applies to it.")
             .Line("Use a machine without a network, and move the funds to a new key. 'vaultgrid key restore' keeps the key in shares.");
-
-    private static T OrEnd<T>(Outcome<T> outcome)
-        where T : notnull =>
-        outcome.Is(out var value, out var refusal)
-            ? value
-            : throw new CommandEndedException(
-                ExitCode.Refused,
-                refusal.Code.Name(),
-                refusal.Detail,
-                refusal.Code == RefusalCode.ApprovalQuorum
-                    ? "add --admin-key or --piece of those who were the key's administrators on the day of the backup, or their recovery keys"
-                    : "give more of the files that 'vaultgrid key backup' wrote, or other copies of them"
-            );
 }

@@ -66,7 +66,7 @@ internal static class RecoveredText
         : form == KeyFileForm.Pkcs8 ? "the private key in PKCS#8, as OpenSSL reads it"
         : group == PrimeGroup.Ed25519
             ? $"the secret scalar at {only ?? DerivationPath.Master} in hex, little-endian. It is no seed, and the key never had one: "
-                + "wallets can't import it, only libraries that sign with an expanded key"
+                + "wallets can't import it, so move its funds with 'vaultgrid key recover sign'"
         : group == PrimeGroup.Ristretto255 ? "the secret scalar in hex, little-endian. No wallet or standard format holds a key of DiSE"
         : $"the private key at {only ?? DerivationPath.Master} in hex, big-endian";
 

@@ -17,17 +17,9 @@ internal sealed record PolicyKeyState(
 )
 {
     public KeyDescription Description { get; } =
-        new()
+        KeyDescription.Of(Reference, Policy.KeyId.ToString(), Kind) with
         {
-            Reference = Reference,
-            Name = Policy.KeyId.ToString(),
-            Custody = Kind.Custody(),
-            Type = TypeOf(Kind),
             Algorithms = [.. Kind.Algorithms().Where(Policy.Allows).Select(KeyAlgorithm.Of)],
-            Derivation =
-                !Kind.HasChildKeys() ? KeyDerivation.None
-                : Kind.Custody() == KeyCustody.Copied ? KeyDerivation.Hardened
-                : KeyDerivation.NonHardened,
             Policy = Policy,
             Imported = Imported,
             Birth = Hash,

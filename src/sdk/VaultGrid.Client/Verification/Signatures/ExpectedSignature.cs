@@ -213,10 +213,7 @@ internal sealed class ExpectedSignature
     private static ReadOnlyMemory<byte> Tweaked(PublicKey key, TaprootTweak tweak)
     {
         var inner = key.ToXOnly();
-        var output =
-            tweak.MerkleRoot is { } root ? TaprootOutput.Of(inner, root).Key
-            : tweak.IsOutput ? TaprootOutput.Of(inner).Key
-            : inner;
+        var output = tweak.OutputOf(inner)?.Key ?? inner;
         return output.Bytes.ToArray();
     }
 
