@@ -15,11 +15,15 @@ internal sealed record AccountPolicy(WalletAccountStatus Account, KeyPolicy Poli
         foreach (var cluster in account.Clusters)
         {
             if (
-                (await grid.GetKeyAsync(cluster, name, cancellationToken).ConfigureAwait(false)).Is(out var key, out refusal)
-                && key.Key == hash
-                && !(KeyKinds.TryParse(key.Kind, out var kind) && kind.IsShared())
+                !(await grid.GetKeyAsync(cluster, name, cancellationToken).ConfigureAwait(false)).Is(out var key, out refusal)
+                || key.Key != hash
             )
-                return Of(account, key.PolicyDocument);
+                continue;
+
+            // A shared key's other clusters may be at sites that this client doesn't reach.
+            if (KeyKinds.TryParse(key.Kind, out var kind) && kind.IsShared())
+                break;
+            return Of(account, key.PolicyDocument);
         }
 
         if (refusal is { Code: not RefusalCode.KeyUnknown })
