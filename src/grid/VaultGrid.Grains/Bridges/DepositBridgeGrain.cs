@@ -39,7 +39,8 @@ internal sealed class DepositBridgeGrain(BridgeAdmission admission, IDepositStor
                 var listed = filter.Reference is { } reference
                     ? await store.FindIssuedAsync(account, [reference], cancellationToken)
                     : await store.ListAddressesAsync(account, filter.After ?? "", filter.Limit + 1, cancellationToken);
-                return WalletPages.Cut(listed, filter.Limit, address => address.Reference!);
+                var page = WalletPages.Cut(listed, filter.Limit, address => address.Reference!);
+                return page with { Items = page.Items.RemoveAll(address => address.NeedsNote is true) };
             },
             cancellationToken
         );

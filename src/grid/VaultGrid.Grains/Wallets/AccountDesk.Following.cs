@@ -7,7 +7,8 @@ internal sealed partial class AccountDesk
 
     private long _polls;
 
-    public bool IsBusy => _ledger.HasUnderWay || _ledger.Account is not { WatchedUntil: null, Untold.IsEmpty: true };
+    public bool IsBusy =>
+        _ledger.HasUnderWay || _batches.HasOpenRequests || _ledger.Account is not { WatchedUntil: null, Untold.IsEmpty: true };
 
     public string? Alarm => _ledger.Account.Alarm;
 

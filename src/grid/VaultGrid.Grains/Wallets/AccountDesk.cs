@@ -277,9 +277,12 @@ internal sealed partial class AccountDesk
                 );
     }
 
+    // Only payments that have come back exceed the limit, until the chain was asked about them.
+    private RefusalCode LimitCode => _ledger.Open.Count > WalletLimits.Open ? RefusalCode.GridUnavailable : RefusalCode.WalletLimit;
+
     private Refusal NoRoom() =>
         new(
-            RefusalCode.WalletLimit,
+            LimitCode,
             _ledger.Open.Count < WalletLimits.Open
                 ? $"the account has {WalletLimits.UnderWay} payments under way; order this one when some are final"
                 : $"the account has {WalletLimits.Open} payments that are in no block; order this one when some are"

@@ -40,10 +40,10 @@ internal sealed partial class WalletAccountGrain(
         AtDeskAsync(desk => desk.PreviewAsync(order, cancellationToken), cancellationToken);
 
     public Task<Answer<Payment>> OrderAsync(OrderPayment order, CancellationToken cancellationToken) =>
-        ChangeAsync(desk => desk.OrderAsync(order, cancellationToken), cancellationToken);
+        PayAsync(desk => desk.OrderAsync(order, cancellationToken), cancellationToken);
 
     public Task<Answer<Payment>> SubmitAsync(SubmitSignature command, CancellationToken cancellationToken) =>
-        ChangeAsync(desk => desk.SubmitAsync(command, cancellationToken), cancellationToken);
+        PayAsync(desk => desk.SubmitAsync(command, cancellationToken), cancellationToken);
 
     public Task<Answer<Payment>> ReplaceAsync(ReplacePayment command, CancellationToken cancellationToken) =>
         ChangeAsync(desk => desk.ReplaceAsync(command, cancellationToken), cancellationToken);
@@ -55,7 +55,7 @@ internal sealed partial class WalletAccountGrain(
         AtDeskAsync(desk => desk.PreviewBatchAsync(order, cancellationToken), cancellationToken);
 
     public Task<Answer<BatchReport>> OrderBatchAsync(OrderBatch order, CancellationToken cancellationToken) =>
-        ChangeAsync(desk => desk.OrderBatchAsync(order, cancellationToken), cancellationToken);
+        PayAsync(desk => desk.OrderBatchAsync(order, cancellationToken), cancellationToken);
 
     public Task<Answer<BatchReport>> CancelBatchAsync(ReplacePayment command, CancellationToken cancellationToken) =>
         ChangeAsync(desk => desk.CancelBatchAsync(command, cancellationToken), cancellationToken);
@@ -106,7 +106,12 @@ internal sealed partial class WalletAccountGrain(
         AtDeskAsync<Nothing>(async desk => await work(desk) is { } refusal ? refusal : Nothing.Value, cancellationToken);
 
     private Task<Answer<T>> ChangeAsync<T>(Func<AccountDesk, Task<Outcome<T>>> command, CancellationToken cancellationToken)
-        where T : class => AtDeskAsync(desk => desk.AnswerAsync(() => command(desk)), cancellationToken);
+        where T : class =>
+        AtDeskAsync(desk => desk.AnswerAsync(() => command(desk), code => code == RefusalCode.ResourceUnknown), cancellationToken);
+
+    // A backend refunds an order that is refused for good.
+    private Task<Answer<T>> PayAsync<T>(Func<AccountDesk, Task<Outcome<T>>> command, CancellationToken cancellationToken)
+        where T : class => AtDeskAsync(desk => desk.AnswerAsync(() => command(desk), code => !code.IsRetriable()), cancellationToken);
 
     private async Task<Answer<T>> AtDeskAsync<T>(Func<AccountDesk, Task<Outcome<T>>> command, CancellationToken cancellationToken)
         where T : class

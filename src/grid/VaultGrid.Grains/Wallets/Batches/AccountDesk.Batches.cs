@@ -105,7 +105,7 @@ internal sealed partial class AccountDesk
             if (made.Payouts.Count(payout => !payout.IsCarried()) <= room)
                 return written = made with { Payouts = [.. made.Payouts.Select(payout => _screening.Begin(payout))] };
             return new Refusal(
-                RefusalCode.WalletLimit,
+                LimitCode,
                 $"the account has room for {room} more payments under way; order this batch when some are in blocks, or split it"
             );
         }

@@ -24,6 +24,8 @@ internal sealed class BatchSigning(
 
     private long _verdicts;
 
+    public bool HasOpenRequests => _open.Count > 0;
+
     /// <summary>Takes every batch as far as it can go.</summary>
     public Task AdvanceAsync(CancellationToken cancellationToken) =>
         _lock.TakeAsync(async () =>

@@ -58,6 +58,14 @@ internal sealed class AddressIssuer(
         }
     }
 
+    /// <summary>Records that the notes of stored addresses are firm.</summary>
+    public async Task MarkNotedAsync(IReadOnlyList<AddressNote> notes, CancellationToken cancellationToken)
+    {
+        var stored = await store.FindIssuedAsync(account.Name, notes.Select(note => note.Reference), cancellationToken);
+        var noted = stored.Where(address => address.NeedsNote is true).IntersectBy(notes, NoteOf);
+        await store.ChangeAddressesAsync([.. noted.Select(address => address with { NeedsNote = null })]);
+    }
+
     /// <summary>The notes whose references have no address, or another that nobody was given.</summary>
     public async Task<List<AddressNote>> MissingAsync(IReadOnlyList<AddressNote> notes, CancellationToken cancellationToken)
     {

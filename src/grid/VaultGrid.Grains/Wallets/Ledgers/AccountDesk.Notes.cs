@@ -35,7 +35,9 @@ internal sealed partial class AccountDesk
     }
 
     /// <summary>Runs a command, and again if its answer turns out to rest on a database that had forgotten something.</summary>
-    public async Task<Outcome<T>> AnswerAsync<T>(Func<Task<Outcome<T>>> command)
+    /// <param name="command">It may be repeated.</param>
+    /// <param name="isNo">True for a refusal that its caller may take to mean that the id is unpaid.</param>
+    public async Task<Outcome<T>> AnswerAsync<T>(Func<Task<Outcome<T>>> command, Func<RefusalCode, bool> isNo)
         where T : class
     {
         for (var tried = 0; tried < AnswerTries; tried++)
@@ -46,7 +48,7 @@ internal sealed partial class AccountDesk
             var outcome = await command();
             var shown = outcome.Is(out var answer, out var refusal) ? PaymentsOf(answer) : [];
             var untold = await TellAsync();
-            var saysNo = refusal?.Code.IsRetriable() is false || shown.Any(_ledger.Account.SaysUnpaid);
+            var saysNo = refusal is null ? shown.Any(_ledger.Account.SaysUnpaid) : isNo(refusal.Code);
             if (saysNo && await ConfirmAsync() is { } unread)
                 return unread;
             if (_ledger.Surprises != surprises && (saysNo || shown.Any(payment => payment.IsDroppedOrder())))

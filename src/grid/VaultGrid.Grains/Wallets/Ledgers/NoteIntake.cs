@@ -67,6 +67,7 @@ internal sealed class NoteIntake(
 
     private async Task<Refusal?> TakeAddressesAsync(List<AddressNote> notes, LedgerDraft draft)
     {
+        await Issuer.MarkNotedAsync(notes, CancellationToken.None);
         if (await Issuer.MissingAsync(notes, CancellationToken.None) is not [_, ..] missing)
             return null;
 

@@ -19,9 +19,11 @@ internal sealed partial class WalletLedgersGrain(
     // Longer than an account waits for its holders, so that one answer tells how that ended.
     private static readonly TimeSpan RepairPatience = TimeSpan.FromSeconds(12);
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan SlowIndexLife = TimeSpan.FromSeconds(30);
 
     private readonly Dictionary<string, Refusal?> _troubles = [];
     private SurveyFindings? _last;
+    private Task? _slowIndexing;
 
     private LedgerSurvey Survey => field ??= new(GrainFactory, store, holders, forgotten, options.Value.StatusTimeout, time);
 
@@ -107,11 +109,28 @@ internal sealed partial class WalletLedgersGrain(
 
     public async Task<Answer<Nothing>> IndexJournalAsync(CancellationToken cancellationToken)
     {
-        var indexing = Indexing.AskAsync();
-        if (!await indexing.EndsWithinAsync(RepairPatience, time, cancellationToken))
-            return new Refusal(RefusalCode.GridUnavailable, "the wallet is reading the audit logs for notes of 0.4.0; repeat the call");
-        await indexing;
-        return Nothing.Value;
+        if (_slowIndexing is null)
+        {
+            var indexing = Indexing.AskAsync();
+            if (await indexing.EndsWithinAsync(RepairPatience, time, cancellationToken) && await indexing)
+                return Nothing.Value;
+            if (_slowIndexing is null)
+                _ = KeepAsync(indexing);
+        }
+
+        return _slowIndexing is { IsCompletedSuccessfully: true }
+            ? Nothing.Value
+            : new Refusal(RefusalCode.GridUnavailable, "the wallet is reading the audit logs for notes of 0.4.0; repeat the call");
+    }
+
+    // While a node hangs, no reading ends within a caller's patience. So a slow one counts for those who come back for it.
+    private async Task KeepAsync(Task indexing)
+    {
+        _slowIndexing = indexing;
+        await indexing.EndsWithinAsync(Timeout.InfiniteTimeSpan, time, CancellationToken.None);
+        if (indexing.IsCompletedSuccessfully)
+            await Task.Delay(SlowIndexLife, time);
+        _slowIndexing = null;
     }
 
     // Nothing shows whether the audit logs have news for it, so it looks once after each start.
@@ -169,7 +188,18 @@ internal sealed partial class WalletLedgersGrain(
 
     private async Task TendAsync(string account, bool acceptsLacks)
     {
-        var trouble = (await GrainFactory.Account(account).TendLedgerAsync(acceptsLacks, CancellationToken.None)).Refusal?.ToRefusal();
+        Refusal? trouble;
+        try
+        {
+            trouble = (await GrainFactory.Account(account).TendLedgerAsync(acceptsLacks, CancellationToken.None)).Refusal?.ToRefusal();
+        }
+        catch (Exception exception) when (exception is not OperationCanceledException && !exception.MayPass())
+        {
+            // Such as a note that can't be read. The other accounts must not wait for it.
+            LogInterrupted(logger, exception);
+            trouble = new Refusal(RefusalCode.GridUnavailable, $"'{account}' fails to read its ledger: see the silo's log");
+        }
+
         if (trouble is not null && trouble != _troubles.GetValueOrDefault(account))
             LogWaits(logger, account, trouble.Detail);
         _troubles[account] = trouble;

@@ -34,6 +34,8 @@ internal sealed class ChangeChains(IReadOnlyCollection<Payment> underWay)
         payment is { Versions: [{ Transaction.IsEmpty: false }], Receipt: null, Sweep: null, LostEnds.IsEmpty: true }
         && payment.State != PaymentState.Unknown;
 
+    public bool IsOf(IReadOnlyCollection<Payment> payments) => ReferenceEquals(payments, underWay);
+
     /// <summary>The payment under way that has made a coin.</summary>
     public Payment? MakerOf(Outpoint coin) => _byHash[coin.Transaction.ToString()].FirstOrDefault();
 
@@ -66,7 +68,7 @@ internal sealed class ChangeChains(IReadOnlyCollection<Payment> underWay)
                 + "those before it too, or cancel them first, from the last one back";
         }
 
-        // The journal keeps no inputs.
+        // The journal of 0.4.0 kept no inputs.
         return
             underWay.FirstOrDefault(other =>
                 other.Number > payment.Number && other is { Receipt: null, Versions: [{ Transaction.IsEmpty: true }, ..] }

@@ -11,7 +11,8 @@ internal sealed partial class UtxoAccount
     private static readonly TimeSpan ChangePatience = TimeSpan.FromSeconds(10),
         ChangePause = TimeSpan.FromMilliseconds(100);
 
-    private ChangeChains Chains => new(ledger.UnderWay);
+    // Made once for each commit: a refill asks about thousands of payments between two.
+    private ChangeChains Chains => field?.IsOf(ledger.UnderWay) is true ? field : field = new(ledger.UnderWay);
 
     public string? WhyKept(Payment payment) => Chains.WhyKept(payment);
 
