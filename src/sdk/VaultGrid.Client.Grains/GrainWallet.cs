@@ -86,6 +86,12 @@ internal sealed partial class GrainWallet(IGrainFactory grains, string caller) :
             Mapping.ToStatus
         );
 
+    public Task<Outcome<Page<StrangerStatus>>> ListStrangersAsync(string account, PageQuery page, CancellationToken cancellationToken) =>
+        PageAsync(page, () => Door.ListStrangersAsync(account, page.After, page.Limit, cancellationToken), Mapping.ToStatus);
+
+    public Task<Outcome<WalletAccountStatus>> AdoptAsync(string account, Adoption adoption, CancellationToken cancellationToken) =>
+        GrainDoor.AskAsync(() => Door.AdoptAsync(account, Mapping.ToCommand(adoption), caller, cancellationToken), Mapping.ToStatus);
+
     public Task<Outcome<WalletAccountStatus>> RepairAccountAsync(string account, CancellationToken cancellationToken) =>
         GrainDoor.AskAsync(() => Door.RepairAsync(account, cancellationToken), Mapping.ToStatus);
 

@@ -141,6 +141,7 @@ public sealed class SendingTests(AgentGrid grid)
         await agent.PayAsync(account.Payment(1));
         account = await account.OpenInWalletAsync();
         var (wallet, name) = (grid.Client.Wallet, account.Wallet!);
+        await wallet.AdoptAsync(name, new() { Nonce = 0, None = true }, Cancel).Must();
         var order = new PaymentOrder
         {
             Id = "waiting",

@@ -87,7 +87,7 @@ public sealed class AccountTests(WalletSite site) : WalletTests(site)
         );
         Assert.Equal(
             "FindPayment GetAccount GetAddressBook GetBalances GetBatch GetLedger GetPayment GetWatch "
-                + "ListAccounts ListChains ListPayments ListReconciliations ListSweeps Preview",
+                + "ListAccounts ListChains ListPayments ListReconciliations ListStrangers ListSweeps Preview",
             await OpenToAsync("client/see")
         );
         Assert.Equal("OpenAccount Reconcile", await OpenToAsync("client/file"));

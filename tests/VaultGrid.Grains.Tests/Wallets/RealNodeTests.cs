@@ -101,6 +101,7 @@ public sealed class RealNodeTests(WalletSite site) : WalletTests(site)
         var account = await Site.OpenAsync();
         await Site.Chain.CallAsync("anvil_setNonce", account.Address.ToString(), "0x1");
         await Site.Chain.MineAsync();
+        Assert.Null((await Site.Wallet.AdoptAsync(account.Name, new() { Nonce = 0, None = true }, Cancellation)).Refusal);
         return account;
     }
 }

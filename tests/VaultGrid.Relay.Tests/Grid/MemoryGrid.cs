@@ -314,6 +314,15 @@ internal sealed class MemoryGrid(string authorities) : IVaultGridProvider
             CancellationToken cancellationToken
         ) => grid.ReplyAsync<Page<DepositStatus>>(caller, [account, query], cancellationToken);
 
+        public Task<Outcome<Page<StrangerStatus>>> ListStrangersAsync(
+            string account,
+            PageQuery page,
+            CancellationToken cancellationToken
+        ) => grid.ReplyAsync<Page<StrangerStatus>>(caller, [account, page], cancellationToken);
+
+        public Task<Outcome<WalletAccountStatus>> AdoptAsync(string account, Adoption adoption, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<WalletAccountStatus>(caller, [account, adoption], cancellationToken);
+
         public Task<Outcome<ReconciliationStatus>> ReconcileAsync(string account, CancellationToken cancellationToken) =>
             grid.ReplyAsync<ReconciliationStatus>(caller, [account], cancellationToken);
 

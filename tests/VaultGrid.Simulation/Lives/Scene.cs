@@ -63,6 +63,8 @@ internal sealed class Scene
         await Key.MendAsync();
         if (Business is not null)
             await Business.RepairAsync(mayAcceptLacks: 2 * Estate.Replaced >= Estate.Home.Enclaves.Count);
+        if (Business is not null && Estate is { HasForgotten: true, Replaced: > 0 })
+            await Business.AdoptAsync();
     }
 
     private async Task ReplaceNodesAsync()

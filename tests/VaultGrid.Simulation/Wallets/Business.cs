@@ -44,8 +44,11 @@ internal sealed class Business
     {
         foreach (var account in _desk.Accounts)
         {
-            if ((await Wallet.GetAccountAsync(account, default)).Refusal is not null)
-                await Wallet.OpenAccountAsync(_desk.OpeningOf(account), default).OrSetback();
+            if ((await Wallet.GetAccountAsync(account, default)).Refusal is not { } unknown)
+                continue;
+            if (mayAcceptLacks && unknown.Code == RefusalCode.ResourceUnknown)
+                ExcuseWhatNoBlockShows();
+            await Wallet.OpenAccountAsync(_desk.OpeningOf(account), default).OrSetback();
         }
 
         var repair = await Wallet.RepairAsync(new(), default).OrSetback();
@@ -55,6 +58,12 @@ internal sealed class Business
         if (mayAcceptLacks && _lacks == before && repair.Lacks.Count > 0)
             await AcceptLacksAsync();
         throw new SetbackException($"the wallet lacks: {_lacks}");
+    }
+
+    public async Task AdoptAsync()
+    {
+        foreach (var account in _desk.Accounts)
+            await new Adopting(_desk, Withdrawals).AttendAsync(account);
     }
 
     public void DemandPaymentsEnded()
@@ -82,12 +91,16 @@ internal sealed class Business
     {
         _desk.World.Trace.Tell($"the operator accepts lacks: {_lacks}");
         if (_desk.Estate.HasForgotten)
-        {
-            foreach (var one in Withdrawals.All)
-                one.IsExcused = true;
-            Deposits.Excuse();
-        }
+            ExcuseWhatNoBlockShows();
         await Wallet.RepairAsync(new() { AcceptLacks = true }, default).OrSetback();
+    }
+
+    // With database and ledger both lost, the chain is the only witness.
+    private void ExcuseWhatNoBlockShows()
+    {
+        foreach (var one in Withdrawals.All.Where(one => _desk.Chain.PaidTo(one.Order.To).Count == 0))
+            one.IsExcused = true;
+        Deposits.Excuse();
     }
 
     private async Task CreditAsync()

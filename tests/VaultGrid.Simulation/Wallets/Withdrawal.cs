@@ -25,6 +25,6 @@ internal sealed class Withdrawal(string account, PaymentOrder order)
     /// <summary>Why the backend still asks about it; null while it doesn't.</summary>
     public string? Awaits { get; set; }
 
-    /// <summary>The operator has accepted lacks since it was ordered.</summary>
+    /// <summary>Its notes were lost while no block had it.</summary>
     public bool IsExcused { get; set; }
 }

@@ -25,6 +25,7 @@ internal sealed partial class BitcoinMethods
             ("listlabels", []) => Wallet().Labels.ToJsonArray(label => label),
             ("importmulti", [JsonArray imports]) => Import(Wallet(), imports),
             ("listunspent", _) => Wallet().Unspent(Head, Pool).ToJsonArray(one => Describe(one.Coin, ("confirmations", one.Confirmations))),
+            ("listsinceblock", [var block, ..]) => Spends(Wallet(), block.Text()),
             ("gettransaction", [var id]) => WalletEntry(Wallet(), IdOf(id)),
             _ => throw RpcException.NoSuchMethod(method),
         };
@@ -34,6 +35,23 @@ internal sealed partial class BitcoinMethods
 
     private JsonObject Create(string name) =>
         _wallets.TryAdd(name, new(chain)) ? new() { ["name"] = name } : throw BitcoinErrors.WalletExists();
+
+    private JsonObject Spends(WatchOnlyWallet wallet, string since)
+    {
+        var after = chain.Blocks.FirstOrDefault(block => block.Hash.ToString() == since)?.Height;
+        if (after is null && since.Length > 0)
+            throw BitcoinErrors.NotFound("Block not found");
+        return new() { ["transactions"] = wallet.Spends().Where(entry => !(Head.Ledger.HeightOf(entry.Id) <= after)).ToJsonArray(Sent) };
+
+        JsonObject Sent(BitcoinEntry entry) =>
+            new()
+            {
+                ["category"] = "send",
+                ["txid"] = entry.Id.ToString(),
+                ["fee"] = Money.Satoshis(-entry.Fee).ToDecimal(MoneyUnit.BTC),
+                ["confirmations"] = wallet.Confirmations(entry, Head),
+            };
+    }
 
     private JsonObject WalletEntry(WatchOnlyWallet wallet, uint256 id)
     {

@@ -30,6 +30,12 @@ internal sealed class WatchOnlyWallet(MemoryBitcoin chain)
         return _known.GetValueOrDefault(id);
     }
 
+    public IEnumerable<BitcoinEntry> Spends()
+    {
+        CatchUp();
+        return _known.Values.Where(entry => entry.Inputs.Any(IsWatched));
+    }
+
     /// <summary>Negative where a block has spent a coin of this transaction, or of an ancestor, in another way.</summary>
     public int Confirmations(BitcoinEntry entry, BitcoinBlock head)
     {

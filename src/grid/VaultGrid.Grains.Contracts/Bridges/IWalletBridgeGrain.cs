@@ -102,6 +102,19 @@ public interface IWalletBridgeGrain : IGrainWithStringKey
     [Alias("batch-cancel")]
     Task<Answer<BatchReport>> CancelBatchAsync(string account, ReplacePayment command, CancellationToken cancellationToken);
 
+    /// <inheritdoc cref="IWalletAccountGrain.ListStrangersAsync"/>
+    [Alias("strangers")]
+    Task<Answer<WalletPage<StrangerReport>>> ListStrangersAsync(
+        string account,
+        string? after,
+        int limit,
+        CancellationToken cancellationToken
+    );
+
+    /// <inheritdoc cref="IWalletAccountGrain.AdoptAsync"/>
+    [Alias("adopt")]
+    Task<Answer<WalletAccount>> AdoptAsync(string account, Adopt command, string caller, CancellationToken cancellationToken);
+
     /// <summary>One batch with its payouts.</summary>
     [Alias("batch")]
     Task<Answer<BatchReport>> GetBatchAsync(string account, string batch, CancellationToken cancellationToken);

@@ -74,6 +74,18 @@ public interface IWalletAccountGrain : IGrainWithStringKey
     [Alias("wake")]
     Task WakeAsync(string? payment, CancellationToken cancellationToken);
 
+    /// <summary>Searches its chain, and lists the strangers that nobody has explained.</summary>
+    [Alias("strangers")]
+    Task<Answer<WalletPage<StrangerReport>>> ListStrangersAsync(string? after, int limit, CancellationToken cancellationToken);
+
+    /// <summary>Takes a person's word on a stranger.</summary>
+    [Alias("adopt")]
+    Task<Answer<WalletAccount>> AdoptAsync(Adopt command, string caller, CancellationToken cancellationToken);
+
+    /// <summary>Switches its chain rule off or on.</summary>
+    [Alias("used-elsewhere")]
+    Task<Answer<WalletAccount>> SetUsedElsewhereAsync(bool isUsedElsewhere, CancellationToken cancellationToken);
+
     /// <summary>Builds a batch and keeps nothing.</summary>
     [Alias("batch-preview")]
     Task<Answer<BatchReport>> PreviewBatchAsync(OrderBatch order, CancellationToken cancellationToken);

@@ -4,6 +4,9 @@ namespace VaultGrid.Grains;
 [GenerateSerializer, Immutable, Alias("vg.wallet.account.v1")]
 public sealed record WalletAccount
 {
+    // Rows and messages of 0.4.0 have no search.
+    private static readonly StrangerSearch Unsearched = new();
+
     /// <summary>Its name.</summary>
     [Id(0)]
     public required string Name { get; init; }
@@ -71,6 +74,18 @@ public sealed record WalletAccount
     /// <summary>Where its key's <c>m</c> was before the key was imported. It tells a Bitcoin account's type and network.</summary>
     [Id(15)]
     public string? ImportedPath { get; init; }
+
+    /// <summary>How it treats strangers; null from an opening by 0.4.0 until its chain is first searched.</summary>
+    [Id(70)]
+    public ChainRule? ChainRule { get; init; }
+
+    /// <summary>How far its chain was searched for them.</summary>
+    [Id(71)]
+    public StrangerSearch Search
+    {
+        get => field ?? Unsearched;
+        init;
+    }
 
     /// <summary>The dropped payments whose events wait until their notes are firm.</summary>
     [Id(16)]

@@ -11,7 +11,12 @@ public sealed record OpenAccount(
     [property: Id(3)] KeyId? KeyId,
     [property: Id(4)] string? Path,
     [property: Id(5)] string? OwnKey
-);
+)
+{
+    /// <summary>As <see cref="ChainRule.UsedElsewhere"/>; null leaves an open account as it is.</summary>
+    [Id(6)]
+    public bool? UsedElsewhere { get; init; }
+}
 
 /// <summary>Orders a payment for a caller. The members are those of the SDK's <c>PaymentOrder</c>; a sweep has no amount.</summary>
 [GenerateSerializer, Immutable, Alias("vg.wallet.order.v1")]

@@ -115,6 +115,16 @@ internal sealed partial class WalletBridgeGrain(BridgeAdmission admission, IWall
     public Task<Answer<WalletPage<BalanceReport>>> GetBalancesAsync(string account, CancellationToken cancellationToken) =>
         EnterAsync(account, null, grain => grain.GetBalancesAsync(cancellationToken));
 
+    public Task<Answer<WalletPage<StrangerReport>>> ListStrangersAsync(
+        string account,
+        string? after,
+        int limit,
+        CancellationToken cancellationToken
+    ) => EnterAsync(account, null, grain => grain.ListStrangersAsync(after, limit, cancellationToken));
+
+    public Task<Answer<WalletAccount>> AdoptAsync(string account, Adopt command, string caller, CancellationToken cancellationToken) =>
+        EnterAsync(account, command.Id, grain => grain.AdoptAsync(command, caller, cancellationToken));
+
     public Task<Answer<Payment>> PreviewAsync(string account, OrderPayment order, CancellationToken cancellationToken) =>
         EnterAsync(account, order.Id, grain => grain.PreviewAsync(order, cancellationToken));
 

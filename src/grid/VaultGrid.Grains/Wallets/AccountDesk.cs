@@ -24,6 +24,8 @@ internal sealed partial class AccountDesk
     private readonly BatchSigning _batches;
     private readonly FinalityCheck _finality;
     private readonly PaymentLooking _looking;
+    private readonly StrangerBook _strangerBook;
+    private readonly StrangerGate _strangerGate;
     private readonly TimeProvider _time;
     private readonly SharedAnswer<Nothing> _finalBlock;
     private readonly GrainLock _drafts = new();
@@ -38,6 +40,8 @@ internal sealed partial class AccountDesk
         AuthoritiesView authorities,
         IDepositStore deposits,
         LedgerKeepers keepers,
+        IStrangerStore strangers,
+        IWalletStore accounts,
         TimeProvider time
     )
     {
@@ -50,13 +54,31 @@ internal sealed partial class AccountDesk
         _notes = ledger.Account.Parent is null ? keepers.For(ledger, chain, TakeBackAsync) : new ParentsNotes(grains, ledger);
         _writer = new PaymentWriter(grains, members, authorities, chain, _onChain, ledger, _held, _time);
         _screening = new PaymentScreening(screenings, _onChain, ledger, _writer, _time);
-        _signing = new PaymentSigning(grains, requests, _onChain, ledger, _screening, _time);
+        _strangerBook = new StrangerBook(strangers, accounts, deposits, ledger);
+        var finder = _onChain.FindStrangers(_strangerBook, new AccountPast(grains, ledger, _notes));
+        _strangerGate = new StrangerGate(_onChain, finder, _strangerBook, ledger, chain.PollInterval, _time);
+        _signing = new PaymentSigning(grains, requests, _onChain, ledger, _screening, _strangerGate, _time);
+        Strangers = new StrangerDesk(
+            chain,
+            _onChain,
+            ledger,
+            _notes,
+            _strangerBook,
+            finder,
+            _strangerGate,
+            _writer,
+            _signing,
+            () => new AddressIssuer(grains, deposits, accounts, chain, ledger.Account),
+            _time
+        );
         _sending = new PaymentSending(_notes, _onChain, ledger, chain.PollInterval, _time);
         _batches = new BatchSigning(requests, ledger, _signing, _sending, _time);
         _finality = new FinalityCheck(chain, ledger, _time);
         _finalBlock = new SharedAnswer<Nothing>(chain.PollInterval, _time);
         _looking = new PaymentLooking(chain, _onChain, ledger, _finality, _signing, _sending, _writer);
     }
+
+    public StrangerDesk Strangers { get; }
 
     public static Refusal NoAccount(string account) => new(RefusalCode.ResourceUnknown, $"the wallet has no account '{account}'");
 
@@ -253,7 +275,10 @@ internal sealed partial class AccountDesk
     {
         if (await CatchUpAsync() is { } doubt && !_chain.RemembersSpends)
             return doubt;
-        if (!(await _writer.PrepareAsync(order, cancellationToken)).Is(out var write, out var refusal))
+        var prepared = await _writer.PrepareAsync(order, cancellationToken);
+        if (order.Sweep is null && await _strangerGate.HoldNewAsync(_writer.Ordered(order), prepared.Refusal) is { } held)
+            return held;
+        if (!prepared.Is(out var write, out var refusal))
             return refusal;
 
         // A real payment closes a gap as well, and saves its fee.

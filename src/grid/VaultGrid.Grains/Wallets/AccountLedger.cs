@@ -91,6 +91,18 @@ internal sealed partial class AccountLedger(IWalletStore store, WalletAccount ac
             return make().Is(out var payment, out var refusal) ? (payment, [payment]) : (refusal, []);
         });
 
+    /// <summary>Gives an id the payment that is made of what it has under the lock, ended or not.</summary>
+    public Task<Outcome<Payment>> AdoptAsync(string id, Func<Payment?, Outcome<Payment>> make) =>
+        DecideAsync<Outcome<Payment>>(async () =>
+        {
+            var known = await store.FindPaymentInAnyCaseAsync(Account.Name, id, CancellationToken.None);
+            if (known is not null && known.Id != id)
+                return (WalletNames.Twin(id, known.Id), []);
+            return make(known).Then<Payment>(made => Stamped(made)).Is(out var payment, out var refusal)
+                ? (payment, [payment])
+                : (refusal, []);
+        });
+
     /// <summary>Changes a payment as it is under the lock, unless it has ended.</summary>
     public Task<Payment> ChangeAsync(string id, Func<Payment, Payment> change) =>
         DecideAsync<Payment>(async () =>
@@ -192,6 +204,8 @@ internal sealed partial class AccountLedger(IWalletStore store, WalletAccount ac
         account = account with { Payments = Math.Max(account.Payments, changed.Number) };
         if (!changed.HasEnded() || changed.Receipt is not { } receipt)
             return account;
+        if (changed.Nonce is not null && account.ChainRule is not { UsedElsewhere: true })
+            account = account.Examining(NonceRuns.Of(changed));
         return account with
         {
             FinalNonces = Math.Max(account.FinalNonces, changed.Nonce + 1 ?? 0),

@@ -5,6 +5,14 @@ internal sealed class AccountOpener(IGrainFactory grains, IWalletStore store, Wa
 {
     public async Task<Outcome<WalletAccount>> OpenAsync(OpenAccount command, CancellationToken cancellationToken)
     {
+        var opened = await FindOrAddAsync(command, cancellationToken);
+        return opened.Is(out var account, out _) && command.UsedElsewhere is { } wanted
+            ? (await grains.GetGrain<IWalletAccountGrain>(account.Name).SetUsedElsewhereAsync(wanted, cancellationToken)).ToOutcome()
+            : opened;
+    }
+
+    private async Task<Outcome<WalletAccount>> FindOrAddAsync(OpenAccount command, CancellationToken cancellationToken)
+    {
         if (WalletNames.CheckChosenName(command.Name) is { } misnamed)
             return misnamed;
         if (!chains.Find(command.Chain).Is(out var chain, out var refusal))
@@ -27,6 +35,7 @@ internal sealed class AccountOpener(IGrainFactory grains, IWalletStore store, Wa
         };
         if (!described.Is(out var account, out refusal))
             return refusal;
+        account = account with { ChainRule = new() { OpenedAt = await chain.UsedNoncesAsync(account.Address) } };
 
         if (
             await store.FindAccountAsync(account.Name, cancellationToken) is null

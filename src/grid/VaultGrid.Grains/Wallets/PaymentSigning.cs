@@ -19,6 +19,7 @@ internal sealed partial class PaymentSigning(
     IChainAccount onChain,
     AccountLedger ledger,
     PaymentScreening screening,
+    StrangerGate strangers,
     TimeProvider time
 )
 {
@@ -100,12 +101,13 @@ internal sealed partial class PaymentSigning(
         if (payment.NeedsRequest() && IsAcrossSites(payment.Versions[0]))
             payment = await MarkLostAnswerAsync(payment, payment.Versions[0], cancellationToken);
         if (payment.Phase() is not (CallerAwaitsScreening or AwaitsCaller or SpentBeforeCaller) && !MayBeSentElsewhere(payment))
-            return payment;
+            return await strangers.LookAndHoldAsync(payment) is { } equalled ? equalled : payment;
         if (!(await onChain.LookAsync(cancellationToken)).Is(out var find, out var refusal))
             return refusal;
         if (await find(payment) is not ({ } sighting and not Sighting.Unanswered))
             return new Refusal(RefusalCode.ChainUnavailable, "the blockchain nodes don't say whether its signer has sent it");
-        return await ledger.ChangeAsync(payment.Id, current => current.Awaits(payment.Versions[0]) ? current.After(sighting) : current);
+        var seen = await ledger.ChangeAsync(payment.Id, current => current.Awaits(payment.Versions[0]) ? current.After(sighting) : current);
+        return await strangers.LookAndHoldAsync(seen) is { } held ? held : seen;
     }
 
     /// <summary>
@@ -162,6 +164,10 @@ internal sealed partial class PaymentSigning(
         {
             if (await ledger.Siblings.AdmitAsync(payment, signed.Hash!) is { } taken)
                 return taken;
+
+            // A nonce was given after all strangers below it were known. Coins exclude only a stranger that spent the same.
+            if (payment.Nonce is null && await strangers.HoldAsync(payment, signed.Hash) is { } held)
+                return held;
             payment = await StoreSignatureAsync(payment, signed);
             if (payment.LastSigned()?.Hash == signed.Hash)
                 return payment;
@@ -217,6 +223,7 @@ internal sealed partial class PaymentSigning(
         if (record is { Approvals.IsEmpty: true, HasLapsed: false })
             return Waits(payment, id);
         var (lack, delay) = await LackAsync(payment, version, record.Approvals, cancellationToken);
+        lack ??= (await strangers.HoldSigningAsync(payment))?.Detail;
         if (lack is not null)
             return Waits(await NoteAsync(payment, version, lack), id);
 
@@ -317,7 +324,12 @@ internal sealed partial class PaymentSigning(
     private Task<Payment> NoteAsync(Payment payment, PaymentVersion version, string detail) =>
         ledger.ChangeAsync(payment.Id, current => current.Awaits(version) ? current with { Detail = detail } : current);
 
-    private Task<Payment> CloseAsync(Payment payment, PaymentVersion version, RequestReport report)
+    private async Task<Payment> CloseAsync(Payment payment, PaymentVersion version, RequestReport report) =>
+        report.State != RequestState.Done && await strangers.LookAndHoldAsync(payment) is { } held
+            ? await NoteAsync(payment, version, held.Detail)
+            : await RecordEndAsync(payment, version, report);
+
+    private Task<Payment> RecordEndAsync(Payment payment, PaymentVersion version, RequestReport report)
     {
         if (report.State == RequestState.Refused && report.Refusal!.ToRefusal().Code == RefusalCode.PolicySuperseded)
             return ledger.ChangeAsync(payment.Id, current =>

@@ -38,14 +38,30 @@ internal sealed partial class PaymentWriter(
     {
         if (payment.Order == HashOf(order))
             return true;
-        return payment.Order is not null
-            && order.Transaction.IsEmpty
-            && (await TermsAsync(cancellationToken)).Is(out var terms, out _)
-            && terms.Book.Find(order.To).Is(out var payee, out _)
-            && TransferOf(order, payee.Address, terms).Is(out var transfer, out _)
+        if (payment.Order is null || (await TermsAsync(cancellationToken)).Refusal is not null || Understand(order) is not { } transfer)
+            return false;
+        if (Ordered(order.Id, transfer).WasAdoptedAs(payment))
+            return true;
+        return order.Transaction.IsEmpty
             && (transfer.To, transfer.Amount, transfer.Asset.ContractAddress) == (payment.To, payment.Amount, payment.Asset.Contract)
             && onChain.HasCallData(payment, order.Data.Span);
     }
+
+    /// <summary>What orders would pay under the terms that were last looked up, without those that can't be understood.</summary>
+    public IEnumerable<OrderedTerms> Ordered(params IEnumerable<OrderPayment> orders) =>
+        from order in orders
+        let transfer = Understand(order)
+        where transfer is not null
+        select Ordered(order.Id, transfer);
+
+    private OrderedTerms Ordered(string id, Transfer transfer) => new(id, onChain.TermsOf(transfer), TakesAll: transfer.Amount is null);
+
+    private Transfer? Understand(OrderPayment order) =>
+        _terms is { } terms
+        && terms.Book.Find(order.To).Then(payee => TransferOf(order, payee.Address, terms)).Is(out var transfer, out _)
+        && (order.Transaction.IsEmpty || chain.WithBuilt(transfer, order, ledger.Account).Is(out transfer, out _))
+            ? transfer
+            : null;
 
     // The order as it was spelt. It still tells a repetition after a payee or a token has been renamed.
     private static Hash256 HashOf(OrderPayment order) =>

@@ -11,7 +11,8 @@ internal sealed class SiblingAccounts(IWalletStore store, AccountLedger ledger)
 
     public bool Exist => _siblings.Count > 0;
 
-    private IEnumerable<Payment> Signed =>
+    /// <summary>Their signed payments under way.</summary>
+    public IEnumerable<Payment> Signed =>
         _siblings.SelectMany(sibling => sibling.UnderWay).Where(payment => payment.LastSigned() is not null);
 
     /// <summary>A claim alone shows nothing: the account has a key of the grid, or has brought a signature.</summary>

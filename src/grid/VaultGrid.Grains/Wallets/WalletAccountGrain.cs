@@ -13,6 +13,7 @@ namespace VaultGrid.Grains.Wallets;
 internal sealed partial class WalletAccountGrain(
     IWalletStore store,
     IDepositStore deposits,
+    IStrangerStore strangers,
     WalletChains chains,
     LedgerKeepers keepers,
     WalletRequests requests,
@@ -50,6 +51,15 @@ internal sealed partial class WalletAccountGrain(
 
     public Task<Answer<WalletAccount>> RepairAsync(CancellationToken cancellationToken) =>
         ChangeAsync(desk => desk.RepairAsync(cancellationToken), cancellationToken);
+
+    public Task<Answer<WalletPage<StrangerReport>>> ListStrangersAsync(string? after, int limit, CancellationToken cancellationToken) =>
+        ChangeAsync(desk => desk.Strangers.ListAsync(after, limit, cancellationToken), cancellationToken);
+
+    public Task<Answer<WalletAccount>> AdoptAsync(Adopt command, string caller, CancellationToken cancellationToken) =>
+        ChangeAsync(desk => desk.Strangers.AdoptAsync(command, caller, cancellationToken), cancellationToken);
+
+    public Task<Answer<WalletAccount>> SetUsedElsewhereAsync(bool isUsedElsewhere, CancellationToken cancellationToken) =>
+        ChangeAsync(desk => desk.Strangers.SetUsedElsewhereAsync(isUsedElsewhere), cancellationToken);
 
     public Task<Answer<BatchReport>> PreviewBatchAsync(OrderBatch order, CancellationToken cancellationToken) =>
         AtDeskAsync(desk => desk.PreviewBatchAsync(order, cancellationToken), cancellationToken);
@@ -149,7 +159,20 @@ internal sealed partial class WalletAccountGrain(
         var ledger = new AccountLedger(store, account, time, logger);
         await ledger.RefreshAsync();
         if (_desk is not { HasMoved: false })
-            _desk = new AccountDesk(chain, ledger, GrainFactory, requests, screenings, members, authorities, deposits, keepers, time);
+            _desk = new AccountDesk(
+                chain,
+                ledger,
+                GrainFactory,
+                requests,
+                screenings,
+                members,
+                authorities,
+                deposits,
+                keepers,
+                strangers,
+                store,
+                time
+            );
         return _desk;
     }
 

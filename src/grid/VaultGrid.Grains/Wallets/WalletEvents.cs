@@ -7,6 +7,7 @@ internal static class WalletEvents
 {
     private const string LostBlock = "lost-block";
     private const string Database = "database";
+    private const string StrangerKind = "stranger";
 
     /// <param name="before">The account as it is stored.</param>
     /// <param name="after">Its next version.</param>
@@ -38,6 +39,10 @@ internal static class WalletEvents
         if (after.Alarm is null && before.Alarm is not null)
             events.Add(NewEvent.AlarmCleared(after.Name, after.EventVersion, now, AlarmOf(before)));
         events.AddRange(OfRefill(before.Ledger?.Refilled, after, now));
+        if ((before.Search.Alarm, after.Search.Alarm) is (null, { } raised))
+            events.Add(NewEvent.AlarmRaised(after.Name, after.EventVersion, now, new(StrangerKind, raised) { Chain = after.Chain }));
+        if ((before.Search.Alarm, after.Search.Alarm) is ({ } cleared, null))
+            events.Add(NewEvent.AlarmCleared(after.Name, after.EventVersion, now, new(StrangerKind, cleared) { Chain = after.Chain }));
         return events;
     }
 

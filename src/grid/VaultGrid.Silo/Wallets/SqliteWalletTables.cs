@@ -170,5 +170,16 @@ internal sealed class SqliteWalletTables(string file) : SqliteTablesWithFeed(fil
             ) STRICT;
             CREATE TABLE wallet_journal (cluster INTEGER PRIMARY KEY, searched INTEGER NOT NULL) STRICT;
             """,
+        """
+            CREATE TABLE wallet_stranger (
+                account TEXT NOT NULL,
+                place TEXT NOT NULL,
+                payee TEXT NOT NULL,
+                stage INTEGER NOT NULL,
+                record BLOB NOT NULL,
+                PRIMARY KEY (account, place)
+            ) STRICT;
+            CREATE INDEX wallet_stranger_by_payee ON wallet_stranger (account, stage, payee);
+            """,
     ];
 }

@@ -45,6 +45,8 @@ internal static class WalletCommands
             new WalletStatementCommand(),
             new WalletReconcileCommand(),
             new WalletReconciliationsCommand(),
+            new WalletStrangersCommand(),
+            new WalletAdoptCommand(),
             new WalletRepairCommand(),
             new GroupCommand(
                 "book",

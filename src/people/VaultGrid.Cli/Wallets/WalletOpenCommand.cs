@@ -32,11 +32,19 @@ internal sealed class WalletOpenCommand()
         "The master key's fingerprint, where --own-key lacks it: hardware signers find their inputs by it"
     );
 
+    private readonly Option<bool> _elsewhere = Inputs.Flag(
+        "--used-elsewhere",
+        "The key also pays without the wallet: hold back no order that equals such a transaction"
+    );
+    private readonly Option<bool> _onlyHere = Inputs.Flag("--used-only-here", "Undo --used-elsewhere for an account that is open");
+
     protected override async Task<Report> RunAsync(Invocation run)
     {
         var (name, own) = (run.Get(_key), run.Get(_own));
         if (own is null ? name is null || !run.IsGiven(_cluster) : name is not null)
             throw CommandEndedException.Usage("give --cluster and --key, or --own-key");
+        if (run.Get(_elsewhere) && run.Get(_onlyHere))
+            throw CommandEndedException.Usage("give --used-elsewhere or --used-only-here, not both");
 
         // Read here, so that a private key that was given by mistake goes nowhere.
         var bitcoin = own is null || IsEthereum(own) ? null : AccountKeyInput.Read(own, run.Get(_path), Fingerprint(run), _own.Name);
@@ -53,6 +61,7 @@ internal sealed class WalletOpenCommand()
                 : KeyId.TryParse(name, out var key) ? key
                 : throw CommandEndedException.Usage($"'{name}' is not a key's name"),
             Path = (bitcoin?.Path ?? run.Get(_path))?.ToString(),
+            UsedElsewhere = run.Get(_elsewhere) || run.Get(_onlyHere) ? run.Get(_elsewhere) : null,
             OwnKey = own is null ? null : bitcoin?.ToString() ?? WrittenAddress.ReadEthereum(own).OrEnd(_own.Name).ToString(),
         };
         var account = await run.Grid.Wallet.OpenAccountAsync(opening, run.Cancellation).OrEnd();

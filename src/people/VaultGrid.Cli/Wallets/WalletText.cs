@@ -30,6 +30,10 @@ internal static class WalletText
             .Field("chain", account.Chain)
             .Field("address", account.Address)
             .Field("key", account.KeyId is null ? KeyOf(account) : $"{KeyOf(account)} at {account.Path}");
+        if (account.UsedElsewhere is true)
+            report.Field("used", "also elsewhere: strangers hold no order back");
+        if (account.StrangerAlarm is { } held)
+            report.Field("alarm", held);
         return account.Alarm is { } alarm ? report.Field("alarm", alarm) : report;
     }
 

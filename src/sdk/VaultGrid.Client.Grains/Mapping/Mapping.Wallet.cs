@@ -7,6 +7,10 @@ internal static partial class Mapping
 {
     public static partial OpenAccount ToCommand(AccountOpening opening);
 
+    public static partial Adopt ToCommand(Adoption adoption);
+
+    public static partial StrangerStatus ToStatus(StrangerReport stranger);
+
     public static Page<T> ToPage<TReport, T>(WalletPage<TReport> page, Func<TReport, T> map) => new([.. page.Items.Select(map)], page.Next);
 
     public static partial WalletChain ToStatus(WalletChainReport chain);
@@ -23,6 +27,8 @@ internal static partial class Mapping
     [MapperRequiredMapping(RequiredMappingStrategy.Target)]
     [MapProperty(nameof(WalletAccount.Clusters), nameof(WalletAccountStatus.Clusters), Use = nameof(ClustersInOrder))]
     [MapProperty(nameof(WalletAccount.ExtendedKey), nameof(WalletAccountStatus.ExtendedPublicKey))]
+    [MapProperty(nameof(WalletAccount.ChainRule), nameof(WalletAccountStatus.UsedElsewhere), Use = nameof(UsedElsewhere))]
+    [MapProperty(nameof(@WalletAccount.Search.Alarm), nameof(WalletAccountStatus.StrangerAlarm))]
     public static partial WalletAccountStatus ToStatus(WalletAccount account);
 
     public static AssetBalance ToStatus(BalanceReport balance) =>
@@ -40,6 +46,8 @@ internal static partial class Mapping
 
     private static IReadOnlyList<ClusterId> ClustersInOrder(ImmutableArray<ClusterId> clusters) =>
         [.. clusters.OrderBy(cluster => cluster.Number)];
+
+    private static bool? UsedElsewhere(ChainRule? rule) => rule is { UsedElsewhere: true } ? true : null;
 
     private static string Whole(UInt256 amount, AssetUnit unit) => EtherAmount.Scale(amount, unit.Decimals);
 }

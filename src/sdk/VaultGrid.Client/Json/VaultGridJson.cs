@@ -75,6 +75,8 @@ namespace VaultGrid.Client.Json;
 [JsonSerializable(typeof(Page<DepositAddress>), TypeInfoPropertyName = "DepositAddressPage")]
 [JsonSerializable(typeof(Page<DepositStatus>), TypeInfoPropertyName = "DepositPage")]
 [JsonSerializable(typeof(Page<ReconciliationStatus>), TypeInfoPropertyName = "ReconciliationPage")]
+[JsonSerializable(typeof(Page<StrangerStatus>), TypeInfoPropertyName = "StrangerPage")]
+[JsonSerializable(typeof(Adoption))]
 [JsonSerializable(typeof(AccountOpening))]
 [JsonSerializable(typeof(WalletAccountStatus))]
 [JsonSerializable(typeof(WalletLedgers))]

@@ -28,6 +28,12 @@ public sealed record AccountOpening
 
     /// <summary>A user's own key: its Ethereum address, or the extended public key of its Bitcoin account, which needs its path.</summary>
     public string? OwnKey { get; init; }
+
+    /// <summary>
+    /// True where its key also pays without the wallet: an order that equals such a transaction is then paid at once. Left out, an open
+    /// account stays as it is.
+    /// </summary>
+    public bool? UsedElsewhere { get; init; }
 }
 
 /// <summary>An account of the wallet.</summary>
@@ -59,6 +65,12 @@ public sealed record WalletAccountStatus
 
     /// <summary>How many payments it has had.</summary>
     public required long Payments { get; init; }
+
+    /// <summary>True where transactions that the wallet did not send hold no order back.</summary>
+    public bool? UsedElsewhere { get; init; }
+
+    /// <summary>Set while an order waits for a word on such a transaction.</summary>
+    public string? StrangerAlarm { get; init; }
 
     /// <summary>
     /// Set when the chain has lost a final block with one of its payments, until <see cref="IWallet.RepairAccountAsync"/> ends it.

@@ -32,6 +32,23 @@ public sealed class DepositAddressTests(WalletSite site) : DepositTests(site)
     }
 
     [Fact]
+    public async Task A_forgotten_address_is_adopted_only_for_its_own_reference()
+    {
+        var account = await Site.OpenAsync();
+        var index = DepositPaths.IndexOf(account.Status.Address, "alice", attempt: 1);
+        var path = DerivationPath.Parse("m/44'/60'/0'/0").Value.Child(index);
+        var given = (await Site.Site.Grid.GetAccountAsync(VaultSite.Cluster, VaultSite.Treasury, path, Cancellation)).Value.Ethereum;
+        var adoption = new Adoption { Address = given, Reference = "alice" };
+
+        Assert.Equal(
+            RefusalCode.WalletConflict,
+            (await Site.Wallet.AdoptAsync(account.Name, adoption with { Reference = "bob" }, Cancellation)).Code()
+        );
+        Assert.Null((await Site.Wallet.AdoptAsync(account.Name, adoption, Cancellation)).Refusal);
+        Assert.Equal(given, (await AddressAsync(account, "alice")).Address);
+    }
+
+    [Fact]
     public async Task References_with_the_same_first_index_get_different_addresses()
     {
         var account = await Site.OpenAsync();

@@ -50,6 +50,9 @@ public sealed class OwnerWallet
             Cluster = cluster,
             KeyId = keyId,
             Path = owner.Path.ToString(),
+
+            // The owner also calls its registry without the wallet, and a revocation must not wait because it was made before.
+            UsedElsewhere = true,
         };
         if (!(await grid.Wallet.ListChainsAsync(cancellationToken)).Is(out var chains, out var refusal))
             return refusal;

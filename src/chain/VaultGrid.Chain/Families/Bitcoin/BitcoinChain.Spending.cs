@@ -120,7 +120,8 @@ public sealed partial class BitcoinChain
     {
         if (Allowed(terms.Rate).Refusal is { } tooHigh)
             return tooHigh;
-        if (!(await UnspentAsync(account, cancellationToken)).Is(out var coins, out var refusal))
+        var coins = terms.Unspent;
+        if (coins is null && !(await UnspentAsync(account, cancellationToken)).Is(out coins, out var refusal))
             return refusal;
 
         // Other unconfirmed coins vanish when their sender replaces them, and would take an approved payment with them.

@@ -36,20 +36,74 @@ public sealed partial class EvmChain
         if (next <= nonce)
             return new Refusal(RefusalCode.ChainUnknown, $"no block up to {newest} has used the nonce {nonce} of {address}");
 
-        // A pruned state counts as too early, so the search ends at the oldest state or at the block, whichever is later.
-        var (low, high, lack) = (0UL, newest, default(Refusal));
-        while (low < high)
+        var found = await BisectAsync(address, nonce, newest, reach: newest, cancellationToken);
+        return found.Then(edge => edge.CountBefore.Then<ulong>(_ => edge.Block));
+    }
+
+    /// <summary>One transaction, in a block or in the pools; <c>chain.unknown</c> where the nodes have none of this hash.</summary>
+    public async Task<Outcome<MinedTransaction>> FindTransactionAsync(Hash256 hash, CancellationToken cancellationToken = default)
+    {
+        return await _nodes.AgreeAsync(FindAsync, found => found, cancellationToken);
+
+        async Task<MinedTransaction> FindAsync(RpcNode node) =>
+            MinedTransaction.Of(
+                (await node.CallAsync("eth_getTransactionByHash", hash.ToString())).OrNull()
+                    ?? throw new NodeException(RefusalCode.ChainUnknown, $"it has no transaction {hash}")
+            );
+    }
+
+    /// <summary>
+    /// What an account sent in the block that has used a nonce, which is <paramref name="newest"/> or an earlier one. Before the nodes'
+    /// oldest state, up to <paramref name="maxBlocks"/> are read one by one; <c>chain.refused</c> where it is older still.
+    /// </summary>
+    public async Task<Outcome<NonceBlock>> FindNonceAsync(
+        EthereumAddress address,
+        ulong nonce,
+        ulong newest,
+        uint maxBlocks,
+        CancellationToken cancellationToken = default
+    )
+    {
+        if (!(await BisectAsync(address, nonce, newest, reach: 1, cancellationToken)).Is(out var edge, out var refusal))
+            return refusal;
+        for (var number = edge.Block; ; number--)
         {
-            var middle = low + ((high - low) / 2);
-            var isKnown = (await NonceAsync(address, BlockTag.At(middle), cancellationToken)).Is(out next, out refusal);
-            if (refusal is { Code: not RefusalCode.ChainRefused })
+            if (!(await TransactionsAsync(number, cancellationToken)).Is(out var all, out refusal))
                 return refusal;
-            if (isKnown && next > nonce)
+            var sent = all.Where(transaction => transaction.From == address && transaction.Nonce <= nonce).ToList();
+            if (edge.CountBefore.Is(out var first, out var pruned) || (sent.Count > 0 && sent[0].Nonce!.Value.TryToUInt64(out first)))
+                return new NonceBlock(number, first, sent);
+            if (number == 0 || edge.Block - number >= maxBlocks)
+                return pruned;
+        }
+    }
+
+    // A pruned state counts as too early, so the search ends at the oldest state or at the block, whichever is later.
+    // No step goes further back than the reach, which doubles: a small one finds a recent block in few calls.
+    private async Task<Outcome<NonceEdge>> BisectAsync(
+        EthereumAddress address,
+        ulong nonce,
+        ulong newest,
+        ulong reach,
+        CancellationToken cancellationToken
+    )
+    {
+        var (low, high) = (0UL, newest);
+        Outcome<ulong> before = 0UL;
+        for (; low < high; reach = Math.Min(2 * reach, newest))
+        {
+            var middle = high - Math.Min(reach, (high - low + 1) / 2);
+            var count = await NonceAsync(address, BlockTag.At(middle), cancellationToken);
+            if (count.Refusal is { Code: not RefusalCode.ChainRefused } refusal)
+                return refusal;
+            if (count.Is(out var next, out _) && next > nonce)
                 high = middle;
             else
-                (low, lack) = (middle + 1, refusal);
+                (low, before) = (middle + 1, count);
         }
 
-        return lack is null ? high : lack;
+        return new NonceEdge(high, before);
     }
+
+    private sealed record NonceEdge(ulong Block, Outcome<ulong> CountBefore);
 }

@@ -92,7 +92,11 @@ internal sealed partial class AccountDesk
     {
         if (await CatchUpAsync() is { } doubt && !_chain.RemembersSpends)
             return doubt;
-        if (!(await _writer.PrepareBatchAsync(order, cancellationToken)).Is(out var make, out var refusal))
+        var prepared = await _writer.PrepareBatchAsync(order, cancellationToken);
+        var payouts = order.Payouts.Take(BatchDocument.Limit).Select(payout => PaymentWriter.OrderOf(order, payout));
+        if (await _strangerGate.HoldNewAsync(_writer.Ordered(payouts), prepared.Refusal) is { } held)
+            return held;
+        if (!prepared.Is(out var make, out var refusal))
             return refusal;
 
         WrittenBatch? written = null;

@@ -5,7 +5,8 @@ internal sealed partial class PaymentSigning
 {
     /// <summary>What a payout lacks of its batch's approvals, or of its screening; null if they may suffice.</summary>
     public async Task<string?> LackAsync(Payment payout, ImmutableArray<GivenApproval> approvals, CancellationToken cancellationToken) =>
-        (await LackAsync(payout, payout.Versions[0], approvals, cancellationToken)).Lack;
+        (await LackAsync(payout, payout.Versions[0], approvals, cancellationToken)).Lack
+        ?? (await strangers.HoldSigningAsync(payout))?.Detail;
 
     /// <summary>
     /// Has a payout signed under its batch's approvals. Its item is filed under an id of its own, so one that was withdrawn stays unsigned.

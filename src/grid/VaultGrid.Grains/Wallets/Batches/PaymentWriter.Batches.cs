@@ -58,7 +58,7 @@ internal sealed partial class PaymentWriter
             : drafted;
     }
 
-    private static OrderPayment OrderOf(OrderBatch batch, OrderPayout payout) =>
+    public static OrderPayment OrderOf(OrderBatch batch, OrderPayout payout) =>
         new(
             payout.Id,
             payout.To,

@@ -97,6 +97,29 @@ internal sealed class AddressIssuer(
         return missing.Count - (await MissingAsync(missing, cancellationToken)).Count;
     }
 
+    /// <summary>Gives a reference the address that a person knows it had. That must be one which the reference can get.</summary>
+    public async Task<Refusal?> AdoptAsync(string reference, string written, CancellationToken cancellationToken)
+    {
+        if (DepositPaths.CheckReference(reference) is { } malformed)
+            return malformed;
+        if (!chain.Spell(written).Is(out var address, out var refusal))
+            return refusal;
+        var places = Enumerable
+            .Range(0, DepositPaths.Attempts)
+            .Select(attempt => (reference, DepositPaths.IndexOf(account.Address, reference, attempt)));
+        if (!(await DeriverAsync(cancellationToken)).Then(derive => derive(places)).Is(out var candidates, out refusal))
+            return refusal;
+        if (candidates.Find(candidate => candidate.Address == address) is not { } given)
+            return new Refusal(RefusalCode.WalletConflict, $"'{account.Name}' never gives {address} to '{reference}': check both");
+        if (await AddAsync([given with { NeedsNote = true }], cancellationToken) is { } unwatched)
+            return unwatched;
+        if (!(await IssueAsync([reference], cancellationToken)).Is(out var issued, out refusal))
+            return refusal;
+        return issued.Items[0].Address == address
+            ? null
+            : new Refusal(RefusalCode.WalletConflict, $"'{reference}' has {issued.Items[0].Address} by now: tell that customer");
+    }
+
     /// <summary>Opens the hidden account that has swept a deposit address, where the database has forgotten it.</summary>
     public async Task<Refusal?> RecoverPayerAsync(uint index, CancellationToken cancellationToken)
     {

@@ -87,6 +87,9 @@ internal abstract class ChainLink : IDisposable
     /// <summary>An account of a user's own key, as the user gave key and path.</summary>
     public abstract Outcome<OwnAccount> OwnAccountOf(string ownKey, string? path);
 
+    /// <summary>How many nonces an address has used; null where the chain has none, or the nodes don't tell.</summary>
+    public virtual Task<ulong?> UsedNoncesAsync(string address) => Task.FromResult<ulong?>(null);
+
     /// <summary>The number of the newest block.</summary>
     public abstract Task<Outcome<ulong>> HeightAsync();
 

@@ -41,6 +41,14 @@ internal interface IChainAccount
     /// <summary>True where a payment was ordered with this call data.</summary>
     bool HasCallData(Payment payment, ReadOnlySpan<byte> data);
 
+    /// <summary>What the chain would show of a transfer; of one that takes all, with an amount of 0.</summary>
+    PaidTerms TermsOf(Transfer transfer);
+
+    /// <summary>The same of a stored order.</summary>
+    PaidTerms TermsOf(Payment payment);
+
+    IStrangerFinder FindStrangers(StrangerBook book, AccountPast past);
+
     /// <summary>The transaction with its signature; null unless the bytes are that very transaction, signed by this account.</summary>
     PaymentVersion? Verify(PaymentVersion version, ReadOnlySpan<byte> signed);
 

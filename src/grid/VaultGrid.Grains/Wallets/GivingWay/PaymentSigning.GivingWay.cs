@@ -62,6 +62,8 @@ internal sealed partial class PaymentSigning
         await ledger.Siblings.RefreshAsync();
         if (!(await Nonces.PlaceAsync(payment, cancellationToken)).Is(out var place, out var refusal))
             return refusal;
+        if (await strangers.HoldAsync(payment) is { } held)
+            return held;
         await MakeRoomAsync(payment.Id, _ => true, cancellationToken);
         var placed = await ledger.ChangeAsync(payment.Id, current => current.GivesWay ? Placed(current, place()) : current);
         if (!await ledger.Siblings.HaveNonceOfAsync(placed))

@@ -94,6 +94,9 @@ internal sealed partial class AccountDesk
             await _ledger.TakeBackAsync(batch);
         foreach (var payment in refill.Overruled)
             await CloseOverruledAsync(payment, cancellationToken);
+        foreach (var word in notes.OfType<StrangerNote>())
+            await _strangerBook.TakeAsync(word);
+        await _strangerGate.ReviewAlarmAsync();
         var sent = refill.Changed.Count(payment => payment.State != PaymentState.Dropped);
         return new RecoveredAccountReport(_ledger.Account.Name, sent, refill.Noted.Count - sent, Addresses: 0);
     }

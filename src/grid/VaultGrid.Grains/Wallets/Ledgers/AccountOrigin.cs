@@ -18,6 +18,12 @@ internal static class AccountOrigin
     public static WalletAccount With(this WalletAccount account, WalletAccount origin) =>
         account.WithKeyOf(origin) with
         {
+            ChainRule = account.ChainRule is { IsDoubted: true } own
+                ? (origin.ChainRule ?? own) with
+                {
+                    IsDoubted = true,
+                }
+                : origin.ChainRule,
             Revision = origin.Revision,
         };
 

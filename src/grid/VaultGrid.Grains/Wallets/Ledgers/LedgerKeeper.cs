@@ -180,6 +180,7 @@ internal sealed class LedgerKeeper(
                     RefusalCode.GridUnavailable,
                     $"no node answers that could hold the ledger of '{Account.Name}': start one"
                 );
+            await row.ChangeAccountAsync(account => AccountPast.Ruled(account, rule => rule with { IsDoubted = true }));
             if ((await log.FoundAsync(survivors)).Refusal is { } unfounded)
                 return unfounded;
         }

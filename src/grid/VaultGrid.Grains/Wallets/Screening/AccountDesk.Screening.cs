@@ -72,6 +72,8 @@ internal sealed partial class AccountDesk
         await _ledger.Siblings.RefreshAsync();
         if (!(await _writer.PreparePlaceAsync(payment, order, terms, cancellationToken)).Is(out var place, out var refusal))
             return refusal;
+        if (await _strangerGate.HoldAsync(payment) is { } held)
+            return held;
         await _signing.MakeRoomAsync(payment.Id, _ => true, cancellationToken);
         payment = await _ledger.ChangeAsync(payment.Id, current => current.IsInquiry() ? _screening.Begin(place(current)) : current);
         return (await YieldToSiblingsAsync(payment, cancellationToken)).Is(out payment!, out refusal)

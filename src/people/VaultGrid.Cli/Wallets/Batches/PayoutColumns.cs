@@ -4,7 +4,7 @@ namespace VaultGrid.Cli.Wallets;
 internal sealed record PayoutColumns(SheetRow Header, int To, int Amount, int? Asset, int? Id, int? Purpose)
 {
     // The first of each is the documented name, and wins over the others.
-    private static readonly string[] ToNames = ["to", "address", "payee", "recipient"],
+    public static readonly string[] ToNames = ["to", "address", "payee", "recipient"],
         AmountNames = ["amount"],
         AssetNames = ["asset", "token", "currency"],
         IdNames = ["id", "payment id", "payout id", "withdrawal id"],
@@ -38,7 +38,7 @@ internal sealed record PayoutColumns(SheetRow Header, int To, int Amount, int? A
     }
 
     // 'Payment ID', payment_id and paymentId are one name.
-    private static bool IsAmong(string name, IEnumerable<string> names) =>
+    public static bool IsAmong(string name, IEnumerable<string> names) =>
         names.Select(Joined).Contains(Joined(name), StringComparer.OrdinalIgnoreCase);
 
     private static string Joined(string name) => string.Concat(name.Where(sign => sign is not (' ' or '_' or '-')));

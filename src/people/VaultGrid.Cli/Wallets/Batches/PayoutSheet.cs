@@ -21,8 +21,7 @@ internal sealed partial record PayoutSheet(IReadOnlyList<(SheetRow Row, Payout P
     {
         if (!SheetRow.TextOf(file).Is(out var text, out var refusal))
             return refusal;
-        var separators = SeparatorLine().Match(text) is { Success: true } named ? named.Groups[1].Value : Separators;
-        foreach (var separator in separators)
+        foreach (var separator in SeparatorsOf(text))
         {
             var rows = SheetRow.Split(text, separator).ToList();
             var header = rows.FindIndex(PayoutColumns.IsHeader);
@@ -37,6 +36,10 @@ internal sealed partial record PayoutSheet(IReadOnlyList<(SheetRow Row, Payout P
 
         return new Refusal(RefusalCode.InputMalformed, "no row names the columns: expected a header such as 'id,to,amount,asset,purpose'");
     }
+
+    /// <summary>The separator that a file names, or else those to try.</summary>
+    public static string SeparatorsOf(string text) =>
+        SeparatorLine().Match(text) is { Success: true } named ? named.Groups[1].Value : Separators;
 
     /// <summary>A refusal of the grid with the line of the payout that it names.</summary>
     public Refusal Located(Refusal refusal) =>

@@ -61,6 +61,23 @@ internal static class WalletOperations
         Call = (grid, account, cancel) => grid.Wallet.GetAddressBookAsync(account, cancel),
     };
 
+    public static readonly Operation<(string Account, PageQuery Page), Page<StrangerStatus>> ListStrangers = new(Group)
+    {
+        Summary = "What the account's key has paid without the wallet, and nobody has explained.",
+        Route = Get("/wallet/accounts/{account}/strangers", Ids.Account.And(Queries.Page)),
+        Needs = call => new OnAccount(Right.See, call.Account),
+        Call = (grid, call, cancel) => grid.Wallet.ListStrangersAsync(call.Account, call.Page, cancel),
+    };
+
+    // It decides whether an order is paid.
+    public static readonly Operation<(string Account, Adoption Body), WalletAccountStatus> AdoptStranger = new(Group)
+    {
+        Summary = "Says which order such a transaction paid, or that it paid none, or whose a forgotten deposit address is.",
+        Route = IdempotentPost("/wallet/accounts/{account}/adoptions", Ids.Account.And(Body<Adoption>())),
+        Needs = call => new OnAccount(Pay, call.Account),
+        Call = (grid, call, cancel) => grid.Wallet.AdoptAsync(call.Account, call.Body, cancel),
+    };
+
     public static readonly Operation<string, WalletAccountStatus> RepairWalletAccount = new(Group)
     {
         Summary = "Compares final payments with the chain, sends lost ones again, and ends the alarm once none is missing.",

@@ -46,6 +46,8 @@ export class Wallet {
         cluster: string;
         keyId: string;
         path?: string;
+        /** True where the key also pays without the wallet (docs/strangers.md). */
+        usedElsewhere?: boolean;
     }): Promise<api.WalletAccountStatus> {
         const account = await this.rest.post<api.WalletAccountStatus>('/wallet/accounts', opening);
         if (account.keyId !== opening.keyId || !account.clusters.includes(opening.cluster) || account.path !== (opening.path ?? account.path))
@@ -69,6 +71,16 @@ export class Wallet {
     /** What an account holds now, the chain's coin first. */
     async getBalances(account: string): Promise<api.AssetBalance[]> {
         return (await this.rest.get<Page<api.AssetBalance>>(route`/wallet/accounts/${account}/balances`)).items;
+    }
+
+    /** What the account's key has paid without the wallet. An order that equals one of these waits for `adopt`. */
+    listStrangers(account: string, query?: PageQuery): Promise<Page<api.StrangerStatus>> {
+        return this.rest.get(route`/wallet/accounts/${account}/strangers`, query);
+    }
+
+    /** Says which order such a transaction paid, or that it paid none, or whose a forgotten deposit address is. */
+    async adopt(account: string, adoption: api.Adoption): Promise<api.WalletAccountStatus> {
+        return this.accounts.verify(account, await this.rest.post(route`/wallet/accounts/${account}/adoptions`, adoption));
     }
 
     /** A customer's deposit address: always the same for a reference, and watched before it is answered. */

@@ -31,7 +31,7 @@ internal sealed class PreviousTransactions(NodeSet nodes, WatchedAccount watched
         var (id, index) = (coin.Outpoint.Transaction, coin.Outpoint.Index);
         if (!_kept.TryGetValue(id, out var previous))
         {
-            if (!(await nodes.AnyAsync(node => FetchAsync(node, id), cancellationToken)).Is(out previous, out var refusal))
+            if (!(await nodes.AnyAsync(node => FetchAsync(node, watched, id), cancellationToken)).Is(out previous, out var refusal))
                 return refusal;
             _bytesKept += previous.GetSerializedSize();
             if (_bytesKept <= MostBytesKept)
@@ -64,7 +64,7 @@ internal sealed class PreviousTransactions(NodeSet nodes, WatchedAccount watched
         }
     }
 
-    private async Task<Transaction> FetchAsync(RpcNode node, TransactionId id)
+    public static async Task<Transaction> FetchAsync(RpcNode node, WatchedAccount watched, TransactionId id)
     {
         var known = await watched.CallAsync(node, "gettransaction", id.ToString());
         return Decode(Convert.FromHexString(known.Text("hex"))) is { } previous && previous.GetHash().ToString() == id.ToString()

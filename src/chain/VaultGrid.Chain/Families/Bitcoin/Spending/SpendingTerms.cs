@@ -4,6 +4,9 @@ namespace VaultGrid.Chain.Bitcoin;
 /// <param name="Rate">The rate to pay.</param>
 public sealed record SpendingTerms(FeeRate Rate)
 {
+    /// <summary>The answer of <see cref="BitcoinChain.UnspentAsync"/>, where the caller has just asked for it.</summary>
+    public IReadOnlyList<Coin>? Unspent { get; init; }
+
     /// <summary>The inputs of all PSBTs that may still be sent.</summary>
     public IReadOnlySet<Outpoint>? Reserved { get; init; }
 

@@ -21,6 +21,7 @@ internal sealed partial class UtxoAccount
     public async Task<SendAnswer> SendAsync(PaymentVersion version, CancellationToken cancellationToken)
     {
         var signed = SignedOf(version);
+        Changes.Send(signed);
         var answer = await chain.SendAsync(signed, cancellationToken);
         if (answer.Verdict != SendVerdict.Spent)
             return answer;

@@ -20,8 +20,10 @@ internal sealed partial class UtxoAccount(
 
     public bool DraftsInTurn => true;
 
+    public CoinChanges Changes { get; } = new();
+
     // An account may be given its fingerprint while it is in use.
-    private BitcoinAccount Account =>
+    public BitcoinAccount Account =>
         _account.MasterFingerprint == ledger.Account.MasterFingerprint
             ? _account
             : _account = _account.WithMasterFingerprint(ledger.Account.MasterFingerprint);
@@ -71,10 +73,15 @@ internal sealed partial class UtxoAccount(
         if (!(await UnspendableAsync(transfer, cancellationToken)).Is(out var held, out refusal))
             return refusal;
 
+        IReadOnlyList<Coin>? unspent = null;
+        if (transfer.Coins.IsEmpty && !(await UnspentAsync(cancellationToken)).Is(out unspent, out refusal))
+            return refusal;
+
         // A replacement's request carries the approved PSBT, which bounds its size.
         var to = BitcoinAddress.Parse(transfer.To).Value.Script;
         var terms = new SpendingTerms(fees.Rate)
         {
+            Unspent = unspent,
             Reserved = Reserved(transfer.Caller).Union(held.Coins).ToHashSet(),
             Parents = Chains.Parents(fees.Rate),
             Increment = fees.Increment,
@@ -144,6 +151,20 @@ internal sealed partial class UtxoAccount(
         new SigningSubject.Document(SigningAlgorithm.BitcoinTransaction, Hash256.Sha256(transaction.Span), Account.Key);
 
     public bool HasCallData(Payment payment, ReadOnlySpan<byte> data) => data.IsEmpty;
+
+    public PaidTerms TermsOf(Transfer transfer) => new(transfer.To, Contract: null, transfer.Amount ?? 0);
+
+    public PaidTerms TermsOf(Payment payment) => new(payment.To, Contract: null, payment.Amount);
+
+    public IStrangerFinder FindStrangers(StrangerBook book, AccountPast past) => new UtxoStrangers(chain, this, ledger, book, past, time);
+
+    public async Task<Outcome<IReadOnlyList<Coin>>> UnspentAsync(CancellationToken cancellationToken)
+    {
+        var unspent = await chain.UnspentAsync(Account, cancellationToken);
+        if (unspent.Is(out var coins, out _))
+            Changes.See(coins, Reserved(caller: null));
+        return unspent;
+    }
 
     // Only the signatures are taken from what came: they are verified, and put into the PSBT that was built here.
     public PaymentVersion? Verify(PaymentVersion version, ReadOnlySpan<byte> signed)

@@ -53,10 +53,11 @@ internal sealed partial class EvmAccount
             return new Sighting.Nowhere(
                 payment.State == PaymentState.Sent ? "a node calls its nonce used, and no block shows that yet" : null
             );
+        Displaced.Add(payment.Nonce!.Value);
         if (payment.State == PaymentState.Unknown)
             return new Sighting.Spent();
         return final.Is(out var finalHeight, out var unfinal)
-            ? await DisplacedAsync(payment.Nonce!.Value, finalHeight, cancellationToken)
+            ? await DisplacedAsync(payment.Nonce.Value, finalHeight, cancellationToken)
             : new Sighting.Nowhere($"its nonce is used, and the blockchain nodes don't say whether that is final ({unfinal.Detail})");
     }
 
@@ -108,6 +109,12 @@ internal sealed partial class EvmAccount
         var failure = version.Cancels ? null : Failure(payment, receipt);
         var recorded = new PaymentReceipt(version.Hash!, receipt.BlockNumber, receipt.BlockHash.ToString(), receipt.Fee);
         var moves = version.Cancels ? [] : ReceiptMoves.Of(receipt, _address, payment, isPaid: failure is null);
+
+        // Adopted payouts may share a transaction. Each shows only its own tokens, and the one that was adopted first has the fee.
+        if (version.Transaction.IsEmpty && version.MaxFee.IsZero)
+            recorded = recorded with { Fee = 0 };
+        if (version.Transaction.IsEmpty && payment.Asset.Contract is not null && failure is null)
+            moves = [];
 
         // Wallets of several owners and other contracts that take ether have the events of wrapped ether too. Only a token has balances.
         if (moves.Any(IsOfPayee) && ReceiptMoves.MayWrap(receipt, payment))

@@ -26,6 +26,12 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
 
     public ulong NextNonce => _mined;
 
+    /// <summary>True once the nodes have told <see cref="NextNonce"/>.</summary>
+    public bool IsCounted { get; private set; }
+
+    /// <summary>The nonces of signed payments that were seen used while no block had those payments.</summary>
+    public HashSet<ulong> Displaced { get; } = [];
+
     private Asset Coin => link.Coin;
 
     public async Task<Outcome<ImmutableArray<BalanceReport>>> BalancesAsync(
@@ -118,6 +124,7 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
             {
                 CancelFee = GasFees.Of(transaction).MaxFee.Raised().Times(new Gas(transaction.GasLimit)),
                 FurtherNonces = authorised.Count,
+                Warnings = EvmStrangers.WarningsOf(ledger.Account),
                 To = transaction.To is null ? BuiltTransaction.ContractOf(_address, nonce).ToString() : null,
             };
         });
@@ -194,6 +201,18 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
             : EthereumTransaction.DecodeUnsigned(payment.Versions[0].Transaction.Span).Is(out var first, out _)
                 && first.Data.Span.SequenceEqual(data);
 
+    public PaidTerms TermsOf(Transfer transfer) =>
+        transfer.Asset.ContractAddress is { } token
+            ? new(transfer.To, token, transfer.Amount ?? 0)
+            : EvmPayouts.TermsOf(transfer.To, transfer.Amount ?? 0, (transfer.Built?.Transaction.Data ?? transfer.Data).Span);
+
+    public PaidTerms TermsOf(Payment payment) =>
+        payment.Asset.Contract is null && EthereumTransaction.DecodeUnsigned(payment.Versions[0].Transaction.Span).Is(out var first, out _)
+            ? EvmPayouts.TermsOf(payment.To, payment.Amount, first.Data.Span)
+            : new(payment.To, payment.Asset.Contract, payment.Amount);
+
+    public IStrangerFinder FindStrangers(StrangerBook book, AccountPast past) => new EvmStrangers(chain, this, ledger, book, past, time);
+
     public PaymentVersion? Verify(PaymentVersion version, ReadOnlySpan<byte> signed) =>
         EthereumTransaction.DecodeSigned(signed).Is(out var whole, out _)
         && PublicBytes.Equal(whole.Transaction.EncodeUnsigned(), version.Transaction.Span)
@@ -221,13 +240,14 @@ internal sealed partial class EvmAccount(EvmChain chain, EvmLink link, AccountLe
 
     // A count that the wallet's own transactions don't explain is somebody else's use of the key, or a lie that would leave a gap.
     // Where no other node has confirmed it, a state proof tells which.
-    private async Task<Outcome<ulong>> MinedAsync(CancellationToken cancellationToken)
+    public async Task<Outcome<ulong>> MinedAsync(CancellationToken cancellationToken)
     {
         if (!(await chain.NonceAsync(_address, cancellationToken: cancellationToken)).Is(out var count, out var refusal))
             return refusal;
         var isUnexplained = count > _mined && count > FirstUnsignedNonce();
         if (isUnexplained && !(await chain.VerifyNonceAsync(_address, count, cancellationToken)).Is(out count, out refusal))
             return refusal;
+        IsCounted = true;
         return _mined = Math.Max(count, ledger.Account.FinalNonces);
     }
 

@@ -8,6 +8,8 @@ namespace VaultGrid.Grains.Wallets;
 /// <summary>An EVM chain.</summary>
 internal sealed class EvmLink : ChainLink, IBalanceHistory
 {
+    private static readonly TimeSpan OpeningPatience = TimeSpan.FromSeconds(2);
+
     private readonly EvmChain _client;
     private readonly TimeProvider _time;
     private readonly Recent<Outcome<GasPrice>> _baseFee;
@@ -55,6 +57,15 @@ internal sealed class EvmLink : ChainLink, IBalanceHistory
         DerivationPath
             .Parse(path ?? FirstPath(KeyKind.Bip32))
             .Then(parsed => Spell(ownKey).Then<OwnAccount>(address => new OwnAccount(parsed, new AccountAddress(address))));
+
+    // An account opens without its chain, so slow nodes aren't waited for.
+    public override async Task<ulong?> UsedNoncesAsync(string address)
+    {
+        var asked = _client.NonceAsync(EthereumAddress.Parse(address).Value);
+        return await asked.EndsWithinAsync(OpeningPatience, _time, CancellationToken.None) && (await asked).Is(out var count, out _)
+            ? count
+            : null;
+    }
 
     public override Task<Outcome<ulong>> HeightAsync() => _client.HeightAsync();
 

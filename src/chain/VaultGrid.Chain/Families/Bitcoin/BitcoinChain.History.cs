@@ -1,0 +1,62 @@
+using VaultGrid.Model.Effects;
+
+namespace VaultGrid.Chain.Bitcoin;
+
+// What an account has sent, by the nodes' wallets.
+public sealed partial class BitcoinChain
+{
+    /// <summary>The transactions that a quorum has seen spend an account's coins, mined or not, unless a block rules them out.</summary>
+    /// <param name="account">The account.</param>
+    /// <param name="afterBlock">The hash of a block up to which they are left out. A node that lacks it leaves out none.</param>
+    /// <param name="cancellationToken">Gives up waiting.</param>
+    public async Task<Outcome<IReadOnlyList<AccountSpend>>> SpendsAsync(
+        BitcoinAccount account,
+        string? afterBlock,
+        CancellationToken cancellationToken = default
+    )
+    {
+        if (!Watched(account).Is(out var watched, out var refusal))
+            return refusal;
+        if (!(await _nodes.GatherAsync(node => SpendsOfAsync(node, watched, afterBlock), cancellationToken)).Is(out var poll, out refusal))
+            return refusal;
+        return poll
+            .Values.SelectMany(spends => spends)
+            .GroupBy(spend => spend.Id)
+            .SelectMany(sightings => sightings.OrderByDescending(spend => spend.Fee).Skip(_nodes.Quorum - 1).Take(1))
+            .ToList();
+    }
+
+    /// <summary>What such a transaction pays, without the account's change. Any node may supply it: its id proves it.</summary>
+    public async Task<Outcome<IReadOnlyList<ValueTransfer>>> PayoutsAsync(
+        BitcoinAccount account,
+        TransactionId id,
+        CancellationToken cancellationToken = default
+    )
+    {
+        if (!Watched(account).Is(out var watched, out var refusal))
+            return refusal;
+        return await _nodes.AnyAsync(PayoutsOfAsync, cancellationToken);
+
+        async Task<IReadOnlyList<ValueTransfer>> PayoutsOfAsync(RpcNode node)
+        {
+            var transaction = await PreviousTransactions.FetchAsync(node, watched, id);
+            return [.. OutputsOf(transaction, id.ToString()).Where(paid => !IsChange(transaction.Outputs[paid.Output!.Value]))];
+        }
+
+        bool IsChange(NBitcoin.TxOut output) => watched.Scripts.PlaceOf(output.ScriptPubKey, Settings.Addresses)?.Branch == Place.Change;
+    }
+
+    private static async Task<ValueList<AccountSpend>> SpendsOfAsync(RpcNode node, WatchedAccount watched, string? afterBlock)
+    {
+        const bool WithWatchOnly = true;
+        var listed = await CoreErrors.IfKnownAsync(ListAsync(afterBlock ?? "")) ?? await ListAsync("");
+        var spends =
+            from entry in listed.GetProperty("transactions").EnumerateArray()
+            where entry.Text("category") == "send" && entry.GetProperty("confirmations").GetInt64() >= 0
+            let fee = Math.Max(0, -entry.GetProperty("fee").GetDecimal())
+            select new AccountSpend(entry.Id("txid"), (ulong)(fee * BitcoinAmount.SatoshiPerBitcoin));
+        return new(spends.DistinctBy(spend => spend.Id));
+
+        Task<JsonElement> ListAsync(string block) => watched.CallAsync(node, "listsinceblock", block, 1, WithWatchOnly);
+    }
+}

@@ -1,0 +1,181 @@
+using VaultGrid.Chain.Evm;
+using VaultGrid.Crypto.Ethereum;
+
+namespace VaultGrid.Grains.Wallets;
+
+/// <summary>Reads the used nonces that no payment explains, the newest first. Used on the turns of one activation.</summary>
+internal sealed class EvmStrangers(
+    EvmChain chain,
+    EvmAccount account,
+    AccountLedger ledger,
+    StrangerBook book,
+    AccountPast past,
+    TimeProvider time
+) : IStrangerFinder
+{
+    // How far whole blocks are read for one nonce, where the nodes have no old states: seven hours of Ethereum.
+    private const uint MaxBlocks = 2048;
+
+    // How many nonces from before the opening are read, unless the account is doubted.
+    private const ulong MaxEarlier = 10_000;
+
+    // A search that failed rests so many times as long as it took.
+    private const int RestFactor = 10;
+
+    private readonly EthereumAddress _address = EthereumAddress.Parse(ledger.Account.Address).Value;
+    private ImmutableArray<NonceRun> _retried = [];
+    private DateTimeOffset _restsUntil;
+    private bool _hasKeyAge;
+
+    // How things stood when all was last explained, which spares each order a pass over the payments under way.
+    private (ulong Count, int Displaced, StrangerSearch? Search) _explained;
+
+    public bool IsDue => account.IsCounted && (ledger.Account.ChainRule?.OpenedAt is null || !Due().IsEmpty);
+
+    public bool OnlyWarns => _hasKeyAge && Unexplained().Without(Excusable).IsEmpty;
+
+    public string? Blindness =>
+        Search.Unread.Without(Excusable).Without(Held()) is [var run, ..] && !(account.IsCounted && run.First >= account.NextNonce)
+            ? $"{_address} has used nonce {run.Words()} without the wallet, and the blockchain nodes don't show what that paid; "
+                + $"adopt each transaction that paid an order, then run 'vaultgrid wallet adopt {ledger.Account.Name} --nonces {run.Words()} --none'"
+            : null;
+
+    private StrangerSearch Search => ledger.Account.Search;
+
+    private ImmutableArray<NonceRun> Excusable =>
+        ledger.Account.ChainRule is { IsDoubted: false, OpenedAt: { } opened } ? NonceRuns.Below(opened) : [];
+
+    /// <summary>What a payment says while strangers from before the opening aren't read.</summary>
+    public static ImmutableArray<string> WarningsOf(WalletAccount account) =>
+        account.ChainRule is { UsedElsewhere: false, OpenedAt: { } opened }
+        && NonceRuns.Below(opened).Without(account.Search.Examined) is [var run, ..]
+            ? [$"the wallet hasn't read what nonce {run.Words()} paid before the account was opened: see 'vaultgrid wallet strangers'"]
+            : [];
+
+    public async Task<Refusal?> LookAsync() => (await account.MinedAsync(CancellationToken.None)).Refusal;
+
+    public void Retry() => _retried = Search.Unread;
+
+    public string Spell(string digits) => $"0x{digits}";
+
+    public async Task<Refusal?> SearchAsync()
+    {
+        var count = account.NextNonce;
+        await ledger.Siblings.RefreshAsync();
+        if (!Unexplained().IsEmpty && await past.RecallAsync() is { } unrecalled)
+            return unrecalled;
+        var known = await book.KnownAsync(Unexplained());
+        await ledger.ChangeAccountAsync(stored => stored.Examining(known));
+        await past.TakeOverAsync(hasStrangers: !Unexplained().IsEmpty);
+        await past.ChangeRuleAsync(rule => rule with { OpenedAt = rule.OpenedAt ?? count });
+        if (ledger.Account.ChainRule!.UsedElsewhere || Due().IsEmpty)
+            return null;
+
+        var isEarlier = Due().Without(Search.Unread) is [var oldest, ..] && oldest.First < ledger.Account.ChainRule.OpenedAt;
+        if (isEarlier && !_hasKeyAge && await past.CheckKeyAgeAsync() is { } unaged)
+            return unaged;
+        _hasKeyAge = true;
+        return await ReadBelowAsync(count);
+    }
+
+    public async Task<Refusal?> ReadAsync(string hash)
+    {
+        if (!(await chain.FindTransactionAsync(Hash256.Parse(hash))).Is(out var transaction, out var refusal))
+            return refusal.Code == RefusalCode.ChainUnknown ? null : refusal;
+        return transaction.From == _address ? await EnterAsync([transaction]) : null;
+    }
+
+    // A signed payment explains its nonce until the chain shows that another transaction has it.
+    private IEnumerable<NonceRun> Held() =>
+        ledger
+            .UnderWay.Concat(ledger.Siblings.Signed)
+            .Where(payment => payment is { Nonce: not null, State: not PaymentState.Unknown } && payment.LastSigned() is not null)
+            .Where(payment => payment.Receipt is not null || !account.Displaced.Contains(payment.Nonce!.Value))
+            .Select(NonceRuns.Of);
+
+    private ImmutableArray<NonceRun> Unexplained() => NonceRuns.Below(account.NextNonce).Without(Search.Examined).Without(Held());
+
+    private ImmutableArray<NonceRun> Due()
+    {
+        var state = (account.NextNonce, account.Displaced.Count, Search);
+        if (_explained == state)
+            return [];
+        var unexplained = Unexplained();
+        if (unexplained.IsEmpty)
+            _explained = state;
+        var retried = time.GetUtcNow() < _restsUntil ? _retried : _retried.With(Search.Unread.Without(Excusable));
+        return unexplained.Without(Search.Unread.Without(retried));
+    }
+
+    // It stops for a nonce that is used meanwhile: orders wait for that one, and the next search begins there.
+    private async Task<Refusal?> ReadBelowAsync(ulong count)
+    {
+        var began = time.GetTimestamp();
+        _retried = Due();
+        if (!(await chain.HeightAsync()).Is(out var newest, out var refusal))
+            return refusal;
+        while (Due() is [.., { Last: var nonce }] && nonce < count)
+        {
+            var isTooOld = Excusable is [var earlier] && nonce + MaxEarlier <= earlier.Last;
+            var block = isTooOld ? null : await ReadBlockAsync(nonce, newest);
+
+            // An outage must not pass for a past that can't be read.
+            if (block is null && (await chain.HeightAsync()).Refusal is { } outage)
+                return outage;
+            count = block?.FirstNonce ?? 0;
+            newest = block?.Number ?? 0;
+            var tried = new NonceRun(count, nonce);
+            await book.ChangeAsync(search =>
+                search with
+                {
+                    Unread = search.Unread.With(NonceRuns.With([], tried).Without(search.Examined).Without(Held())),
+                }
+            );
+            _retried = _retried.Without(tried);
+            _restsUntil = time.GetUtcNow() + chain.Settings.PollInterval + (time.GetElapsedTime(began) * RestFactor);
+        }
+
+        return null;
+    }
+
+    private async Task<NonceBlock?> ReadBlockAsync(ulong nonce, ulong newest, int retries = 2)
+    {
+        if ((await chain.FindNonceAsync(_address, nonce, newest, MaxBlocks)).Is(out var block, out var refusal))
+            refusal = await EnterAsync(block.Transactions);
+        if (refusal is null)
+            return block;
+        return refusal.Code.IsRetriable() && retries > 0 ? await ReadBlockAsync(nonce, newest, retries - 1) : null;
+    }
+
+    private async Task<Refusal?> EnterAsync(IReadOnlyList<MinedTransaction> transactions)
+    {
+        var known = await book.KnownAsync(transactions.Select(transaction => transaction.Hash.ToString()));
+        var readReceipt = chain.ReadReceipts();
+        var (strangers, nonces) = (new List<Stranger>(), new List<NonceRun>());
+        foreach (var transaction in transactions)
+        {
+            var hash = transaction.Hash.ToString();
+            if (transaction.Nonce is not { } number || !number.TryToUInt64(out var nonce))
+                continue;
+            nonces.Add(new(nonce, nonce));
+            if (known.Contains(hash))
+                continue;
+            if (!(await readReceipt(transaction.Hash)).Is(out var status, out var refusal))
+                return refusal;
+            if (status.Receipt is not { } receipt)
+                return new Refusal(RefusalCode.ChainUnavailable, $"the blockchain nodes show transaction {hash} in no block");
+
+            // A person may have explained its nonce unread.
+            var isExplained = Search.Examined.Any(run => run.Has(nonce)) && (await book.FindAsync(hash)).Count == 0;
+            var payouts = EvmPayouts.Of(transaction, receipt);
+            strangers.AddRange(
+                payouts.Select((terms, index) => new Stranger(hash, index, terms, nonce, receipt.Fee) { IsExplained = isExplained })
+            );
+        }
+
+        var surprises = ledger.Surprises;
+        await book.PutAsync(strangers);
+        await ledger.ChangeAccountAsync(stored => ledger.Surprises == surprises ? stored.Examining(nonces) : stored);
+        return ledger.Surprises == surprises ? null : LedgerWords.Overtaken;
+    }
+}

@@ -1,0 +1,195 @@
+using VaultGrid.Chain;
+using VaultGrid.Chain.Bitcoin;
+using VaultGrid.Chain.Evm;
+using VaultGrid.Crypto.Bitcoin;
+using VaultGrid.Crypto.Ethereum;
+using static VaultGrid.Client.PaymentStates;
+
+namespace VaultGrid.Grains.Tests.Wallets;
+
+/// <summary>Keys that pay without the wallet, on real blockchain nodes.</summary>
+public sealed class StrangerTests(WalletSite site) : WalletTests(site)
+{
+    [Fact]
+    public async Task An_order_that_equals_a_stranger_waits_until_that_is_adopted()
+    {
+        var account = await Site.OpenAsync();
+        var hash = await PayOutsideAsync(account, "6");
+        Site.Node.On("eth_getTransactionCount", call =>
+            (string?)call.Parameters[1] == "latest" ? call.PassAsync() : call.FailAsync(-32000, "missing trie node")
+        );
+        await Site.Chain.MineAsync(3);
+
+        // What is left would not pay it, and that refusal would be refunded.
+        AssertHeld(await account.TryAsync(account.Order("rent", "6")), hash);
+        AssertHeld(await account.TryAsync(account.Order("rest", PaymentOrder.All)), hash);
+        await account.PayAsync(account.Order("other"), Final);
+        Assert.Equal([(hash, "6", "rent")], (await ListAsync(account)).Select(one => (one.Hash!, one.Amount!, one.Holds!)));
+        Assert.Equal(RefusalCode.WalletConflict, await AdoptAsync(account, new() { Hash = hash, Id = "other" }));
+        Assert.Equal(RefusalCode.InputMalformed, await AdoptAsync(account, new() { Hash = hash }));
+
+        Assert.Null(await AdoptAsync(account, new() { Hash = hash, Id = "rent" }));
+        Assert.Null(await AdoptAsync(account, new() { Hash = hash.ToUpperInvariant(), Id = "rent" }));
+        Assert.Equal(RefusalCode.WalletConflict, await AdoptAsync(account, new() { Hash = hash, Id = "second" }));
+        await account.UntilAsync("rent", Final);
+        Assert.Equal((hash, "7"), ((await account.SendAsync("rent", "6.0")).Hash, await account.ReceivedAsync()));
+        var alarms = (await account.EventsAsync()).Where(news => news.Data.Alarm?.Kind == "stranger");
+        Assert.Equal([EventTypes.AlarmRaised, EventTypes.AlarmCleared], alarms.Select(news => news.Type));
+    }
+
+    [Fact]
+    public async Task A_token_that_was_paid_outside_holds_its_batch_and_its_call_until_it_is_dismissed()
+    {
+        var account = await Site.OpenAsync();
+        await Site.Chain.MintAsync(Site.Usdc, account.Address, 9_000_000);
+        var hash = await PayOutsideAsync(account, "2", Site.Usdc);
+        var batch = TestBatches.Order("march", account.Payout("a", "2"), account.Payout("b", "2") with { Asset = "USDC" });
+        var data = Erc20.Transfer(EthereumAddress.Parse(account.Payee).Value, 2_000_000);
+
+        AssertHeld(await Site.SendAsync(account, batch), "'b' may be paid already");
+        AssertHeld(await account.TryAsync(account.Order("call", "0") with { To = Site.Usdc.ContractAddress!, Data = data }), hash);
+        Assert.Null(await AdoptAsync(account, new() { Hash = hash, None = true }));
+        Assert.Null((await Site.SendAsync(account, batch)).Refusal);
+        await Site.Wallet.CancelBatchAsync(account.Name, batch.Id, new(), Cancellation);
+    }
+
+    [Fact]
+    public async Task A_waiting_order_that_was_paid_outside_is_not_dropped()
+    {
+        var account = await Site.OpenAsync();
+        await account.SendAsync("rent");
+        var hash = await PayOutsideAsync(account, "1");
+
+        Assert.NotNull((await account.CancelAsync("rent")).Refusal);
+        Assert.Null(await AdoptAsync(account, new() { Hash = hash, Id = "rent" }));
+        Assert.Equal(hash, (await account.UntilAsync("rent", Final)).Hash);
+    }
+
+    [Fact]
+    public async Task Nonces_that_cannot_be_read_warn_from_before_the_opening_and_hold_all_from_after_it()
+    {
+        using var key = PrivateKey.Generate();
+        await UseNoncesAsync(below: "0x5");
+        var account = await OpenOwnAsync(key);
+        Assert.Contains((await account.SendAsync("first")).Warnings, warning => warning.Contains("0-4", StringComparison.Ordinal));
+        await account.CancelAsync("first");
+
+        await UseNoncesAsync(below: "0x7");
+        AssertHeld(await account.TryAsync(account.Order("second")), "--nonces 5-6 --none");
+        Assert.Equal(
+            RefusalCode.InputMalformed,
+            await AdoptAsync(
+                account,
+                new()
+                {
+                    Nonce = 5,
+                    LastNonce = 7,
+                    None = true,
+                }
+            )
+        );
+        Assert.Null(
+            await AdoptAsync(
+                account,
+                new()
+                {
+                    Nonce = 5,
+                    LastNonce = 6,
+                    None = true,
+                }
+            )
+        );
+        Assert.Equal(7, (await account.SendAsync("second")).Nonce);
+        await account.CancelAsync("second");
+
+        async Task UseNoncesAsync(string below)
+        {
+            await Site.Chain.CallAsync("anvil_setNonce", EthereumAddress.Of(key.PublicKey).ToString(), below);
+            await Site.Chain.MineAsync();
+        }
+    }
+
+    [Fact]
+    public async Task An_account_that_is_used_elsewhere_pays_at_once_until_that_is_undone()
+    {
+        AccountOpening opened = null!;
+        var account = await Site.OpenAsync(opening => opened = opening with { UsedElsewhere = true });
+        var hash = await PayOutsideAsync(account, "1");
+        Assert.True((await Site.Wallet.OpenAccountAsync(opened with { UsedElsewhere = null }, Cancellation)).Value.UsedElsewhere);
+        await account.PayAsync(account.Order("first"), Final);
+
+        await Site.Wallet.OpenAccountAsync(opened with { UsedElsewhere = false }, Cancellation);
+        AssertHeld(await account.TryAsync(account.Order("second")), hash);
+    }
+
+    [Fact]
+    public async Task Each_payout_of_a_Bitcoin_transaction_from_before_the_opening_holds_its_own_order()
+    {
+        Site.Bitcoin.Need();
+        using var own = new TestWallet(71, coin: 1);
+        using var outside = new BitcoinChain(Site.Faucet.Settings());
+        var first = own.Account.Type.AddressOf(own.Account.Key.Derive([0, 0]).Value.PublicKey, BitcoinNetwork.Regtest);
+        await Site.Faucet.FundAsync(first.Script, BitcoinAmount.SatoshiPerBitcoin);
+        var payee = BitcoinAddress.Of(LockingScript.P2wsh([71]), BitcoinNetwork.Regtest)!;
+        var hash = await SpendAsync(10_000_000, 20_000_000);
+        var account = await Site.OpenAsync(opening =>
+            opening with
+            {
+                Chain = "bitcoin:regtest",
+                KeyId = null,
+                OwnKey = own.Account.Key.ToString(),
+                Path = "m/84'/1'/0'",
+            }
+        );
+
+        Assert.Equal(RefusalCode.InputMalformed, await AdoptAsync(account, new() { Hash = hash, Id = "a" }));
+        foreach (var (id, amount) in new[] { ("a", "0.1"), ("b", "0.2") })
+        {
+            AssertHeld(await OrderAsync(id, amount), hash);
+            Assert.Null(await AdoptAsync(account, new() { Hash = hash, Id = id }));
+            Assert.Equal(id == "b", (await account.UntilAsync(id, Final)).Fee == "0");
+            Assert.Equal(hash, (await OrderAsync(id, amount)).Value.Hash);
+        }
+
+        Assert.Empty(await ListAsync(account));
+        var later = await SpendAsync(5_000_000);
+        AssertHeld(await OrderAsync("c", "0.05"), later);
+
+        Task<Outcome<PaymentStatus>> OrderAsync(string id, string amount) =>
+            account.TryAsync(account.Order(id, amount) with { To = payee.ToString() });
+
+        async Task<string> SpendAsync(params ulong[] amounts)
+        {
+            var prepared = await outside.PrepareAsync(
+                own.Account,
+                [.. amounts.Select(amount => new Payee(payee.Script, amount))],
+                BitcoinFaucet.Rate
+            );
+            var signed = BitcoinFaucet.Sign(own, prepared.Value);
+            Assert.True((await outside.SendAsync(signed)).IsAccepted);
+            await Site.Faucet.MineAsync();
+            return signed.Id.ToString();
+        }
+    }
+
+    private static void AssertHeld<T>(Outcome<T> answer, string words)
+        where T : notnull
+    {
+        Assert.Equal(RefusalCode.GridUnavailable, answer.Refusal?.Code);
+        Assert.Contains(words, answer.Refusal!.Detail, StringComparison.Ordinal);
+    }
+
+    private async Task<string> PayOutsideAsync(TestAccount account, string amount, Asset? token = null)
+    {
+        var asset = token ?? Asset.Of("ETH", 18, null);
+        await Site.Chain.CallAsync("anvil_impersonateAccount", account.Status.Address);
+        var call = EvmCall.Transfer(account.Address, EthereumAddress.Parse(account.Payee).Value, asset, asset.ParseAmount(amount).Value);
+        return (await Site.Chain.TransactAsync(call)).Transaction.ToString();
+    }
+
+    private async Task<RefusalCode?> AdoptAsync(TestAccount account, Adoption adoption) =>
+        (await Site.Wallet.AdoptAsync(account.Name, adoption, Cancellation)).Refusal?.Code;
+
+    private async Task<IReadOnlyList<StrangerStatus>> ListAsync(TestAccount account) =>
+        (await Site.Wallet.ListStrangersAsync(account.Name, new PageQuery(), Cancellation)).Value.Items;
+}

@@ -1,0 +1,26 @@
+namespace VaultGrid.Simulation;
+
+/// <summary>docs/strangers.md: the operator looks each stranger up in the backend's books.</summary>
+internal sealed class Adopting(Desk desk, Withdrawals withdrawals)
+{
+    private IWallet Wallet => desk.Estate.Home.Grid.Wallet;
+
+    /// <summary>Only an alarm or an unknown payment calls the operator, so the wallet has to hold the first repetition back.</summary>
+    public async Task AttendAsync(string account)
+    {
+        var isUnknown = withdrawals.All.Any(one => one.Awaits?.StartsWith(PaymentStates.Unknown, StringComparison.Ordinal) is true);
+        if (!isUnknown && (await Wallet.GetAccountAsync(account, default).OrSetback()).StrangerAlarm is null)
+            return;
+        var listed = await Wallet.ListStrangersAsync(account, new PageQuery { Limit = PageQuery.LimitMax }, default).OrSetback();
+        foreach (var stranger in listed.Items.Where(stranger => stranger.Hash is not null))
+        {
+            var payout = new Adoption { Hash = stranger.Hash, Index = stranger.Index };
+            var paid = withdrawals.All.FirstOrDefault(one => one.Order.To == stranger.To);
+            desk.World.Trace.Tell($"the operator adopts {stranger.Hash} for {paid?.Id ?? "no order"}");
+            var adopted = Wallet.AdoptAsync(account, paid is null ? payout with { None = true } : payout with { Id = paid.Id }, default);
+            if ((await adopted).Refusal?.Code == RefusalCode.WalletConflict)
+                adopted = Wallet.AdoptAsync(account, payout with { None = true }, default);
+            await adopted.OrSetback();
+        }
+    }
+}
