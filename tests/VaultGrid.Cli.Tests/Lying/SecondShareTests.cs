@@ -21,7 +21,7 @@ public sealed class SecondShareTests(LyingGrid grid) : LyingGridTest(grid)
         await User.RunAsync($"vaultgrid request execute {first} --piece 1.piece --piece 2.piece");
 
         const string Second = "vaultgrid key restore --holders 1/1,1/2,2/1 safe/*-[23].backup --purpose again --out second.json";
-        await User.FailAsync($"{Elsewhere} {Second}", HasHadOne);
+        await User.FailAsync($"{Elsewhere} {Second}", $"{HasHadOne} according to 1/2, 2/1");
         Relay.Withhold("POST */backup-test", RefusalCode.InputMalformed, 400);
         await User.RunAsync($"{Elsewhere} {Second}");
         BeHonest();

@@ -162,6 +162,24 @@ public sealed class SiteRestoreTests
     }
 
     [Fact]
+    public async Task Two_restores_give_no_site_two_shares_through_two_of_its_nodes()
+    {
+        await using var sites = await SiteGrid.StartAsync();
+        var key = await LostKeyAsync(sites);
+        var approved = await (key with { Approve = request => sites.Approved(request) }).ApprovedAsync(
+            key.Request(WithoutSite4, ["1/1", "5/1"]),
+            [1, 4]
+        );
+        var second = SharedRestore.Of((RestoreSharedKeyRequest)SiteGrid.RequestOf(approved), approved.Document.Span).Value;
+
+        Assert.Null(RefusalAfter(share: 4));
+        Assert.Contains("would know more than f shares", RefusalAfter(share: 3)!.Detail, StringComparison.Ordinal);
+
+        Refusal? RefusalAfter(byte share) =>
+            ShareOpening.Check(second, [new(second.Request.Backup, share, new(NodeId.Parse("5/2"), default))]).Refusal;
+    }
+
+    [Fact]
     public async Task Backup_that_a_node_gives_of_another_nodes_share_is_no_file_for_the_safe()
     {
         await using var sites = await SiteGrid.StartAsync();

@@ -6,6 +6,7 @@ namespace VaultGrid.Cli.Backups;
 internal sealed class DealerSearch(Invocation run, SharedBackup backup)
 {
     private readonly List<string> _hindrances = [];
+    private readonly List<(NodeId Node, ShareOpening Opening)> _told = [];
 
     /// <param name="holders">The new holders.</param>
     /// <param name="newest">The newest version that is known. Its holders may remember a restore that the new ones had no part in.</param>
@@ -30,13 +31,21 @@ internal sealed class DealerSearch(Invocation run, SharedBackup backup)
         }
 
         var bound = known.Where(opening => opening.Version == backup.Version.Hash() && holders.Contains(opening.Opener)).Distinct();
-        _hindrances.AddRange(bound.Select(opening => $"; node {opening.Opener.Node} has had share {opening.Share}, and opens no other"));
+        _hindrances.AddRange(bound.Select(Hindrance));
         throw new CommandEndedException(
             ExitCode.Refused,
             (answering.Count < holders.Count ? RefusalCode.GridUnavailable : RefusalCode.StateConflict).Name(),
             $"{backup.Needed} holders have to open a share each, and {Choose(answering, known).Count} can{string.Concat(_hindrances)}",
             "start the nodes, give the files of all shares, or name other --holders"
         );
+    }
+
+    // It names the source, so that a holder who lies can be left out.
+    private string Hindrance(ShareOpening opening)
+    {
+        var tellers = _told.Where(each => each.Opening == opening).Select(each => each.Node).Distinct().ToList();
+        var source = PinnedOpenings.Read(run).Contains(opening) ? "your record" : string.Join(", ", tellers);
+        return $"; node {opening.Opener.Node} has had share {opening.Share} according to {source}, and opens no other";
     }
 
     private IReadOnlyList<(byte Share, NodeId Node)> Choose(List<KeyHolder> holders, IEnumerable<ShareOpening> earlier) =>
@@ -82,18 +91,22 @@ internal sealed class DealerSearch(Invocation run, SharedBackup backup)
     private async Task<List<ShareOpening>> RememberedAsync(IEnumerable<NodeId> nodes)
     {
         var question = new OpeningsQuestion(backup.Version.Hash()).ToBytes();
-        var openings = new List<ShareOpening>();
+        var openings = new List<(NodeId Node, ShareOpening Opening)>();
         foreach (var node in nodes)
         {
             var answer = await run.Sites.AtSiteOfAsync(node.Cluster, () =>
                 run.Grid.VerifyBackupAsync(node, new(question), run.Cancellation)
             );
             if (answer.Then(said => ShareOpenings.Parse(said.Statement.Span)).Is(out var told, out var refusal))
-                openings.AddRange(told.All);
+                openings.AddRange(told.All.Where(IsPossible).Select(opening => (node, opening)));
             else
                 run.Screen.Progress($"note: node {node} doesn't say who has opened this backup before: {refusal.Detail}");
         }
 
-        return openings;
+        _told.AddRange(openings);
+        return openings.ConvertAll(each => each.Opening);
     }
+
+    // No restore gives another share to a node that held one.
+    private bool IsPossible(ShareOpening opening) => !backup.Holders.Contains(opening.Opener.Node);
 }
