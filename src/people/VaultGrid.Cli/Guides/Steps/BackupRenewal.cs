@@ -41,10 +41,20 @@ internal sealed class BackupRenewal(Turn turn, NewNodes nodes)
             await RenewAsync(key, old);
         }
 
-        var judged = await KeySafetyText.AskAsync(turn.Run.Grid, turn.Run.Cancellation).OrEnd();
+        await NameOthersAsync(seen);
+        _untested.Announce();
+    }
+
+    private async Task NameOthersAsync(HashSet<Hash256> seen)
+    {
+        if (!(await KeySafetyText.AskAsync(turn.Run.Grid, turn.Run.Cancellation)).Is(out var judged, out var refusal))
+        {
+            turn.Ask($"look for outdated backups with 'vaultgrid grid status'; the guide can't: {refusal.Detail}");
+            return;
+        }
+
         foreach (var key in judged.Where(key => key.Backup == BackupStates.Outdated && !seen.Contains(key.Key)))
             turn.Ask($"the backup of '{key.Name}' is outdated: {key.BackupRemedy}");
-        _untested.Announce();
     }
 
     private async Task RenewAsync(VerifiedKey key, SharedBackup old)

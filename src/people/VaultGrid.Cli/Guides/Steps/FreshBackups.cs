@@ -50,7 +50,12 @@ internal sealed class FreshBackups(Turn turn, NewNodes nodes, Func<Task> connect
             await connect();
             foreach (var backup in backups)
                 await TestAsync(backup, pieces);
-            turn.Ask($"copy {turn.Home[OwnDirectory.Kit]} to the safe, and then destroy these keys' earlier backups");
+            var tested = string.Join(", ", backups.Select(backup => $"'{backup.Policy!.KeyId}'"));
+            turn.Ask(
+                backups.Count > 0
+                    ? $"copy {turn.Home[OwnDirectory.Kit]} to the safe, and then destroy the earlier backups of {tested}"
+                    : "the new backups are gone from your directory: keep the earlier ones, run 'vaultgrid key backup', and test it"
+            );
             turn.Ask("erase all copies of the folder, which has held backups");
         }
     }
@@ -69,7 +74,7 @@ internal sealed class FreshBackups(Turn turn, NewNodes nodes, Func<Task> connect
             if (compared.Count == 0)
                 throw CommandEndedException.Unverified($"{backup.Shares[0].Path} is older than the new nodes");
 
-            // A piece for a P-256 key opens only with the version that names its device. One for an RSA key is bound to nothing.
+            // A piece for a P-256 key opens only with the version that names its device. An old one for an RSA key opens with any.
             var isBound = backup.Boxes.SelectMany(box => box.Pieces).All(piece => piece.Sealed.Length == P256PieceLength);
             foreach (var (node, device) in isBound ? compared : backup.Version.Holders)
                 turn.Heard.DeviceKey(node, device);
