@@ -151,7 +151,11 @@ function decrypt(key, sealed, associated) {
 }
 
 function unseal(key, sealed, header) {
-  if (key.asymmetricKeyType === "rsa") return crypto.privateDecrypt({ key, oaepHash: "sha256" }, sealed);
+  if (key.asymmetricKeyType === "rsa") {
+    const plain = crypto.privateDecrypt({ key, oaepHash: "sha256" }, sealed);
+    check(plain.length === 32 || plain.subarray(32).equals(sha256(header)), "a piece is another backup's");
+    return plain.subarray(0, 32);
+  }
   const ecdh = crypto.createECDH("prime256v1"), ephemeral = sealed.subarray(0, 65);
   ecdh.setPrivateKey(key.export({ format: "jwk" }).d, "base64url");
   const info = S("sealed-box", ephemeral, ecdh.getPublicKey(), toBytes(header.length, 8), header);

@@ -141,6 +141,37 @@ public sealed class BackupLieTests(LyingGrid grid) : LyingGridTest(grid)
         Assert.Equal("1/2", (string?)Assert.Single(backups["tested"]!.AsArray())!["part"]);
     }
 
+    [Fact]
+    public async Task Piece_for_an_RSA_key_opens_only_in_its_own_file()
+    {
+        await User.RunAsync("openssl genrsa -out rsa.key 3072 && openssl pkey -in rsa.key -pubout -out rsa.pub");
+        var backUp = await ApprovedBackupAsync(
+            "bound",
+            "--recovery-key 2=rsa.pub",
+            "--custody shared --scheme ed25519 --holders 1/1,1/2,1/3"
+        );
+        await User.RunAsync(backUp.Replace("key.backup", "shares", StringComparison.Ordinal));
+        var (own, other) = (Read(1), Read(2));
+        var statement = (own.Backup with { Pieces = other.Backup.Pieces }).ToBytes();
+        var forged = own with { Signed = own.Signed with { Statement = statement } };
+        await File.WriteAllBytesAsync(User.PathOf("forged.backup"), forged.ToBytes(), TestContext.Current.CancellationToken);
+
+        await User.FailAsync("vaultgrid key open forged.backup --admin-key rsa.key --out 2.piece", "made for another backup or share");
+
+        await User.RunAsync(
+            $"""
+            {Open("shares/*", 1)} && vaultgrid key open shares/* --admin-key rsa.key --out 2.piece &&
+              vaultgrid key backup verify shares/* --piece 1.piece --piece 2.piece &&
+              vaultgrid key recover shares --admin-key "$C/admin-1.key" --admin-key rsa.key \
+                --admin-passphrase-file "$C/passphrase" --yes --out secret &&
+              node "$INDEPENDENT/open-backup.mjs" "$C/passphrase" "$C/admin-1.key" rsa.key shares/* | cmp - secret
+            """
+        );
+
+        ShareBackupFile Read(int share) =>
+            ShareBackupFile.Parse(File.ReadAllBytes(User.PathOf($"shares/bound-v1-share-{share}.backup"))).Value;
+    }
+
     private static string Open(string backup, int admin) =>
         $"vaultgrid key open {backup} --admin-cert \"$C/admin-{admin}.pem\" --admin-key \"$C/admin-{admin}.key\" "
         + $"--admin-passphrase-file \"$C/passphrase\" --out {admin}.piece";

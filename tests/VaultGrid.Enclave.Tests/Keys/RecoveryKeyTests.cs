@@ -30,6 +30,29 @@ public sealed class RecoveryKeyTests
     }
 
     [Fact]
+    public async Task Piece_for_an_RSA_key_is_taken_with_its_binding_as_older_command_lines_pass_it_on()
+    {
+        await using var grid = await StartAsync();
+        var node = grid["1/1"];
+        var (key, policy) = await node.CreateKeyAsync();
+        using var rsa = RSA.Create(3072);
+        var spki = rsa.ExportSubjectPublicKeyInfo();
+        var call = BackUpFor(grid, key, policy, [policy.Admins[1] with { Key = Hash256.Sha256(spki) }], [spki]);
+        var said = Assert.IsType<Performed.KeyBackedUp>(await node.AskAsync(call)).Backup;
+        var backup = ClusterKeyBackup.Parse(said.Statement.Span).Value;
+
+        var plaintext = rsa.Decrypt(backup.Pieces[1].Sealed.Span, RSAEncryptionPadding.OaepSHA256);
+        Assert.Equal(SHA256.HashData(backup.Header()), plaintext[32..]);
+
+        using var whole = SecretBytes.Take(plaintext);
+        var session = SessionKeyStatement.Parse((await node.AskAsync(new SessionKeyCall())).Statement.Span, default).Value.PublicKey;
+        var use = OpenedPiece.Header(backup.Header(), null);
+        var passedOn = SealedBox.Seal(P256PublicKey.Parse(session.Span).Value, use, use, whole);
+        OpenedPiece[] pieces = [.. await OpenAsync(grid, node, backup, 0), new(2, Hash256.Sha256(session.Span), passedOn)];
+        await node.AskAsync(new VerifyBackupCall(new RestoreDocument(said, pieces).ToBytes()));
+    }
+
+    [Fact]
     public async Task Recovery_key_that_is_not_approved_or_not_fit_gets_no_piece()
     {
         await using var grid = await StartAsync();

@@ -81,7 +81,7 @@ public sealed record ShareBackup(
 /// <param name="Admin">The administrator's key, or their recovery key: SHA-256 of its SubjectPublicKeyInfo (DER).</param>
 /// <param name="Sealed">
 /// The piece (32 bytes): to a P-256 key ephemeral ECDH, HKDF-SHA256 and AES-256-GCM with the backup's header as additional data; to an RSA
-/// key OAEP with SHA-256.
+/// key OAEP with SHA-256, with its <see cref="PieceBinding"/>.
 /// </param>
 public sealed record BackupPiece(Hash256 Admin, ReadOnlyMemory<byte> Sealed)
 {

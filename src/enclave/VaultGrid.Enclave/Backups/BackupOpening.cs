@@ -41,7 +41,7 @@ internal sealed class BackupOpening(SessionKeys sessions)
         {
             foreach (var piece in opened)
             {
-                if (piece.Number == 0 || piece.Number > count || !TryOpen(piece, OpenedPiece.Header(header, restore), out var secret))
+                if (piece.Number == 0 || piece.Number > count || !TryOpen(piece, header, restore, out var secret))
                     return Unopened(
                         $"piece {piece.Number} is damaged, or was opened for another node or purpose, over an hour ago, "
                             + "or before this node's restart"
@@ -66,14 +66,19 @@ internal sealed class BackupOpening(SessionKeys sessions)
         }
     }
 
-    private bool TryOpen(OpenedPiece piece, byte[] header, out SecretBytes opened)
+    private bool TryOpen(OpenedPiece piece, byte[] header, Hash256? restore, out SecretBytes opened)
     {
         opened = null!;
         if (sessions.Find(piece.SessionKey) is not { } own || !own.TryHold(out var held))
             return false;
         using (held)
         {
-            return SealedBox.Open(held.Value, header, header, piece.Sealed.Span).Is(out opened!, out _);
+            // A command line up to 0.4.0 passes a piece on with its binding.
+            var use = OpenedPiece.Header(header, restore);
+            return SealedBox
+                .Open(held.Value, use, use, piece.Sealed.Span)
+                .Then(plain => PieceBinding.PieceOf(plain, header))
+                .Is(out opened!, out _);
         }
     }
 

@@ -49,7 +49,7 @@ internal sealed class BackupSealing(CertificateGate certificates)
         try
         {
             return (
-                [.. administrators.Select((admin, i) => new BackupPiece(new Hash256(admin.SpkiHash.Span), admin.Seal(header, pieces[i])))],
+                [.. administrators.Select((admin, i) => PieceBinding.Seal(admin, header, pieces[i]))],
                 Aes256Gcm.Seal(boxKey, secret.Span, boxHeader ?? header)
             );
         }

@@ -80,7 +80,9 @@ internal sealed class PieceOpening : OptionGroup
     public static OpenedPiece Open(BackupBox box, SigningKey key, SessionKeyStatement session)
     {
         var place = PlaceOf(box, key.Public, $"the key {key.Public.Hash}");
-        using var opened = key.Open(box.Pieces[place].Sealed.Span, box.Header).OrEnd("the piece");
+        using var opened = key.Open(box.Pieces[place].Sealed.Span, box.Header)
+            .Then(plain => PieceBinding.PieceOf(plain, box.Header))
+            .OrEnd($"the piece in {box.Path}");
         var recipient = P256PublicKey.Parse(session.PublicKey.Span).OrEnd("the session key");
         var header = OpenedPiece.Header(box.Header, box.Restore);
         return new OpenedPiece(

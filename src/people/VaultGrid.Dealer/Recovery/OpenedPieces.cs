@@ -25,7 +25,8 @@ public sealed class OpenedPieces(BackupSet set, Action<string> warn) : IDisposab
         {
             foreach (var (place, piece) in backup.Pieces.Index().Where(each => each.Item.Admin == key.Public.Hash))
             {
-                if (key.Open(piece.Sealed.Span, backup.Header).Is(out var opened, out var refusal))
+                var decrypted = key.Open(piece.Sealed.Span, backup.Header);
+                if (decrypted.Then(plain => PieceBinding.PieceOf(plain, backup.Header)).Is(out var opened, out var refusal))
                 {
                     Keep(backup, place + 1, opened);
                     result = default(Done);
