@@ -8,6 +8,8 @@ internal enum Promise
     NonceUsedOnce,
     OneVersionPerNumber,
     PolicyNeverGoesBack,
+
+    /// <summary>No policy is in force that the administrators did not have executed.</summary>
     NoRejectedPolicy,
 
     /// <summary>No node opens more than f shares of a version.</summary>
@@ -29,6 +31,9 @@ internal enum Promise
     GridIsMended,
     KeySigns,
     RefreshEnds,
+
+    /// <summary>Every share that is left is of the newest version, under the policy that the quorum enacted last.</summary>
+    NobodyStaysBehind,
     PaymentsEnd,
     DepositsCredited,
     DepositsSwept,

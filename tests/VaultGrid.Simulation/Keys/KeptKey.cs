@@ -44,8 +44,10 @@ internal abstract class KeptKey(Estate estate, KeyPolicy first)
     public async Task ChangePolicyAsync(Site site)
     {
         var (request, next) = await WriteChangeAsync(site, first.Quorum);
+        estate.Judge.Order.Executing(next);
         await Admins.EnactAsync(site, request, next.ToUtf8());
         await BackUpAsync();
+        estate.Judge.Order.Enacted(next);
     }
 
     /// <summary>Administrators approve a smaller quorum, think better of it, and reject it.</summary>
@@ -56,7 +58,6 @@ internal abstract class KeptKey(Estate estate, KeyPolicy first)
         var filed = await site.Grid.SubmitAsync(new RequestSubmission(approved.Request, approved.Document), default).OrSetback();
         foreach (var no in Admins.Papers.Admins.Take(2).Select(admin => admin.Reject(filed.Hash)))
             await site.Grid.RejectAsync(request.Id, new(no.Certificate, no.Signature, Rejections.Reason), default).OrSetback();
-        estate.Judge.RejectedPolicies.Add(next.Hash());
         Rejected = approved;
     }
 

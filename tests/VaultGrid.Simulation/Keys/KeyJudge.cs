@@ -11,7 +11,7 @@ internal sealed class KeyJudge(World world) : INonceWitness
     private readonly Dictionary<Hash256, ulong> _policies = [];
     private readonly Dictionary<(Hash256 Device, Hash256 Version), byte> _seen = [];
 
-    public HashSet<Hash256> RejectedPolicies { get; } = [];
+    public OrderJudge Order { get; } = new(world);
 
     public void Spent(SessionHeader header, int place, ReadOnlySpan<byte> nonce, Hash256? approval)
     {
@@ -22,14 +22,13 @@ internal sealed class KeyJudge(World world) : INonceWitness
     // A node that is held may have an older disk, and uses nothing on it.
     public void See(VaultState state)
     {
+        Order.See(state);
         if (state.Phase != EnclavePhase.Member || state.Keys.All.FirstOrDefault() is not { } key)
             return;
         var (device, policy) = (state.Identity!.KeyHash, key.Policies.Current.Number);
         if (policy < _policies.GetValueOrDefault(device))
             world.Break(Promise.PolicyNeverGoesBack, $"node {state.Node} went from policy {_policies[device]} to {policy}");
         _policies[device] = policy;
-        if (RejectedPolicies.Contains(key.Policies.CurrentHash))
-            world.Break(Promise.NoRejectedPolicy, $"node {state.Node} has a policy in force that the administrators rejected");
         if (key.Material is Share { State: ShareState.Held } held)
             Saw(state.Self, held.Certified.Version, held.Index);
         if (key.Material is Share share && Differs(_versions, share.Version, share.VersionHash))

@@ -29,7 +29,7 @@ internal sealed record SharedBackup(KeyVersion Version, KeyEvidence Evidence, IR
         var (admins, dealers, shares) = (estate.Admins, DealersAmong(estate, holders), new List<DealtBackup>());
         foreach (var (file, node) in dealers)
             shares.Add(new DealtBackup(file, await estate.SessionKeyAsync(node), []));
-        var document = new SharedRestoreDocument(NewestOf(known?.Evidence), shares);
+        var document = new SharedRestoreDocument(Evidence.WithLater(known?.Evidence.Changes ?? []), shares);
         var request = admins.Across(
             new RestoreSharedKeyRequest
             {
@@ -38,6 +38,7 @@ internal sealed record SharedBackup(KeyVersion Version, KeyEvidence Evidence, IR
                 KeyPolicy = document.Evidence.PolicyHash,
                 Backup = Version.Hash(),
                 Content = document.Content(),
+                Witness = PinnedWitnessOf(document.Evidence),
                 Holders = HolderSet.Of(holders, Version.Faulty).Value,
                 Devices = estate.DevicesOf(holders),
                 Dealers = [.. dealers.Select(dealer => dealer.Node)],
@@ -95,13 +96,9 @@ internal sealed record SharedBackup(KeyVersion Version, KeyEvidence Evidence, IR
 
     private static ShareBackup Read(SignedStatement file) => ShareBackup.Parse(file.Statement.Span).Value;
 
-    private static ulong NumberOf(ReadOnlyMemory<byte> policy) => KeyPolicy.Parse(policy.Span).Value.Number;
-
-    private KeyEvidence NewestOf(KeyEvidence? known)
-    {
-        var later = (known?.Changes ?? []).Where(change => NumberOf(change.Document) > NumberOf(Evidence.Policy));
-        return Evidence with { Changes = [.. Evidence.Changes, .. later] };
-    }
+    // The operator's pins name every device that there has been.
+    private Hash256? PinnedWitnessOf(KeyEvidence evidence) =>
+        CarriedChange.Of(evidence, Read(Files[0])) is { IsWitnessInBackup: false } carried ? carried.Witness?.Device : null;
 
     private List<(SignedStatement File, NodeId Node)> DealersAmong(Estate estate, IReadOnlyList<NodeId> holders)
     {

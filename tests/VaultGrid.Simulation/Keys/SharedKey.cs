@@ -54,6 +54,9 @@ internal sealed class SharedKey(Estate estate, KeyPolicy first, KeyKind kind, in
     /// <summary>Restores the key to other holders, from just enough of its files.</summary>
     public Task RestoreAsync(Dice dice) => RestoreAsync(_backup! with { Files = dice.Some(2, _backup.Files) }, DrawHolders(dice));
 
+    /// <summary>Restores the key to the nodes that are not away.</summary>
+    public Task RestoreWithoutAsync(NodeId away) => RestoreAsync(_backup!, [.. AllNodes.Where(node => node != away).TakeLast(holders)]);
+
     public override async Task MendAsync()
     {
         var told = await ToldKey.FindAsync(Home, Key);

@@ -39,6 +39,7 @@ internal sealed class Ending(Scene scene, Task work)
         else
             await UntilAsync(Promise.KeySigns, () => Task.WhenAll(scene.Estate.Sites.Select(scene.Key.SignAsync)));
         await UntilAsync(Promise.CallsEnd, () => work);
+        await UntilAsync(Promise.NobodyStaysBehind, () => Task.Run(scene.Estate.Judge.Order.DemandInStep));
     }
 
     private async Task DemandOfAsync(Business business)

@@ -48,6 +48,7 @@ internal static class StepKinds
         new("lose-site", 1, IsOneSite, LoseSiteAsync),
         new("slow-calls", 2, Any, (scene, dice) => scene.Mishaps.LastAsync("calls are slow", dice, on => scene.World.Network.IsSlow = on)),
         new("lose-calls", 3, Any, (scene, dice) => scene.Mishaps.LastAsync("calls get lost", dice, on => scene.World.Network.IsLossy = on)),
+        new("away-in-restore", 0, IsSharedAlone, AwayInRestore.PlayAsync),
         new("forge-history", 1, IsSharedAlone, (scene, _) => scene.Shared.HasForgedHistory = true),
         new("no-spare", 1, HasWallet, (scene, _) => scene.Estate.AwaitsSpare = true),
         new("reorganise", 3, HasWallet, (scene, dice) => scene.Chain.Reorganise(dice.Between(1, SimulatedChain.Finality))),

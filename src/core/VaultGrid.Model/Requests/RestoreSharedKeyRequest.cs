@@ -25,6 +25,7 @@ public sealed record RestoreSharedKeyRequest : Request
         KeyPolicy = reader.Hash("keyPolicy");
         Backup = reader.Hash("backup");
         Content = reader.Hash("content");
+        Witness = reader.Has("witness") ? reader.Hash("witness") : null;
         Holders = RequestMembers.Holders(reader);
         Devices = NamedDevices.Read(reader, reader.Failed ? 0 : Holders.Nodes.Length);
         Dealers = reader.All<NodeId>("dealers", NodeId.TryParse, HolderSet.Limit);
@@ -54,6 +55,11 @@ public sealed record RestoreSharedKeyRequest : Request
     /// <summary>The hash of the evidence and the shares beside the request, in their order.</summary>
     public required Hash256 Content { get; init; }
 
+    /// <summary>
+    /// The device key that witnessed the change to <see cref="KeyPolicy"/>, if the approvers stand for it; null where the backup does.
+    /// </summary>
+    public Hash256? Witness { get; init; }
+
     /// <summary>The new holders and f.</summary>
     public required HolderSet Holders { get; init; }
 
@@ -81,7 +87,7 @@ public sealed record RestoreSharedKeyRequest : Request
     public bool Equals(RestoreSharedKeyRequest? other) =>
         base.Equals(other)
         && (Key, KeyId, KeyPolicy, Backup, Content).Equals((other.Key, other.KeyId, other.KeyPolicy, other.Backup, other.Content))
-        && (Holders, Devices, ShareVersion).Equals((other.Holders, other.Devices, other.ShareVersion))
+        && (Holders, Devices, ShareVersion, Witness).Equals((other.Holders, other.Devices, other.ShareVersion, other.Witness))
         && Dealers.SequenceEqual(other.Dealers);
 
     /// <inheritdoc/>
@@ -89,7 +95,8 @@ public sealed record RestoreSharedKeyRequest : Request
 
     internal override RequestRow Row => new(Key: Key, NewHolders: Holders, Document: new(DocumentKind.SharedKeyBackup, Content));
 
-    internal override void WriteMembers(CanonicalWriter writer) =>
+    internal override void WriteMembers(CanonicalWriter writer)
+    {
         NamedDevices
             .Write(writer, Devices)
             .Add("key", Key)
@@ -100,4 +107,7 @@ public sealed record RestoreSharedKeyRequest : Request
             .AddHolders(Holders)
             .AddAll("dealers", Dealers)
             .Add("shareVersion", (ulong)ShareVersion);
+        if (Witness is { } witness)
+            writer.Add("witness", witness);
+    }
 }

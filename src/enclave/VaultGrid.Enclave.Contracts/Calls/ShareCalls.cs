@@ -48,7 +48,10 @@ public sealed record LearnVersionCall(
     IReadOnlyList<Approval> Approvals
 ) : EnclaveCall<Done>
 {
-    /// <summary>Stands for the handovers that <see cref="Evidence"/> has dropped; may be null where it has all.</summary>
+    /// <summary>
+    /// Stands for the handovers that <see cref="Evidence"/> has dropped, and after a restore for voters and witnesses that the enclave
+    /// doesn't know; else it may be null.
+    /// </summary>
     public PolicyVoucher? Voucher { get; init; }
 
     /// <inheritdoc/>

@@ -1,3 +1,4 @@
+using VaultGrid.Model.Certificates;
 using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Enclave.Contracts;
@@ -26,6 +27,12 @@ public sealed record ApprovedRecord(
     /// <summary>The bytes that the carrying enclave signs: tag, time, request, document.</summary>
     public static byte[] Statement(ReadOnlySpan<byte> request, ReadOnlySpan<byte> document, DateTimeOffset time) =>
         new WireWriter().Fixed(Tag).Time(time).Bytes(request).Bytes(document).ToArray();
+
+    /// <summary>The device that the witness's certificate claims to be; null for any other certificate. Nothing is verified.</summary>
+    public KeyHolder? WitnessDevice() =>
+        RoleCertificate.Parse(Witness.Span).Is(out var witness, out _) && witness.Identity.Node is { } node
+            ? new KeyHolder(node, witness.Key.Hash)
+            : null;
 
     /// <summary>Writes it in VaultGrid's binary encoding.</summary>
     public static void Write(WireWriter writer, ApprovedRecord record)

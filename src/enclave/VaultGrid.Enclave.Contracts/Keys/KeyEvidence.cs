@@ -20,6 +20,31 @@ public sealed record KeyEvidence(ApprovedRecord Birth, ReadOnlyMemory<byte> Firs
     /// <summary>The hash of the last policy.</summary>
     public Hash256 PolicyHash => Hash256.Of("policy", Policy.Span);
 
+    /// <summary>True where no change of policy was left out.</summary>
+    public bool IsWhole() => NumberOf(Policy) == (ulong)Changes.Count + 1;
+
+    /// <summary>True where the last policy took effect under other CAs than these, which needn't know its administrators.</summary>
+    public bool IsForeignTo(TrustedAuthorities authorities)
+    {
+        ArgumentNullException.ThrowIfNull(authorities);
+        var newest = Changes is [.., var last] ? last : Birth;
+        return RoleCertificate.Parse(newest.Witness.Span).Is(out var witness, out _) && authorities.IssuerOf(witness) is null;
+    }
+
+    /// <summary>The evidence as it was under a policy; null where it doesn't have that policy.</summary>
+    public KeyEvidence? UpTo(Hash256 policy) =>
+        Enumerable
+            .Range(0, Changes.Count + 1)
+            .Select(count => this with { Changes = [.. Changes.Take(count)] })
+            .FirstOrDefault(start => start.PolicyHash == policy);
+
+    /// <summary>The evidence with those of some changes that have higher numbers than its last policy. Nothing is verified.</summary>
+    public KeyEvidence WithLater(IEnumerable<ApprovedRecord> changes)
+    {
+        var last = NumberOf(Policy);
+        return this with { Changes = [.. Changes, .. changes.Where(change => NumberOf(change.Document) > last)] };
+    }
+
     /// <summary>
     /// True where it leads from this key's birth to this policy, and every record is signed by the witness it names. No CA is asked: the
     /// caller has both hashes from somebody it believes.
@@ -32,6 +57,9 @@ public sealed record KeyEvidence(ApprovedRecord Birth, ReadOnlyMemory<byte> Firs
         && Hash256.Of("policy", FirstPolicy.Span) == birth.Policy
         && PolicyHash == policy
         && Changes.Prepend(Birth).All(record => IsSigned(record, certificates));
+
+    private static ulong? NumberOf(ReadOnlyMemory<byte> policy) =>
+        KeyPolicy.Parse(policy.Span).Is(out var read, out _) ? read.Number : null;
 
     private static bool IsSigned(ApprovedRecord record, CertificateCache certificates) =>
         certificates.Parse(record.Witness.Span).Is(out var witness, out _)

@@ -8,6 +8,13 @@ namespace VaultGrid.Enclave.Contracts;
 /// </summary>
 public static class PolicyLine
 {
+    /// <summary>True where the evidence has every change since the first policy, each with the approvals of its quorum.</summary>
+    public static bool IsUnbroken(KeyEvidence evidence, CertificateCache certificates)
+    {
+        ArgumentNullException.ThrowIfNull(evidence);
+        return evidence.IsWhole() && LeadsOn(evidence, Hash256.Of("policy", evidence.FirstPolicy.Span), certificates);
+    }
+
     /// <summary>True where a policy stands in the evidence, and a quorum of each from there on approved the one that follows.</summary>
     /// <param name="evidence">The key's evidence.</param>
     /// <param name="from">The hash of a policy that is known to have been in force.</param>

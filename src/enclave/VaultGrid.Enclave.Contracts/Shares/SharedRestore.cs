@@ -26,6 +26,9 @@ public sealed class SharedRestore
     /// <summary>The version that was backed up.</summary>
     public KeyVersion Version => Backups[0].Certified.Version;
 
+    /// <summary>Null where the key comes back under the backup's own policy.</summary>
+    public CarriedChange? Carried => CarriedChange.Of(Document.Evidence, Backups[0]);
+
     /// <summary>Checks a document against its request; <c>request.malformed</c>.</summary>
     public static Outcome<SharedRestore> Of(RestoreSharedKeyRequest request, ReadOnlySpan<byte> bytes)
     {
@@ -54,6 +57,9 @@ public sealed class SharedRestore
             || policy.KeyId != request.KeyId
         )
             return Unfit("its creation record and policies are not those that the request names");
+
+        if (CarriedChange.Of(evidence, backups[0]) is { IsWitnessInBackup: false } carried && !carried.IsWitnessedBy(request.Witness))
+            return Unfit($"neither the backup nor the request names the witness of policy {policy.Number}");
 
         // Shares of release 0.3 are bound to no policy, so every change since the first has to show its approvals.
         return PolicyLine.LeadsOn(evidence, backups[0].Policy ?? Hash256.Of("policy", evidence.FirstPolicy.Span), certificates)

@@ -258,7 +258,8 @@ internal sealed class CeremonyGate(
             return refusal;
         if (!isApproved && !NamedHolders.OfPlan(plan.Members, request.Devices, [], state).Is(out _, out refusal))
             return refusal;
-        return restores.Check(plan, place, document, call, state);
+        var opened = restores.Check(plan, place, document, call, state);
+        return isApproved ? opened : opened.Then(opening => RestoreGate.CheckNotRejected(opening, state));
     }
 
     private static Outcome<CeremonyOpening> Repair(CeremonyPlan plan, byte place, OpenCeremonyCall call, VaultState state)

@@ -8,7 +8,7 @@ internal sealed class CeremonyModule : IEnclaveModule
     public CeremonyModule(EnclaveServices services, SessionModule sessions)
     {
         Evidence = new SharedEvidenceCheck(services.Certificates, services.Records);
-        var restores = new RestoreGate(Evidence.Changes);
+        var restores = new RestoreGate(Evidence.Settled);
         Keeper = new ShareKeeper(services.Clock, restores, sessions.EndOf);
         var imports = new ImportGate(services.Requests, new ListedApprovals(services.Certificates));
         Gate = new CeremonyGate(services.Clock, services.Requests, Evidence, imports, restores);

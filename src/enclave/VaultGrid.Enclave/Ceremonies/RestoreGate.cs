@@ -4,7 +4,7 @@ namespace VaultGrid.Enclave;
 /// Decides whether this enclave takes part in the restore of a shared key (Enclave/SPEC.md, "Restores"). The request's approvals are
 /// <see cref="CeremonyGate"/>'s to check.
 /// </summary>
-internal sealed class RestoreGate(PolicyChangeCheck changes)
+internal sealed class RestoreGate(SettledHistory settled)
 {
     /// <summary>Checks the plan and the backup, and that nothing which this enclave knows of the key is newer.</summary>
     public Outcome<CeremonyOpening> Check(CeremonyPlan plan, byte place, RequestDocument document, OpenCeremonyCall call, VaultState state)
@@ -43,13 +43,24 @@ internal sealed class RestoreGate(PolicyChangeCheck changes)
                 $"version {part.Version} of '{birth.KeyId}' is in force here: make a new request"
             );
 
-        // Policy changes that come with the restore are verified like any others, so that a restore can't bypass the policy in force.
-        return
-            changes.Learn(known, restore.Document.Evidence.Changes, state).Is(out var learned, out _)
-            && learned.Policies.CurrentHash == restore.Request.KeyPolicy
-            ? new SharedHistory(learned.Evidence, birth, learned.Policies)
-            : Superseded(known);
+        // The policy in force here must lead to the restore's, so that a restore can't bypass it.
+        return settled.Continue(known, restore.Document.Evidence) is { } history ? history : Superseded(known);
     }
+
+    /// <summary>
+    /// Refuses a carried change that was rejected here: a holder of the backup may have been stolen since. A rejection may also have come
+    /// too late, so approvers overrule it by naming the witness.
+    /// </summary>
+    public static Outcome<CeremonyOpening> CheckNotRejected(CeremonyOpening opening, VaultState state) =>
+        opening.Restore is { Carried: { } carried } restore
+        && state.Rejected.Contains(carried.Request)
+        && !carried.IsWitnessedBy(restore.Request.Witness)
+            ? new Refusal(
+                RefusalCode.PolicySuperseded,
+                $"administrators rejected policy {restore.Policy.Number} of '{restore.Policy.KeyId}': "
+                    + "only if it took effect all the same, write the restore with --witness"
+            )
+            : opening;
 
     /// <summary>The refusal of a restore under another policy than the one in force here, or a successor.</summary>
     public static Refusal Superseded(VaultKey known) =>

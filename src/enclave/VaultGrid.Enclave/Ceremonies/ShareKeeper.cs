@@ -64,12 +64,13 @@ internal sealed class ShareKeeper(EnclaveClock clock, RestoreGate restores, Acti
 
     /// <summary>
     /// A version came into force that this enclave took no share of: its older share is destroyed, and its own is to be repaired, or it is
-    /// no holder any more.
+    /// no holder any more. A history that its holders vouch for is taken in the same step.
     /// </summary>
     public Outcome<Done> Learn(
         VaultKey key,
         CertifiedVersion certified,
         SharedKey version,
+        SharedHistory? vouched,
         ApprovedRecord? resharing,
         CallContext context
     ) =>
@@ -80,10 +81,12 @@ internal sealed class ShareKeeper(EnclaveClock clock, RestoreGate restores, Acti
             if (
                 known.Material is not Share { State: not ShareState.Deleted } before
                 || before.VersionHash != ((Share)key.Material).VersionHash
+                || (vouched is not null && known.Policies.CurrentHash != key.Policies.CurrentHash)
             )
                 return new Refusal(RefusalCode.StateConflict, $"another version of '{known.Birth.KeyId}' came into force meanwhile");
             var part = Share.Of(certified, version, key.Birth.Kind, state.Self, null, clock.NowInSeconds, before).WithResharing(resharing);
-            var step = Step(known.With(part), state, before, $"{key.Birth.KeyId} version {certified.Version.Number} learned");
+            var next = vouched is null ? known : known.With(vouched.Evidence, vouched.Policies);
+            var step = Step(next.With(part), state, before, $"{key.Birth.KeyId} version {certified.Version.Number} learned");
             return new Step<Done>(step.Next, default, step.After, step.Note);
         });
 

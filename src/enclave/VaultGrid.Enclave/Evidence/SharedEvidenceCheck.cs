@@ -11,6 +11,9 @@ internal sealed class SharedEvidenceCheck(CertificateGate certificates, RecordCh
     /// <summary>Verifies changes of policies.</summary>
     public PolicyChangeCheck Changes { get; } = new(records);
 
+    /// <summary>Takes what a restore or a voucher stands for.</summary>
+    public SettledHistory Settled { get; } = new(certificates.Cache);
+
     /// <summary>
     /// The evidence, whichever cluster's devices were the witnesses: the birth, and the policies from the first on or from a voucher's.
     /// </summary>
@@ -19,6 +22,7 @@ internal sealed class SharedEvidenceCheck(CertificateGate certificates, RecordCh
     /// <param name="voucher">Stands for the handovers that it has dropped, or null.</param>
     /// <param name="approvedKey">
     /// The key hash in a request that this site approved, or null. It stands for the creation's approvals where those are other sites'.
+    /// With a voucher it stands for all up to the vouched policy, which may be of other CAs.
     /// </param>
     public Outcome<SharedHistory> Verify(KeyEvidence evidence, VaultState state, PolicyVoucher? voucher = null, Hash256? approvedKey = null)
     {
@@ -35,6 +39,14 @@ internal sealed class SharedEvidenceCheck(CertificateGate certificates, RecordCh
             || !HasOrigin(birth, document.Request as ImportKeyRequest)
         )
             return Mismatch("the creation record isn't what its request asked for");
+        if (
+            voucher is not null
+            && approvedKey == birth.Hash()
+            && Settled.Vouched(evidence, voucher, birth) is { } vouched
+            && Settled.Begin(vouched) is { } start
+        )
+            return FollowFrom(start, [.. evidence.Changes.Skip(vouched.Changes.Count)], state);
+
         var isOfOtherSites = document.Request.Policies is not null || !state.Admins!.Knows(document.Request.Policy);
         var witnessed =
             isOfOtherSites && approvedKey == birth.Hash()
@@ -49,6 +61,9 @@ internal sealed class SharedEvidenceCheck(CertificateGate certificates, RecordCh
         if (policies.CurrentHash != birth.Policy || policies.Current.KeyId != birth.KeyId)
             return Mismatch("the first policy isn't the one that the creation record names");
 
+        // Whole evidence stays whole: a later restore may have to carry any of its changes.
+        if (voucher is not null && PolicyLine.IsUnbroken(evidence, certificates.Cache))
+            voucher = null;
         Refusal? unvouched = null;
         if (voucher is not null && VoucherCheck.Vouched(voucher, evidence.Changes, birth).Is(out var changes, out unvouched))
         {
@@ -69,19 +84,9 @@ internal sealed class SharedEvidenceCheck(CertificateGate certificates, RecordCh
     /// </summary>
     public Outcome<SharedHistory>? VerifyRestored(KeyEvidence evidence, RestoreSharedKeyRequest restore, VaultState state)
     {
-        var restored = Enumerable
-            .Range(0, evidence.Changes.Count + 1)
-            .Select(count => evidence with { Changes = [.. evidence.Changes.Take(count)] })
-            .FirstOrDefault(start => start.PolicyHash == restore.KeyPolicy);
-        if (restored?.Fits(restore.Key, restore.KeyPolicy, certificates.Cache) is not true)
+        if (Settled.UpTo(evidence, restore.Key, restore.KeyPolicy) is not { } restored)
             return null;
-
-        return Accepted(restored, null)
-            .Then(start =>
-                Changes
-                    .Follow(start.Policies, [.. evidence.Changes.Skip(restored.Changes.Count)], start.Birth, state)
-                    .Then<SharedHistory>(policies => new SharedHistory(evidence, start.Birth, policies))
-            );
+        return Accepted(restored, null).Then(start => FollowFrom(start, [.. evidence.Changes.Skip(restored.Changes.Count)], state));
     }
 
     /// <summary>
@@ -91,10 +96,10 @@ internal sealed class SharedEvidenceCheck(CertificateGate certificates, RecordCh
     public bool HasNamedOrigin(KeyEvidence evidence, CertifiedVersion certified, VaultState state)
     {
         var request = (ISharedKeyBirth)RequestDocument.Parse(evidence.Birth.Request.Span).Value.Request;
-        var witness = CertificateGate.DeviceOf(certificates.Cache.Parse(evidence.Birth.Witness.Span).Value);
-        return request.Devices?.Keys.Contains(witness.Device) is true
-            || state.Devices.Contains(witness)
-            || Voters(certified, state).Any(state.Devices.Contains);
+        var isWitnessNamed =
+            evidence.Birth.WitnessDevice() is { } witness
+            && (request.Devices?.Keys.Contains(witness.Device) is true || state.Devices.Contains(witness));
+        return isWitnessNamed || Voters(certified, state).Any(state.Devices.Contains);
     }
 
     /// <summary>
@@ -143,6 +148,11 @@ internal sealed class SharedEvidenceCheck(CertificateGate certificates, RecordCh
             ? key
             : Mismatch("the version is not one of this key");
     }
+
+    private Outcome<SharedHistory> FollowFrom(SharedHistory start, IReadOnlyList<ApprovedRecord> later, VaultState state) =>
+        Changes
+            .Follow(start.Policies, later, start.Birth, state)
+            .Then<SharedHistory>(all => new SharedHistory(start.Evidence.WithLater(later), start.Birth, all));
 
     // A vote that does not count spoils none that does: whoever brings them can add what it likes.
     private (IReadOnlyList<KeyHolder> Standing, int Lapsed) Tally(CertifiedVersion certified, VaultState state)

@@ -11,12 +11,8 @@ internal static class VoucherCheck
     /// <returns>At least two changes; <c>session.mismatch</c>.</returns>
     public static Outcome<ApprovedRecord[]> Vouched(PolicyVoucher voucher, IReadOnlyList<ApprovedRecord> changes, BirthRecord birth)
     {
-        if (!SharedEvidenceCheck.Public(voucher.Version, birth).Is(out var key, out var refusal))
+        if (!Verify(voucher, birth).Is(out _, out var refusal))
             return refusal;
-        var statement = PolicyVoucher.Statement(voucher.Version.Hash(), voucher.Policy);
-        var valid = voucher.Proofs.Where((proof, place) => ShareProof.Holds(key, new PartyIndex(place + 1), statement, proof.Span)).Count();
-        if (valid <= key.Parameters.Faulty)
-            return Mismatch(birth, $"{valid} holders vouch for it, and {key.Parameters.Faulty + 1} must");
 
         var vouched = changes.TakeWhile(change => Documents.PolicyHash(change.Document.Span) != voucher.Policy).Count();
         if (vouched == 0 || vouched == changes.Count || !Precedes(changes[vouched - 1], changes[vouched]))
@@ -24,8 +20,20 @@ internal static class VoucherCheck
         return changes.Skip(vouched - 1).ToArray();
     }
 
-    // The first policy is no change: a chain that had it twice would not be read from the store again.
-    private static bool Precedes(ApprovedRecord before, ApprovedRecord change) =>
+    /// <summary>Checks that f + 1 shares of this key made the proofs; <c>session.mismatch</c>.</summary>
+    public static Outcome<Done> Verify(PolicyVoucher voucher, BirthRecord birth)
+    {
+        if (!SharedEvidenceCheck.Public(voucher.Version, birth).Is(out var key, out var refusal))
+            return refusal;
+        var statement = PolicyVoucher.Statement(voucher.Version.Hash(), voucher.Policy);
+        var valid = voucher.Proofs.Where((proof, place) => ShareProof.Holds(key, new PartyIndex(place + 1), statement, proof.Span)).Count();
+        return valid > key.Parameters.Faulty
+            ? default(Done)
+            : Mismatch(birth, $"{valid} holders vouch for it, and {key.Parameters.Faulty + 1} must");
+    }
+
+    /// <summary>True for consecutive changes. The first policy is none: a chain that had it twice couldn't be read again.</summary>
+    public static bool Precedes(ApprovedRecord before, ApprovedRecord change) =>
         KeyPolicy.Parse(before.Document.Span).Is(out var earlier, out _)
         && earlier.Number > 1
         && KeyPolicy.Parse(change.Document.Span).Then(policy => policy.CheckFollows(earlier)).Refusal is null;

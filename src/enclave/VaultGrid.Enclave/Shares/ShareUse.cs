@@ -15,6 +15,7 @@ internal sealed class ShareUse(
 )
 {
     private readonly ApprovedHolders _approved = new(requests, evidence);
+    private readonly VouchedOrder _order = new(evidence.Settled);
 
     /// <summary>The statement about this enclave's share.</summary>
     public Outcome<SignedStatement> Describe(DescribeShareCall call, VaultState state)
@@ -76,31 +77,36 @@ internal sealed class ShareUse(
             return call.Evidence is { } brought ? Add(call, brought, state, context) : refusal;
         if (!key.AsShared().Is(out var found, out refusal))
             return refusal;
-        var part = found.Share;
-        if (
-            call.Evidence is { } told
-            && IsAhead(told, key)
-            && !ShareKeeper.LearnPolicies(key.Hash, told.Changes, call.Voucher, evidence.Changes, context).Is(out _, out refusal)
-        )
-            return refusal;
+        return version.Number > found.Share.Version ? LearnLater(call, key, found.Share, context) : LearnPolicies(call, key, context);
+    }
 
-        if (version.Number <= part.Version)
-            return default(Done);
-        if (!evidence.Verify(call.Certified, key.Birth, state).Is(out var shared, out refusal))
-            return refusal;
+    private Outcome<Done> LearnLater(LearnVersionCall call, VaultKey key, Share part, CallContext context)
+    {
+        var state = context.State;
         var restore = RestoreOf(call, state) is { } approved && MayStandForVoters(approved, key, state) ? approved : null;
-        if (restore is not null && WentBack(restore, key.Policies))
+        var isBacked = restore is not null || IsVouchedFor(call.Certified, part, state);
+        var vouched = _order.HistoryUnder(call, key, isBacked);
+        if (vouched is null && LearnPolicies(call, key, context).Refusal is { } unlearned)
+            return unlearned;
+        if (!evidence.Verify(call.Certified, key.Birth, state).Is(out var shared, out var refusal))
+            return refusal;
+        if (vouched is null && restore is not null && MayHaveGoneBack(restore, key.Policies))
             return RestoreGate.Superseded(key);
-        if (!IsVouchedFor(call.Certified, part, state) && restore is null && !Follows(call, key, part, state).Is(out _, out refusal))
+        if (vouched is null && !isBacked && !Follows(call, key, part, state).Is(out _, out refusal))
             return refusal;
         var beside = _approved.Beside(call, state);
         if (!part.IsHeld && restore is null && !MayHoldAgain(call, key, part, beside, state).Is(out _, out refusal))
             return refusal;
-        if (!keeper.Learn(key, call.Certified, shared, ResharingOf(call, beside, state), context).Is(out _, out refusal))
+        if (!keeper.Learn(key, call.Certified, shared, vouched, ResharingOf(call, beside, state), context).Is(out _, out refusal))
             return refusal;
         table.EndOver();
         return default(Done);
     }
+
+    private Outcome<Done> LearnPolicies(LearnVersionCall call, VaultKey key, CallContext context) =>
+        call.Evidence is { } told && IsAhead(told, key)
+            ? ShareKeeper.LearnPolicies(key.Hash, told.Changes, call.Voucher, evidence.Changes, context)
+            : default(Done);
 
     private static bool IsAhead(KeyEvidence told, VaultKey key) =>
         told.Changes is [.., var last]
@@ -198,9 +204,9 @@ internal sealed class ShareUse(
             : null;
     }
 
-    // A holder that knows better keeps its share. A change after the request's expiry is one of the restored key.
-    private static bool WentBack(RestoreSharedKeyRequest restore, PolicyChain own) =>
-        own.CurrentHash != restore.KeyPolicy && own.Knows(restore.KeyPolicy) && own.Since <= restore.Expires;
+    // A holder that knows a later policy keeps its share, until a voucher shows that the restored key has got as far.
+    private static bool MayHaveGoneBack(RestoreSharedKeyRequest restore, PolicyChain own) =>
+        own.CurrentHash != restore.KeyPolicy && own.Knows(restore.KeyPolicy);
 
     // Where too few of them stay there is the request: other holders are what administrators approved for the version that they replace.
     private Outcome<Done> Follows(LearnVersionCall call, VaultKey key, Share part, VaultState state)

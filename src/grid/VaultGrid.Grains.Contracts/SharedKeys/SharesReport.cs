@@ -11,6 +11,10 @@ public sealed record SharesReport(
     [property: Id(2)] ImmutableArray<ShareHolderReport> Holders
 )
 {
+    /// <summary>The policy in force, if it took effect under other CAs than this grid's; else empty.</summary>
+    [Id(7)]
+    public ReadOnlyMemory<byte> ForeignPolicy { get; init; }
+
     /// <summary>Those of the key's last versions whose backups are outdated; null from an older silo.</summary>
     [Id(9)]
     public ImmutableArray<Hash256>? Outdated { get; init; }

@@ -74,11 +74,12 @@ internal sealed class SafetySurvey(IGrainFactory grains, SharedKeyDesk desk, Dea
         var own = shares?.Holders.Count(holder => desk.Sites.IsLocal(holder.Node)) ?? 0;
         if (shares is null || own == 0)
             return null;
-        return Verdict(
+        var verdict = Verdict(
             new(entry.Key, entry.KeyId, KeyCustody.Shared.Name(), [.. shares.Holders.Select(holder => holder.Node.Cluster).Distinct()]),
             HolderMargin.OfShares([.. shares.Holders.Select(_judge.OfShare)], shares.Faulty),
             BackupCover.OfShares(await RecordsAsync(entry.Key, cancellationToken), shares, own, _now)
         );
+        return await ForeignQuorum.JudgeAsync(verdict, shares.ForeignPolicy, grains, cancellationToken);
     }
 
     private async Task<KeySafety?> OfClustersAsync(List<(ClusterId Cluster, ClusterKey Key)> listed, CancellationToken cancellationToken)

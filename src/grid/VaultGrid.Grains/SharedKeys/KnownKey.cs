@@ -11,7 +11,13 @@ internal sealed record KnownKey(
     ReadOnlyMemory<byte> PolicyDocument
 )
 {
-    /// <summary>The holders' word for a recent policy; null while the evidence has all changes.</summary>
+    // A restore numbers its version by the Unix time, which no count of refreshes reaches.
+    private const uint MinRestoredVersion = 1_000_000_000;
+
+    /// <summary>True once the key came back from a backup, here or elsewhere. Not every enclave knows its voters and witnesses.</summary>
+    public bool WasRestored { get; private init; }
+
+    /// <summary>The holders' word for a recent policy; null while the evidence has all changes, unless the key was restored.</summary>
     public PolicyVoucher? Voucher { get; private init; }
 
     /// <summary>The holders, with the devices that took the place of lost ones.</summary>
@@ -41,6 +47,8 @@ internal sealed record KnownKey(
             .Then<KnownKey>(parsed => new KnownKey(certified, evidence, birth, parsed, policy)
             {
                 Voucher = voucher,
+                WasRestored =
+                    certified.Version.Number >= MinRestoredVersion || state.History.Any(past => past.Made == CeremonyKinds.Restore),
                 Holders = FreshDevices.HoldersOf(certified.Version, state.Replacements.Select(command => command.Request)),
             });
     }

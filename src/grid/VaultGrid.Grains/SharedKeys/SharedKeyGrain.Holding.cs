@@ -41,6 +41,15 @@ internal sealed partial class SharedKeyGrain
             let version = EnclaveDocuments.Certified(learnt.Certified.Span).Value.Version
             where BackupLife.IsOutdated(version.Holders, version.Faulty, key.Holders, key.Version.Faulty)
             select version.Hash();
-        return new SharesReport(key.Policy.Hash(), key.Version.Faulty, [.. holders]) { Outdated = [.. outdated] };
+        return new SharesReport(key.Policy.Hash(), key.Version.Faulty, [.. holders])
+        {
+            Outdated = [.. outdated],
+            ForeignPolicy = await HasForeignPolicyAsync(key, cancellationToken) ? key.PolicyDocument : default,
+        };
     }
+
+    private async Task<bool> HasForeignPolicyAsync(KnownKey key, CancellationToken cancellationToken) =>
+        key.WasRestored
+        && await desk.Authorities.GetAsync(GrainFactory, fresh: false, cancellationToken) is { } trusted
+        && key.Evidence.IsForeignTo(trusted);
 }

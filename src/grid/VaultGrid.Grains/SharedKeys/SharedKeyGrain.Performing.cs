@@ -93,8 +93,10 @@ internal sealed partial class SharedKeyGrain
             key = await RejoinAsync(key, node, cancellationToken);
         if (kept.State.Deletion is { } deletion)
             return IsUnapproved(deletion, await CarryOutLateAsync(deletion, node, key, cancellationToken));
-        if (!kept.State.Former.Any(former => former.Node == node))
+        if (key.Nodes.Contains(node))
             return true;
+
+        // Also a node that isn't listed as a former holder: the database may have been lost while it was away.
         await BringVersionsAsync(key, node, cancellationToken);
         return false;
     }
@@ -210,7 +212,8 @@ internal sealed partial class SharedKeyGrain
     // The other nodes' replacements come before the device's own. Until then its predecessor counts as a witness for those that expired.
     private async Task IntroduceAsync(KnownKey key, NodeId node, PerformOnShares replacement, CancellationToken cancellationToken)
     {
-        await BringVersionsAsync(key, node, replacement, cancellationToken);
+        await RenewVoucherAsync(cancellationToken);
+        await BringVersionsAsync(Known().Value, node, replacement, cancellationToken);
         foreach (var earlier in kept.State.Replacements.Where(command => SharedKeyState.ReplacedBy(command) != node))
             _ = await CarryOutLateAsync(earlier, node, key, cancellationToken);
     }
@@ -296,7 +299,7 @@ internal sealed partial class SharedKeyGrain
             return false;
         var brought = 0;
         var refusal = await BringAsync(key, node, versions[^1], cancellationToken);
-        if (refusal is not null && !IsOver(refusal) && IsAcrossSites(key))
+        if (refusal is not null && !IsOver(refusal) && (IsAcrossSites(key) || key.WasRestored))
             refusal = await BringApprovedAsync(key, node, replacement, cancellationToken) ? null : refusal;
         if (refusal is null)
             brought++;
@@ -317,8 +320,8 @@ internal sealed partial class SharedKeyGrain
         static bool IsOver(Refusal refusal) => refusal.Code is RefusalCode.EnclaveDetached or RefusalCode.KeyUnknown;
     }
 
-    // A node that holds nothing of a key across sites takes it only beside a request that its own administrators approved. Holders keep
-    // those that other sites coordinated.
+    // A node that holds nothing of a key across sites, or from other CAs, takes it only beside a request that its own administrators
+    // approved. Holders keep those that other sites coordinated.
     private async Task<bool> BringApprovedAsync(
         KnownKey key,
         NodeId node,

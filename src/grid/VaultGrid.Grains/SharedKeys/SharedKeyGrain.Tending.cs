@@ -73,6 +73,7 @@ internal sealed partial class SharedKeyGrain
         _hasRemembered = true;
         await RenewVoucherAsync(cancellationToken);
         await NoteOutsidersAsync(cancellationToken);
+        key = Known().Value;
         await TellFormerAsync(key, cancellationToken);
         await CarryOutPendingAsync(cancellationToken);
         if (kept.State.IsOver)

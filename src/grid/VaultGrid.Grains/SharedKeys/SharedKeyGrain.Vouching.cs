@@ -2,23 +2,30 @@ using VaultGrid.Enclave.Contracts;
 
 namespace VaultGrid.Grains.SharedKeys;
 
-/// <content>Keeps a voucher for the policy in force: with it, new and returning holders need no handovers that the evidence
-/// dropped.</content>
+/// <content>
+/// Keeps a voucher for the policy in force. With it, new and returning holders need no handovers that the evidence dropped, and after a
+/// restore no voters, witnesses or CAs that are gone.
+/// </content>
 internal sealed partial class SharedKeyGrain
 {
     // Collected ahead of need, because those who can vouch may be gone when a holder returns. Of all holders, because only enclaves can
     // tell which proofs are good.
     private async Task RenewVoucherAsync(CancellationToken cancellationToken)
     {
-        if (!InUse().Is(out var key, out _) || key.Policy.Number == (ulong)key.Evidence.Changes.Count + 1)
+        if (!InUse().Is(out var key, out _) || (key.Evidence.IsWhole() && !key.WasRestored))
             return;
         var policy = key.Policy.Hash();
-        int Given(PolicyVoucher? voucher) => voucher?.Policy == policy ? voucher.Proofs.Count(proof => !proof.IsEmpty) : 0;
+        bool IsCurrent(PolicyVoucher voucher) =>
+            voucher.Policy == policy && (!key.WasRestored || voucher.Version.Number == key.Version.Number);
+        int Given(PolicyVoucher? voucher) => voucher is not null && IsCurrent(voucher) ? voucher.Proofs.Count(proof => !proof.IsEmpty) : 0;
         if (Given(key.Voucher) >= key.Nodes.Count)
             return;
 
         var call = new VouchCall(key.Version.Key, key.Version.Hash(), policy);
-        var answers = await Task.WhenAll(key.Nodes.Select(node => desk.AskAsync(GrainFactory, node, call, cancellationToken)));
+        var answers = await desk.AwaitMostAsync(
+            [.. key.Nodes.Select(node => desk.AskAsync(GrainFactory, node, call, cancellationToken))],
+            key.Version.Faulty
+        );
         var renewed = new PolicyVoucher(
             key.Version,
             policy,

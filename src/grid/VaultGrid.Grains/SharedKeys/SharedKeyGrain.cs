@@ -195,12 +195,18 @@ internal sealed partial class SharedKeyGrain(
         if (kept.State.InTurn is { } now && !IsSame(now))
             return now;
 
+        if (
+            !RequestDocument.Parse(order.Request.Span).Is(out var document, out refusal)
+            || document.Request is not ReshareKeyRequest reshare
+        )
+            return order;
+        await RenewVoucherAsync(cancellationToken);
+
         // Who held a share before knows an older version, and would take part in no ceremony of this one.
-        if (RequestDocument.Parse(order.Request.Span).Is(out var document, out refusal) && document.Request is ReshareKeyRequest reshare)
-            await Task.WhenAll(
-                kept.State.Former.Where(holder => reshare.Holders.Contains(holder.Node))
-                    .Select(holder => BringVersionsAsync(key, holder.Node, cancellationToken))
-            );
+        await Task.WhenAll(
+            kept.State.Former.Where(holder => reshare.Holders.Contains(holder.Node))
+                .Select(holder => BringVersionsAsync(Known().Value, holder.Node, cancellationToken))
+        );
         return order;
 
         bool IsSame(CeremonyOrder other) => PublicBytes.Equal(other.Request.Span, order.Request.Span);

@@ -7,7 +7,7 @@ using VaultGrid.Enclave.Contracts;
 
 namespace VaultGrid.Cli.Guides;
 
-/// <summary>After the loss of a site (docs/backup.md): its clusters are formed anew under the old CAs, and their keys restored.</summary>
+/// <summary>After the loss of a site (docs/backup.md): its clusters are formed anew, and their keys restored.</summary>
 internal sealed class GridRebuildCommand()
     : GuideCommand(
         "rebuild",
@@ -33,9 +33,11 @@ internal sealed class GridRebuildCommand()
         var backups = FolderKeys.In(turn.Folder, grid.Nodes);
         if (backups.All.Count == 0)
             throw CommandEndedException.Usage("the folder has no backup of a key", "put each key's newest into it, as NAME.backup");
-        var founding = new Founding(turn, grid, HoldersOf(grid), Charter.OfOldGrid(turn, grid, backups));
+        var charter = Charter.OfOldGrid(turn, grid, backups);
+        var founding = new Founding(turn, grid, HoldersOf(grid), charter);
         var nodes = new NewNodes(turn, grid.Nodes);
         var joining = new Joining(turn, grid, founding, nodes);
+        var recertifying = new Recertifying(turn, charter, joining);
         var (motions, pieces) = (
             new FoundingMotions(turn, grid, founding, nodes),
             new Pieces(turn, nodes, [.. backups.OfClusters.Select(backup => backup.Opening)])
@@ -48,6 +50,7 @@ internal sealed class GridRebuildCommand()
         [
             OwnKeys.Make(turn, HoldersOf(grid)),
             founding.OfOldGrid(backups),
+            .. recertifying.Steps(),
             joining.Hosts([]),
             joining.Operator("provision the nodes", () => nodes.AreProvisioned, ProvisionAsync),
             nodes.Sign(),
@@ -116,6 +119,7 @@ internal sealed class GridRebuildCommand()
         async Task RestoreAsync()
         {
             await joining.ConnectAsync();
+            await recertifying.ReportAsync();
             await pieces.UseAsync(second.ExecuteAsync);
             foreach (var backup in backups.OfClusters)
                 await Finish.ShowKeyAsync(turn, backup.Node.Cluster, backup.Policy.KeyId, grid.Nodes);

@@ -27,6 +27,7 @@ internal sealed class KeyRestoreCommand : KeyVerb
         "--opened FILE",
         "An administrator's record of which nodes were given which shares; it is added to yours"
     );
+    private readonly WitnessOption _witness = new();
     private readonly RequestOptions _request = new();
 
     public KeyRestoreCommand(string name, string example, KeyCustody? only = null)
@@ -34,7 +35,7 @@ internal sealed class KeyRestoreCommand : KeyVerb
     {
         Offer(ForClusters, [_node]);
         Offer(ForPolicies, [_pieces], needs: ForClusters);
-        Offer([KeyCustody.Shared], [.. _holders.All, _sites.Option, _opened]);
+        Offer([KeyCustody.Shared], [.. _holders.All, _sites.Option, _opened, _witness.Option]);
         Offer(ForPolicies, [_admins, .. _request.All]);
     }
 
@@ -47,7 +48,7 @@ internal sealed class KeyRestoreCommand : KeyVerb
         {
             KeyCustody.Domain => StoreDomainAsync(run),
             KeyCustody.Shared when run.IsGiven(_pieces) => RestoreShareAsync(run),
-            KeyCustody.Shared => new SharedRestoreWriter(run, _holders, _request, _admins, _sites).WriteAsync(run.Get(_backup)),
+            KeyCustody.Shared => new SharedRestoreWriter(run, _holders, _request, _admins, _sites, _witness).WriteAsync(run.Get(_backup)),
             _ => RestoreKeyAsync(run),
         };
     }

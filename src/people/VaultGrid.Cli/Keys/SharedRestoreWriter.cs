@@ -11,7 +11,8 @@ internal sealed class SharedRestoreWriter(
     HolderOptions holderOptions,
     RequestOptions options,
     Option<string?> admins,
-    SiteAdminsOption sites
+    SiteAdminsOption sites,
+    WitnessOption witness
 )
 {
     public async Task<Report> WriteAsync(IReadOnlyList<string> paths)
@@ -47,6 +48,7 @@ internal sealed class SharedRestoreWriter(
             KeyPolicy = evidence.PolicyHash,
             Backup = backup.Version.Hash(),
             Content = content.Content(),
+            Witness = witness.Read(run, evidence, backup.Shares[0].File.Backup),
             Holders = holders,
             Devices = NamedDevices.Of(holders.Nodes.Select(node => devices[node])),
             Dealers = [.. dealers.Select(dealer => dealer.Node)],
@@ -78,8 +80,6 @@ internal sealed class SharedRestoreWriter(
                     "take a newer backup, or get the key out with 'vaultgrid key recover' and import it"
                 );
 
-        var number = backup.Policy!.Number;
-        var later = (known?.Changes ?? []).Where(change => KeyPolicy.Parse(change.Document.Span).OrEnd().Number > number);
-        return own with { Changes = [.. own.Changes, .. later] };
+        return own.WithLater(known?.Changes ?? []);
     }
 }

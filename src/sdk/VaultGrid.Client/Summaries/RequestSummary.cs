@@ -128,6 +128,12 @@ public static class RequestSummary
                 Add("backup of version", restore.Backup);
                 Add("new version", restore.ShareVersion);
                 Add("comes back under policy", restore.KeyPolicy);
+                Add("warning", "a later policy may exist, and the restore would undo it: approve only if you know of none");
+                if (restore.Witness is { } witness)
+                    Add(
+                        "warning",
+                        $"only the device key {witness} says that this policy took effect: approve only if you know that it did"
+                    );
                 Add("warning", "these device keys get the shares, and all other holders give theirs up: approve only if you know each");
                 Add("warning", "the totals of the key's rules begin anew: what it has signed lately counts against no limit");
                 break;

@@ -19,7 +19,8 @@ internal sealed partial class SharedKeyGrain
 
     private bool IsAcrossSites(KnownKey key) => desk.IsAcrossSites(key.Nodes);
 
-    private bool MayChangeUnseen(KnownKey key) => IsAcrossSites(key) || _isPolicyInDoubt;
+    // A holder that was away during a restore may return with a policy that the restore missed.
+    private bool MayChangeUnseen(KnownKey key) => IsAcrossSites(key) || key.WasRestored || _isPolicyInDoubt;
 
     // A grid that is alone finds its keys at its clusters' checks: every other key's first signature asks here too.
     private async ValueTask<Outcome<KnownKey>> FindAsync(CancellationToken cancellationToken)
@@ -135,7 +136,8 @@ internal sealed partial class SharedKeyGrain
             IsAcrossSites(key)
             && !_hasOwnEvidence
             && census.Told.Any(entry => desk.Sites.IsLocal(entry.Node) && (entry.Said is not null || entry.KnowsNothing));
-        if (first.PolicyNumber <= key.Policy.Number && !(isOnTrial && first.Policy == key.Policy.Hash()))
+        var isRival = key.WasRestored && first.PolicyNumber == key.Policy.Number && first.Policy != key.Policy.Hash();
+        if (first.PolicyNumber <= key.Policy.Number && !isRival && !(isOnTrial && first.Policy == key.Policy.Hash()))
             return;
         if (await ToldEvidence.AskAsync(desk, GrainFactory, agreed, _evidenceTurn++, cancellationToken) is not { } told)
             return;

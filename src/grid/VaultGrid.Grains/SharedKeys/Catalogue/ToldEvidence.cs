@@ -1,4 +1,5 @@
 using VaultGrid.Enclave.Contracts;
+using VaultGrid.Model.Certificates;
 using VaultGrid.Model.Wire;
 
 namespace VaultGrid.Grains.SharedKeys;
@@ -8,7 +9,7 @@ internal sealed record ToldEvidence(NodeId Node, KeyEvidence Evidence)
 {
     /// <summary>
     /// Fetches the evidence for a policy that holders agree on. Only an enclave can verify all of it, so this site's own comes first, and
-    /// then what most of them tell.
+    /// then what most of them tell. Among those, evidence whose approvals and witnesses hold displaces all other.
     /// </summary>
     /// <param name="desk">Asks them.</param>
     /// <param name="grains">The enclaves.</param>
@@ -39,8 +40,27 @@ internal sealed record ToldEvidence(NodeId Node, KeyEvidence Evidence)
             .MaxBy(alike => alike.Key)
             ?.SelectMany(alike => alike)
             .ToList();
-        return best?[turn % best.Count];
+        if (best is null)
+            return null;
+        var trusted = await desk.Authorities.GetAsync(grains, fresh: false, cancellationToken);
+        if (best.FindAll(told => IsSound(told.Evidence, trusted, desk.Authorities.Certificates)) is [_, ..] sound)
+            best = sound;
+        return best[turn % best.Count];
     }
+
+    /// <summary>
+    /// True where every change has its quorum's approvals, and every record a certified device as its witness. Honest evidence fails too
+    /// if it has gaps, or is of other CAs.
+    /// </summary>
+    private static bool IsSound(KeyEvidence evidence, TrustedAuthorities? trusted, CertificateCache certificates) =>
+        trusted is not null
+        && PolicyLine.IsUnbroken(evidence, certificates)
+        && evidence
+            .Changes.Prepend(evidence.Birth)
+            .All(record =>
+                certificates.Parse(record.Witness.Span).Is(out var witness, out _)
+                && ChainVerifier.VerifyAsOf(witness, CertificateRole.Device, trusted, record.Time).Refusal is null
+            );
 
     // All but what each witness adds of its own.
     private static Hash256 OutlineOf(KeyEvidence evidence)

@@ -33,6 +33,8 @@ internal sealed partial class CeremonyGrain
             var key = GrainFactory.GetGrain<ISharedKeyGrain>(certified.Version.Key.ToString());
             await key.LearnAsync(learn, CancellationToken.None);
 
+            await NoteBackedUpHoldersAsync(key, RestoredFrom(plan, order));
+
             // A holder that leaves is done once it has dealt, and keeps its share until it is told.
             if (
                 plan.Kind == CeremonyKind.Restore
@@ -47,6 +49,19 @@ internal sealed partial class CeremonyGrain
             await GrainFactory.NoteOpenedAsync(share.Backup, CancellationToken.None);
         await courier.ReleaseExportersAsync();
         await EndAsync(courier, report, kept.State.Avoid);
+    }
+
+    // A catalogue that began with the restore knows no former holders, and only those of this site are found by their clusters' checks.
+    private async Task NoteBackedUpHoldersAsync(ISharedKeyGrain key, SharedRestoreDocument? restored)
+    {
+        if (restored is null)
+            return;
+        var backedUp = ShareBackup.Parse(restored.Shares[0].Backup.Statement.Span).Value.Certified;
+        if (desk.IsAcrossSites(backedUp.Version.Holders.Select(holder => holder.Node)))
+            _ = await key.LearnAsync(
+                new(EnclaveDocuments.Of(backedUp), default, CeremonyKinds.Reshare, default, []),
+                CancellationToken.None
+            );
     }
 
     private static SharedRestoreDocument? RestoredFrom(CeremonyPlan plan, CeremonyOrder order) =>

@@ -34,7 +34,7 @@ internal sealed class Founding(Turn turn, GridDescription grid, IReadOnlyList<Ke
     /// <summary>Says the fingerprint, if it is the one that this officer vouched for.</summary>
     public void Remind()
     {
-        if (turn.Me == Participant.Officer && charter is not null && HasVouched(charter))
+        if (turn.Me == Participant.Officer && charter is not null && HasVouched(turn, charter))
             turn.Result("fingerprint", $"fingerprint of {Charter.Name}", charter.Fingerprint);
     }
 
@@ -43,14 +43,15 @@ internal sealed class Founding(Turn turn, GridDescription grid, IReadOnlyList<Ke
     // Not the fingerprint itself, which somebody would copy from there.
     private static string StateOf(Charter vouched) => Hash256.Sha256(Encoding.UTF8.GetBytes(vouched.Fingerprint)).ToString();
 
-    private bool HasVouched(Charter of) => turn.Home.Noted(Participant.Officer, Vouched) == of.Fingerprint;
+    /// <summary>True where the officer who runs the command has vouched for just this charter.</summary>
+    public static bool HasVouched(Turn turn, Charter of) => turn.Home.Noted(Participant.Officer, Vouched) == of.Fingerprint;
 
     private Step Certifying(string what, Action work) => Step.Of(Participant.Officer, what, IsDone, Step.AtOnce(work));
 
     private bool IsDone() =>
         charter is not null
         && turn.Folder.IsMarked(Mark, StateOf(charter))
-        && (turn.Me != Participant.Officer || HasVouched(charter))
+        && (turn.Me != Participant.Officer || HasVouched(turn, charter))
         && holders.All(holder => turn.Folder.Certificate(holder.Who)?.Key.Equals(turn.Folder.PublicKey(holder.Who)) is true);
 
     private void Found()

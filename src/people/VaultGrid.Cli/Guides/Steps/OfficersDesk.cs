@@ -44,11 +44,17 @@ internal sealed class OfficersDesk(Turn turn, GridAuthorities authorities, Secre
     /// <summary>True once the CAs serve a grid that has nodes.</summary>
     public bool HasCertifiedNodes => Authorities.Issued.Any(issued => issued.Identity.Role == CertificateRole.Device);
 
+    /// <summary>True for a key that has had certificates, and none that isn't revoked.</summary>
+    public bool IsRevoked(CertificateKey key)
+    {
+        var earlier = Authorities.Issued.Where(issued => issued.KeyFingerprint == key.Fingerprint).ToList();
+        return earlier.Count > 0 && earlier.TrueForAll(issued => issued.RevokedSince is not null);
+    }
+
     /// <summary>Ends the command for a key that was revoked: its old fingerprint still matches its thief's files.</summary>
     public void CheckIsNotRevoked(CertificateIdentity identity, CertificateKey key)
     {
-        var earlier = Authorities.Issued.Where(issued => issued.KeyFingerprint == key.Fingerprint).ToList();
-        if (earlier.Count > 0 && earlier.TrueForAll(issued => issued.RevokedSince is not null))
+        if (IsRevoked(key))
             throw new CommandEndedException(
                 ExitCode.Refused,
                 RefusalCode.CertificateRevoked.Name(),

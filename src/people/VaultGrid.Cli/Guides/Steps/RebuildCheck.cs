@@ -9,7 +9,14 @@ internal static class RebuildCheck
     public static async Task RunAsync(Turn turn, FolderKeys backups)
     {
         foreach (var backup in backups.OfClusters)
+        {
             RestorePins.Check(turn.Run, backup.Content.Key, backup.Policy);
+            if (backup.Content.Evidence.IsForeignTo(turn.Run.GridAuthorities.Current))
+                throw CommandEndedException.Usage(
+                    $"'{backup.Policy.KeyId}' is of other CAs, and only a shared key comes back under new ones",
+                    "take its backup out of the folder, and get the key out with 'vaultgrid key recover'"
+                );
+        }
 
         var own = SharedBackup.In(turn.Home[OwnDirectory.Kit]);
         foreach (var backup in backups.Shared)

@@ -1,0 +1,41 @@
+using VaultGrid.Client;
+using VaultGrid.Enclave.Contracts;
+
+namespace VaultGrid.Cli.Keys;
+
+/// <summary>Decides whether a restore carries a later policy that the grid shows. The grid's word is not enough for that.</summary>
+internal sealed class WitnessOption
+{
+    public Option<Hash256?> Option { get; } =
+        Inputs.Hash("--witness", "The device key that witnessed a later policy, if neither the backup nor your pins name it");
+
+    /// <summary>The witness that the request has to name; null where the backup is enough.</summary>
+    public Hash256? Read(Invocation run, KeyEvidence evidence, ShareBackup backup)
+    {
+        if (CarriedChange.Of(evidence, backup) is not { } carried)
+            return null;
+        if (carried.IsWitnessedBy(run.Get(Option)))
+            return run.Get(Option);
+        if (carried.IsWitnessInBackup)
+            return null;
+
+        var policy = KeyPolicy.Parse(evidence.Policy.Span).OrEnd("the key's policy");
+        var shown = $"the grid shows policy {policy.Number} of '{policy.KeyId}'";
+        if (carried.Witness is not { } witness)
+            throw Stop($"{shown}, and none of the key's nodes has witnessed it", "a relay or silo has made that up: use another");
+        return run.Pins is { } pins && IsPinned(pins.Current.For(witness.Node.Cluster), witness, evidence)
+            ? witness.Device
+            : throw Stop(
+                $"{shown}, witnessed by a device of node {witness.Node} that neither the backup nor your pins name",
+                "take a newer backup, or a client's pins of that time; or give 'key restore --witness' the device key from that node's log"
+            );
+    }
+
+    // A policy is pinned on the statement of a named device, which is as good as its record.
+    private static bool IsPinned(ClusterPins pins, Enclave.Contracts.KeyHolder witness, KeyEvidence evidence) =>
+        pins.Devices.Any(device => device.Node == witness.Node && device.Key == witness.Device)
+        || pins.Keys.Any(key => key.Key == evidence.Key && key.Policy?.Hash == evidence.PolicyHash);
+
+    private static CommandEndedException Stop(string what, string hint) =>
+        new(ExitCode.Refused, RefusalCode.GridUnverified.Name(), what, hint);
+}

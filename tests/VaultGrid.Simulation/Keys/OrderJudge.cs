@@ -1,0 +1,39 @@
+using VaultGrid.Enclave;
+
+namespace VaultGrid.Simulation;
+
+/// <summary>Knows which policies the quorum has enacted, and compares that with what the enclaves have in force.</summary>
+internal sealed class OrderJudge(World world)
+{
+    private readonly HashSet<Hash256> _executed = [];
+    private readonly Dictionary<NodeId, VaultKey?> _keys = [];
+    private ulong _lastEnacted;
+
+    /// <summary>A change may take effect from now on, whatever its caller is told.</summary>
+    public void Executing(KeyPolicy next) => _executed.Add(next.Hash());
+
+    /// <summary>A change is done and backed up, so no loss excuses an older policy.</summary>
+    public void Enacted(KeyPolicy policy) => _lastEnacted = Math.Max(_lastEnacted, policy.Number);
+
+    public void See(VaultState state)
+    {
+        if (state.Phase != EnclavePhase.Member)
+            return;
+        var key = _keys[state.Node] = state.Keys.All.FirstOrDefault();
+        if (key is { Policies.Current.Number: > 1 } && !_executed.Contains(key.Policies.CurrentHash))
+            world.Break(Promise.NoRejectedPolicy, $"node {state.Node} has a policy in force that nobody had executed");
+    }
+
+    /// <summary>Sets back while some share is of an older version, or under another policy than the last.</summary>
+    public void DemandInStep()
+    {
+        var holders = _keys.Where(node => node.Value?.Material is Share { State: ShareState.Held }).ToList();
+        foreach (var (node, key) in holders)
+        {
+            var (version, policy) = (key!.Material.Version, key.Policies.Current.Number);
+            var isBehind = holders.Exists(other => other.Value!.Material.Version > version || other.Value.Policies.Current.Number > policy);
+            if (isBehind || policy < _lastEnacted)
+                throw new SetbackException($"node {node} still has a share of version {version} under policy {policy}");
+        }
+    }
+}
