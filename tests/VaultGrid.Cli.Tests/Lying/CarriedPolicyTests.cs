@@ -1,0 +1,26 @@
+namespace VaultGrid.Cli.Tests.Lying;
+
+/// <summary>The grid's word alone brings no later policy into a restore.</summary>
+public sealed class CarriedPolicyTests(LyingGrid grid) : LyingGridTest(grid)
+{
+    private const string Restore = "vaultgrid key restore safe/*.backup --purpose lost";
+
+    [Fact]
+    public async Task Witness_that_the_backup_lacks_must_be_pinned_or_given()
+    {
+        await User.EnactAsync($"vaultgrid key create carried --custody shared --scheme ed25519 --holders 1/2,1/3,2/1 {GridUser.Admins}");
+        await User.RunAsync("vaultgrid key backup carried --admin \"$C/admin-1.pem\" --admin \"$C/admin-2.pem\" --out safe");
+        // The grid keeps the first holder's record of a change.
+        await User.EnactAsync("vaultgrid hsm reshare carried --holders 1/1,1/2,1/3 --faulty 1");
+        await User.EnactAsync("vaultgrid key policy carried --refresh 30d");
+
+        await User.FailAsync($"env -u VAULTGRID_PINS {Restore} --out no.json", "node 1/1 that neither the backup nor your pins name");
+        var pinned = await User.JsonAsync($"{Restore} --out pinned.json");
+        var witness = (string)pinned["request"]!["witness"]!;
+        await User.RunAsync($"env -u VAULTGRID_PINS {Restore} --witness {witness} --out given.json");
+
+        var shown = pinned["summary"]!.ToJsonString();
+        Assert.Contains($"only the device key {witness}", shown, StringComparison.Ordinal);
+        Assert.Contains("a later policy may exist", shown, StringComparison.Ordinal);
+    }
+}
