@@ -103,9 +103,10 @@ internal sealed class ShareUse(
         return default(Done);
     }
 
+    // Whole evidence has no gap for a voucher to cross, whose refusal would only hide the true one.
     private Outcome<Done> LearnPolicies(LearnVersionCall call, VaultKey key, CallContext context) =>
         call.Evidence is { } told && IsAhead(told, key)
-            ? ShareKeeper.LearnPolicies(key.Hash, told.Changes, call.Voucher, evidence.Changes, context)
+            ? ShareKeeper.LearnPolicies(key.Hash, told.Changes, told.IsWhole() ? null : call.Voucher, evidence.Changes, context)
             : default(Done);
 
     private static bool IsAhead(KeyEvidence told, VaultKey key) =>
