@@ -3,19 +3,29 @@ using VaultGrid.Client;
 
 namespace VaultGrid.Cli.Doctor.Checks;
 
-/// <summary>No account waits for its ledger, and every holder has all notes.</summary>
+/// <summary>No account waits for its ledger or for a word on a stranger, and every holder has all notes.</summary>
 internal static class WalletCheck
 {
     private const string Subject = "the wallet";
 
-    public static async Task<IEnumerable<Finding>> ExamineAsync(SiteSurvey site) =>
-        Finding.Of(Subject, await site.Grid.Wallet.GetLedgersAsync(site.Run.Cancellation), Judge);
+    public static async Task<IEnumerable<Finding>> ExamineAsync(SiteSurvey site)
+    {
+        var (wallet, cancellation) = (site.Grid.Wallet, site.Run.Cancellation);
+        var ledgers = Finding.Of(Subject, await wallet.GetLedgersAsync(cancellation), Judge);
+        var listed = await Listing.AllAsync(page => wallet.ListAccountsAsync(page, cancellation), new PageQuery());
+        return listed.Is(out var accounts, out _) ? ledgers.Concat(accounts.SelectMany(HeldOrdersOf)) : ledgers;
+    }
 
     public static IEnumerable<Finding> Judge(WalletLedgers ledgers) =>
         ledgers
             .Lacks.Select(lack => Finding.Failed(Subject, lack, "mend that, and the account comes back by itself"))
             .Concat(ledgers.Accounts.Select(FaultOf).OfType<Finding>())
             .DefaultIfEmpty(Finding.Ok(Subject, "no account waits, and no holder lags"));
+
+    private static IEnumerable<Finding> HeldOrdersOf(WalletAccountStatus account) =>
+        account.StrangerAlarm is { } why
+            ? [Finding.Failed($"account {account.Name}", why, $"see 'vaultgrid wallet strangers {account.Name}' (docs/strangers.md)")]
+            : [];
 
     private static Finding? FaultOf(LedgerStatus ledger)
     {
