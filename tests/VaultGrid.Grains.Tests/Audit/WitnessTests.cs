@@ -28,6 +28,18 @@ public sealed class WitnessTests
     }
 
     [Fact]
+    public async Task Steps_that_reach_a_node_together_are_all_taken()
+    {
+        await using var site = await VaultSite.StartWithKeyAsync(2);
+        var asked = new HsmKeyRequest(site.Enclaves[0].Node, "p256");
+        var chains = Enumerable.Range(0, 12).Select(number => TrustId.FromRandom([(byte)number, .. new byte[15]]));
+
+        var made = await Task.WhenAll(chains.Select(chain => site.Grid.Trusts.NewHsmKeyAsync(chain, asked, VaultSite.Cancellation)));
+
+        Assert.All(made, key => Assert.Null(key.Refusal));
+    }
+
+    [Fact]
     public async Task A_hung_node_holds_up_no_status_call_while_a_restarted_node_waits_for_it()
     {
         await using var site = await VaultSite.StartWithKeyAsync(3);

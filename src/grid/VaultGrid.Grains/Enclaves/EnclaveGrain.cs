@@ -30,6 +30,9 @@ internal sealed partial class EnclaveGrain(
     // A status call that outlived its timeout, and is still waiting for its answer.
     private Task _overdue = Task.CompletedTask;
 
+    // An enclave tells a step's answer once, so all calls that wait share one courier.
+    private Task<WitnessNeed>? _witnessing;
+
     public async Task<Answer<EnclaveReply>> CallAsync(EnclaveMessage message, CancellationToken cancellationToken)
     {
         var node = this.GetPrimaryKeyString();
@@ -102,14 +105,20 @@ internal sealed partial class EnclaveGrain(
     )
     {
         var call = WitnessNeed.CallHash((EnclaveCallKind)message.Kind, message.Body.Span);
-        for (var attempt = 0; attempt < WitnessAttempts; attempt++)
+        var began = time.GetTimestamp();
+        for (var attempts = 0; attempts < WitnessAttempts; )
         {
-            var done = await new WitnessCourier(GrainFactory).RunAsync(node, cancellationToken);
+            var carrying = UnderWay.Share(ref _witnessing, () => new WitnessCourier(GrainFactory).RunAsync(node, CancellationToken.None));
+            var done = await carrying.WaitAsync(cancellationToken);
             if (done.Call == call && !done.Answer.IsEmpty)
                 return new EnclaveReply(done.Answer);
             pending = await AskAsync(port, node.ToString(), message, TimeoutOf(message), cancellationToken);
             if (pending.Refusal is not { Code: RefusalCode.WitnessPending })
                 return pending;
+
+            // Steps take turns. Another call's turn is no failure of this one, while there is time.
+            if (done.Call == default || time.GetElapsedTime(began) > options.Value.EnclaveTimeout)
+                attempts++;
         }
 
         return pending;
