@@ -5,6 +5,7 @@ public sealed partial class LocalVaultGrid
 {
     private static readonly TimeSpan ListsAreLookedAt = TimeSpan.FromHours(6);
     private static readonly TimeSpan Again = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan StartsAreAwaited = TimeSpan.FromSeconds(15);
 
     /// <summary>Starts every process again that dies, and renews revocation lists in time, until it is told to stop.</summary>
     /// <exception cref="LocalGridException">
@@ -21,6 +22,34 @@ public sealed partial class LocalVaultGrid
             .ListKeysAsync(Clusters.First(), new PageQuery { Limit = PageQuery.LimitMax }, cancellationToken)
             .ConfigureAwait(false);
         return [.. Steps.Done(page, "listing the keys").Items.OrderBy(key => key.Created).Select(key => key.KeyId)];
+    }
+
+    /// <summary>Waits until no node of a cluster is held for its start. It doesn't wait while one of them or a silo is down.</summary>
+    public async Task WitnessStartsAsync(ClusterId cluster, CancellationToken cancellationToken)
+    {
+        if (!_options.HasWitnesses || NodesOf(cluster) == 1)
+            return;
+        var needed = Nodes.Where(node => node.Id.Cluster == cluster).Select(node => node.Process).ToList();
+        if (_options.Inside is null)
+            needed.AddRange(Silos);
+
+        using var once = NewClient(retries: 0);
+        var began = _time.GetTimestamp();
+        while (needed.TrueForAll(process => process.IsRunning))
+        {
+            // A silo carries the witnesses' statements when it finds a node held. One that has just started may be too slow to say so.
+            if (!(await once.GetClusterAsync(cluster, cancellationToken).ConfigureAwait(false)).Is(out var status, out _))
+                return;
+            if (status.Nodes.FirstOrDefault(node => node.Phase is "held" or "detached") is not { } waiting)
+                return;
+            if (_time.GetElapsedTime(began) > StartsAreAwaited)
+            {
+                Say($"node {waiting.Node} is still {waiting.Phase}: if a member is retired or lost, start with --without-witnesses");
+                return;
+            }
+
+            await Task.Delay(LocalProcess.AskEvery, _time, cancellationToken).ConfigureAwait(false);
+        }
     }
 
     private async Task MakeAsync(KeyId? key, CancellationToken cancellationToken)

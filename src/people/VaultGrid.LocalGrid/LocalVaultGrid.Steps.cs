@@ -245,15 +245,6 @@ public sealed partial class LocalVaultGrid
         return refusal.Code.IsRetriable() ? false : throw Relay.Failed($"refuses its own client: {refusal}");
     }
 
-    // A silo carries the witnesses' statements when it finds a node held. Unasked, it would do so at its next check.
-    private async Task WitnessStartsAsync(ClusterId cluster, CancellationToken cancellationToken)
-    {
-        if (NodesOf(cluster) == 1 || (_options.Inside is null && Silos.Any(silo => !silo.IsRunning)))
-            return;
-        using var once = NewClient(retries: 0);
-        _ = await once.GetClusterAsync(cluster, cancellationToken).ConfigureAwait(false);
-    }
-
     private int NodesOf(ClusterId cluster) => Nodes.Count(node => node.Id.Cluster == cluster);
 
     private void OpenClient()

@@ -61,6 +61,7 @@ public sealed class ChaosTests(ITestOutputHelper output)
             await Task.WhenAll(grid.Nodes.Select(node => grid.RestartAsync(node.Id, Token)));
             if (victims.Contains(grid.Silo))
                 await grid.StartSiloAsync(Token);
+            await grid.WitnessStartsAsync(Cluster, Token);
             await CheckAsync(grid, acknowledged, audit, isChecked);
             await load.RepeatAsync();
         }

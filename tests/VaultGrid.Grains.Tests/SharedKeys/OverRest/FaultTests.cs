@@ -58,6 +58,7 @@ public sealed class FaultTests
         foreach (var node in grid.Nodes)
             await grid.RestartAsync(node.Id, Cancel);
         await grid.StartSiloAsync(Cancel);
+        await grid.WitnessStartsAsync(VaultSite.Cluster, Cancel);
         _ = await keys.SignAsync(await keys.VerifyAsync(key.Key, Cancel), "after all"u8.ToArray(), Cancel);
     }
 
