@@ -48,7 +48,8 @@ internal sealed class DomainSite : IAsyncDisposable
     public static async Task<DomainSite> BringUpAsync(CancellationToken cancellationToken) =>
         new(
             await LocalVaultGrid.BringUpAsync(
-                new LocalGridOptions { StepTimeout = TimeSpan.FromMinutes(2) },
+                // Its rows call the enclaves' sockets, where nobody carries witnesses' statements.
+                new LocalGridOptions { HasWitnesses = false, StepTimeout = TimeSpan.FromMinutes(2) },
                 null,
                 TimeProvider.System,
                 cancellationToken

@@ -24,7 +24,11 @@ internal sealed class LyingSilo : IAsyncDisposable
             .Socket;
 
     /// <summary>A node's real enclave, for calls that no honest silo would make: <c>Enclave(node).AskAsync(call, …)</c>.</summary>
-    public IEnclavePort Enclave(NodeId node) => _proxies[node].Enclave;
+    public IEnclavePort Enclave(NodeId node)
+    {
+        var others = _proxies.Where(other => other.Key.Cluster == node.Cluster && other.Key != node);
+        return new WitnessedPort(_proxies[node].Enclave, [.. others.Select(other => other.Value.Enclave)]);
+    }
 
     /// <summary>Answers the calls that match in any way; the other lies are made of this one.</summary>
     public void On(string name, Func<SiloCall, bool> matches, Func<SiloCall, Task<EnclaveAnswer>> answer) =>
