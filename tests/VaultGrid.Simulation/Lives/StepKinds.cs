@@ -24,8 +24,8 @@ internal static class StepKinds
         new("speed-up", 2, HasWallet, (scene, dice) => scene.Withdrawals.ReplaceAsync(dice, cancels: false)),
         new("cancel", 2, HasWallet, (scene, dice) => scene.Withdrawals.ReplaceAsync(dice, cancels: true)),
         new("repeat-orders", 3, HasWallet, (scene, _) => scene.RepeatOrdersAsync()),
-        new("deposit", 4, HasKeyAndWallet, (scene, dice) => scene.Business!.Deposits.DepositAsync(dice)),
-        new("sweep", 2, HasKeyAndWallet, (scene, _) => scene.Business!.Deposits.SweepAsync()),
+        new("deposit", 4, TakesDeposits, (scene, dice) => scene.Business!.Deposits.DepositAsync(dice)),
+        new("sweep", 2, TakesDeposits, (scene, _) => scene.Business!.Deposits.SweepAsync()),
     ];
 
     public static IReadOnlyList<StepKind> Mishaps { get; } =
@@ -68,6 +68,8 @@ internal static class StepKinds
     private static bool IsShared(Setup setup) => setup.Kind.IsShared();
 
     private static bool HasWallet(Setup setup) => setup.HasWallet;
+
+    private static bool TakesDeposits(Setup setup) => HasKeyAndWallet(setup) && IsOneSite(setup);
 
     private static bool HasKeyAndWallet(Setup setup) => setup is { HasWallet: true, HasOwnKey: false };
 

@@ -92,6 +92,9 @@ internal sealed class Withdrawals(Desk desk)
 
     private Withdrawal Add(string account, int? approvalSeconds, bool isListed = false, bool givesWay = false)
     {
+        // Own calls under pins would need a client that reaches every site.
+        if (desk.Estate.Sites.Count > 1)
+            approvalSeconds ??= 0;
         var number = _all.Count + 1;
         var order = new PaymentOrder
         {
