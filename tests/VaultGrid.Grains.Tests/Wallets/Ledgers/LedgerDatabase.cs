@@ -1,4 +1,3 @@
-using VaultGrid.Enclave.Contracts;
 using VaultGrid.Grains.Wallets;
 using VaultGrid.Silo.Engine.State;
 using VaultGrid.Silo.Hosting;
@@ -23,6 +22,9 @@ internal sealed class LedgerDatabase : ILedgerHome
 
     /// <summary>The nodes that its silo doesn't reach.</summary>
     public List<NodeId> CutOff { get; set; } = [];
+
+    /// <summary>What it hears of those.</summary>
+    public Refusal Silence { get; set; } = new(RefusalCode.EnclaveDetached, "it is cut off");
 
     public WalletAccount Origin { get; } =
         new()
@@ -53,7 +55,7 @@ internal sealed class LedgerDatabase : ILedgerHome
     public Task<ImmutableArray<NodeId>> NodesAsync() => Task.FromResult(_world.Files.Keys.ToImmutableArray());
 
     public async Task<Outcome<LedgerPage>> AppendAsync(NodeId node, LedgerPosition at, IReadOnlyList<ReadOnlyMemory<byte>> records) =>
-        CutOff.Contains(node) ? new Refusal(RefusalCode.EnclaveDetached, "it is cut off") : await _world.AppendAsync(node, at, records);
+        CutOff.Contains(node) ? Silence : await _world.AppendAsync(node, at, records);
 
     public Task<IReadOnlyList<LedgerRecord>> ListAsync(NotePlace from, int limit) =>
         Task.FromResult<IReadOnlyList<LedgerRecord>>([

@@ -71,6 +71,62 @@ public sealed class LedgerLogTests
         world.Run(async () => Assert.Contains("1/1, 1/2:", (await database.Log.ReadAsync()).Refusal?.Detail, StringComparison.Ordinal));
     }
 
+    [Theory, InlineData(false), InlineData(true)]
+    public void What_the_other_side_of_a_founding_has_noted_is_kept_for_salvage_across_a_crash(bool isFoundingLater)
+    {
+        var world = new LedgerWorld(0);
+        var majority = Found(world, holders: 3);
+        ImmutableArray<NodeId> holders = [.. world.Files.Keys.Take(3)];
+        var founder = new LedgerDatabase(world);
+        world.Run(() => founder.Log.ReadAsync());
+        majority.Restart();
+        (majority.CutOff, founder.CutOff) = ([holders[0]], [.. holders[1..]]);
+        var (earlier, later) = isFoundingLater ? (majority, founder) : (founder, majority);
+        foreach (var side in new[] { earlier, later })
+        {
+            if (side == founder)
+                world.Run(() => founder.Log.FoundAsync(holders[..1]));
+            world.Run(async () => await side.TakeAsync((await WriteAsync(side.Log)).Value));
+        }
+
+        later.CutOff = [];
+        world.Run(() => later.Log.VisitAsync(holders));
+        later.Restart();
+
+        Assert.Equal(earlier.Log.Draft.State.Taken, Assert.Single(later.Log.Draft.State.Strays));
+    }
+
+    [Fact]
+    public void An_account_that_waits_for_a_damaged_file_says_so()
+    {
+        var world = new LedgerWorld(0);
+        var database = Found(world, holders: 2);
+        database.CutOff = [world.Files.Keys.First()];
+        database.Silence = new(RefusalCode.StoreTampered, "move it away");
+
+        world.Run(async () =>
+            Assert.EndsWith("at node 1/1, move it away", (await WriteAsync(database.Log)).Refusal?.Detail, StringComparison.Ordinal)
+        );
+    }
+
+    // Raft's figure 8: the third file may end in a note of term 2, which the next writer would follow.
+    [Theory, InlineData(1, true), InlineData(3, false)]
+    public void A_note_that_a_later_writer_has_only_copied_to_a_majority_is_not_firm(long writer, bool isFirm)
+    {
+        var note = new NotePlace(Term: 1, Number: 2);
+        var roster = new Roster([.. new LedgerWorld(0).Files.Keys.Take(3).Select(node => new RosterSeat(node, Label: 1))]);
+        var files = roster
+            .Seats.Take(2)
+            .Select(seat => new HolderFile(seat.Node)
+            {
+                Label = 1,
+                Term = writer,
+                Tip = note,
+            });
+
+        Assert.Equal(isFirm, LedgerRules.IsFirm(note, [roster], [.. files]));
+    }
+
     private static LedgerDatabase Found(LedgerWorld world, int holders)
     {
         var database = new LedgerDatabase(world);

@@ -56,7 +56,13 @@ internal sealed class HolderCourier(ILedgerHome home, LedgerDraft draft, NoteTre
             return probed;
         var way = await tree.WayAsync(file.Tip, delivery.Through);
         if (way.LeavesStrays)
+        {
+            // Stored first, since the file won't end in that branch afterwards.
             tree.KeepStray(file.Tip);
+            if (!await home.SaveAsync(draft))
+                return LedgerWords.Overtaken;
+        }
+
         await foreach (var page in way.Pages)
         {
             due.AddRange(page);

@@ -174,5 +174,5 @@ internal sealed class LedgerLog
     }
 
     private Refusal NoMajority(ImmutableArray<Roster> rosters, HolderRound round) =>
-        LedgerWords.NoMajority(_home.Origin.Name, rosters, round.Answered);
+        LedgerWords.NoMajority(_home.Origin.Name, rosters, round);
 }

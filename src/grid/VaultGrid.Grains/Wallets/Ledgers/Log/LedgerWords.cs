@@ -8,6 +8,18 @@ internal static class LedgerWords
         "the account's ledger has news that the database lacked; repeat the call"
     );
 
+    /// <summary>A damaged file is named first: its node is up, and it may be refilled without giving anything up.</summary>
+    public static Refusal NoMajority(string account, ImmutableArray<Roster> rosters, HolderRound round)
+    {
+        foreach (var node in LedgerRules.NodesOf(rosters))
+        {
+            if (round.RefusalOf(node) is { Code: RefusalCode.StoreTampered } damage)
+                return new(RefusalCode.GridUnavailable, $"'{account}' waits for a majority; at node {node}, {damage.Detail}");
+        }
+
+        return NoMajority(account, rosters, round.Answered);
+    }
+
     public static Refusal NoMajority(string account, ImmutableArray<Roster> rosters, IEnumerable<HolderFile> answered)
     {
         var seats = answered.Where(file => file.Label != 0).Select(file => new RosterSeat(file.Node, file.Label));

@@ -29,15 +29,15 @@ internal sealed class NoteTree(ILedgerHome home, LedgerDraft draft, IGrainStorag
         var passesFounding = false;
         while (fork.Term != end.Term)
         {
+            var term = await TermOfAsync(fork.Term > end.Term ? fork : end);
+            passesFounding |= term.IsFounding;
             if (fork.Term > end.Term)
             {
-                fork = (await TermOfAsync(fork)).Follows;
+                fork = term.Follows;
                 continue;
             }
 
-            var term = await TermOfAsync(end);
             runs.Push((end with { Number = term.Follows.Number + 1 }, end.Number));
-            passesFounding |= term.IsFounding;
             end = term.Follows;
         }
 
@@ -46,7 +46,7 @@ internal sealed class NoteTree(ILedgerHome home, LedgerDraft draft, IGrainStorag
         return new NoteWay(ReadAsync(runs).Chunk(PageLength), leavesNotes && passesFounding);
     }
 
-    /// <summary>Remembers a branch that a founding has cut off.</summary>
+    /// <summary>Remembers a branch that a founding has parted from the log, on either side.</summary>
     public void KeepStray(NotePlace end) => draft.State = draft.State with { Strays = [.. draft.State.Strays.Union([end])] };
 
     public List<WalletNote> Open(IEnumerable<LedgerRecord> page) => [.. page.Select(record => record.ToNote(serializer))];
