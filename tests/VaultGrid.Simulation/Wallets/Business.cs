@@ -46,6 +46,8 @@ internal sealed class Business
         {
             if ((await Wallet.GetAccountAsync(account, default)).Refusal is not { } unknown)
                 continue;
+            if (unknown.Code.IsRetriable())
+                throw new SetbackException(unknown.Detail);
             if (mayAcceptLacks && unknown.Code == RefusalCode.ResourceUnknown)
                 ExcuseWhatNoBlockShows();
             await Wallet.OpenAccountAsync(_desk.OpeningOf(account), default).OrSetback();

@@ -126,8 +126,8 @@ internal sealed class DepositBridgeGrain(BridgeAdmission admission, IDepositStor
             return misnamed;
         return await admission.RunAsync<T>(Door, async () =>
         {
-            if (await accounts.FindAccountAsync(account, cancellationToken) is not { } found)
-                return AccountDesk.NoAccount(account);
+            if (!(await GrainFactory.FindAccountAsync(accounts, account, cancellationToken)).Is(out var found, out var refusal))
+                return refusal;
             return await call(found);
         });
     }

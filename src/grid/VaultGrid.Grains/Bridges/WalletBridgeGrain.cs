@@ -107,10 +107,17 @@ internal sealed partial class WalletBridgeGrain(BridgeAdmission admission, IWall
 
     public Task<Answer<Payment>> FindPaymentAsync(RequestId request, CancellationToken cancellationToken) =>
         admission.RunAsync<Payment>(Door, async () =>
-            await store.FindPaymentAsync(request, cancellationToken) is { } found
-                ? found
-                : new Refusal(RefusalCode.ResourceUnknown, $"request {request} is for no payment of the wallet")
-        );
+        {
+            var found = await store.FindPaymentAsync(request, cancellationToken);
+            if (found?.IsDroppedOrder() is true && !await NeedNoLedgerAsync(found.Account, [found], cancellationToken))
+            {
+                if ((await GrainFactory.Account(found.Account).GetPaymentAsync(found.Id, cancellationToken)).Refusal is { } unconfirmed)
+                    return unconfirmed.ToRefusal();
+                found = await store.FindPaymentAsync(request, cancellationToken);
+            }
+
+            return found is null ? new Refusal(RefusalCode.ResourceUnknown, $"request {request} is for no payment of the wallet") : found;
+        });
 
     public Task<Answer<WalletPage<BalanceReport>>> GetBalancesAsync(string account, CancellationToken cancellationToken) =>
         EnterAsync(account, null, grain => grain.GetBalancesAsync(cancellationToken));
@@ -206,9 +213,9 @@ internal sealed partial class WalletBridgeGrain(BridgeAdmission admission, IWall
     private Task<Answer<T>> ReadAsync<T>(string account, Func<WalletAccount, Task<Answer<T>>> read, CancellationToken cancellationToken)
         where T : class =>
         EnterAsync(account, null, async _ =>
-            (await GrainFactory.FindAccountAsync(store, account, cancellationToken)).Is(out var found, out var _)
+            (await GrainFactory.FindAccountAsync(store, account, cancellationToken)).Is(out var found, out var refusal)
                 ? await read(found)
-                : AccountDesk.NoAccount(account)
+                : refusal
         );
 
     private async Task<Answer<T>> EnterAsync<T>(string account, string? payment, Func<IWalletAccountGrain, Task<Answer<T>>> call)

@@ -3,19 +3,15 @@ using VaultGrid.Grains.Approvals;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>Answers what requests ask of the wallet.</summary>
-internal sealed class RequestPayments(IGrainFactory grains) : IRequestPayments
+internal sealed class RequestPayments(IGrainFactory grains, IWalletStore store) : IRequestPayments
 {
     private IWalletBridgeGrain Bridge => grains.GetGrain<IWalletBridgeGrain>(IGridGrain.Key);
 
     public Task WakeAsync(RequestId request, CancellationToken cancellationToken) => Bridge.NoticeApprovalAsync(request, cancellationToken);
 
-    public async Task<Outcome<RequestUse>> UseOfAsync(RequestId request, CancellationToken cancellationToken)
-    {
-        var found = await Bridge.FindPaymentAsync(request, cancellationToken);
-        if (found.ToOutcome().Is(out var payment, out var refusal))
-            return UseOf(request, payment);
-        return refusal.Code == RefusalCode.ResourceUnknown ? RequestUse.None : refusal;
-    }
+    // Not through the account, which may be waiting for this request.
+    public async Task<Outcome<RequestUse>> UseOfAsync(RequestId request, CancellationToken cancellationToken) =>
+        await store.FindPaymentAsync(request, cancellationToken) is { } payment ? UseOf(request, payment) : RequestUse.None;
 
     public async Task<Outcome<ExtendedPublicKey>> PayerKeyAsync(SignRequest request, KeyId name, CancellationToken cancellationToken)
     {

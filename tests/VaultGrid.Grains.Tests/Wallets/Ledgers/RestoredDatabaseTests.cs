@@ -198,7 +198,12 @@ public sealed class RestoredDatabaseTests(WalletSite site) : IClassFixture<Walle
         var account = await site.OpenAsync(opening => opening with { KeyId = null, OwnKey = EthereumAddress.Of(key.PublicKey).ToString() });
         var transaction = EthereumTransaction.DecodeUnsigned((await account.SendAsync("paid")).Unsigned!.Value.Span).Value;
         await account.SendAsync("refunded");
+        var ofGrid = await site.OpenAsync();
+        var request = (await ofGrid.SendAsync("withdrawn")).RequestId!.Value;
         await site.Site.Enclaves[1].KillAsync();
+
+        Assert.Equal(RefusalCode.GridUnavailable, (await ofGrid.CancelAsync("withdrawn")).Code());
+        Assert.Equal(RefusalCode.GridUnavailable, (await site.Wallet.FindPaymentAsync(request, Cancellation)).Refusal?.Code);
 
         await account.SubmitAsync("paid", transaction.EncodeSigned(key.Sign(transaction.SigningHash.ToArray())));
         await account.UntilItSaysAsync("paid", "waits for a majority");
@@ -214,6 +219,7 @@ public sealed class RestoredDatabaseTests(WalletSite site) : IClassFixture<Walle
         await site.Site.Enclaves[1].StartAsync();
         await account.UntilAsync("paid", Final);
         Assert.Equal(["paid payment.final", "refunded payment.dropped"], await EndsAsync(account));
+        Assert.Equal(Dropped, (await site.Wallet.FindPaymentAsync(request, Cancellation)).Value.State);
     }
 
     [Fact]
@@ -256,10 +262,13 @@ public sealed class RestoredDatabaseTests(WalletSite site) : IClassFixture<Walle
         await site.Site.RestoreDatabaseAsync(older);
         await account.SendAsync("WD-1");
         await account.CancelAsync("WD-1");
+        await account.PayAsync(account.Order("rival", "2"), Final);
 
         await site.Site.RestoreDatabaseAsync(newer);
         await RepairAsync();
         Assert.Equal(Dropped, (await account.SendAsync("WD-1")).State);
+        Assert.Contains("has taken its place", (await account.GetAsync("first")).Detail, StringComparison.Ordinal);
+        Assert.Equal(1, (await account.SendAsync("first")).Nonce);
     }
 
     [Theory]
@@ -289,6 +298,10 @@ public sealed class RestoredDatabaseTests(WalletSite site) : IClassFixture<Walle
         var transaction = EthereumTransaction.DecodeUnsigned((await account.SendAsync("WD-1")).Unsigned!.Value.Span).Value;
         var signed = transaction.EncodeSigned(key.Sign(transaction.SigningHash.ToArray()));
         await Task.WhenAll(site.Site.Enclaves.Select(enclave => enclave.KillAsync()));
+
+        // It may be a forgotten one, and an order's rights are checked by its account.
+        Assert.Equal(RefusalCode.GridUnavailable, (await site.Wallet.GetAccountAsync("unheard", Cancellation)).Code());
+        Assert.Equal(RefusalCode.GridUnavailable, (await site.Wallet.ListAddressesAsync("unheard", new(), Cancellation)).Code());
         await account.SubmitAsync("WD-1", signed);
         await site.Chain.Client.SendAsync(EthereumTransaction.DecodeSigned(signed).Value, Cancellation);
         await VaultSite.UntilAsync("it is mined", async () => await account.ReceivedAsync() == "1");

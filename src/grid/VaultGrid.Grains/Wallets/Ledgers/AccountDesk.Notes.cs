@@ -5,13 +5,14 @@ internal sealed partial class AccountDesk
 {
     private const int AnswerTries = 3;
 
-    private readonly GrainLock _tellings = new();
-
     /// <summary>Null for a deposit address, which has no ledger of its own.</summary>
     public LedgerKeeper? Keeper => _notes as LedgerKeeper;
 
     /// <summary>True once the account has another key than the desk was made for.</summary>
     public bool HasMoved => _ledger.Account.Key != _key;
+
+    // Callers share a try. In a queue, each would wait out the patience of all before it while holders hang.
+    private SingleFlight<Refusal?> Telling => field ??= new(NoteAndTellAsync);
 
     /// <summary>Why nothing may be decided now; null where the ledger was read since the database last went back.</summary>
     public async Task<Refusal?> HoldAsync()
@@ -66,20 +67,7 @@ internal sealed partial class AccountDesk
         await _ledger.ReportBatchAsync(id) is { } found && found.Batch.Id == id ? found : Payouts.NoBatch(_ledger.Account.Name, id);
 
     /// <summary>Tells of drops once their notes are firm: no restore may bring back what a backend has refunded.</summary>
-    public async Task<Refusal?> TellAsync() =>
-        _ledger.Account.Untold.IsEmpty
-            ? null
-            : await _tellings.TakeAsync(async () =>
-            {
-                var dropped = await _ledger.FindUntoldAsync(_ledger.Account.Untold);
-                var notes = new List<WalletNote>();
-                foreach (var payment in dropped)
-                    notes.Add(await _ledger.Notes.OfAsync([payment]));
-                var refusal = await _notes.NoteAsync(notes);
-                if (refusal is null)
-                    await _ledger.TellAsync(dropped);
-                return refusal;
-            });
+    public async Task<Refusal?> TellAsync() => _ledger.Account.Untold.IsEmpty ? null : await Telling.AskAsync();
 
     /// <summary>Makes the account what firm notes say. It may meet them more than once.</summary>
     public async Task<Outcome<RecoveredAccountReport>> TakeBackAsync(ImmutableArray<WalletNote> notes, CancellationToken cancellationToken)
@@ -125,6 +113,18 @@ internal sealed partial class AccountDesk
             BatchReport batch => batch.Payouts,
             _ => [],
         };
+
+    private async Task<Refusal?> NoteAndTellAsync()
+    {
+        var dropped = await _ledger.FindUntoldAsync(_ledger.Account.Untold);
+        var notes = new List<WalletNote>();
+        foreach (var payment in dropped)
+            notes.Add(await _ledger.Notes.OfAsync([payment]));
+        var refusal = await _notes.NoteAsync(notes);
+        if (refusal is null)
+            await _ledger.TellAsync(dropped);
+        return refusal;
+    }
 
     private Task CloseOverruledAsync(Payment payment, CancellationToken cancellationToken)
     {
