@@ -107,6 +107,21 @@ public sealed class GuardedGridTests(GuardedGridTests.Customers customers) : ICl
         await FrozenText.AssertAsync("tests/VaultGrid.Grains.Tests/Rights/frozen/rights.txt", lines);
     }
 
+    [Theory, InlineData(null, false), InlineData(false, false), InlineData(true, true)]
+    public async Task Only_who_may_pay_switches_the_chain_rule_off(bool? usedElsewhere, bool isDenied)
+    {
+        var opening = new AccountOpening
+        {
+            Name = "hot",
+            Chain = "local",
+            Cluster = Acme,
+            KeyId = VaultSite.Treasury,
+            UsedElsewhere = usedElsewhere,
+        };
+        var opened = await Site.As("client/file").Wallet.OpenAccountAsync(opening, Cancellation);
+        Assert.Equal(isDenied, opened.Refusal?.Code == RefusalCode.CallerRefused);
+    }
+
     [Fact]
     public async Task Operation_without_its_rule_is_refused_even_with_all_rights()
     {

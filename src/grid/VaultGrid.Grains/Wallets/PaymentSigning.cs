@@ -80,6 +80,8 @@ internal sealed partial class PaymentSigning(
     /// <summary>Gives up a transaction whose request names a policy that is no longer in force.</summary>
     public async Task SupersedeAsync(Payment payment, CancellationToken cancellationToken)
     {
+        if (await strangers.LookAndHoldAsync(payment) is not null)
+            return;
         var version = payment.Pending()!;
         var id = version.RequestId!.Value;
         using var held = await _locks.TakeAsync(id, cancellationToken);

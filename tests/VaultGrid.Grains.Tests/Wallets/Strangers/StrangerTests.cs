@@ -60,9 +60,28 @@ public sealed class StrangerTests(WalletSite site) : WalletTests(site)
         await account.SendAsync("rent");
         var hash = await PayOutsideAsync(account, "1");
 
+        Assert.Single(await ListAsync(account));
+        Site.Node.Fail("eth_getTransactionCount", -32000, "out of order");
+        AssertHeld(await account.CancelAsync("rent"), hash);
+        Site.Node.Reset();
+
         Assert.NotNull((await account.CancelAsync("rent")).Refusal);
         Assert.Null(await AdoptAsync(account, new() { Hash = hash, Id = "rent" }));
         Assert.Equal(hash, (await account.UntilAsync("rent", Final)).Hash);
+    }
+
+    [Fact]
+    public async Task A_node_that_lags_raises_no_alarm_and_hides_no_stranger()
+    {
+        var account = await Site.OpenAsync();
+        var before = (await Site.Chain.CallAsync("eth_blockNumber"))!.ToString();
+        var hash = await PayOutsideAsync(account, "1");
+        Site.Node.Lie("eth_blockNumber", _ => before);
+
+        Assert.Equal(RefusalCode.ChainUnavailable, (await account.TryAsync(account.Order("rent"))).Refusal?.Code);
+        Assert.Null((await Site.Wallet.GetAccountAsync(account.Name, Cancellation)).Value.StrangerAlarm);
+        Site.Node.Reset();
+        AssertHeld(await account.TryAsync(account.Order("rent")), hash);
     }
 
     [Fact]

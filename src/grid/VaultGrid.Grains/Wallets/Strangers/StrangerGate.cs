@@ -29,16 +29,14 @@ internal sealed class StrangerGate(
     /// </summary>
     public async Task<Refusal?> HoldNewAsync(IEnumerable<OrderedTerms> orders, Refusal? undrafted)
     {
-        if (undrafted is not null && (!Applies || undrafted.Code.IsRetriable() || !orders.Any() || await LookAsync() is not null))
-            return null;
-        return await HoldAsync(orders, ownHash: null);
+        if (undrafted is null)
+            return await HoldAsync(orders, ownHash: null);
+        return Applies && !undrafted.Code.IsRetriable() && orders.Any() ? await LookAndHoldAsync(orders) : null;
     }
 
     /// <summary>The same for a stored order, by what the nodes last told. Its own transaction is no stranger to it.</summary>
     public async Task<Refusal?> HoldAsync(Payment payment, string? ownHash = null) =>
-        Concerns(payment)
-            ? await HoldAsync(ledger.WithPayouts(payment).ToList().Select(one => new OrderedTerms(one.Id, onChain.TermsOf(one))), ownHash)
-            : null;
+        Concerns(payment) ? await HoldAsync(OrdersOf(payment), ownHash) : null;
 
     /// <summary>The same before enclaves sign it. Nonces are counted anyway, but other coins may have been spent while it waited.</summary>
     public Task<Refusal?> HoldSigningAsync(Payment payment) =>
@@ -46,13 +44,8 @@ internal sealed class StrangerGate(
             ? HoldAsync(payment)
             : LookAndHoldAsync(payment);
 
-    /// <summary>The same after a new look. Silent blockchain nodes hold it only where notes may be lost.</summary>
-    public async Task<Refusal?> LookAndHoldAsync(Payment payment)
-    {
-        if (Concerns(payment) && await LookAsync() is { } unseen)
-            return ledger.Account.ChainRule is { IsDoubted: true } || ledger.Account.Search.Alarm is not null ? unseen : null;
-        return await HoldAsync(payment);
-    }
+    /// <summary>The same after a new look.</summary>
+    public async Task<Refusal?> LookAndHoldAsync(Payment payment) => Concerns(payment) ? await LookAndHoldAsync(OrdersOf(payment)) : null;
 
     /// <summary>Looks and searches now.</summary>
     public async Task<Refusal?> RefreshAsync() => Applies ? await LookAsync() ?? await SearchAsync() : null;
@@ -67,10 +60,22 @@ internal sealed class StrangerGate(
     // Fillers and sweeps are the wallet's own, and a payment that is unknown is never told as unpaid.
     private bool Concerns(Payment payment) => Applies && payment is { State: PaymentState.AwaitsSignature, Order: not null, Sweep: null };
 
-    private async Task<Refusal?> HoldAsync(IEnumerable<OrderedTerms> orders, string? ownHash)
+    private IEnumerable<OrderedTerms> OrdersOf(Payment payment) =>
+        ledger.WithPayouts(payment).ToList().Select(one => new OrderedTerms(one.Id, onChain.TermsOf(one)));
+
+    // While the blockchain nodes are silent, known strangers still count. All orders wait only where notes may be lost.
+    private async Task<Refusal?> LookAndHoldAsync(IEnumerable<OrderedTerms> orders)
     {
-        if (await SearchAsync() is { } unsearched)
-            return unsearched;
+        if (await LookAsync() is not { } unseen)
+            return await HoldAsync(orders, ownHash: null);
+        return ledger.Account.ChainRule is { IsDoubted: true } ? unseen : await CompareAsync(orders, ownHash: null);
+    }
+
+    private async Task<Refusal?> HoldAsync(IEnumerable<OrderedTerms> orders, string? ownHash) =>
+        await SearchAsync() ?? await CompareAsync(orders, ownHash);
+
+    private async Task<Refusal?> CompareAsync(IEnumerable<OrderedTerms> orders, string? ownHash)
+    {
         if (!Applies)
             return null;
 

@@ -33,7 +33,9 @@ internal static class WalletOperations
     {
         Summary = "Opens an account, of a key of the grid or of a user's own.",
         Route = IdempotentPost("/wallet/accounts", Body<AccountOpening>()),
-        Needs = body => On(Right.File, ScopeOf(body)),
+
+        // Switching the chain rule off dismisses every stranger.
+        Needs = body => On(body.UsedElsewhere is true ? Pay : Right.File, ScopeOf(body)),
         Call = (grid, body, cancel) => grid.Wallet.OpenAccountAsync(body, cancel),
     };
 

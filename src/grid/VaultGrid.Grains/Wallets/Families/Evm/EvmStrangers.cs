@@ -114,6 +114,16 @@ internal sealed class EvmStrangers(
         _retried = Due();
         if (!(await chain.HeightAsync()).Is(out var newest, out var refusal))
             return refusal;
+
+        // Behind one address, a node that lags may answer after one that doesn't. That must not pass for a past that can't be read.
+        if (
+            (await chain.NonceAsync(_address, BlockTag.At(newest))).Is(out var shown, out _)
+            && Due().Any(run => run.Last >= shown && run.Last < count)
+        )
+            return new Refusal(
+                RefusalCode.ChainUnavailable,
+                $"the blockchain nodes don't yet show the block with nonce {shown} of {_address}; repeat the call"
+            );
         while (Due() is [.., { Last: var nonce }] && nonce < count)
         {
             var isTooOld = Excusable is [var earlier] && nonce + MaxEarlier <= earlier.Last;
