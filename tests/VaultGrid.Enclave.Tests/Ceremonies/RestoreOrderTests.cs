@@ -42,19 +42,22 @@ public sealed class RestoreOrderTests(ResharingSite site) : IClassFixture<Reshar
         Assert.Equal(isCarried, Away.Inside.Key(key.Key).Policies.CurrentHash == key.Evidence.PolicyHash);
     }
 
-    [Fact]
-    public async Task One_holder_does_not_carry_a_change_that_was_rejected_at_another()
+    [Theory]
+    [InlineData(false), InlineData(true)]
+    public async Task One_holder_does_not_carry_a_change_that_was_rejected_at_another(bool isBehindAnother)
     {
         var key = await NewKeyAsync();
         var change = Change(key, days: 30);
         var rejections = Shared.Grid.Admins.Select(admin => admin.Reject(Hash256.Sha256(change.Request.Span)));
         await Shared["1/2"].AskAsync(new RejectCall(change.Request, [.. rejections]));
         key = await EnactAsync(key, change, "1/1");
+        if (isBehindAnother)
+            key = await EnactAsync(key, Change(key, days: 60), "1/1");
 
         var stopped = await key.RestoreAsync(key.Request(Old, Old[..2]), 1, 2);
         var overruling = key.Request(Old, Old[..2]) with { ShareVersion = 101, Witness = Shared.Holder("1/1").Device };
 
-        Assert.Contains("rejected policy 2", stopped.FirstRefusals["1/2"].Detail, StringComparison.Ordinal);
+        Assert.Contains("administrators rejected policy", stopped.FirstRefusals["1/2"].Detail, StringComparison.Ordinal);
         Assert.Equal(Old, (await key.RestoreAsync(overruling, 1, 2)).Done);
     }
 

@@ -53,12 +53,12 @@ internal sealed class RestoreGate(SettledHistory settled)
     /// </summary>
     public static Outcome<CeremonyOpening> CheckNotRejected(CeremonyOpening opening, VaultState state) =>
         opening.Restore is { Carried: { } carried } restore
-        && state.Rejected.Contains(carried.Request)
+        && carried.Requests.Any(state.Rejected.Contains)
         && !carried.IsWitnessedBy(restore.Request.Witness)
             ? new Refusal(
                 RefusalCode.PolicySuperseded,
-                $"administrators rejected policy {restore.Policy.Number} of '{restore.Policy.KeyId}': "
-                    + "only if it took effect all the same, write the restore with --witness"
+                $"administrators rejected policy {restore.Policy.Number} of '{restore.Policy.KeyId}', or one that leads to it: "
+                    + "only if it took effect all the same, take a newer backup, or write the restore with --witness"
             )
             : opening;
 
