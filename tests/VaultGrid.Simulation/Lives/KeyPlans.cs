@@ -11,6 +11,7 @@ internal static class KeyPlans
         "back-up-key",
         "test-backup",
         "restore-key",
+        "away-in-restore",
         "refresh",
         "reshare",
         "lose-node,attend",
