@@ -14,7 +14,7 @@ internal sealed class KeyBindings(SharedKeyDesk desk, IGrainFactory grains, KeyV
     // A refresh ends without so many holders. With n ≥ 3f + 1 that is f, so liars alone can't call for a restore.
     private int Spare => version.Holders.Count - DealerChoice.QuorumOf(version.Holders.Count, version.Faulty);
 
-    /// <summary>Null where enough holders are free.</summary>
+    /// <summary>Null where enough holders are free, and no restore to other nodes is stuck.</summary>
     public async Task<BindingReport?> FindAsync(ShareCensus shares, HoldingCensus holdings, CancellationToken cancellationToken)
     {
         var free = holdings.Told.Where(said => said.Ceremony == default).Select(said => said.Node);
@@ -22,7 +22,7 @@ internal sealed class KeyBindings(SharedKeyDesk desk, IGrainFactory grains, KeyV
         var openings = await Task.WhenAll(unknown.Select(node => AskAsync(node, cancellationToken)));
         var plans = openings.OfType<OpenCeremonyCall>().Select(CurrentPlanOf).OfType<CeremonyPlan>().ToList();
         if (plans.Count <= Spare)
-            return null;
+            return await FindEndlessRestoreAsync(plans, cancellationToken);
 
         var ofHolders = new List<BindingReport>();
         foreach (var same in plans.GroupBy(plan => plan.Hash()).OrderByDescending(same => same.Count()))
@@ -34,10 +34,32 @@ internal sealed class KeyBindings(SharedKeyDesk desk, IGrainFactory grains, KeyV
     /// <summary>The nodes that are no holders, and keep a share from a ceremony of the key that never ended.</summary>
     public async Task<IReadOnlyList<NodeId>> FindOutsidersAsync(CancellationToken cancellationToken)
     {
-        var attached = await grains.GetGrain<IGridGrain>(IGridGrain.Key).GetNodesAsync(cancellationToken);
-        var others = attached.Nodes.Except(version.Holders.Select(holder => holder.Node)).ToList();
+        var others = await OthersAsync(cancellationToken);
         var openings = await Task.WhenAll(others.Select(node => AskAsync(node, cancellationToken)));
         return [.. others.Where((_, place) => openings[place] is not null)];
+    }
+
+    // A restore needs no present holder. Its sealed shares fit the lost receiver's, and no refresh overtakes its number.
+    private async Task<BindingReport?> FindEndlessRestoreAsync(List<CeremonyPlan> ofHolders, CancellationToken cancellationToken)
+    {
+        var call = new BindingCeremonyCall(version.Key, null);
+        var asked = (await OthersAsync(cancellationToken)).ConvertAll(node => desk.AskAsync(grains, node, call, cancellationToken));
+        var agreed = (await desk.AwaitMostAsync(asked, asked.Count))
+            .Select(answer => answer.Is(out var opening, out _) ? CurrentPlanOf(opening) : null)
+            .OfType<CeremonyPlan>()
+            .Concat(ofHolders)
+            .Where(plan => plan.Kind == CeremonyKind.Restore)
+            .GroupBy(plan => plan.Hash())
+            .FirstOrDefault(same => same.Count() > version.Faulty);
+        return agreed is not null && await JudgeAsync(agreed.First(), cancellationToken) is { CanEnd: false, Lost.IsEmpty: false } endless
+            ? endless
+            : null;
+    }
+
+    private async Task<List<NodeId>> OthersAsync(CancellationToken cancellationToken)
+    {
+        var attached = await grains.GetGrain<IGridGrain>(IGridGrain.Key).GetNodesAsync(cancellationToken);
+        return [.. attached.Nodes.Except(version.Holders.Select(holder => holder.Node))];
     }
 
     private async Task<OpenCeremonyCall?> AskAsync(NodeId node, CancellationToken cancellationToken)
