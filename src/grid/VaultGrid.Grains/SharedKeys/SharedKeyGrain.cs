@@ -21,6 +21,8 @@ internal sealed partial class SharedKeyGrain(
 
     private (SharedKeyState State, KnownKey Key)? _known;
 
+    private BindingWatch Bindings => field ??= new(desk, GrainFactory);
+
     public override Task OnActivateAsync(CancellationToken cancellationToken)
     {
         _signedCalls = kept.State.SignedCalls;
@@ -46,7 +48,7 @@ internal sealed partial class SharedKeyGrain(
         {
             Holders = census.ToReports(key.Version),
             IsRefreshDue = census.IsRefreshDue(key.Version),
-            Binding = await new KeyBindings(desk, GrainFactory, key.Version).FindAsync(census, holdings, cancellationToken),
+            Binding = await Bindings.FindAsync(key, kept.State.InTurn, census, holdings, cancellationToken),
         };
     }
 

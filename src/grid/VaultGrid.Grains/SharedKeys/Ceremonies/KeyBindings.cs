@@ -14,15 +14,29 @@ internal sealed class KeyBindings(SharedKeyDesk desk, IGrainFactory grains, KeyV
     // A refresh ends without so many holders. With n ≥ 3f + 1 that is f, so liars alone can't call for a restore.
     private int Spare => version.Holders.Count - DealerChoice.QuorumOf(version.Holders.Count, version.Faulty);
 
-    /// <summary>Null where enough holders are free, and no restore to other nodes is stuck.</summary>
-    public async Task<BindingReport?> FindAsync(ShareCensus shares, HoldingCensus holdings, CancellationToken cancellationToken)
+    /// <summary>The plan that binds each holder, where one does.</summary>
+    public async Task<List<CeremonyPlan>> OfHoldersAsync(ShareCensus shares, HoldingCensus holdings, CancellationToken cancellationToken)
     {
         var free = holdings.Told.Where(said => said.Ceremony == default).Select(said => said.Node);
         var unknown = shares.Told.Where(told => told.Said is not null).Select(told => told.Node).Except(free);
         var openings = await Task.WhenAll(unknown.Select(node => AskAsync(node, cancellationToken)));
-        var plans = openings.OfType<OpenCeremonyCall>().Select(CurrentPlanOf).OfType<CeremonyPlan>().ToList();
+        return [.. openings.OfType<OpenCeremonyCall>().Select(CurrentPlanOf).OfType<CeremonyPlan>()];
+    }
+
+    /// <summary>The same of the other nodes. One that hangs is not waited for long.</summary>
+    public async Task<List<CeremonyPlan>> OfOthersAsync(CancellationToken cancellationToken)
+    {
+        var call = new BindingCeremonyCall(version.Key, null);
+        var asked = (await OthersAsync(cancellationToken)).ConvertAll(node => desk.AskAsync(grains, node, call, cancellationToken));
+        var answers = await desk.AwaitMostAsync(asked, asked.Count);
+        return [.. answers.Select(answer => answer.Is(out var opening, out _) ? CurrentPlanOf(opening) : null).OfType<CeremonyPlan>()];
+    }
+
+    /// <summary>Null where the holders' plans leave enough of them free, and no restore to other nodes is stuck.</summary>
+    public async Task<BindingReport?> FindAsync(List<CeremonyPlan> plans, List<CeremonyPlan> ofOthers, CancellationToken cancellationToken)
+    {
         if (plans.Count <= Spare)
-            return await FindEndlessRestoreAsync(plans, cancellationToken);
+            return await FindEndlessRestoreAsync([.. ofOthers, .. plans], cancellationToken);
 
         var ofHolders = new List<BindingReport>();
         foreach (var same in plans.GroupBy(plan => plan.Hash()).OrderByDescending(same => same.Count()))
@@ -40,14 +54,9 @@ internal sealed class KeyBindings(SharedKeyDesk desk, IGrainFactory grains, KeyV
     }
 
     // A restore needs no present holder. Its sealed shares fit the lost receiver's, and no refresh overtakes its number.
-    private async Task<BindingReport?> FindEndlessRestoreAsync(List<CeremonyPlan> ofHolders, CancellationToken cancellationToken)
+    private async Task<BindingReport?> FindEndlessRestoreAsync(List<CeremonyPlan> plans, CancellationToken cancellationToken)
     {
-        var call = new BindingCeremonyCall(version.Key, null);
-        var asked = (await OthersAsync(cancellationToken)).ConvertAll(node => desk.AskAsync(grains, node, call, cancellationToken));
-        var agreed = (await desk.AwaitMostAsync(asked, asked.Count))
-            .Select(answer => answer.Is(out var opening, out _) ? CurrentPlanOf(opening) : null)
-            .OfType<CeremonyPlan>()
-            .Concat(ofHolders)
+        var agreed = plans
             .Where(plan => plan.Kind == CeremonyKind.Restore)
             .GroupBy(plan => plan.Hash())
             .FirstOrDefault(same => same.Count() > version.Faulty);
