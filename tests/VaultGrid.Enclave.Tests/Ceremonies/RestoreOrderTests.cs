@@ -119,6 +119,26 @@ public sealed class RestoreOrderTests(ResharingSite site) : IClassFixture<Reshar
         await Away.RefusesAsync(RefusalCode.ApprovalQuorum, await VouchedAsync(learn, key with { Evidence = unapproved }));
     }
 
+    // The clock stands still here, so it can't tell what came first.
+    [Theory]
+    [InlineData(false), InlineData(true)]
+    public async Task Restore_replaces_only_the_version_at_its_opening_also_after_a_restart(bool isOvertaken)
+    {
+        var key = await NewKeyAsync();
+        var before = (await Shared.Refresh(key.Certified, Shared.RefreshRequest(key.Certified)).RunAsync()).Certified;
+        var restore = await key.Restore(await key.ApprovedAsync(key.Request(Old, Old[..2]), [1, 2])).OpenAsync();
+        if (isOvertaken)
+            Assert.Equal(Old, (await Shared.Refresh(before, Shared.RefreshRequest(before)).RunAsync()).Done);
+
+        Shared.Enclaves.Restart("1/2");
+        await restore.RecoverAsync();
+        await restore.CarryAsync();
+
+        Assert.Equal(isOvertaken ? [] : Old, restore.Done);
+        if (isOvertaken)
+            Assert.Contains("another version has come into force", restore.FirstRefusals["1/2"].Detail, StringComparison.Ordinal);
+    }
+
     private Task<BackedUpKey> NewKeyAsync() => BackedUpKey.MakeAsync(Shared, Kind, site.NextName(), Old);
 
     private static async Task<(BackedUpKey Key, LearnVersionCall Learn)> RestoreAsync(BackedUpKey key)

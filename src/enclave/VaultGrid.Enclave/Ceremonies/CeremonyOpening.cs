@@ -39,6 +39,9 @@ internal sealed record CeremonyOpening(
     /// <summary>The backup of a restore; null for other ceremonies.</summary>
     public SharedRestore? Restore { get; init; }
 
+    /// <summary>The version that was in force here when a restore was opened; 0 unless that is later than the backup's.</summary>
+    public uint Replaced { get; init; }
+
     /// <summary>What it makes the next version of.</summary>
     public CeremonySubject Subject =>
         Restore is { } restore

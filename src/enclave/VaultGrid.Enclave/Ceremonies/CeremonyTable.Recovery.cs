@@ -78,6 +78,7 @@ internal sealed partial class CeremonyTable
                 return refusal;
             if (snapshot.Public.IsEmpty)
                 return new LeftCeremony(opening.Plan, opening.Subject, clock, journal) { KeptUntil = opening.KeptUntil };
+            opening = opening with { Replaced = snapshot.Replaced };
             var directory = new CeremonyDirectory(peers, parts.Recipients, opening.Plan);
             directory.Take(snapshot.Call.Directory, state, fromJournal: true);
             return LiveDealing.Resume(opening, snapshot, saved, directory, journal, parts, state).Then<LiveCeremony>(live => live);

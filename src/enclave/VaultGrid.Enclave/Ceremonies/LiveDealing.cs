@@ -284,22 +284,15 @@ internal sealed partial class LiveDealing : LiveCeremony
             _directory.Statements,
             saved,
             isBeforeVote: _member.Result is not null && !_isVoting,
-            words: _seals
+            words: _seals,
+            replaced: IsBound ? 0 : _opening.Replaced
         );
         _journal.Append(snapshot, isDurable: _member.Progress == DealingProgress.Decided || _isVoting != _isVoteKept);
         _member.Kept();
         _isVoteKept = _isVoting;
     }
 
-    // A restore that doesn't bind this enclave yet is refused once another version has come into force. A restore replaces any version with
-    // a lower number, so it could otherwise undo a later resharing.
-    private Outcome<Done> CheckNotOvertaken(VaultState state) =>
-        _opening.Restore is not null
-        && !IsBound
-        && state.Keys.FindShared(Plan.Key).Is(out var found, out _)
-        && found.Share.Since > _openedAt
-            ? new Refusal(RefusalCode.StateConflict, "another version has come into force since this restore began: make a new request")
-            : default(Done);
+    private Outcome<Done> CheckNotOvertaken(VaultState state) => IsBound ? default(Done) : RestoreGate.CheckNotOvertaken(_opening, state);
 
     // A receiver repeats the attestation check at every step until it is bound, because members can appear after the opening. If more than
     // f of them failed the demand, the new version could be made of their dealings alone.

@@ -21,6 +21,7 @@ internal sealed class RestoreGate(SettledHistory settled)
         var opening = new CeremonyOpening(plan, place, birth.Kind, null, birth, evidence, policies, backedUp, document)
         {
             Restore = restore,
+            Replaced = VersionAfterBackup(restore, state),
         };
         return Restored(opening, state).Then<CeremonyOpening>(_ => opening);
     }
@@ -62,10 +63,25 @@ internal sealed class RestoreGate(SettledHistory settled)
             )
             : opening;
 
+    /// <summary>
+    /// Refuses once another version has come into force since the opening. A restore replaces any version with a lower number, so it could
+    /// otherwise undo a later resharing.
+    /// </summary>
+    public static Outcome<Done> CheckNotOvertaken(CeremonyOpening opening, VaultState state) =>
+        opening.Restore is { } restore && VersionAfterBackup(restore, state) > opening.Replaced
+            ? new Refusal(RefusalCode.StateConflict, "another version has come into force since this restore began: make a new request")
+            : default(Done);
+
     /// <summary>The refusal of a restore under another policy than the one in force here, or a successor.</summary>
     public static Refusal Superseded(VaultKey known) =>
         new(
             RefusalCode.PolicySuperseded,
             $"policy {known.Policies.Current.Number} of '{known.Birth.KeyId}' is in force here, and the restore's doesn't follow it"
         );
+
+    // A version up to the backup's came before the restore, however late this enclave hears of it.
+    private static uint VersionAfterBackup(SharedRestore restore, VaultState state) =>
+        state.Keys.FindShared(restore.Request.Key).Is(out var found, out _) && found.Share.Version > restore.Version.Number
+            ? found.Share.Version
+            : 0;
 }
