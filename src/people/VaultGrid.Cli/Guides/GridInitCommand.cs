@@ -10,7 +10,8 @@ internal sealed class GridInitCommand()
     : GuideCommand(
         "init",
         "Set up a production grid from DIR/grid.json: does your part, and says who is next",
-        "vaultgrid grid init setup --as admin/1\nall steps, and whose turn it is:\n  vaultgrid grid init setup"
+        "vaultgrid grid init setup --as admin/1\nall steps, and whose turn it is:\n  vaultgrid grid init setup",
+        restoresKeys: false
     )
 {
     protected override string Typed(Invocation run) => "vaultgrid grid init";

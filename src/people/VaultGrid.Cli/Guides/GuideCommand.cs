@@ -11,8 +11,13 @@ internal abstract class GuideCommand : LeafCommand
 {
     private readonly GuideOptions _options = new();
 
-    protected GuideCommand(string name, string description, string example)
-        : base(name, description, example) => ListLast(_options.Folder);
+    protected GuideCommand(string name, string description, string example, bool restoresKeys = true)
+        : base(name, description, example)
+    {
+        ListLast(_options.Folder);
+        if (!restoresKeys)
+            Omit(_options.Witness, _options.Opened);
+    }
 
     /// <summary>The steps, as far as the folder tells them.</summary>
     protected abstract IReadOnlyList<Step> Plan(Turn turn);

@@ -29,6 +29,12 @@ internal sealed class GuideOptions : OptionGroup
             "For an administrator whose key can only sign: the private key that opens their piece of a backup"
         );
 
+    public Option<Hash256?> Witness { get; } =
+        Inputs.Hash("--witness", "For the operator, if a restore asks for it: the device key that witnessed a later policy");
+
+    public Option<string[]> Opened { get; } =
+        Inputs.Repeated("--opened FILE", "For the operator, if a restore asks for it: an administrator's record of opened shares");
+
     public Option<bool> Yes { get; } = Inputs.Flag("--yes", "Don't ask for confirmation; fingerprints are compared all the same");
 
     public Option<bool> Fast { get; } = CaDirectory.UnsafeFast();

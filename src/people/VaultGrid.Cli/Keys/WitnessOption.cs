@@ -27,7 +27,7 @@ internal sealed class WitnessOption
             ? witness.Device
             : throw Stop(
                 $"{shown}, witnessed by a device of node {witness.Node} that neither the backup nor your pins name",
-                "take a newer backup, or a client's pins of that time; or give 'key restore --witness' the device key from that node's log"
+                "take a newer backup, or a client's pins of that time; or give --witness the device key from that node's log"
             );
     }
 

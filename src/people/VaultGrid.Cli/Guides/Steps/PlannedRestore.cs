@@ -63,6 +63,8 @@ internal sealed record PlannedRestore(KeyId Name, Hash256 Key, HolderSet Holders
                     .. (string[])["--holders", string.Join(',', Holders.Nodes), "--faulty", $"{Holders.Faulty}"],
                     .. Places.SelectMany(place => new[] { "--device", place }),
                     .. (string[])["--admins", FolderPolicy.In(turn.Folder)[^1].Path],
+                    .. turn.Run.Get(turn.Options.Witness) is { } witness ? ["--witness", $"{witness}"] : Array.Empty<string>(),
+                    .. turn.Run.Get(turn.Options.Opened).SelectMany(path => new[] { "--opened", path }),
                 ],
             file =>
                 file.Request.Request is RestoreSharedKeyRequest restore
