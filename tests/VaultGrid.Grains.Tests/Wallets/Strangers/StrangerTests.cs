@@ -84,6 +84,32 @@ public sealed class StrangerTests(WalletSite site) : WalletTests(site)
         AssertHeld(await account.TryAsync(account.Order("rent")), hash);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_failed_reading_from_before_the_opening_holds_orders_unless_the_nodes_have_pruned(bool isPruned)
+    {
+        using var key = PrivateKey.Generate();
+        var account = await OpenOwnAsync(key);
+        var hash = await PayOutsideAsync(account, "1");
+        await Site.Chain.MineAsync(isPruned ? 130 : 1);
+        var store = Site.Site.Service<Grains.Wallets.IWalletStore>();
+        await VaultSite.UntilAsync("it counts as opened later", async () =>
+            await store.FindAccountAsync(account.Name, Cancellation) is { } row
+            && await store.CommitAsync(new(row with { ChainRule = new() { OpenedAt = 1 } }, [])) is not null
+        );
+        Site.Node.Lie("eth_getTransactionReceipt", _ => null);
+
+        var answer = await account.TryAsync(account.Order("rent"));
+        Site.Node.Reset();
+
+        Assert.Equal(isPruned ? null : RefusalCode.ChainUnavailable, answer.Refusal?.Code);
+        if (isPruned)
+            Assert.Contains("hasn't read", string.Concat((await account.CancelAsync("rent")).Value.Warnings), StringComparison.Ordinal);
+        else
+            AssertHeld(await account.TryAsync(account.Order("rent")), hash);
+    }
+
     [Fact]
     public async Task Nonces_that_cannot_be_read_warn_from_before_the_opening_and_hold_all_from_after_it()
     {

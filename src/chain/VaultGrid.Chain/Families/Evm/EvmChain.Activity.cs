@@ -46,13 +46,15 @@ public sealed partial class EvmChain
         block.Calls.Count == 0 ? block.Activity : block.With([], new(BlockPart.Traces, [], "tracing is switched off") { IsLasting = true });
 
     // A document, because its memory is pooled.
-    private static async Task<JsonDocument> WholeBlockAsync(RpcNode node, ulong number)
+    private static async Task<JsonDocument> WholeBlockAsync(RpcNode node, ulong number, bool hasLater = false)
     {
         var block = await node.ReadAsync("eth_getBlockByNumber", JsonDocument.ParseValue, EvmJson.Quantity(number), true);
         if (block?.RootElement.Count("number") == number)
             return block;
         block?.Dispose();
-        throw new NodeException(RefusalCode.ChainUnavailable, $"it doesn't have block {number} yet");
+        throw hasLater
+            ? new NodeException(RefusalCode.ChainRefused, $"it has pruned block {number}")
+            : new NodeException(RefusalCode.ChainUnavailable, $"it doesn't have block {number} yet");
     }
 
     private async Task<Outcome<AgreedBlock>> AgreeOnBlockAsync(ulong number, bool isThorough, CancellationToken cancellationToken)

@@ -4,21 +4,8 @@ namespace VaultGrid.Chain.Evm;
 public sealed partial class EvmChain
 {
     /// <summary>The transactions of a block, as a quorum tells them.</summary>
-    public async Task<Outcome<IReadOnlyList<MinedTransaction>>> TransactionsAsync(
-        ulong number,
-        CancellationToken cancellationToken = default
-    )
-    {
-        return await _nodes.AgreeAsync(ListAsync, listed => listed, cancellationToken);
-
-        async Task<IReadOnlyList<MinedTransaction>> ListAsync(RpcNode node)
-        {
-            using var block = await WholeBlockAsync(node, number);
-            return new ValueList<MinedTransaction>(
-                block.RootElement.GetProperty("transactions").EnumerateArray().Select(MinedTransaction.Of)
-            );
-        }
-    }
+    public Task<Outcome<IReadOnlyList<MinedTransaction>>> TransactionsAsync(ulong number, CancellationToken cancellationToken = default) =>
+        ReadTransactionsAsync(number, hasLater: false, cancellationToken);
 
     /// <summary>
     /// The block that has used an account's nonce. It is <c>chain.unknown</c> where none up to <paramref name="newest"/> has, and
@@ -68,13 +55,30 @@ public sealed partial class EvmChain
             return refusal;
         for (var number = edge.Block; ; number--)
         {
-            if (!(await TransactionsAsync(number, cancellationToken)).Is(out var all, out refusal))
+            if (!(await ReadTransactionsAsync(number, hasLater: number < edge.Block, cancellationToken)).Is(out var all, out refusal))
                 return refusal;
             var sent = all.Where(transaction => transaction.From == address && transaction.Nonce <= nonce).ToList();
             if (edge.CountBefore.Is(out var first, out var pruned) || (sent.Count > 0 && sent[0].Nonce!.Value.TryToUInt64(out first)))
                 return new NonceBlock(number, first, sent);
             if (number == 0 || edge.Block - number >= maxBlocks)
                 return pruned;
+        }
+    }
+
+    private async Task<Outcome<IReadOnlyList<MinedTransaction>>> ReadTransactionsAsync(
+        ulong number,
+        bool hasLater,
+        CancellationToken cancellationToken
+    )
+    {
+        return await _nodes.AgreeAsync(ListAsync, listed => listed, cancellationToken);
+
+        async Task<IReadOnlyList<MinedTransaction>> ListAsync(RpcNode node)
+        {
+            using var block = await WholeBlockAsync(node, number, hasLater);
+            return new ValueList<MinedTransaction>(
+                block.RootElement.GetProperty("transactions").EnumerateArray().Select(MinedTransaction.Of)
+            );
         }
     }
 

@@ -9,9 +9,6 @@ internal interface IStrangerFinder
     /// <summary>True where what the nodes last told calls for a search.</summary>
     bool IsDue { get; }
 
-    /// <summary>True where all that remains to be searched would only warn if it could not be read.</summary>
-    bool OnlyWarns => false;
-
     /// <summary>Why all orders wait after the last search; null where they don't.</summary>
     string? Blindness { get; }
 

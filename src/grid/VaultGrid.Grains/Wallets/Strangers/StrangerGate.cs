@@ -105,12 +105,11 @@ internal sealed class StrangerGate(
         var left = Patience - time.GetElapsedTime(_searchBegan);
         if (left > TimeSpan.Zero && await search.EndsWithinAsync(left, time, CancellationToken.None))
             return await search;
-        return finder.OnlyWarns
-            ? null
-            : new Refusal(
-                RefusalCode.GridUnavailable,
-                $"the wallet is still reading what {ledger.Account.Address} has sent without it; repeat the call"
-            );
+        return new Refusal(
+            RefusalCode.GridUnavailable,
+            $"the wallet is still reading what {ledger.Account.Address} has sent without it; repeat the call, "
+                + "or if none of that paid an order, open the account with --used-elsewhere"
+        );
     }
 
     private async Task<Refusal?> BeginSearchAsync()

@@ -16,8 +16,8 @@ internal sealed class EvmStrangers(
     // How far whole blocks are read for one nonce, where the nodes have no old states: seven hours of Ethereum.
     private const uint MaxBlocks = 2048;
 
-    // How many nonces from before the opening are read, unless the account is doubted.
-    private const ulong MaxEarlier = 10_000;
+    // No node lags by so many blocks. What it lacks of an older one, it has pruned.
+    private const ulong MaxLag = 128;
 
     // A search that failed rests so many times as long as it took.
     private const int RestFactor = 10;
@@ -31,8 +31,6 @@ internal sealed class EvmStrangers(
     private (ulong Count, int Displaced, StrangerSearch? Search) _explained;
 
     public bool IsDue => account.IsCounted && (ledger.Account.ChainRule?.OpenedAt is null || !Due().IsEmpty);
-
-    public bool OnlyWarns => _hasKeyAge && Unexplained().Without(Excusable).IsEmpty;
 
     public string? Blindness =>
         Search.Unread.Without(Excusable).Without(Held()) is [var run, ..] && !(account.IsCounted && run.First >= account.NextNonce)
@@ -124,12 +122,13 @@ internal sealed class EvmStrangers(
                 RefusalCode.ChainUnavailable,
                 $"the blockchain nodes don't yet show the block with nonce {shown} of {_address}; repeat the call"
             );
+        var head = newest;
         while (Due() is [.., { Last: var nonce }] && nonce < count)
         {
-            var isTooOld = Excusable is [var earlier] && nonce + MaxEarlier <= earlier.Last;
-            var block = isTooOld ? null : await ReadBlockAsync(nonce, newest);
-
-            // An outage must not pass for a past that can't be read.
+            // An outage must not pass for a past that can't be read. What only warns would not be tried again.
+            var isRead = (await ReadBlockAsync(nonce, newest, head)).Is(out var block, out refusal);
+            if (!isRead && refusal!.Code.IsRetriable() && !Excusable.Without(Search.Examined).Without(Search.Unread).IsEmpty)
+                return refusal;
             if (block is null && (await chain.HeightAsync()).Refusal is { } outage)
                 return outage;
             count = block?.FirstNonce ?? 0;
@@ -148,16 +147,16 @@ internal sealed class EvmStrangers(
         return null;
     }
 
-    private async Task<NonceBlock?> ReadBlockAsync(ulong nonce, ulong newest, int retries = 2)
+    private async Task<Outcome<NonceBlock>> ReadBlockAsync(ulong nonce, ulong newest, ulong head, int retries = 2)
     {
         if ((await chain.FindNonceAsync(_address, nonce, newest, MaxBlocks)).Is(out var block, out var refusal))
-            refusal = await EnterAsync(block.Transactions);
+            refusal = await EnterAsync(block.Transactions, isOld: block.Number + MaxLag < head);
         if (refusal is null)
-            return block;
-        return refusal.Code.IsRetriable() && retries > 0 ? await ReadBlockAsync(nonce, newest, retries - 1) : null;
+            return block!;
+        return refusal.Code.IsRetriable() && retries > 0 ? await ReadBlockAsync(nonce, newest, head, retries - 1) : refusal;
     }
 
-    private async Task<Refusal?> EnterAsync(IReadOnlyList<MinedTransaction> transactions)
+    private async Task<Refusal?> EnterAsync(IReadOnlyList<MinedTransaction> transactions, bool isOld = false)
     {
         var known = await book.KnownAsync(transactions.Select(transaction => transaction.Hash.ToString()));
         var readReceipt = chain.ReadReceipts();
@@ -173,7 +172,10 @@ internal sealed class EvmStrangers(
             if (!(await readReceipt(transaction.Hash)).Is(out var status, out var refusal))
                 return refusal;
             if (status.Receipt is not { } receipt)
-                return new Refusal(RefusalCode.ChainUnavailable, $"the blockchain nodes show transaction {hash} in no block");
+                return new Refusal(
+                    isOld ? RefusalCode.ChainUnknown : RefusalCode.ChainUnavailable,
+                    $"the blockchain nodes show transaction {hash} in no block"
+                );
 
             // A person may have explained its nonce unread.
             var isExplained = Search.Examined.Any(run => run.Has(nonce)) && (await book.FindAsync(hash)).Count == 0;
