@@ -39,6 +39,23 @@ public sealed class NotedPaymentsTests
         Assert.Null(NotedPayments.After(Signed("0xa", nonce: 1) with { Number = 2, Ordered = freed.Ordered.AddHours(-1) }, freed));
     }
 
+    [Fact]
+    public void The_row_knows_a_signature_as_unnoted_until_a_note_has_it_unless_a_caller_brought_it()
+    {
+        var brought = Signed("0xa", nonce: 1);
+        var signed = brought with { Versions = [brought.Versions[0] with { RequestId = default(RequestId) }] };
+
+        Assert.True(After(signed).LacksSignatureOf(signed));
+        Assert.False(After(signed).WithSignaturesNoted([signed]).LacksSignatureOf(signed));
+        Assert.False(After(brought).LacksSignatureOf(brought));
+
+        static LedgerState After(Payment next) =>
+            new LedgerState { IsSeeded = true }.After(
+                new(null!, [next]),
+                new Dictionary<string, Payment> { [next.Id] = Signed(null, nonce: 1) }
+            );
+    }
+
     private static Payment Signed(string? hash, ulong nonce) =>
         new()
         {

@@ -1,6 +1,8 @@
+using Orleans.Storage;
 using VaultGrid.Chain.Evm;
 using VaultGrid.Crypto.Bitcoin;
 using VaultGrid.Crypto.Ethereum;
+using VaultGrid.Grains.Wallets;
 using static VaultGrid.Client.PaymentStates;
 
 namespace VaultGrid.Grains.Tests.Wallets;
@@ -311,6 +313,57 @@ public sealed class RestoredDatabaseTests(WalletSite site) : IClassFixture<Walle
         await site.Site.RestoreDatabaseAsync(backup);
         await RepairAsync();
         await account.UntilAsync("WD-1", Final);
+    }
+
+    [Fact]
+    public async Task Ends_come_back_from_notes_where_the_chain_finds_no_transaction()
+    {
+        var account = await site.OpenAsync();
+        var backup = await site.Site.BackUpDatabaseAsync();
+        var ids = Enumerable.Range(0, LedgerBacklog.EndsInNote).Select(number => $"WD-{number}").ToList();
+        await site.SendAsync(account, TestBatches.Order("many", [.. ids.Select(id => account.Payout(id, "0.1"))]));
+        await account.ApproveAsync(await account.GetAsync(ids[0]));
+        foreach (var id in ids)
+            await account.UntilAsync(id, Final);
+        await account.SendAsync("next");
+        await account.CancelAsync("next");
+        var statement = await account.StatementAsync();
+        site.Node.Lie("eth_getTransactionReceipt", _ => null);
+        await site.Site.RestoreDatabaseAsync(backup);
+
+        Assert.Contains(new RecoveredAccount(account.Name, ids.Count, Dropped: 1, Addresses: 0), (await RepairAsync()).Accounts);
+        Assert.Empty(await site.Site.Service<IWalletStore>().ListUnderWayAsync(account.Name, Cancellation));
+        Assert.Equal(statement.Where(IsPaid), (await account.StatementAsync()).Where(IsPaid));
+
+        bool IsPaid(Dictionary<string, string> line) => ids.Contains(line["id"]);
+    }
+
+    [Fact]
+    public async Task A_line_of_the_journal_that_comes_after_the_seeding_is_taken_in_and_noted()
+    {
+        var account = await site.OpenAsync();
+        await account.PayAsync(account.Order("paid"), Final);
+        var backup = await site.Site.BackUpDatabaseAsync();
+        var store = site.Site.Service<IWalletStore>();
+        var paid = (await store.FindPaymentAsync(account.Name, "paid", Cancellation))!.ToNote();
+        var refunded = paid with { Id = "late", Number = 2, Fate = PaymentFate.Dropped, Hash = null };
+        StoredNote[] lines = [Indexed(refunded, 1), Indexed(paid with { Hash = "0xa" }, 2)];
+        Assert.True(await store.AddJournalAsync(VaultSite.Cluster, JournalIndex.Closed, JournalIndex.Closed, lines));
+        await VaultSite.UntilAsync("the row awaits lines", async () =>
+            await store.FindAccountAsync(account.Name, Cancellation) is { Ledger: { } state } row
+            && await store.CommitAsync(new(row with { Ledger = state with { AwaitsLines = true } }, [])) is not null
+        );
+        await RepairAsync();
+        Assert.Equal(Final, (await account.GetAsync("paid")).State);
+
+        await site.Site.RestoreDatabaseAsync(backup);
+        Assert.Equal(Dropped, (await account.GetAsync("late")).State);
+
+        StoredNote Indexed(PaymentNote line, long number)
+        {
+            var record = LedgerRecord.Of(new(VaultSite.Cluster.Number, number), line, site.Site.Service<IGrainStorageSerializer>());
+            return new(JournalIndex.NameOf(account.Name), record.Place, record.Bytes);
+        }
     }
 
     private static async Task<List<string>> EndsAsync(TestAccount account) =>

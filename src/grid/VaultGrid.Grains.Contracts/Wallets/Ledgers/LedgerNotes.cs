@@ -36,4 +36,18 @@ public sealed record PayoutNote : WalletNote
 
 /// <summary>The notes before it have all that the account did before it had a ledger.</summary>
 [GenerateSerializer, Immutable, Alias("vg.wallet.note.seeded.v1")]
-public sealed record SeededNote : WalletNote;
+public sealed record SeededNote : WalletNote
+{
+    /// <summary>True where a node's journal of 0.4.0 may have more. Another such note follows that.</summary>
+    [Id(0)]
+    public bool AwaitsLines { get; init; }
+}
+
+/// <summary>Payments have ended in final blocks, or have lost those. Nothing waits for this note.</summary>
+[GenerateSerializer, Immutable, Alias("vg.wallet.note.ends.v1")]
+public sealed record EndsNote : WalletNote
+{
+    /// <summary>Without their bytes.</summary>
+    [Id(0)]
+    public required ImmutableArray<Payment> Payments { get; init; }
+}

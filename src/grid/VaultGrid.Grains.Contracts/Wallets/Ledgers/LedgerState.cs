@@ -32,7 +32,7 @@ public sealed record LedgerState
     [Id(6)]
     public bool IsSeeded { get; init; }
 
-    /// <summary>Until then, the last line that was taken from each cluster's journal of 0.4.0. The term is the cluster.</summary>
+    /// <summary>The last line that was taken from each cluster's journal of 0.4.0. The term is the cluster.</summary>
     [Id(7)]
     public ImmutableArray<NotePlace> Journals { get; init; } = [];
 
@@ -51,6 +51,22 @@ public sealed record LedgerState
     /// <summary>True from a move to another key until the account's addresses have their new paths.</summary>
     [Id(11)]
     public bool IsMoving { get; init; }
+
+    /// <summary>The numbers of the payments whose ends in blocks, or the loss of those, are not noted yet.</summary>
+    [Id(12)]
+    public ImmutableArray<NonceRun> UnnotedEnds { get; init; } = [];
+
+    /// <summary>How often a payment that has lost a final block was added to them.</summary>
+    [Id(13)]
+    public int Corrections { get; init; }
+
+    /// <summary>The numbers of the payments that the wallet has had signed, and that no note up to <see cref="Taken"/> has.</summary>
+    [Id(14)]
+    public ImmutableArray<NonceRun> UnnotedSignatures { get; init; } = [];
+
+    /// <summary>True where it was seeded before every node's journal of 0.4.0 was read to its end.</summary>
+    [Id(15)]
+    public bool AwaitsLines { get; init; }
 }
 
 /// <summary>Names a note.</summary>

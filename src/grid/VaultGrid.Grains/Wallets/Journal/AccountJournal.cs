@@ -19,13 +19,33 @@ internal sealed class AccountJournal(
     {
         if ((await grains.Ledgers().IndexJournalAsync(CancellationToken.None)).Refusal is { } unread)
             return unread.ToRefusal();
+        var isClosed = await IsClosedAsync();
+        draft.State = draft.State with { AwaitsLines = !isClosed };
+        return await ReadAsync(draft, lines => intake.TakeAsync(lines, draft, acceptsLacks));
+    }
+
+    /// <summary>True once the index has every node's lines.</summary>
+    public async Task<bool> IsClosedAsync()
+    {
+        foreach (var cluster in await ClustersAsync())
+        {
+            if (await store.FindJournalEndAsync(cluster, CancellationToken.None) != JournalIndex.Closed)
+                return false;
+        }
+
+        return true;
+    }
+
+    /// <summary>Hands out the indexed lines that are new to the account's row, in pages.</summary>
+    public async Task<Refusal?> ReadAsync(LedgerDraft draft, Func<List<WalletNote>, Task<Refusal?>> take)
+    {
         var name = JournalIndex.NameOf(row.Account.Name);
-        foreach (var cluster in (await grains.AttachedAsync()).Nodes.Select(node => node.Cluster).Distinct())
+        foreach (var cluster in await ClustersAsync())
         {
             var taken = draft.State.Journals.FirstOrDefault(place => place.Term == cluster.Number) ?? new(cluster.Number, 0);
             while (await store.ListRecordsAsync(name, taken with { Number = taken.Number + 1 }, NoteTree.PageLength) is [.., var last] page)
             {
-                if (await intake.TakeAsync(page.Select(record => record.ToNote(serializer)), draft, acceptsLacks) is { } refusal)
+                if (await take([.. page.Select(record => record.ToNote(serializer))]) is { } refusal)
                     return refusal;
                 draft.State = draft.State with { Journals = draft.State.Journals.Remove(taken).Add(last.Place) };
                 taken = last.Place;
@@ -49,4 +69,7 @@ internal sealed class AccountJournal(
         _isIntroduced |= refusal is null;
         return refusal;
     }
+
+    private async Task<IEnumerable<ClusterId>> ClustersAsync() =>
+        (await grains.AttachedAsync()).Nodes.Select(node => node.Cluster).Distinct();
 }

@@ -9,8 +9,9 @@ namespace VaultGrid.Grains.Wallets;
 /// </summary>
 internal sealed class JournalIndex(IGrainFactory grains, IWalletStore store, IAuditStore logs, IGrainStorageSerializer serializer)
 {
+    public const long Closed = long.MaxValue;
+
     private const int EntriesAtOnce = 4096;
-    private const long Closed = long.MaxValue;
     private const string Accounts = "journal";
 
     private static CancellationToken Never => CancellationToken.None;

@@ -66,6 +66,10 @@ internal static class PaymentNotes
             _ => false,
         };
 
+    /// <summary>True where the id has ended otherwise, or another order of it has been signed.</summary>
+    public static bool Contests(this Payment stored, PaymentNote note) =>
+        !stored.FreesId && !stored.Knows(note) && (stored.HasEnded() || (stored.LastSigned() is not null && !stored.IsOrderOf(note)));
+
     /// <summary>The note that decides what has become of an id.</summary>
     public static PaymentNote Decisive(IEnumerable<PaymentNote> notes) => notes.MaxBy(note => (note.Fate, note.Number))!;
 

@@ -80,6 +80,8 @@ internal sealed partial class AccountDesk
         var refill = await _ledger.TakeBackAsync([.. payouts.SelectMany(note => note.Payments)], _onChain);
         foreach (var batch in payouts.Select(note => note.Batch).OfType<PayoutBatch>().DistinctBy(batch => batch.RequestId))
             await _ledger.TakeBackAsync(batch);
+        foreach (var ends in notes.OfType<EndsNote>().SelectMany(note => note.Payments).Chunk(NoteTree.PageLength))
+            refill.Overruled.AddRange((await _ledger.TakeEndsAsync(ends, _onChain)).Overruled);
         foreach (var payment in refill.Overruled)
             await CloseOverruledAsync(payment, cancellationToken);
         foreach (var word in notes.OfType<StrangerNote>())

@@ -56,16 +56,35 @@ internal sealed partial class AccountLedger
         {
             await LoadAsync();
             Unnoted.ExceptWith(notes.SelectMany(noted => noted.Versions, (_, version) => version.Hash).OfType<string>());
+            Draft.State = Draft.State.WithSignaturesNoted(notes.Select(one => _underWay.ById.GetValueOrDefault(one.Id)).OfType<Payment>());
             var refill = new PaymentRefill(store, this, onChain);
             await refill.TakeAsync(notes);
-            if (refill.Changed.Count == 0)
-                return refill;
+            return await CommitRefillAsync(refill);
+        });
 
-            // One that ended in a block keeps its time, by which statements list it.
-            List<Payment> changed = [.. refill.Changed.Select(payment => payment.Receipt is null ? Stamped(payment) : payment)];
-            var isStored = await CommitAsync(new(changed.Aggregate(Account, With), changed) { Noted = refill.Noted });
-            Surprises++;
-            return isStored ? refill : throw new InconsistentStateException($"The account '{Account.Name}' has changed under its refill.");
+    /// <summary>The same for noted ends.</summary>
+    public Task<PaymentRefill> TakeEndsAsync(IReadOnlyList<Payment> ends, IChainAccount onChain) =>
+        _lock.TakeAsync(async () =>
+        {
+            await LoadAsync();
+            var refill = new PaymentRefill(store, this, onChain);
+            await refill.TakeEndsAsync(ends);
+            return await CommitRefillAsync(refill);
+        });
+
+    /// <summary>The next ends to be noted. Under the lock, since the draft names them before their commit.</summary>
+    public Task<DueEnds> ReadEndsAsync() =>
+        _lock.TakeAsync(async () =>
+        {
+            var numbers = Draft.State.NextEnds().ToImmutableArray();
+            var payments = new List<Payment>();
+            foreach (var run in numbers)
+                payments.AddRange((await ListAsync((long)run.Last + 1, (int)(run.Last - run.First + 1))).Reverse());
+            var notes = payments
+                .Select(payment => payment.WithoutBytes())
+                .Chunk(LedgerBacklog.EndsInNote)
+                .Select(some => new EndsNote { Account = Account.Name, Payments = [.. some] });
+            return new DueEnds([.. notes], numbers, Draft.State.Corrections);
         });
 
     /// <summary>Stores a forgotten batch once all its payouts are back. With fewer, a repeated order would seem to be complete.</summary>
@@ -85,10 +104,26 @@ internal sealed partial class AccountLedger
         return account with { Untold = account.Untold.RemoveAll(drop => ids.Contains(drop.Id)).AddRange(dropped.Select(DropOf)) };
     }
 
+    private async Task<PaymentRefill> CommitRefillAsync(PaymentRefill refill)
+    {
+        if (refill.Changed.Count == 0)
+            return refill;
+
+        // One that ended in a block keeps its time, by which statements list it.
+        List<Payment> changed = [.. refill.Changed.Select(payment => payment.Receipt is null ? Stamped(payment) : payment)];
+        var next = changed.Aggregate(Account, With);
+        if (changed.Where(payment => !payment.LostEnds.IsEmpty && !payment.HasEnded()).Min(payment => payment.Nonce) is { } reopened)
+            next = next with { FinalNonces = Math.Min(next.FinalNonces, reopened) };
+        var isStored = await CommitAsync(new(next, changed) { Noted = refill.Noted });
+        Surprises++;
+        return isStored ? refill : throw new InconsistentStateException($"The account '{Account.Name}' has changed under its refill.");
+    }
+
     private AccountChange WithDraft(AccountChange change)
     {
         if (Account.Parent is not null)
             return change;
+        Draft.State = Draft.State.After(change, _underWay.ById);
         var hasMoved = change.Account.Key != Account.Key;
         if (hasMoved)
             Draft.State = Draft.State with { IsMoving = true };

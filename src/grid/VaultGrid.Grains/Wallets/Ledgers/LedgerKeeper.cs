@@ -124,20 +124,37 @@ internal sealed class LedgerKeeper(
     {
         if (await SettleAsync(log, leads: true) is { } refusal)
             return refusal;
+        var ends = log.Exists && State.HasEndsDue(LedgerBacklog.EndsInNote) ? await row.ReadEndsAsync() : null;
         if (!await check.StandAsync(notes, log.Draft))
             return LedgerWords.Overtaken;
-        return log.Exists
-            ? await LedgerRefill.AppendKnownAsync(log, notes)
-            : await journal.WriteAsync(await holders.OrSeatedAsync(Account), notes);
+        if (!log.Exists)
+            return await journal.WriteAsync(await holders.OrSeatedAsync(Account), notes);
+        var unnoted = await LedgerRefill.AppendKnownAsync(log, [.. ends?.Notes ?? [], .. notes]);
+        if (unnoted is null && ends is not null)
+            log.Draft.State = log.Draft.State.WithEndsNoted(ends);
+        return unnoted;
     }
 
     private async Task<Refusal?> TendAsync()
     {
         await row.RefreshAsync();
-        var refusal = await Reading.AskAsync() ?? (_log!.Exists ? await SpreadAsync() : null);
+        var refusal = await Reading.AskAsync() ?? (_log!.Exists ? await SpreadAsync() ?? await NoteBacklogAsync() : null);
         if (State != row.Account.Ledger)
             await row.SaveAsync(row.Draft);
         return refusal;
+    }
+
+    private async Task<Refusal?> NoteBacklogAsync()
+    {
+        while (_log!.Exists && State.HasEndsDue(LedgerBacklog.EndsInCall))
+        {
+            if (await InTurnAsync(log => WriteAsync(log, [])) is { } refusal)
+                return refusal;
+        }
+
+        return State.AwaitsLines && await journal.IsClosedAsync()
+            ? await InTurnAsync(async log => await SettleAsync(log, leads: true) ?? await refill.TakeLateLinesAsync(log))
+            : null;
     }
 
     // Copies are made out of turn, so that payments go on beside them.

@@ -9,9 +9,14 @@ internal sealed class LedgerListing(GridNodes grid, Dictionary<NodeId, Outcome<D
     /// <summary>True where an enclave of 0.4.0 is among them.</summary>
     public bool HasOlderEnclaves => answers.Values.Any(answer => answer.Refusal?.Code == RefusalCode.InputUnsupported);
 
-    /// <summary>True where half of each cluster has answered, so that no ledger which a majority holds was missed.</summary>
+    /// <summary>True where every node has listed its ledgers.</summary>
+    public bool HasAllNodes => answers.Count(answer => answer.Value.Refusal is null) == grid.Nodes.Length;
+
+    /// <summary>True where no ledger was missed. Any two nodes may be a key's majority, and so is a cluster's only one.</summary>
     public bool IsComplete =>
-        !grid.Nodes.IsEmpty && grid.Nodes.GroupBy(node => node.Cluster).All(nodes => 2 * nodes.Count(HasSpoken) >= nodes.Count());
+        !grid.Nodes.IsEmpty
+        && grid.Nodes.Count(node => !HasSpoken(node)) <= 1
+        && grid.Nodes.GroupBy(node => node.Cluster).All(nodes => nodes.Any(HasSpoken));
 
     /// <summary>The accounts' ledgers, each with the nodes that have it.</summary>
     public IEnumerable<IGrouping<string, NodeId>> Ledgers =>

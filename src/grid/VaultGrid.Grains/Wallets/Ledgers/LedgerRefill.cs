@@ -4,12 +4,34 @@ namespace VaultGrid.Grains.Wallets;
 internal sealed class LedgerRefill(AccountLedger row, NoteIntake intake, NoteCheck check, AccountJournal journal, LedgerSeed seed)
 {
     /// <summary>Makes notes firm whose content the database has, behind all that it has taken.</summary>
-    public static async Task<Refusal?> AppendKnownAsync(LedgerLog log, IEnumerable<WalletNote> notes)
+    public static async Task<Refusal?> AppendKnownAsync(LedgerLog log, IReadOnlyList<WalletNote> notes)
     {
         if (!(await log.AppendAsync(notes)).Is(out var firm, out var refusal))
             return refusal;
-        log.Draft.State = log.Draft.State with { Taken = firm };
+        var own = notes.OfType<PayoutNote>().Where(note => AccountOrigin.OwnerOf(note.Account) == note.Account);
+        log.Draft.State = log.Draft.State.WithSignaturesNoted(own.SelectMany(note => note.Payments)) with { Taken = firm };
         return null;
+    }
+
+    /// <summary>Takes in and notes what only those nodes' journals had that were silent at the seeding. For the ledger's writer.</summary>
+    public async Task<Refusal?> TakeLateLinesAsync(LedgerLog log)
+    {
+        var draft = log.Draft;
+        var refusal = await journal.ReadAsync(draft, TakeAsync)
+            ?? await AppendKnownAsync(log, [new SeededNote { Account = row.Account.Name }]);
+        if (refusal is not null)
+            return refusal;
+        draft.State = draft.State with { AwaitsLines = false };
+        return await intake.FinishAsync(draft);
+
+        async Task<Refusal?> TakeAsync(List<WalletNote> page)
+        {
+            var lines = await check.UncontestedAsync(page);
+            if (await intake.TakeAsync(lines, draft, acceptsLacks: false) is { } untaken)
+                return untaken;
+            var notes = await seed.OfAsync(lines).ToListAsync();
+            return await row.SaveAsync(draft) ? await AppendKnownAsync(log, notes) : LedgerWords.Overtaken;
+        }
     }
 
     /// <param name="log">The ledger.</param>
@@ -57,7 +79,9 @@ internal sealed class LedgerRefill(AccountLedger row, NoteIntake intake, NoteChe
             var notes = log.Tree.Open(page);
             if (await intake.TakeAsync(notes, draft, acceptsLacks) is { } untaken)
                 return untaken;
-            draft.State = draft.State with { Taken = page[^1].Place, IsSeeded = draft.State.IsSeeded || notes.OfType<SeededNote>().Any() };
+            draft.State = draft.State with { Taken = page[^1].Place };
+            if (notes.OfType<SeededNote>().LastOrDefault() is { } seeded)
+                draft.State = draft.State with { IsSeeded = true, AwaitsLines = seeded.AwaitsLines };
         }
 
         return null;
@@ -71,7 +95,8 @@ internal sealed class LedgerRefill(AccountLedger row, NoteIntake intake, NoteChe
         draft.State = draft.State with { IsBehind = true };
         if (await journal.TakeInAsync(draft, acceptsLacks) is { } unread)
             return unread;
-        await foreach (var notes in seed.OfAsync(row.Account).Chunk(NoteTree.PageLength))
+        var last = new SeededNote { Account = row.Account.Name, AwaitsLines = draft.State.AwaitsLines };
+        await foreach (var notes in seed.OfAsync(row.Account).Append(last).Chunk(NoteTree.PageLength))
         {
             // The commit shows that the database has not gone back while they were read.
             if (!await row.SaveAsync(draft))
@@ -80,7 +105,7 @@ internal sealed class LedgerRefill(AccountLedger row, NoteIntake intake, NoteChe
                 return refusal;
         }
 
-        draft.State = draft.State with { IsSeeded = true, Journals = [] };
+        draft.State = draft.State with { IsSeeded = true };
         return null;
     }
 

@@ -26,8 +26,27 @@ internal sealed class LedgerSeed(IWalletStore store, IDepositStore deposits)
                     yield return note;
             }
         }
+    }
 
-        yield return new SeededNote { Account = account.Name };
+    /// <summary>The same for what these lines of the journal are about.</summary>
+    public async IAsyncEnumerable<WalletNote> OfAsync(List<WalletNote> lines)
+    {
+        foreach (var address in lines.OfType<AddressNote>())
+            yield return address;
+        var writer = new PayoutNotes(store);
+        foreach (var (account, id) in lines.OfType<PaymentNote>().Select(line => (line.Account, line.Id)).Distinct())
+        {
+            await foreach (var note in NotesAsync((await store.FindPaymentAsync(account, id, Never)).StillStored(), writer))
+                yield return note;
+        }
+    }
+
+    private static async IAsyncEnumerable<WalletNote> NotesAsync(Payment payment, PayoutNotes writer)
+    {
+        if (payment.HasEnded())
+            yield return await writer.OfAsync([payment]);
+        foreach (var version in payment.Versions.Where(version => version.Hash is not null && !payment.HasEnded()))
+            yield return await writer.OfAsync([payment], version.Hash);
     }
 
     private async IAsyncEnumerable<WalletNote> PaymentsAsync(WalletAccount account)
@@ -38,10 +57,8 @@ internal sealed class LedgerSeed(IWalletStore store, IDepositStore deposits)
             var newestFirst = await store.ListPaymentsAsync(account.Name, after + Page + 1, Page, Never);
             foreach (var payment in newestFirst.Where(payment => payment.Number > after).Reverse())
             {
-                if (payment.HasEnded())
-                    yield return await writer.OfAsync([payment]);
-                foreach (var version in payment.Versions.Where(version => version.Hash is not null && !payment.HasEnded()))
-                    yield return await writer.OfAsync([payment], version.Hash);
+                await foreach (var note in NotesAsync(payment, writer))
+                    yield return note;
             }
         }
     }

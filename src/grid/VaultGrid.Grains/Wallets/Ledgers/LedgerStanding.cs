@@ -27,12 +27,16 @@ internal sealed class LedgerStanding
         }
 
         UsesJournal = _state.Rosters.IsEmpty && listing.HasOlderEnclaves && !LedgerRules.IsMost(_answered.Count, wanted.Length);
+        HasLinesDue = _state.AwaitsLines && listing.HasAllNodes;
     }
 
     public WalletAccount Account { get; }
 
     /// <summary>True while enclaves of 0.4.0 keep its notes.</summary>
     public bool UsesJournal { get; }
+
+    /// <summary>True where the journals that its seeding lacked can be read now.</summary>
+    public bool HasLinesDue { get; }
 
     /// <summary>True where the account has something to read, to copy or to hand over.</summary>
     public bool IsDue =>
@@ -41,6 +45,8 @@ internal sealed class LedgerStanding
             _moved.Count > 0
             || !IsHandedOver
             || !HasMajority
+            || HasLinesDue
+            || _state.HasEndsDue(LedgerBacklog.EndsInCall)
             || _answered.Exists(Lags)
             || _state is not { IsBehind: false, IsMoving: false, Strays: [] }
         );

@@ -32,7 +32,7 @@ internal sealed class NoteCheck(IWalletStore store, IDepositStore deposits, Acco
         static (string, uint) PlaceOf(AddressNote note) => (note.Reference, note.Index);
     }
 
-    /// <summary>Those notes of a branch that was cut off which nothing since contradicts.</summary>
+    /// <summary>Those notes of a branch that was cut off, or late lines of the journal, which nothing since contradicts.</summary>
     public async Task<List<WalletNote>> UncontestedAsync(List<WalletNote> notes)
     {
         var kept = notes.FindAll(note => note is not (TermNote or SeededNote));
@@ -43,6 +43,12 @@ internal sealed class NoteCheck(IWalletStore store, IDepositStore deposits, Acco
                 if ((await FindAsync(noted))?.Contests(noted) is true)
                     kept.Remove(note);
             }
+        }
+
+        foreach (var line in notes.OfType<PaymentNote>())
+        {
+            if ((await store.FindPaymentAsync(line.Account, line.Id, CancellationToken.None))?.Contests(line) is true)
+                kept.Remove(line);
         }
 
         return kept;

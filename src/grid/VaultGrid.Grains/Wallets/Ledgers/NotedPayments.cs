@@ -45,6 +45,22 @@ internal static class NotedPayments
         return SharesPlace(stored, noted) ? stored.RecoveredAsSent(noted.Nonce, Unknown(stored, noted)) : noted;
     }
 
+    /// <summary>How often it has ended in a final block, or lost one. Of two records, that tells the later.</summary>
+    public static int EndsAndLosses(this Payment payment) =>
+        (2 * payment.LostEnds.Length) + (payment.HasEnded() && payment.Receipt is not null ? 1 : 0);
+
+    /// <summary>The payment after an <see cref="EndsNote"/>, with the bytes that it has; null where it stays as it is.</summary>
+    public static Payment? AfterEnd(Payment? stored, Payment noted)
+    {
+        if (stored is null || stored.State == PaymentState.Dropped || stored.EndsAndLosses() >= noted.EndsAndLosses())
+            return null;
+        var signed = noted.Versions.Where(version => version.Hash is not null).ToList();
+        if (!signed.Exists(version => stored.HasTransaction(version.Hash!)))
+            return null;
+        var versions = signed.Select(version => stored.Versions.FirstOrDefault(own => own.Hash == version.Hash) ?? version);
+        return noted with { Number = stored.Number, Batch = stored.Batch, Versions = [.. versions, .. Unknown(noted, stored)] };
+    }
+
     private static IEnumerable<PaymentVersion> Unknown(Payment stored, Payment noted) =>
         noted.Versions.Where(version => version.Hash is not null && stored.Versions.All(known => known.Hash != version.Hash));
 

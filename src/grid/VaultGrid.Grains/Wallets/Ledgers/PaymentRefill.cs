@@ -41,10 +41,27 @@ internal sealed class PaymentRefill(IWalletStore store, AccountLedger ledger, IC
         }
     }
 
+    public async Task TakeEndsAsync(IEnumerable<Payment> ends)
+    {
+        foreach (var noted in ends)
+        {
+            var stored = _changed.GetValueOrDefault(noted.Id) ?? await ledger.FindAsync(noted.Id);
+            if (NotedPayments.AfterEnd(stored, noted) is not { } next)
+                continue;
+            Put(stored, next);
+            Noted.Add(next.Id);
+        }
+    }
+
     // Whoever has the key or another site may have sent it. Then only the chain can tell.
     private bool IsSurelyUnsent(Payment payment) =>
         ledger.Account.Key is not null
-        && payment.Versions.All(version => !version.MayBeSigned && (version.Hash is null || ledger.Unnoted.Contains(version.Hash)));
+        && payment.Versions.All(version => !version.MayBeSigned && (version.Hash is null || IsUnnoted(payment, version.Hash)));
+
+    // Where notes may be lost, only the activation that saw it signed knows that it had none.
+    private bool IsUnnoted(Payment payment, string hash) =>
+        ledger.Unnoted.Contains(hash)
+        || (ledger.Account.ChainRule is not { IsDoubted: true } && ledger.Draft.State.LacksSignatureOf(payment));
 
     private void Free(Payment payment)
     {

@@ -179,6 +179,8 @@ internal sealed partial class WalletLedgersGrain(
     private async Task<bool> TendAsync(Func<LedgerStanding, bool> isDue, bool acceptsLacks)
     {
         var due = (await Surveying.AskAsync()).Standings.Where(isDue).ToList();
+        if (due.Exists(one => one.HasLinesDue))
+            await Indexing.AskAsync().EndsWithinAsync(Moment, time, CancellationToken.None);
         foreach (var some in due.Chunk(WalletLimits.Questions))
             await Task.WhenAll(some.Select(one => TendAsync(one.Account.Name, acceptsLacks)));
         if (due.Count > 0)
