@@ -1,4 +1,3 @@
-using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Model.Effects;
 
 namespace VaultGrid.Grains.Wallets;
@@ -67,7 +66,7 @@ internal sealed class StrangerDesk(
     private static StrangerReport ReportOf(Stranger one, ChainAssets assets)
     {
         var unit = UnitOf(one, assets);
-        var amount = EtherAmount.Scale(one.Terms.Amount, unit.Decimals);
+        var amount = WrittenAmount.Format(one.Terms.Amount, unit.Decimals);
         return new((long?)one.Nonce, LastNonce: null, one.Hash, one.Index, one.Terms.To, amount, unit.Symbol, one.HeldId);
     }
 
