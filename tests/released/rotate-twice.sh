@@ -85,7 +85,7 @@ rm "$C"/ca/*/key.pem
 v ca rotate "$C/ca" root --out second --unsafe-fast-passphrase; v ca rotate "$C/ca" root --finish
 bundle; install_tls second; relay_has_moved second
 change_root second
-for node in $nodes; do certify second $node || grep -q witness <(tail -n 3 "$W/log"); done
+for node in $nodes; do certify second $node || grep -q 'until other members have recorded it' <(tail -n 3 "$W/log"); done
 for node in $nodes; do certify second $node; done
 cp second/admin-*.pem "$C"; publish
 everything_works second
