@@ -9,12 +9,13 @@ public sealed class PlanTests
         Assert.All(Enumerable.Range(0, 100).Select(Plan.Draw), plan => Assert.Equal(plan.Steps, Plan.Parse(plan.ToString()).Steps));
 
     [Fact]
-    public void Two_hundred_seeds_draw_every_kind_of_step() =>
-        Assert.Empty(
-            StepKinds
-                .Work.Concat(StepKinds.Mishaps)
-                .Except(Enumerable.Range(0, 200).SelectMany(seed => Plan.Draw(seed).Steps, (_, step) => step.Kind))
-        );
+    public void Few_seeds_draw_every_kind_of_step_but_the_scripted_veto()
+    {
+        var seeds = Enumerable.Range(0, 200).Concat(Enumerable.Range(900_000, 200));
+        var drawn = seeds.SelectMany(seed => Plan.Draw(seed).Steps, (_, step) => step.Kind);
+
+        Assert.Equal(["veto-restore"], StepKinds.Work.Concat(StepKinds.Mishaps).Except(drawn).Select(kind => kind.Name));
+    }
 
     [Theory]
     [InlineData("-1", "no number")]
