@@ -4,15 +4,20 @@ using static VaultGrid.Client.PaymentStates;
 namespace VaultGrid.Grains.Tests.Wallets;
 
 /// <summary>Accounts of a cluster's key that have moved into shares.</summary>
-public sealed class MovedAccountTests(WalletSite site) : WalletTests(site)
+/// <remarks>
+/// A deposit address starts the watcher. On the shared site it would trace blocks of 1,024 payments, which takes anvil minutes.
+/// </remarks>
+public sealed class MovedAccountTests(WalletSite site) : IClassFixture<WalletSite>
 {
     private const string Ether = "m/44'/60'/0'";
+
+    private static CancellationToken Cancellation => VaultSite.Cancellation;
 
     [Fact]
     public async Task Old_and_new_account_take_each_nonce_of_their_address_once()
     {
         var move = await PrepareAsync("nonces", Ether);
-        var old = await Site.OpenAsync(opening => opening with { KeyId = move.Old, Path = null });
+        var old = await site.OpenAsync(opening => opening with { KeyId = move.Old, Path = null });
         var first = await old.SendAsync("before");
         var moved = await OpenMovedAsync(move, "local");
         Assert.Equal((old.Status.Address, "m/0/0"), (moved.Status.Address, moved.Status.Path));
@@ -31,11 +36,11 @@ public sealed class MovedAccountTests(WalletSite site) : WalletTests(site)
     public async Task Account_that_is_opened_again_with_the_moved_key_keeps_its_ids_and_addresses()
     {
         var move = await PrepareAsync("kept", Ether);
-        var account = await Site.OpenAsync(opening => opening with { KeyId = move.Old, Path = null });
+        var account = await site.OpenAsync(opening => opening with { KeyId = move.Old, Path = null });
         var paid = await account.PayAsync(account.Order("before"), Final);
-        var given = (await Site.Wallet.GetAddressAsync(account.Name, "alice", null, Cancellation)).Value;
+        var given = (await site.Wallet.GetAddressAsync(account.Name, "alice", null, Cancellation)).Value;
         await account.SendAsync("open");
-        await Site.Site.DoAsync(move.Request, move.Policy.ToUtf8());
+        await site.Site.DoAsync(move.Request, move.Policy.ToUtf8());
         var again = new AccountOpening
         {
             Name = account.Name,
@@ -44,26 +49,26 @@ public sealed class MovedAccountTests(WalletSite site) : WalletTests(site)
             KeyId = move.Policy.KeyId,
         };
 
-        Assert.Equal(RefusalCode.WalletConflict, (await Site.Wallet.OpenAccountAsync(again, Cancellation)).Code());
+        Assert.Equal(RefusalCode.WalletConflict, (await site.Wallet.OpenAccountAsync(again, Cancellation)).Code());
         await account.CancelAsync("open");
-        Assert.Equal(RefusalCode.WalletConflict, (await Site.Wallet.OpenAccountAsync(again with { Path = "m/0/1" }, Cancellation)).Code());
-        Assert.Equal("m/0/0", (await Site.Wallet.OpenAccountAsync(again, Cancellation)).Value.Path);
+        Assert.Equal(RefusalCode.WalletConflict, (await site.Wallet.OpenAccountAsync(again with { Path = "m/0/1" }, Cancellation)).Code());
+        Assert.Equal("m/0/0", (await site.Wallet.OpenAccountAsync(again, Cancellation)).Value.Path);
 
         Assert.Equal(paid.Hash, (await account.SendAsync("before")).Hash);
         await account.PayAsync(account.Order("after"), Final);
-        var kept = (await Site.Wallet.GetAddressAsync(account.Name, "alice", null, Cancellation)).Value;
+        var kept = (await site.Wallet.GetAddressAsync(account.Name, "alice", null, Cancellation)).Value;
         Assert.Equal((given.Address, given.Path.Replace(Ether, "m", StringComparison.Ordinal)), (kept.Address, kept.Path));
-        var stored = await Site.Site.Service<Grains.Wallets.IWalletStore>().FindAccountAsync(account.Name, Cancellation);
+        var stored = await site.Site.Service<Grains.Wallets.IWalletStore>().FindAccountAsync(account.Name, Cancellation);
         Assert.Equal(4, Assert.Single(stored!.Ledger!.Rosters).Seats.Length);
     }
 
     [Theory, InlineData(84), InlineData(49)]
     public async Task Old_and_new_account_take_each_coin_once(int purpose)
     {
-        Site.Bitcoin.Need();
+        site.Bitcoin.Need();
         var path = $"m/{purpose}'/1'/0'";
         var move = await PrepareAsync($"coins-{purpose}", path);
-        var old = await Site.OpenAsync(opening => opening with { Chain = "regtest", KeyId = move.Old, Path = path });
+        var old = await site.OpenAsync(opening => opening with { Chain = "regtest", KeyId = move.Old, Path = path });
         await FundAsync(old, coins: 2);
         var first = await old.SendAsync("before", "0.25");
         var moved = await OpenMovedAsync(move, "regtest");
@@ -71,7 +76,7 @@ public sealed class MovedAccountTests(WalletSite site) : WalletTests(site)
         Assert.True(moved.Status.HasAddressOf(DerivationPath.Master, RootOf(move)));
 
         await VaultSite.UntilAsync("the node has searched the chain", async () =>
-            (await Site.Wallet.GetBalancesAsync(moved.Name, Cancellation)) is { Refusal: null, Value.Items: [{ Amount: "2" }] }
+            (await site.Wallet.GetBalancesAsync(moved.Name, Cancellation)) is { Refusal: null, Value.Items: [{ Amount: "2" }] }
         );
         Assert.Equal(RefusalCode.ChainFunds, (await moved.TryAsync(moved.Order("both", "1.5"))).Code());
         var second = await moved.PayAsync(moved.Order("after", "0.5"), Sent);
@@ -89,9 +94,9 @@ public sealed class MovedAccountTests(WalletSite site) : WalletTests(site)
     [Fact]
     public async Task Account_of_the_main_network_does_not_pass_as_one_of_a_test_network()
     {
-        Site.Bitcoin.Need();
+        site.Bitcoin.Need();
         var move = await PrepareAsync("real", "m/84'/0'/0'");
-        var key = (await Site.Site.DoAsync(move.Request, move.Policy.ToUtf8())).Key!.Value;
+        var key = (await site.Site.DoAsync(move.Request, move.Policy.ToUtf8())).Key!.Value;
         var opening = new AccountOpening
         {
             Name = "real",
@@ -99,11 +104,11 @@ public sealed class MovedAccountTests(WalletSite site) : WalletTests(site)
             Cluster = VaultSite.Cluster,
             KeyId = move.Policy.KeyId,
         };
-        var opened = await Site.Wallet.OpenAccountAsync(opening, Cancellation);
+        var opened = await site.Wallet.OpenAccountAsync(opening, Cancellation);
         Assert.Contains("m/84'/0'/0' is an account on mainnet", opened.Refusal!.Detail, StringComparison.Ordinal);
 
         // A watching wallet that was given the wrong path.
-        var watching = await Site.OpenAsync(own =>
+        var watching = await site.OpenAsync(own =>
             own with
             {
                 Chain = "regtest",
@@ -115,9 +120,9 @@ public sealed class MovedAccountTests(WalletSite site) : WalletTests(site)
         await FundAsync(watching, coins: 1);
         var psbt = (await watching.SendAsync("test-coins", "0.5")).Unsigned!.Value.ToArray();
         var subject = new SigningSubject.Document(SigningAlgorithm.BitcoinTransaction, Hash256.Sha256(psbt), RootOf(move));
-        var request = Site.Site.Admins.Sign(key, move.Policy, subject, "m") with { Clusters = ClusterSet.Of(1, 2) };
+        var request = site.Site.Admins.Sign(key, move.Policy, subject, "m") with { Clusters = ClusterSet.Of(1, 2) };
 
-        var refused = (await Site.Site.ExecuteAsync(request, psbt)).Refusal;
+        var refused = (await site.Site.ExecuteAsync(request, psbt)).Refusal;
         Assert.Contains("'real' was not imported from one", refused?.Detail, StringComparison.Ordinal);
     }
 
@@ -132,7 +137,7 @@ public sealed class MovedAccountTests(WalletSite site) : WalletTests(site)
             ("client/half", "1/guarded-old 2/guarded"),
             ("client/both", "1/guarded-old 1/guarded 2/guarded"),
         ];
-        await Site.Site.ChangeRightsAsync([
+        await site.Site.ChangeRightsAsync([
             .. callers.SelectMany(each => each.Keys.Split(' ').Select(key => $"grant requester to {each.Caller} on key {key}")),
         ]);
 
@@ -142,7 +147,7 @@ public sealed class MovedAccountTests(WalletSite site) : WalletTests(site)
         await VaultSite.UntilAsync("the move is done", async () => await RefusalAsync("client/both") is null);
 
         async Task<string?> RefusalAsync(string caller) =>
-            (await Site.Site.ExecuteAsAsync(caller, move.Request, move.Policy.ToUtf8())).Refusal?.Detail;
+            (await site.Site.ExecuteAsAsync(caller, move.Request, move.Policy.ToUtf8())).Refusal?.Detail;
     }
 
     private static ExtendedPublicKey RootOf(Move move) =>
@@ -151,12 +156,12 @@ public sealed class MovedAccountTests(WalletSite site) : WalletTests(site)
     // A cluster's key, and the request that moves one of its accounts to all four nodes.
     private async Task<Move> PrepareAsync(string name, string account)
     {
-        var (grid, path) = (Site.Site.Grid, DerivationPath.Parse(account).Value);
+        var (grid, path) = (site.Site.Grid, DerivationPath.Parse(account).Value);
         var old = PolicyOf($"{name}-old", $"{account}/*/*");
-        var oldKey = await Site.MakeKeyAsync(old);
+        var oldKey = await site.MakeKeyAsync(old);
         var dealer = (await grid.GetKeyAsync(VaultSite.Cluster, old.KeyId, Cancellation)).Value.Holders[0];
         var extended = (await grid.GetAccountAsync(VaultSite.Cluster, old.KeyId, path, Cancellation)).Value.ExtendedPublicKey;
-        var (policy, generated) = (PolicyOf(name, "m/*/*"), Site.Site.GenerateShared(name, KeyKind.Ecdsa).Request);
+        var (policy, generated) = (PolicyOf(name, "m/*/*"), site.Site.GenerateShared(name, KeyKind.Ecdsa).Request);
         var request = new ImportKeyRequest
         {
             KeyId = policy.KeyId,
@@ -178,7 +183,7 @@ public sealed class MovedAccountTests(WalletSite site) : WalletTests(site)
     }
 
     private KeyPolicy PolicyOf(string name, string paths) =>
-        TestGrid.Policy(KeyId.Parse(name), 2, Site.Site.Admins.Admins, null, paths) with
+        TestGrid.Policy(KeyId.Parse(name), 2, site.Site.Admins.Admins, null, paths) with
         {
             Algorithms = [SigningAlgorithm.EthereumTransaction, SigningAlgorithm.BitcoinTransaction],
         };
@@ -187,18 +192,18 @@ public sealed class MovedAccountTests(WalletSite site) : WalletTests(site)
     {
         var devices = new List<Hash256>();
         foreach (var node in nodes)
-            devices.Add((await Site.Site.Grid.GetNodeAsync(node, Cancellation)).Value.DeviceKey!.Value);
+            devices.Add((await site.Site.Grid.GetNodeAsync(node, Cancellation)).Value.DeviceKey!.Value);
         return NamedDevices.Of(devices);
     }
 
     private async Task<TestAccount> OpenMovedAsync(Move move, string chain)
     {
-        await Site.Site.DoAsync(move.Request, move.Policy.ToUtf8());
-        return await Site.OpenAsync(opening => opening with { Chain = chain, KeyId = move.Policy.KeyId, Path = null });
+        await site.Site.DoAsync(move.Request, move.Policy.ToUtf8());
+        return await site.OpenAsync(opening => opening with { Chain = chain, KeyId = move.Policy.KeyId, Path = null });
     }
 
     private async Task FundAsync(TestAccount account, int coins) =>
-        await Site.Faucet.FundAsync(
+        await site.Faucet.FundAsync(
             BitcoinAddress.Parse(account.Status.Address).Value.Script,
             [.. Enumerable.Repeat(BitcoinAmount.SatoshiPerBitcoin, coins)]
         );
