@@ -19,7 +19,9 @@ public sealed class SitesTests(ITestOutputHelper output)
     [Fact]
     public async Task No_single_site_stops_a_shared_key()
     {
-        var faults = SiteFault.Chosen(Environment.GetEnvironmentVariable("VAULTGRID_SITE_FAULTS"));
+        var choice = Environment.GetEnvironmentVariable("VAULTGRID_SITE_FAULTS");
+        Assert.SkipWhen(choice is null && !Soak.IsOn, "'make sites' and SOAK=1 run this. Otherwise the simulator's lives fail sites.");
+        var faults = SiteFault.Chosen(choice);
         await using var sites = new FaultySites();
         await sites.StartAsync(Token);
         var upkeep = new KeyUpkeep(sites, Token);
