@@ -82,6 +82,7 @@ internal sealed partial class AccountDesk
             await _ledger.TakeBackAsync(batch);
         foreach (var ends in notes.OfType<EndsNote>().SelectMany(note => note.Payments).Chunk(NoteTree.PageLength))
             refill.Overruled.AddRange((await _ledger.TakeEndsAsync(ends, _onChain)).Overruled);
+        await TakeReplacementsOfReopenedAsync(notes);
         foreach (var payment in refill.Overruled)
             await CloseOverruledAsync(payment, cancellationToken);
         foreach (var word in notes.OfType<StrangerNote>())
@@ -89,6 +90,16 @@ internal sealed partial class AccountDesk
         await _strangerGate.ReviewAlarmAsync();
         var sent = refill.Changed.Count(payment => payment.State != PaymentState.Dropped);
         return new RecoveredAccountReport(_ledger.Account.Name, sent, refill.Noted.Count - sent, Addresses: 0);
+    }
+
+    // A payment takes no replacement while its row says final. One whose final block was lost may have got one since.
+    private async Task TakeReplacementsOfReopenedAsync(ImmutableArray<WalletNote> notes)
+    {
+        var ends = notes.OfType<EndsNote>().SelectMany(note => note.Payments);
+        var reopened = ends.Where(payment => !payment.HasEnded()).Select(payment => payment.Id).ToHashSet();
+        var noted = notes.OfType<PayoutNote>().SelectMany(note => note.Payments);
+        if (reopened.Count > 0)
+            await _ledger.TakeBackAsync([.. noted.Where(payment => reopened.Contains(payment.Id))], _onChain);
     }
 
     /// <summary>Takes another key for the same address, or a fingerprint, and has that noted.</summary>
