@@ -23,7 +23,8 @@ internal sealed class StrangerStore(ISqlTables tables, IGrainStorageSerializer s
     public Task<IReadOnlyList<Stranger>> ListAsync(string account, string afterPlace, int limit) =>
         SelectAsync(account, "stage < 2 AND place > @after ORDER BY place LIMIT @limit", ("@after", afterPlace), ("@limit", limit));
 
-    public async Task<Stranger?> FindHoldingAsync(string account) => (await SelectAsync(account, "stage = 1 LIMIT 1")).SingleOrDefault();
+    public Task<IReadOnlyList<Stranger>> ListHoldingAsync(string account, int limit) =>
+        SelectAsync(account, "stage = 1 LIMIT @limit", ("@limit", limit));
 
     private static int StageOf(Stranger stranger) =>
         stranger switch

@@ -38,6 +38,18 @@ public sealed class StrangerTests(WalletSite site) : WalletTests(site)
     }
 
     [Fact]
+    public async Task A_held_id_is_not_adopted_for_a_stranger_of_another_amount()
+    {
+        var account = await Site.OpenAsync();
+        var (paid, neighbour) = (await PayOutsideAsync(account, "2"), await PayOutsideAsync(account, "3"));
+        AssertHeld(await account.TryAsync(account.Order("rent", "2")), paid);
+
+        Assert.Equal(RefusalCode.WalletConflict, await AdoptAsync(account, new() { Hash = neighbour, Id = "rent" }));
+        Assert.Null(await AdoptAsync(account, new() { Hash = paid, Id = "rent" }));
+        await account.UntilAsync("rent", Final);
+    }
+
+    [Fact]
     public async Task A_token_that_was_paid_outside_holds_its_batch_and_its_call_until_it_is_dismissed()
     {
         var account = await Site.OpenAsync();
@@ -85,9 +97,10 @@ public sealed class StrangerTests(WalletSite site) : WalletTests(site)
     }
 
     [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task A_failed_reading_from_before_the_opening_holds_orders_unless_the_nodes_have_pruned(bool isPruned)
+    [InlineData(false, false)]
+    [InlineData(false, true)]
+    [InlineData(true, false)]
+    public async Task A_failed_reading_from_before_the_opening_holds_orders_unless_the_nodes_have_pruned(bool isPruned, bool isError)
     {
         using var key = PrivateKey.Generate();
         var account = await OpenOwnAsync(key);
@@ -98,7 +111,10 @@ public sealed class StrangerTests(WalletSite site) : WalletTests(site)
             await store.FindAccountAsync(account.Name, Cancellation) is { } row
             && await store.CommitAsync(new(row with { ChainRule = new() { OpenedAt = 1 } }, [])) is not null
         );
-        Site.Node.Lie("eth_getTransactionReceipt", _ => null);
+        if (isError)
+            Site.Node.On("eth_getTransactionReceipt", call => call.FailAsync(-32603, "internal error"));
+        else
+            Site.Node.Lie("eth_getTransactionReceipt", _ => null);
 
         var answer = await account.TryAsync(account.Order("rent"));
         Site.Node.Reset();

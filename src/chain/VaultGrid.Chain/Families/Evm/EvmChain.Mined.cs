@@ -75,10 +75,19 @@ public sealed partial class EvmChain
 
         async Task<IReadOnlyList<MinedTransaction>> ListAsync(RpcNode node)
         {
-            using var block = await WholeBlockAsync(node, number, hasLater);
-            return new ValueList<MinedTransaction>(
-                block.RootElement.GetProperty("transactions").EnumerateArray().Select(MinedTransaction.Of)
-            );
+            try
+            {
+                using var block = await WholeBlockAsync(node, number, hasLater);
+                return new ValueList<MinedTransaction>(
+                    block.RootElement.GetProperty("transactions").EnumerateArray().Select(MinedTransaction.Of)
+                );
+            }
+            catch (NodeException failure)
+                when (failure is { Code: RefusalCode.ChainRefused, Error.LacksState: false, IsForbidden: false, IsTooLarge: false })
+            {
+                // Callers take a refused block for a pruned one, and don't ask again.
+                throw new NodeException(RefusalCode.ChainUnavailable, failure.Message);
+            }
         }
     }
 

@@ -206,7 +206,7 @@ internal static class PaymentDecisions
                 payment.Pending() is { RequestId: null }
                     ? "its nonce or coins are spent; if its signer has sent it, it is paid: submit the signed transaction"
                     : "its nonce or coins are spent, and the blockchain nodes show none of its transactions; "
-                        + "find out whether it was paid before you order it again"
+                        + "find out whether it was paid before you order it again: see 'vaultgrid wallet strangers'"
             ),
             Sighting.Nowhere nowhere => payment.Missing() with { Hindrance = nowhere.Hindrance },
             Sighting.Unanswered unanswered => payment with

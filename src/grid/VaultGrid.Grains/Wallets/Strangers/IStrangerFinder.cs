@@ -9,6 +9,9 @@ internal interface IStrangerFinder
     /// <summary>True where what the nodes last told calls for a search.</summary>
     bool IsDue { get; }
 
+    /// <summary>True where the search only tries again what could not be read before, and held no order then.</summary>
+    bool OnlyWarns => false;
+
     /// <summary>Why all orders wait after the last search; null where they don't.</summary>
     string? Blindness { get; }
 

@@ -15,6 +15,6 @@ public interface IStrangerStore
     /// <summary>The unexplained ones, in order of <see cref="Stranger.Place"/>.</summary>
     Task<IReadOnlyList<Stranger>> ListAsync(string account, string afterPlace, int limit);
 
-    /// <summary>Any unexplained one that has held an order back.</summary>
-    Task<Stranger?> FindHoldingAsync(string account);
+    /// <summary>Unexplained ones that have held an order back.</summary>
+    Task<IReadOnlyList<Stranger>> ListHoldingAsync(string account, int limit);
 }

@@ -72,9 +72,13 @@ internal sealed class StrangerBook(IStrangerStore store, IWalletStore accounts, 
         return (await UnexplainedAsync(items), next);
     }
 
+    /// <summary>An unexplained stranger that has held this id back.</summary>
+    public async Task<Stranger?> FindHoldingAsync(string id) =>
+        (await store.ListHoldingAsync(Name, int.MaxValue)).FirstOrDefault(stranger => stranger.HeldId == id);
+
     public async Task<bool> HoldsOrdersAsync()
     {
-        while (await store.FindHoldingAsync(Name) is { } holding)
+        while (await store.ListHoldingAsync(Name, limit: 1) is [var holding])
         {
             if (await UnexplainedAsync([holding]) is [_])
                 return true;

@@ -148,6 +148,13 @@ internal sealed class StrangerDesk(
         if (!StrangerChoice.For(id, ordered, free).Is(out var chosen, out var refusal))
             return refusal;
 
+        // A held order isn't stored, so only the stranger that holds it knows its terms.
+        if (ordered is null && chosen.HeldId != id && await book.FindHoldingAsync(id) is { } holding && holding.Terms != chosen.Terms)
+            return new Refusal(
+                RefusalCode.WalletConflict,
+                $"'{id}' was ordered with the payee and amount of {holding.Hash}, not of this transaction; explain that one first"
+            );
+
         // The payment before the word: the order is held until its id is taken.
         var adopted = chosen with { IsExplained = true, PaidId = id };
         if (

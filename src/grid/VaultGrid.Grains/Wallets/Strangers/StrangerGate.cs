@@ -105,6 +105,8 @@ internal sealed class StrangerGate(
         var left = Patience - time.GetElapsedTime(_searchBegan);
         if (left > TimeSpan.Zero && await search.EndsWithinAsync(left, time, CancellationToken.None))
             return await search;
+        if (finder.OnlyWarns)
+            return null;
         return new Refusal(
             RefusalCode.GridUnavailable,
             $"the wallet is still reading what {ledger.Account.Address} has sent without it; repeat the call, "

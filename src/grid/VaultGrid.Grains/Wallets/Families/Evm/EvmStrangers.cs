@@ -32,6 +32,8 @@ internal sealed class EvmStrangers(
 
     public bool IsDue => account.IsCounted && (ledger.Account.ChainRule?.OpenedAt is null || !Due().IsEmpty);
 
+    public bool OnlyWarns => Unexplained().Without(Excusable).IsEmpty && Unexplained().Without(Search.Unread).IsEmpty;
+
     public string? Blindness =>
         Search.Unread.Without(Excusable).Without(Held()) is [var run, ..] && !(account.IsCounted && run.First >= account.NextNonce)
             ? $"{_address} has used nonce {run.Words()} without the wallet, and the blockchain nodes don't show what that paid; "
@@ -169,8 +171,10 @@ internal sealed class EvmStrangers(
             nonces.Add(new(nonce, nonce));
             if (known.Contains(hash))
                 continue;
+
+            // A node that has the block answers null for a receipt that it has pruned. An error is an outage.
             if (!(await readReceipt(transaction.Hash)).Is(out var status, out var refusal))
-                return refusal;
+                return refusal.Code == RefusalCode.ChainRefused ? new Refusal(RefusalCode.ChainUnavailable, refusal.Detail) : refusal;
             if (status.Receipt is not { } receipt)
                 return new Refusal(
                     isOld ? RefusalCode.ChainUnknown : RefusalCode.ChainUnavailable,
