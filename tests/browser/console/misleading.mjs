@@ -109,7 +109,16 @@ step('an order without an answer keeps its id through a refused retry, and throu
   await sendInVain('retried', { id: 'first' }, TOO_MANY);
   await sendInVain('shared', { id: 'first' }, TOO_LATE);
   await sendInVain('shared', { id: 'another' }, TOO_MANY);
-  assert.deepEqual([await nextId('retried'), await nextId('shared')], ['first', 'first']);
+
+  // These accounts are made up, and a grid that lacks a whole cluster can't confirm that it has no such account.
+  const unknown = { status: 404, code: 'resource.unknown', detail: 'there is no such payment' };
+  const answers = {
+    'GET /v1/wallet/accounts/retried/payments/first': unknown,
+    'GET /v1/wallet/accounts/shared/payments/first': unknown,
+  };
+  await answering(answers, async () =>
+    assert.deepEqual([await nextId('retried'), await nextId('shared')], ['first', 'first']),
+  );
 });
 
 step('an order is offered again in its own asset, also while none of that is available', async () => {
