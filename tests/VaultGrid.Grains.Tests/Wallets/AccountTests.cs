@@ -119,6 +119,7 @@ public sealed class AccountTests(WalletSite site) : WalletTests(site)
                 {
                     Cluster = VaultSite.Cluster,
                     KeyId = VaultSite.Treasury,
+                    UsedElsewhere = null,
                 },
             ];
 
