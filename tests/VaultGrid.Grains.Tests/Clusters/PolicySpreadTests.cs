@@ -183,7 +183,7 @@ public sealed class PolicySpreadTests
     [Fact, Slow]
     public async Task Shared_key_whose_handovers_were_dropped_reaches_returning_and_new_holders()
     {
-        await using var site = await VaultSite.StartClustersAsync(1, 5, null, NoChecks);
+        await using var site = await VaultSite.StartClustersAsync(1, 5, null, NoChecks, VaultSite.WithoutWitnesses);
         NodeId[] nodes = [.. Enumerable.Range(1, 5).Select(index => NodeId.Parse($"1/{index}"))];
         var (request, policy) = site.GenerateShared("shared", KeyKind.Taproot, nodes[..4]);
         var key = (await site.DoAsync(request, policy.ToUtf8())).Key!.Value;
