@@ -120,7 +120,6 @@ public sealed class LocalProcess : IAsyncDisposable
     {
         if (IsRunning)
             return;
-        _process?.Dispose();
 
         // The shell only opens the log and becomes the program (exec), so that signals and the exit code are the program's own. In a
         // session of its own it hears no Ctrl-C of this process's terminal: the grid is stopped in order, not all at once.
@@ -144,6 +143,8 @@ public sealed class LocalProcess : IAsyncDisposable
             start.Environment[name] = value;
         start.Environment["VAULTGRID_LOG"] = LogFile;
         start.Environment.TryAdd("DOTNET_ROOT", Runtimes);
+
+        // The one that has ended is left to the collector: other threads may be asking it whether it runs.
         _process = await Launcher.StartAsync(start).ConfigureAwait(false);
     }
 
