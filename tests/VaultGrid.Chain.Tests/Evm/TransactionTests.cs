@@ -141,6 +141,20 @@ public sealed class TransactionTests(AnvilFixture anvil) : EvmTest(anvil)
         Assert.Equal(1000UL, await second.Client.BalanceAsync(Payee, at: BlockTag.Finalized).Value());
     }
 
+    [Fact]
+    public async Task A_local_chain_mines_what_anvil_has_left_in_its_queue()
+    {
+        var (stranded, behind) = (await PaymentAsync(nonce: 1), await PaymentAsync(nonce: 2));
+        await Client.SendAsync(stranded);
+        await Client.SendAsync(behind);
+
+        // As in anvil's race, the nonce moves on and the pool doesn't hear of it.
+        await Local.CallAsync("anvil_setNonce", $"{Payer}", "0x1");
+        await Local.MineAsync();
+
+        await Client.WaitAsync(behind.Hash, TransactionStage.Included, Patience).Value();
+    }
+
     private async Task<TransactionStage> StageAsync(SignedEthereumTransaction signed) =>
         (await Client.StatusAsync(signed.Hash).Value()).Stage;
 }

@@ -16,6 +16,7 @@ public sealed class LocalChain : IAsyncDisposable
     private static readonly AbiFunction Mint = new("mint(address,uint256)");
 
     private readonly SemaphoreSlim _sender = new(1);
+    private readonly AnvilQueue _queue;
 
     private LocalChain(LocalProcess process, int port, ulong chainId)
     {
@@ -25,6 +26,7 @@ public sealed class LocalChain : IAsyncDisposable
         var once = Settings();
         once.Retries = 0;
         Client = new EvmChain(once);
+        _queue = new AnvilQueue(Client);
     }
 
     /// <summary>True where anvil is on this machine.</summary>
@@ -163,11 +165,12 @@ public sealed class LocalChain : IAsyncDisposable
         AskAsync(method, new JsonArray(parameters), CancellationToken.None);
 
     /// <summary>Stops the node.</summary>
-    public ValueTask DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
+        await Process.DisposeAsync().ConfigureAwait(false);
+        await _queue.DisposeAsync().ConfigureAwait(false);
         Client.Dispose();
         _sender.Dispose();
-        return Process.DisposeAsync();
     }
 
     private static T Demand<T>(Outcome<T> outcome, string what)
