@@ -9,7 +9,7 @@ namespace VaultGrid.Chain.Tests;
 /// <summary>Speed-ups and cancellations, judged by a node that takes 0.1 sat/vB and wants 3 sat/vB more for a replacement.</summary>
 public sealed class BitcoinFeeTests(BitcoinFeeTests.CheapNode node) : IClassFixture<BitcoinFeeTests.CheapNode>, IDisposable
 {
-    private readonly BitcoinChain _client = new(node.Faucet.Settings());
+    private readonly BitcoinChain _client = new(WithoutFloor(node.Faucet.Settings()));
 
     private BitcoinFaucet Faucet => node.Faucet;
 
@@ -39,6 +39,34 @@ public sealed class BitcoinFeeTests(BitcoinFeeTests.CheapNode node) : IClassFixt
             StringComparison.Ordinal
         );
         await SendAsync(wallet, FeeBump.Cancel(wallet.Account, last.Psbt, fees, Ceiling).Value);
+    }
+
+    [Theory, InlineData(500, 1000), InlineData(0.5, 500)]
+    public async Task Rate_and_increment_have_a_floor_within_the_highest_rate(double maxFeeRate, ulong floor)
+    {
+        Faucet.Node.Need();
+        await using var proxy = await WithIncrementAsync(0.1m);
+        var settings = Faucet.Settings(proxy);
+        settings.MaxFeeRate = (decimal)maxFeeRate;
+        using var client = new BitcoinChain(settings);
+        var fees = await client.QuoteAsync().Value();
+        Assert.Equal((floor, floor), (fees.Rate.SatoshiPerKvB, fees.Increment.SatoshiPerKvB));
+    }
+
+    [Theory, InlineData(7, 5, 550), InlineData(8, 400, 110)]
+    public async Task One_node_of_three_raises_the_increment_within_bounds_and_stops_no_cancellation(byte seed, int asked, ulong added)
+    {
+        using var wallet = await FundedAsync(seed, 600_000);
+        var first = await _client.PrepareAsync(wallet.Account, [new(Stranger, 100_000)], FeeRate.PerVByte(1)).Value();
+        await using NodeProxy one = await WithIncrementAsync(0.1m),
+            two = await WithIncrementAsync(0.1m),
+            three = await WithIncrementAsync(asked);
+        using var client = new BitcoinChain(Faucet.Settings(one, two, three));
+        var fees = await client.QuoteReplacementAsync(first.Psbt.Transaction.Id).Value();
+
+        // A cancellation has 110 vB.
+        Assert.Equal(first.Fee + added, FeeBump.Cancel(wallet.Account, first.Psbt, fees).Value.Fee);
+        Assert.Equal(first.Fee + 11, FeeBump.Cancel(wallet.Account, first.Psbt, fees, first.Fee + 100).Value.Fee);
     }
 
     [Fact]
@@ -146,10 +174,23 @@ public sealed class BitcoinFeeTests(BitcoinFeeTests.CheapNode node) : IClassFixt
         await SendAsync(wallet, cancelled);
     }
 
+    private static ChainSettings WithoutFloor(ChainSettings settings)
+    {
+        settings.MinFeeRate = 0;
+        return settings;
+    }
+
     private static ScriptOrigin OriginOf(TestWallet wallet, uint branch, uint index)
     {
         var key = wallet.Key(branch, index).Compressed[(wallet.Account.Type == BitcoinAccountType.P2tr ? 1 : 0)..].ToArray();
         return new ScriptOrigin(wallet.Script(branch, index), [new KeyOrigin(key, 0, wallet.Account.Path.Child(branch).Child(index))]);
+    }
+
+    private async Task<NodeProxy> WithIncrementAsync(decimal satoshi)
+    {
+        var proxy = await NodeProxy.StartAsync(Faucet.Node.Url);
+        proxy.Lie("getmempoolinfo", _ => new JsonObject { ["mempoolminfee"] = 0.000001m, ["incrementalrelayfee"] = satoshi / 100_000 });
+        return proxy;
     }
 
     private async Task<TestWallet> FundedAsync(byte seed, ulong coin)

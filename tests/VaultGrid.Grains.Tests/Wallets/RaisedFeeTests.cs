@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using VaultGrid.Crypto.Bitcoin;
+using VaultGrid.Model.Rules;
 using static VaultGrid.Client.PaymentStates;
 
 namespace VaultGrid.Grains.Tests.Wallets;
@@ -41,6 +42,37 @@ public sealed class RaisedFeeTests(WalletSite site) : WalletTests(site)
         Assert.True(cancelled.Transactions[^1] is { Cancels: true, Hash: not null });
         await raised.UntilAsync("raised", payment => IsEnd(payment.State), mines: true);
         await left.UntilAsync("left", Final);
+    }
+
+    [Fact]
+    public async Task At_the_lowest_estimate_a_default_ceiling_has_room_as_far_as_the_rules_allow()
+    {
+        Site.Bitcoin.Need();
+        string[] permits = ["permit transfer each 0.1 BTC fee 0.000015 BTC", "permit transfer"];
+        var rules = PolicyRules.Create(
+            permits.Select(rule => PolicyRule.Understand(rule).Value),
+            [new("bitcoin:regtest", "coin", "BTC", 8)],
+            [],
+            []
+        );
+        var policy = Site.Policy("quiet-hour", rules: rules.Value);
+        await Site.MakeKeyAsync(policy);
+        var account = await Site.OpenAsync(opening => opening with { Chain = "regtest", KeyId = policy.KeyId, Path = "m/84'/1'/0'" });
+        await Site.Faucet.FundAsync(BitcoinAddress.Parse(account.Status.Address).Value.Script, BitcoinAmount.SatoshiPerBitcoin);
+        await VaultSite.UntilAsync("the node has searched the chain", async () =>
+            await Site.Wallet.GetBalancesAsync(account.Name, Cancellation) is { Refusal: null, Value.Items: [{ Available: "1" }] }
+        );
+        Site.BitcoinNode.Lie("estimatesmartfee", _ => new JsonObject { ["feerate"] = 0.000001m });
+        Site.BitcoinNode.Lie("getmempoolinfo", _ => new JsonObject { ["mempoolminfee"] = 0.000001m, ["incrementalrelayfee"] = 0.000001m });
+
+        // 153 vB at 11 sat/vB, and 110 satoshi to cancel. The smaller payment stays within its permit's fee.
+        foreach (var (id, amount, ceiling) in new[] { ("large", "0.5", "0.00001793"), ("small", "0.05", "0.00001291") })
+        {
+            var payment = await account.SendAsync(id, amount);
+            Assert.Equal(("0.00000153", ceiling), (payment.Transactions[0].MaxFee, payment.FeeCeiling));
+            await account.CancelAsync(id);
+            await account.UntilAsync(id, ended => IsEnd(ended.State));
+        }
     }
 
     [Fact]

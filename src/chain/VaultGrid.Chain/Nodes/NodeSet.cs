@@ -63,6 +63,14 @@ internal sealed class NodeSet : IDisposable
         return poll.HasQuorum ? poll : poll.Agreed(value => value)?.Refusal ?? poll.Failure(_ => 0);
     }
 
+    /// <summary>The same where each node's answer counts: all that aren't silent are heard, whatever a quorum says.</summary>
+    public async Task<Outcome<Poll<T>>> GatherAllAsync<T>(Func<RpcNode, Task<T>> question, CancellationToken cancellationToken)
+        where T : notnull
+    {
+        var poll = await PollAsync(question, (heard, open) => heard.IsAllHeard(open), cancellationToken);
+        return poll.HasQuorum ? poll : poll.Failure(_ => 0);
+    }
+
     /// <summary>
     /// The highest block that a quorum has. Its nodes must be close to each other, or one of them could take the others back to an old
     /// state.

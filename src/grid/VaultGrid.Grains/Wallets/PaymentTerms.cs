@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using VaultGrid.Chain.Evm;
 using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Model.Effects;
 using VaultGrid.Model.Rules;
@@ -93,6 +94,21 @@ internal sealed record PaymentTerms(WalletAccount Account, WalletKey? Key, Addre
         Rules?.Judge(reading, Account.Address, Key!.Policy.Quorum) is Judgement.Permitted permitted
             ? permitted.Settlement.Effects.Sum(effect => effect.Permits.Count())
             : 0;
+
+    /// <summary>
+    /// Raises a fee ceiling towards <paramref name="wanted"/>, as far as every permit of the payment allows that fee. A speed-up goes
+    /// up to the ceiling, and beyond a permit's fee it wouldn't be signed at all.
+    /// </summary>
+    public UInt256 Widen(UInt256 ceiling, UInt256 wanted, SigningReading reading)
+    {
+        for (var room = wanted.Minus(ceiling); !room.IsZero; room = room.Divide(2, out _))
+        {
+            if (CountPermits(reading with { Fee = ceiling.Plus(room) }) == CountPermits(reading))
+                return ceiling.Plus(room);
+        }
+
+        return ceiling;
+    }
 
     /// <summary>A transaction with a request of its own.</summary>
     public PaymentVersion WithRequest(

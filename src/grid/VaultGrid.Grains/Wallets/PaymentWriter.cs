@@ -286,6 +286,8 @@ internal sealed partial class PaymentWriter(
             return new Refusal(RefusalCode.WalletPayee, string.Join("; ", doubts));
         if (terms.Screen(reading, now) is { } unpermitted)
             return unpermitted;
+        if (order.FeeCeiling is null)
+            ceiling = terms.Widen(ceiling, draft.RoomyCeiling, reading);
 
         var (purpose, callerSigns) = (order.Purpose ?? $"payment {order.Id} of {account.Name}", order.CallerSigns || terms.Key is null);
         var version = new PaymentVersion

@@ -3,7 +3,12 @@ namespace VaultGrid.Chain.Bitcoin;
 // What the nodes ask of a transaction.
 public sealed partial class BitcoinChain
 {
+    // Fewer nodes than a quorum can make a replacement dearer by this much at most.
+    private static readonly FeeRate MaxLoneIncrement = FeeRate.PerVByte(10);
+
     private FeeRate MaxFeeRate => FeeRate.PerVByte(Settings.MaxFeeRate);
+
+    private FeeRate MinFeeRate => FeeRate.PerVByte(Math.Min(Settings.MinFeeRate, Settings.MaxFeeRate));
 
     /// <summary>
     /// The rate to pay now; <c>chain.fee</c> where it is above <see cref="ChainSettings.MaxFeeRate"/>, or there is no estimate.
@@ -14,7 +19,7 @@ public sealed partial class BitcoinChain
     /// <summary>The rate to pay now, with the nodes' minimum and increment. Refused as <see cref="FeeRateAsync"/> is.</summary>
     public async Task<Outcome<FeeQuote>> QuoteAsync(Urgency urgency = Urgency.Normal, CancellationToken cancellationToken = default)
     {
-        var gathered = await _nodes.GatherAsync(node => QuoteOfAsync(node, urgency, needsEstimate: true), cancellationToken);
+        var gathered = await _nodes.GatherAllAsync(node => QuoteOfAsync(node, urgency, needsEstimate: true), cancellationToken);
         if (!gathered.Is(out var poll, out var refusal))
             return refusal;
         var fees = Agreed(poll);
@@ -27,12 +32,12 @@ public sealed partial class BitcoinChain
     /// </summary>
     public async Task<Outcome<FeeQuote>> QuoteReplacementAsync(TransactionId replaced, CancellationToken cancellationToken = default)
     {
-        if (!(await _nodes.GatherAsync(AskAsync, cancellationToken)).Is(out var poll, out var refusal))
+        if (!(await _nodes.GatherAllAsync(AskAsync, cancellationToken)).Is(out var poll, out var refusal))
             return refusal;
         var fees = Agreed(poll);
         if (Allowed(Higher(fees.Minimum, fees.Increment)).Refusal is { } tooHigh)
             return tooHigh with { Detail = $"the least that the blockchain nodes take now, {tooHigh.Detail}: wait, or raise MaxFeeRate" };
-        return fees with { Rate = new FeeRate(Math.Min(fees.Rate.SatoshiPerKvB, MaxFeeRate.SatoshiPerKvB)) };
+        return fees with { Rate = Lower(fees.Rate, MaxFeeRate) };
 
         async Task<FeeQuote> AskAsync(RpcNode node) =>
             await QuoteOfAsync(node, Urgency.Fast, needsEstimate: false) with
@@ -43,17 +48,28 @@ public sealed partial class BitcoinChain
 
     private static FeeRate Higher(FeeRate one, FeeRate other) => one.SatoshiPerKvB > other.SatoshiPerKvB ? one : other;
 
+    private static FeeRate Lower(FeeRate one, FeeRate other) => one.SatoshiPerKvB < other.SatoshiPerKvB ? one : other;
+
     private static FeeRate? RateOf(JsonElement? json, string name) => json?.Member(name) is { } rate ? new FeeRate(rate.Satoshi()) : null;
 
-    private static FeeQuote Agreed(Poll<FeeQuote> poll) =>
-        new(
-            new FeeRate(poll.AtLeast(fees => fees.Rate.SatoshiPerKvB)),
-            new FeeRate(poll.AtLeast(fees => fees.Minimum.SatoshiPerKvB)),
-            new FeeRate(poll.AtLeast(fees => fees.Increment.SatoshiPerKvB))
-        )
+    private FeeQuote Agreed(Poll<FeeQuote> poll)
+    {
+        var rate = new FeeRate(poll.AtLeast(fees => fees.Rate.SatoshiPerKvB));
+        var minimum = new FeeRate(poll.AtLeast(fees => fees.Minimum.SatoshiPerKvB));
+        var ofQuorum = new FeeRate(poll.AtLeast(fees => fees.Increment.SatoshiPerKvB));
+
+        // A node that refuses a replacement keeps the version before it. The floor is for those that weren't heard.
+        var highest = poll
+            .Values.Select(fees => fees.Increment)
+            .Where(increment => increment.SatoshiPerKvB <= Lower(MaxLoneIncrement, MaxFeeRate).SatoshiPerKvB)
+            .Append(Lower(MinFeeRate, FeeQuote.UsualRelayRate))
+            .Aggregate(ofQuorum, Higher);
+        return new(Higher(rate, MinFeeRate), minimum, highest)
         {
             DescendantFees = poll.AtLeast(fees => fees.DescendantFees),
+            QuorumIncrement = highest == ofQuorum ? null : ofQuorum,
         };
+    }
 
     // The node's sum includes the transaction itself. Either number is negative where its operator has lowered a priority.
     private static async Task<ulong> DescendantFeesAsync(RpcNode node, TransactionId id)

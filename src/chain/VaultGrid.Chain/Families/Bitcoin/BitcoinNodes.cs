@@ -26,6 +26,10 @@ internal sealed class BitcoinNodes : NodeFamily
             yield return "Network is Mainnet, Testnet or Regtest";
         if (settings.FallbackFeeRate <= 0 || settings.FallbackFeeRate > settings.MaxFeeRate)
             yield return "FallbackFeeRate is above 0 and at most MaxFeeRate";
+        if (settings.MinFeeRate < 0)
+            yield return "MinFeeRate is at least 0";
+        if (settings.FeeRoom is < 0 or > 10_000)
+            yield return "FeeRoom is 0 to 10000";
         if (settings.Addresses is < 1 or > 100_000)
             yield return "Addresses is 1 to 100000";
     }

@@ -20,4 +20,12 @@ public sealed partial class ChainSettings
     /// <summary>Bitcoin: satoshi for a virtual byte where a node has no estimate yet.</summary>
     /// <value>None on the main network; on others the least that the node takes.</value>
     public decimal? FallbackFeeRate { get; set; }
+
+    /// <summary>Bitcoin: the fewest satoshi for a virtual byte that are offered, unless <see cref="MaxFeeRate"/> is lower.</summary>
+    /// <value>1, which nodes of all versions relay.</value>
+    public decimal MinFeeRate { get; set; } = 1;
+
+    /// <summary>Bitcoin: by how many satoshi for a virtual byte a default fee ceiling lets a payment be raised, at least.</summary>
+    /// <value>10.</value>
+    public decimal FeeRoom { get; set; } = 10;
 }

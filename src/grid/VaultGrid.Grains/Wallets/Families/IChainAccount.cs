@@ -91,6 +91,9 @@ internal sealed record Draft(ReadOnlyMemory<byte> Transaction, UInt256 MaxFee, U
     /// <summary>The least fee of a cancellation that nodes take in its place. A fee ceiling must cover it.</summary>
     public UInt256 CancelFee { get; init; }
 
+    /// <summary>The fee ceiling that leaves the chain's least room for raising it; 0 where the chain names none.</summary>
+    public UInt256 RoomyCeiling { get; init; }
+
     /// <summary>As <see cref="Payment.FurtherNonces"/>.</summary>
     public int FurtherNonces { get; init; }
 

@@ -31,6 +31,10 @@ public static class FeeBump
     public static Outcome<ulong> LeastCancellationFee(BitcoinAccount account, Psbt last, FeeQuote fees) =>
         ReplaceablePsbt.Of(account, last).Then<ulong>(replaced => replaced.LeastCancellationFee(fees));
 
+    /// <summary>The ceiling under which a PSBT's rate can be raised by <paramref name="room"/>, with a cancellation after that.</summary>
+    public static Outcome<ulong> CeilingWithRoom(BitcoinAccount account, Psbt last, FeeRate room, FeeQuote fees) =>
+        ReplaceablePsbt.Of(account, last).Then<ulong>(replaced => replaced.CeilingWithRoom(room, fees));
+
     private static FeeQuote Usual(FeeRate rate) => new(rate, Minimum: default, FeeQuote.UsualRelayRate);
 
     private static ulong Bounded(ulong? ceiling) => Math.Min(ceiling ?? ulong.MaxValue, TransactionOutput.MostAmount);

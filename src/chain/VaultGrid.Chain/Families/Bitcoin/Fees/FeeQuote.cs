@@ -11,4 +11,7 @@ public sealed record FeeQuote(FeeRate Rate, FeeRate Minimum, FeeRate Increment)
 
     /// <summary>The fees of waiting transactions that spend the outputs of the one to replace. A replacement pays them too.</summary>
     public ulong DescendantFees { get; init; }
+
+    /// <summary>The increment that a quorum of the nodes asks at least, where that is less than <see cref="Increment"/>.</summary>
+    internal FeeRate? QuorumIncrement { get; init; }
 }

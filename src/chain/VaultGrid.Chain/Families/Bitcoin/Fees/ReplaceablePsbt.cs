@@ -56,8 +56,11 @@ internal sealed class ReplaceablePsbt
 
     public ulong LeastCancellationFee(FeeQuote fees) => LeastFee([_refund], fees);
 
+    public ulong CeilingWithRoom(FeeRate room, FeeQuote fees) => LeastCancellationFee(fees) + room.For(SizeOf(_outputs).Longest(Inputs));
+
     public Outcome<PreparedPsbt> Cancel(FeeQuote fees, ulong ceiling)
     {
+        fees = Affordable(fees, ceiling);
         var least = LeastCancellationFee(fees);
         if (least > MostToCancel)
         {
@@ -76,6 +79,7 @@ internal sealed class ReplaceablePsbt
     public Outcome<PreparedPsbt> SpeedUp(FeeQuote fees, ulong ceiling)
     {
         const string WayOut = "wait, or cancel it and pay again";
+        fees = Affordable(fees, ceiling);
         if (_change < 0)
             return new Refusal(RefusalCode.ChainFunds, $"the transaction has no change to take a higher fee from: {WayOut}");
 
@@ -114,6 +118,15 @@ internal sealed class ReplaceablePsbt
 
     private static Refusal CeilingTooLow(string needs, ulong needed, ulong ceiling) =>
         new(RefusalCode.ChainFee, $"{needs}; the fee ceiling is {Btc(ceiling)}: give a fee ceiling of at least {Btc(needed)}");
+
+    // One node's increment must not keep a payment from being replaced at the others.
+    private FeeQuote Affordable(FeeQuote fees, ulong ceiling) =>
+        fees.QuorumIncrement is { } lower && LeastCancellationFee(fees) > Math.Min(ceiling, MostToCancel)
+            ? fees with
+            {
+                Increment = lower,
+            }
+            : fees;
 
     private SignedSize SizeOf(List<PlannedOutput> outputs) => new(_account, outputs.Select(output => output.Script));
 

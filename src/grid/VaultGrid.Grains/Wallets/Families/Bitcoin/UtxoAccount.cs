@@ -110,6 +110,7 @@ internal sealed partial class UtxoAccount(
         var draft = new Draft(prepared.Psbt.ToBytes(), prepared.Fee, transfer.Amount ?? transaction.Outputs[0].Amount)
         {
             CancelFee = cancelFee,
+            RoomyCeiling = FeeBump.CeilingWithRoom(Account, prepared.Psbt, FeeRate.PerVByte(chain.Settings.FeeRoom), fees).Value,
             To =
                 transfer.Coins.IsEmpty || transfer.Returns is not null
                     ? null
