@@ -64,6 +64,14 @@ public sealed class PaymentRecordTests
         Assert.Equal([$"3 to {Payee}", $"7 from {Keeper}"], MovesOf(Call, isPaid: true, logs));
     }
 
+    [Theory, InlineData("0xfffffffffffffffffffffffffffffffffffffffe"), InlineData("0x000000000000000000000000000000000000800a")]
+    public void The_log_of_the_coin_is_no_token(string logger)
+    {
+        var ofToken = Log([Transfer, Abi.Word(Account), Abi.Word(Payee)], 5);
+        var ofCoin = ofToken with { Contract = EthereumAddress.Parse(logger).Value };
+        Assert.Equal([$"5 to {Payee}"], MovesOf(Call, isPaid: true, ofCoin, ofToken));
+    }
+
     [Fact]
     public void Items_of_collections_are_counted()
     {

@@ -23,6 +23,7 @@ internal sealed class EvmMethods(MemoryEvm chain, MemoryNode node) : IRpcMethods
             ("eth_getTransactionCount", [var account, var at]) => Quantity(Nonce(AddressOf(account.Text()), at)),
             ("eth_getCode", [var account, _]) => chain.Machine.HasCode(AddressOf(account.Text())) ? "0xfe" : "0x",
             ("eth_call", [{ } call, var at]) => Read(call, at),
+            ("eth_estimateGas", [{ } call, _]) when call["to"] is null => throw EvmErrors.Refused("contract creation is not allowed"),
             ("eth_estimateGas", [{ } call, var at]) => Quantity(Estimate(MessageOf(call), BlockAt(at).State)),
             ("eth_sendRawTransaction", [var encoded]) => Send(EvmTransaction.Of(Hex.Decode(encoded.Text()), chain.ChainId)),
             ("eth_getTransactionByHash", [var hash]) => Transaction(Hash256.Parse(hash.Text())),

@@ -105,7 +105,14 @@ internal static partial class Mapping
 
     private static PaymentBlock BlockOf(PaymentReceipt receipt) => new((long)receipt.BlockNumber, receipt.BlockHash);
 
-    private static IReadOnlyList<PaymentMove>? MovesOf(ImmutableArray<AssetMove> moves) => moves.IsEmpty ? null : [.. moves.Select(MoveOf)];
+    private static IReadOnlyList<PaymentMove>? MovesOf(ImmutableArray<AssetMove> moves) =>
+        moves.RemoveAll(IsLogOfCoin) is { IsEmpty: false } tokens ? [.. tokens.Select(MoveOf)] : null;
+
+    // Silos up to 0.4.0 stored the coin's own logs, of EIP-7708 and of ZKsync Era, as moves of a token.
+    private static bool IsLogOfCoin(AssetMove move) =>
+        move.Asset.Contract?.ToLowerInvariant()
+            is "0xfffffffffffffffffffffffffffffffffffffffe"
+                or "0x000000000000000000000000000000000000800a";
 
     private static PaymentMove MoveOf(AssetMove move) =>
         new(move.Asset.Symbol, move.Asset.Contract!, Whole(move.Amount, move.Asset), move.Party, move.IsIncoming);

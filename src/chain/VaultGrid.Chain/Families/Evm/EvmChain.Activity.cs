@@ -73,7 +73,7 @@ public sealed partial class EvmChain
         var block = new ListedBlock(whole.RootElement);
         var receipts = new BlockReceipts(block);
         await receipts.ReadAsync(node, isThorough);
-        return new(block, receipts, EvmProfile.Of(Settings) ?? EvmProfile.Ethereum);
+        return new(block, receipts, Profile);
     }
 
     private async Task<Outcome<BlockActivity>> TraceAsync(AgreedBlock block, bool isThorough, CancellationToken cancellationToken)

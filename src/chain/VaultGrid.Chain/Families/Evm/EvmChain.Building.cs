@@ -97,7 +97,7 @@ public sealed partial class EvmChain
 
     private async Task<Refusal?> GasFaultAsync(EthereumTransaction transaction, CancellationToken cancellationToken)
     {
-        if (TransactionWarnings.WhyUnsendable(transaction) is { } why)
+        if (TransactionWarnings.WhyUnsendable(transaction) is { } why && !await ForkTakesAsync(transaction, cancellationToken))
             return new Refusal(RefusalCode.TransactionMalformed, why);
         if (transaction.GasLimit <= Gas.Eip7825Cap)
             return null;
@@ -114,6 +114,15 @@ public sealed partial class EvmChain
             : null;
     }
 
+    // The limits that a transaction alone is held to are those before all forks. Blobs and authorisations stay under them.
+    private async Task<bool> ForkTakesAsync(EthereumTransaction transaction, CancellationToken cancellationToken) =>
+        transaction is not (Eip4844Transaction or Eip7702Transaction)
+        && await ForksAsync(cancellationToken) is { Refusal: null, Value: [.., var newest] }
+        && (await EstimateAsync(Nothing(default), cancellationToken)).Is(out var cheapest, out _)
+        && newest.MayTake(transaction, cheapest);
+
+    private static EvmCall Nothing(EthereumAddress account) => new(account) { From = account };
+
     private static Refusal Lacking(EthereumAddress account, Asset asset, UInt256 has, UInt256 needs, string what) =>
         new(RefusalCode.ChainFunds, $"{account} has {asset.Show(has)} and needs {asset.Show(needs)} {what}");
 
@@ -124,15 +133,15 @@ public sealed partial class EvmChain
         CancellationToken cancellationToken
     )
     {
-        var (estimate, offer) = (EstimateAsync(call, cancellationToken), FeesAsync(urgency, cancellationToken));
+        var (estimate, offer) = (EstimateLimitAsync(call, cancellationToken), FeesAsync(urgency, cancellationToken));
         if (!(await estimate).Is(out var gas, out var refusal) || !(await offer).Is(out var fees, out refusal))
             return refusal;
-        return await BuildAsync(new TransactionDraft(ChainId, nonce, call, gas.WithMargin(), fees), cancellationToken);
+        return await BuildAsync(new TransactionDraft(ChainId, nonce, call, gas, fees), cancellationToken);
     }
 
     private async Task<Outcome<PreparedTransaction>> PriceAsync(EvmCall call, GasFees fees, CancellationToken cancellationToken) =>
-        (await EstimateAsync(call, cancellationToken)).Is(out var gas, out var refusal)
-            ? await BuildAsync(new TransactionDraft(ChainId, 0, call, gas.WithMargin(), fees), cancellationToken)
+        (await EstimateLimitAsync(call, cancellationToken)).Is(out var gas, out var refusal)
+            ? await BuildAsync(new TransactionDraft(ChainId, 0, call, gas, fees), cancellationToken)
             : refusal;
 
     private async Task<Outcome<PreparedTransaction>> BuildAsync(TransactionDraft draft, CancellationToken cancellationToken)

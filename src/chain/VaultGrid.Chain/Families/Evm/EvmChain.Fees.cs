@@ -30,6 +30,10 @@ public sealed partial class EvmChain
         return estimates.Then<Gas>(poll => new Gas(poll.AtMost(units => units)));
     }
 
+    /// <summary>The gas limit for a call with this estimate: it has room for state that changes before the call is mined.</summary>
+    public Task<Outcome<Gas>> GasLimitAsync(EvmCall call, Gas estimate, CancellationToken cancellationToken = default) =>
+        _margins.LimitAsync(call, estimate, cancellationToken);
+
     /// <summary>The wei that a rollup charges beside gas for publishing a transaction on its parent chain; 0 on other chains.</summary>
     public async Task<Outcome<UInt256>> DataFeeAsync(EthereumTransaction transaction, CancellationToken cancellationToken = default)
     {
@@ -57,6 +61,24 @@ public sealed partial class EvmChain
         _hasNoDataFee = true;
         return UInt256.Zero;
     }
+
+    /// <summary>The profile's forks that the newest block has.</summary>
+    internal async Task<Outcome<GasFork[]>> ForksAsync(CancellationToken cancellationToken)
+    {
+        var counts = await _nodes.GatherAsync(CountAsync, cancellationToken);
+        return counts.Then<GasFork[]>(poll => Profile.Forks.Take(poll.AtMost(count => count)).ToArray());
+
+        async Task<int> CountAsync(RpcNode node)
+        {
+            var header = await BlockOfAsync(node, BlockTag.Latest);
+            return Profile.Forks.Count(fork => header.Member(fork.HeaderMember) is not null);
+        }
+    }
+
+    private async Task<Outcome<Gas>> EstimateLimitAsync(EvmCall call, CancellationToken cancellationToken) =>
+        (await EstimateAsync(call, cancellationToken)).Is(out var estimate, out var refusal)
+            ? await GasLimitAsync(call, estimate, cancellationToken)
+            : refusal;
 
     private async Task<Outcome<FeeMarket>> MarketAsync(Urgency urgency, CancellationToken cancellationToken) =>
         (await _nodes.GatherAsync(node => FeeMarket.AskAsync(node, urgency), cancellationToken)).Then<FeeMarket>(poll => new FeeMarket(

@@ -42,7 +42,7 @@ public sealed partial class EvmChain
         CancellationToken cancellationToken = default
     )
     {
-        var (nothing, offered) = (new EvmCall(from) { From = from }, GasFees.Of(last));
+        var (nothing, offered) = (Nothing(from), GasFees.Of(last));
         if (ForeignChain(last) is { } foreign)
             return foreign;
         if (last is Eip4844Transaction)
@@ -55,7 +55,9 @@ public sealed partial class EvmChain
         if (!(await MarketAsync(Urgency.Fast, cancellationToken)).Is(out var market, out refusal))
             return refusal;
 
-        var (gas, least) = (estimate.WithMargin(), offered.MaxFee.Raised());
+        // It uses the nonce even if it runs out of gas, so it needs no room for dearer state. Signers warn of less than a transfer's gas.
+        var gas = new Gas(Math.Max(estimate.WithMargin().Units, Math.Min(last.GasLimit, Gas.PlainTransfer.Units)));
+        var least = offered.MaxFee.Raised();
         var allowed = PriceWithin(feeCeiling, gas);
         if (least.Wei > allowed.Wei)
             return AboveCeiling($"a cancellation must offer {least} for gas", feeCeiling, least.Times(gas));

@@ -9,6 +9,7 @@ public sealed partial class EvmChain : IDisposable
 {
     private readonly NodeSet _nodes;
     private readonly StageWatch _watch;
+    private readonly GasMargins _margins;
     private readonly TimeProvider _time;
 
     /// <summary>A client; no node is asked yet.</summary>
@@ -28,6 +29,7 @@ public sealed partial class EvmChain : IDisposable
         (Settings, ChainId) = (settings, settings.ChainId ?? throw new ArgumentException("An EVM chain has a ChainId.", nameof(settings)));
         _nodes = new NodeSet(settings, IdentifyAsync, time, new EvmHeadReader((ulong)settings.MaxLag), handler);
         _watch = new StageWatch(settings.PollInterval, time);
+        _margins = new GasMargins(this, time);
         _logRange = (ulong)settings.LogRange;
         _time = time;
     }
@@ -37,6 +39,8 @@ public sealed partial class EvmChain : IDisposable
 
     /// <summary>The chain's id.</summary>
     public ulong ChainId { get; }
+
+    internal EvmProfile Profile => EvmProfile.Of(Settings) ?? EvmProfile.Ethereum;
 
     /// <summary>The id of the chain that a node says it is on, for a caller that has no other source of it.</summary>
     public static async Task<Outcome<ulong>> AskChainIdAsync(NodeSettings node, TimeProvider time, CancellationToken cancellationToken)

@@ -7,7 +7,12 @@ public sealed record EvmProfile(string Name, IReadOnlyList<ulong> Chains)
 {
     /// <summary>Ethereum's, by which a chain without a profile is read.</summary>
     public static EvmProfile Ethereum { get; } =
-        new("ethereum", [1, 17000, 31337, 560048, 11155111]) { WithdrawsCoin = true, TipsMiner = true };
+        new("ethereum", [1, 17000, 31337, 560048, 11155111])
+        {
+            WithdrawsCoin = true,
+            TipsMiner = true,
+            CoinLogger = EthereumAddress.Parse("0xfffffffffffffffffffffffffffffffffffffffe").Value,
+        };
 
     /// <summary>All profiles.</summary>
     public static IReadOnlyList<EvmProfile> All { get; } =
@@ -17,7 +22,7 @@ public sealed record EvmProfile(string Name, IReadOnlyList<ulong> Chains)
         new("bnb", [56]),
         new("gnosis", [100, 10200]) { TipsMiner = true },
         new("polygon", [137]),
-        new("zksync", [324]),
+        new("zksync", [324]) { CoinLogger = EthereumAddress.Parse("0x000000000000000000000000000000000000800a").Value },
         new("arbitrum", [42161]),
         new("avalanche", [43114]),
         new("linea", [59144]) { TipsMiner = true },
@@ -28,6 +33,18 @@ public sealed record EvmProfile(string Name, IReadOnlyList<ulong> Chains)
 
     /// <summary>True where the header's <c>miner</c> is paid the tips.</summary>
     public bool TipsMiner { get; private init; }
+
+    /// <summary>The forks that may have repriced its gas, oldest first. Other chains take Ethereum's over in their own time.</summary>
+    internal IReadOnlyList<GasFork> Forks { get; } = [GasFork.Glamsterdam];
+
+    /// <summary>
+    /// The system addresses that log moves of the coin as a token would (EIP-7708). Nobody can create a token at one, so all count on
+    /// every chain.
+    /// </summary>
+    internal static IReadOnlySet<EthereumAddress> CoinLoggers { get; } =
+        All.Select(profile => profile.CoinLogger).OfType<EthereumAddress>().ToHashSet();
+
+    private EthereumAddress? CoinLogger { get; init; }
 
     /// <summary>The profile that settings name, else that of their chain; null where there is none.</summary>
     public static EvmProfile? Of(ChainSettings settings)

@@ -49,9 +49,10 @@ internal static class TransactionPricing
             )
         )
             return error;
-        return HexQuantity.ValueOf(result) is > 0 and { } units
-            ? new Gas(units).WithMargin()
-            : new Refusal(RefusalCode.ChainUnavailable, "the blockchain node's estimate of gas is malformed");
+        if (HexQuantity.ValueOf(result) is not (> 0 and { } units))
+            return new Refusal(RefusalCode.ChainUnavailable, "the blockchain node's estimate of gas is malformed");
+        var limit = await chain.Node.Value.GasLimitAsync(EvmCall.Of(call.From, call.Draft), new Gas(units), cancellationToken);
+        return limit.Is(out var gas, out var refusal) ? gas : refusal;
     }
 
     // Without fees, so that a node doesn't limit the gas by the balance.

@@ -17,17 +17,21 @@ public readonly record struct Gas(ulong Units)
     /// <summary>The most that one transaction may use on Ethereum.</summary>
     internal const ulong Eip7825Cap = 1 << 24;
 
-    /// <summary>The gas limit for a transaction whose estimate this is.</summary>
-    /// <remarks>
-    /// State changes while people approve: a payee who empties a token balance makes the transfer fill a fresh slot. A plain transfer runs
-    /// no code and can't get dearer.
-    /// </remarks>
-    public Gas WithMargin()
+    /// <summary>What filling an empty slot of storage takes before any <see cref="GasFork"/>.</summary>
+    internal const ulong FreshSlot = 22_100;
+
+    /// <summary>What a payment of the coin takes at least: to another account that exists and has no code.</summary>
+    public static Gas PlainTransfer => new(21_000);
+
+    /// <summary>The gas limit for a transaction whose estimate this is, at the prices before Glamsterdam.</summary>
+    /// <remarks><see cref="EvmChain.GasLimitAsync"/> goes by the chain's own prices.</remarks>
+    public Gas WithMargin() => Units <= PlainTransfer.Units ? this : WithRoomFor(FreshSlot);
+
+    /// <summary>A fifth more, and at least <paramref name="margin"/> more.</summary>
+    internal Gas WithRoomFor(ulong margin)
     {
-        const ulong PlainTransfer = 21_000,
-            FreshSlot = 22_100;
-        var raised = Units + Math.Max(Units / 5, FreshSlot);
-        return Units <= PlainTransfer ? this : new(Units <= Eip7825Cap ? Math.Min(raised, Eip7825Cap) : raised);
+        var raised = Units + Math.Max(Units / 5, margin);
+        return new(Units <= Eip7825Cap ? Math.Min(raised, Eip7825Cap) : raised);
     }
 }
 

@@ -6,21 +6,11 @@ namespace VaultGrid.Grains.Wallets;
 /// <summary>Reads what a transaction pays. Pure.</summary>
 internal static class EvmPayouts
 {
-    private const int TransferLength = 4 + (2 * UInt256.Size);
-
     /// <summary>A token's transfer has the same terms whether it was ordered as one or as a call.</summary>
-    public static PaidTerms TermsOf(string to, UInt256 value, ReadOnlySpan<byte> data)
-    {
-        if (value.IsZero && data.Length == TransferLength)
-        {
-            var payee = new EthereumAddress(data[..^UInt256.Size][^EthereumAddress.Size..]);
-            var amount = UInt256.FromBigEndian(data[^UInt256.Size..]);
-            if (PublicBytes.Equal(data, Erc20.Transfer(payee, amount)))
-                return new(payee.ToString(), to, amount);
-        }
-
-        return new(to, Contract: null, value, data.IsEmpty ? null : Hash256.Sha256(data));
-    }
+    public static PaidTerms TermsOf(string to, UInt256 value, ReadOnlySpan<byte> data) =>
+        value.IsZero && Erc20.ArgumentsOfTransfer(data) is var (payee, amount)
+            ? new(payee.ToString(), to, amount)
+            : new(to, Contract: null, value, data.IsEmpty ? null : Hash256.Sha256(data));
 
     /// <summary>The transaction's own terms, and the sender's tokens that a called contract has paid out.</summary>
     public static IEnumerable<PaidTerms> Of(MinedTransaction transaction, Receipt receipt)

@@ -18,15 +18,13 @@ internal sealed class EvmSweeps(
     TimeProvider time
 ) : ISweepChain
 {
-    private const ulong TransferGas = 21_000;
-
     private EthereumAddress Payee => AddressOf(terms.To);
 
     public async Task<Outcome<Dictionary<Asset, UInt256>>> BarsAsync(CancellationToken cancellationToken)
     {
         if (!(await chain.FeesAsync(cancellationToken: cancellationToken)).Is(out var fees, out var refusal))
             return refusal;
-        var worth = terms.WorthOf(fees.MaxFee.Times(new Gas(TransferGas)));
+        var worth = terms.WorthOf(fees.MaxFee.Times(Gas.PlainTransfer));
         return terms.Thresholds.ToDictionary(
             least => least.Key,
             least => least.Key.Contract is null && worth > least.Value ? worth : least.Value

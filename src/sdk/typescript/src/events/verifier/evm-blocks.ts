@@ -79,10 +79,14 @@ export async function receiptOf(rpc: Rpc, block: Block, { hash }: Transaction): 
     return receipt;
 }
 
+/** The system addresses that log moves of the coin as a token would: that of EIP-7708, and ZKsync Era's. */
+const coinLoggers = ['0xfffffffffffffffffffffffffffffffffffffffe', '0x000000000000000000000000000000000000800a'];
+
 /** ERC-20's events, by their place in the receipt. ERC-721's of the same name have a fourth topic. */
 export const tokenTransfersOf = ({ logs, transactionHash }: Receipt): Transfer[] =>
     logs.flatMap(({ address, topics, data }, place) => {
         if (topics.length !== 3 || lower(topics[0]) !== transferTopic || data.length !== 66) return [];
+        if (coinLoggers.includes(address.toLowerCase())) return [];
         const [from, to] = topics.slice(1).map((word) => `0x${word.slice(-40).toLowerCase()}`);
         return [{ hash: lower(transactionHash), position: `log ${place}`, from, to, amount: BigInt(data), contract: lower(address) }];
     });
