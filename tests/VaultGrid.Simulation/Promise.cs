@@ -37,6 +37,9 @@ internal enum Promise
     PaymentsEnd,
     DepositsCredited,
     DepositsSwept,
+
+    /// <summary>A Bitcoin account shows what the blocks give it, whatever has passed a pool.</summary>
+    BalanceIsTrue,
     CallsEnd,
 
     /// <summary>While one node of three is lost, the wallet pays without anybody accepting lacks.</summary>

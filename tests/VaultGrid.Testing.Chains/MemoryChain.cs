@@ -1,8 +1,8 @@
 namespace VaultGrid.Testing.Chains;
 
 /// <summary>
-/// A blockchain with one pool and any number of nodes. Nothing happens by itself, and the same calls give the same hashes. It begins with
-/// block 0, in which only the payers have money.
+/// A blockchain with any number of nodes. Nothing happens by itself, and the same calls give the same hashes. It begins with block 0, in
+/// which only the payers have money. The pool is the miners'; EVM nodes share it, and each Bitcoin node has its own.
 /// </summary>
 public abstract class MemoryChain
 {

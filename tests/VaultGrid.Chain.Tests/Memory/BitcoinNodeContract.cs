@@ -86,14 +86,20 @@ public abstract class BitcoinNodeContract : IDisposable
     }
 
     [Fact]
-    public async Task The_coin_of_a_dropped_payment_is_unspent_but_the_wallet_does_not_list_it()
+    public async Task The_coin_of_a_dropped_payment_counts_though_the_wallet_does_not_list_it()
     {
         using var wallet = await FundedAsync(4);
         var payment = await SendAsync(Sign(wallet, await PaymentAsync(wallet)));
+        Assert.Equal([payment.Inputs[0].Spends], (await Client.CoinsAsync(wallet.Account, []).Value()).Contested);
         await DropPoolAsync();
         Assert.Equal(TransactionStage.Unknown, await StageAsync(wallet, payment));
         Assert.Equal((true, true), await IsUnspentAsync(payment));
         Assert.Empty(await CoinsAsync(wallet));
+
+        var mined = await Client.CoinsAsync(wallet.Account, []).Value();
+        Assert.Equal((Funds, 0), (Assert.Single(mined.Coins).Amount, mined.Contested.Count));
+        var after = await Client.CoinsAsync(wallet.Account, [new(payment.Id, payment)]).Value();
+        Assert.Equal(payment.Id, Assert.Single(after.Coins).Outpoint.Transaction);
         await SendAsync(payment);
         await MineAsync();
         Assert.Equal(TransactionStage.Included, await StageAsync(wallet, payment));

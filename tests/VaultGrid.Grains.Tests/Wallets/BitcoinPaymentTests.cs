@@ -287,16 +287,19 @@ public sealed class BitcoinPaymentTests(WalletSite site) : WalletTests(site)
         Assert.Equal(Dropped, (await account.CancelAsync("february", new() { GiveUp = true })).Value.State);
     }
 
-    [Fact]
-    public async Task A_payment_is_not_given_up_while_the_block_of_its_rival_may_be_lost()
+    [Theory]
+    [InlineData(9, true), InlineData(172, false)]
+    public async Task A_payment_is_not_given_up_while_the_block_of_its_rival_may_be_lost(byte seed, bool passesPool)
     {
-        using var own = new TestWallet(9, coin: 1);
+        using var own = new TestWallet(seed, coin: 1);
         var account = await OpenAsync(
             opening => opening with { KeyId = null, OwnKey = own.Account.Key.ToString(), Path = "m/84'/1'/0'" },
             coins: 1
         );
-        var rival = Sign((await Site.Wallet.PreviewAsync(account.Name, account.Order("rival", "0.1"), Cancellation)).Value);
-        await account.SubmitAsync("displaced", Sign(await account.SendAsync("displaced", "0.25")));
+        var rival = Sign(own, (await Site.Wallet.PreviewAsync(account.Name, account.Order("rival", "0.1"), Cancellation)).Value);
+        if (!passesPool)
+            Site.BitcoinNode.Fail("sendrawtransaction", -26, "txn-already-in-mempool");
+        await account.SubmitAsync("displaced", Sign(own, await account.SendAsync("displaced", "0.25")));
         await account.UntilAsync("displaced", Sent);
 
         await Site.Bitcoin.CallAsync("", "generateblock", "raw(53)", new JsonArray(Convert.ToHexString(rival)));
@@ -304,13 +307,49 @@ public sealed class BitcoinPaymentTests(WalletSite site) : WalletTests(site)
         Assert.Equal(RefusalCode.WalletConflict, (await account.CancelAsync("displaced", new() { GiveUp = true })).Refusal?.Code);
         await account.UntilAsync("displaced", Unknown);
         Assert.Equal(Dropped, (await account.CancelAsync("displaced", new() { GiveUp = true })).Value.State);
+    }
 
-        byte[] Sign(PaymentStatus payment)
+    [Fact]
+    public async Task A_nodes_wallet_that_counts_too_many_confirmations_ends_no_payment()
+    {
+        var account = await OpenAsync(opening => opening with { Path = "m/84'/1'/172'" }, coins: 1);
+        await account.PayAsync(account.Order("early", "0.25"), Sent);
+        Site.BitcoinNode.Lie("gettransaction", known =>
         {
-            var psbt = Psbt.Parse(payment.Unsigned!.Value.Span).Value;
-            var signatures = PsbtReading.Of(psbt, own.Account).Value.Parts.Select(own.Sign);
-            return psbt.WithSignatures(signatures).Value.ToTransaction().Value.ToBytes();
-        }
+            if (known?["blockhash"] is not null)
+                known["confirmations"] = 100;
+            return known;
+        });
+        await Site.Faucet.MineAsync();
+        Assert.Equal(Included, (await account.UntilAsync("early", payment => payment.State != Sent)).State);
+        await account.UntilAsync("early", Final);
+    }
+
+    [Fact]
+    public async Task A_payment_whose_coin_has_lost_its_block_waits_for_it_and_is_not_given_up()
+    {
+        using var own = new TestWallet(173, coin: 1);
+        var account = await OpenAsync(
+            opening => opening with { KeyId = null, OwnKey = own.Account.Key.ToString(), Path = "m/84'/1'/0'" },
+            coins: 1
+        );
+        var maker = Sign(own, (await Site.Wallet.PreviewAsync(account.Name, account.Order("outside", "0.1"), Cancellation)).Value);
+        var block = await Site.Bitcoin.CallAsync("", "generateblock", "raw(53)", new JsonArray(Convert.ToHexString(maker)));
+        await account.SubmitAsync("orphan", Sign(own, await account.SendAsync("orphan", "0.25")));
+        await account.UntilAsync("orphan", Sent);
+
+        await Site.Bitcoin.CallAsync("", "invalidateblock", block.GetProperty("hash").GetString());
+        Site.BitcoinNode.Fail("getmempoolentry", -5, "Transaction not in mempool");
+        await account.UntilItSaysAsync("orphan", "has lost its block");
+        Assert.Equal(RefusalCode.WalletConflict, (await account.CancelAsync("orphan", new() { GiveUp = true })).Refusal?.Code);
+        await account.UntilAsync("orphan", Final);
+    }
+
+    private static byte[] Sign(TestWallet own, PaymentStatus payment)
+    {
+        var psbt = Psbt.Parse(payment.Unsigned!.Value.Span).Value;
+        var signatures = PsbtReading.Of(psbt, own.Account).Value.Parts.Select(own.Sign);
+        return psbt.WithSignatures(signatures).Value.ToTransaction().Value.ToBytes();
     }
 
     // As a node does that has seen neither the payment nor its block.

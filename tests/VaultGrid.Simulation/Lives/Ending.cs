@@ -51,6 +51,8 @@ internal sealed class Ending(Scene scene, Task work)
             World.Break(Promise.KeySigns, $"{unpaid.Id} is {unpaid.End}");
         await UntilAsync(Promise.DepositsCredited, () => Task.Run(business.DemandDepositsCredited));
         await UntilAsync(Promise.DepositsSwept, business.DemandDepositsSweptAsync);
+        if (business.Desk.Chain.IsBitcoin)
+            await UntilAsync(Promise.BalanceIsTrue, () => CoinJudge.DemandBalancesAsync(business.Desk));
         business.Judge.Check();
     }
 

@@ -53,6 +53,9 @@ internal static class StepKinds
         new("no-spare", 1, HasWallet, (scene, _) => scene.Estate.AwaitsSpare = true),
         new("reorganise", 3, HasWallet, (scene, dice) => scene.Chain.Reorganise(dice.Between(1, SimulatedChain.Finality))),
         new("drop-pool", 2, HasWallet, (scene, _) => scene.Chain.DropPool()),
+        new("pools-part", 4, IsBitcoin, (scene, dice) => AtChainNodeAsync(scene, dice, "relays nothing", scene.Bitcoin.SetApart)),
+        new("restart-chain-node", 2, IsBitcoin, (scene, dice) => scene.Bitcoin.DropPool(dice.Of(scene.Chain.Nodes))),
+        new("mine-first-version", 0, IsBitcoin, (scene, dice) => FirstVersionMined.PlayAsync(scene.Business!, scene.Bitcoin, dice)),
         new("congest", 3, HasWallet, (scene, dice) => scene.Mishaps.LastAsync("fees are high", dice, on => scene.Chain.IsCongested = on)),
         new("chain-node-down", 2, HasWallet, (scene, dice) => AtChainNodeAsync(scene, dice, "is down", (node, on) => node.IsDown = on)),
         new("chain-node-lags", 2, HasWallet, (scene, dice) => AtChainNodeAsync(scene, dice, "lags", (node, on) => node.Lag = on ? 3 : 0)),
@@ -68,6 +71,8 @@ internal static class StepKinds
     private static bool IsShared(Setup setup) => setup.Kind.IsShared();
 
     private static bool HasWallet(Setup setup) => setup.HasWallet;
+
+    private static bool IsBitcoin(Setup setup) => setup.IsBitcoin;
 
     private static bool TakesDeposits(Setup setup) => HasKeyAndWallet(setup) && IsOneSite(setup);
 
@@ -119,6 +124,8 @@ internal static class StepKinds
         private Withdrawals Withdrawals => scene.Business!.Withdrawals;
 
         private MemoryChain Chain => scene.Business!.Desk.Chain.Ledger;
+
+        private MemoryBitcoin Bitcoin => (MemoryBitcoin)scene.Chain;
 
         private Site SomeSite(Dice dice) => dice.Of(scene.Estate.Sites);
     }

@@ -14,6 +14,9 @@ internal sealed class SimulatedChain
     /// <summary>The deepest reorganisation that leaves final blocks alone.</summary>
     public const int Finality = 2;
 
+    /// <summary>Of each branch of a Bitcoin account.</summary>
+    public const int Addresses = 30;
+
     private const int BlockSeconds = 4;
 
     private readonly World _world;
@@ -22,13 +25,13 @@ internal sealed class SimulatedChain
     {
         _world = world;
         Ledger = isBitcoin ? new MemoryBitcoin(world.Clock) : new MemoryEvm(world.Clock) { FinalityDepth = Finality };
-        var (nodes, hasTraces) = (dice.Of(1, 1, 3), dice.OneIn(2));
+        var (nodes, hasTraces) = (dice.Of(1, isBitcoin ? 2 : 1, 3), dice.OneIn(2));
         foreach (var place in Enumerable.Range(0, nodes))
             Set($"Nodes:{place}:Url", AddNode(place + 1).Url);
         if (isBitcoin)
         {
             Set("Network", "Regtest");
-            Set("Addresses", 30);
+            Set("Addresses", Addresses);
             Set("Confirmations", Finality + 1);
         }
         else

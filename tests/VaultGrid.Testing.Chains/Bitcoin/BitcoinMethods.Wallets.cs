@@ -24,7 +24,7 @@ internal sealed partial class BitcoinMethods
             ("getwalletinfo", []) => new JsonObject { ["scanning"] = false, ["descriptors"] = false },
             ("listlabels", []) => Wallet().Labels.ToJsonArray(label => label),
             ("importmulti", [JsonArray imports]) => Import(Wallet(), imports),
-            ("listunspent", _) => Wallet().Unspent(Head, Pool).ToJsonArray(one => Describe(one.Coin, ("confirmations", one.Confirmations))),
+            ("listunspent", _) => Unspent(Wallet()).ToJsonArray(one => Describe(one.Coin, ("confirmations", one.Confirmations))),
             ("listsinceblock", [var block, ..]) => Spends(Wallet(), block.Text()),
             ("gettransaction", [var id]) => WalletEntry(Wallet(), IdOf(id)),
             _ => throw RpcException.NoSuchMethod(method),
@@ -34,7 +34,12 @@ internal sealed partial class BitcoinMethods
     }
 
     private JsonObject Create(string name) =>
-        _wallets.TryAdd(name, new(chain)) ? new() { ["name"] = name } : throw BitcoinErrors.WalletExists();
+        _wallets.TryAdd(name, new(chain, own)) ? new() { ["name"] = name } : throw BitcoinErrors.WalletExists();
+
+    private IEnumerable<(Coin Coin, int Confirmations)> Unspent(WatchOnlyWallet wallet) =>
+        Head is { Height: > 0, Entries.Count: > 0 } && node.Errs(WrongAnswer.StaleCoins)
+            ? wallet.Unspent(chain.Blocks[Head.Height - 1], Pool.Before([Head]))
+            : wallet.Unspent(Head, Pool);
 
     private JsonObject Spends(WatchOnlyWallet wallet, string since)
     {
@@ -58,9 +63,10 @@ internal sealed partial class BitcoinMethods
         var block = Head.Ledger.HeightOf(id) is { } height ? chain.Blocks[height] : null;
         if (wallet.Find(id) is not { } entry || (block is not null && node.Errs(WrongAnswer.MissingReceipt)))
             throw BitcoinErrors.NotFound("Invalid or non-wallet transaction id");
+        var extra = block is not null && node.Errs(WrongAnswer.EarlyDepth) ? 100 : 0;
         return new()
         {
-            ["confirmations"] = wallet.Confirmations(entry, Head),
+            ["confirmations"] = wallet.Confirmations(entry, Head) + extra,
             ["blockheight"] = block?.Height,
             ["blockhash"] = block?.Hash.ToString(),
             ["hex"] = entry.Transaction.ToHex(),

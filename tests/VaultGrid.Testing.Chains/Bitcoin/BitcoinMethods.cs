@@ -3,17 +3,17 @@ using NBitcoin;
 namespace VaultGrid.Testing.Chains;
 
 /// <summary>The methods of Bitcoin Core that the client calls, with the members that it reads. The node prunes nothing.</summary>
-internal sealed partial class BitcoinMethods(MemoryBitcoin chain, MemoryNode node) : IRpcMethods
+internal sealed partial class BitcoinMethods(MemoryBitcoin chain, MemoryNode node, NodePool own) : IRpcMethods
 {
     private BitcoinBlock Head => chain.Blocks[Math.Max((int)chain.Height - node.Lag, 0)];
 
-    private BitcoinPool Pool => chain.Pool.Before(chain.Blocks.Skip(Head.Height + 1));
+    private BitcoinPool Pool => own.Pool.Before(chain.Blocks.Skip(Head.Height + 1));
 
     public JsonNode? Call(string path, string method, JsonArray parameters) =>
         (method, parameters) switch
         {
             ("getblockchaininfo", []) => ChainInfo(),
-            ("getblockcount", []) => Head.Height,
+            ("getblockcount", []) => Height(),
             ("getbestblockhash", []) => Head.Hash.ToString(),
             ("getblockhash", [{ } height]) => BlockHash((ulong)height),
             ("getblockheader", [var hash]) => Header(BlockOf(hash).Header),
@@ -57,6 +57,13 @@ internal sealed partial class BitcoinMethods(MemoryBitcoin chain, MemoryNode nod
             ["headers"] = Head.Height,
         };
 
+    private int Height()
+    {
+        if (Head.Height > 0 && node.Errs(WrongAnswer.StaleHeight))
+            return Head.Height - 1;
+        return node.Errs(WrongAnswer.EarlyHeight) ? Head.Height + 1 : Head.Height;
+    }
+
     private string BlockHash(ulong height) =>
         height <= (ulong)Head.Height && !node.Errs(WrongAnswer.MissingBlock)
             ? chain.Blocks[(int)height].Hash.ToString()
@@ -79,7 +86,12 @@ internal sealed partial class BitcoinMethods(MemoryBitcoin chain, MemoryNode nod
     {
         var pool = withPool ? Pool : new([]);
         return pool.FindCoin(outpoint, Head.Ledger) is { } coin && !pool.Spends(outpoint) && !node.Errs(WrongAnswer.MissingCoin)
-            ? new() { ["value"] = Bitcoin(coin.Amount.Satoshi) }
+            ? new()
+            {
+                ["value"] = Bitcoin(coin.Amount.Satoshi),
+                ["scriptPubKey"] = new JsonObject { ["hex"] = coin.ScriptPubKey.ToHex() },
+                ["confirmations"] = Head.Ledger.HeightOf(outpoint.Hash) is { } height ? Head.DepthOf(height) : 0,
+            }
             : null;
     }
 
@@ -100,12 +112,16 @@ internal sealed partial class BitcoinMethods(MemoryBitcoin chain, MemoryNode nod
     private string Send(Transaction transaction)
     {
         var id = transaction.GetHash();
-        if (Pool.Find(id) is null)
+        if (Pool.Find(id) is { } known)
+        {
+            chain.Announce(known, own);
+        }
+        else
         {
             // The node judges by the blocks that it has.
             var entry = Pool.Verify(transaction, Head.Ledger);
             _ = Pool.Admit(entry, Head.Ledger);
-            node.Relay(() => chain.Admit(entry), BitcoinErrors.MissingInputs);
+            node.Relay(() => chain.Admit(entry, own), BitcoinErrors.MissingInputs);
         }
 
         return id.ToString();

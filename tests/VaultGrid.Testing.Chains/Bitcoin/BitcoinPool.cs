@@ -63,6 +63,12 @@ internal sealed record BitcoinPool(ImmutableList<BitcoinEntry> Entries)
     /// <summary>The pool as it would be without these newest blocks.</summary>
     public BitcoinPool Before(IEnumerable<BitcoinBlock> blocks) => new(Entries.InsertRange(0, blocks.SelectMany(block => block.Entries)));
 
+    /// <summary>The pool without what the blocks have mined or ruled out.</summary>
+    public BitcoinPool ValidOn(BitcoinLedger ledger) =>
+        Entries.Aggregate(new BitcoinPool([]), (pool, entry) =>
+            entry.Inputs.All(coin => pool.FindCoin(coin.Outpoint, ledger) is not null) ? new(pool.Entries.Add(entry)) : pool
+        );
+
     public List<BitcoinEntry> WithDescendants(BitcoinEntry entry)
     {
         List<BitcoinEntry> family = [entry];

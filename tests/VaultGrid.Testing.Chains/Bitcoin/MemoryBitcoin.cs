@@ -11,7 +11,8 @@ public sealed class MemoryBitcoin : MemoryChain
 
     private readonly BitcoinPayer[] _payers = [.. Enumerable.Range(0, Payers).Select(number => new BitcoinPayer(number))];
     private readonly Dictionary<uint256, BitcoinBlock> _blocksOfAllForks = [];
-    private readonly List<BitcoinEntry> _announced = [];
+    private readonly NodePool _miners = new(new([]));
+    private readonly OrderedDictionary<MemoryNode, NodePool> _nodePools = [];
 
     public MemoryBitcoin(TimeProvider time)
         : base("bitcoin", time)
@@ -30,19 +31,29 @@ public sealed class MemoryBitcoin : MemoryChain
     public override IReadOnlyList<string> Waiting => [.. Pool.Entries.Select(entry => entry.Id.ToString())];
 
     public override IReadOnlyList<WrongAnswer> WrongAnswers { get; } =
-    [.. Enum.GetValues<WrongAnswer>().Except([WrongAnswer.NextBalance, WrongAnswer.StaleBalance, WrongAnswer.StaleNonce])];
+    [
+        WrongAnswer.ErrorAfterTaking,
+        WrongAnswer.SpentAfterTaking,
+        WrongAnswer.LostAfterAccepting,
+        WrongAnswer.MissingReceipt,
+        WrongAnswer.MissingBlock,
+        WrongAnswer.MissingCoin,
+        WrongAnswer.StaleCoins,
+        WrongAnswer.EarlyDepth,
+        WrongAnswer.StaleHeight,
+        WrongAnswer.EarlyHeight,
+    ];
 
     internal ImmutableList<BitcoinBlock> Blocks { get; private set; } = [];
 
-    internal BitcoinPool Pool { get; private set; } = new([]);
+    internal BitcoinPool Pool => _miners.Pool;
 
     internal BitcoinLedger Ledger => Blocks[^1].Ledger;
 
-    /// <summary>All that the pool has ever taken, which is what wallets hear of.</summary>
-    internal IReadOnlyList<BitcoinEntry> Announced => _announced;
-
     /// <summary>In satoshi for a virtual byte.</summary>
     internal long MarketRate => UsualRate * FeeFactor;
+
+    private IEnumerable<NodePool> Pools => _nodePools.Values.Prepend(_miners);
 
     public override string PayerAddress(int payer) => AddressOf(_payers[payer].Script);
 
@@ -60,7 +71,7 @@ public sealed class MemoryBitcoin : MemoryChain
         {
             var unspent = Ledger.Unspent.Concat(Pool.Entries.SelectMany(entry => entry.Outputs)).Where(coin => !Pool.Spends(coin.Outpoint));
             var payment = _payers[payer].Pay(new(Money.Satoshis((long)amount), ScriptOf(address)), UsualRate * Surge, unspent);
-            Admit(Pool.Verify(payment, Ledger));
+            Admit(Pool.Verify(payment, Ledger), _miners);
             return payment.GetHash().ToString();
         }
     }
@@ -68,31 +79,60 @@ public sealed class MemoryBitcoin : MemoryChain
     public override void DropPool()
     {
         lock (Gate)
-            Pool = new([]);
+        {
+            foreach (var pool in Pools)
+                pool.Drop();
+        }
+    }
+
+    /// <summary>Empties one node's pool, as a restart can. Its wallets remember what was in it.</summary>
+    public void DropPool(MemoryNode node)
+    {
+        lock (Gate)
+            _nodePools[node].Drop();
+    }
+
+    /// <summary>A node that is apart gets blocks, but neither hears of transactions nor passes any on.</summary>
+    public void SetApart(MemoryNode node, bool isApart)
+    {
+        lock (Gate)
+            _nodePools[node].IsApart = isApart;
     }
 
     internal static string AddressOf(Script script) => script.GetDestinationAddress(Network.RegTest)?.ToString() ?? script.ToHex();
 
-    internal override IRpcMethods MethodsOf(MemoryNode node) => new BitcoinMethods(this, node);
+    internal override IRpcMethods MethodsOf(MemoryNode node)
+    {
+        _nodePools.Add(node, new(Pool));
+        return new BitcoinMethods(this, node, _nodePools[node]);
+    }
 
     internal BitcoinBlock? FindBlock(uint256 hash) => _blocksOfAllForks.GetValueOrDefault(hash);
 
-    internal void Admit(BitcoinEntry entry)
+    internal void Admit(BitcoinEntry entry, NodePool at)
     {
-        Pool = Pool.Admit(entry, Ledger);
-        _announced.Add(entry);
+        at.Admit(entry, Ledger);
+        Announce(entry, at);
+    }
+
+    internal void Announce(BitcoinEntry entry, NodePool from)
+    {
+        foreach (var pool in from.IsApart ? [] : Pools)
+            pool.Hear(entry, Ledger);
     }
 
     private protected override void AddBlock(bool isEmpty)
     {
         var entries = isEmpty ? [] : Pool.ToMine(IsCongested ? MarketRate : BitcoinPool.RelayRate);
-        Pool = new(Pool.Entries.RemoveRange(entries));
         Append(entries);
+        foreach (var pool in Pools)
+            pool.Connect(Blocks[^1]);
     }
 
     private protected override void RemoveBlocks(int count)
     {
-        Pool = Pool.Before(Blocks.TakeLast(count));
+        foreach (var pool in Pools)
+            pool.Disconnect(Blocks.TakeLast(count));
         Blocks = Blocks.GetRange(0, Blocks.Count - count);
     }
 

@@ -3,7 +3,7 @@ using NBitcoin;
 namespace VaultGrid.Testing.Chains;
 
 /// <summary>A node's wallet of imported scripts. Like Bitcoin Core's, it remembers transactions that the pool has dropped.</summary>
-internal sealed class WatchOnlyWallet(MemoryBitcoin chain)
+internal sealed class WatchOnlyWallet(MemoryBitcoin chain, NodePool node)
 {
     private readonly HashSet<Script> _scripts = [];
     private readonly OrderedDictionary<uint256, BitcoinEntry> _known = [];
@@ -21,7 +21,7 @@ internal sealed class WatchOnlyWallet(MemoryBitcoin chain)
             Labels.Add(label);
         }
 
-        Learn(chain.Ledger.Entries.Concat(chain.Pool.Entries));
+        Learn(chain.Ledger.Entries.Concat(node.Pool.Entries));
     }
 
     public BitcoinEntry? Find(uint256 id)
@@ -64,8 +64,8 @@ internal sealed class WatchOnlyWallet(MemoryBitcoin chain)
 
     private void CatchUp()
     {
-        Learn(chain.Announced.Skip(_heard));
-        _heard = chain.Announced.Count;
+        Learn(node.Heard.Skip(_heard));
+        _heard = node.Heard.Count;
     }
 
     private void Learn(IEnumerable<BitcoinEntry> entries)

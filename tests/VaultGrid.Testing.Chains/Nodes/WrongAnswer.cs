@@ -29,4 +29,16 @@ public enum WrongAnswer
 
     /// <summary>Bitcoin: it says that an unspent coin is gone.</summary>
     MissingCoin,
+
+    /// <summary>Bitcoin: its wallet lists the coins as they were before the newest block.</summary>
+    StaleCoins,
+
+    /// <summary>Bitcoin: its wallet gives a mined transaction confirmations that are still to come.</summary>
+    EarlyDepth,
+
+    /// <summary>Bitcoin: it leaves the newest block out of its height.</summary>
+    StaleHeight,
+
+    /// <summary>Bitcoin: it counts a block that it doesn't have yet.</summary>
+    EarlyHeight,
 }

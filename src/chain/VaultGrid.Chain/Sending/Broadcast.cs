@@ -9,16 +9,24 @@ internal static class Broadcast
         string hex,
         string id,
         Func<RpcError, SendVerdict> classify,
-        CancellationToken cancellationToken
+        CancellationToken cancellationToken,
+        Func<SendVerdict, bool>? dependsOnPool = null
     )
     {
         var poll = await nodes.PollAsync(OfferAsync, (heard, _) => heard.Values.Any(answer => answer.IsAccepted), cancellationToken);
         return poll.Values.FirstOrDefault(answer => answer.IsAccepted)
             ?? poll.Agreed(answer => answer.Verdict)?.Value
+            ?? RefusalOfPools()
             ?? new SendAnswer(
                 SendVerdict.Unknown,
                 string.Join("; ", poll.Values.Select(answer => answer.Detail).Prepend(poll.Failure(answer => answer.Verdict).Detail))
             );
+
+        // Pools that differ refuse for different reasons. That is no silence, which would hold up the sender's other transactions.
+        SendAnswer? RefusalOfPools() =>
+            dependsOnPool is not null && poll.Values.Count(answer => answer.Verdict != SendVerdict.Unknown) >= nodes.Quorum
+                ? poll.Values.Where(answer => dependsOnPool(answer.Verdict)).MinBy(answer => answer.Detail, StringComparer.Ordinal)
+                : null;
 
         async Task<SendAnswer> OfferAsync(RpcNode node)
         {

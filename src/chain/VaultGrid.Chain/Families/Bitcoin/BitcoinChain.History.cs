@@ -46,6 +46,39 @@ public sealed partial class BitcoinChain
         bool IsChange(NBitcoin.TxOut output) => watched.Scripts.PlaceOf(output.ScriptPubKey, Settings.Addresses)?.Branch == Place.Change;
     }
 
+    /// <summary>The coins that a transaction from or to an account spends; none where no node has it. Its id proves them.</summary>
+    public async Task<Outcome<Outpoint[]>> InputsAsync(
+        BitcoinAccount account,
+        TransactionId id,
+        CancellationToken cancellationToken = default
+    )
+    {
+        if (!Watched(account).Is(out var watched, out var refusal))
+            return refusal;
+        var poll = await _nodes.PollAsync(
+            InputsAtAsync,
+            (heard, open) => Found(heard) is not null || heard.IsAllHeard(open),
+            cancellationToken
+        );
+        if (Found(poll) is { } found)
+            return found;
+        return poll.HasQuorum ? Array.Empty<Outpoint>() : poll.Failure(inputs => inputs.Length);
+
+        static Outpoint[]? Found(Poll<Outpoint[]> poll) => poll.Values.FirstOrDefault(inputs => inputs.Length > 0);
+
+        async Task<Outpoint[]> InputsAtAsync(RpcNode node)
+        {
+            try
+            {
+                return (await PreviousTransactions.FetchAsync(node, watched, id)).SpentCoins();
+            }
+            catch (NodeException failure) when (failure.Error?.Code == CoreErrors.NoSuchTransaction)
+            {
+                return [];
+            }
+        }
+    }
+
     private static async Task<ValueList<AccountSpend>> SpendsOfAsync(RpcNode node, WatchedAccount watched, string? afterBlock)
     {
         const bool WithWatchOnly = true;

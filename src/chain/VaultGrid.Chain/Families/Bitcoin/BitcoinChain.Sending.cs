@@ -17,7 +17,8 @@ public sealed partial class BitcoinChain
             Convert.ToHexStringLower(signed.ToBytes()),
             signed.Id.ToString(),
             MempoolWordings.Classify,
-            cancellationToken
+            cancellationToken,
+            MempoolWordings.DependsOnPool
         );
 
     /// <summary>Where a transaction from or to an account stands now: as far as a quorum sees it, in the same block.</summary>
@@ -37,7 +38,8 @@ public sealed partial class BitcoinChain
             .SelectMany(same => same.OrderByDescending(status => (status.Stage, status.Confirmations)).Skip(_nodes.Quorum - 1));
         return agreed.FirstOrDefault() is { } reached ? reached : poll.Failure(Place);
 
-        static object Place(BitcoinStatus status) => (status.BlockHash, status.BlockNumber, status.Stage == TransactionStage.Conflicted);
+        // Only blocks can be disputed. A node calls a transaction pending or conflicted only if that has passed its pool.
+        static object Place(BitcoinStatus status) => (status.BlockHash, status.BlockNumber);
     }
 
     /// <summary>
@@ -75,19 +77,6 @@ public sealed partial class BitcoinChain
         }
 
         // A wallet remembers transactions that the pool has dropped.
-        return new(await IsInPoolAsync(node, id) ? TransactionStage.Pending : TransactionStage.Unknown);
-    }
-
-    private static async Task<bool> IsInPoolAsync(RpcNode node, TransactionId id)
-    {
-        try
-        {
-            return await CoreErrors.IfKnownAsync(node.CallAsync("getmempoolentry", id.ToString())) is not null;
-        }
-        catch (NodeException failure) when (failure.IsForbidden)
-        {
-            // The outputs of a waiting transaction count as unspent, until another waiting one spends them.
-            return (await node.CallAsync("gettxout", id.ToString(), 0, true)).OrNull() is not null;
-        }
+        return new(await node.HasInPoolAsync(id) ? TransactionStage.Pending : TransactionStage.Unknown);
     }
 }

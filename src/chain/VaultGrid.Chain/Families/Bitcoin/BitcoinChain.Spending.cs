@@ -9,19 +9,32 @@ public sealed partial class BitcoinChain
     // No transaction has fewer virtual bytes: one taproot input and one short output.
     private const int SmallestSize = 99;
 
-    /// <summary>The account's coins that a quorum knows, unconfirmed ones too, without those that a waiting transaction spends.</summary>
+    /// <summary>
+    /// The account's coins that a quorum's wallets list, unconfirmed ones too, without those that a waiting transaction spends. That
+    /// depends on what has passed the nodes' pools, and <see cref="CoinsAsync"/> doesn't.
+    /// </summary>
     public async Task<Outcome<IReadOnlyList<Coin>>> UnspentAsync(BitcoinAccount account, CancellationToken cancellationToken = default)
     {
         if (!Watched(account).Is(out var watched, out var refusal))
             return refusal;
-        var gathered = await _nodes.GatherAsync(node => CoinsOfAsync(node, watched), cancellationToken);
-        if (!gathered.Is(out var poll, out refusal))
+        var gathered = await _nodes.GatherAsync(node => watched.CoinsAt(node).ListAsync(watched), cancellationToken);
+        return gathered.Then<IReadOnlyList<Coin>>(poll => CoinView.Agreed(poll.Values, _nodes.Quorum));
+    }
+
+    /// <summary>The account's coins in a quorum's blocks, less what its own transactions spend, and with their change.</summary>
+    /// <param name="account">The account.</param>
+    /// <param name="own">Its transactions, parents before children. Of two that exclude each other, the first counts.</param>
+    /// <param name="cancellationToken">Gives up waiting.</param>
+    public async Task<Outcome<AccountCoins>> CoinsAsync(
+        BitcoinAccount account,
+        IReadOnlyList<OwnSpend> own,
+        CancellationToken cancellationToken = default
+    )
+    {
+        if (!Watched(account).Is(out var watched, out var refusal))
             return refusal;
-        return poll
-            .Values.SelectMany(coins => coins)
-            .GroupBy(coin => coin with { Confirmations = 0 })
-            .SelectMany(sightings => sightings.OrderByDescending(coin => coin.Confirmations).Skip(_nodes.Quorum - 1).Take(1))
-            .ToList();
+        var gathered = await _nodes.GatherAsync(node => watched.CoinsAt(node).ReadAsync(watched, own), cancellationToken);
+        return gathered.Then<AccountCoins>(poll => CoinView.Agreed([.. poll.Values], _nodes.Quorum));
     }
 
     /// <summary>
@@ -30,7 +43,7 @@ public sealed partial class BitcoinChain
     /// </summary>
     public Task<Outcome<bool>> IsUnspentAsync(Outpoint coin, bool withPool, CancellationToken cancellationToken = default) =>
         _nodes.AgreeAsync(
-            async node => (await node.CallAsync("gettxout", coin.Transaction.ToString(), coin.Index, withPool)).OrNull() is not null,
+            async node => await node.UnspentOutputAsync(coin, withPool) is not null,
             isUnspent => isUnspent,
             cancellationToken
         );
@@ -85,25 +98,6 @@ public sealed partial class BitcoinChain
         CancellationToken cancellationToken = default
     ) => SpendAsync(account, terms, takesAll: true, coins => coins.SweepAsync(Plan(account, new Payee(to, 0))), cancellationToken);
 
-    private async Task<ValueList<Coin>> CoinsOfAsync(RpcNode node, WatchedAccount watched)
-    {
-        var coins = new List<Coin>();
-        foreach (var json in (await watched.CallAsync(node, "listunspent", 0)).EnumerateArray())
-        {
-            var script = new Script(Convert.FromHexString(json.Text("scriptPubKey")));
-            if (watched.Scripts.PlaceOf(script, Settings.Addresses) is not var (branch, index))
-                continue;
-
-            var outpoint = new Outpoint(json.Id("txid"), json.GetProperty("vout").GetUInt32());
-            coins.Add(
-                new Coin(outpoint, json.GetProperty("amount").Satoshi(), branch, index, json.GetProperty("confirmations").GetUInt64())
-            );
-        }
-
-        // A coin that one node names twice must not count as two nodes' word.
-        return new(coins.DistinctBy(coin => coin.Outpoint).OrderBy(coin => coin.Outpoint.ToString(), StringComparer.Ordinal));
-    }
-
     private PlannedOutput Plan(BitcoinAccount account, Payee payee)
     {
         var script = new Script(payee.Script.Bytes.ToArray());
@@ -129,6 +123,8 @@ public sealed partial class BitcoinChain
         var change = WaitingParent.SpendableChange(terms.Parents, free).Where(one => IsWorthSpending(one.Coin, one.Parent)).ToList();
         var watched = Watched(account).Value;
         var previous = new PreviousTransactions(_nodes, watched, cancellationToken);
+        foreach (var (_, parent) in change.Where(one => !one.Parent.Transaction.IsEmpty))
+            previous.Add(parent.Transaction);
 
         // As few parents as suffice, since each ties the payment to another.
         for (var parents = takesAll ? change.Count : 0; ; parents++)

@@ -3,7 +3,8 @@ namespace VaultGrid.Chain.Bitcoin;
 /// <summary>Error codes of Bitcoin Core's RPC, and calls for which an error is an answer.</summary>
 internal static class CoreErrors
 {
-    public const int WalletError = -4,
+    public const int WrongUsage = -1,
+        WalletError = -4,
         NoSuchTransaction = -5,
         InvalidParameter = -8,
         WarmingUp = -28;

@@ -8,6 +8,9 @@ internal static class MempoolWordings
         VerifyRejected = -26,
         AlreadyInChain = -27;
 
+    public static bool DependsOnPool(SendVerdict verdict) =>
+        verdict is SendVerdict.Underpriced or SendVerdict.ReplacementUnderpriced or SendVerdict.PoolFull;
+
     public static SendVerdict Classify(RpcError error) =>
         error.Code switch
         {

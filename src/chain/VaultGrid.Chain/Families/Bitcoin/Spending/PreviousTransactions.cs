@@ -14,13 +14,21 @@ internal sealed class PreviousTransactions(NodeSet nodes, WatchedAccount watched
     private readonly Dictionary<TransactionId, Transaction> _kept = [];
     private long _bytesKept;
 
-    /// <summary>Keeps a transaction that no node's wallet has, and answers its coin; null where it has none such.</summary>
-    public Coin? Add(ReceivedOutput output)
+    /// <summary>Keeps a transaction that the nodes' wallets may lack; null where it can't be read.</summary>
+    public (TransactionId Id, Transaction Transaction)? Add(ReadOnlyMemory<byte> transaction)
     {
-        if (Decode(output.Transaction.ToArray()) is not { } previous || output.Output >= previous.Outputs.Count)
+        if (Decode(transaction.ToArray()) is not { } previous)
             return null;
         var id = new TransactionId(new Hash256(previous.GetHash().ToBytes()));
         _kept[id] = previous;
+        return (id, previous);
+    }
+
+    /// <summary>The same, and answers its coin; null where it has none such.</summary>
+    public Coin? Add(ReceivedOutput output)
+    {
+        if (Add(output.Transaction) is not var (id, previous) || output.Output >= previous.Outputs.Count)
+            return null;
         var amount = (ulong)previous.Outputs[output.Output].Value.Satoshi;
         return new Coin(new Outpoint(id, output.Output), amount, Place.Receiving, output.Index, Confirmations: 1);
     }

@@ -4,7 +4,7 @@ namespace VaultGrid.Chain.Bitcoin;
 /// <param name="Rate">The rate to pay.</param>
 public sealed record SpendingTerms(FeeRate Rate)
 {
-    /// <summary>The answer of <see cref="BitcoinChain.UnspentAsync"/>, where the caller has just asked for it.</summary>
+    /// <summary>The coins to choose from. The default is the answer of <see cref="BitcoinChain.UnspentAsync"/>.</summary>
     public IReadOnlyList<Coin>? Unspent { get; init; }
 
     /// <summary>The inputs of all PSBTs that may still be sent.</summary>

@@ -11,6 +11,9 @@ public sealed record WaitingParent(TransactionId Id, int Count, int VirtualSize,
     private const int MaxAncestors = 24,
         MaxAncestorSize = 50_000;
 
+    /// <summary>The signed transaction. Without it, some node's wallet must have it.</summary>
+    public ReadOnlyMemory<byte> Transaction { get; init; }
+
     /// <summary>
     /// The change that one more transaction can spend within the nodes' limits, largest first. It is one coin of each parent, so a chain
     /// never branches, and the limit on ancestors also keeps those on descendants and clusters.

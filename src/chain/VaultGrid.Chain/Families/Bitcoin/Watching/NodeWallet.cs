@@ -13,6 +13,8 @@ internal sealed class NodeWallet(string name, NodeWallets wallets)
     private Opening? _opening;
     private WalletSearch? _search;
 
+    public NodeCoins Coins { get; } = new(wallets.Node);
+
     public async Task<JsonElement> CallAsync(WatchedAccount account, string method, JsonNode[] parameters)
     {
         var opening = await OpenedAsync(account, outdated: null);

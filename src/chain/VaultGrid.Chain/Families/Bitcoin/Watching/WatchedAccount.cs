@@ -18,6 +18,10 @@ internal sealed class WatchedAccount(BitcoinAccount account, ChainSettings setti
     public Task<JsonElement> CallAsync(RpcNode node, string method, params JsonNode[] parameters) =>
         walletsOf(node).Named(WalletName).CallAsync(this, method, parameters);
 
+    public NodeCoins CoinsAt(RpcNode node) => walletsOf(node).Named(WalletName).Coins;
+
+    public Place? PlaceOf(NBitcoin.Script script) => Scripts.PlaceOf(script, settings.Addresses);
+
     private static string DescriptorOf(BitcoinAccount account, uint branch) =>
         account.Wallet?.Of(branch) ?? OutputDescriptor.Of(account.Type, account.Network, master: 0, account.Path, account.Key, branch);
 

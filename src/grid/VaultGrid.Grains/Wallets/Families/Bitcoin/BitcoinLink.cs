@@ -23,6 +23,8 @@ internal sealed class BitcoinLink(string name, ChainSettings settings, TimeProvi
 
     public override string FirstImportedPath => "m";
 
+    private RecentSpends Recent => field ??= new(_client, Confirmations);
+
     public override Task<Refusal?> CheckDecimalsAsync(AssetUnit token, CancellationToken cancellationToken) =>
         Task.FromResult<Refusal?>(new(RefusalCode.InputUnsupported, $"{Id} has no tokens"));
 
@@ -119,7 +121,7 @@ internal sealed class BitcoinLink(string name, ChainSettings settings, TimeProvi
     }
 
     public override IChainAccount Open(AccountLedger ledger, HeldFunds screened) =>
-        new UtxoAccount(_client, AccountOf(ledger.Account), ledger, screened, Confirmations, _time);
+        new UtxoAccount(_client, AccountOf(ledger.Account), ledger, screened, Recent, _time);
 
     public override string? SweepFault(OrderSweeps order) =>
         order is { To: null, GasAccount: null }

@@ -104,7 +104,12 @@ internal sealed class BitcoinSweeps(
         if (!BitcoinTransaction.Parse(bytes).Is(out var transaction, out _))
             return null;
         var outpoint = new Outpoint(transaction.Id, deposit.Output!.Value);
-        return await chain.IsUnspentAsync(outpoint, withPool: true, cancellationToken) is { Refusal: null, Value: true }
+        var unspent = await chain.IsUnspentAsync(outpoint, withPool: true, cancellationToken);
+
+        // Where pools differ, the blocks decide.
+        if (unspent.Refusal?.Code == RefusalCode.ChainDisputed)
+            unspent = await chain.IsUnspentAsync(outpoint, withPool: false, cancellationToken);
+        return unspent is { Refusal: null, Value: true }
             ? new DepositCoin(bytes, outpoint.Index, DerivationPath.Parse(deposit.Path).Value.Steps[^1])
             : null;
     }

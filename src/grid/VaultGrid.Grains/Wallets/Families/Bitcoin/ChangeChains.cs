@@ -27,7 +27,7 @@ internal sealed class ChangeChains(IReadOnlyCollection<Payment> underWay)
     public static Outpoint[] InputsOf(Payment payment) => InputsOf(payment.Versions[0]);
 
     /// <summary>
-    /// True where its change may be spent once the pools have it. A sweep must stay free to raise its fee, and a payment that has lost a
+    /// True where its change may be spent once it is sent. A sweep must stay free to raise its fee, and a payment that has lost a
     /// final block waits for people to check it.
     /// </summary>
     public static bool MayBeParent(Payment payment) =>
@@ -108,6 +108,9 @@ internal sealed class ChangeChains(IReadOnlyCollection<Payment> underWay)
             1 + parents.Sum(parent => parent.Count),
             signed.VirtualSize + parents.Sum(parent => parent.VirtualSize),
             version.MaxFee.TryToUInt64(out var fee) && fee < due ? due - fee : 0
-        );
+        )
+        {
+            Transaction = version.Raw,
+        };
     }
 }

@@ -35,26 +35,10 @@ internal sealed partial class UtxoAccount
                 && (await chain.StatusAsync(Account, coin.Transaction, cancellationToken)).Is(out var status, out _)
                 && status.Stage == TransactionStage.Unknown
             )
-                return new SendAnswer(SendVerdict.NonceGap, WaitsFor(parent));
+                return new SendAnswer(SendVerdict.NonceGap, UtxoLook.WaitsFor(parent));
         }
 
         return answer;
-    }
-
-    private static string WaitsFor(Payment parent) => $"it spends the change of a transaction of payment {parent.Id} that no node has";
-
-    // What it means that nodes lack a coin which a payment under way has made; null where that is no obstacle.
-    private async Task<Sighting?> AskForParentAsync(Payment payment, Payment parent, Outpoint coin, CancellationToken cancellationToken)
-    {
-        if (!(await chain.StatusAsync(Account, coin.Transaction, cancellationToken)).Is(out var status, out var refusal))
-            return new Sighting.Unanswered(refusal);
-        return status.Stage switch
-        {
-            TransactionStage.Pending when payment.LastSigned() is not null => null,
-            TransactionStage.Unknown => new Sighting.Nowhere(WaitsFor(parent)),
-            TransactionStage.Conflicted when status.Confirmations < confirmations => new Sighting.Nowhere(WaitsFor(parent)),
-            _ => new Sighting.Spent(),
-        };
     }
 
     // Orders that come together find the only coin with the first of them, whose caller signs it within moments. People take longer, so
@@ -66,19 +50,11 @@ internal sealed partial class UtxoAccount
             return false;
 
         var (ids, until) = (coming.Select(payment => payment.Id).ToHashSet(), coming.Max(payment => payment.Changed) + ChangePatience);
-        while (time.GetUtcNow() < until && !await HasComeAsync())
+        while (time.GetUtcNow() < until && Coming(since: DateTimeOffset.MinValue).Exists(IsAwaited))
             await Task.Delay(ChangePause, time, cancellationToken);
         return true;
 
-        // A node's wallet lists a coin a moment after its pool has it, and the other nodes hear of it later.
-        async Task<bool> HasComeAsync()
-        {
-            var left = Coming(since: DateTimeOffset.MinValue).FindAll(payment => ids.Contains(payment.Id));
-            if (left.Exists(payment => payment.State != PaymentState.Sent))
-                return false;
-            return !(await chain.UnspentAsync(Account, cancellationToken)).Is(out var coins, out _)
-                || left.TrueForAll(payment => coins.Any(coin => coin.Outpoint.Transaction == IdOf(payment.Versions[0])));
-        }
+        bool IsAwaited(Payment payment) => ids.Contains(payment.Id) && payment.State != PaymentState.Sent;
     }
 
     private List<Payment> Coming(DateTimeOffset since)

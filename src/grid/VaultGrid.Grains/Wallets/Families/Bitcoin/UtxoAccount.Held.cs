@@ -10,14 +10,14 @@ internal sealed partial class UtxoAccount
         ledger.Open.FirstOrDefault(payment => payment.LastSigned()?.Hash == signed.Hash) is { } payment
         && await screened.ReturnedByAsync(payment.Id, cancellationToken) is not null;
 
-    // The node's wallet has no deposit addresses, and a return has no change: only the watcher sees it in a block.
-    private async Task<Sighting?> FindReturnAsync(Payment payment, Lazy<Task<Outcome<FeeRate>>> rate, CancellationToken cancellationToken)
+    // The node's wallet has no deposit addresses, and a return has no change: only the watcher sees it in a final block.
+    private async Task<Sighting?> FindReturnAsync(Payment payment, UtxoLook look, CancellationToken cancellationToken)
     {
         if (payment.LastSigned() is null || await screened.ReturnedByAsync(payment.Id, cancellationToken) is not { } deposit)
             return null;
         return await screened.FindReturnAsync(payment, deposit, cancellationToken)
             ?? (
-                await AskAsync(payment, rate, cancellationToken) is var asked and not Sighting.Spent
+                await look.FindAsync(payment) is var asked and not Sighting.Spent
                     ? asked
                     : new Sighting.Unanswered(
                         new(RefusalCode.GridUnavailable, "its coin is spent; waits until the watcher has read that block")
@@ -25,19 +25,20 @@ internal sealed partial class UtxoAccount
             );
     }
 
-    // Seen is null where any coin will do. Otherwise one that arrives while the payment is built must not be taken.
-    private async Task<Outcome<(HashSet<Outpoint> Coins, HashSet<Outpoint>? Seen)>> UnspendableAsync(
+    // A transfer of deposits brings its own coins.
+    private async Task<Outcome<(IReadOnlyList<Coin> Coins, HashSet<Outpoint> Barred)>> OfferedAsync(
         Transfer transfer,
         CancellationToken cancellationToken
     )
     {
-        if (!transfer.Coins.IsEmpty || (screened.Held is { ReadThrough: null, Deposits: [] } && transfer.Returns is null))
-            return ([], null);
-        if (!(await chain.UnspentAsync(Account, cancellationToken)).Is(out var coins, out var refusal))
+        if (!transfer.Coins.IsEmpty)
+            return ([], []);
+        if (!(await UnspentAsync(cancellationToken)).Is(out var found, out var refusal))
             return refusal;
-        return (await HeldAsync(coins, transfer.Returns, cancellationToken)).Then<(HashSet<Outpoint>, HashSet<Outpoint>?)>(held =>
-            (held, [.. coins.Select(coin => coin.Outpoint)])
-        );
+        if (!(await HeldAsync(found.Coins, transfer.Returns, cancellationToken)).Is(out var barred, out refusal))
+            return refusal;
+        barred.UnionWith(found.Contested);
+        return (found.Coins, barred);
     }
 
     // A return spends its deposit and nothing else. A coin whose block the watcher has not read may be a deposit, unless it is change.

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using VaultGrid.Chain;
 using VaultGrid.Chain.Bitcoin;
 using VaultGrid.Crypto.Bitcoin;
@@ -12,10 +13,13 @@ internal sealed partial class UtxoAccount(
     BitcoinAccount account,
     AccountLedger ledger,
     HeldFunds screened,
-    ulong confirmations,
+    RecentSpends recent,
     TimeProvider time
 ) : IChainAccount
 {
+    // Each order needs the transactions of all payments under way.
+    private static readonly ConditionalWeakTable<PaymentVersion, BitcoinTransaction> Signed = [];
+
     private BitcoinAccount _account = account;
 
     public bool DraftsInTurn => true;
@@ -33,11 +37,12 @@ internal sealed partial class UtxoAccount(
         CancellationToken cancellationToken
     )
     {
-        if (!(await chain.UnspentAsync(Account, cancellationToken)).Is(out var coins, out var refusal))
+        if (!(await chain.CoinsAsync(Account, OwnSpends(), cancellationToken)).Is(out var found, out var refusal))
             return refusal;
+        var coins = found.Coins;
         if (!(await HeldAsync(coins, returned: null, cancellationToken)).Is(out var reserved, out refusal))
             return refusal;
-        reserved.UnionWith(Reserved(caller: null));
+        reserved.UnionWith(Reserved(caller: null).Concat(found.Contested));
         var unreserved = coins.Where(coin => !reserved.Contains(coin.Outpoint)).ToList();
         var change = WaitingParent.SpendableChange(Chains.Parents(rate: default), unreserved).Select(one => one.Coin);
         var free = unreserved.Where(coin => coin.Confirmations > 0).Concat(change);
@@ -70,19 +75,15 @@ internal sealed partial class UtxoAccount(
         if (!(await chain.QuoteAsync(cancellationToken: cancellationToken)).Is(out var fees, out var refusal))
             return refusal;
 
-        if (!(await UnspendableAsync(transfer, cancellationToken)).Is(out var held, out refusal))
-            return refusal;
-
-        IReadOnlyList<Coin>? unspent = null;
-        if (transfer.Coins.IsEmpty && !(await UnspentAsync(cancellationToken)).Is(out unspent, out refusal))
+        if (!(await OfferedAsync(transfer, cancellationToken)).Is(out var offered, out refusal))
             return refusal;
 
         // A replacement's request carries the approved PSBT, which bounds its size.
         var to = BitcoinAddress.Parse(transfer.To).Value.Script;
         var terms = new SpendingTerms(fees.Rate)
         {
-            Unspent = unspent,
-            Reserved = Reserved(transfer.Caller).Union(held.Coins).ToHashSet(),
+            Unspent = offered.Coins,
+            Reserved = Reserved(transfer.Caller).Union(offered.Barred).ToHashSet(),
             Parents = Chains.Parents(fees.Rate),
             Increment = fees.Increment,
             MaxPsbtLength = ReplacementDocument.ApprovedLimit,
@@ -119,7 +120,7 @@ internal sealed partial class UtxoAccount(
         };
         var inputs = transaction.Inputs.Select(input => input.Spends).ToList();
         return new Func<Outcome<Draft>>(() =>
-            Reserved(transfer.Caller).Overlaps(inputs) || held.Seen?.IsSupersetOf(inputs) is false || HasLostParent(inputs, terms.Parents)
+            Reserved(transfer.Caller).Overlaps(inputs) || HasLostParent(inputs, terms.Parents)
                 ? new Refusal(RefusalCode.GridUnavailable, "another payment has just taken the same coins; the order may be repeated")
                 : draft
         );
@@ -159,11 +160,11 @@ internal sealed partial class UtxoAccount(
 
     public IStrangerFinder FindStrangers(StrangerBook book, AccountPast past) => new UtxoStrangers(chain, this, ledger, book, past, time);
 
-    public async Task<Outcome<IReadOnlyList<Coin>>> UnspentAsync(CancellationToken cancellationToken)
+    public async Task<Outcome<AccountCoins>> UnspentAsync(CancellationToken cancellationToken)
     {
-        var unspent = await chain.UnspentAsync(Account, cancellationToken);
+        var unspent = await chain.CoinsAsync(Account, OwnSpends(), cancellationToken);
         if (unspent.Is(out var coins, out _))
-            Changes.See(coins, Reserved(caller: null));
+            Changes.See(coins.Listed, Reserved(caller: null));
         return unspent;
     }
 
@@ -190,81 +191,27 @@ internal sealed partial class UtxoAccount(
 
     public Task<Outcome<Func<Payment, Task<Sighting?>>>> LookAsync(CancellationToken cancellationToken)
     {
-        // Asked once for all payments of a look, and only if one of them waits in a pool.
-        var rate = new Lazy<Task<Outcome<FeeRate>>>(() => chain.FeeRateAsync(cancellationToken: cancellationToken));
-        Func<Payment, Task<Sighting?>> find = payment => FindAsync(payment, rate, cancellationToken);
+        var look = new UtxoLook(chain, Account, Chains, recent, Hindrance, cancellationToken);
+        Func<Payment, Task<Sighting?>> find = payment => FindAsync(payment, look, cancellationToken);
         return Task.FromResult<Outcome<Func<Payment, Task<Sighting?>>>>(find);
     }
 
-    private async Task<Sighting?> FindAsync(Payment payment, Lazy<Task<Outcome<FeeRate>>> rate, CancellationToken cancellationToken)
+    private async Task<Sighting?> FindAsync(Payment payment, UtxoLook look, CancellationToken cancellationToken)
     {
         if (payment.LastSigned() is null && !payment.NeedsCaller())
             return new Sighting.Nowhere();
-        if (await FindReturnAsync(payment, rate, cancellationToken) is { } returned)
-            return returned;
-        var sighting = await AskAsync(payment, rate, cancellationToken);
-
-        // Its own transaction may have spent them, between two of the questions.
-        return sighting is Sighting.Spent && payment.State != PaymentState.Unknown
-            ? await AskAsync(payment, rate, cancellationToken)
-            : sighting;
+        return await FindReturnAsync(payment, look, cancellationToken) ?? await look.FindAsync(payment);
     }
 
-    private async Task<Sighting?> AskAsync(Payment payment, Lazy<Task<Outcome<FeeRate>>> rate, CancellationToken cancellationToken)
-    {
-        var (waiting, rivalDepth) = (default(PaymentVersion), 0UL);
-        foreach (var version in payment.Versions.Where(version => version.Hash is not null).Reverse())
-        {
-            if (!(await chain.StatusAsync(Account, IdOf(version), cancellationToken)).Is(out var status, out var refusal))
-                return new Sighting.Unanswered(refusal);
-            if (status is { Stage: TransactionStage.Included or TransactionStage.Final, BlockNumber: { } number, BlockHash: { } block })
-            {
-                var receipt = new PaymentReceipt(version.Hash!, number, block, version.MaxFee);
-                return new Sighting.InBlock(version, receipt, status.Stage == TransactionStage.Final);
-            }
-
-            if (status.Stage == TransactionStage.Pending)
-                waiting ??= version;
-            if (status.Stage == TransactionStage.Conflicted)
-                rivalDepth = Math.Max(rivalDepth, status.Confirmations);
-        }
-
-        if (waiting is not null)
-            return new Sighting.Nowhere(Hindrance(payment, waiting, await rate.Value));
-
-        // A transaction that lost its coins can come back until the winner is final.
-        if (rivalDepth >= confirmations)
-            return new Sighting.Spent();
-        if (rivalDepth > 0)
-            return new Sighting.Nowhere("its coins are spent by another transaction; waits until that block is final");
-
-        // No node has it: it is not sent yet, the pools have dropped it, or its coins are gone.
-        return payment.State == PaymentState.AwaitsNode ? null : await AskForCoinsAsync(payment, cancellationToken);
-    }
-
-    private async Task<Sighting> AskForCoinsAsync(Payment payment, CancellationToken cancellationToken)
-    {
-        // Whether a caller has sent it, one coin tells as well as all.
-        var inputs = ChangeChains.InputsOf(payment);
-        foreach (var coin in payment.NeedsCaller() ? inputs.Take(1) : inputs)
-        {
-            var answer = await chain.IsUnspentAsync(coin, withPool: true, cancellationToken);
-
-            // Only a block ends a signed payment's chances; what the pools have may be its own versions, another on each node.
-            if (answer is { Refusal: null, Value: false } && payment.LastSigned() is not null)
-                answer = await chain.IsUnspentAsync(coin, withPool: false, cancellationToken);
-            if (!answer.Is(out var isUnspent, out var refusal))
-                return new Sighting.Unanswered(refusal);
-            if (isUnspent)
-                continue;
-            if (Chains.MakerOf(coin) is not { } parent)
-                return new Sighting.Spent();
-            if (await AskForParentAsync(payment, parent, coin, cancellationToken) is { } sighting)
-                return sighting;
-        }
-
-        return new Sighting.Nowhere(payment.CanBeSent() ? "no node has it in its pool; it is sent again" : null);
-    }
+    // Of a payment's versions, the one in a block counts, or else the newest.
+    private List<OwnSpend> OwnSpends() =>
+        [
+            .. from payment in ledger.Holding()
+            from version in Enumerable.Reverse(payment.Versions)
+            where version.Hash is not null
+            orderby payment.Number, version.Hash == payment.Receipt?.Hash descending
+            select new OwnSpend(IdOf(version), version.Raw.IsEmpty ? null : SignedOf(version), IsMined: payment.Receipt is not null),
+        ];
 
     private HashSet<Outpoint> Reserved(string? caller) => [.. ledger.Holding(caller).SelectMany(ChangeChains.InputsOf)];
 
@@ -314,14 +261,15 @@ internal sealed partial class UtxoAccount(
         };
 
     // An id is written backwards.
-    private static TransactionId IdOf(PaymentVersion version) =>
+    public static TransactionId IdOf(PaymentVersion version) =>
         new(new Hash256([.. Enumerable.Reverse(Convert.FromHexString(version.Hash!))]));
 
     private static ReceivedOutput OutputOf(DepositCoin coin) => new(coin.Transaction, coin.Output, coin.Index);
 
     private static Psbt PsbtOf(PaymentVersion version) => Psbt.Parse(version.Transaction.Span).Value;
 
-    private static BitcoinTransaction SignedOf(PaymentVersion version) => BitcoinTransaction.Parse(version.Raw.Span).Value;
+    private static BitcoinTransaction SignedOf(PaymentVersion version) =>
+        Signed.GetValue(version, static version => BitcoinTransaction.Parse(version.Raw.Span).Value);
 
     private static ulong Satoshi(UInt256 amount) => amount.TryToUInt64(out var satoshi) ? satoshi : ulong.MaxValue;
 }
