@@ -10,8 +10,16 @@ internal static class FirstVersionMined
 
     public static async Task PlayAsync(Business business, MemoryBitcoin chain, Dice dice)
     {
+        if (await TryAsync(business, chain, dice).WhyNot() is { } why)
+            business.Desk.World.Break(Promise.PaymentsEnd, why);
+    }
+
+    private static async Task TryAsync(Business business, MemoryBitcoin chain, Dice dice)
+    {
+        if (chain.Nodes.Count != 2)
+            throw new SetbackException("this step needs a seed with two blockchain nodes");
         var (world, wallet) = (business.Desk.World, business.Desk.Estate.Home.Grid.Wallet);
-        await wallet.GetAddressAsync(Desk.Hot, "starts the watcher", null, default).OrSetback();
+        await wallet.GetAddressAsync(Desk.Hot, "starts-the-watcher", null, default).OrSetback();
         await UntilAsync("earlier payments end", () => business.Withdrawals.All.All(one => one.End is not null));
 
         var payout = business.Withdrawals.AddPlain(Desk.Hot);
@@ -46,7 +54,7 @@ internal static class FirstVersionMined
             while (!isDone() && world.Clock.Elapsed < end)
                 await world.SleepAsync(0.1);
             if (!isDone())
-                world.Break(Promise.PaymentsEnd, $"waited in vain until {what}");
+                throw new SetbackException($"waited in vain until {what}");
         }
     }
 }
