@@ -82,6 +82,7 @@ internal static class CommandLine
             RequestCommands.Group(),
             RightsCommands.Group(),
             WalletCommands.Group(),
+            ChainCheckCommand.Group(),
             new Events.EventsCommand(),
             Webhooks.WebhookCommands.Group(),
             ThresholdCommands.Group(),

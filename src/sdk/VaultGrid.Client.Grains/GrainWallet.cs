@@ -8,6 +8,9 @@ internal sealed partial class GrainWallet(IGrainFactory grains, string caller) :
     public Task<Outcome<Page<WalletChain>>> ListChainsAsync(CancellationToken cancellationToken) =>
         GrainDoor.AskAsync(() => Door.ListChainsAsync(cancellationToken), listed => Mapping.ToPage(listed, Mapping.ToStatus));
 
+    public Task<Outcome<ChainCheck>> CheckChainAsync(ChainCheckOrder order, CancellationToken cancellationToken) =>
+        GrainDoor.AskAsync(() => Door.CheckChainAsync(order.Chain, order.Cached is true, cancellationToken), ChainCheckMapping.ToStatus);
+
     public Task<Outcome<WalletAccountStatus>> OpenAccountAsync(AccountOpening opening, CancellationToken cancellationToken) =>
         GrainDoor.AskAsync(() => Door.OpenAsync(Mapping.ToCommand(opening), cancellationToken), Mapping.ToStatus);
 

@@ -12,6 +12,10 @@ public partial interface IWallet
     /// <summary>The chains that the grid has nodes of.</summary>
     Task<Outcome<Page<WalletChain>>> ListChainsAsync(CancellationToken cancellationToken);
 
+    /// <summary>Tries all that the wallet needs at each blockchain node of a chain, for up to 20 seconds. It moves no coin.</summary>
+    Task<Outcome<ChainCheck>> CheckChainAsync(ChainCheckOrder order, CancellationToken cancellationToken) =>
+        Task.FromResult<Outcome<ChainCheck>>(new Refusal(RefusalCode.InputUnsupported, "this implementation of IWallet checks no chains"));
+
     /// <summary>Opens an account; <c>wallet.conflict</c> where its name is taken, or it is open under another name.</summary>
     Task<Outcome<WalletAccountStatus>> OpenAccountAsync(AccountOpening opening, CancellationToken cancellationToken);
 

@@ -8,6 +8,40 @@ namespace VaultGrid.Chain.Tests;
 public sealed class NodeWalletTests(BitcoinFaucet faucet) : IClassFixture<BitcoinFaucet>
 {
     [Fact]
+    public async Task An_examination_names_each_method_that_a_whitelist_lacks_and_makes_no_wallet()
+    {
+        await using var node = await NodeProxy.StartAsync(faucet.Node.Url);
+        var settings = faucet.Settings(node);
+        settings.Retries = 0;
+        using var client = new BitcoinChain(settings, new ManualTime());
+        var wallets = new List<string>();
+        node.Lie("listwallets", listed =>
+        {
+            wallets.Add($"{listed}");
+            return listed;
+        });
+        var sound = await client.ExamineAsync();
+        Assert.Equal(Fitness.Ok, sound.Fitness);
+
+        // A node with descriptors is asked for their methods, and litecoind lacks one.
+        node.Lie("getnetworkinfo", _ => new JsonObject { ["version"] = 300_000 });
+        var newer = (await client.ExamineAsync()).Nodes[0].Findings;
+        Assert.Equal("listdescriptors", Assert.Single(newer, finding => finding.Fitness != Fitness.Ok).Need.Method);
+        Assert.Equal(wallets[0], wallets[1]);
+
+        // Without the first method, a node isn't examined.
+        foreach (var needs in sound.Nodes[0].Findings.Skip(1).Select(finding => finding.Need).GroupBy(need => need.Method))
+        {
+            node.Reset();
+            node.Forbid(needs.Key);
+            var found = await client.ExamineAsync();
+            var blamed = found.Nodes[0].Findings.Where(finding => finding.Detail == $"it doesn't allow {needs.Key} (HTTP 403)");
+            Assert.Equal(needs, blamed.Select(finding => finding.Need));
+            Assert.Equal(needs.Any(need => need.Weight == NeedWeight.Required), found.Fitness == Fitness.Failed);
+        }
+    }
+
+    [Fact]
     public async Task Accounts_that_are_opened_at_once_are_searched_one_at_a_time()
     {
         using var open = await FundedAsync(1);

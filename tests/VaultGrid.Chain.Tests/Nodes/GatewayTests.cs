@@ -23,6 +23,27 @@ public sealed class GatewayTests(AnvilFixture anvil) : EvmTest(anvil)
             { 200, """{"error":{"message":"METHOD_DISABLED"}}""" },
         };
 
+    [Fact]
+    public async Task Anvil_meets_every_need_and_calls_in_the_newest_block_are_found_on_a_quiet_chain_too()
+    {
+        var client = await ThroughAsync(1, time: new ManualTime());
+        await MinedAsync(await PaymentAsync());
+        await Local.MineAsync(3);
+        var sound = await client.ExamineAsync();
+        Assert.Equal(Fitness.Ok, sound.Fitness);
+        Assert.All(sound.Nodes[0].Findings, finding => Assert.True(finding.Result <= ProbeResult.Answers, $"{finding}"));
+
+        await Local.MineAsync(16);
+        Nodes[0]
+            .On("eth_call", call =>
+            {
+                call.Parameters[1] = "latest";
+                return call.PassAsync();
+            });
+        var wrong = Assert.Single((await client.ExamineAsync()).Nodes[0].Findings, finding => finding.Fitness != Fitness.Ok);
+        Assert.StartsWith("it ran a call for block", wrong.Detail, StringComparison.Ordinal);
+    }
+
     [Theory, MemberData(nameof(Prohibitions))]
     public async Task A_forbidden_method_is_named_and_the_node_stays_in_use(int status, string body)
     {

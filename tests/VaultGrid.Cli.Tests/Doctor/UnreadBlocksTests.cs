@@ -45,8 +45,25 @@ public sealed class UnreadBlocksTests : IDisposable
         Assert.Contains($"--give-up-through {paid.BlockNumber}", shown, StringComparison.Ordinal);
         await user.FindsAsync("deposits", $"warning chain eip155:31337: unread: {words}");
 
+        await ChecksNameAsync(user, node);
+
         var givenUp = await user.TryAsync($"vaultgrid wallet watch own --give-up-through {paid.BlockNumber}");
         Assert.Contains("given up: 1 of the unread blocks", givenUp.Error, StringComparison.Ordinal);
         await user.FindsAsync("deposits", "ok chain eip155:31337");
+    }
+
+    // The examination's words reach all three commands, and 'wallet watch' spends no call on them.
+    private static async Task ChecksNameAsync(GridUser user, NodeProxy node)
+    {
+        const string Fault = "missing: eth_getTransactionReceipt: it has no receipt";
+        await Wait.UntilAsync("a new check fails", async () =>
+            await user.TryAsync("vaultgrid chain check local") is { ExitCode: 1 } check
+            && check.Output.Contains("eth_getTransactionReceipt [failed]: it has no receipt", StringComparison.Ordinal)
+        );
+
+        var probes = node.CountOf("eth_sendRawTransaction");
+        Assert.Contains($"warning: node 1: {Fault}", (await user.TryAsync("vaultgrid wallet watch own")).Error, StringComparison.Ordinal);
+        Assert.Equal(probes, node.CountOf("eth_sendRawTransaction"));
+        await user.FindsAsync("chains", $"failed node 1 of chain eip155:31337: {Fault}");
     }
 }

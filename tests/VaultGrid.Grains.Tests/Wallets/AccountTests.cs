@@ -97,6 +97,9 @@ public sealed class AccountTests(WalletSite site) : WalletTests(site)
             (await OpenToAsync("client/nova"), await OpenToAsync("client/next"), await OpenToAsync("client/stranger"))
         );
         var nova = Site.Site.As("client/nova").Wallet;
+        var check = new ChainCheckOrder { Chain = "none" };
+        Assert.Equal(RefusalCode.CallerRefused, (await nova.CheckChainAsync(check, Cancellation)).Refusal?.Code);
+        Assert.Equal(RefusalCode.ChainUnknown, (await nova.CheckChainAsync(check with { Cached = true }, Cancellation)).Refusal?.Code);
         Assert.Equal(
             (await nova.GetAccountAsync("none", Cancellation)).Refusal,
             (await nova.GetAccountAsync(account.Name, Cancellation)).Refusal

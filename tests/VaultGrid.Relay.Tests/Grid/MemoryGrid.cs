@@ -344,6 +344,9 @@ internal sealed class MemoryGrid(string authorities) : IVaultGridProvider
         public Task<Outcome<WatchStatus>> ResumeWatchAsync(string account, CancellationToken cancellationToken) =>
             grid.ReplyAsync<WatchStatus>(caller, [account], cancellationToken);
 
+        public Task<Outcome<ChainCheck>> CheckChainAsync(ChainCheckOrder order, CancellationToken cancellationToken) =>
+            grid.ReplyAsync<ChainCheck>(caller, [order], cancellationToken);
+
         public Task<Outcome<Page<WalletChain>>> ListChainsAsync(CancellationToken cancellationToken) =>
             grid.ReplyAsync<Page<WalletChain>>(caller, [], cancellationToken);
 

@@ -15,6 +15,7 @@ internal sealed class EvmMethods(MemoryEvm chain, MemoryNode node) : IRpcMethods
             ("eth_chainId", []) => Quantity(chain.ChainId),
             ("eth_syncing", []) => false,
             ("eth_blockNumber", []) => Quantity(Head.Number),
+            ("eth_gasPrice", []) => Quantity(chain.BaseFee + MemoryEvm.UsualTip),
             ("eth_feeHistory", _) => FeeHistory(),
             ("eth_getBlockByNumber", [var at, { } isWhole]) => Block(at.Text(), (bool)isWhole),
             ("eth_getBlockReceipts", [var at]) => Receipts(at.Text()),

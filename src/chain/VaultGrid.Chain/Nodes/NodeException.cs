@@ -1,6 +1,6 @@
 namespace VaultGrid.Chain;
 
-/// <summary>One node gave nothing that can be used. It never leaves <see cref="NodeSet"/>.</summary>
+/// <summary>One node gave nothing that can be used. Callers of a chain never see it.</summary>
 internal sealed class NodeException(RefusalCode code, string message, RpcError? error = null) : Exception(message)
 {
     public RefusalCode Code => code;

@@ -36,6 +36,8 @@ internal sealed class NodeSet : IDisposable
 
     public int Quorum { get; }
 
+    public IReadOnlyList<RpcNode> All => _nodes;
+
     /// <summary>The answer that a quorum gives. Answers are the same where their <paramref name="identity"/> is.</summary>
     public async Task<Outcome<T>> AgreeAsync<T>(
         Func<RpcNode, Task<T>> question,

@@ -12,6 +12,10 @@ public interface IWalletBridgeGrain : IGrainWithStringKey
     [Alias("chains")]
     Task<Answer<WalletPage<WalletChainReport>>> ListChainsAsync(CancellationToken cancellationToken);
 
+    /// <summary>What a chain's nodes can do, as this silo finds it or has lately found it.</summary>
+    [Alias("chain-check")]
+    Task<Answer<ChainCheckReport>> CheckChainAsync(string chain, bool cached, CancellationToken cancellationToken);
+
     /// <summary>Opens an account; the same again answers the same.</summary>
     [Alias("open")]
     Task<Answer<WalletAccount>> OpenAsync(OpenAccount command, CancellationToken cancellationToken);

@@ -20,6 +20,12 @@ internal sealed partial class WalletBridgeGrain(BridgeAdmission admission, IWall
             ])
         );
 
+    // A door of its own, so that callers who wait for slow nodes keep no payment out.
+    public Task<Answer<ChainCheckReport>> CheckChainAsync(string chain, bool cached, CancellationToken cancellationToken) =>
+        admission.RunAsync<ChainCheckReport>("chain-check", async () =>
+            chains.Find(chain).Is(out var link, out var refusal) ? await link.Checker.CheckAsync(cached, cancellationToken) : refusal
+        );
+
     public Task<Answer<WalletAccount>> OpenAsync(OpenAccount command, CancellationToken cancellationToken) =>
         admission.RunAsync<WalletAccount>(Door, async () =>
             await new AccountOpener(GrainFactory, store, chains).OpenAsync(command, cancellationToken)

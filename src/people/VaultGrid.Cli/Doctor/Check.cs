@@ -28,6 +28,7 @@ internal sealed record Check(string Name, string Page, Func<SiteSurvey, Task<IEn
         new("lists", "docs/calendar.md", ListCheck.ExamineAsync),
         new("expiries", "docs/calendar.md", ExpiryCheck.ExamineAsync),
         new("wallet", "docs/restored.md", WalletCheck.ExamineAsync),
+        new("chains", "docs/chains.md", ChainNodeCheck.ExamineAsync),
         new("deposits", "docs/deposits.md", DepositCheck.ExamineAsync),
         new("clocks", "docs/faults.md", ClockCheck.Examine),
         new("disks", "docs/sizing.md", DiskCheck.Examine),

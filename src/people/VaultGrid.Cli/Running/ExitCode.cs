@@ -18,6 +18,6 @@ internal enum ExitCode
     /// <summary>With pins: the grid calls a change done, and not every member has confirmed it.</summary>
     Unconfirmed = 4,
 
-    /// <summary>Of <c>doctor</c>: no check failed, but one warns or could not be made.</summary>
+    /// <summary>Of <c>doctor</c> and <c>chain check</c>: no check failed, but one warns or could not be made.</summary>
     Doubtful = 5,
 }

@@ -95,6 +95,8 @@ namespace VaultGrid.Client.Json;
 [JsonSerializable(typeof(BatchStatus))]
 [JsonSerializable(typeof(ReplacementOrder))]
 [JsonSerializable(typeof(SignedPayment))]
+[JsonSerializable(typeof(ChainCheck))]
+[JsonSerializable(typeof(ChainCheckOrder))]
 [JsonSerializable(typeof(Page<WalletChain>), TypeInfoPropertyName = "WalletChainPage")]
 [JsonSerializable(typeof(Page<WalletAccountStatus>), TypeInfoPropertyName = "WalletAccountPage")]
 [JsonSerializable(typeof(Page<AssetBalance>), TypeInfoPropertyName = "BalancePage")]

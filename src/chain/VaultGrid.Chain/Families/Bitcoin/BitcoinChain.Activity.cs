@@ -27,7 +27,7 @@ public sealed partial class BitcoinChain
         );
     }
 
-    private static Block? BlockOf(byte[] bytes)
+    internal static Block? BlockOf(byte[] bytes)
     {
         try
         {

@@ -74,6 +74,20 @@ public sealed partial class BitcoinChain : IDisposable
         }
     }
 
+    /// <summary>Tries <see cref="BitcoinNeeds"/> at each node, for at most 20 seconds. It changes nothing there.</summary>
+    public Task<ChainExamination> ExamineAsync(CancellationToken cancellationToken = default)
+    {
+        var heads = new BitcoinHeadReader();
+        var examiner = new NodeExaminer<BitcoinTrial>(
+            BitcoinNeeds.Probes,
+            (node, _) => new(node, Settings),
+            IdentifyAsync,
+            heads,
+            Settings
+        );
+        return examiner.ExamineAsync(_nodes, _time, cancellationToken);
+    }
+
     /// <summary>Closes the connections.</summary>
     public void Dispose() => _nodes.Dispose();
 

@@ -46,7 +46,7 @@ public sealed partial class EvmChain
         block.Calls.Count == 0 ? block.Activity : block.With([], new(BlockPart.Traces, [], "tracing is switched off") { IsLasting = true });
 
     // A document, because its memory is pooled.
-    private static async Task<JsonDocument> WholeBlockAsync(RpcNode node, ulong number, bool hasLater = false)
+    internal static async Task<JsonDocument> WholeBlockAsync(RpcNode node, ulong number, bool hasLater = false)
     {
         var block = await node.ReadAsync("eth_getBlockByNumber", JsonDocument.ParseValue, EvmJson.Quantity(number), true);
         if (block?.RootElement.Count("number") == number)

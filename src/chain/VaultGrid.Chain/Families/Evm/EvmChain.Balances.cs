@@ -43,7 +43,7 @@ public sealed partial class EvmChain
         try
         {
             if (addresses.Length > 1)
-                return await BalancesByCallAsync(node, addresses, blockHash);
+                return await BalancesByCallAsync(node, addresses, new JsonObject { ["blockHash"] = blockHash });
         }
         catch (NodeException failure)
             when (failure is { Code: RefusalCode.ChainRefused, Error: not { LacksState: true } } && addresses.Length <= MostSingleBalances)
@@ -59,10 +59,10 @@ public sealed partial class EvmChain
         return new(balances);
     }
 
-    private static async Task<ValueList<UInt256>> BalancesByCallAsync(RpcNode node, EthereumAddress[] addresses, string blockHash)
+    internal static async Task<ValueList<UInt256>> BalancesByCallAsync(RpcNode node, EthereumAddress[] addresses, JsonNode at)
     {
         byte[] creation = [.. BalancesCode, .. addresses.SelectMany(address => Abi.Encode(address))];
-        var answer = await node.CallAsync("eth_call", new EvmCall(null, creation).ToJson(), new JsonObject { ["blockHash"] = blockHash });
+        var answer = await node.CallAsync("eth_call", new EvmCall(null, creation).ToJson(), at);
         var words = answer.Bytes();
         return words.Length == addresses.Length * UInt256.Size
             ? new(words.Chunk(UInt256.Size).Select(word => UInt256.FromBigEndian(word)))

@@ -97,6 +97,14 @@ public sealed partial class EvmChain : IDisposable
     public Task<Outcome<NodeAnswer>> ForwardAsync(string method, JsonArray parameters, CancellationToken cancellationToken = default) =>
         _nodes.AnyAsync(node => NodeAnswer.AskAsync(node, method, parameters), cancellationToken);
 
+    /// <summary>Tries <see cref="EvmNeeds"/> at each node, for at most 20 seconds. It changes nothing there.</summary>
+    public Task<ChainExamination> ExamineAsync(CancellationToken cancellationToken = default)
+    {
+        var heads = new EvmHeadReader((ulong)Settings.MaxLag);
+        var examiner = new NodeExaminer<EvmTrial>(EvmNeeds.Probes, (node, end) => new(node, Settings, end), IdentifyAsync, heads, Settings);
+        return examiner.ExamineAsync(_nodes, _time, cancellationToken);
+    }
+
     /// <summary>Closes the connections.</summary>
     public void Dispose() => _nodes.Dispose();
 
@@ -120,7 +128,7 @@ public sealed partial class EvmChain : IDisposable
         throw new NodeException(RefusalCode.ChainUnknown, lack);
     }
 
-    private static async Task<ulong> FinalisedOfAsync(RpcNode node)
+    internal static async Task<ulong> FinalisedOfAsync(RpcNode node)
     {
         // A new chain with Ethereum's consensus finalises its first block after four epochs.
         const ulong FirstFinality = 4 * 32;

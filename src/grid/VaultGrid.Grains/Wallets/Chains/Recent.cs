@@ -9,11 +9,14 @@ internal sealed class Recent<T>(Func<Task<T>> ask, TimeSpan life, TimeProvider t
     private Task<T>? _answer;
     private long _asked;
 
-    public Task<T> GetAsync()
+    public Task<T> GetAsync() => GetAsync(life);
+
+    /// <summary>For a caller that takes an answer of another age.</summary>
+    public Task<T> GetAsync(TimeSpan maxAge)
     {
         lock (_lock)
         {
-            if (_answer is null || (_answer.IsCompleted && time.GetElapsedTime(_asked) >= life))
+            if (_answer is null || (_answer.IsCompleted && time.GetElapsedTime(_asked) >= maxAge))
             {
                 // On the thread pool, because the answer outlives the grain that asked first.
                 (_answer, _asked) = (Task.Run(ask), time.GetTimestamp());

@@ -16,6 +16,7 @@ internal abstract class ChainLink : IDisposable
         (Name, Id, _settings, _assets) = (name, settings.ChainName().Value, settings, settings.Assets());
         Family = ChainFamilies.Of(Id).Value;
         Watch = new ChainWatch(this, time);
+        Checker = new ChainChecker(this, time);
     }
 
     public string Name { get; }
@@ -26,6 +27,8 @@ internal abstract class ChainLink : IDisposable
     public ChainFamily Family { get; }
 
     public ChainWatch Watch { get; }
+
+    public ChainChecker Checker { get; }
 
     public TimeSpan PollInterval => _settings.PollInterval;
 
@@ -89,6 +92,9 @@ internal abstract class ChainLink : IDisposable
 
     /// <summary>How many nonces an address has used; null where the chain has none, or the nodes don't tell.</summary>
     public virtual Task<ulong?> UsedNoncesAsync(string address) => Task.FromResult<ulong?>(null);
+
+    /// <summary>Tries all that the wallet needs at each node. Callers share that through <see cref="Checker"/>.</summary>
+    public abstract Task<ChainExamination> ExamineAsync();
 
     /// <summary>The number of the newest block.</summary>
     public abstract Task<Outcome<ulong>> HeightAsync();

@@ -39,8 +39,25 @@ internal sealed class WalletWatchCommand()
             run.Screen.Progress($"given up: {DepositText.GivenUp(before, status)}");
         }
 
+        // Before the order, which a missing method may make fail.
+        await WarnOfNodesAsync(run, status.Chain);
         if (!status.IsWatched || order.RescanFrom is not null)
             status = await wallet.WatchAsync(account, order, run.Cancellation).OrEnd();
         return DepositText.Report(status);
+    }
+
+    // Scripts poll this command, so it takes a recent check. An older grid has none, and the watcher's state is shown all the same.
+    private static async Task WarnOfNodesAsync(Invocation run, string chain)
+    {
+        var answer = await run.Grid.Wallet.CheckChainAsync(new ChainCheckOrder { Chain = chain, Cached = true }, run.Cancellation);
+        if (!answer.Is(out var check, out _) || check.Status == ChainCheckText.Ok)
+            return;
+        foreach (var node in check.Nodes)
+        {
+            foreach (var fault in ChainCheckText.Faults(node))
+                run.Screen.Progress($"warning: {node.Name}: {fault}");
+        }
+
+        run.Screen.Progress($"that was found at {check.CheckedAt:u}; 'vaultgrid chain check {check.Name}' checks again");
     }
 }

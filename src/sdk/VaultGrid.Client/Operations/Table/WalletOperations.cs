@@ -21,6 +21,16 @@ internal static class WalletOperations
         Call = (grid, _, cancel) => grid.Wallet.ListChainsAsync(cancel),
     };
 
+    public static readonly Operation<ChainCheckOrder, ChainCheck> CheckWalletChain = new(Group)
+    {
+        Summary = "Tries all that the wallet needs at each blockchain node of a chain. It moves no coin.",
+        Route = IdempotentPost("/wallet/chain-checks", Body<ChainCheckOrder>()),
+
+        // A new check spends calls that all of the grid's customers share.
+        Needs = body => body.Cached is true ? new SeeAnything("any cluster") : On(Right.See, RightsScope.Grid),
+        Call = (grid, body, cancel) => grid.Wallet.CheckChainAsync(body, cancel),
+    };
+
     public static readonly Operation<PageQuery, Page<WalletAccountStatus>> ListWalletAccounts = new(Group)
     {
         Summary = "The accounts by page, in order of name.",

@@ -73,6 +73,11 @@ export class Wallet {
         return (await this.rest.get<Page<api.AssetBalance>>(route`/wallet/accounts/${account}/balances`)).items;
     }
 
+    /** Tries all that the wallet needs at each blockchain node of a chain, for up to 20 seconds. It moves no coin. */
+    checkChain(order: api.ChainCheckOrder): Promise<api.ChainCheck> {
+        return this.rest.post(route`/wallet/chain-checks`, order);
+    }
+
     /** What the account's key has paid without the wallet. An order that equals one of these waits for `adopt`. */
     listStrangers(account: string, query?: PageQuery): Promise<Page<api.StrangerStatus>> {
         return this.rest.get(route`/wallet/accounts/${account}/strangers`, query);

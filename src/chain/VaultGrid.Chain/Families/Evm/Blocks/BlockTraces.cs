@@ -5,7 +5,7 @@ internal sealed class BlockTraces(AgreedBlock block) : PartReader
 {
     private readonly Dictionary<Hash256, CallTrace> _traces = [];
 
-    private static JsonObject Tracer => new() { ["tracer"] = "callTracer" };
+    public static JsonObject Tracer => new() { ["tracer"] = "callTracer" };
 
     /// <summary>What contracts paid in a transaction; null where its trace is missing.</summary>
     public ValueList<ValueTransfer>? TransfersOf(TracedCall call) =>

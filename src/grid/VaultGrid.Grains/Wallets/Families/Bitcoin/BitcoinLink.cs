@@ -77,6 +77,8 @@ internal sealed class BitcoinLink(string name, ChainSettings settings, TimeProvi
             .Then<OwnAccount>(address => new OwnAccount(origin, address, own.MasterFingerprint));
     }
 
+    public override Task<ChainExamination> ExamineAsync() => _client.ExamineAsync();
+
     public override Task<Outcome<ulong>> HeightAsync() => _client.HeightAsync();
 
     public override Task<Outcome<string>> BlockHashAsync(ulong height) => _client.BlockHashAsync(height);

@@ -67,6 +67,8 @@ internal sealed class EvmLink : ChainLink, IBalanceHistory
             : null;
     }
 
+    public override Task<ChainExamination> ExamineAsync() => _client.ExamineAsync();
+
     public override Task<Outcome<ulong>> HeightAsync() => _client.HeightAsync();
 
     public override Task<Outcome<ulong>> FinalHeightAsync() => _client.FinalHeightAsync();

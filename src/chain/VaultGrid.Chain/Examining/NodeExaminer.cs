@@ -1,0 +1,111 @@
+namespace VaultGrid.Chain;
+
+/// <summary>Runs a family's probes at all nodes at once. Each node gets one call at a time, within its rate limit.</summary>
+internal sealed class NodeExaminer<TTrial>(
+    IReadOnlyList<Probe<TTrial>> probes,
+    Func<RpcNode, CancellationToken, TTrial> beginTrial,
+    Func<RpcNode, Task> identify,
+    IHeadReader heads,
+    ChainSettings settings
+)
+{
+    // Less than a caller waits for a silo.
+    private const int MaxSeconds = 20;
+
+    public async Task<ChainExamination> ExamineAsync(NodeSet nodes, TimeProvider time, CancellationToken cancellationToken)
+    {
+        var began = time.GetUtcNow();
+        using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(MaxSeconds), time);
+        using var end = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
+        var examined = await Task.WhenAll(nodes.All.Select(node => ExamineAsync(node, end.Token)));
+        cancellationToken.ThrowIfCancellationRequested();
+
+        var reached = examined.Select(node => node.Height).OrderDescending().ElementAt(nodes.Quorum - 1);
+        return new(began, nodes.Quorum, [.. examined.Select(node => WithLag(node, reached))]);
+    }
+
+    private NodeExamination WithLag(NodeExamination node, ulong? reached)
+    {
+        if (reached > node.Height && reached - node.Height > (ulong)settings.MaxLag)
+            return node with { Problem = $"it is at block {node.Height}, more than MaxLag behind block {reached}" };
+        return node;
+    }
+
+    private async Task<NodeExamination> ExamineAsync(RpcNode node, CancellationToken end)
+    {
+        if (await FailureOfAsync(() => identify(node), end) is { } unidentified)
+            return new(node.Name, []) { Problem = $"{settings.NodeFamily.BasicMethod}: {unidentified.Detail}" };
+
+        // Where these two fail, the probes of their methods say why.
+        string? progress = null;
+        await FailureOfAsync(async () => progress = await heads.SyncProgressAsync(node), end);
+        if (progress is not null)
+            return new(node.Name, []) { Problem = progress };
+        ulong? height = null;
+        await FailureOfAsync(async () => height = await heads.HeightAsync(node), end);
+
+        return new(node.Name, await ProbeAsync(beginTrial(node, end), end)) { Height = height };
+    }
+
+    private async Task<List<NeedFinding>> ProbeAsync(TTrial trial, CancellationToken end)
+    {
+        var findings = new List<NeedFinding>();
+        Failure? failure = null;
+        foreach (var probe in probes)
+        {
+            var applies = probe.Applies(trial);
+            if (applies is false)
+                continue;
+            if (failure is not { EndsTrial: true })
+                failure = await ConfirmedFailureOfAsync(() => probe.Run(trial, probe.Need.Method), end);
+            var need = applies is true ? probe.Need : probe.Need with { Weight = NeedWeight.Optional };
+            findings.Add(new(need, failure?.Result ?? ProbeResult.Works, failure?.Detail));
+        }
+
+        return findings;
+    }
+
+    // A sound node may answer wrongly once, while it adds a block.
+    private static async Task<Failure?> ConfirmedFailureOfAsync(Func<Task> attempt, CancellationToken end)
+    {
+        var failure = await FailureOfAsync(attempt, end);
+        return failure?.Result == ProbeResult.Wrong ? await FailureOfAsync(attempt, end) : failure;
+    }
+
+    private static async Task<Failure?> FailureOfAsync(Func<Task> attempt, CancellationToken end)
+    {
+        try
+        {
+            end.ThrowIfCancellationRequested();
+            await attempt().WaitAsync(end);
+            return null;
+        }
+        catch (ProbeException failure)
+        {
+            return new(failure.Result, failure.Message);
+        }
+        catch (NodeException failure) when (failure.IsLimited)
+        {
+            // The calls that the node still allows are the wallet's.
+            return new(ProbeResult.Untried, failure.Message, EndsTrial: true);
+        }
+        catch (NodeException failure)
+        {
+            return new(ProbeResult.Missing, failure.Message);
+        }
+        catch (OperationCanceledException)
+        {
+            return new(ProbeResult.Untried, $"the check's {MaxSeconds} seconds were over", EndsTrial: true);
+        }
+        catch (ObjectDisposedException)
+        {
+            return new(ProbeResult.Untried, "the client was closed", EndsTrial: true);
+        }
+        catch (Exception failure) when (NodeJson.IsMisshapen(failure))
+        {
+            return new(ProbeResult.Wrong, "its answer is malformed");
+        }
+    }
+
+    private sealed record Failure(ProbeResult Result, string Detail, bool EndsTrial = false);
+}
