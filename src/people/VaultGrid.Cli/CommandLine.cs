@@ -57,60 +57,64 @@ internal static class CommandLine
             : ((LeafCommand)parsed.CommandResult.Command).RunForAsync(caller, parsed);
     }
 
-    public static RootCommand Root()
+    /// <summary>The tree of commands.</summary>
+    /// <param name="firstWord">If it names a group, the others are left out: building them all takes longer than most commands run.</param>
+    public static RootCommand Root(string? firstWord = null)
     {
         var root = new RootCommand("VaultGrid: keys for custody, held by enclaves and used only as approved");
         foreach (var option in CommonOptions.All)
             root.Options.Add(option);
         foreach (var option in root.Options.OfType<HelpOption>())
             option.Action = new HelpWithExamples((HelpAction)option.Action!);
-        foreach (var command in Groups())
-            root.Subcommands.Add(command);
-        root.Subcommands.Add(new CompletionCommand());
-        root.Subcommands.Add(new ManCommand());
+        var all = Groups();
+        var named = Array.FindAll(all, group => group.Name == firstWord);
+        foreach (var (_, create) in named.Length > 0 ? named : all)
+            root.Subcommands.Add(create());
         return root;
     }
 
-    private static IEnumerable<Command> Groups() =>
+    private static (string Name, Func<Command> Create)[] Groups() =>
         [
-            CaCommands.Group(),
-            new KeygenCommand(),
-            NodeCommands.Group(),
-            ClusterCommands.Group(),
-            KeyCommands.Group(),
-            PolicyCommands.Group(),
-            RequestCommands.Group(),
-            RightsCommands.Group(),
-            WalletCommands.Group(),
-            ChainCheckCommand.Group(),
-            new Events.EventsCommand(),
-            Webhooks.WebhookCommands.Group(),
-            ThresholdCommands.Group(),
-            AuditCommands.Group(),
-            new ApproveCommand(),
-            new RejectCommand(),
-            new SignCommand(),
-            VerifyCommands.Group(new RegistryCheck()),
-            TrustCommands.Group(),
-            OperatorCommands.Group(),
-            DomainCommands.Group(),
-            new EncryptCommand(),
-            new DecryptCommand(),
-            HsmCommands.Group(),
-            UserDevices.DeviceCommands.Group(),
-            new Agents.AgentCommand(),
-            DpkCommands.Group(),
-            RelayCommands.Group(),
-            Pins.PinsCommands.Group(),
-            GridCommands.Group(),
-            new Doctor.DoctorCommand(),
+            ("ca", CaCommands.Group),
+            ("keygen", () => new KeygenCommand()),
+            ("node", NodeCommands.Group),
+            ("cluster", ClusterCommands.Group),
+            ("key", KeyCommands.Group),
+            ("policy", PolicyCommands.Group),
+            ("request", RequestCommands.Group),
+            ("rights", RightsCommands.Group),
+            ("wallet", WalletCommands.Group),
+            ("chain", ChainCheckCommand.Group),
+            ("events", () => new Events.EventsCommand()),
+            ("webhook", Webhooks.WebhookCommands.Group),
+            ("threshold", ThresholdCommands.Group),
+            ("audit", AuditCommands.Group),
+            ("approve", () => new ApproveCommand()),
+            ("reject", () => new RejectCommand()),
+            ("sign", () => new SignCommand()),
+            ("verify", () => VerifyCommands.Group(new RegistryCheck())),
+            ("trust", TrustCommands.Group),
+            ("operator", OperatorCommands.Group),
+            ("domain", DomainCommands.Group),
+            ("encrypt", () => new EncryptCommand()),
+            ("decrypt", () => new DecryptCommand()),
+            ("hsm", HsmCommands.Group),
+            ("device", UserDevices.DeviceCommands.Group),
+            ("agent", () => new Agents.AgentCommand()),
+            ("dpk", DpkCommands.Group),
+            ("relay", RelayCommands.Group),
+            ("pins", Pins.PinsCommands.Group),
+            ("grid", GridCommands.Group),
+            ("doctor", () => new Doctor.DoctorCommand()),
+            ("completion", () => new CompletionCommand()),
+            ("man", () => new ManCommand()),
         ];
 
     private static ParseResult Parse(string[] arguments)
     {
         // No response files: an argument that starts with @ means itself.
         var configuration = new ParserConfiguration { ResponseFileTokenReplacer = null };
-        var root = Root();
+        var root = Root(arguments.FirstOrDefault());
         var parsed = root.Parse(arguments, configuration);
 
         // With a request, 'key backup verify' backs up a key of that name, as it did before there was such a command.

@@ -34,6 +34,12 @@ public sealed class CommandTests
     }
 
     [Fact]
+    public void First_word_builds_only_its_own_group() =>
+        Assert.All(CommandLine.Root().Subcommands, group =>
+            Assert.Equal(group.Name, Assert.Single(CommandLine.Root(group.Name).Subcommands).Name)
+        );
+
+    [Fact]
     public void Every_example_is_understood()
     {
         foreach (var (path, leaf) in Leaves(CommandLine.Root(), "vaultgrid"))
