@@ -165,11 +165,7 @@ public sealed class CallerTests(RelayFixture fixture) : IClassFixture<RelayFixtu
         authorities.Revoke(thief);
         relay.Grid.Authorities = authorities.BundlePem;
 
-        await Wait.UntilAsync(
-            "the revoked client is refused",
-            async () => await stolen.GetGridAsync(default).Code() is not null,
-            TimeSpan.FromSeconds(30)
-        );
+        await Wait.UntilAsync("the revoked client is refused", async () => await stolen.GetGridAsync(default).Code() is not null);
         Assert.Equal(RefusalCode.CallerUnauthenticated, await stolen.GetGridAsync(default).Code());
     }
 

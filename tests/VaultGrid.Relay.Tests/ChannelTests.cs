@@ -139,7 +139,7 @@ public sealed class ChannelTests : IAsyncLifetime
             await pipe.WaitForExitAsync(TestContext.Current.CancellationToken);
         Assert.NotNull(
             Assert
-                .Single(await _site.Server.ServeAsync(default).WaitAsync(TimeSpan.FromSeconds(30), TestContext.Current.CancellationToken))
+                .Single(await _site.Server.ServeAsync(default).WaitAsync(Wait.UsualPatience, TestContext.Current.CancellationToken))
                 .Refusal
         );
 

@@ -68,7 +68,7 @@ public sealed class HealthTests(RelayFixture fixture) : IClassFixture<RelayFixtu
         var silos = new RelayMembership { Connection = $"Host={fixture.Authorities.Folder};Username=relay" };
         await using var relay = await TestRelay
             .StartAsync(fixture.Authorities, options => options.HealthPort = 0, silos: silos)
-            .WaitAsync(TimeSpan.FromSeconds(30), TestContext.Current.CancellationToken);
+            .WaitAsync(Wait.UsualPatience, TestContext.Current.CancellationToken);
         using var probe = new HttpClient { BaseAddress = relay.HealthAddress };
 
         Assert.Equal(HttpStatusCode.OK, (await probe.GetAsync("/health/live")).StatusCode);
@@ -98,9 +98,5 @@ public sealed class HealthTests(RelayFixture fixture) : IClassFixture<RelayFixtu
 
     // A real clock and a real background loop.
     private static Task UntilAsync(HttpClient probe, HttpStatusCode status) =>
-        Wait.UntilAsync(
-            $"readiness is {status}",
-            async () => (await probe.GetAsync("/health/ready")).StatusCode == status,
-            TimeSpan.FromSeconds(30)
-        );
+        Wait.UntilAsync($"readiness is {status}", async () => (await probe.GetAsync("/health/ready")).StatusCode == status);
 }

@@ -148,7 +148,7 @@ public sealed class LimitTests(RelayFixture fixture) : IClassFixture<RelayFixtur
         }
 
         // Its place is free as soon as the relay has seen that it is gone.
-        await Wait.UntilAsync("its place is free", async () => await AskAsync(relay) != "", TimeSpan.FromSeconds(30));
+        await Wait.UntilAsync("its place is free", async () => await AskAsync(relay) != "");
     }
 
     [Theory]

@@ -80,7 +80,7 @@ public sealed class OverdueTests : IDisposable
         _authorities.Time.Shift = Overdue;
         await using var relay = await TestRelay.StartAsync(_authorities, options => options.HealthPort = 0);
         using var probe = new HttpClient { BaseAddress = relay.HealthAddress };
-        using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(30));
+        using var limit = new CancellationTokenSource(Wait.UsualPatience);
         await Wait.UntilAsync("the relay is live", async () =>
             (await probe.GetStringAsync(new Uri("/health/live", UriKind.Relative), limit.Token)).Contains("live", StringComparison.Ordinal)
         );
@@ -94,10 +94,8 @@ public sealed class OverdueTests : IDisposable
         // It doesn't wait for its next refresh, a minute away.
         _authorities.RefreshLists();
         relay.Grid.Authorities = _authorities.BundlePem;
-        await Wait.UntilAsync(
-            "the relay is ready",
-            async () => (await probe.GetAsync(new Uri("/health/ready", UriKind.Relative))).StatusCode == HttpStatusCode.OK,
-            TimeSpan.FromSeconds(30)
+        await Wait.UntilAsync("the relay is ready", async () =>
+            (await probe.GetAsync(new Uri("/health/ready", UriKind.Relative))).StatusCode == HttpStatusCode.OK
         );
     }
 

@@ -32,10 +32,8 @@ public sealed class RenewalTests : IDisposable
         for (var i = 0; i < 3; i++)
             Assert.Equal(first.Certificate.Der.ToArray(), await PresentedAsync(relay));
         File.Copy(second.KeyFile, options.KeyFile, overwrite: true);
-        await Wait.UntilAsync(
-            "the new certificate is presented",
-            async () => (await PresentedAsync(relay)).AsSpan().SequenceEqual(second.Certificate.Der.Span),
-            TimeSpan.FromSeconds(30)
+        await Wait.UntilAsync("the new certificate is presented", async () =>
+            (await PresentedAsync(relay)).AsSpan().SequenceEqual(second.Certificate.Der.Span)
         );
         Assert.Null(await relay.Connect(_authorities.Client("backend")).GetGridAsync(default).Code());
     }
@@ -140,11 +138,7 @@ public sealed class RenewalTests : IDisposable
 
         // The connection that it has still speaks of the old one, so it must not last.
         Assert.Null(identity.Renew(_authorities.Client("backend").Open()));
-        await Wait.UntilAsync(
-            "the renewed client is served",
-            async () => await client.GetGridAsync(default).Code() is null,
-            TimeSpan.FromSeconds(30)
-        );
+        await Wait.UntilAsync("the renewed client is served", async () => await client.GetGridAsync(default).Code() is null);
     }
 
     public void Dispose() => _authorities.Dispose();

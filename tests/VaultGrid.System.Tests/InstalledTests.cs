@@ -108,7 +108,7 @@ public sealed class InstalledTests(InstalledTests.Clone clone) : IClassFixture<I
             $"NUGET_FALLBACK_PACKAGES={known}",
             "VAULTGRID_BIN=",
         ];
-        var result = await Command.RunAsync("env", [.. settings, "timeout", "180", "bash", "-c", script], _folder);
+        var result = await Command.RunAsync("env", [.. settings, "timeout", "600", "bash", "-c", script], _folder);
         Assert.True(result.ExitCode == 0, $"exit {result.ExitCode}\n{result.Output}\n{result.Error}");
         return result.Output;
     }

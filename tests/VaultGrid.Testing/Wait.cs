@@ -3,7 +3,9 @@ namespace VaultGrid.Testing;
 /// <summary>Polls for what happens in the background, and fails with its name if it doesn't happen in time.</summary>
 public static class Wait
 {
-    private static readonly TimeSpan UsualPatience = TimeSpan.FromMinutes(2);
+    /// <summary>A deadline that only a hang misses.</summary>
+    public static readonly TimeSpan UsualPatience = TimeSpan.FromMinutes(2);
+
     private static readonly TimeSpan MinPause = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan MaxPause = TimeSpan.FromMilliseconds(100);
 

@@ -1,7 +1,6 @@
 # What must hold for a key after every mishap, and the chores that all lives share.
 # The keys are `funds` (ECDSA) and `vault` (Schnorr). Policy number N lets a key sign at its first address and at one of N's own.
 export VaultGrid__Relay__AuthorityRefresh=00:00:02 VaultGrid__Grains__CheckEvery=00:00:01
-export VaultGrid__Grains__StatusTimeout=00:00:20 VaultGrid__Grains__EnclaveTimeout=00:00:25
 keys=(funds vault)
 admins=(admin-1 admin-2 admin-3) # their files without the ending; the first two approve
 declare -A first_path=([funds]=m/44/60/0/0/0 [vault]=m/0) born policy

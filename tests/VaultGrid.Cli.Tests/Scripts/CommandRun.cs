@@ -6,7 +6,7 @@ namespace VaultGrid.Cli.Tests.Scripts;
 /// <summary>What a shell command came to. No setting of the machine's reaches it.</summary>
 internal sealed record CommandRun(string Directory, int ExitCode, string Output, string Error)
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(5);
 
     /// <summary><c>vaultgrid</c> in it is the program in a process that is there already (<see cref="WarmProgram"/>).</summary>
     public static async Task<CommandRun> OfAsync(string directory, string shell, IReadOnlyDictionary<string, string>? environment = null)

@@ -22,5 +22,6 @@ internal static class GridEnvironment
         new Dictionary<string, string>(Of(sites[1]))
         {
             ["VAULTGRID_GRID"] = string.Join(',', sites.Addresses.Select(address => address.GetLeftPart(UriPartial.Authority))),
+            ["VAULTGRID_SITE_TIMEOUT"] = "30",
         };
 }

@@ -64,7 +64,8 @@ internal sealed class EnclaveProcess : IAsyncDisposable
     public int Id => _process!.Id;
 
     /// <summary>The port; it stays the same when the process is started again.</summary>
-    public EnclaveConnection Connection => _connection ??= new EnclaveConnection(Socket);
+    public EnclaveConnection Connection =>
+        _connection ??= new(new EnclaveConnectionOptions { SocketPath = Socket, Patience = Wait.UsualPatience });
 
     /// <summary>What it said on standard error.</summary>
     public string Log

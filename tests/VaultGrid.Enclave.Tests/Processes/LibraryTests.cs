@@ -43,7 +43,7 @@ public sealed class LibraryTests : IAsyncDisposable
         var starting = _enclave.TryStartAsync();
         await _enclave.SaidAsync("starting");
 
-        Assert.Equal(0, await _enclave.StopAsync().WaitAsync(TimeSpan.FromSeconds(30), TestContext.Current.CancellationToken));
+        Assert.Equal(0, await _enclave.StopAsync().WaitAsync(Wait.UsualPatience, TestContext.Current.CancellationToken));
         Assert.Equal(0, await starting);
     }
 

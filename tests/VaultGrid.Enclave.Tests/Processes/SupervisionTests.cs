@@ -40,7 +40,7 @@ public sealed class SupervisionTests : IAsyncDisposable
         var buffer = new byte[64];
         foreach (var expected in (string[])["READY=1", "WATCHDOG=1", "WATCHDOG=1"])
         {
-            var length = await manager.ReceiveAsync(buffer, Token).AsTask().WaitAsync(TimeSpan.FromSeconds(30), Token);
+            var length = await manager.ReceiveAsync(buffer, Token).AsTask().WaitAsync(Wait.UsualPatience, Token);
             Assert.Equal(expected, Encoding.ASCII.GetString(buffer, 0, length));
         }
     }

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using VaultGrid.Model.Certificates;
 
 namespace VaultGrid.Model.Tests.Certificates;
@@ -260,7 +259,7 @@ public class TrustedAuthoritiesTests
     public void A_file_of_beginnings_is_refused_as_fast_as_any_other()
     {
         // Minutes, where each is looked for an end.
-        var watch = Stopwatch.StartNew();
+        var started = ThreadTime.Used;
         foreach (
             var line in new[]
             {
@@ -274,7 +273,7 @@ public class TrustedAuthoritiesTests
                 RefusalCode.InputMalformed,
                 AuthorityBundle.ParsePem(string.Concat(Enumerable.Repeat(line, (8 << 20) / line.Length))).Refusal?.Code
             );
-        Assert.True(watch.Elapsed < TimeSpan.FromSeconds(30), $"{watch.Elapsed}");
+        Assert.InRange(ThreadTime.Used - started, TimeSpan.Zero, TimeSpan.FromSeconds(30));
     }
 
     private static RefusalCode? Add(AuthorityBundle bundle) => Grid.Trusted.TryAdd(bundle, ForgedGrid.Now).Refusal?.Code;

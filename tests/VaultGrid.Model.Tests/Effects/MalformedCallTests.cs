@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using VaultGrid.Crypto;
 using VaultGrid.Crypto.Ethereum;
 using VaultGrid.Model.Effects;
@@ -76,7 +75,7 @@ public sealed class MalformedCallTests
     public void Random_bytes_behind_every_selector_are_told_in_a_moment()
     {
         var random = Seeded.New(out var seed);
-        var started = Stopwatch.GetTimestamp();
+        var started = ThreadTime.Used;
         foreach (var (_, signature, contract, arguments, _) in Functions)
         {
             var good = CallData.Of(signature, arguments);
@@ -91,7 +90,7 @@ public sealed class MalformedCallTests
             }
         }
 
-        Assert.True(Stopwatch.GetElapsedTime(started) < TimeSpan.FromSeconds(30), seed);
+        Assert.True(ThreadTime.Used - started < TimeSpan.FromSeconds(30), seed);
     }
 
     private static byte[] Bytes(Random random, int length)

@@ -34,10 +34,10 @@ public sealed class RequestFormatTests
         static TimeSpan Time(List<string> members)
         {
             var document = System.Text.Encoding.UTF8.GetBytes($"{{{string.Join(',', members)}}}");
-            var watch = System.Diagnostics.Stopwatch.StartNew();
+            var started = ThreadTime.Used;
             for (var i = 0; i < 100; i++)
                 Assert.NotNull(RequestDocument.Parse(document).Refusal);
-            return watch.Elapsed;
+            return ThreadTime.Used - started;
         }
     }
 

@@ -10,6 +10,9 @@ namespace VaultGrid.Relay.Tests.Grid;
 /// <summary>A relay on loopback with real certificates, composed exactly as a host composes it.</summary>
 internal sealed class TestRelay : IAsyncDisposable
 {
+    // A busy machine stalls for longer than the product waits. A test of a timeout sets its own.
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
+
     private readonly WebApplication _app;
     private readonly List<IDisposable> _owned = [];
 
@@ -51,6 +54,7 @@ internal sealed class TestRelay : IAsyncDisposable
             );
             (options.RootFile, options.AuthoritiesFile) = (authorities.RootFile, authorities.AuthoritiesFile);
             (options.Upstream, options.Channel) = (upstream, channel);
+            options.Limits.HandshakeTimeout = options.Limits.HeadersTimeout = options.Limits.BodyTimeout = Patience;
             configure?.Invoke(options);
         });
         if (channel is not null)

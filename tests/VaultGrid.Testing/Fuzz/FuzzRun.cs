@@ -1,5 +1,4 @@
 #pragma warning disable CA5394 // reproducible bytes, not a secret
-using System.Runtime.InteropServices;
 using System.Text.RegularExpressions;
 
 namespace VaultGrid.Testing.Fuzz;
@@ -66,46 +65,24 @@ public sealed partial class FuzzRun
     private void Try(byte[] input)
     {
         var allocated = GC.GetAllocatedBytesForCurrentThread();
-        var started = ThreadTime();
+        var started = ThreadTime.Used;
         var way = Digits().Replace(WayOf(_target, input), "#");
 
         var spent = GC.GetAllocatedBytesForCurrentThread() - allocated;
         if (spent > MostAllocated)
             throw Defect(_target, input, $"it took {spent} bytes of memory");
-        if (ThreadTime() - started > Longest)
-            throw Defect(_target, input, $"it took {ThreadTime() - started} of a processor");
+        if (ThreadTime.Used - started > Longest)
+            throw Defect(_target, input, $"it took {ThreadTime.Used - started} of a processor");
         if (!_seen.Add(way) || _pool.Count >= LargestPool)
             return;
         _pool.Add(input);
         _found.Add(input);
     }
 
-    // A processor's time, not the wall's: a busy machine is no defect.
-    private static TimeSpan ThreadTime()
-    {
-        const int OfThisThread = 3;
-        return ReadClock(OfThisThread, out var time) == 0
-            ? TimeSpan.FromSeconds(time.Seconds) + TimeSpan.FromMicroseconds(time.Nanoseconds / 1000.0)
-            : default;
-    }
-
-    // int clock_gettime(clockid_t clockid, struct timespec *tp); 0 = done
-    [DllImport("libc", EntryPoint = "clock_gettime")]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static extern int ReadClock(int clock, out Moment time);
-
     private static DefectException Defect(FuzzTarget target, byte[] input, string what) =>
         new(
             $"{target.Name}: {what}\ninput ({input.Length} bytes), to be kept in tests/fuzz/corpus/{target.Name}:\n{Convert.ToBase64String(input)}"
         );
-
-    /// <summary>struct timespec { time_t tv_sec; long tv_nsec; }</summary>
-    [StructLayout(LayoutKind.Sequential)]
-    private struct Moment
-    {
-        public long Seconds;
-        public long Nanoseconds;
-    }
 
     [GeneratedRegex("[0-9]+|0x[0-9a-f]+|'[^']*'")]
     private static partial Regex Digits();
