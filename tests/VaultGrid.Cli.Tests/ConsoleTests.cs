@@ -1,4 +1,5 @@
 using System.Globalization;
+using VaultGrid.Cli.Tests.Scripts;
 using VaultGrid.Crypto;
 using VaultGrid.LocalGrid;
 using VaultGrid.Model;
@@ -35,8 +36,12 @@ public sealed class ConsoleTests(ITestOutputHelper output)
         using var names = await ConsoleDevice.PrepareAsync(grid, chain, patience.Token);
         await WorkTogetherAndFailAsync(grid, patience.Token);
 
+        using var warm = WarmProgram.Start([]);
         string[] arguments =
         [
+            $"WARM={warm.Pipes}",
+            $"WARM_FUNCTION={WarmProgram.Function}",
+            "node",
             "--test-reporter=spec",
             "console.mjs",
             grid.Ceremony.Directory,
@@ -44,7 +49,7 @@ public sealed class ConsoleTests(ITestOutputHelper output)
             grid.ConsoleAddress!.ToString(),
             chain.Url.ToString(),
         ];
-        var result = await Command.RunAsync("node", arguments, Repository.PathOf("tests", "browser")).WaitAsync(patience.Token);
+        var result = await Command.RunAsync("env", arguments, Repository.PathOf("tests", "browser")).WaitAsync(patience.Token);
         output.WriteLine(result.Output);
         Assert.True(result.ExitCode == 0, result.Error);
 

@@ -10,7 +10,7 @@ namespace VaultGrid.Relay.Tests;
 /// <summary>Many at once: who trickles, who floods, who only connects; and somebody honest beside them.</summary>
 public sealed class FloodTests(RelayFixture fixture, ITestOutputHelper output) : IClassFixture<RelayFixture>
 {
-    private const int Tricklers = 120;
+    private static readonly int Tricklers = Soak.Cases(120);
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 

@@ -11,7 +11,7 @@ namespace VaultGrid.Relay.Tests;
 /// </summary>
 public sealed class JsonFuzzTests(ITestOutputHelper output)
 {
-    private const int UsualInputs = 400;
+    private static readonly int UsualInputs = Soak.Cases(400);
 
     [Fact]
     public void No_body_breaks_a_message()

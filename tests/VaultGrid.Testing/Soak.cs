@@ -8,4 +8,7 @@ public static class Soak
 
     /// <summary>So many in a soak, a fifth otherwise.</summary>
     public static int Cases(int all) => IsOn ? all : all / 5;
+
+    /// <summary>So many in a soak, and the usual number otherwise.</summary>
+    public static int Cases(int all, int usually) => IsOn ? all : usually;
 }

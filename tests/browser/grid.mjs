@@ -25,8 +25,11 @@ const env = {
   VAULTGRID_PASSPHRASE_FILE: 'passphrase',
 };
 
+// ConsoleTests has the program running already (WarmProgram.cs).
+const vaultgrid = process.env.WARM_FUNCTION ?? 'vaultgrid() { "$0" "$@"; }';
+
 export const shell = line =>
-  execFileSync('sh', ['-ec', `vaultgrid() { "$0" "$@"; }; ${line}`, program], {
+  execFileSync('sh', ['-ec', `${vaultgrid}\n${line}`, program], {
     env,
     encoding: 'utf8',
     stdio: 'pipe',

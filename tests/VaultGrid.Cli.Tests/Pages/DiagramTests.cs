@@ -25,23 +25,34 @@ public sealed partial class DiagramTests
         Assert.Equal(Diagrams.Count(), result.Output.Split('\n', StringSplitOptions.RemoveEmptyEntries).Length);
     }
 
-    [Theory]
-    [InlineData("flowchart LR\n  accTitle: Broken\n  a --> [b", "Parse error")]
-    [InlineData("flowchart LR\n  a --> b", "accTitle")]
-    [InlineData("flowchart LR\n  accTitle: Wide\n  a ---------------> b ---------------> c ---------------> d", "pixels wide")]
-    [InlineData("stateDiagram-v2\n  accTitle: Crowded\n  a --> a: a rather long label\n  a --> b: another long label", "covers")]
-    public async Task Diagram_that_is_broken_or_unreadable_fails_with_its_place(string diagram, string says)
+    [Fact]
+    public async Task Diagram_that_is_broken_or_unreadable_fails_with_its_place()
     {
+        (string Page, string Diagram, string Says)[] flaws =
+        [
+            ("untitled.md", "flowchart LR\n  a --> b", "accTitle"),
+            ("wide.md", "flowchart LR\n  accTitle: Wide\n  a ---------------> b ---------------> c ---------------> d", "pixels wide"),
+            ("crowded.md", "stateDiagram-v2\n  accTitle: Crowded\n  a --> a: a rather long label\n  a --> b: another long label", "covers"),
+            ("broken.md", "flowchart LR\n  accTitle: Broken\n  a --> [b", "Parse error"),
+        ];
         var folder = Directory.CreateTempSubdirectory("vaultgrid-diagram-");
         try
         {
-            var page = Path.Combine(folder.FullName, "page.md");
-            await File.WriteAllTextAsync(page, $"# Page\n\n```mermaid\n{diagram}\n```\n", TestContext.Current.CancellationToken);
+            foreach (var (page, diagram, _) in flaws)
+                await File.WriteAllTextAsync(
+                    Path.Combine(folder.FullName, page),
+                    $"# Page\n\n```mermaid\n{diagram}\n```\n",
+                    TestContext.Current.CancellationToken
+                );
 
-            var result = await Command.RunAsync("node", ["diagrams.mjs", page], Repository.PathOf("tests", "browser"));
+            var result = await Command.RunAsync(
+                "node",
+                [Repository.PathOf("tests", "browser", "diagrams.mjs"), .. flaws.Select(flaw => flaw.Page)],
+                folder.FullName
+            );
 
             Assert.Equal(1, result.ExitCode);
-            Assert.Matches($"page.md:3: .*{says}", result.Error);
+            Assert.All(flaws, flaw => Assert.Matches($"{flaw.Page}:3: .*{flaw.Says}", result.Error));
         }
         finally
         {

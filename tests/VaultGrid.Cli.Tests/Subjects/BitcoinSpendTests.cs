@@ -122,11 +122,11 @@ public sealed partial class BitcoinSpendTests(LiveGrid live, RegtestNode node) :
         var account = (await desk.AskAsync($"key accounts {key} --cluster 1 --wallets")).GetProperty("bitcoinAccounts")[0];
         var wallet = new WatchingWallet(account.GetProperty("receivingDescriptor").GetString()!);
 
-        // Half of it is paid, the rest returns: 10 of 20 BTC, then 150 of 300.
-        foreach (var (value, isAllowed) in new[] { (1, true), (15, false) })
+        // Half of it is paid, the rest returns: 10 of 20 BTC, then 150 of 300. Four times 10 would exceed a node's part of the limit.
+        foreach (var (value, isAllowed) in new[] { (5, true), (75, false) })
         {
             var coins = Enumerable
-                .Range(0, 20)
+                .Range(0, 4)
                 .Select(index => (Branch: 0u, Index: (uint)index, Paid: Pays(wallet.ScriptAt(0, (uint)index), value)))
                 .ToList();
             var order =

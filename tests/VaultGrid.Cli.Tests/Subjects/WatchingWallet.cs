@@ -14,7 +14,7 @@ internal sealed partial class WatchingWallet
     private readonly ScriptPubKeyType _type;
     private readonly HDFingerprint _master;
     private readonly KeyPath _path;
-    private readonly ExtPubKey _account;
+    private readonly IHDKey _account;
 
     public WatchingWallet(string descriptor)
     {
@@ -30,7 +30,10 @@ internal sealed partial class WatchingWallet
         _master = HDFingerprint.Parse(parts.Groups["master"].Value);
         _path = KeyPath.Parse(parts.Groups["path"].Value.Replace('h', '\''));
         var key = parts.Groups["key"].Value;
-        _account = new BitcoinExtPubKey(key, key.StartsWith("xpub", StringComparison.Ordinal) ? Network.Main : Network.RegTest).ExtPubKey;
+        _account = new BitcoinExtPubKey(
+            key,
+            key.StartsWith("xpub", StringComparison.Ordinal) ? Network.Main : Network.RegTest
+        ).ExtPubKey.AsHDKeyCache();
     }
 
     /// <summary>The script of an address: branch 0 receives, branch 1 takes change.</summary>
@@ -77,7 +80,7 @@ internal sealed partial class WatchingWallet
         return psbt;
     }
 
-    private PubKey KeyAt(uint branch, uint index) => _account.Derive(branch).Derive(index).PubKey;
+    private PubKey KeyAt(uint branch, uint index) => _account.Derive(new KeyPath(branch, index))!.GetPublicKey();
 
     /// <summary>Names the key at a place as that of an input or output.</summary>
     public void AddOrigin(PSBTCoin coin, uint branch, uint index)

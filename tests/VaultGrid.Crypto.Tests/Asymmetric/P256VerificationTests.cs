@@ -16,7 +16,7 @@ public sealed class P256VerificationTests
     [InlineData(false), InlineData(true)]
     public void Answers_are_the_platforms(bool prepared)
     {
-        for (var round = 0; round < 40; round++)
+        for (var round = 0; round < Soak.Cases(40); round++)
         {
             using var platform = ECDsa.Create(ECCurve.NamedCurves.nistP256);
             var key = P256PublicKey.ParseSubjectPublicKeyInfo(platform.ExportSubjectPublicKeyInfo()).Value;

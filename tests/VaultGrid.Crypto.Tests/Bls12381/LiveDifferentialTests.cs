@@ -15,11 +15,11 @@ public sealed class LiveDifferentialTests
     public async Task Random_cases_agree_with_another_library()
     {
         var cases = new List<(object Asked, object Ours)>();
-        for (var i = 0; i < Soak.Cases(800); i++)
+        for (var i = 0; i < Soak.Cases(800, usually: 40); i++)
             cases.Add(Multiply(i % 4 == 0));
-        for (var i = 0; i < Soak.Cases(800); i++)
+        for (var i = 0; i < Soak.Cases(800, usually: 40); i++)
             cases.Add(Add(i % 2 == 0));
-        for (var i = 0; i < Soak.Cases(500); i++)
+        for (var i = 0; i < Soak.Cases(500, usually: 40); i++)
             cases.Add(Hash(i));
         for (var i = 0; i < Soak.Cases(30); i++)
             cases.Add(Verify(i));

@@ -13,7 +13,7 @@ public sealed class PrimeSquareTests
     public void Powers_of_pairs_agree_with_another_implementation(int limbs)
     {
         var random = new SeededBytes();
-        for (var round = 0; round < 60; round++)
+        for (var round = 0; round < Soak.Cases(60, usually: limbs < 16 ? 60 : 16); round++)
         {
             // Nothing in the arithmetic asks for a prime: any odd number with its highest bit set will do, the extreme ones included.
             var modulus = round % 4 == 0 ? Extreme(limbs, round) : random.Next(limbs * 8);

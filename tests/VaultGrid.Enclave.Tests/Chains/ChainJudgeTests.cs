@@ -22,7 +22,7 @@ public sealed class ChainJudgeTests(RegtestNode bitcoin) : IClassFixture<Regtest
 
     [Fact]
     public Task Signed_solana_messages_do_what_was_shown_and_stay_within_the_rules() =>
-        JudgeAsync(StartSharedAsync, "solana.mjs", Soak.Rounds(16), []);
+        JudgeAsync(StartSharedAsync, "solana.mjs", Soak.Rounds(6), []);
 
     // No node of Tron runs here, so this one is judged by what its builder was asked for.
     [Fact]

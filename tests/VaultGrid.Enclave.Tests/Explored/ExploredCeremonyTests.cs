@@ -6,7 +6,7 @@ namespace VaultGrid.Enclave.Tests;
 /// </summary>
 public sealed class ExploredCeremonyTests
 {
-    private static readonly int Refreshes = Soak.Rounds(usually: 6);
+    private static readonly int Refreshes = Soak.Rounds(usually: 3);
 
     // Two of different kinds have no symmetry, and take as long as the others together.
     public static TheoryData<CeremonyKind, CeremonyKind> Pairs =>

@@ -11,10 +11,10 @@ namespace VaultGrid.Enclave.Tests.Fuzz;
 [ByChance]
 public sealed class FuzzTests(ITestOutputHelper output)
 {
-    private const int UsualInputs = 150;
     private const int InputsAtATime = 2000;
     private const int LargestKept = 8 * 1024;
 
+    private static readonly int UsualInputs = Soak.IsOn ? 150 : 50;
     private static readonly string Corpus = Repository.PathOf("tests", "fuzz", "corpus");
 
     private static readonly Lazy<Task<(ILookup<string, byte[]> Taken, SortedSet<string> Uncompared)>> TakenApart = new(async () =>

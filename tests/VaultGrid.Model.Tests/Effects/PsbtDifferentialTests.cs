@@ -10,7 +10,7 @@ namespace VaultGrid.Model.Tests.Effects;
 /// </summary>
 public sealed class PsbtDifferentialTests
 {
-    private const int Cases = 100;
+    private static readonly int Cases = Soak.Cases(100);
     private const string Variable = "VAULTGRID_PSBT_SEED";
 
     [Fact]

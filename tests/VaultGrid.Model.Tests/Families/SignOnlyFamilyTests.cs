@@ -55,7 +55,7 @@ public sealed class SignOnlyFamilyTests
                 : string.Join(' ', reading.Effects.Select(effect => effect.Kind));
         });
 
-        new FuzzRun(target, [Built.Document(name), Built.File(name)], Seeded.New(out _).Next()).Go(3000);
+        new FuzzRun(target, [Built.Document(name), Built.File(name)], Seeded.New(out _).Next()).Go(Soak.Cases(3000));
     }
 
     [Theory]

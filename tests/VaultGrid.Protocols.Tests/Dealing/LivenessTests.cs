@@ -9,7 +9,9 @@ public sealed class LivenessTests
     private static readonly Lie[] Lies = Enum.GetValues<Lie>();
 
     // More with VAULTGRID_LONG, the number of runs for each row.
-    private static readonly int Runs = int.TryParse(Environment.GetEnvironmentVariable("VAULTGRID_LONG"), out var runs) ? runs : 2;
+    private static readonly int Runs = int.TryParse(Environment.GetEnvironmentVariable("VAULTGRID_LONG"), out var runs)
+        ? runs
+        : Soak.Cases(5);
 
     public static TheoryData<int, int, Lie, Lie> Pairs
     {

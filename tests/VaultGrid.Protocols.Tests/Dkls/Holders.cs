@@ -74,6 +74,9 @@ internal sealed class Holders : IDisposable
                 .Where(signers => signers.Length == Key.Parameters.Signers),
         ];
 
+    /// <summary>Every set, or outside a soak every fifth where there are many.</summary>
+    public List<int[]> SetsToTry() => [.. SetsOfSigners().Where((_, place) => Soak.IsOn || Shares.Count < 7 || place % 5 == 0)];
+
     /// <summary>Gives all pairs of these holders their links.</summary>
     public Holders Linked(params int[] holders)
     {

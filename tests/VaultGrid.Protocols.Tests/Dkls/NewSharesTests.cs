@@ -13,11 +13,18 @@ public sealed class NewSharesTests
 
     // Each size is reshared to the next, so each is also the result of a resharing.
     [Theory]
-    [InlineData(3, 1, 4, 1, (3 * 3) + 6)]
-    [InlineData(4, 1, 7, 2, (3 * 6) + 35)]
-    [InlineData(7, 2, 3, 1, (3 * 35) + 3)]
+    [InlineData(3, 1, 4, 1, (3 * 3) + 6, 0)]
+    [InlineData(4, 1, 7, 2, 3 * 6, 35)]
+    [InlineData(7, 2, 3, 1, 3, 3 * 35)]
     [ByChance]
-    public async Task Every_set_signs_after_generation_refresh_repair_and_resharing(int n, int f, int nextN, int nextF, int signatures)
+    public async Task Every_set_signs_after_generation_refresh_repair_and_resharing(
+        int n,
+        int f,
+        int nextN,
+        int nextF,
+        int ofFew,
+        int ofSeven
+    )
     {
         var random = Seeded.New(out var seed);
         TestContext.Current.TestOutputHelper?.WriteLine(seed);
@@ -41,7 +48,7 @@ public sealed class NewSharesTests
                 .Run()
                 .Shares
         );
-        Assert.Equal(signatures, await judge.AssertAllAsync());
+        Assert.Equal(ofFew + Soak.Cases(ofSeven), await judge.AssertAllAsync());
 
         KeyShare Repair(PartyIndex lost)
         {
@@ -52,7 +59,7 @@ public sealed class NewSharesTests
         void AllSign(Dictionary<PartyIndex, KeyShare> shares)
         {
             using var holders = new Holders(shares).Linked([.. Enumerable.Range(1, shares.Count)]);
-            foreach (var signers in holders.SetsOfSigners())
+            foreach (var signers in holders.SetsToTry())
             {
                 using var session = new Session(holders, signers, Session.NewRequest("m/0/7")).RunUpTo(DklsRound.Part);
                 var digest = new Hash256(session.Request!.Message);

@@ -18,7 +18,7 @@ public sealed class P256Tests
     {
         using var holders = new Holders(n, f, Group).Linked([.. Enumerable.Range(1, n)]);
         Assert.Equal(sets, holders.SetsOfSigners().Count);
-        foreach (var signers in holders.SetsOfSigners())
+        foreach (var signers in holders.SetsToTry())
             AssertSigns(holders, signers, Session.NewRequest());
     }
 

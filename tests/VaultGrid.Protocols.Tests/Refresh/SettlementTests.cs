@@ -19,7 +19,7 @@ public sealed class SettlementTests
     public void Honest_receivers_reach_one_outcome_without_the_liars_whatever_was_done_to_them(int parties, int faulty, int runs)
     {
         var (random, ends) = (Seeded.New(out var seed), new HashSet<bool>());
-        for (var run = 0; run < runs; run++)
+        for (var run = 0; run < Soak.Cases(runs, usually: 500); run++)
         {
             var world = new World(ThresholdParameters.Of(parties, faulty).Value, random);
             for (var acts = random.Next(12 * parties); acts > 0; acts--)

@@ -7,7 +7,7 @@ namespace VaultGrid.Protocols.Tests.ThresholdEcdsa;
 public sealed class SigningTests
 {
     // Every ordered combination up to so many; a sample of the rest, the reversed order among it.
-    private static readonly int MostCombinations = Soak.Cases(60);
+    private static readonly int MostCombinations = Soak.Cases(60, usually: 6);
 
     public static TheoryData<int, int> Sizes
     {
@@ -98,7 +98,7 @@ public sealed class SigningTests
         var all = Ordered([], clusters, threshold).ToList();
         if (all.Count <= MostCombinations)
             return all;
-        return [all[^1], .. RandomNumberGenerator.GetItems<uint[]>([.. all], 12)];
+        return [all[^1], .. RandomNumberGenerator.GetItems<uint[]>([.. all], Soak.Cases(15))];
     }
 
     private static IEnumerable<uint[]> Ordered(uint[] begun, int clusters, int threshold) =>

@@ -9,7 +9,7 @@ public sealed class ExclusionTests
     private static readonly Side[] Both = [Side.Outer, Side.Inner];
 
     [Fact]
-    public async Task In_ten_thousand_starts_at_the_same_instant_two_parts_are_never_on_and_the_switch_never_moves_under_one()
+    public async Task In_thousands_of_starts_at_the_same_instant_two_parts_are_never_on_and_the_switch_never_moves_under_one()
     {
         var folder = Directory.CreateTempSubdirectory("vg-switch-");
         var (interlock, turns, on, violations) = (new Interlock(folder.FullName), new int[3], 0, 0);
@@ -47,7 +47,7 @@ public sealed class ExclusionTests
             Task.Factory.StartNew(
                 () =>
                 {
-                    for (var round = 0; round < 10_000; round++, once())
+                    for (var round = 0; round < Soak.Cases(10_000); round++, once())
                         Assert.True(instant.SignalAndWait(Generous));
                 },
                 TaskCreationOptions.LongRunning

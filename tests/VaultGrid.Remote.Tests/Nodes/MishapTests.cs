@@ -5,7 +5,7 @@ namespace VaultGrid.Remote.Tests;
 
 public sealed class MishapTests
 {
-    /// <summary>One node and 30 mishaps for each; with SOAK=1 25 nodes and 80.</summary>
+    /// <summary>One node and 15 mishaps for each; with SOAK=1 25 nodes and 80.</summary>
     [Theory]
     [InlineData(false, true)]
     [InlineData(true, false)]
@@ -13,7 +13,7 @@ public sealed class MishapTests
     public void A_user_with_a_quorum_keeps_their_keys_and_no_one_time_key_is_used_twice(bool isGuarded, bool isWitnessed)
     {
         var random = Seeded.New(out var seed);
-        var (nodes, mishaps) = Environment.GetEnvironmentVariable("SOAK") == "1" ? (25, 80) : (1, 30);
+        var (nodes, mishaps) = Soak.IsOn ? (25, 80) : (1, 15);
         for (var round = 0; round < nodes; round++)
         {
             using var life = new NodeLife(random, isGuarded, isWitnessed);

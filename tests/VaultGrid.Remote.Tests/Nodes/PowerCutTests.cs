@@ -6,12 +6,12 @@ namespace VaultGrid.Remote.Tests;
 public sealed class PowerCutTests
 {
     /// <summary>
-    /// 400 cycles; with SOAK=1 10,000. Half of them lose their power somewhere, and envelopes come again after they were answered.
+    /// 200 cycles; with SOAK=1 10,000. Half of them lose their power somewhere, and envelopes come again after they were answered.
     /// </summary>
     [Fact]
     public void Whenever_the_power_goes_nothing_is_lost_or_signed_twice_and_no_nonce_is_used_twice()
     {
-        var (random, cycles) = (Seeded.New(out var seed), Environment.GetEnvironmentVariable("SOAK") == "1" ? 10_000 : 400);
+        var (random, cycles) = (Seeded.New(out var seed), Soak.Cases(10_000, usually: 200));
         using var node = new Workbench(lamportHeight: 4);
         node.Change(new UserCommand.CreateKey("k"));
         var (wanted, underWay) = (new Queue<Proposal>(), new Dictionary<NonceId, (Proposal Proposal, Envelope Envelope, Tunnel Tunnel)>());

@@ -58,14 +58,17 @@ public sealed class SwappedAnswerTests(LyingGrid grid) : LyingGridTest(grid)
         await ServeAsync(asked.Status);
         foreach (var (command, duty) in commands)
             await CheckTrueAsync(command, duty, asked);
-        foreach (var (swap, status) in swaps)
+
+        // Every command meets every swap for one signature and for a list. Elsewhere they take turns, since all have the one verifier.
+        var isExhaustive = Soak.IsOn || (custody, what) is (KeyCustody.Copied, Signed.Transaction) or (KeyCustody.Shared, Signed.Psbt);
+        foreach (var (turn, (swap, status)) in swaps.Index())
         {
             await ServeAsync(status);
-            foreach (var (command, duty) in commands)
+            foreach (var (command, duty) in commands.Where((_, place) => isExhaustive || place == 0 || place % swaps.Count == turn))
                 await CheckFalseAsync(swap, command, duty, asked);
         }
 
-        // All commands have the one verifier, so one of them is enough for the single members.
+        // One command is enough for the single members.
         foreach (var (member, status) in AnswerSwaps.Members(asked, elsewhere))
         {
             await ServeAsync(status);
