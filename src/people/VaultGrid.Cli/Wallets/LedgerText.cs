@@ -10,12 +10,16 @@ internal static class LedgerText
 {
     public static string Words(LedgerRefill refill) => Invariant($"the database has {refill.Taken} of {refill.Total} notes back");
 
-    public static Report Report(LedgerStatus ledger) =>
-        Describe(new Report(JsonSerializer.SerializeToNode(ledger, VaultGridJson.Answers.LedgerStatus)!), [ledger]);
-
-    public static Report Report(WalletLedgers ledgers)
+    public static Report Report(WalletLedgers ledgers, Dictionary<string, string?> strangerAlarms)
     {
-        var report = Describe(new Report(JsonSerializer.SerializeToNode(ledgers, VaultGridJson.Answers.WalletLedgers)!), ledgers.Accounts);
+        var json = JsonSerializer.SerializeToNode(ledgers, VaultGridJson.Answers.WalletLedgers)!;
+        foreach (var (index, ledger) in ledgers.Accounts.Index())
+        {
+            if (strangerAlarms.GetValueOrDefault(ledger.Account) is { } alarm)
+                json["accounts"]![index]!["strangerAlarm"] = alarm;
+        }
+
+        var report = Describe(new Report(json), ledgers.Accounts, ledger => strangerAlarms.GetValueOrDefault(ledger.Account));
         foreach (var lack in ledgers.Lacks)
             report.Field("lacking", lack);
         return report;
@@ -24,26 +28,32 @@ internal static class LedgerText
     /// <summary>Returns null if the account goes on.</summary>
     public static string? WhyItWaits(LedgerStatus ledger) => ledger.Refill is { } refill ? Words(refill) : ledger.Waits;
 
-    private static Report Describe(Report report, IReadOnlyList<LedgerStatus> ledgers)
+    private static Report Describe(Report report, IReadOnlyList<LedgerStatus> ledgers, Func<LedgerStatus, string?> alarmOf)
     {
         if (ledgers.Count == 0)
             return report.Line("no accounts");
         report.Table(
             ["account", "state", "holders", "lagging"],
-            ledgers.Select(ledger => new[] { ledger.Account, StateOf(ledger), Listed(ledger.Holders), Listed(ledger.Lagging) })
+            ledgers.Select(ledger =>
+                new[] { ledger.Account, StateOf(ledger, alarmOf(ledger)), Listed(ledger.Holders), Listed(ledger.Lagging) }
+            )
         );
-        foreach (var ledger in ledgers.Where(ledger => WhyItWaits(ledger) is not null))
-            report.Field(ledger.Account, WhyItWaits(ledger));
+        foreach (var ledger in ledgers)
+        {
+            if ((WhyItWaits(ledger) ?? alarmOf(ledger)) is { } why)
+                report.Field(ledger.Account, why);
+        }
+
         return report;
     }
 
-    private static string StateOf(LedgerStatus ledger) =>
+    private static string StateOf(LedgerStatus ledger, string? strangerAlarm) =>
         ledger switch
         {
             { Refill: not null } => "refilling",
             { Waits: not null } => "waiting",
             { IsHandedOver: false } => "handing over",
-            _ => "ready",
+            _ => strangerAlarm is null ? "ready" : "holding orders",
         };
 
     private static string Listed(IReadOnlyList<NodeId> nodes) => nodes.Count == 0 ? "-" : string.Join(',', nodes);

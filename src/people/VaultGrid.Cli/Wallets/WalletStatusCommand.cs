@@ -5,7 +5,7 @@ namespace VaultGrid.Cli.Wallets;
 internal sealed class WalletStatusCommand()
     : LeafCommand(
         "status",
-        "Show where a payment stands, or wait for it; without an id, show whether accounts wait, and why",
+        "Show where a payment stands, or wait for it; without arguments, show whether accounts wait, and why",
         "vaultgrid wallet status treasury invoice-17 --wait final"
     )
 {
@@ -15,15 +15,23 @@ internal sealed class WalletStatusCommand()
 
     protected override async Task<Report> RunAsync(Invocation run)
     {
+        var (account, id) = (run.Get(_account), run.Get(_id));
+        if (account is null && !_following.Waiting.Any(run.IsGiven))
+            return await AccountsAsync(run);
+
         // A script whose id is empty must not take exit code 0 for a payment that is final.
-        if (run.Get(_id) is null && _following.Waiting.Any(run.IsGiven))
-            throw CommandEndedException.Usage("only a payment can be waited for", "give the account and the payment's id");
+        if (account is null || id is null)
+            throw CommandEndedException.Usage("the payment's id is missing", "give the account and the id, or nothing to see all accounts");
 
         var wallet = run.Grid.Wallet;
-        if (run.Get(_account) is not { } account)
-            return LedgerText.Report(await wallet.GetLedgersAsync(run.Cancellation).OrEnd());
-        if (run.Get(_id) is not { } id)
-            return LedgerText.Report(await wallet.GetLedgerAsync(account, run.Cancellation).OrEnd());
         return await _following.FollowAsync(run, await wallet.GetPaymentAsync(account, id, run.Cancellation).OrEnd(), PaymentStates.Final);
+    }
+
+    private static async Task<Report> AccountsAsync(Invocation run)
+    {
+        var wallet = run.Grid.Wallet;
+        var ledgers = await wallet.GetLedgersAsync(run.Cancellation).OrEnd();
+        var accounts = await Listing.AllAsync(page => wallet.ListAccountsAsync(page, run.Cancellation), new PageQuery()).OrEnd();
+        return LedgerText.Report(ledgers, accounts.ToDictionary(account => account.Name, account => account.StrangerAlarm));
     }
 }

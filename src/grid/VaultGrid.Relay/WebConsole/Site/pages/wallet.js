@@ -50,7 +50,7 @@ function accountCard(account, chainName, rights) {
     {},
     link(`wallet/${account.name}`, said(account.name)),
     ' ',
-    account.alarm && badge('alarm', 'bad'),
+    (account.alarm || account.strangerAlarm) && badge('alarm', 'bad'),
   );
   const top = spread(h('div', {}, name, aside(about(account, chainName))), payButton(account, rights));
   return h('section', { class: 'card' }, top, balanceTiles(account.balances), ownAddress(account));
@@ -106,6 +106,9 @@ const TABS = {
 const alarm = account =>
   stack(notice('bad', sentence(account.alarm)), command(`vaultgrid wallet repair ${account.name}`));
 
+const heldOrders = account =>
+  stack(notice('bad', sentence(account.strangerAlarm)), command(`vaultgrid wallet strangers ${account.name}`));
+
 async function one(visit) {
   const [name, wanted] = visit.args;
   const [account, chainName] = await Promise.all([accountOf(name), chainNames()]);
@@ -114,6 +117,7 @@ async function one(visit) {
   return [
     spread(heading(said(name), about(account, chainName)), payButton(account, visit.rights, 'primary')),
     account.alarm && alarm(account),
+    account.strangerAlarm && heldOrders(account),
     card(
       'Balances',
       later(visit.live(() => ledgerOf(account), ledgerState, BALANCES_EVERY_MS)),
