@@ -20,6 +20,9 @@ internal sealed class NodeException(RefusalCode code, string message, RpcError? 
     /// <summary>True where the answer is larger than the node gives or the client takes, so that asking again can't help.</summary>
     public bool IsTooLarge { get; init; } = error?.Says("too large", "too big", "response size") is true;
 
+    /// <summary>True where the node will never answer this about an old block. Any other error of its own is an outage.</summary>
+    public bool IsLasting => Code == RefusalCode.ChainRefused && (IsForbidden || IsTooLarge || Error is null or { IsPruned: true });
+
     /// <summary>True for an HTTP status that doesn't tell whether the method is barred or the caller.</summary>
     public bool IsDenial { get; init; }
 }

@@ -72,6 +72,10 @@ internal sealed class RpcError
 
     /// <summary>True where the node has pruned a block's state, or hasn't got it yet.</summary>
     public bool LacksState =>
+        IsPruned || (!Says("revert") && Says("header not found", "unknown block", "block not found", "cannot query unfinalized"));
+
+    /// <summary>True where the node says that it doesn't keep what is asked for. One that doesn't know the block may only lag.</summary>
+    public bool IsPruned =>
         !Says("revert")
         && Says(
             "missing trie node",
@@ -81,11 +85,7 @@ internal sealed class RpcError
             "world state unavailable",
             "pruned",
             "state at block",
-            "header not found",
-            "unknown block",
-            "block not found",
             "block out of range",
-            "cannot query unfinalized",
             "no historical rpc"
         );
 

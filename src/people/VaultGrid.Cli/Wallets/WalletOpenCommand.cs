@@ -36,7 +36,10 @@ internal sealed class WalletOpenCommand()
         "--used-elsewhere",
         "The key also pays without the wallet: hold back no order that equals such a transaction"
     );
-    private readonly Option<bool> _onlyHere = Inputs.Flag("--used-only-here", "Undo --used-elsewhere for an account that is open");
+    private readonly Option<bool> _onlyHere = Inputs.Flag(
+        "--used-only-here",
+        "Pay nothing until all that the key has sent is read or explained, as after a lost site; undoes --used-elsewhere"
+    );
 
     protected override async Task<Report> RunAsync(Invocation run)
     {

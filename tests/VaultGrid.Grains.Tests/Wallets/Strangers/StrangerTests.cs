@@ -97,33 +97,52 @@ public sealed class StrangerTests(WalletSite site) : WalletTests(site)
     }
 
     [Theory]
-    [InlineData(false, false)]
-    [InlineData(false, true)]
-    [InlineData(true, false)]
-    public async Task A_failed_reading_from_before_the_opening_holds_orders_unless_the_nodes_have_pruned(bool isPruned, bool isError)
+    [InlineData("eth_getTransactionReceipt", null)]
+    [InlineData("eth_getTransactionReceipt", "internal error")]
+    [InlineData("eth_getBlockByNumber", "internal error")]
+    [InlineData("eth_getBlockByNumber", "header not found")]
+    [InlineData("eth_getTransactionCount", "internal error")]
+    public async Task An_outage_does_not_pass_for_a_pruned_past(string method, string? error)
     {
         using var key = PrivateKey.Generate();
         var account = await OpenOwnAsync(key);
         var hash = await PayOutsideAsync(account, "1");
-        await Site.Chain.MineAsync(isPruned ? 130 : 1);
-        var store = Site.Site.Service<Grains.Wallets.IWalletStore>();
-        await VaultSite.UntilAsync("it counts as opened later", async () =>
-            await store.FindAccountAsync(account.Name, Cancellation) is { } row
-            && await store.CommitAsync(new(row with { ChainRule = new() { OpenedAt = 1 } }, [])) is not null
-        );
-        if (isError)
-            Site.Node.On("eth_getTransactionReceipt", call => call.FailAsync(-32603, "internal error"));
+        await CountAsOpenedAfterAsync(account, blocks: 1);
+        if (error is null)
+            Site.Node.Lie(method, _ => null);
         else
-            Site.Node.Lie("eth_getTransactionReceipt", _ => null);
+            Site.Node.On(method, call =>
+                call.Parameters[^1]!.ToString() is "latest" or "pending" or "false" ? call.PassAsync() : call.FailAsync(-32603, error)
+            );
 
         var answer = await account.TryAsync(account.Order("rent"));
         Site.Node.Reset();
 
-        Assert.Equal(isPruned ? null : RefusalCode.ChainUnavailable, answer.Refusal?.Code);
-        if (isPruned)
-            Assert.Contains("hasn't read", string.Concat((await account.CancelAsync("rent")).Value.Warnings), StringComparison.Ordinal);
-        else
-            AssertHeld(await account.TryAsync(account.Order("rent")), hash);
+        Assert.Equal(RefusalCode.ChainUnavailable, answer.Refusal?.Code);
+        AssertHeld(await account.TryAsync(account.Order("rent")), hash);
+    }
+
+    [Fact]
+    public async Task A_pruned_past_only_warns_also_once_it_is_listed_unless_the_key_is_used_only_here()
+    {
+        using var key = PrivateKey.Generate();
+        AccountOpening opened = null!;
+        var account = await Site.OpenAsync(opening =>
+            opened = opening with { KeyId = null, OwnKey = EthereumAddress.Of(key.PublicKey).ToString() }
+        );
+        await PayOutsideAsync(account, "1");
+        await CountAsOpenedAfterAsync(account, blocks: 130);
+        Site.Node.Lie("eth_getTransactionReceipt", _ => null);
+        await account.SendAsync("first");
+        Assert.Contains("hasn't read", string.Concat((await account.CancelAsync("first")).Value.Warnings), StringComparison.Ordinal);
+
+        Site.Node.On("eth_getTransactionReceipt", call => call.FailAsync(-32603, "internal error"));
+        Assert.Null(Assert.Single(await ListAsync(account)).Hash);
+        await account.SendAsync("second");
+        await account.CancelAsync("second");
+
+        await Site.Wallet.OpenAccountAsync(opened with { UsedElsewhere = false }, Cancellation);
+        AssertHeld(await account.TryAsync(account.Order("rent")), "--nonces 0 --none");
     }
 
     [Fact]
@@ -238,6 +257,16 @@ public sealed class StrangerTests(WalletSite site) : WalletTests(site)
     {
         Assert.Equal(RefusalCode.GridUnavailable, answer.Refusal?.Code);
         Assert.Contains(words, answer.Refusal!.Detail, StringComparison.Ordinal);
+    }
+
+    private async Task CountAsOpenedAfterAsync(TestAccount account, int blocks)
+    {
+        await Site.Chain.MineAsync(blocks);
+        var store = Site.Site.Service<Grains.Wallets.IWalletStore>();
+        await VaultSite.UntilAsync("it counts as opened later", async () =>
+            await store.FindAccountAsync(account.Name, Cancellation) is { } row
+            && await store.CommitAsync(new(row with { ChainRule = new() { OpenedAt = 1 } }, [])) is not null
+        );
     }
 
     private async Task<string> PayOutsideAsync(TestAccount account, string amount, Asset? token = null)

@@ -23,7 +23,7 @@ public sealed partial class EvmChain
         if (next <= nonce)
             return new Refusal(RefusalCode.ChainUnknown, $"no block up to {newest} has used the nonce {nonce} of {address}");
 
-        var found = await BisectAsync(address, nonce, newest, reach: newest, cancellationToken);
+        var found = await BisectAsync(at => NonceAsync(address, at, cancellationToken), nonce, newest, reach: newest);
         return found.Then(edge => edge.CountBefore.Then<ulong>(_ => edge.Block));
     }
 
@@ -51,7 +51,7 @@ public sealed partial class EvmChain
         CancellationToken cancellationToken = default
     )
     {
-        if (!(await BisectAsync(address, nonce, newest, reach: 1, cancellationToken)).Is(out var edge, out var refusal))
+        if (!(await BisectAsync(CountAsync, nonce, newest, reach: 1)).Is(out var edge, out var refusal))
             return refusal;
         for (var number = edge.Block; ; number--)
         {
@@ -63,6 +63,12 @@ public sealed partial class EvmChain
             if (number == 0 || edge.Block - number >= maxBlocks)
                 return pruned;
         }
+
+        Task<Outcome<ulong>> CountAsync(BlockTag at) =>
+            AgreeOnPastAsync(
+                async node => (await node.CallAsync("eth_getTransactionCount", address.ToString(), at.ToString())).Count(),
+                cancellationToken
+            );
     }
 
     private async Task<Outcome<IReadOnlyList<MinedTransaction>>> ReadTransactionsAsync(
@@ -71,21 +77,31 @@ public sealed partial class EvmChain
         CancellationToken cancellationToken
     )
     {
-        return await _nodes.AgreeAsync(ListAsync, listed => listed, cancellationToken);
+        return await AgreeOnPastAsync(ListAsync, cancellationToken);
 
         async Task<IReadOnlyList<MinedTransaction>> ListAsync(RpcNode node)
         {
+            using var block = await WholeBlockAsync(node, number, hasLater);
+            return new ValueList<MinedTransaction>(
+                block.RootElement.GetProperty("transactions").EnumerateArray().Select(MinedTransaction.Of)
+            );
+        }
+    }
+
+    // Callers take chain.refused for a pruned past, and don't ask again.
+    private async Task<Outcome<T>> AgreeOnPastAsync<T>(Func<RpcNode, Task<T>> question, CancellationToken cancellationToken)
+        where T : notnull
+    {
+        return await _nodes.AgreeAsync(AskOneAsync, answer => answer, cancellationToken);
+
+        async Task<T> AskOneAsync(RpcNode node)
+        {
             try
             {
-                using var block = await WholeBlockAsync(node, number, hasLater);
-                return new ValueList<MinedTransaction>(
-                    block.RootElement.GetProperty("transactions").EnumerateArray().Select(MinedTransaction.Of)
-                );
+                return await question(node);
             }
-            catch (NodeException failure)
-                when (failure is { Code: RefusalCode.ChainRefused, Error.LacksState: false, IsForbidden: false, IsTooLarge: false })
+            catch (NodeException failure) when (!failure.IsLasting)
             {
-                // Callers take a refused block for a pruned one, and don't ask again.
                 throw new NodeException(RefusalCode.ChainUnavailable, failure.Message);
             }
         }
@@ -93,12 +109,11 @@ public sealed partial class EvmChain
 
     // A pruned state counts as too early, so the search ends at the oldest state or at the block, whichever is later.
     // No step goes further back than the reach, which doubles: a small one finds a recent block in few calls.
-    private async Task<Outcome<NonceEdge>> BisectAsync(
-        EthereumAddress address,
+    private static async Task<Outcome<NonceEdge>> BisectAsync(
+        Func<BlockTag, Task<Outcome<ulong>>> countAt,
         ulong nonce,
         ulong newest,
-        ulong reach,
-        CancellationToken cancellationToken
+        ulong reach
     )
     {
         var (low, high) = (0UL, newest);
@@ -106,7 +121,7 @@ public sealed partial class EvmChain
         for (; low < high; reach = Math.Min(2 * reach, newest))
         {
             var middle = high - Math.Min(reach, (high - low + 1) / 2);
-            var count = await NonceAsync(address, BlockTag.At(middle), cancellationToken);
+            var count = await countAt(BlockTag.At(middle));
             if (count.Refusal is { Code: not RefusalCode.ChainRefused } refusal)
                 return refusal;
             if (count.Is(out var next, out _) && next > nonce)

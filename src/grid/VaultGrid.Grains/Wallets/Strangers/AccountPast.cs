@@ -37,7 +37,7 @@ internal sealed class AccountPast(IGrainFactory grains, AccountLedger ledger, IA
 
         // A key's birth is dated in whole seconds.
         var older = beginnings.Count(began => began?.ToUnixTimeSeconds() <= key.Created.ToUnixTimeSeconds());
-        if (older * 2 <= beginnings.Length)
+        if (!LedgerRules.IsMost(older, beginnings.Length))
             await ChangeRuleAsync(rule => rule with { IsDoubted = true });
         return null;
     }

@@ -55,7 +55,16 @@ internal sealed class StrangerDesk(
 
     public async Task<Outcome<WalletAccount>> SetUsedElsewhereAsync(bool isUsedElsewhere)
     {
-        await ledger.ChangeAccountAsync(account => AccountPast.Ruled(account, rule => rule with { UsedElsewhere = isUsedElsewhere }));
+        // All that a key has sent which is used only here may have paid orders, also before this account was opened.
+        await ledger.ChangeAccountAsync(account =>
+            AccountPast.Ruled(account, rule =>
+                rule with
+                {
+                    UsedElsewhere = isUsedElsewhere,
+                    IsDoubted = rule.IsDoubted || !isUsedElsewhere,
+                }
+            )
+        );
         await gate.ReviewAlarmAsync();
         return await notes.ConfirmAsync() is { } unnoted ? unnoted : ledger.Account;
     }

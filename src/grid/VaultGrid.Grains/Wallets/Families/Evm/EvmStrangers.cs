@@ -22,6 +22,8 @@ internal sealed class EvmStrangers(
     // A search that failed rests so many times as long as it took.
     private const int RestFactor = 10;
 
+    private const string WayOut = "repeat the call, or if that lasts, explain it with 'vaultgrid wallet adopt'";
+
     private readonly EthereumAddress _address = EthereumAddress.Parse(ledger.Account.Address).Value;
     private ImmutableArray<NonceRun> _retried = [];
     private DateTimeOffset _restsUntil;
@@ -130,7 +132,7 @@ internal sealed class EvmStrangers(
             // An outage must not pass for a past that can't be read. What only warns would not be tried again.
             var isRead = (await ReadBlockAsync(nonce, newest, head)).Is(out var block, out refusal);
             if (!isRead && refusal!.Code.IsRetriable() && !Excusable.Without(Search.Examined).Without(Search.Unread).IsEmpty)
-                return refusal;
+                return refusal with { Detail = $"nonce {nonce} of {_address} can't be read now ({refusal.Detail}): {WayOut}" };
             if (block is null && (await chain.HeightAsync()).Refusal is { } outage)
                 return outage;
             count = block?.FirstNonce ?? 0;
