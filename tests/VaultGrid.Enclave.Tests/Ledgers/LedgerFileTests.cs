@@ -147,10 +147,10 @@ public sealed class LedgerFileTests : IAsyncLifetime
     {
         var vault = _node.Inside.Services.Vault;
         var before = (vault.State.Version, vault.Trail.Kept.Number);
-        var stored = await AppendAsync(default, "a");
+        await AppendAsync(default, "a");
         Assert.Equal(before, (vault.State.Version, vault.Trail.Kept.Number));
 
-        await _node.AskAsync(_grid.Approved(_grid.Retire(1, stored.Device)));
+        await _node.AskAsync(_grid.Approved(_grid.Retire(1, vault.State.Identity!.KeyHash)));
 
         Assert.Equal("a", TextOf(await AppendAsync(default)));
     }

@@ -16,25 +16,18 @@ public enum LedgerFit
 }
 
 /// <summary>The answer to an <see cref="AppendLedgerCall"/>. All that it tells of is on disk.</summary>
-/// <param name="Device">The hash of the holder's device key. A node that was replaced has another.</param>
 /// <param name="Fit">How the caller's position fits.</param>
 /// <param name="Notes">The first notes that follow it, if it is behind.</param>
 /// <param name="Next">The position for the next call: behind the notes that were stored or shown, or the start if contradicted.</param>
 /// <param name="End">Where the ledger ends now.</param>
-public sealed record LedgerPage(
-    Hash256 Device,
-    LedgerFit Fit,
-    IReadOnlyList<ReadOnlyMemory<byte>> Notes,
-    LedgerPosition Next,
-    LedgerPosition End
-)
+public sealed record LedgerPage(LedgerFit Fit, IReadOnlyList<ReadOnlyMemory<byte>> Notes, LedgerPosition Next, LedgerPosition End)
 {
     /// <summary>Writes an answer.</summary>
     public static void Write(WireWriter writer, LedgerPage page)
     {
         ArgumentNullException.ThrowIfNull(writer);
         ArgumentNullException.ThrowIfNull(page);
-        writer.Hash(page.Device).U8((byte)page.Fit);
+        writer.U8((byte)page.Fit);
         AppendLedgerCall.WriteNotes(writer, page.Notes);
         LedgerPosition.Write(writer, page.Next);
         LedgerPosition.Write(writer, page.End);
@@ -43,10 +36,9 @@ public sealed record LedgerPage(
     /// <summary>Reads an answer.</summary>
     public static LedgerPage Read(ref WireReader reader)
     {
-        var device = reader.Hash();
         var fit = (LedgerFit)reader.U8();
         if (!Enum.IsDefined(fit))
             reader.Fail("a position is contradicted, behind or at the end");
-        return new(device, fit, AppendLedgerCall.ReadNotes(ref reader), LedgerPosition.Read(ref reader), LedgerPosition.Read(ref reader));
+        return new(fit, AppendLedgerCall.ReadNotes(ref reader), LedgerPosition.Read(ref reader), LedgerPosition.Read(ref reader));
     }
 }

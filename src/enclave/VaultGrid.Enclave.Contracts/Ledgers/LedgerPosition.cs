@@ -15,6 +15,9 @@ public readonly record struct LedgerPosition(ulong Count, ulong Length, Hash256 
     public LedgerPosition After(ReadOnlySpan<byte> note) =>
         new(Count + 1, Length + (ulong)note.Length, Hash256.Of("ledger", [.. Hash.AsSpan(), .. Hash256.Sha256(note).AsSpan()]));
 
+    /// <summary>The position behind notes that begin here.</summary>
+    public LedgerPosition Behind(IEnumerable<ReadOnlyMemory<byte>> notes) => notes.Aggregate(this, (at, note) => at.After(note.Span));
+
     /// <summary>Writes a position.</summary>
     public static void Write(WireWriter writer, LedgerPosition position)
     {

@@ -29,10 +29,9 @@ public sealed record LedgersCall(string After = "") : EnclaveCall<LedgerList>
 public sealed record LedgerEnd(string Ledger, LedgerPosition? End);
 
 /// <summary>A page of a holder's ledgers.</summary>
-/// <param name="Device">The hash of the holder's device key.</param>
 /// <param name="Ledgers">In the ordinal order of their names.</param>
 /// <param name="HasMore">True if another page follows.</param>
-public sealed record LedgerList(Hash256 Device, IReadOnlyList<LedgerEnd> Ledgers, bool HasMore)
+public sealed record LedgerList(IReadOnlyList<LedgerEnd> Ledgers, bool HasMore)
 {
     /// <summary>The most ledgers in a page.</summary>
     public const int MaxLedgers = 1024;
@@ -42,11 +41,11 @@ public sealed record LedgerList(Hash256 Device, IReadOnlyList<LedgerEnd> Ledgers
     {
         ArgumentNullException.ThrowIfNull(writer);
         ArgumentNullException.ThrowIfNull(list);
-        writer.Hash(list.Device).List(list.Ledgers, WriteEnd).Flag(list.HasMore);
+        writer.List(list.Ledgers, WriteEnd).Flag(list.HasMore);
     }
 
     /// <summary>Reads an answer.</summary>
-    public static LedgerList Read(ref WireReader reader) => new(reader.Hash(), reader.List(MaxLedgers, ReadEnd), reader.Flag());
+    public static LedgerList Read(ref WireReader reader) => new(reader.List(MaxLedgers, ReadEnd), reader.Flag());
 
     private static void WriteEnd(WireWriter writer, LedgerEnd ledger)
     {

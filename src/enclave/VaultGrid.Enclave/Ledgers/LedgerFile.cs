@@ -15,8 +15,8 @@ internal sealed class LedgerFile(string path)
     private LedgerPosition? _damage;
 
     /// <summary>The answer of a ledger that has no file.</summary>
-    public static LedgerPage Empty(Hash256 device, LedgerPosition at) =>
-        new(device, at == default ? LedgerFit.AtEnd : LedgerFit.Contradicted, [], default, default);
+    public static LedgerPage Empty(LedgerPosition at) =>
+        new(at == default ? LedgerFit.AtEnd : LedgerFit.Contradicted, [], default, default);
 
     /// <summary>Returns null if the file is damaged or can't be read.</summary>
     public LedgerPosition? End()
@@ -36,7 +36,7 @@ internal sealed class LedgerFile(string path)
         }
     }
 
-    public Outcome<LedgerPage> Append(Hash256 device, LedgerPosition at, IReadOnlyList<ReadOnlyMemory<byte>> notes)
+    public Outcome<LedgerPage> Append(LedgerPosition at, IReadOnlyList<ReadOnlyMemory<byte>> notes)
     {
         lock (_gate)
         {
@@ -46,19 +46,16 @@ internal sealed class LedgerFile(string path)
             if (EndOf(records) is not { } end)
                 return Damaged();
             if (at != end)
-                return records.Has(at) ? Show(device, records, at, end) : new LedgerPage(device, LedgerFit.Contradicted, [], default, end);
+                return records.Has(at) ? Show(records, at, end) : new LedgerPage(LedgerFit.Contradicted, [], default, end);
 
             if (notes.Count > 0)
                 _end = end = records.Append(end, notes);
-            return new LedgerPage(device, LedgerFit.AtEnd, [], end, end);
+            return new LedgerPage(LedgerFit.AtEnd, [], end, end);
         }
     }
 
     /// <summary>Throws where <see cref="File.Exists"/> would guess: a ledger out of reach must not pass for an empty one.</summary>
     public static bool IsAbsent(string path) => (int)new FileInfo(path).Attributes == -1;
-
-    private static LedgerPosition Behind(LedgerPosition start, IEnumerable<ReadOnlyMemory<byte>> notes) =>
-        notes.Aggregate(start, (position, note) => position.After(note.Span));
 
     private void Create()
     {
@@ -81,17 +78,17 @@ internal sealed class LedgerFile(string path)
             return null;
 
         // A killed process may have left whole notes, or the file's name, in the kernel's memory alone.
-        var end = Behind(mark, records.NotesFrom(mark));
+        var end = mark.Behind(records.NotesFrom(mark));
         records.CutAt(end);
         DurableFile.SyncDirectory(Path.GetDirectoryName(path)!);
         return _end = end;
     }
 
-    private Outcome<LedgerPage> Show(Hash256 device, LedgerRecords records, LedgerPosition at, LedgerPosition end)
+    private Outcome<LedgerPage> Show(LedgerRecords records, LedgerPosition at, LedgerPosition end)
     {
         var notes = AppendLedgerCall.FirstPage(records.NotesFrom(at));
         if (notes.Count > 0)
-            return new LedgerPage(device, LedgerFit.Behind, notes, Behind(at, notes), end);
+            return new LedgerPage(LedgerFit.Behind, notes, at.Behind(notes), end);
         _damage = at;
         return Damaged();
     }

@@ -20,15 +20,13 @@ internal sealed class LedgerModule(string storeFolder) : IEnclaveModule
         calls.Add(EnclaveCallKind.Ledgers, LedgersCall.Read, List, LedgerList.Write);
     }
 
-    private static Hash256 DeviceOf(CallContext context) => context.State.Identity!.KeyHash;
-
     private Outcome<LedgerPage> Append(AppendLedgerCall call, CallContext context)
     {
         // Asking for a name leaves nothing behind, on disk or in memory.
         var begins = call.At == default && call.Notes.Count > 0;
         if (!begins && LedgerFile.IsAbsent(PathOf(call.Ledger)))
-            return LedgerFile.Empty(DeviceOf(context), call.At);
-        return FileOf(call.Ledger).Append(DeviceOf(context), call.At, call.Notes);
+            return LedgerFile.Empty(call.At);
+        return FileOf(call.Ledger).Append(call.At, call.Notes);
     }
 
     private Outcome<LedgerList> List(LedgersCall call, CallContext context)
@@ -40,7 +38,7 @@ internal sealed class LedgerModule(string storeFolder) : IEnclaveModule
             .Order(StringComparer.Ordinal)
             .ToList();
         var page = names.Take(LedgerList.MaxLedgers).Select(name => new LedgerEnd(name, FileOf(name).End()));
-        return new LedgerList(DeviceOf(context), [.. page], names.Count > LedgerList.MaxLedgers);
+        return new LedgerList([.. page], names.Count > LedgerList.MaxLedgers);
     }
 
     private string PathOf(string ledger) => Path.Combine(_folder, ledger + Extension);

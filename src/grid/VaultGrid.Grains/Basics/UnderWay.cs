@@ -8,4 +8,17 @@ internal static class UnderWay
     /// <param name="begin">Begins it.</param>
     public static TTask Share<TTask>(ref TTask? last, Func<TTask> begin)
         where TTask : Task => last is { IsCompleted: false } ? last : last = begin();
+
+    /// <summary>Waits for work that goes on in any case. What it throws is left in it.</summary>
+    public static async Task<bool> EndsWithinAsync(
+        this Task work,
+        TimeSpan patience,
+        TimeProvider time,
+        CancellationToken cancellationToken
+    )
+    {
+        await work.WaitAsync(patience, time, cancellationToken)
+            .ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
+        return work.IsCompleted;
+    }
 }

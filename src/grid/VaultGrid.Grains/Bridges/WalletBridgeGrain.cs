@@ -11,7 +11,7 @@ internal sealed partial class WalletBridgeGrain(BridgeAdmission admission, IWall
 {
     private const string Door = "wallet";
 
-    private IWalletLedgersGrain Ledgers => GrainFactory.GetGrain<IWalletLedgersGrain>(IGridGrain.Key);
+    private IWalletLedgersGrain Ledgers => GrainFactory.Ledgers();
 
     public Task<Answer<WalletPage<WalletChainReport>>> ListChainsAsync(CancellationToken cancellationToken) =>
         Task.FromResult<Answer<WalletPage<WalletChainReport>>>(

@@ -145,10 +145,9 @@ internal sealed partial class EnclaveGrain(
 
     private async Task<bool> EndsWithinAsync(Task task, TimeSpan timeout, CancellationToken cancellationToken)
     {
-        await task.WaitAsync(timeout, time, cancellationToken)
-            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+        var hasEnded = await task.EndsWithinAsync(timeout, time, cancellationToken);
         cancellationToken.ThrowIfCancellationRequested();
-        return task.IsCompleted;
+        return hasEnded;
     }
 
     private static Refusal Silent(string node, TimeSpan timeout) =>

@@ -7,7 +7,7 @@ namespace VaultGrid.Grains.Tests.Wallets;
 /// <summary>A database with its silo. It can go back to any of its commits, and to being empty.</summary>
 internal sealed class LedgerDatabase : ILedgerHome
 {
-    private static readonly GridStateSerializer Serializer = new(GrainAssemblies.All);
+    public static readonly GridStateSerializer Serializer = new(GrainAssemblies.All);
 
     private readonly LedgerWorld _world;
     private readonly List<(LedgerState State, ImmutableDictionary<NotePlace, LedgerRecord> Notes)> _commits = [(new(), [])];
@@ -53,6 +53,8 @@ internal sealed class LedgerDatabase : ILedgerHome
     }
 
     public Task<ImmutableArray<NodeId>> NodesAsync() => Task.FromResult(_world.Files.Keys.ToImmutableArray());
+
+    public Task<ImmutableArray<NodeId>> HoldersAsync() => Task.FromResult(_world.Holders);
 
     public async Task<Outcome<LedgerPage>> AppendAsync(NodeId node, LedgerPosition at, IReadOnlyList<ReadOnlyMemory<byte>> records) =>
         CutOff.Contains(node) ? Silence : await _world.AppendAsync(node, at, records);

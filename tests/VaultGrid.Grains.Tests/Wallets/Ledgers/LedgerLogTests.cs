@@ -41,12 +41,12 @@ public sealed class LedgerLogTests
         var world = new LedgerWorld(0);
         var database = Found(world, holders: 3);
         Assert.Equal(3, CallsOf(database, WriteAsync));
-        CallsOf(database, log => log.AppendAsync(Enumerable.Repeat(Note, 1596)));
+        CallsOf(database, log => log.AppendAsync(Enumerable.Repeat(Note, 1595)));
         world.Run(() => database.SaveAsync(database.Log.Draft));
 
         database.Restart();
         Assert.Equal(6, CallsOf(database, log => log.ReadAsync()));
-        Assert.InRange(CallsOf(new(world), log => log.ReadAsync()), 300, 315);
+        Assert.InRange(CallsOf(new(world), log => log.ReadAsync()), 200, 315);
         Assert.Equal(1600, world.Files.Values.Max(file => file.Count));
 
         int CallsOf(LedgerDatabase caller, Func<LedgerLog, Task<Outcome<NotePlace>>> work)

@@ -20,6 +20,10 @@ internal sealed class LedgerWorld(int seed) : SynchronizationContext
             .Range(1, 6)
             .ToDictionary(index => new NodeId(VaultSite.Cluster, (uint)index), _ => new List<(ReadOnlyMemory<byte>, LedgerPosition)>());
 
+    /// <summary>Who holds the account's key.</summary>
+    public ImmutableArray<NodeId> Holders { get; init; } =
+    [new(VaultSite.Cluster, 1), new(VaultSite.Cluster, 2), new(VaultSite.Cluster, 3)];
+
     public bool IsLossy { get; set; }
 
     public int Calls { get; private set; }
@@ -72,12 +76,12 @@ internal sealed class LedgerWorld(int seed) : SynchronizationContext
     {
         var file = Files[node];
         if (file.ElementAtOrDefault((int)at.Count - 1).End != at)
-            return new(default, LedgerFit.Contradicted, [], default, file.LastOrDefault().End);
+            return new(LedgerFit.Contradicted, [], default, file.LastOrDefault().End);
         if (file.Skip((int)at.Count).Take(16).ToList() is [.., var last] missed)
-            return new(default, LedgerFit.Behind, missed.ConvertAll(one => one.Record), last.End, file[^1].End);
+            return new(LedgerFit.Behind, missed.ConvertAll(one => one.Record), last.End, file[^1].End);
         foreach (var record in records)
             file.Add((record, at = at.After(record.Span)));
-        return new(default, LedgerFit.AtEnd, [], at, at);
+        return new(LedgerFit.AtEnd, [], at, at);
     }
 
     // No two terms are drawn in one instant, and no patience runs out.

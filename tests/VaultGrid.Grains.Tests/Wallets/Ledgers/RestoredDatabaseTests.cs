@@ -366,6 +366,28 @@ public sealed class RestoredDatabaseTests(WalletSite site) : IClassFixture<Walle
         }
     }
 
+    [Fact]
+    public async Task A_payment_that_is_stored_as_final_takes_the_replacement_that_followed_the_loss_of_its_block()
+    {
+        var account = await site.OpenAsync();
+        await account.PayAsync(account.Order("WD-1"), Final);
+        var final = (await site.Site.Service<IWalletStore>().FindPaymentAsync(account.Name, "WD-1", Cancellation))!;
+        var reopened = final with
+        {
+            State = PaymentState.Sent,
+            Receipt = null,
+            LostEnds = [new(final.State, final.Receipt!, [], final.Ordered, final.Ordered)],
+        };
+        var hash = Hash256.Sha256("replacement"u8).ToString();
+        var replaced = reopened with { Versions = [final.Versions[0] with { Hash = hash }] };
+        var loss = new EndsNote { Account = account.Name, Payments = [reopened] };
+        var replacement = new PayoutNote { Account = account.Name, Payments = [replaced.AsSent(hash)] };
+
+        await site.Site.Grains.Account(account.Name).TakeBackAsync([loss, replacement], Cancellation);
+
+        Assert.Contains(hash, (await account.UntilAsync("WD-1", Final)).Transactions.Select(sent => sent.Hash));
+    }
+
     private static async Task<List<string>> EndsAsync(TestAccount account) =>
         [
             .. (await account.EventsAsync())

@@ -67,6 +67,10 @@ public sealed record LedgerState
     /// <summary>True where it was seeded before every node's journal of 0.4.0 was read to its end.</summary>
     [Id(15)]
     public bool AwaitsLines { get; init; }
+
+    /// <summary>The keys that wallets have sealed its records with. This database uses the first. No holder may learn one.</summary>
+    [Id(16)]
+    public ImmutableArray<Hash256> SealKeys { get; init; } = [];
 }
 
 /// <summary>Names a note.</summary>
@@ -121,6 +125,14 @@ public sealed record HolderFile([property: Id(0)] NodeId Node)
     /// <summary>The labels under which the node has lost records.</summary>
     [Id(7)]
     public ImmutableArray<long> LostLabels { get; init; } = [];
+
+    /// <summary>Its last pieces of keys for seals.</summary>
+    [Id(8)]
+    public ImmutableArray<Hash256> Pieces { get; init; } = [];
+
+    /// <summary>True while it doesn't count, since it has records that no wallet is known to have written.</summary>
+    [Id(9)]
+    public bool IsDoubted { get; init; }
 }
 
 /// <summary>What a database had forgotten of an account.</summary>

@@ -7,6 +7,9 @@ namespace VaultGrid.Grains.Wallets;
 /// <summary>Opens the accounts again whose ledgers the nodes have and the database doesn't know.</summary>
 internal sealed class ForgottenAccounts(IGrainFactory grains, IWalletStore store, IGrainStorageSerializer serializer)
 {
+    // Below every noted revision, so that the first sealed term replaces what one node alone has said.
+    private const int Hearsay = -1;
+
     /// <summary>Null where the ledger's account is open now, or never came about.</summary>
     public async Task<Refusal?> ReopenAsync(string ledger, IEnumerable<NodeId> holders)
     {
@@ -14,25 +17,37 @@ internal sealed class ForgottenAccounts(IGrainFactory grains, IWalletStore store
             return null;
 
         Refusal? unread = null;
+        var openings = new List<LedgerRecord>();
         foreach (var node in holders)
         {
             var read = await grains.Enclave(node).AskAsync(new AppendLedgerCall(ledger, default, []), CancellationToken.None);
-            if (
-                !read.Is(out var page, out _)
-                || page.Next != page.Notes.Aggregate(default(LedgerPosition), (at, one) => at.After(one.Span))
-            )
+            if (!read.Is(out var page, out _) || page.Next != default(LedgerPosition).Behind(page.Notes))
                 unread = new Refusal(RefusalCode.GridUnavailable, $"node {node} has the ledger {ledger}, and doesn't show it; try again");
-            else if (OriginIn(page) is { } origin && origin.LedgerName() == ledger)
-                return await AddAsync(origin);
+            else if (page.Notes.Select(LedgerSeals.Peek).FirstOrDefault(one => one?.Kind == LedgerRecordKind.Note) is { } opening)
+            {
+                if (openings.Exists(other => other.Bytes.Span.SequenceEqual(opening.Bytes.Span)) && OriginIn(opening, ledger) is { } agreed)
+                    return await AddAsync(agreed);
+                openings.Add(opening);
+            }
         }
 
-        return unread;
+        return openings.Select(opening => OriginIn(opening, ledger)).OfType<WalletAccount>().FirstOrDefault() is { } origin
+            ? await AddAsync(origin with { Revision = Hearsay })
+            : unread;
     }
 
-    private WalletAccount? OriginIn(LedgerPage page) =>
-        (
-            page.Notes.Select(LedgerRecord.Parse).FirstOrDefault(one => one?.Kind == LedgerRecordKind.Note)?.ToNote(serializer) as TermNote
-        )?.Origin;
+    private WalletAccount? OriginIn(LedgerRecord opening, string ledger)
+    {
+        try
+        {
+            return opening.ToNote(serializer) is TermNote { Origin: { } origin } && origin.LedgerName() == ledger ? origin.Origin() : null;
+        }
+        catch (Exception failure) when (!failure.MayPass())
+        {
+            // A node may show any bytes, and the other accounts must not wait for them.
+            return null;
+        }
+    }
 
     private async Task<Refusal?> AddAsync(WalletAccount origin)
     {

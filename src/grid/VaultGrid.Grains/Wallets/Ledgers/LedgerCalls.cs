@@ -38,19 +38,6 @@ internal static class LedgerCalls
         int limit
     ) => [.. (await store.ListNotesAsync(ledger, from, limit, CancellationToken.None)).Select(bytes => LedgerRecord.Parse(bytes)!)];
 
-    /// <summary>Waits for work that goes on in any case. What it throws is left in it.</summary>
-    public static async Task<bool> EndsWithinAsync(
-        this Task work,
-        TimeSpan patience,
-        TimeProvider time,
-        CancellationToken cancellationToken
-    )
-    {
-        await work.WaitAsync(patience, time, cancellationToken)
-            .ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
-        return work.IsCompleted;
-    }
-
     /// <summary>All accounts but the hidden ones, in order of name.</summary>
     public static async IAsyncEnumerable<WalletAccount> AllAccountsAsync(this IWalletStore store)
     {

@@ -4,13 +4,15 @@ using VaultGrid.Grains.Enclaves;
 namespace VaultGrid.Grains.Wallets;
 
 /// <summary>An account's row and this site's enclaves.</summary>
-internal sealed class LedgerHome(IGrainFactory grains, IWalletStore store, AccountLedger row) : ILedgerHome
+internal sealed class LedgerHome(IGrainFactory grains, IWalletStore store, LedgerHolders holders, AccountLedger row) : ILedgerHome
 {
     private readonly string _name = row.Account.LedgerName();
 
     public WalletAccount Origin => row.Account.Origin();
 
     public async Task<ImmutableArray<NodeId>> NodesAsync() => (await grains.AttachedAsync()).Nodes;
+
+    public Task<ImmutableArray<NodeId>> HoldersAsync() => holders.OrSeatedAsync(row.Account);
 
     public Task<Outcome<LedgerPage>> AppendAsync(NodeId node, LedgerPosition at, IReadOnlyList<ReadOnlyMemory<byte>> records) =>
         grains.Enclave(node).AskAsync(new AppendLedgerCall(_name, at, records), CancellationToken.None);

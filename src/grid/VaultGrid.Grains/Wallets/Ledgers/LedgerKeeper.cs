@@ -110,6 +110,8 @@ internal sealed class LedgerKeeper(
         var round = await log.SearchAsync(wanted.Refusal is null ? wanted.Value : []);
         if (log.Exists)
             return null;
+        if (log.Doubt is { } doubt)
+            return doubt;
         if (!wanted.Is(out var nodes, out var refusal))
             return refusal;
 
@@ -192,6 +194,7 @@ internal sealed class LedgerKeeper(
             return LedgerWords.Overtaken;
         if (lack is not null)
         {
+            await log.BelieveAsync();
             if (await SurvivorsAsync(log) is not [_, ..] survivors)
                 return new Refusal(
                     RefusalCode.GridUnavailable,

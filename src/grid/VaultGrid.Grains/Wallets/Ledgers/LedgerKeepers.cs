@@ -14,7 +14,7 @@ internal sealed class LedgerKeepers(
 {
     public LedgerKeeper For(AccountLedger row, ChainLink chain, NoteIntake.OwnIntake takeOwn)
     {
-        var home = new LedgerHome(grains, store, row);
+        var home = new LedgerHome(grains, store, holders, row);
         var intake = new NoteIntake(grains, store, deposits, chain, row, takeOwn, time);
         var journal = new AccountJournal(grains, store, row, intake, serializer, time);
         var check = new NoteCheck(store, deposits, row);

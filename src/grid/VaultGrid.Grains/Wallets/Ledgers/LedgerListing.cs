@@ -18,13 +18,15 @@ internal sealed class LedgerListing(GridNodes grid, Dictionary<NodeId, Outcome<D
         && grid.Nodes.Count(node => !HasSpoken(node)) <= 1
         && grid.Nodes.GroupBy(node => node.Cluster).All(nodes => nodes.Any(HasSpoken));
 
-    /// <summary>The accounts' ledgers, each with the nodes that have it.</summary>
+    /// <summary>The accounts' ledgers, each with the nodes that have it. A made-up one comes too late to take a name.</summary>
     public IEnumerable<IGrouping<string, NodeId>> Ledgers =>
         from answer in answers
         where answer.Value.Refusal is null
         from ledger in answer.Value.Value.Keys
         where AccountOrigin.AccountOf(ledger) is not null
-        group answer.Key by ledger;
+        group answer.Key by ledger into holders
+        orderby holders.Count() == 1
+        select holders;
 
     /// <summary>All ledgers of a node, and where they end.</summary>
     public static async Task<Outcome<Dictionary<string, LedgerPosition?>>> AskAsync(IGrainFactory grains, NodeId node)

@@ -79,5 +79,6 @@ internal sealed class LedgerStanding
     }
 
     // A payment doesn't wait for its last holder, whose position is stored with the next commit.
-    private bool Lags(HolderFile file) => file.Label == 0 || (_state.Taken.IsAfter(file.Tip) && !_moved.Contains(file.Node));
+    private bool Lags(HolderFile file) =>
+        file.Label == 0 || file.IsDoubted || (_state.Taken.IsAfter(file.Tip) && !_moved.Contains(file.Node));
 }

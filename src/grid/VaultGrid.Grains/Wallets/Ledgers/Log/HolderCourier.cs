@@ -9,9 +9,11 @@ namespace VaultGrid.Grains.Wallets;
 internal sealed class HolderCourier(ILedgerHome home, LedgerDraft draft, NoteTree tree)
 {
     private static readonly Refusal Garbled = new(RefusalCode.GridUnavailable, "its answer doesn't fit its file");
+    private static readonly Refusal Unsealed = new(RefusalCode.GridUnavailable, "its file has records without a known seal");
 
     private readonly Dictionary<NodeId, SingleFlight<Outcome<HolderFile>>> _visits = [];
     private readonly HashSet<NodeId> _answering = [];
+    private readonly LedgerSeals _seals = new(draft);
 
     /// <summary>What is to be written; null where files are only read. It ends once a later term is known.</summary>
     public Delivery? Delivery
@@ -19,6 +21,9 @@ internal sealed class HolderCourier(ILedgerHome home, LedgerDraft draft, NoteTre
         get => field?.Term == draft.State.Term ? field : null;
         set;
     }
+
+    /// <summary>The nodes whose records need no seal, by a person's word.</summary>
+    public ImmutableArray<NodeId> Believed { get; set; } = [];
 
     public HolderRound Visit(IEnumerable<NodeId> nodes) => new([.. nodes.Select(node => (node, VisitsOf(node).AskAsync()))]);
 
@@ -43,7 +48,14 @@ internal sealed class HolderCourier(ILedgerHome home, LedgerDraft draft, NoteTre
     private async Task<Outcome<bool>> DeliverAsync(NodeId node, Delivery delivery)
     {
         var file = draft.State.FileOf(node);
+
+        // A sealed claim would have ended the delivery. This one closes only its own file.
+        if (file.Term > delivery.Term)
+            return (await ExchangeAsync(node, [])).Then<bool>(wasAtEnd => wasAtEnd ? Doubt(node) : false);
+
         var due = new List<LedgerRecord>();
+        if (_seals.PieceFor(node) is var piece && !file.Pieces.Contains(piece))
+            due.Add(LedgerRecord.Of(piece));
         if (file.Label == 0)
             due.Add(LedgerRecord.Label(RandomIds.NextMark()));
         if (file.Term < delivery.Term)
@@ -78,14 +90,15 @@ internal sealed class HolderCourier(ILedgerHome home, LedgerDraft draft, NoteTre
     }
 
     // True where the known position was the file's end, so that the records are stored.
-    private async Task<Outcome<bool>> ExchangeAsync(NodeId node, List<LedgerRecord> offered)
+    private async Task<Outcome<bool>> ExchangeAsync(NodeId node, List<LedgerRecord> due)
     {
         var file = draft.State.FileOf(node);
+        var offered = _seals.Seal(file, due).ToList();
         _answering.Remove(node);
-        if (!(await home.AppendAsync(node, file.Position(), offered.ConvertAll(one => one.Bytes))).Is(out var page, out var refusal))
+        if (!(await home.AppendAsync(node, file.Position(), offered.ConvertAll(one => one.Stored))).Is(out var page, out var refusal))
             return refusal;
 
-        var shown = page.Notes.Select(LedgerRecord.Parse).OfType<LedgerRecord>().ToList();
+        var shown = _seals.Check(file, page.Notes);
         var next = page.Fit switch
         {
             LedgerFit.AtEnd when shown.Count == 0 => offered.Aggregate(file, LedgerRules.After),
@@ -96,13 +109,33 @@ internal sealed class HolderCourier(ILedgerHome home, LedgerDraft draft, NoteTre
         if (next is null || next.Position() != page.Next)
             return Garbled;
 
+        // A seal vouches for the notes before it too, since its writer had taken them.
+        var isBelieved = shown.Exists(one => !one.IsSealed) && await IsBelievedAsync(node);
+        if (!isBelieved && shown.FindLast(one => one.IsSealed || IsNote(one)) is { IsSealed: false })
+            return Doubt(node);
+
         _answering.Add(node);
-        shown.ForEach(Learn);
+        foreach (var filed in shown.Where(one => isBelieved || one.IsSealed || IsNote(one)))
+            Learn(filed.Record);
+        next = next with { IsDoubted = false };
         if (next != file)
             draft.State = draft.State.With(next);
         if (shown.Count > 0 && draft.Unsaved.Count >= NoteTree.PageLength && !await home.SaveAsync(draft))
             return LedgerWords.Overtaken;
         return page.Fit == LedgerFit.AtEnd;
+
+        static bool IsNote(FiledRecord filed) => filed.Record.Kind == LedgerRecordKind.Note;
+    }
+
+    private async Task<bool> IsBelievedAsync(NodeId node) =>
+        Believed.Contains(node)
+        || LedgerRules.IsBelieved(node, [.. (await home.HoldersAsync()).Union(LedgerRules.NodesOf(draft.State.Rosters))]);
+
+    private Refusal Doubt(NodeId node)
+    {
+        if (draft.State.FileOf(node) is { IsDoubted: false } file)
+            draft.State = draft.State.With(file with { IsDoubted = true });
+        return Unsealed;
     }
 
     private void Learn(LedgerRecord record)
@@ -110,6 +143,8 @@ internal sealed class HolderCourier(ILedgerHome home, LedgerDraft draft, NoteTre
         // Another writer may have drawn the very same term. Only claims that are known to be one's own are counted.
         if (record.Kind == LedgerRecordKind.Claim && Delivery is { Through: null } claiming && claiming.Term == record.Value)
             Delivery = null;
+        if (record.Kind is LedgerRecordKind.Claim or LedgerRecordKind.Note && record.Value > draft.State.Term)
+            draft.State = draft.State with { Term = record.Value };
         if (record.Kind != LedgerRecordKind.Note)
             return;
         if (record.Place.IsAfter(draft.State.Tip))

@@ -11,6 +11,9 @@ internal interface ILedgerHome
     /// <summary>The nodes at which a file of the ledger may lie.</summary>
     Task<ImmutableArray<NodeId>> NodesAsync();
 
+    /// <summary>The nodes that are to hold it, by the enclaves' records.</summary>
+    Task<ImmutableArray<NodeId>> HoldersAsync();
+
     Task<Outcome<LedgerPage>> AppendAsync(NodeId node, LedgerPosition at, IReadOnlyList<ReadOnlyMemory<byte>> records);
 
     /// <summary>Stored notes of one term, from a number on.</summary>

@@ -35,6 +35,11 @@ internal sealed class LedgerLog
     /// <summary>False until a note of this ledger is known.</summary>
     public bool Exists => Tip != NotePlace.Start;
 
+    /// <summary>Set while a node shows what no known key has sealed. It lies, or is the only one to answer that has the ledger.</summary>
+    public Refusal? Doubt => Doubted is [var node, ..] ? LedgerWords.Doubted(_home.Origin.Name, node) : null;
+
+    private ImmutableArray<NodeId> Doubted => [.. Draft.State.Files.Where(file => file.IsDoubted).Select(file => file.Node)];
+
     private NotePlace Tip => Draft.State.Tip;
 
     private bool Leads => _courier.Delivery?.Through == _firm;
@@ -65,13 +70,30 @@ internal sealed class LedgerLog
     public async Task<HolderRound> SearchAsync(ImmutableArray<NodeId> holders)
     {
         _courier.Delivery = null;
+        var keys = Draft.State.SealKeys;
         var round = _courier.Visit(holders.Union(await _home.NodesAsync()));
         await round.UntilAsync(files => Exists || IsMost(holders.Count(node => HasSpoken(node, files)), holders.Length));
         await round.UntilAsync(_ => Exists).EndsWithinAsync(Patience, _time, CancellationToken.None);
-        return round;
+        return Exists || keys == Draft.State.SealKeys ? round : await SearchAsync(holders);
 
         bool HasSpoken(NodeId node, List<HolderFile> files) =>
             files.Exists(file => file.Node == node) || round.RefusalOf(node)?.Code == RefusalCode.InputUnsupported;
+    }
+
+    /// <summary>Takes doubted files as they are, unless the database has the ledger's key and so knows better.</summary>
+    public async Task BelieveAsync()
+    {
+        if (Exists && !Draft.State.SealKeys.IsEmpty)
+            return;
+        _courier.Believed = Doubted;
+        try
+        {
+            await _courier.Visit(Doubted).All;
+        }
+        finally
+        {
+            _courier.Believed = [];
+        }
     }
 
     /// <summary>Starts a roster without the word of an earlier one, behind the newest known note.</summary>
@@ -109,10 +131,12 @@ internal sealed class LedgerLog
     }
 
     // A roster that an old database names may be gone, so the first reading and the one after a failure ask every node.
+    // A file that answered before its key was found is asked again.
     private async Task<Outcome<NotePlace>> FindTipAsync()
     {
         var tip = Tip;
         var rosters = await Tree.RostersAtAsync(tip);
+        var keys = Draft.State.SealKeys;
         var asksAll = !_knowsRoster;
         var round = _courier.Visit(NodesOf(rosters).Union(asksAll ? await _home.NodesAsync() : []));
         _knowsRoster = await round.UntilAsync(async files =>
@@ -122,7 +146,7 @@ internal sealed class LedgerLog
             return HasMajority(rosters, files, _ => true);
         });
         if (!_knowsRoster)
-            return asksAll ? NoMajority(rosters, round) : await FindTipAsync();
+            return asksAll && keys == Draft.State.SealKeys ? NoMajority(rosters, round) : await FindTipAsync();
         if (IsFirm(tip, rosters, round.Answered))
             _firm = tip;
         return tip;
@@ -174,5 +198,7 @@ internal sealed class LedgerLog
     }
 
     private Refusal NoMajority(ImmutableArray<Roster> rosters, HolderRound round) =>
-        LedgerWords.NoMajority(_home.Origin.Name, rosters, round);
+        Doubted.Intersect(NodesOf(rosters)).ToList() is [var node, ..]
+            ? LedgerWords.Doubted(_home.Origin.Name, node)
+            : LedgerWords.NoMajority(_home.Origin.Name, rosters, round);
 }

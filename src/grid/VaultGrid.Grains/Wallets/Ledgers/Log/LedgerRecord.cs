@@ -13,22 +13,30 @@ internal enum LedgerRecordKind
     Claim = 2,
 
     Note = 3,
+
+    /// <summary>The holder's piece of a key for seals.</summary>
+    Piece = 4,
 }
 
 /// <summary>What a holder's file consists of (docs/formats.md, "The wallet's notes").</summary>
 /// <param name="Kind">What it is.</param>
 /// <param name="Value">The label, or the term.</param>
 /// <param name="Number">A note's number.</param>
-/// <param name="Bytes">All of it, as it is stored.</param>
+/// <param name="Bytes">All of it but its seal.</param>
 internal sealed record LedgerRecord(LedgerRecordKind Kind, long Value, long Number, ReadOnlyMemory<byte> Bytes)
 {
     private const int HeadLength = 1 + (2 * sizeof(long));
 
     public NotePlace Place => new(Value, Number);
 
+    public Hash256? Piece =>
+        Kind == LedgerRecordKind.Piece && Bytes.Length == HeadLength + Hash256.Length ? new Hash256(Bytes.Span[HeadLength..]) : null;
+
     public static LedgerRecord Label(long label) => Of(LedgerRecordKind.Label, label, 0, []);
 
     public static LedgerRecord Claim(long term) => Of(LedgerRecordKind.Claim, term, 0, []);
+
+    public static LedgerRecord Of(Hash256 piece) => Of(LedgerRecordKind.Piece, 0, 0, piece.AsSpan());
 
     public static LedgerRecord Of(NotePlace place, WalletNote note, IGrainStorageSerializer serializer)
     {

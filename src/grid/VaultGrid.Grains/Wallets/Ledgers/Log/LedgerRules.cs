@@ -5,6 +5,9 @@ namespace VaultGrid.Grains.Wallets;
 /// <summary>When a note is firm, and how a ledger goes from one roster to the next (../README.md). Pure.</summary>
 internal static class LedgerRules
 {
+    /// <summary>A ledger gets a further key only where its key was lost, so more pieces in a file are a liar's.</summary>
+    public const int MaxPieces = 8;
+
     private const int DrawnBits = 20;
 
     /// <summary>True where enough files of each roster have answered, and count.</summary>
@@ -18,6 +21,12 @@ internal static class LedgerRules
         HasMajority(rosters, answered, file => file.Tip == note && file.Term == note.Term);
 
     public static bool IsMost(int some, int all) => 2 * some > all;
+
+    /// <summary>One of one or two holders may be all that is left of a ledger, and nobody else could give its key back.</summary>
+    public static bool IsBelieved(NodeId node, ImmutableArray<NodeId> holders) => holders.Length <= 2 && holders.Contains(node);
+
+    public static ImmutableArray<Hash256> WithPiece(this ImmutableArray<Hash256> pieces, Hash256? piece) =>
+        piece is { } more ? [.. pieces.Union([more]).TakeLast(MaxPieces)] : pieces;
 
     /// <summary>The rosters of the next step towards the wanted one; null where that is in force.</summary>
     public static ImmutableArray<Roster>? NextRosters(ImmutableArray<Roster> inForce, Roster wanted) =>
@@ -50,14 +59,16 @@ internal static class LedgerRules
     public static LedgerPosition Position(this HolderFile file) => new(file.Count, file.Length, file.Hash);
 
     /// <summary>The file with one more record.</summary>
-    public static HolderFile After(this HolderFile file, LedgerRecord record)
+    public static HolderFile After(this HolderFile file, FiledRecord filed)
     {
-        var (count, length, hash) = file.Position().After(record.Bytes.Span);
+        var record = filed.Record;
+        var (count, length, hash) = filed.End;
         file = file with { Count = count, Length = length, Hash = hash };
         return record.Kind switch
         {
             LedgerRecordKind.Label => file with { Label = file.LostLabels.Contains(record.Value) ? 0 : record.Value },
             LedgerRecordKind.Claim => file with { Term = record.Value },
+            LedgerRecordKind.Piece => file with { Pieces = file.Pieces.WithPiece(record.Piece) },
             _ => file with { Tip = record.Place },
         };
     }
@@ -69,7 +80,6 @@ internal static class LedgerRules
         state with
         {
             Files = state.Files.RemoveAll(other => other.Node == file.Node).Add(file),
-            Term = Math.Max(state.Term, file.Term),
         };
 
     // Half meet every majority. They suffice where the other half is gone for good, and so can't do the same.

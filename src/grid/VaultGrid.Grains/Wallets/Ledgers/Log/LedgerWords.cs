@@ -34,6 +34,13 @@ internal static class LedgerWords
                 + "start them, or if their disks are lost for good, run 'vaultgrid wallet repair --accept-lacks'"
         );
 
+    public static Refusal Doubted(string account, NodeId node) =>
+        new(
+            RefusalCode.GridUnavailable,
+            $"'{account}' waits for a majority of its ledger's holders, and node {node} shows notes that nothing proves: start the others, "
+                + "or if their disks are lost for good and you trust that node, run 'vaultgrid wallet repair --accept-lacks'"
+        );
+
     public static Refusal Busy(string account, LedgerState state) =>
         new(
             RefusalCode.GridUnavailable,
