@@ -117,7 +117,7 @@ public sealed record Movement
     [Id(25), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public bool? IsOnlyClaimed { get; init; }
 
-    /// <summary>For coin that only the balance over these blocks shows, and not that of its own block; else null.</summary>
+    /// <summary>For coin that was credited on the word of a balance, and may be that of any of these blocks; else null.</summary>
     [Id(26), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public BlockRange? Span { get; init; }
 
@@ -132,6 +132,10 @@ public sealed record Movement
     /// <summary>True for a deposit that has been held ever since it was final, so that nobody was told to credit it. Else null.</summary>
     [Id(29), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public bool? IsUncredited { get; init; }
+
+    /// <summary>For coin that only its block's balances show: the later one, which must still hold before it is final. Else null.</summary>
+    [Id(30), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public UInt256? BalanceAfter { get; init; }
 
     /// <summary>Who paid a deposit, as far as the chain tells.</summary>
     public IReadOnlyList<string> AllSenders() => Senders?.Where(sender => sender != "").ToList() ?? (Party is null ? [] : [Party]);

@@ -44,7 +44,7 @@ public sealed record Reconciliation
     public ImmutableArray<AssetAccounting> Assets { get; init; } = [];
 
     /// <summary>True where it has found a difference.</summary>
-    public bool HasDifference() => Assets.Any(asset => asset.HasDifference());
+    public bool HasDifference() => Assets.Any(asset => asset.HasDifference()) || (Finished is not null && Holdings?.Overcredited > 0);
 }
 
 /// <summary>What all addresses of an account held after a block.</summary>
@@ -58,6 +58,13 @@ public sealed record ChainHoldings([property: Id(0)] ChainBlock Block, [property
     /// <summary>Addresses that held more or less than their books; null where none was found.</summary>
     [Id(3), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableList<AddressDifference>? Differences { get; init; }
+
+    /// <summary>
+    /// How many deposit addresses had less coin than their books, where they were first compared over all their life; 0 from then on.
+    /// Null until that has succeeded, and so in all that 0.4.0 stored.
+    /// </summary>
+    [Id(4), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? Overcredited { get; init; }
 }
 
 /// <summary>An address whose balance of an asset differs from its books, in smallest units.</summary>

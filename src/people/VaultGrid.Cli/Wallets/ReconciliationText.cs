@@ -20,7 +20,8 @@ internal static class ReconciliationText
     {
         var differences = reconciliation
             .Assets.Where(asset => asset.Unexplained != "0")
-            .Select(asset => $"{asset.Unexplained} {asset.Asset}");
+            .Select(asset => $"{asset.Unexplained} {asset.Asset}")
+            .DefaultIfEmpty("earlier credits are");
         return reconciliation.State == ReconciliationStates.Unbalanced
             ? $"{reconciliation.State}: {string.Join(", ", differences)} unexplained"
             : reconciliation.State + (reconciliation.Detail is { } detail ? $": {detail}" : "");

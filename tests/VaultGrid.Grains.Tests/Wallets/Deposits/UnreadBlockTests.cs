@@ -37,7 +37,8 @@ public sealed class UnreadBlockTests(WalletSite site) : AnvilDepositTests(site)
 
         Assert.Equal(Final, Assert.Single(await SettleAsync(account)).State);
         var unread = Assert.Single((await WatchOfAsync(account)).Unread!);
-        Assert.Equal((heavy, "traces", "execution timeout", true), (unread.From, unread.Lacks, unread.Detail, unread.IsOverdue));
+        Assert.Equal((heavy, "traces", true), (unread.From, unread.Lacks, unread.IsOverdue));
+        Assert.EndsWith("execution timeout", unread.Detail, StringComparison.Ordinal);
         Site.Node.Reset();
         Assert.Single(await RescanAsync(account, heavy));
     }

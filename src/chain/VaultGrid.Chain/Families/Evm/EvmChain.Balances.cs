@@ -20,16 +20,33 @@ public sealed partial class EvmChain
     /// The wei of each address after the block with a hash (EIP-1898), so that no reorganisation can mix two blocks. It takes one
     /// <c>eth_call</c> for each 500 addresses. For one, and for a few where the nodes run no such call, it takes <c>eth_getBalance</c>.
     /// </summary>
-    public async Task<Outcome<List<UInt256>>> BalancesAsync(
+    public Task<Outcome<List<UInt256>>> BalancesAsync(
         IEnumerable<EthereumAddress> addresses,
         string blockHash,
         CancellationToken cancellationToken = default
+    ) => AgreeOnBalancesAsync(addresses, (node, some) => BalancesOfAsync(node, some, ByHash(blockHash)), cancellationToken);
+
+    /// <summary>The same also at nodes without EIP-1898. They are asked by the number, which must then still have the hash.</summary>
+    public Task<Outcome<List<UInt256>>> BalancesAfterAsync(
+        IEnumerable<EthereumAddress> addresses,
+        ulong blockNumber,
+        string blockHash,
+        CancellationToken cancellationToken = default
+    ) =>
+        AgreeOnBalancesAsync(addresses, (node, some) => BalancesByHashOrNumberAsync(node, some, blockNumber, blockHash), cancellationToken);
+
+    private static JsonObject ByHash(string blockHash) => new() { ["blockHash"] = blockHash };
+
+    private async Task<Outcome<List<UInt256>>> AgreeOnBalancesAsync(
+        IEnumerable<EthereumAddress> addresses,
+        Func<RpcNode, EthereumAddress[], Task<ValueList<UInt256>>> ask,
+        CancellationToken cancellationToken
     )
     {
         var balances = new List<UInt256>();
         foreach (var some in addresses.Chunk(BalancesInCall))
         {
-            var agreed = await _nodes.AgreeAsync(node => BalancesOfAsync(node, some, blockHash), read => read, cancellationToken);
+            var agreed = await _nodes.AgreeAsync(node => ask(node, some), read => read, cancellationToken);
             if (!agreed.Is(out var part, out var refusal))
                 return refusal;
             balances.AddRange(part);
@@ -38,12 +55,34 @@ public sealed partial class EvmChain
         return balances;
     }
 
-    private static async Task<ValueList<UInt256>> BalancesOfAsync(RpcNode node, EthereumAddress[] addresses, string blockHash)
+    private static async Task<ValueList<UInt256>> BalancesByHashOrNumberAsync(
+        RpcNode node,
+        EthereumAddress[] addresses,
+        ulong number,
+        string hash
+    )
+    {
+        try
+        {
+            return await BalancesOfAsync(node, addresses, ByHash(hash));
+        }
+        catch (NodeException failure) when (failure is { Code: RefusalCode.ChainRefused, Error: not { LacksState: true } })
+        {
+            // Nodes have no common words for a parameter that they don't take.
+        }
+
+        var balances = await BalancesOfAsync(node, addresses, EvmJson.Quantity(number));
+        return (await BlockOfAsync(node, BlockTag.At(number))).Hash("hash") == Hash256.Parse(hash)
+            ? balances
+            : throw new NodeException(RefusalCode.ChainUnavailable, $"it has replaced block {number}");
+    }
+
+    private static async Task<ValueList<UInt256>> BalancesOfAsync(RpcNode node, EthereumAddress[] addresses, JsonNode block)
     {
         try
         {
             if (addresses.Length > 1)
-                return await BalancesByCallAsync(node, addresses, new JsonObject { ["blockHash"] = blockHash });
+                return await BalancesByCallAsync(node, addresses, block);
         }
         catch (NodeException failure)
             when (failure is { Code: RefusalCode.ChainRefused, Error: not { LacksState: true } } && addresses.Length <= MostSingleBalances)
@@ -53,16 +92,14 @@ public sealed partial class EvmChain
 
         var balances = new List<UInt256>();
         foreach (var address in addresses)
-            balances.Add(
-                (await node.CallAsync("eth_getBalance", address.ToString(), new JsonObject { ["blockHash"] = blockHash })).Number()
-            );
+            balances.Add((await node.CallAsync("eth_getBalance", address.ToString(), block.DeepClone())).Number());
         return new(balances);
     }
 
-    internal static async Task<ValueList<UInt256>> BalancesByCallAsync(RpcNode node, EthereumAddress[] addresses, JsonNode at)
+    internal static async Task<ValueList<UInt256>> BalancesByCallAsync(RpcNode node, EthereumAddress[] addresses, JsonNode block)
     {
         byte[] creation = [.. BalancesCode, .. addresses.SelectMany(address => Abi.Encode(address))];
-        var answer = await node.CallAsync("eth_call", new EvmCall(null, creation).ToJson(), at);
+        var answer = await node.CallAsync("eth_call", new EvmCall(null, creation).ToJson(), block.DeepClone());
         var words = answer.Bytes();
         return words.Length == addresses.Length * UInt256.Size
             ? new(words.Chunk(UInt256.Size).Select(word => UInt256.FromBigEndian(word)))

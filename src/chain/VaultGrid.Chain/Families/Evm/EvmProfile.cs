@@ -22,14 +22,21 @@ public sealed record EvmProfile(string Name, IReadOnlyList<ulong> Chains)
         new("bnb", [56]),
         new("gnosis", [100, 10200]) { TipsMiner = true },
         new("polygon", [137]),
-        new("zksync", [324]) { CoinLogger = EthereumAddress.Parse("0x000000000000000000000000000000000000800a").Value },
-        new("arbitrum", [42161]),
+        new("zksync", [324])
+        {
+            SponsorsFees = true,
+            CoinLogger = EthereumAddress.Parse("0x000000000000000000000000000000000000800a").Value,
+        },
+        new("arbitrum", [42161]) { SponsorsFees = true },
         new("avalanche", [43114]),
         new("linea", [59144]) { TipsMiner = true },
     ];
 
     /// <summary>True where a block's withdrawals pay the chain's coin.</summary>
     public bool WithdrawsCoin { get; private init; }
+
+    /// <summary>True where others may pay for a transaction, so that its sender's balance stays the same.</summary>
+    public bool SponsorsFees { get; private init; }
 
     /// <summary>True where the header's <c>miner</c> is paid the tips.</summary>
     public bool TipsMiner { get; private init; }

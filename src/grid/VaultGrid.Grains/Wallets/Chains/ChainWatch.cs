@@ -7,17 +7,27 @@ internal sealed class ChainWatch
     private readonly Recent<Outcome<ChainHead>> _head;
     private readonly Recent<Outcome<ulong>> _final;
     private ChainHead? _last;
+    private ulong _lastFinal;
 
     public ChainWatch(ChainLink chain, TimeProvider time)
     {
         _chain = chain;
         _head = new(AskAsync, chain.PollInterval, time);
-        _final = new(chain.FinalHeightAsync, chain.PollInterval, time);
+        _final = new(AskFinalHeightAsync, chain.PollInterval, time);
     }
 
     public Task<Outcome<ChainHead>> HeadAsync() => _head.GetAsync();
 
     public Task<Outcome<ulong>> FinalHeightAsync() => _final.GetAsync();
+
+    /// <summary>Asks now. A height that has risen is asked for twice, since one answer may be early.</summary>
+    public async Task<Outcome<ulong>> AskFinalHeightAsync()
+    {
+        var first = await _chain.FinalHeightAsync();
+        if (!first.Is(out var named, out _) || named <= _lastFinal)
+            return first;
+        return (await _chain.FinalHeightAsync()).Then<ulong>(again => _lastFinal = Math.Min(named, again));
+    }
 
     private async Task<Outcome<ChainHead>> AskAsync()
     {

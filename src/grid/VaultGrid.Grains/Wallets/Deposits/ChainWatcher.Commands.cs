@@ -61,7 +61,7 @@ internal sealed partial class ChainWatcher
     {
         if (chain.Unprofiled is { } unprofiled)
             return new Refusal(RefusalCode.InputUnsupported, unprofiled);
-        if (!(await chain.FinalHeightAsync()).Is(out var final, out var refusal))
+        if (!(await chain.Watch.AskFinalHeightAsync()).Is(out var final, out var refusal))
             return refusal;
         if (!(await chain.BlockHashAsync(final)).Is(out var hash, out refusal))
             return refusal;

@@ -73,15 +73,39 @@ internal sealed partial class ChainWatcher
             settled = new(final, hash);
         }
 
-        var isUnsettled = false;
+        Outcome<bool> isUnsettled = false;
         refusal = await ChangeAsync(visit: null, async change =>
         {
             change.State = change.State with { Final = final };
             if (settled is not null)
                 change.Keep(settled);
-            isUnsettled = await Book.SettleAsync(change, cancellationToken);
-            return settled is not null || change.Movements.Count > 0;
+            isUnsettled = await SettleDueAsync(change, cancellationToken);
+            return isUnsettled.Refusal is null && (settled is not null || change.Movements.Count > 0);
         });
-        return refusal is null ? isUnsettled || final < reached : refusal;
+        return refusal is null ? isUnsettled.Then<bool>(hasMore => hasMore || final < reached) : refusal;
+    }
+
+    // True where more may be due.
+    private async Task<Outcome<bool>> SettleDueAsync(WatchChange change, CancellationToken cancellationToken)
+    {
+        var due = await store.ListDueAsync(chain.Id, change.State.Final, MovementBook.SettledAtOnce, cancellationToken);
+        var reread = chain.BalanceHistory is { } history
+            ? await new FinalBalanceCheck(history, _books, _state).UnconfirmedAsync(due, cancellationToken)
+            : new List<Movement>();
+        if (!reread.Is(out var unconfirmed, out var refusal))
+            return refusal;
+        foreach (var deposit in unconfirmed)
+            Retract(change, deposit);
+        await Book.SettleAsync(change, [.. due.Except(unconfirmed)], cancellationToken);
+        return due.Count == MovementBook.SettledAtOnce;
+    }
+
+    // Its block is read anew. A reading that is under way has counted the deposit, and is void.
+    private void Retract(WatchChange change, Movement deposit)
+    {
+        _epoch++;
+        change.Move(deposit, MovementState.Lost);
+        var block = deposit.Block.Number;
+        ListFailure(change, new(block, block, UnreadCause.Balances, $"the balance of {deposit.Address} didn't hold at a later reading"));
     }
 }

@@ -48,8 +48,9 @@ internal sealed partial class ChainWatcher
             await Book.EnterAsync(change, block, findings.Movements, cancellationToken);
 
             // Later tries find the same again, and are news only where they end the tries or credit something by the balance.
-            var isKnown = findings.Unread is not null && _state.Unread.EntryOf(block.Number, visit.Account) is { IsOverdue: true };
-            if (!isKnown || findings.Movements.Exists(one => TransferPlaces.Is(one.Position, TransferPlaces.Balance)))
+            var isKnown =
+                _state.Unread.EntryOf(block.Number, visit.Account) is { IsOverdue: true } listed && listed.Cause == findings.Unread?.Cause;
+            if (!isKnown || findings.Movements.Exists(CoinClaims.IsByBalance))
                 change.Contradict(findings.Differences);
             if (findings.Unread is { Cause: UnreadCause.Balances } doubted)
                 ListFailure(change, doubted with { Account = visit.Account, IsOverdue = visit.IsOverdue });
@@ -72,7 +73,7 @@ internal sealed partial class ChainWatcher
 
     private void ListFailure(WatchChange change, UnreadBlocks failure)
     {
-        var list = _state.Unread.Failed(failure, Times, time.GetUtcNow());
+        var list = change.State.Unread.Failed(failure, Times, time.GetUtcNow());
 
         // Since its account is watched, a rescan's blocks were read before. What they lacked then is on the chain's own list, and traces
         // that the nodes have pruned since are not missed.

@@ -11,7 +11,7 @@ internal sealed class MovementBook(
     DepositScreening screening
 )
 {
-    private const int SettledAtOnce = 500;
+    public const int SettledAtOnce = 500;
 
     /// <summary>Enters what a block has. Entering the same block again changes nothing.</summary>
     public async Task EnterAsync(WatchChange change, BlockActivity block, List<Movement> found, CancellationToken cancellationToken)
@@ -66,10 +66,9 @@ internal sealed class MovementBook(
         await MarkSpentAsync(change, undone, spentIn: null, cancellationToken);
     }
 
-    /// <summary>Decides movements that are due at the final height. True where more may be waiting.</summary>
-    public async Task<bool> SettleAsync(WatchChange change, CancellationToken cancellationToken)
+    /// <summary>Decides movements that are due at the final height.</summary>
+    public async Task SettleAsync(WatchChange change, IReadOnlyList<Movement> due, CancellationToken cancellationToken)
     {
-        var due = await store.ListDueAsync(chain, change.State.Final, SettledAtOnce, cancellationToken);
         foreach (var movement in due)
         {
             if (movement.State == MovementState.Seen)
@@ -79,7 +78,6 @@ internal sealed class MovementBook(
         }
 
         await screening.NoticeReturnsAsync(change, due.Where(one => one.State == MovementState.Seen), cancellationToken);
-        return due.Count == SettledAtOnce;
     }
 
     /// <summary>Makes an account's held deposits of a token seen, in its right unit. True where more may be waiting.</summary>

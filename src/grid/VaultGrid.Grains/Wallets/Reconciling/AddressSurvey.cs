@@ -4,7 +4,7 @@ namespace VaultGrid.Grains.Wallets;
 
 /// <summary>
 /// Finds the addresses whose balances differ from their recorded movements, right after the sums were read and while the nodes have that
-/// state. Deposit addresses are looked at only where their sum differs. What the nodes fail to tell stays unnamed.
+/// state. Deposit addresses are looked at once, and then where their sum differs. What the nodes fail to tell stays unnamed.
 /// </summary>
 internal sealed class AddressSurvey(WalletAccount account, IBalanceHistory history, IDepositStore store, ChainHoldings holdings)
 {
@@ -23,10 +23,11 @@ internal sealed class AddressSurvey(WalletAccount account, IBalanceHistory histo
     public async Task<ChainHoldings> RunAsync(ChainHoldings? before, CancellationToken cancellationToken)
     {
         var period = before is null ? [] : await store.ListMovementsAsync(account.Name, before.Block.Number + 1, Block, cancellationToken);
+        var overcredited = before?.Overcredited is null ? default(int?) : 0;
         var owned = new List<AssetHolding>();
         foreach (var (asset, total, _) in holdings.Assets.Where(held => held.Problem is null))
         {
-            if (!(await history.SumAsync([account.Address], asset, Block, cancellationToken)).Is(out var own, out _))
+            if (!(await SumAsync([account.Address], asset, cancellationToken)).Is(out var own, out _))
                 continue;
             owned.Add(new(asset, own, Problem: null));
             var moved = period.Where(one => one.IsOnChain() && one.Asset.Contract == asset.Contract).ToLookup(one => one.Reference is null);
@@ -41,13 +42,18 @@ internal sealed class AddressSurvey(WalletAccount account, IBalanceHistory histo
                 ({ } all, null) => !Tally.Of(moved.SelectMany(some => some)).With(all).Explains(total),
                 _ => asset.Contract is null || before?.Assets.Any(held => held.Asset.Contract == asset.Contract) is true,
             };
-            if (differs || before?.Differences?.Count(named => named.Contract == asset.Contract) >= MostNamed)
+
+            // No period's sum shows what 0.4.0 credited too much in the first one, or by a rescan in one that was closed.
+            if (asset.Contract is null && overcredited is null)
+                overcredited = await CountOvercreditedAsync(asset, cancellationToken);
+            else if (differs || before?.Differences?.Count(named => named.Contract == asset.Contract) >= MostNamed)
                 await SearchAsync(asset, cancellationToken);
         }
 
         return holdings with
         {
             Own = [.. owned],
+            Overcredited = overcredited,
             Differences = _named.Count > 0 ? [.. _named] : null,
         };
     }
@@ -63,7 +69,27 @@ internal sealed class AddressSurvey(WalletAccount account, IBalanceHistory histo
             _named.Add(new(address, reference, asset.Contract, books.SurplusOf(balance), books.ShortfallOf(balance)) { Balance = balance });
     }
 
-    private async Task SearchAsync(AssetUnit asset, CancellationToken cancellationToken)
+    // A rescan credits by these balances, so two of three readings must agree.
+    private async Task<Outcome<UInt256>> SumAsync(string[] addresses, AssetUnit asset, CancellationToken cancellationToken)
+    {
+        var sums = new HashSet<UInt256>();
+        while (sums.Count < 3)
+        {
+            var read = await history.SumAsync(addresses, asset, Block, cancellationToken);
+            if (!read.Is(out var sum, out _) || !sums.Add(sum))
+                return read;
+        }
+
+        return new Refusal(RefusalCode.ChainDisputed, "the blockchain nodes give another balance each time");
+    }
+
+    private async Task<int?> CountOvercreditedAsync(AssetUnit coin, CancellationToken cancellationToken) =>
+        await SearchAsync(coin, cancellationToken)
+            ? _named.Count(named => named is { Reference: not null, Contract: null, Shortfall.IsZero: false })
+            : null;
+
+    // False where the nodes fail.
+    private async Task<bool> SearchAsync(AssetUnit asset, CancellationToken cancellationToken)
     {
         var after = "";
         while (!IsFull(asset) && await store.ListAddressesAsync(account.Name, after, Page, cancellationToken) is [.., var last] page)
@@ -72,9 +98,11 @@ internal sealed class AddressSurvey(WalletAccount account, IBalanceHistory histo
                 .Where(one => one.Account == account.Name && one.Asset.Contract == asset.Contract && one.IsOnChain())
                 .ToLookup(one => one.Address);
             if (!await HalveAsync(asset, [.. page.Select(one => (one, Tally.Of(movements[one.Address])))], cancellationToken))
-                return;
+                return false;
             after = last.Reference!;
         }
+
+        return true;
     }
 
     // One call tells a sum, so a few that differ among many take few calls. False where the nodes fail.
@@ -82,7 +110,7 @@ internal sealed class AddressSurvey(WalletAccount account, IBalanceHistory histo
     {
         if (IsFull(asset))
             return true;
-        if (!(await history.SumAsync(some.Select(one => one.Place.Address), asset, Block, cancellationToken)).Is(out var sum, out _))
+        if (!(await SumAsync([.. some.Select(one => one.Place.Address)], asset, cancellationToken)).Is(out var sum, out _))
             return false;
         if (some is [var (place, books)])
             Compare(place.Address, place.Reference, asset, books, sum);

@@ -22,7 +22,7 @@ internal static class ReconciliationEvents
 
     public static string Differences(Reconciliation finished)
     {
-        var each = finished.Assets.Where(asset => asset.HasDifference()).Select(Words);
+        var each = finished.Assets.Where(asset => asset.HasDifference()).Select(Words).DefaultIfEmpty("less coin");
         var where = finished.Holdings!.Differences?.Select(named => named.Address).Distinct().ToList() switch
         {
             [var only] => $", on {only}",

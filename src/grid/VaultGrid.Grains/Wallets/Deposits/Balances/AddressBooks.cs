@@ -9,6 +9,8 @@ internal sealed class AddressBooks(IDepositStore deposits, IReconciliationStore 
 {
     private const int ReconciliationsAtOnce = 32;
 
+    public static WatchedAddress PlaceOf(Movement one) => new(one.Account, one.Chain, one.Address, one.Reference, one.Path, FirstBlock: 0);
+
     /// <summary>An address's coin in some blocks, without what it held before.</summary>
     public async Task<List<Movement>> CoinAsync(WatchedAddress place, BlockRange blocks, CancellationToken cancellationToken) =>
         CoinOf(place, await deposits.ListMovementsAtAsync([place.Address], blocks, cancellationToken));
@@ -29,18 +31,21 @@ internal sealed class AddressBooks(IDepositStore deposits, IReconciliationStore 
         CancellationToken cancellationToken
     )
     {
-        var (from, opening) = (place.Reference is null ? block : 0, UInt256.Zero);
-        var earlier = FinishedAsync(place.Account, cancellationToken).Where(one => one.Block.Number < block).Take(ReconciliationsAtOnce);
-        await foreach (var holdings in earlier)
-        {
-            if (BalanceIn(holdings, place) is not { } known || await IsLostAsync(place.Chain, holdings.Block, cancellationToken))
-                continue;
-            (from, opening) = (holdings.Block.Number + 1, known);
-            break;
-        }
-
+        var (from, opening) = await OpeningAsync(place, block, cancellationToken) ?? (place.Reference is null ? block : 0, UInt256.Zero);
         var span = new BlockRange(from, through);
         return (span, Tally.Of(await CoinAsync(place, span, cancellationToken)).With(opening));
+    }
+
+    /// <summary>What a balance after a block is less than the books give.</summary>
+    public async Task<UInt256> ShortfallAsync(WatchedAddress place, ulong block, UInt256 balance, CancellationToken cancellationToken)
+    {
+        // Most deposit addresses join up from their beginning, which spares the search through all reconciliations.
+        if (place.Reference is not null && (await SinceAsync((0, UInt256.Zero))).IsZero)
+            return UInt256.Zero;
+        return await SinceAsync(await OpeningAsync(place, block + 1, cancellationToken) ?? (0, UInt256.Zero));
+
+        async Task<UInt256> SinceAsync((ulong From, UInt256 Balance) opening) =>
+            Tally.Of(await CoinAsync(place, new(opening.From, block), cancellationToken)).With(opening.Balance).ShortfallOf(balance);
     }
 
     /// <summary>The balances of an account's finished reconciliations, newest first.</summary>
@@ -53,6 +58,18 @@ internal sealed class AddressBooks(IDepositStore deposits, IReconciliationStore 
                 yield return finished.Holdings!;
             below = last.Number;
         }
+    }
+
+    // However old: an address is named short once, and its books would never join up again.
+    private async Task<(ulong From, UInt256 Balance)?> OpeningAsync(WatchedAddress place, ulong block, CancellationToken cancellationToken)
+    {
+        await foreach (var holdings in FinishedAsync(place.Account, cancellationToken).Where(one => one.Block.Number < block))
+        {
+            if (BalanceIn(holdings, place) is { } known && !await IsLostAsync(place.Chain, holdings.Block, cancellationToken))
+                return (holdings.Block.Number + 1, known);
+        }
+
+        return null;
     }
 
     private static UInt256? BalanceIn(ChainHoldings holdings, WatchedAddress place) =>

@@ -6,7 +6,9 @@ namespace VaultGrid.Grains.Wallets;
 // What one address is credited with: by its balances around the block, or over a span up to the watcher's tip.
 internal sealed partial class BalanceCheck
 {
-    private async Task DecideAsync(CoinClaims claim, (UInt256 Before, UInt256 After) balance, CancellationToken cancellationToken)
+    private bool IsLate => visit.IsOverdue && !block.LacksReceipts;
+
+    private async Task DecideAsync(CoinClaims claim, BalanceChange balance, CancellationToken cancellationToken)
     {
         var (place, said, gain) = (claim.Place, claim.Said.Came, new Tally(balance.Before, claim.Said.Went).SurplusOf(balance.After));
 
@@ -14,22 +16,42 @@ internal sealed partial class BalanceCheck
         var takesAll = block.LacksTraces ? MayCreditByBalance : visit.Named.Contains(place.Address);
         var isExplained = said == gain || (said < gain && (takesAll || block.LacksTraces));
         if (!isExplained)
-            Differ(place, $"{Says(place, said)}, whose balance shows {Words(gain)}", MayCreditByBalance);
+            Differ(place, $"{Says(place, said)}, whose balance shows {Words(gain)}", IsLate);
 
         var owed = (takesAll || gain < said ? gain : said).Minus(claim.Counted);
         var (deposits, left) = CoinClaims.Fit(claim.Fresh, owed, believesTraces: said <= gain);
-        if (!left.IsZero && (MayCreditByBalance || (isExplained && !block.LacksReceipts)))
-            deposits.Add(ByBalance(place, left));
+        if (
+            !left.IsZero
+            && (isExplained ? !block.LacksReceipts : IsLate)
+            && await JoinsBooksAsync(place, balance.Before, cancellationToken)
+        )
+        {
+            // Stale balances would show the coin of earlier blocks, and early ones that of the next.
+            deposits.Add(ByBalance(place, left) with { BalanceAfter = balance.After, Span = new(0, block.Number + 1) });
+        }
 
         // Coin that was credited over a span may be this block's, so that span must have room too.
         if (deposits.Count > 0 && !visit.IsAtHead && (await SpansAroundAsync(place, cancellationToken)).Count > 0)
-            await DecideOverSpanAsync(claim, deposits, cancellationToken);
+            await DecideOverSpanAsync(claim, deposits, areShown: true, cancellationToken);
         else
             _admitted.AddRange(deposits);
     }
 
-    // An ordinary node keeps the states of recent blocks only.
-    private async Task DecideOverSpanAsync(CoinClaims claim, List<Movement> deposits, CancellationToken cancellationToken)
+    // A gain from less than the books give may be coin that they have already. One from more leaves the rest to a reconciliation.
+    private async Task<bool> JoinsBooksAsync(WatchedAddress place, UInt256 before, CancellationToken cancellationToken)
+    {
+        var shortfall = await books.ShortfallAsync(place, block.Number - 1, before, cancellationToken);
+        if (!shortfall.IsZero && !(await SpansAroundAsync(place, cancellationToken)).Exists(CoinClaims.IsSurplus))
+        {
+            var detail = $"the balance of {place.Address} before block {block.Number} is {Words(shortfall)} less than its books";
+            Differ(place, detail, IsLate && visit.IsRestRead);
+        }
+
+        return shortfall.IsZero;
+    }
+
+    // An ordinary node keeps the states of recent blocks only, so the deposits may not be shown by their own block's.
+    private async Task DecideOverSpanAsync(CoinClaims claim, List<Movement> deposits, bool areShown, CancellationToken cancellationToken)
     {
         var (place, end) = (claim.Place, visit.IsAtHead ? new ChainBlock(block.Number, block.Hash) : visit.Tip);
         if (deposits.Count == 0)
@@ -37,7 +59,7 @@ internal sealed partial class BalanceCheck
         var credited = await SpansAroundAsync(place, cancellationToken);
         if (credited.Exists(CoinClaims.IsSurplus))
             return;
-        if (!(await history.BalancesAsync([place.Address], end.Hash, cancellationToken)).Is(out var balances, out var refusal))
+        if (!(await _balances.AfterAsync(place.Address, end, cancellationToken)).Is(out var balance, out var refusal))
         {
             Doubt(claim, refusal);
             return;
@@ -45,18 +67,21 @@ internal sealed partial class BalanceCheck
 
         // A deposit in a block that is still unread would be room for a false trace, so traces wait until the rest is read.
         var (span, recorded) = await books.SpanAsync(place, block.Number, end.Number, cancellationToken);
-        var room = recorded.Plus(claim.Others).SurplusOf(balances[0]);
-        var (shown, left) = CoinClaims.Fit(deposits, room, believesTraces: visit.IsRestRead);
+        var room = recorded.Plus(claim.Others).SurplusOf(balance);
+        var (shown, left) = CoinClaims.Fit(deposits, room, believesTraces: areShown || visit.IsRestRead);
         if (shown.Count < deposits.Count)
         {
-            var (said, isLate) = (Tally.Of(deposits).Came, visit.IsRestRead && MayCreditByBalance);
+            // A deposit whose balance is still to be read again may give its room back.
+            var isLate =
+                visit.IsRestRead && IsLate && !credited.Exists(one => one is { State: MovementState.Seen, BalanceAfter: not null });
+            var said = Tally.Of(deposits).Came;
             var detail =
                 said > room
                     ? $"{Says(place, said)}, whose balance at block {end.Number} shows {Words(room)} of it"
                     : $"{Says(place, said)}, whose balance counts once all else is read";
 
             // Another block's trace may have taken this room. The address then has its due with the rest, and no try can add to that.
-            var isTaken = isLate && !credited.TrueForAll(CoinClaims.IsFirm) && recorded.Plus(claim.Others).ShortfallOf(balances[0]).IsZero;
+            var isTaken = isLate && !credited.TrueForAll(CoinClaims.IsFirm) && recorded.Plus(claim.Others).ShortfallOf(balance).IsZero;
 
             // Otherwise a span is too coarse to overrule a receipt.
             var isSettled = isTaken || (isLate && !deposits.Except(shown).Any(CoinClaims.IsFirm));

@@ -1,5 +1,4 @@
 using VaultGrid.Chain;
-using VaultGrid.Crypto.Ethereum;
 
 namespace VaultGrid.Grains.Wallets;
 
@@ -18,7 +17,11 @@ internal sealed partial class BalanceCheck(
 {
     private readonly List<Movement> _admitted = [];
     private readonly List<BalanceDifference> _differences = [];
+    private readonly BlockBalances _balances = new(history, block);
     private string? _doubt;
+
+    // Why balances can't show all that contracts paid.
+    private string? _lack;
 
     // Without a receipt, a gain may be the wallet's own gas, and a loss an ordinary payment.
     private bool MayCreditByBalance => !block.LacksReceipts && (visit.IsOverdue || block.Unread is { IsLasting: true });
@@ -27,31 +30,39 @@ internal sealed partial class BalanceCheck(
     {
         found = await WithoutFalseSpendsAsync(found, cancellationToken);
         var coin = found.Where(one => one.Asset.Contract is null).ToLookup(one => (one.Account, one.Address));
-        var paid = found.Where(IsCoinDeposit).Select(PlaceOf).Distinct().ToList();
+        var paid = found.Where(CoinClaims.IsCoinDeposit).Select(AddressBooks.PlaceOf).Distinct().ToList();
         var claims = new List<CoinClaims>();
         foreach (var place in paid)
             claims.Add(await ClaimsAsync(place, coin, cancellationToken));
-        var isCompared = await CompareAsync(claims, cancellationToken);
+        await CompareAsync(claims, cancellationToken);
 
         // Where contracts may have paid unseen, every address is looked at. A rescan also looks at those that were found to have more.
         var everybody = block.LacksTraces && MayCreditByBalance ? await EverybodyAsync(cancellationToken) : null;
         var others = (everybody ?? []).Union(block.LacksReceipts ? [] : visit.Named).Except(paid.Select(place => place.Address)).ToList();
-        isCompared &= await CompareOthersAsync(others, coin, finder, cancellationToken);
+        await CompareOthersAsync(others, coin, finder, cancellationToken);
 
-        var unread =
-            block.Unread is { } part && !(everybody is not null && isCompared && _doubt is null) ? UnreadList.Of(block.Number, part) : null;
-        if (unread is null && _doubt is not null)
-            unread = new(block.Number, block.Number, UnreadCause.Balances, _doubt);
-        return new(Movements(found), unread, _differences);
+        var findings = new BlockFindings(Movements(found), Unread(standIn: everybody is not null), _differences);
+        return await ReceiptCheck.ConfirmAsync(findings, block, history, cancellationToken);
     }
 
-    private static bool IsCoinDeposit(Movement movement) => movement is { Kind: MovementKind.Deposit, Asset.Contract: null };
+    // Where balances stand in for traces, what is wrong with them is the cause. Nodes that lack them still owe the traces.
+    private UnreadBlocks? Unread(bool standIn)
+    {
+        var doubted = _doubt is null ? null : new UnreadBlocks(block.Number, block.Number, UnreadCause.Balances, _doubt);
+        if (block.Unread is not { } part)
+            return doubted;
+        if (!standIn)
+            return UnreadList.Of(block.Number, part);
+        return _lack is null
+            ? doubted
+            : UnreadList.Of(block.Number, part with { Detail = $"balances can't stand in, as {_lack}; {part.Detail}" });
+    }
 
     // What an address spent counts as room for deposits, so it is taken on a trace's word only where the address has code to pay with.
     private async Task<List<Movement>> WithoutFalseSpendsAsync(List<Movement> found, CancellationToken cancellationToken)
     {
         var spends = found.Where(one => !one.IsIncoming() && TransferPlaces.Is(one.Position, TransferPlaces.Call));
-        foreach (var spent in spends.GroupBy(PlaceOf).ToList())
+        foreach (var spent in spends.GroupBy(AddressBooks.PlaceOf).ToList())
         {
             var asked = await history.HasCodeAsync(spent.Key.Address, cancellationToken);
             if (asked is { Refusal: null, Value: true })
@@ -70,15 +81,13 @@ internal sealed partial class BalanceCheck(
         var admitted = _admitted.ToDictionary(one => one.Id);
         var own = found
             .Select(one =>
-                !IsCoinDeposit(one) ? one
+                !CoinClaims.IsCoinDeposit(one) ? one
                 : admitted.Remove(one.Id, out var shown) ? shown
                 : null
             )
             .ToList();
         return [.. own.OfType<Movement>(), .. admitted.Values];
     }
-
-    private static WatchedAddress PlaceOf(Movement one) => new(one.Account, one.Chain, one.Address, one.Reference, one.Path, FirstBlock: 0);
 
     private async Task<List<string>?> EverybodyAsync(CancellationToken cancellationToken) =>
         await store.ListWatchedAsync(chain.Id, history.MaxAddresses + 1, cancellationToken) is var watched
@@ -97,58 +106,55 @@ internal sealed partial class BalanceCheck(
             visit.IsAtHead ? [] : await books.CoinAsync(place, new(block.Number, block.Number), cancellationToken)
         );
 
-    // False where the nodes don't give the balances around the block.
-    private async Task<bool> CompareAsync(List<CoinClaims> claims, CancellationToken cancellationToken)
+    private async Task CompareAsync(List<CoinClaims> claims, CancellationToken cancellationToken)
     {
-        var asked = await AroundAsync([.. claims.Select(one => one.Place.Address)], cancellationToken);
+        var asked = await _balances.ReadAsync(claims.Select(one => one.Place.Address), IsTraced, cancellationToken);
+        Note(asked.Refusal);
         foreach (var claim in claims)
         {
             if (asked.Is(out var balances, out var refusal))
                 await DecideAsync(claim, balances[claim.Place.Address], cancellationToken);
             else if (refusal.Code == RefusalCode.ChainRefused)
-                await DecideOverSpanAsync(claim, claim.Fresh, cancellationToken);
-            else
-                Doubt(claim, refusal);
+                await DecideOverSpanAsync(claim, claim.Fresh, areShown: false, cancellationToken);
         }
 
-        return asked.Refusal is null;
+        bool IsTraced(Dictionary<string, BalanceChange> read) =>
+            !block.LacksTraces
+            && claims.TrueForAll(one => one.Said.With(read[one.Place.Address].Before).Explains(read[one.Place.Address].After));
     }
 
-    // False where the nodes don't give the balances, or an address has lost coin, which may hide a smaller deposit.
-    private async Task<bool> CompareOthersAsync(
+    private async Task CompareOthersAsync(
         List<string> addresses,
         ILookup<(string Account, string Address), Movement> coin,
         MovementFinder finder,
         CancellationToken cancellationToken
     )
     {
-        if (!(await AroundAsync(addresses, cancellationToken)).Is(out var balances, out _))
-            return false;
-        var moved = coin.Select(movements => movements.Key.Address).ToHashSet();
-        var changed = addresses.Where(address => balances[address].Before != balances[address].After || moved.Contains(address));
-        var hasLoss = false;
-        foreach (var place in await finder.WatchersAsync(changed, block.Number, visit, cancellationToken))
+        if (!(await _balances.ReadAsync(addresses, isExpected: _ => false, cancellationToken)).Is(out var balances, out var refusal))
         {
-            var (claim, (before, after)) = (await ClaimsAsync(place, coin, cancellationToken), balances[place.Address]);
-            if (claim.Said.With(before).ShortfallOf(after).IsZero)
-                await DecideAsync(claim, (before, after), cancellationToken);
-            else
-                hasLoss = true;
+            Note(refusal);
+            return;
         }
 
-        return !hasLoss;
+        var moved = coin.Select(movements => movements.Key.Address).ToHashSet();
+        var changed = addresses.Where(address => !balances[address].IsNone || moved.Contains(address));
+        foreach (var place in await finder.WatchersAsync(changed, block.Number, visit, cancellationToken))
+        {
+            var (claim, balance) = (await ClaimsAsync(place, coin, cancellationToken), balances[place.Address]);
+
+            // A loss may hide a smaller deposit.
+            if (claim.Said.With(balance.Before).ShortfallOf(balance.After).IsZero)
+                await DecideAsync(claim, balance, cancellationToken);
+            else
+                _lack ??= $"{place.Address} has lost coin that the block doesn't explain";
+        }
     }
 
-    private async Task<Outcome<Dictionary<string, (UInt256 Before, UInt256 After)>>> AroundAsync(
-        List<string> addresses,
-        CancellationToken cancellationToken
-    )
+    private void Note(Refusal? unread)
     {
-        List<string> each = [.. addresses.Distinct()];
-        if (!(await history.BalancesAsync(each, block.ParentHash, cancellationToken)).Is(out var before, out var refusal))
-            return refusal;
-        if (!(await history.BalancesAsync(each, block.Hash, cancellationToken)).Is(out var after, out refusal))
-            return refusal;
-        return each.Zip(before, after).ToDictionary(one => one.First, one => (one.Second, one.Third));
+        if (unread?.Code == RefusalCode.ChainRefused)
+            _lack ??= $"they can't be read ({unread.Detail})";
+        else
+            _doubt ??= unread?.Detail;
     }
 }

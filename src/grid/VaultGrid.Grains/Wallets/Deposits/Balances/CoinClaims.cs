@@ -17,17 +17,18 @@ internal sealed class CoinClaims(WatchedAddress place, List<Movement> found, Lis
 
     /// <summary>The deposits that are not recorded yet. Coin that was credited by the balance isn't counted again by a trace.</summary>
     public List<Movement> Fresh { get; } =
-    [
-        .. NewOf(found, stored)
-            .Where(one => one.Kind == MovementKind.Deposit)
-            .Where(one => IsFirm(one) || !stored.Exists(other => TransferPlaces.Is(other.Position, TransferPlaces.Balance))),
-    ];
+    [.. NewOf(found, stored).Where(one => one.Kind == MovementKind.Deposit).Where(one => IsFirm(one) || !stored.Exists(IsByBalance))];
 
     /// <summary>What is new and no deposit, such as fees and sweeps. Nobody is credited with it, so it is recorded in any case.</summary>
     public Tally Others { get; } = Tally.Of(NewOf(found, stored).Where(one => one.Kind != MovementKind.Deposit));
 
     /// <summary>What has come in without the fresh deposits.</summary>
     public UInt256 Counted => Tally.Of(stored.Where(one => !IsSurplus(one))).Came.Plus(Others.Came);
+
+    public static bool IsCoinDeposit(Movement movement) => movement is { Kind: MovementKind.Deposit, Asset.Contract: null };
+
+    /// <summary>True for the deposit of what an address has gained in one block beyond all that is known.</summary>
+    public static bool IsByBalance(Movement movement) => TransferPlaces.Is(movement.Position, TransferPlaces.Balance);
 
     /// <summary>True for the deposit of all that an address had more than its books at the end of a span.</summary>
     public static bool IsSurplus(Movement movement) => TransferPlaces.Is(movement.Position, TransferPlaces.Surplus);

@@ -37,6 +37,8 @@ internal sealed class EvmLink : ChainLink, IBalanceHistory
 
     public int MaxAddresses => _client.Settings.BalanceAddresses;
 
+    public bool SponsorsFees => EvmProfile.Of(_client.Settings) is { SponsorsFees: true };
+
     public override string FirstImportedPath => "m/0/0";
 
     public override Task<Refusal?> CheckDecimalsAsync(AssetUnit token, CancellationToken cancellationToken) =>
@@ -105,9 +107,18 @@ internal sealed class EvmLink : ChainLink, IBalanceHistory
 
     public Task<Outcome<List<UInt256>>> BalancesAsync(
         IReadOnlyList<string> addresses,
-        string blockHash,
+        ChainBlock block,
         CancellationToken cancellationToken
-    ) => _client.BalancesAsync(addresses.Select(address => EthereumAddress.Parse(address).Value), blockHash, cancellationToken);
+    ) =>
+        _client.BalancesAfterAsync(
+            addresses.Select(address => EthereumAddress.Parse(address).Value),
+            block.Number,
+            block.Hash,
+            cancellationToken
+        );
+
+    public Task<Outcome<BlockActivity>> UntracedAsync(ulong block, CancellationToken cancellationToken) =>
+        _client.UntracedActivityAsync(block, cancellationToken);
 
     public Task<Outcome<UInt256>> SumAsync(
         IEnumerable<string> addresses,
