@@ -60,6 +60,7 @@ internal static class StepKinds
         new("chain-node-down", 2, HasWallet, (scene, dice) => AtChainNodeAsync(scene, dice, "is down", (node, on) => node.IsDown = on)),
         new("chain-node-lags", 2, HasWallet, (scene, dice) => AtChainNodeAsync(scene, dice, "lags", (node, on) => node.Lag = on ? 3 : 0)),
         new("wrong-answer", 4, HasWallet, AnswerWrongly),
+        new("misread-deposits", 3, setup => TakesDeposits(setup) && !setup.IsBitcoin, MisreadDepositsAsync),
     ];
 
     public static bool IsSharedAlone(Setup setup) => IsShared(setup) && !setup.HasWallet;
@@ -113,8 +114,34 @@ internal static class StepKinds
     private static void AnswerWrongly(Scene scene, Dice dice)
     {
         var (node, mistake) = (dice.Of(scene.Chain.Nodes), dice.Of(scene.Chain.WrongAnswers));
-        scene.World.Trace.Tell($"{node.Url.Host} will answer wrongly once: {mistake}");
-        node.AnswerWronglyOnce(mistake);
+        Mislead(scene, node, mistake, after: dice.OneIn(2) ? 0 : dice.Below(8));
+    }
+
+    // Few answers about balances can be wrong, so the mistake comes with deposits in blocks that follow each other, and their rescan.
+    private static async Task MisreadDepositsAsync(Scene scene, Dice dice)
+    {
+        var deposits = scene.Business!.Deposits;
+        var address = await deposits.AddressAsync(dice);
+        var first = scene.Chain.Height;
+        var mistake = dice.Of(WrongAnswer.NextBalance, WrongAnswer.StaleBalance, WrongAnswer.EmptyBalance);
+        Mislead(scene, dice.Of(scene.Chain.Nodes), mistake, after: dice.Below(12));
+        for (var blocks = 0; blocks < 3; blocks++)
+        {
+            deposits.PayIn(address, dice);
+            scene.Chain.Mine();
+        }
+
+        await scene.World.SleepAsync(dice.Between(4, 20));
+        await deposits.RescanAsync(first);
+    }
+
+    // The same mistake twice in a row is a node that lies, which only a quorum stands.
+    private static void Mislead(Scene scene, MemoryNode node, WrongAnswer mistake, int after)
+    {
+        if (node.IsDue(mistake))
+            return;
+        scene.World.Trace.Tell($"{node.Url.Host} will answer wrongly once, after {after} right answers: {mistake}");
+        node.AnswerWronglyOnce(mistake, after);
     }
 
     extension(Scene scene)

@@ -21,19 +21,32 @@ internal sealed class Deposits(Desk desk)
 
     public async Task DepositAsync(Dice dice)
     {
+        var address = await AddressAsync(dice);
+        for (var left = dice.Between(1, 2); left > 0; left--)
+        {
+            PayIn(address, dice);
+            await desk.World.SleepAsync(4);
+        }
+    }
+
+    public async Task<string> AddressAsync(Dice dice)
+    {
         var customer = $"customer-{dice.Between(1, 4)}";
         var address = (await desk.Grid.Wallet.GetAddressAsync(Desk.Hot, customer, null, default).OrSetback()).Address;
         if (!_customers.TryAdd(address, customer) && _customers[address] != customer && !_excused.Contains(address))
             desk.World.Break(Promise.OneCustomerPerAddress, $"{customer} is given the address of {_customers[address]}");
-        for (var left = dice.Between(1, 2); left > 0; left--)
-        {
-            var coins = dice.Between(1, 3);
-            var units = desk.Chain.Units(coins);
-            _ = Ledger is MemoryEvm evm && dice.OneIn(3) ? evm.PayThroughContract(address, units) : Ledger.Pay(address, units);
-            desk.World.Trace.Tell($"{customer} pays in {coins}");
-            await desk.World.SleepAsync(4);
-        }
+        return address;
     }
+
+    public void PayIn(string address, Dice dice)
+    {
+        var coins = dice.Between(1, 3);
+        var units = desk.Chain.Units(coins);
+        _ = Ledger is MemoryEvm evm && dice.OneIn(3) ? evm.PayThroughContract(address, units) : Ledger.Pay(address, units);
+        desk.World.Trace.Tell($"{_customers[address]} pays in {coins}");
+    }
+
+    public Task RescanAsync(ulong from) => desk.Grid.Wallet.WatchAsync(Desk.Hot, new() { RescanFrom = (long)from }, default).OrSetback();
 
     /// <summary>Reads the feed to its end.</summary>
     public async Task CreditAsync()

@@ -25,14 +25,14 @@ internal static class EvmAnswers
             ["input"] = Hex.Encode(transaction.Message.Data),
         };
 
-    public static JsonObject Receipt(EvmBlock block, EvmReceipt receipt)
+    public static JsonObject Receipt(EvmBlock block, EvmReceipt receipt, int factor = 1)
     {
         var firstLog = block.Receipts.TakeWhile(earlier => earlier != receipt).Sum(earlier => earlier.Moves.Count(move => move.IsToken));
         return new(Place())
         {
             ["status"] = Quantity(receipt.Succeeded ? 1 : 0),
             ["gasUsed"] = Quantity(receipt.GasUsed),
-            ["effectiveGasPrice"] = Quantity(receipt.GasPrice),
+            ["effectiveGasPrice"] = Quantity(receipt.GasPrice * factor),
             ["logs"] = receipt.Moves.Where(move => move.IsToken).Index().ToJsonArray(log => Log(log.Item, firstLog + log.Index)),
         };
 
@@ -41,7 +41,7 @@ internal static class EvmAnswers
             {
                 ["address"] = EvmToken.Address.ToHex(),
                 ["topics"] = new JsonArray(EvmToken.TransferTopic, Hex.Encode(Word(move.From)), Hex.Encode(Word(move.To))),
-                ["data"] = Hex.Encode(Word(move.Amount)),
+                ["data"] = Hex.Encode(Word(move.Amount * factor)),
                 ["logIndex"] = Quantity(index),
             };
 

@@ -45,6 +45,7 @@ internal sealed class EvmMethods(MemoryEvm chain, MemoryNode node) : IRpcMethods
         var block = name switch
         {
             "latest" or "pending" => Head,
+            "finalized" when node.Errs(WrongAnswer.EarlyFinality) => Head,
             "safe" or "finalized" => chain.Blocks[Math.Max(Head.Number - chain.FinalityDepth, 0)],
             _ when Hash256.TryParse(name, out var hash) => chain.FindBlock(hash),
             _ => NumberOf(name) <= Head.Number ? chain.Blocks[(int)NumberOf(name)] : null,
@@ -70,8 +71,13 @@ internal sealed class EvmMethods(MemoryEvm chain, MemoryNode node) : IRpcMethods
             ? EvmAnswers.Block(block, isWhole)
             : null;
 
-    private JsonArray? Receipts(string name) =>
-        FindBlock(name) is { } block ? block.Receipts.ToJsonArray(receipt => EvmAnswers.Receipt(block, receipt)) : null;
+    private JsonArray? Receipts(string name)
+    {
+        if (FindBlock(name) is not { } block)
+            return null;
+        var factor = node.Errs(WrongAnswer.InflatedReceipts) ? 2 : 1;
+        return block.Receipts.ToJsonArray(receipt => EvmAnswers.Receipt(block, receipt, factor));
+    }
 
     private JsonObject? Receipt(Hash256 hash) =>
         FindMined(hash) is var (block, receipt) && !node.Errs(WrongAnswer.MissingReceipt) ? EvmAnswers.Receipt(block, receipt) : null;
@@ -91,7 +97,10 @@ internal sealed class EvmMethods(MemoryEvm chain, MemoryNode node) : IRpcMethods
     {
         var block = BlockAt(at);
         var truth = read(block.State);
-        return Misread(WrongAnswer.NextBalance, block.Number + 1) ?? Misread(WrongAnswer.StaleBalance, block.Number - 1) ?? truth;
+        return Misread(WrongAnswer.NextBalance, block.Number + 1)
+            ?? Misread(WrongAnswer.StaleBalance, block.Number - 1)
+            ?? Misread(WrongAnswer.EmptyBalance, 0)
+            ?? truth;
 
         string? Misread(WrongAnswer kind, int number)
         {

@@ -40,7 +40,20 @@ public sealed class MemoryEvm : MemoryChain
 
     public override IReadOnlyList<string> Waiting => [.. Pool.Transactions.Select(transaction => transaction.Hash.ToString())];
 
-    public override IReadOnlyList<WrongAnswer> WrongAnswers { get; } = [.. Enum.GetValues<WrongAnswer>().Except([WrongAnswer.MissingCoin])];
+    public override IReadOnlyList<WrongAnswer> WrongAnswers { get; } =
+    [
+        WrongAnswer.ErrorAfterTaking,
+        WrongAnswer.SpentAfterTaking,
+        WrongAnswer.LostAfterAccepting,
+        WrongAnswer.MissingReceipt,
+        WrongAnswer.MissingBlock,
+        WrongAnswer.NextBalance,
+        WrongAnswer.StaleBalance,
+        WrongAnswer.StaleNonce,
+        WrongAnswer.EmptyBalance,
+        WrongAnswer.InflatedReceipts,
+        WrongAnswer.EarlyFinality,
+    ];
 
     internal ImmutableList<EvmBlock> Blocks { get; private set; } = [];
 

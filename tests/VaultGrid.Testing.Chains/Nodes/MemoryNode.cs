@@ -7,7 +7,7 @@ public sealed class MemoryNode
 {
     private readonly MemoryChain _chain;
     private readonly IRpcMethods _methods;
-    private readonly List<WrongAnswer> _due = [];
+    private readonly List<(WrongAnswer Kind, int After)> _due = [];
 
     internal MemoryNode(MemoryChain chain, Uri url)
     {
@@ -30,13 +30,13 @@ public sealed class MemoryNode
     /// <summary>While true, it takes no connection.</summary>
     public bool IsDown { get; set; }
 
-    /// <summary>Makes a mistake in the next answer that this mistake would change.</summary>
-    public void AnswerWronglyOnce(WrongAnswer kind)
+    /// <summary>Makes a mistake in one answer that it would change, once <paramref name="after"/> such answers were right.</summary>
+    public void AnswerWronglyOnce(WrongAnswer kind, int after = 0)
     {
         if (!_chain.WrongAnswers.Contains(kind))
             throw new ArgumentOutOfRangeException(nameof(kind), kind, "Nodes of this family don't make that mistake.");
         lock (_chain.Gate)
-            _due.Add(kind);
+            _due.Add((kind, after));
     }
 
     /// <summary>Ends its outage and its lag, and calls off the mistakes that it hasn't made yet.</summary>
@@ -73,10 +73,18 @@ public sealed class MemoryNode
         return Encoding.UTF8.GetBytes(answer.ToJsonString());
     }
 
-    internal bool IsDue(WrongAnswer kind) => _due.Contains(kind);
+    /// <summary>True while it has this mistake still to make.</summary>
+    public bool IsDue(WrongAnswer kind) => _due.Exists(due => due.Kind == kind);
 
     /// <summary>True where this mistake is due, which uses it up.</summary>
-    internal bool Errs(WrongAnswer kind) => _due.Remove(kind);
+    internal bool Errs(WrongAnswer kind)
+    {
+        var place = _due.FindIndex(due => due.Kind == kind);
+        if (place < 0)
+            return false;
+        _due[place] = (kind, _due[place].After - 1);
+        return _due.RemoveAll(due => due.After < 0) > 0;
+    }
 
     /// <summary>Passes on a transaction that this node finds valid.</summary>
     internal void Relay(Action admit, Func<RpcException> spent)

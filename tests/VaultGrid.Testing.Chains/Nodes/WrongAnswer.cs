@@ -27,6 +27,15 @@ public enum WrongAnswer
     /// <summary>EVM: it leaves an account's last transaction out of its nonce.</summary>
     StaleNonce,
 
+    /// <summary>EVM: it gives the balances of block 0, in which no customer has anything.</summary>
+    EmptyBalance,
+
+    /// <summary>EVM: a block's receipts have twice the fees and tokens.</summary>
+    InflatedReceipts,
+
+    /// <summary>EVM: it calls its newest block final.</summary>
+    EarlyFinality,
+
     /// <summary>Bitcoin: it says that an unspent coin is gone.</summary>
     MissingCoin,
 

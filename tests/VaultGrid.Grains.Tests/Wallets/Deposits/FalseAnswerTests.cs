@@ -16,8 +16,8 @@ public sealed class FalseAnswerTests(WalletSite site) : AnvilDepositTests(site)
         AddCalls(transaction: null, isAlsoPaid ? [(Stranger, $"{alice}"), ($"{alice}", Stranger)] : [($"{alice}", Stranger)]);
 
         await PayAsync(await ContractAsync("00"), 1);
-        await Wait.UntilAsync("the false trace is read", async () => (await AlarmsAsync(account, "balance")).Count > 0);
         Assert.Empty(await SettleAsync(account));
+        await Wait.UntilAsync("the alarm is raised", async () => (await AlarmsAsync(account, "balance")).Count > 0);
 
         Site.Node.Reset();
         Assert.Empty(await RescanAsync(account, (await ReconcileAsync(account)).FromBlock!.Value));

@@ -12,15 +12,15 @@ public sealed class UntracedDepositTests(WalletSite site) : AnvilDepositTests(si
         ForbidTraces();
 
         var paid = await PayByContractAsync(alice, Ether);
-
-        // While anvil mines a block, it answers that block's balances for the one before.
-        await UntilAsync(account, Seen);
         await account.PayAsync(account.Order("direct", "2") with { To = alice.ToString() }, PaymentStates.Included);
-        var deposits = await SettleAsync(account);
+
+        // While anvil mines a block, it answers that block's balances for the one before, which is then read again.
+        await SettleAsync(account);
+        await UntilWatchAsync(account, "nothing is unread", watch => watch.Unread is null);
+        var deposits = (await DepositsAsync(account)).Where(one => one.State != Lost).OrderBy(one => one.Block).ToList();
 
         Assert.Equal([("alice", "1", Final), ("alice", "2", Final)], deposits.Select(one => (one.Reference, one.Amount, one.State)));
         Assert.Equal((null, null, paid.BlockHash.ToString()), (deposits[0].Sender, deposits[0].Hash, deposits[0].BlockHash));
-        Assert.Null((await WatchOfAsync(account)).UntracedFrom);
     }
 
     [Fact]
