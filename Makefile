@@ -9,11 +9,11 @@ export CONFIGURATION
 # Analyzers take as long as the compiler. ANALYZE=1 runs them, as .ci/run does; so do editors and a plain `dotnet build`.
 export RunAnalyzers := $(if $(filter 1,$(ANALYZE)),true,false)
 
-.PHONY: help format build programs demo device enclave image test-image docs footprint picture test-build precompiled test test-grids test-slow test-all check simulate chaos silos sites manifests kubernetes systemd fuzz mutate bench timing up install packages typescript clean setup
+.PHONY: help format build programs demo device enclave image test-image docs footprint picture test-build precompiled test test-grids test-slow test-all check conformance simulate chaos silos sites manifests kubernetes systemd fuzz mutate bench timing up install packages typescript clean setup
 .DEFAULT_GOAL := help
 
 help: ## say what there is
-	@awk -F ':.*## ' '/^[a-z-]+:.*## /{printf "  make %-10s %s\n", $$1, $$2}' Makefile
+	@awk -F ':.*## ' '/^[a-z-]+:.*## /{printf "  make %-11s %s\n", $$1, $$2}' Makefile
 
 setup:
 	@eng/setup run
@@ -82,6 +82,11 @@ picture: ## photograph the console of a development grid, as docs/console.png
 	@eng/setup test
 	@eng/build eng/programs.slnf
 	@eng/picture docs/console.png
+
+conformance: ## test the wallet against your development node: EVM=URL, or BITCOIN=URL CREDENTIALS=FILE; else on Hardhat and litecoind
+	@eng/setup $(if $(EVM)$(BITCOIN),conformance,test)
+	@eng/build tests/VaultGrid.Sdk.Tests/VaultGrid.Sdk.Tests.csproj
+	@eng/conformance
 
 simulate: setup ## run lives of a grid under a simulated clock: the listed ones, SEEDS=N new ones, or VAULTGRID_SEED=… again
 	@eng/build tests/VaultGrid.Simulation/VaultGrid.Simulation.csproj

@@ -9,7 +9,7 @@ public sealed class InMemoryConformance : WalletConformance
 
     public InMemoryConformance()
     {
-        Account = _grid.AddAccount("exchange", WalletGrid.RulesFor(InMemoryGrid.ClientName)).Name;
+        Account = _grid.AddAccount("exchange", ProcessGrid.RulesFor(InMemoryGrid.ClientName)).Name;
         _grid.Fund(Account, "100");
         _grid.Fund(Account, "1000000", "USDC");
     }

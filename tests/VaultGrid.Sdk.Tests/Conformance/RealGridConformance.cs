@@ -33,12 +33,7 @@ public sealed class RealGridConformance(WalletGrid grid) : WalletConformance, IA
 
     protected override Task ApproveAsync(RequestId request) => grid.ApproveAsync(request);
 
-    protected override async Task RejectAsync(RequestId request, string reason)
-    {
-        var filed = await Grid.GetRequestAsync(request, Cancel).Must();
-        var rejection = grid.Local.Ceremony.Admins[0].Reject(RequestDocument.Parse(filed.Request!.Value.Span).Value, reason);
-        await Grid.RejectAsync(request, new(rejection.Certificate, rejection.Signature, reason), Cancel).Must();
-    }
+    protected override Task RejectAsync(RequestId request, string reason) => grid.RejectAsync(request, reason);
 
     protected override Task MineAsync() => Chain.MineAsync(1, Cancel);
 

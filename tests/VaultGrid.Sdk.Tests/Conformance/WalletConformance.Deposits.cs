@@ -13,7 +13,7 @@ public abstract partial class WalletConformance
         Assert.Equal(RefusalCode.InputMalformed, await Wallet.GetAddressAsync(Account, "b o b", null, Cancel).Code());
 
         var account = await Wallet.GetAccountAsync(Account, Cancel).Must();
-        Assert.Equal($"m/44'/60'/0'/0/{DepositPaths.IndexOf(account.Address, "bob", 0)}", issued[0].Path);
+        Assert.Equal($"{Branch}/{DepositPaths.IndexOf(account.Address, "bob", 0)}", issued[0].Path);
         var listed = await Wallet.ListAddressesAsync(Account, new(), Cancel).Must();
         Assert.Equal(["Alice@example", "bob"], listed.Items.Select(address => address.Reference));
         Assert.True((await Wallet.GetWatchAsync(Account, Cancel).Must()).IsWatched);
@@ -57,6 +57,7 @@ public abstract partial class WalletConformance
     [Fact]
     public async Task A_lost_deposit_never_becomes_final()
     {
+        NeedReorganisations();
         var start = await NowAsync();
         await DepositAsync((await Wallet.GetAddressAsync(Account, "alice", null, Cancel).Must()).Address, "1", "ETH");
         await LoseAsync(await DepositInAsync(DepositStates.Seen));

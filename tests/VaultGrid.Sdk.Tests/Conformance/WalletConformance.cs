@@ -9,19 +9,25 @@ public abstract partial class WalletConformance
 
     protected abstract IOwnCallWallet OwnCalls { get; }
 
-    /// <summary>An account with 100 ETH, a million USDC, and <see cref="WalletGrid.RulesFor"/>.</summary>
+    /// <summary>An account with 100 ETH, a million USDC, and <see cref="ProcessGrid.RulesFor"/>.</summary>
     protected string Account { get; set; } = "";
 
-    private IWallet Wallet => Grid.Wallet;
+    protected virtual string Usdc => WalletGrid.Usdc;
+
+    /// <summary>The path below which the account's addresses are.</summary>
+    protected virtual string Branch => "m/44'/60'/0'/0";
+
+    protected IWallet Wallet => Grid.Wallet;
 
     [Fact]
     public async Task A_payment_goes_from_its_order_to_final_with_an_event_for_each_state()
     {
+        NeedWaitingTransactions();
         var start = await NowAsync();
         var order = Order("WD-1001", "1.50", "usdc");
         var ordered = await Wallet.SendAsync(Account, order, Cancel).Must();
         Assert.Equal(
-            (Unsigned, "1.5", "USDC", WalletGrid.Usdc, "ETH", 0, $"payment WD-1001 of {Account}"),
+            (Unsigned, "1.5", "USDC", Usdc, "ETH", 0, $"payment WD-1001 of {Account}"),
             (ordered.State, ordered.Amount, ordered.Asset, ordered.Contract, ordered.Coin, ordered.Nonce, ordered.Purpose)
         );
         Assert.Contains("1.5 USDC", Assert.Single(ordered.Effects), StringComparison.Ordinal);
@@ -144,6 +150,7 @@ public abstract partial class WalletConformance
     [Fact]
     public async Task A_payment_in_no_block_is_sped_up_once_and_cancelled()
     {
+        NeedWaitingTransactions();
         await ApproveAsync((await Wallet.SendAsync(Account, Order("slow", "7", "USDC"), Cancel).Must()).RequestId!.Value);
         var faster = new ReplacementOrder { Replaces = (await UntilAsync("slow", Sent)).Hash };
         await Wallet.SpeedUpAsync(Account, "slow", faster, Cancel).Must();
@@ -169,6 +176,12 @@ public abstract partial class WalletConformance
         Assert.Equal(Final, (await SettledAsync("own")).State);
     }
 
+    /// <summary>Skips the test where each transaction is mined at once.</summary>
+    protected virtual void NeedWaitingTransactions() { }
+
+    /// <summary>Skips the test where no block can be taken back.</summary>
+    protected virtual void NeedReorganisations() { }
+
     /// <summary>Has a quorum approve a request.</summary>
     protected abstract Task ApproveAsync(RequestId request);
 
@@ -191,7 +204,7 @@ public abstract partial class WalletConformance
             (await Wallet.GetPaymentAsync(Account, id, Cancel)).Is(out var payment, out _) && payment.State == state ? payment : null
         );
 
-    private Task<PaymentStatus> SettledAsync(string id) => Wait.ForAsync($"the end of {id}", async () =>
+    protected Task<PaymentStatus> SettledAsync(string id) => Wait.ForAsync($"the end of {id}", async () =>
         {
             await SettleAsync();
             return await Wallet.GetPaymentAsync(Account, id, Cancel).Must() is var payment && IsEnd(payment.State) ? payment : null;

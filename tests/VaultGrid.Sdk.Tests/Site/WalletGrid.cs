@@ -1,45 +1,20 @@
-using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Hosting;
 using VaultGrid.Crypto.Bitcoin;
-using VaultGrid.Model.Rules;
 
 namespace VaultGrid.Sdk.Tests;
 
 /// <summary>One grid of real processes for all tests, with anvil and a Bitcoin node. Blocks come with transactions, or on demand.</summary>
-public sealed class WalletGrid : IAsyncLifetime
+public sealed class WalletGrid : ProcessGrid, IAsyncLifetime
 {
     public const string Treasury = "treasury";
     public const string Usdc = "0x5FbDB2315678afecb367f032d93F642f64180aa3";
 
-    private const string ClientName = "local";
-    private const int Quorum = 2;
-
-    private static readonly ClusterId Cluster = new(1);
-
     private IHost? _host;
-
-    public LocalVaultGrid Local { get; private set; } = null!;
 
     public BitcoinFaucet Bitcoin { get; } = new();
 
     /// <summary>The client's keys, under its pins.</summary>
     public KeyDirectory Keys => (_host ??= NewHost().Build()).Services.GetRequiredService<KeyDirectory>();
-
-    /// <summary>Rules that permit what is approved, and a client's own calls up to 5 ETH or USDC.</summary>
-    public static string[] RulesFor(string client) =>
-        ["permit transfer", $"permit transfer each 5 ETH fee 1 ETH by {client}", $"permit transfer each 5 USDC fee 1 ETH by {client}"];
-
-    /// <summary>The variables that <c>grid up</c> prints.</summary>
-    public Dictionary<string, string?> Variables() =>
-        new()
-        {
-            ["VAULTGRID_GRID"] = Local.Address.GetLeftPart(UriPartial.Authority),
-            ["VAULTGRID_AUTHORITIES"] = Local.Ceremony.AuthoritiesFile,
-            ["VAULTGRID_CLIENT_CERT"] = Local.Ceremony.ClientCertificateFile,
-            ["VAULTGRID_CLIENT_KEY"] = Local.Ceremony.ClientKeyFile,
-            ["VAULTGRID_PASSPHRASE_FILE"] = Local.Ceremony.PassphraseFile,
-            [GridPins.Variable] = Local.Ceremony.PinsFile,
-        };
 
     public async ValueTask InitializeAsync()
     {
@@ -56,17 +31,7 @@ public sealed class WalletGrid : IAsyncLifetime
         await Local.OpenFundedAccountAsync(Cluster, KeyId.Parse(Treasury), Cancel);
     }
 
-    /// <summary>A host with those variables, and other settings on top.</summary>
-    public HostApplicationBuilder NewHost(params (string Key, string? Value)[] settings)
-    {
-        var builder = Host.CreateEmptyApplicationBuilder(null);
-        builder.Configuration.AddInMemoryCollection(Variables());
-        builder.Configuration.AddInMemoryCollection(settings.Select(setting => KeyValuePair.Create(setting.Key, setting.Value)));
-        builder.Services.AddVaultGrid();
-        return builder;
-    }
-
-    /// <summary>An account with 100 ETH and a million USDC, of a new key with <see cref="RulesFor"/>.</summary>
+    /// <summary>An account with 100 ETH and a million USDC, of a new key with <see cref="ProcessGrid.RulesFor"/>.</summary>
     /// <param name="screener">Who must clear all its payments, if somebody must.</param>
     public async Task<WalletAccountStatus> OpenAsync(TlsIdentity? screener = null)
     {
@@ -132,33 +97,11 @@ public sealed class WalletGrid : IAsyncLifetime
         return name;
     }
 
-    /// <summary>Has a quorum of administrators approve a request.</summary>
-    public async Task ApproveAsync(RequestId id)
-    {
-        var filed = await Wait.ForAsync("the request", async () =>
-            (await Local.Client.GetRequestAsync(id, Cancel)).Is(out var found, out _) ? found : null
-        );
-        var request = RequestDocument.Parse(filed.Request!.Value.Span).Value;
-        foreach (var approval in Local.Ceremony.Admins.Take(Quorum).Select(admin => admin.Approve(request)))
-            await Local.Client.ApproveAsync(id, new(approval.Certificate, approval.Signature), Cancel).Must();
-    }
-
     public async ValueTask DisposeAsync()
     {
         _host?.Dispose();
         if (Local is not null)
             await Local.DisposeAsync();
         await Bitcoin.DisposeAsync();
-    }
-
-    private KeyPolicy Policy(KeyId name, SigningAlgorithm algorithm, string path, string[] rules, string[] tokens)
-    {
-        Assert.True(PathPattern.TryParse(path, out var pattern));
-        var named = tokens.Select(line => PolicyToken.TryParse(line, out var token) ? token : throw new FormatException(line));
-        return Local.Ceremony.Policy(name, Quorum, [algorithm], [pattern]) with
-        {
-            Permissions = [KeyGrant.For(Local.Identity.Certificate, KeyOperations.Sign)],
-            Rules = PolicyRules.Create(rules.Select(rule => PolicyRule.Understand(rule).Value), [.. named], [], []).Value,
-        };
     }
 }

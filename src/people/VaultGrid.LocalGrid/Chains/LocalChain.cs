@@ -13,7 +13,6 @@ namespace VaultGrid.LocalGrid;
 public sealed class LocalChain : IAsyncDisposable
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(90);
-    private static readonly AbiFunction Mint = new("mint(address,uint256)");
 
     private readonly SemaphoreSlim _sender = new(1);
     private readonly AnvilQueue _queue;
@@ -122,22 +121,13 @@ public sealed class LocalChain : IAsyncDisposable
     /// <summary>Deploys an ERC-20 token that anybody can mint.</summary>
     public async Task<Asset> DeployTokenAsync(string symbol, int decimals, CancellationToken cancellationToken = default)
     {
-        using var file = new StreamReader(typeof(LocalChain).Assembly.GetManifestResourceStream("PlayToken.hex")!);
-        byte[] creation =
-        [
-            .. Convert.FromHexString((await file.ReadToEndAsync(cancellationToken).ConfigureAwait(false)).Trim()),
-            .. Abi.Encode(symbol, (ulong)decimals),
-        ];
-        return new Asset(
-            symbol,
-            decimals,
-            (await TransactAsync(new EvmCall(null, creation), cancellationToken).ConfigureAwait(false)).Contract
-        );
+        var receipt = await TransactAsync(PlayToken.Creation(symbol, decimals), cancellationToken).ConfigureAwait(false);
+        return new Asset(symbol, decimals, receipt.Contract);
     }
 
     /// <summary>Gives an account more of a token from <see cref="DeployTokenAsync"/>.</summary>
     public Task<Receipt> MintAsync(Asset token, EthereumAddress address, UInt256 amount, CancellationToken cancellationToken = default) =>
-        TransactAsync(new EvmCall(token.Contract, Abi.Call(Mint, address, amount)), cancellationToken);
+        TransactAsync(PlayToken.Minting(token, address, amount), cancellationToken);
 
     /// <summary>Has one of anvil's own accounts make a call, the first unless the call names another, and waits for its block.</summary>
     public async Task<Receipt> TransactAsync(EvmCall call, CancellationToken cancellationToken = default)
